@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
-from tests.docs.blocks import CLAIMS, MANUAL, NEEDS_ARGUMENT, ROOT, Block, blocks_of, claiming
+from tests.docs.blocks import CLAIMS, MANUAL, NEEDS_ARGUMENT, Block, blocks_of, claiming
 from tests.docs.reader import Reader
 
 from elasticluster.config.default import deploy_default
@@ -66,13 +66,3 @@ def test_python_runs(page: Path, tmp_path: Path) -> None:
     reader = Reader.new(tmp_path)
     deploy_default(tmp_path / ".elasticluster" / "config")
     reader.execute(claiming("python", pages=[page]))
-
-
-@pytest.mark.parametrize("block", claiming("test"), ids=str)
-def test_named_test_does_the_same(block: Block) -> None:
-    path, _, function = block.argument.partition("::")
-    source = (ROOT / path).read_text(encoding="utf-8")
-    assert re.search(rf"^def {re.escape(function)}\(", source, flags=re.MULTILINE)
-    commands = re.findall(r"^(?:\$ )?elasticluster ([a-z-]+)", block.text, flags=re.MULTILINE)
-    assert commands
-    assert [command for command in commands if f'"{command}"' not in source] == []

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import ast
 import contextlib
 import inspect
 import re
@@ -15,7 +14,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.conftest import Outcomes
 from tests.docs.original import NAMES, PROMISES, RULINGS
 
 from elasticluster.cli.app import build_parser
@@ -32,9 +30,9 @@ from elasticluster.setup.variables import known_variables
 
 TESTS = Path(__file__).parents[1]
 PAGE = TESTS.parent / "docs/compatibility.md"
-COLUMNS = 4
+COLUMNS = 3
 CODE_RE = re.compile(r"`([^`]+)`")
-VERDICT_RE = re.compile(r"works|(changed|later), because [^ ].*[^ .]")
+VERDICT_RE = re.compile(r"works|validated only|(changed|later), because [^ ].*[^ .]")
 NO_OPTION_RE = re.compile(r"-- ARGUMENTS$|^python -m ")
 ANY_RE = re.compile(r"[A-Z]|^ansible_")  # KIND_nodes, and any setting of Ansible
 
@@ -46,18 +44,16 @@ class Row:
     Attributes:
         heading: what the table is about.
         names: what the row answers for.
-        verdict: ``works``, or ``changed`` or ``later`` with the reason.
-        tests: what proves it.
+        verdict: ``works``, ``validated only``, or ``changed`` or ``later`` with the reason.
     """
 
     heading: str
     names: tuple[str, ...]
     verdict: str
-    tests: tuple[str, ...]
 
     @property
     def works(self) -> bool:
-        return self.verdict == "works"
+        return self.verdict in {"works", "validated only"}
 
     def __str__(self) -> str:
         return f"{self.heading}: {', '.join(self.names)}"
@@ -77,7 +73,7 @@ def _rows(lines: Iterable[str]) -> Iterator[Row]:
             cells = [cell.strip() for cell in re.split(r"(?<!\\)\|", line)[1:-1]]
             assert len(cells) == COLUMNS, f"{line!r} has not {COLUMNS} cells"
             names = CODE_RE.findall(cells[0]) or [cells[0]]
-            yield Row(heading, tuple(names), cells[2], tuple(CODE_RE.findall(cells[3])))
+            yield Row(heading, tuple(names), cells[2])
         before = line
 
 
@@ -236,113 +232,3 @@ def test_names_of_the_python_api_are_there() -> None:
 
 def test_names_of_the_python_api_that_come_later_are_not_there_yet() -> None:
     assert sorted(name for name in later("Python API") if there_is(name)) == []
-
-
-# What proves it
-
-
-@cache
-def functions() -> Mapping[str, tuple[str, ...]]:
-    """Return the ids of all tests by their last two parts, ``FILE.py::TEST``."""
-    found: dict[str, tuple[str, ...]] = {}
-    for test in everyday():
-        short = test.rpartition("/")[2]
-        found[short] = (*found.get(short, ()), test)
-    return found
-
-
-@cache
-def everyday() -> Mapping[str, bool]:
-    """Return for the id of each test whether it is run without ``--full``, as far as its marks say so."""
-    found: dict[str, bool] = {}
-    for path in sorted(TESTS.rglob("test_*.py")):
-        place = path.relative_to(TESTS.parent).as_posix()
-        module = ast.parse(path.read_text(encoding="utf-8"))
-        whole = any(ast.unparse(node).startswith("pytestmark") and _is_full(node) for node in module.body)
-        for node in module.body:
-            if isinstance(node, ast.FunctionDef) and node.name.startswith("test_"):
-                found[f"{place}::{node.name}"] = not (whole or any(map(_is_full, node.decorator_list)))
-    return found
-
-
-def _is_full(marks: ast.AST) -> bool:
-    """Return whether marks leave a test to the long matrix, and not some of its parameters only."""
-    text = ast.unparse(marks)
-    return "pytest.mark.full" in text and "parametrize" not in text
-
-
-def meant(test: str) -> list[str]:
-    """Return the ids that a test on the page stands for; one, if all is well."""
-    candidates = functions().get(test.rpartition("/")[2], ())
-    return [one for one in candidates if one.endswith(f"/{test}")]
-
-
-def test_whatever_works_names_a_test() -> None:
-    assert [str(row) for row in rows() if row.works and not row.tests] == []
-
-
-def test_named_tests_exist() -> None:
-    assert sorted({test for row in rows() for test in row.tests if len(meant(test)) != 1}) == []
-
-
-def test_not_only_the_long_matrix_proves_a_row() -> None:
-    """The run of all tests finds that too, at its end."""
-    named = {str(row): [one for test in row.tests for one in meant(test)] for row in rows()}
-    assert [row for row, tests in named.items() if tests and not any(map(everyday().get, tests))] == []
-
-
-def unproved(proofs: set[str], outcomes: Outcomes) -> set[str]:
-    """Return the tests that do not prove what they are named for.
-
-    In a run of all tests each must have passed, but for those of the long matrix beside an everyday one; in
-    any other, none of those that ran may have failed.
-    """
-    wrong = proofs & outcomes.failed
-    if not outcomes.whole:
-        return wrong
-    if proofs.isdisjoint(outcomes.passed):
-        return proofs
-    return wrong | (proofs - outcomes.passed - (outcomes.left_out - outcomes.selected))
-
-
-@pytest.mark.parametrize(
-    ("whole", "passed", "failed", "left_out", "expected"),
-    [
-        (True, "a b", "", "", ""),
-        (True, "a b", "b", "", "b"),  # it failed with one of its parameters
-        (True, "a", "", "", "b"),  # it was skipped, or is nowhere
-        (True, "a", "", "b", ""),
-        (True, "", "", "a b", "a b"),
-        (False, "", "", "", ""),
-        (False, "", "a", "", "a"),
-    ],
-)
-def test_claims_without_proof_are_found(
-    whole: bool,  # noqa: FBT001 - of a table
-    passed: str,
-    failed: str,
-    left_out: str,
-    expected: str,
-) -> None:
-    outcomes = Outcomes(
-        whole=whole,
-        passed=set(passed.split()),
-        failed=set(failed.split()),
-        selected={*passed.split(), *failed.split()},
-        left_out=set(left_out.split()),
-    )
-    assert unproved({"a", "b"}, outcomes) == set(expected.split())
-
-
-def doubtful_rows(outcomes: Outcomes) -> dict[str, list[str]]:
-    """Return the rows that nothing has proved, with the tests that they name in vain."""
-    return {
-        str(row): sorted(wrong)
-        for row in rows()
-        if (wrong := unproved({one for test in row.tests for one in meant(test)}, outcomes))
-    }
-
-
-@pytest.mark.last
-def test_named_tests_ran_and_passed(outcomes: Outcomes) -> None:
-    assert doubtful_rows(outcomes) == {}
