@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from elasticluster.cli import plugins, streams
+from elasticluster.cli.abbreviations import StableAbbreviationParser
 from elasticluster.cli.archives import ExportCluster, ImportCluster
 from elasticluster.cli.bake import Bake
 from elasticluster.cli.command import AbstractCommand, say
@@ -204,7 +205,7 @@ def _formatter() -> Any:
     return RawDescriptionRichHelpFormatter
 
 
-class _Parser(argparse.ArgumentParser):
+class _Parser(StableAbbreviationParser):
     """Raises an error if its help cannot be written; argparse ignores that."""
 
     def _print_message(self, message: str, file: Any = None) -> None:

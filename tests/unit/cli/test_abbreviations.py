@@ -1,0 +1,24 @@
+"""A new option does not make the abbreviation of a released option ambiguous."""
+
+import pytest
+
+from elasticluster.cli.abbreviations import StableAbbreviationParser
+
+
+@pytest.fixture
+def parser():
+    parser = StableAbbreviationParser(prog="elasticluster resize")
+    for option in ("--discard-data", "--dry-run", "--remove", "--require-check"):
+        parser.add_argument(option, action="store_const", const=option, dest="option")
+    return parser
+
+
+@pytest.mark.parametrize(("prefix", "option"), [("--d", "--dry-run"), ("--di", "--discard-data")])
+def test_released_option_takes_precedence(parser, prefix, option):
+    assert parser.parse_args([prefix]).option == option
+
+
+def test_prefix_of_two_released_options_stays_ambiguous(parser):
+    with pytest.raises(SystemExit) as caught:
+        parser.parse_args(["--re"])
+    assert caught.value.code == 2
