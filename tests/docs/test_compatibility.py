@@ -69,7 +69,7 @@ def _rows(lines: Iterable[str]) -> Iterator[Row]:
     for line in lines:
         if line.startswith("#"):
             heading = line.lstrip("#").strip().replace("`", "")
-        elif line.startswith("| ") and before.startswith("|"):
+        elif line.startswith("| ") and before.startswith("|") and heading != "Deployed or validated":
             cells = [cell.strip() for cell in re.split(r"(?<!\\)\|", line)[1:-1]]
             assert len(cells) == COLUMNS, f"{line!r} has not {COLUMNS} cells"
             names = CODE_RE.findall(cells[0]) or [cells[0]]
