@@ -237,6 +237,18 @@ def test_services_are_asked_though_the_last_setup_came_to_nothing(world, cluster
     assert world.setup.jobs[-1].joining == ()  # all of them, since nobody knows how far it has come
 
 
+def test_jobs_are_found_and_drained_after_setup_failed_on_every_node(world, cluster):
+    before = world.start(cluster).cluster
+    world.setup.failing = dict.fromkeys(names(before), "No package matching 'htpo'")
+    failed = world.configure(before).cluster
+    world.setup.working = {"compute002": "job 17"}
+    assert choose_nodes(failed, world.tools, {"compute": 2}) == {"compute001": "", "compute002": "job 17"}
+    world.shrink(failed, ["compute002"])
+    job = world.setup.jobs[-1]
+    assert (job.leaving, job.wait_for_jobs) == (("compute002",), True)
+    assert all(node.usable for node in job.cluster.nodes)  # or the scheduler would drop the other workers
+
+
 def test_leaving_node_is_neither_lost_nor_wanted(world, cluster):
     before = world.start(cluster).cluster
     leaving = replace(before.node("compute001"), state=NodeState.LEAVING)

@@ -9,6 +9,7 @@ from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import StartOptions, configure, make_setup_job
 from elasticluster.engine.connect import write_known_hosts
 from elasticluster.engine.events import Phase
+from elasticluster.engine.live import may_have_services, read_live_state
 from elasticluster.engine.operation import Context, Operation, refuse_bake
 from elasticluster.engine.plan import plan_start
 from elasticluster.engine.rollback import begun, rollback_instances
@@ -133,17 +134,20 @@ def choose_nodes(
     chosen: dict[str, str] = {}
     for kind, count in counts.items():
         newest_first = [node for node in reversed(cluster.of_kind(kind)) if node.staying]
-        newest_first.sort(key=lambda node: (node.usable, node.name in busy))
+        newest_first.sort(key=lambda node: (node.name in busy, node.usable))
         chosen |= {node.name: busy.get(node.name, "") for node in newest_first[:count]}
     return chosen
 
 
 def find_busy_nodes(cluster: ClusterRecord, context: Context) -> Mapping[str, str]:
     """Return what nodes are at work on, by name; idle ones are left out."""
-    if not _has_services(cluster):
+    if not may_have_services(cluster):
+        return {}
+    live = read_live_state(cluster, context)
+    if not live.running:
         return {}
     try:
-        return context.setup.busy(make_setup_job(cluster, context, StartOptions()), context.tell)
+        return context.setup.busy(make_setup_job(live.cluster, context, StartOptions()), context.tell)
     except KeypairError as error:
         raise SetupProviderError(
             f"The services of cluster '{cluster.name}' cannot be asked: {error.message}", hint=_FORCE
@@ -186,10 +190,13 @@ def _remove_from_services(
 
     With `force` that is only a warning, unless data would be lost.
     """
-    if not _has_services(operation.cluster.without(names)):
+    if not may_have_services(operation.cluster):
+        return {}
+    live = read_live_state(operation.cluster, operation.context)
+    if not live.running:
         return {}
     try:
-        job = make_setup_job(operation.cluster, operation.context, StartOptions(verbosity=options.verbosity))
+        job = make_setup_job(live.cluster, operation.context, StartOptions(verbosity=options.verbosity))
         job = replace(job, leaving=tuple(names), wait_for_jobs=not options.force)
         with operation.phase(Phase.LEAVE, len(names)):
             result = operation.context.setup.leave(job, operation.tell)
@@ -204,10 +211,6 @@ def _remove_from_services(
             operation.warn(f"{name} could not be taken out of the services: {why}")
         return {}
     return failures
-
-
-def _has_services(cluster: ClusterRecord) -> bool:
-    return any(node.state in SET_UP for node in cluster.nodes)
 
 
 def _is_settled(cluster: ClusterRecord) -> bool:

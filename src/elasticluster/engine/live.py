@@ -1,0 +1,86 @@
+"""Read the live state of a cluster's nodes; the stored state only tells how the last command ended."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.configure import HOME_SERVER
+from elasticluster.engine.operation import Context, with_address
+from elasticluster.engine.plan import instances_of
+from elasticluster.engine.reach import targets_of
+from elasticluster.engine.status import was_set_up
+from elasticluster.exceptions import KeypairError
+from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LiveState:
+    """A cluster as the cloud and SSH show it now.
+
+    Attributes:
+        cluster: the record with current addresses, in which the nodes that accept a login are usable.
+        existing: names of the nodes whose instance, and therefore disk, may exist.
+        running: names of the nodes whose instance may be running.
+    """
+
+    cluster: ClusterRecord
+    existing: frozenset[str]
+    running: frozenset[str]
+
+
+def may_have_services(cluster: ClusterRecord) -> bool:
+    """Return whether a setup has ever begun, whatever its result.
+
+    The history of an adopted cluster (no image ID) or one from version 1.x (untagged) is unknown.
+    """
+    unknown = any(node.untagged or (node.instance_id and not node.spec.image_id) for node in cluster.nodes)
+    return was_set_up(cluster) or HOME_SERVER in cluster.extra or unknown
+
+
+def read_live_state(cluster: ClusterRecord, context: Context) -> LiveState:
+    """List the instances and probe the running nodes that are recorded as unusable; store nothing."""
+    listed = list_cluster_instances(cluster, context.provider, strict=True)
+    by_id = {instance.id: instance for instance in listed if instance.state is not InstanceState.TERMINATED}
+    ids = instances_of(cluster, {node.name for node in cluster.nodes if node.staying}, listed)
+    instances = {name: by_id[instance_id] for name, instance_id in ids.items() if instance_id in by_id}
+    current = cluster.with_nodes(
+        *(_update_node(node, instances.get(node.name)) for node in cluster.nodes if node.staying)
+    )
+    existing = frozenset(instances).union(node.name for node in cluster.nodes if node.untagged)
+    stopped = {name for name, instance in instances.items() if instance.state is InstanceState.STOPPED}
+    return LiveState(
+        cluster=current.with_nodes(*_find_reachable(current, context, instances)),
+        existing=existing,
+        running=existing - stopped,
+    )
+
+
+def _update_node(node: NodeRecord, instance: Instance | None) -> NodeRecord:
+    if instance and instance.state is InstanceState.RUNNING:
+        return with_address(node, instance)
+    unknown = instance.state is InstanceState.PENDING if instance else node.untagged
+    return node if unknown or not node.usable else replace(node, state=NodeState.DOWN)
+
+
+def _find_reachable(
+    cluster: ClusterRecord, context: Context, instances: Mapping[str, Instance]
+) -> list[NodeRecord]:
+    running = {name for name, instance in instances.items() if instance.state is InstanceState.RUNNING}
+    nodes = [
+        node
+        for node in cluster.nodes
+        if node.name in running and not node.usable and node.address and node.host_keys
+    ]
+    if not nodes:
+        return []
+    try:
+        results = context.prober.probe(targets_of(cluster, nodes, context.store.key_pair(cluster)))
+    except KeypairError:  # reported by whatever needs to log in next
+        return []
+    return [
+        replace(node, state=NodeState.REACHABLE, failure=None)
+        for node in nodes
+        if not results[node.name].failure
+    ]
