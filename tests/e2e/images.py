@@ -16,11 +16,11 @@ from elasticluster.providers.docker.images import ensure
 BARE_PACKAGES = ("systemd", "systemd-sysv", "openssh-server")
 MPI_PACKAGES = ("openmpi-bin",)  # as large as all the others together
 SLURM_PACKAGES = (
-    *("dnsmasq-base", "munge", "slurm-client", "slurmctld", "slurmd"),
+    *("dnsmasq-base", "munge", "nftables", "slurm-client", "slurmctld", "slurmd"),
     *("mariadb-server", "slurm-wlm-mysql-plugin", "slurmdbd"),
 )
 GLUSTERFS_PACKAGES = ("glusterfs-server", "glusterfs-client")
-JAVA_PACKAGES = ("default-jre-headless", "procps")
+JAVA_PACKAGES = ("default-jre-headless", "nftables", "procps")
 _WITH_SLURM = """
 FROM {base}
 RUN printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d && chmod 0755 /usr/sbin/policy-rc.d \\

@@ -33,7 +33,7 @@ pytestmark = [
     ),
 ]
 
-PACKAGES = ("dnsmasq-base", "libmunge-dev", "munge", "postgresql", "procps")
+PACKAGES = ("dnsmasq-base", "libmunge-dev", "munge", "nftables", "postgresql", "procps")
 WITH_PACKAGES = """
 FROM {base}
 RUN mkdir -p /etc/postgresql-common \\

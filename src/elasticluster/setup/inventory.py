@@ -199,6 +199,7 @@ def _system(system: System, groups: Mapping[str, Sequence[str]]) -> dict[str, Js
         "verbs": list(system.verbs),
         "answers": next(iter(groups[system.answers]), ""),
         "status": str(system.status_program or ""),
+        "unauthenticated_ports": list(system.unauthenticated_ports),
     }
 
 

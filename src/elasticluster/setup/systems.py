@@ -27,6 +27,8 @@ CLASSES = ("storage", BATCH, "data", "monitoring")
 
 _DESCRIPTION = Path("meta", "service.yml")
 _COUNT_RE = re.compile(r"([0-9]+)(\+?)")
+_PORTS_RE = re.compile(r"([0-9]+)(?:-([0-9]+))?(?:/(tcp|udp))?")
+_MAX_PORT = 65535
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -74,6 +76,7 @@ class System:
         releases: the oldest release of each distribution that has packages, or the oldest and the newest
             (``12-13``), by the ``ID`` in os-release(5); empty if any has.
         instead: groups of another system that does much the same, for images without packages.
+        unauthenticated_ports: ports that only the cluster may reach, as ``8088/tcp`` or ``8030-8033/tcp``.
     """
 
     name: str
@@ -89,6 +92,7 @@ class System:
     pages: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     releases: Mapping[str, str] = field(default_factory=dict)
     instead: tuple[str, ...] = ()
+    unauthenticated_ports: tuple[str, ...] = ()
 
     @cached_property
     def verbs(self) -> tuple[str, ...]:
@@ -294,6 +298,7 @@ def _schema() -> Any:
             },
             Optional("releases", default={}): {str: _release},
             Optional("instead", default=[]): [str],
+            Optional("unauthenticated_ports", default=[]): [_parse_ports],
         }
     )
 
@@ -306,6 +311,18 @@ def _count(text: object) -> tuple[int, int | None]:
     if not match:
         raise Invalid(f"expected a number as 1, or a least number as 1+, not '{text}'")
     return int(match[1]), None if match[2] else int(match[1])
+
+
+def _parse_ports(text: object) -> str:
+    """Return a port or port range with its protocol, which defaults to TCP."""
+    from voluptuous import Invalid
+
+    match = _PORTS_RE.fullmatch(str(text))
+    if match:
+        first, last = int(match[1]), int(match[2] or match[1])
+        if 0 < first <= last <= _MAX_PORT:
+            return f"{first if first == last else f'{first}-{last}'}/{match[3] or 'tcp'}"
+    raise Invalid(f"expected a port or range such as 8088, 8030-8033 or 8649/udp, not '{text}'")
 
 
 def _release(text: object) -> str:
@@ -349,4 +366,5 @@ def _system(folder: Path, said: Mapping[str, Any]) -> System:
         pages=said["pages"],
         releases=said["releases"],
         instead=tuple(said["instead"]),
+        unauthenticated_ports=tuple(said["unauthenticated_ports"]),
     )

@@ -19,7 +19,7 @@ SIZE = "4G"
 MACHINE = (
     *("linux-image-cloud-amd64", "initramfs-tools", "zstd", "udev", "kmod", "procps", "e2fsprogs"),
     *("cloud-init", "netplan.io", "systemd-resolved", "dbus", "iproute2", "ca-certificates"),
-    *("python3", "python3-apt", "sudo"),
+    *("nftables", "python3", "python3-apt", "sudo"),
 )
 """What images of clouds have."""
 

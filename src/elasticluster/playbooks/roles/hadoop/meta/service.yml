@@ -25,3 +25,16 @@ pages:
   nodemanager: {group: hadoop_tasktracker, port: 8042}
 memory_mb: 2000
 releases: {debian: 12, ubuntu: '22.04', rhel: 9}
+unauthenticated_ports:
+  - 4040-4056 # Spark applications
+  - 8020 # NameNode
+  - 8030-8033 # ResourceManager
+  - 8040-8049 # NodeManager
+  - 8088 # ResourceManager web UI and REST API
+  - 8099 # archive server
+  - 9864-9871 # DataNode, NameNode web UI
+  - 10020 # job history
+  - 10033 # job history administration
+  - 13562 # shuffle
+  - 19888 # job history web UI
+  - 32768-60999 # NodeManagers and applications listen on ephemeral ports

@@ -10,3 +10,5 @@ groups:
 answers: condor_master
 secrets: [htcondor_password]
 releases: {debian: 12, ubuntu: '22.04', rhel: 9}
+unauthenticated_ports:
+  - 9618 # reading the pool and its jobs needs no password

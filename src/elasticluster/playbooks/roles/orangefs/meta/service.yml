@@ -15,3 +15,6 @@ answers: pvfs2_meta
 group_sets:
   pvfs2: [pvfs2_meta, pvfs2_data, pvfs2_client]
 checked_release: 2.10.1
+unauthenticated_ports:
+  - 3334
+  - 8099 # archive server

@@ -10,3 +10,5 @@ answers: pbspro_master
 secrets: [munge_key]
 releases: {debian: 12, ubuntu: '22.04'}
 checked_release: 23.06.06
+unauthenticated_ports:
+  - 8099 # archive server
