@@ -130,6 +130,9 @@ class FakeCloud:
     keeps_volumes = False
     list_volumes = CloudProvider.list_volumes
     ensure_volume = CloudProvider.ensure_volume
+    check_volumes = CloudProvider.check_volumes
+    resize_volume = CloudProvider.resize_volume
+    adopt_volume = CloudProvider.adopt_volume
     mark_volume = CloudProvider.mark_volume
     remove_volume = CloudProvider.remove_volume
 

@@ -443,6 +443,18 @@ class VolumeSpec:
             raise ValueError(f"'{mount or '/'}' cannot be a mount point: the system or a role needs it")
         return cls(name=found[1], size=int(found[2]), mount=mount, type=found[4] or "")
 
+    def __str__(self) -> str:
+        return ":".join(filter(None, (self.name, str(self.size), self.mount, self.type)))
+
+
+class VolumeStatus(StrEnum):
+    """A volume's status in the cloud. ``RESERVED`` volumes are held for an instance that is not running."""
+
+    READY = "ready"
+    PENDING = "pending"
+    RESERVED = "reserved"
+    ERROR = "error"
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Volume:
@@ -452,10 +464,11 @@ class Volume:
         owner: whoever made it, as in :class:`ClusterRecord`.
         size: GB.
         uuid: that of its file system.
-        state: ``blank``, ``formatting`` or ``formatted``; it says what may be done to what is on it.
+        state: ``blank``, ``verified`` (found empty) or ``formatted``; on older volumes also ``formatting``.
         zone: where machines have to be that use it; empty: anywhere.
         instance: id of the machine that has it; empty for none.
         devices: paths by one of which that machine sees it; none: nodes have it mounted already.
+        preferred_zone: its zone, on clouds that may or may not attach volumes across zones.
     """
 
     id: str
@@ -467,6 +480,10 @@ class Volume:
     zone: str = ""
     instance: str = ""
     devices: tuple[str, ...] = ()
+    status: VolumeStatus = VolumeStatus.READY
+    type: str = ""
+    encrypted: bool = False
+    preferred_zone: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

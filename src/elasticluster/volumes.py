@@ -1,13 +1,15 @@
-"""Volumes that outlive clusters: those on all clouds of the configuration, and their end."""
+"""List persistent volumes across the configured clouds, and select one to adopt or delete."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+import shlex
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from elasticluster.exceptions import ClusterConflict, ElastiClusterError, UsageError
 from elasticluster.model import Volume
+from elasticluster.naming import printable
 
 if TYPE_CHECKING:
     from elasticluster.conf import Creator
@@ -16,7 +18,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """A volume of ours.
+    """A volume and the cloud it was found on.
 
     Attributes:
         cloud: name of the cloud section that it was found through.
@@ -31,50 +33,101 @@ class Found:
 
 @dataclass(frozen=True, slots=True)
 class Survey:
-    """What was found, and why a cloud could not be asked, by the name of its section."""
+    """The volumes on several clouds.
+
+    Attributes:
+        found: the local owner's volumes.
+        silent: errors of the clouds that could not be queried, by section name.
+        foreign: other owners' volumes.
+    """
 
     found: tuple[Found, ...]
     silent: Mapping[str, ElastiClusterError]
+    foreign: tuple[Found, ...] = ()
 
 
 def survey(creator: Creator, clouds: Collection[str] = ()) -> Survey:
-    """Ask clouds for the volumes that were made from here; without names, all in the configuration."""
+    """List the volumes on the given clouds, or on all configured clouds."""
     from elasticluster.providers.registry import make_cloud_provider
 
     owner = creator.create_repository().owner
-    found: dict[str, Found] = {}
+    found: dict[tuple[str, str], Found] = {}
     silent = {}
     for name in clouds or creator.configuration.usable_cloud_names():
         try:
             provider = make_cloud_provider(creator.configuration.cloud(name))
-            volumes = [one for one in provider.list_volumes() if one.owner == owner]
-            users = {one.id: one.tags.name for one in provider.list_instances()} if volumes else {}
-            for one in volumes:
-                found.setdefault(one.id, Found(name, one, users.get(one.instance, one.instance), provider))
+            volumes = provider.list_volumes()
+            instances = provider.list_instances() if volumes else []
+            clusters = {instance.id: instance.tags.name for instance in instances}
+            for volume in volumes:  # several sections may describe the same cloud
+                cluster = clusters.get(volume.instance, volume.instance)
+                found.setdefault((volume.id, volume.uuid), Found(name, volume, cluster, provider))
         except ElastiClusterError as error:
             silent[name] = error
-    return Survey(tuple(sorted(found.values(), key=lambda one: (one.cloud, one.volume.name))), silent)
+    entries = sorted(found.values(), key=lambda entry: (entry.cloud, entry.volume.name))
+    return Survey(
+        found=tuple(entry for entry in entries if entry.volume.owner == owner),
+        silent=silent,
+        foreign=tuple(entry for entry in entries if entry.volume.owner != owner),
+    )
 
 
 def named(survey: Survey, name: str) -> Found:
-    """Return the volume of that name.
+    """Return the local owner's volume with a name or ID, if it may be deleted.
 
     Raises:
-        UsageError: there is none, or there are several on different clouds.
-        ClusterConflict: a cluster has it.
+        UsageError: the local owner has no such volume, or several.
+        ClusterConflict: it is in use.
     """
-    matching = [one for one in survey.found if one.volume.name == name]
-    if len(matching) != 1:
-        names = ", ".join(sorted({one.volume.name for one in survey.found}))
-        several = ", ".join(one.cloud for one in matching)
+    entry = _select_detached(survey, name, _match(survey.found, name) or _match(survey.foreign, name))
+    if entry in survey.foreign:
         raise UsageError(
-            f"There are volumes '{name}' on several clouds: {several}."
-            if matching
-            else f"There is no volume '{name}'.",
-            hint="Choose one with `--cloud`." if matching else f"There are: {names}." if names else "",
+            printable(f"Volume '{name}' belongs to another owner: {entry.volume.owner}."),
+            hint="If it is yours, adopt it first: "
+            f"elasticluster volumes --adopt {shlex.quote(entry.volume.id)}",
         )
-    if matching[0].cluster:
+    return entry
+
+
+def find_adoptable(survey: Survey, name: str, owner: str) -> Found:
+    """Return the volume with a name or ID, if it may be transferred to `owner`.
+
+    Raises:
+        UsageError: there is no such volume, or there are several.
+        ClusterConflict: it is in use, or the owner has another volume of that name on the same cloud.
+    """
+    entries = (*survey.found, *survey.foreign)
+    matches = _match(entries, name)
+    foreign = [entry for entry in matches if entry.volume.owner != owner]
+    entry = _select_detached(survey, name, foreign or matches)
+    for other in _match(entries, entry.volume.name):
+        if other is not entry and (other.cloud, other.volume.owner) == (entry.cloud, owner):
+            raise ClusterConflict(
+                f"You already have a volume '{other.volume.name}' on cloud '{other.cloud}'.",
+                hint="To replace it, first delete it with all its data: "
+                f"elasticluster volumes --remove {shlex.quote(other.volume.id)}",
+            )
+    return entry
+
+
+def _match(entries: Sequence[Found], name: str) -> list[Found]:
+    return [entry for entry in entries if name in (entry.volume.name, entry.volume.id)]
+
+
+def _select_detached(survey: Survey, name: str, matches: Sequence[Found]) -> Found:
+    if not matches:
+        names = ", ".join(sorted({entry.volume.name for entry in (*survey.found, *survey.foreign)}))
+        raise UsageError(
+            f"Volume '{name}' not found.", hint=names and printable(f"Existing volumes: {names}.")
+        )
+    if len(matches) > 1:
+        choices = ", ".join(f"{entry.volume.id} on {entry.cloud}" for entry in matches)
+        raise UsageError(
+            f"Several volumes are named '{name}': {choices}.", hint="Specify the volume's ID, or `--cloud`."
+        )
+    if matches[0].cluster:
         raise ClusterConflict(
-            f"Volume '{name}' is in use by cluster '{matching[0].cluster}'.", hint="Stop that cluster first."
+            printable(f"Volume '{name}' is in use by cluster '{matches[0].cluster}'."),
+            hint="Destroy that cluster first with `stop`, which deletes all its data outside volumes.",
         )
-    return matching[0]
+    return matches[0]

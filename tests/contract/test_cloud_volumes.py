@@ -45,7 +45,7 @@ def test_volume_is_made_once_and_outlives_its_machines(
     assert cloud.provider().ensure_volume(SPEC, OWNER, machine.id) == made
     provider.mark_volume(made, "formatted")
     assert only(provider) == replace(made, state="formatted")
-    with pytest.raises(InstanceError, match="Volume 'results' is in use by machine"):
+    with pytest.raises(InstanceError, match=machine.id):
         provider.remove_volume(made)
     assert not [one for one in provider.list_resources() if one.id == made.id]
 

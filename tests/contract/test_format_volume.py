@@ -31,8 +31,8 @@ def device(tmp_path: Path) -> Iterator[str]:
     run("losetup", "--detach", found)
 
 
-def format_volume(device: str, state: str = "blank", gigabytes: int = 1) -> subprocess.CompletedProcess[str]:
-    words = ["sh", "-c", SCRIPT, "format-volume", UUID, str(gigabytes), state, "/dev/no-such-disk", device]
+def format_volume(device: str, step: str = "format", gigabytes: int = 1) -> subprocess.CompletedProcess[str]:
+    words = ["sh", "-c", SCRIPT, "format-volume", UUID, str(gigabytes), step, "/dev/no-such-disk", device]
     return subprocess.run(words, capture_output=True, text=True, check=False)
 
 
@@ -80,30 +80,38 @@ CONTENTS: dict[str, Filled] = {
 def test_disk_with_anything_on_it_is_left_alone(device: str, content: str, tmp_path: Path) -> None:
     CONTENTS[content](device)
     before = ends_of(tmp_path / "disk")
-    done = format_volume(device)
+    done = format_volume(device, "check-zeros")
     assert done.returncode == 1
-    assert done.stderr.startswith(f"The volume at {device} is left alone: ")
+    assert device in done.stderr
     assert ends_of(tmp_path / "disk") == before
 
 
 def test_what_a_killed_run_has_left_is_formatted_again(device: str) -> None:
     write_at(device, 5_000_000)
-    assert format_volume(device, "formatting").returncode == 0
+    assert format_volume(device).returncode == 0
     assert uuid_of(device) == UUID
 
 
 def test_file_system_is_never_taken_for_what_a_killed_run_has_left(device: str) -> None:
     run("mkfs.ext4", "-q", device)
-    assert format_volume(device, "formatting").returncode == 1
+    assert format_volume(device, "check-signatures").returncode == 1
+    assert format_volume(device).returncode == 1
 
 
 def test_disk_that_is_too_small_is_another_one(device: str) -> None:
-    assert "less than 2 GB" in format_volume(device, gigabytes=2).stderr
+    assert "2 GB" in format_volume(device, gigabytes=2).stderr
 
 
 def test_disk_that_cannot_be_read_is_left_alone(device: str, tmp_path: Path) -> None:
     os.truncate(tmp_path / "disk", 20_000_000)  # what is behind that gives errors
-    for state in ("blank", "formatting"):
-        done = format_volume(device, state)
+    for step in ("check-zeros", "check-signatures", "format"):
+        done = format_volume(device, step)
         assert done.returncode == 1
-        assert "cannot be read" in done.stderr
+        assert not uuid_of(device)
+
+
+def test_checks_write_nothing(device: str) -> None:
+    assert format_volume(device, "check-zeros").returncode == 0
+    write_at(device, 5_000_000)
+    assert format_volume(device, "check-signatures").returncode == 0
+    assert not uuid_of(device)

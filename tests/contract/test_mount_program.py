@@ -78,7 +78,24 @@ def test_user_with_another_number_is_refused(mount: Mount, tmp_path: Path) -> No
     (tmp_path / "etc/fstab").write_text("")
     refused = mount()
     assert refused.returncode == 1
-    assert (
-        "me has another number on the volume than on this image: choose an image where it is 0"
-        in refused.stderr
-    )
+    assert refused.stderr.startswith("me ")
+    assert (tmp_path / "etc/fstab").read_text() == ""  # or the next boot would mount it
+
+
+@pytest.mark.parametrize("comment", ["", " slurm-1f0c2a4e"], ids=["openstack", "ec2"])
+def test_earlier_key_is_dropped_if_the_cloud_changed_its_comment(mount, tmp_path, comment):
+    keys = tmp_path / "home/me/.ssh/authorized_keys"
+    keys.write_text(f"ssh-ed25519 FIRST{comment}\n")
+    assert "FIRST" in mount().stdout
+    keys.write_text(f"ssh-ed25519 SECOND{comment}\n")
+    output = mount().stdout
+    assert "SECOND" in output
+    assert "FIRST" not in output
+
+
+def test_mount_point_of_another_file_system_is_rejected(mount, tmp_path):
+    (tmp_path / "bin/mountpoint").unlink()  # the real one sees the bind mount
+    result = mount()
+    assert result.returncode == 1
+    assert UUID in result.stderr
+    assert (tmp_path / "etc/fstab").read_text() == ""

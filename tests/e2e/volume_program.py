@@ -10,7 +10,7 @@ import sys
 
 from tests.e2e.kill_points import Observer
 
-from elasticluster.engine.volumes import BLANK, FORMATTED, FORMATTING
+from elasticluster.engine.filesystems import BLANK, FORMATTED, VERIFIED
 from elasticluster.model import ComponentRef, VolumeSpec
 from elasticluster.providers.registry import make_cloud_provider
 
@@ -25,7 +25,7 @@ if __name__ == "__main__":
     if verb == "use":
         volume = provider.ensure_volume(SPEC, OWNER, machine)
         if volume.state == BLANK:
-            provider.mark_volume(volume, FORMATTING)
+            provider.mark_volume(volume, VERIFIED)
         provider.mark_volume(volume, FORMATTED)
     else:
         for one in provider.list_volumes():

@@ -148,7 +148,7 @@ def test_images_are_as_the_schema_says(kinds):
 @pytest.mark.parametrize("cluster", ["", "slurm"])
 def test_volumes_are_as_the_schema_says(cluster):
     volume = Volume(id="vol-1", name="results", owner="me@here/1", size=100 if cluster else 0, zone=cluster)
-    check("volumes", [volumes._data(volumes_of_clouds.Found("local", volume, cluster, None))])
+    check("volumes", [volumes._to_json(volumes_of_clouds.Found("local", volume, cluster, None), ours=True)])
 
 
 def test_lists_of_nothing_are_lists(run):

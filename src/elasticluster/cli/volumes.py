@@ -1,4 +1,4 @@
-"""``elasticluster volumes``: list volumes that outlive clusters, and remove one."""
+"""``elasticluster volumes``: list, adopt and delete persistent volumes."""
 
 from __future__ import annotations
 
@@ -6,23 +6,34 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli.command import Command, add_cloud_option, say
 from elasticluster.cli.data import print_json
-from elasticluster.exceptions import CloudProviderError
+from elasticluster.exceptions import CloudProviderError, UsageError
+from elasticluster.naming import printable
 
 if TYPE_CHECKING:
-    from elasticluster.volumes import Found
+    from elasticluster.volumes import Found, Survey
 
 
 class Volumes(Command):
     name = "volumes"
-    help = "List the volumes that outlive clusters, or remove one."
+    help = "List, adopt or delete persistent volumes."
     description = (
-        "List the volumes that templates have named, on all clouds of the configuration. A volume is removed "
-        "only by this command, with its name; `stop` and `gc` leave it alone."
+        "List the persistent volumes on all configured clouds, including those of other owners. "
+        "Only this command deletes volumes; `stop` and `gc` keep them."
     )
     example = "elasticluster volumes --remove results"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("--remove", metavar="VOLUME", help="Remove this volume, with all that is on it.")
+        action = parser.add_mutually_exclusive_group()
+        action.add_argument(
+            "--remove", metavar="VOLUME", help="Delete a volume (name or ID) and all its data."
+        )
+        action.add_argument("--adopt", metavar="VOLUME", help="Take ownership of a volume (name or ID).")
+        parser.add_argument(
+            "--for",
+            dest="for_cluster",
+            metavar="CLUSTER",
+            help="With --adopt: transfer the volume to this cluster's owner, such as an imported cluster's.",
+        )
         add_cloud_option(parser)
         parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
         parser.add_argument("--json", action="store_true", help="Print JSON.")
@@ -30,28 +41,52 @@ class Volumes(Command):
     def execute(self) -> int:
         from elasticluster import volumes
 
+        if self.params.for_cluster and not self.params.adopt:
+            raise UsageError("`--for` requires `--adopt VOLUME`.")
         survey = volumes.survey(self.creator, self.params.cloud)
         for cloud, error in survey.silent.items():
-            say(f"WARNING: Cloud '{cloud}' could not be asked: {error}")
+            say(f"WARNING: Could not query cloud '{cloud}': {error}")
+        entries = [(found, found in survey.found) for found in (*survey.found, *survey.foreign)]
         if self.params.remove:
             found = volumes.named(survey, self.params.remove)
             self.confirm(f"Do you want to remove volume {found.volume.name} with all data on it?")
             found.provider.remove_volume(found.volume)
             print(f"Volume `{found.volume.name}` was removed.", flush=True)
+        elif self.params.adopt:
+            self._adopt(survey)
         elif self.params.json:
-            print_json([_data(found) for found in survey.found])
+            print_json([_to_json(found, ours=ours) for found, ours in entries])
         else:
-            print("\n".join(map(_line, survey.found)) or "No volumes found.")
+            print("\n".join(_format_line(found, ours=ours) for found, ours in entries) or "No volumes found.")
         return CloudProviderError.exit_code if survey.silent else 0
 
+    def _adopt(self, survey: Survey) -> None:
+        from elasticluster.volumes import find_adoptable
 
-def _line(found: Found) -> str:
-    size = f", {found.volume.size} GB" if found.volume.size else ""
-    user = f", in use by cluster {found.cluster}" if found.cluster else ""
-    return f"{found.volume.name}: on {found.cloud}{size}{user}"
+        repository, cluster = self.creator.create_repository(), self.params.for_cluster
+        owner = (cluster and repository.get(cluster).record.owner) or repository.owner
+        found = find_adoptable(survey, self.params.adopt, owner)
+        name, previous = printable(found.volume.name), printable(found.volume.owner)
+        if found.volume.owner != owner:
+            self.confirm(f"Do you want to take volume {name} from {previous}, who can then no longer use it?")
+            repository.pin_owner(owner)
+            found.provider.adopt_volume(found.volume, owner)
+        print(f"Volume `{name}` belongs to {printable(owner)}.", flush=True)
 
 
-def _data(found: Found) -> dict[str, Any]:
+def _format_line(found: Found, *, ours: bool) -> str:
+    volume = found.volume
+    parts = [
+        f"{volume.name}: on {found.cloud}",
+        f"{volume.size} GB" if volume.size else "",
+        f"in use by cluster {found.cluster}" if found.cluster else "",
+        "" if volume.status == "ready" else f"status {volume.status}",
+        "" if ours else f"owned by {volume.owner} (ID {volume.id})",
+    ]
+    return printable(", ".join(filter(None, parts)))
+
+
+def _to_json(found: Found, *, ours: bool) -> dict[str, Any]:
     volume = found.volume
     return {
         "name": volume.name,
@@ -60,4 +95,7 @@ def _data(found: Found) -> dict[str, Any]:
         "size": volume.size or None,
         "zone": volume.zone or None,
         "cluster": found.cluster or None,
+        "status": str(volume.status),
+        "owner": volume.owner,
+        "ours": ours,
     }

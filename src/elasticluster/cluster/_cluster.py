@@ -603,6 +603,8 @@ class Cluster(ClusterView):
             self._refuse_if_changed(self._load())
             if not self._base.owner:
                 self._base = replace(self._base, owner=self.repository.owner)
+            if self._base.extra.get("volumes"):
+                self.repository.pin_owner(self._base.owner)
             try:
                 yield
             except BaseException:

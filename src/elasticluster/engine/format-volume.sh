@@ -1,12 +1,15 @@
 #!/bin/sh
-# Makes a file system on a volume that is empty, and touches no other.
+# Inspects a volume, or creates its file system. Every step rejects a disk with a foreign signature.
 #
-# usage: format-volume UUID GIGABYTES blank|formatting DEVICE...
+# usage: format-volume UUID GIGABYTES STEP DEVICE...
 #
-# `formatting` says that we may have begun before: then what is there is what a killed mkfs has left.
+#   check-zeros       write nothing; also reject data that has no signature
+#   check-signatures  write nothing
+#   format            run mkfs, overwriting the remains of an interrupted one
+#
 # Runs as root, on any Linux with util-linux, diffutils and e2fsprogs.
 set -eu
-uuid=$1 gigabytes=$2 state=$3
+uuid=$1 gigabytes=$2 step=$3
 shift 3
 
 refuse() {
@@ -42,9 +45,10 @@ if [ "$same" = 0 ]; then
 fi
 case $same in
 0) ;;
-1) [ "$state" = formatting ] || refuse '' 'there is data on it' ;;
+1) [ "$step" != check-zeros ] || refuse '' 'there is data on it' ;;
 *) refuse '' 'it cannot be read' ;;
 esac
 
+[ "$step" = format ] || exit 0
 mkfs.ext4 -q -U "$uuid" -m 0 "$device" >&2
 [ "$(blkid -p -o value -s UUID "$device")" = "$uuid" ] || refuse '' 'its file system cannot be read back'

@@ -22,6 +22,7 @@ from elasticluster.model import (
     InstanceRequest,
     Json,
     KeyPair,
+    NodeRecord,
     NodeSpec,
     Page,
     PreparedImage,
@@ -212,6 +213,14 @@ class CloudProvider(Protocol):
         """Return all volumes that this program has made, those of other owners too."""
         return []
 
+    def check_volumes(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeRecord) -> None:
+        """Check that volumes can be created and attached, without changing anything.
+
+        Args:
+            wanted: the existing volume for each specification, or None if it has to be created.
+            server: the node to attach them to.
+        """
+
     def ensure_volume(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
         """Attach an owner's volume to a machine, and return it; make it first if there is none of that name.
 
@@ -225,7 +234,15 @@ class CloudProvider(Protocol):
         )
 
     def mark_volume(self, volume: Volume, state: str) -> None:
-        """Write on a volume how far it is formatted: ``formatting`` or ``formatted``."""
+        """Store the value that later listings return as :attr:`Volume.state`."""
+
+    def resize_volume(self, volume: Volume, size: int) -> None:
+        """Request that an attached volume be enlarged to `size` GB."""
+        raise UnsupportedError("This cloud provider cannot enlarge volumes.")
+
+    def adopt_volume(self, volume: Volume, owner: str) -> None:
+        """Transfer a detached volume to another owner."""
+        raise UnsupportedError("This cloud provider cannot transfer volumes.")
 
     def remove_volume(self, volume: Volume) -> None:
         """Remove a volume for good, with what is on it; one that a machine has stays, and is an error."""

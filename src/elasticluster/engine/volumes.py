@@ -1,151 +1,264 @@
-"""Volumes that outlive clusters: checked before machines are made, then attached to one and formatted once.
+"""Persistent volumes: validate them before instances are created, then attach them to one node.
 
-The cloud is their record: what is written on a volume says whose it is and how far it is formatted. None of
-it is a cluster's UUID, so that whatever removes clusters leaves volumes alone.
+The cloud is the only record of a volume. Its tags hold no cluster UUID, so deleting a cluster cannot find it.
 """
 
 from __future__ import annotations
 
 import shlex
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from importlib.resources import files
 
+from elasticluster.engine.events import Warned
+from elasticluster.engine.filesystems import FORMATTED, VolumeServer
 from elasticluster.engine.operation import Context, Operation
-from elasticluster.engine.reach import target_of
-from elasticluster.exceptions import ClusterConflict, ClusterError, ReadinessError, UnsupportedError
+from elasticluster.engine.ports import CloudProvider, SetupJob
+from elasticluster.exceptions import (
+    CloudProviderError,
+    ClusterConflict,
+    ClusterError,
+    ReadinessError,
+    UnsupportedError,
+)
 from elasticluster.model import (
     ClusterRecord,
     InstanceRequest,
     InstanceState,
+    KeyPair,
     NodeRecord,
     Volume,
     VolumeSpec,
+    VolumeStatus,
 )
+from elasticluster.naming import printable
 
 VOLUMES = "volumes"
-"""Names a cluster's volumes in what is further known of it: texts for :meth:`VolumeSpec.parse`."""
+"""Key in a cluster's ``extra``: its volumes, as strings for :meth:`VolumeSpec.parse`."""
 
 VOLUME_ZONE = "volume_zone"
-"""Names the zone of a cluster's volumes in what is further known of a node that is to be made there."""
+"""Key in a requested node's ``extra``: the zone of the cluster's volumes."""
 
-BLANK, FORMATTING, FORMATTED = "blank", "formatting", "formatted"
-
-_FORMAT_SECONDS = 900
-_FLUSH_SECONDS = 60
+_HOME = "/home"
 
 
 def volumes_of(cluster: ClusterRecord) -> list[VolumeSpec]:
-    return [VolumeSpec.parse(str(one)) for one in cluster.extra.get(VOLUMES) or ()]
+    return [VolumeSpec.parse(str(text)) for text in cluster.extra.get(VOLUMES) or ()]
+
+
+def select_volume(volumes: Iterable[Volume], name: str, owner: str) -> Volume | None:
+    """Return an owner's volume; among duplicates, prefer the attached one, then a formatted one."""
+    matches = [volume for volume in volumes if (volume.name, volume.owner) == (name, owner)]
+    return min(
+        matches, key=lambda volume: (not volume.instance, volume.state != FORMATTED, volume.id), default=None
+    )
+
+
+def merge_volumes(
+    cluster: ClusterRecord, wanted: Sequence[VolumeSpec], provider: CloudProvider
+) -> tuple[list[VolumeSpec], list[str]]:
+    """Apply a template's volumes to an existing cluster, as far as that is safe.
+
+    Returns:
+        the volumes to store, and a message for each edit that was not applied.
+    """
+    stored = volumes_of(cluster)
+    instances = {node.instance_id for node in cluster.nodes if node.instance_id}
+    if stored == [*wanted] or not instances:
+        return [*wanted], []
+    attached = [volume for volume in provider.list_volumes() if volume.instance in instances]
+    mounted = {volume.name for volume in attached if volume.state == FORMATTED}
+    edited = {spec.name: spec for spec in wanted}
+    merged: list[VolumeSpec] = []
+    reasons = []
+    for old in (spec for spec in stored if spec.name in mounted or provider.shares_kernel):
+        new = edited.pop(old.name, None)
+        merged.append(replace(new or old, mount=old.mount))
+        if new is None or new.mount != old.mount:
+            reasons.append(f"Volume '{old.name}' stays mounted at {old.mount}.")
+    for new in edited.values():
+        if provider.shares_kernel:
+            reasons.append(f"Volume '{new.name}' cannot be added to existing containers.")
+        elif any(spec.mount == new.mount for spec in merged) or (
+            new.mount == _HOME and all(spec.mount != _HOME for spec in stored)
+        ):
+            reasons.append(f"Volume '{new.name}' cannot be added: {new.mount} is in use.")
+        else:
+            merged.append(new)
+    name, template = shlex.quote(cluster.name), shlex.quote(cluster.template)
+    remedy = (
+        f"To apply the edit, save your files (`elasticluster sftp {name}`), run `elasticluster stop {name}`, "
+        f"which deletes all data that is not on a volume, then `elasticluster start {template} -n {name}`."
+    )
+    return merged, [f"{reason} {remedy}" for reason in reasons]
 
 
 def check_volumes(
     cluster: ClusterRecord, requests: Sequence[InstanceRequest], context: Context
 ) -> list[InstanceRequest]:
-    """Check the volumes that a cluster wants, and return requests for machines where these are.
+    """Validate the cluster's volumes without changing anything; return the requests, placed in their zone.
 
     Raises:
-        ClusterConflict: another cluster has one of them.
-        ClusterError: one is larger than asked for, or they are in several zones.
+        ClusterConflict: a volume is in use or belongs to another owner.
+        ClusterError: the volumes are in several zones.
+        CloudProviderError: the cloud cannot create or attach a volume.
     """
-    wanted = volumes_of(cluster)
-    if not wanted:
+    specs = volumes_of(cluster)
+    if not specs or not cluster.nodes:
         return [*requests]
     if not context.provider.keeps_volumes:
         raise UnsupportedError(
-            "This cloud provider has no volumes.", hint="Remove `volumes` from the template."
+            "This cloud provider does not support volumes.", hint="Remove `volumes` from the template."
         )
-    known = {one.name: one for one in context.provider.list_volumes() if one.owner == cluster.owner}
-    there = [known[spec.name] for spec in wanted if spec.name in known]
-    _check_free(cluster, there, context)
-    for spec in wanted:
-        if spec.name in known and spec.size < known[spec.name].size:
-            raise ClusterError(
-                f"Volume '{spec.name}' has {known[spec.name].size} GB, and {spec.size} GB are asked for.",
-                hint="A volume cannot shrink: write its size, or name another one.",
-            )
-    zones = sorted({volume.zone for volume in there} - {""})
-    if zones[1:]:
-        raise ClusterError(
-            f"The volumes {', '.join(one.name for one in there)} are in different zones: {', '.join(zones)}.",
-            hint="One machine has to have them all: name volumes of one zone.",
-        )
-    return [_in_zone(request, zones[0]) for request in requests] if zones else [*requests]
+    listed = context.provider.list_volumes()
+    wanted = {spec: _find_owned(spec, listed, cluster, context) for spec in specs}
+    existing = [volume for volume in wanted.values() if volume]
+    _check_available(cluster, existing, context)
+    zone = _find_zone(existing)
+    context.provider.check_volumes(wanted, _predict_server(cluster, requests, context))
+    for spec, volume in wanted.items():
+        for message in _describe_mismatches(spec, volume, listed) if volume else ():
+            context.tell(Warned(printable(message)))
+    return [_place_in_zone(request, zone) for request in requests] if zone else [*requests]
 
 
 def attach_volumes(operation: Operation, server: str) -> dict[str, str]:
-    """Give the cluster's volumes to the node that serves them; return the file systems by mount point.
+    """Create, attach, format and enlarge the cluster's volumes; return file system UUIDs by mount point.
 
     Args:
-        server: name of the node that serves ``/home``; empty: there is none, and it is the first one.
-
-    Raises:
-        ElastiClusterError: one cannot be had, or there is something on it that we have not put there.
+        server: the node that serves ``/home``; if empty, the first node.
     """
-    node = _server(operation.cluster, server)
-    found: dict[str, str] = {}
-    if not node:
-        return found
-    for spec in volumes_of(operation.cluster):
-        owner, machine = operation.cluster.owner, node.instance_id or ""
-        volume = operation.context.provider.ensure_volume(spec, owner, machine)
-        if volume.devices:
-            _format(operation, node, volume)
-            found[spec.mount] = volume.uuid
-    return found
+    cluster, provider = operation.cluster, operation.context.provider
+    node, specs = _find_server(cluster, server), volumes_of(cluster)
+    if not (specs and node and node.usable):
+        return {}
+    host = VolumeServer(operation, node)
+    listed = provider.list_volumes()
+    mounts = {}
+    for spec in specs:
+        before = _find_owned(spec, listed, cluster, operation.context)
+        if before is None:
+            operation.note(f"Creating empty volume '{spec.name}' ({spec.size} GB) for {spec.mount}.")
+        volume = provider.ensure_volume(spec, cluster.owner, node.instance_id or "")
+        if not volume.devices:  # the provider has mounted it
+            if spec.mount != _HOME:
+                host.make_writable(spec.mount)
+            continue
+        host.format(volume, just_created=before is None)
+        if spec.size > volume.size:
+            _enlarge(host, volume, spec.size)
+        if spec.mount != _HOME and host.has_local_files(spec.mount):
+            operation.warn(
+                f"Volume '{spec.name}' hides existing files in {spec.mount} on {node.name}. "
+                "They stay on the node's boot disk and are deleted with it."
+            )
+        mounts[spec.mount] = volume.uuid
+    return mounts
 
 
 def flush_volumes(operation: Operation, server: str) -> None:
-    """Let a node write what it has in memory; one that does not answer has its journal."""
-    node = _server(operation.cluster, server)
-    if node and operation.cluster.extra.get(VOLUMES):
-        with suppress(ReadinessError):
-            _run(operation, node, "sync", _FLUSH_SECONDS)
+    """Flush the serving node's write cache, even if its last setup failed."""
+    node = _find_server(operation.cluster, server)
+    if node and node.host_keys and (node.public_ip or node.private_ip) and volumes_of(operation.cluster):
+        VolumeServer(operation, node).sync()
 
 
-def _server(cluster: ClusterRecord, name: str) -> NodeRecord | None:
-    node = cluster.node(name) if name else next(iter(cluster.nodes), None)
-    return node if node and node.usable else None
-
-
-def _check_free(cluster: ClusterRecord, volumes: Sequence[Volume], context: Context) -> None:
-    own = {node.instance_id for node in cluster.nodes}
-    taken = [one for one in volumes if one.instance and one.instance not in own]
-    machines = {one.id: one for one in context.provider.list_instances()} if taken else {}
-    for volume in taken:
-        machine = machines.get(volume.instance)
-        if machine and machine.state is InstanceState.TERMINATED:
-            continue  # it lets go of it in a moment
-        user = f"cluster '{machine.tags.name}'" if machine else f"machine '{volume.instance}'"
-        raise ClusterConflict(
-            f"Volume '{volume.name}' is in use by {user}.", hint="Stop that, or name another volume."
+def _enlarge(host: VolumeServer, volume: Volume, size: int) -> None:
+    """Enlarge a volume. A failure is only a warning, since the volume is still usable."""
+    operation = host.operation
+    operation.note(f"Enlarging volume '{volume.name}' from {volume.size} GB to {size} GB.")
+    try:
+        operation.context.provider.resize_volume(volume, size)
+        host.wait_for_size(volume, size)
+    except (CloudProviderError, ReadinessError) as error:
+        operation.warn(
+            f"Volume '{volume.name}' was not enlarged: {error}\n"
+            f"To retry: elasticluster setup {shlex.quote(operation.cluster.name)}"
         )
 
 
-def _in_zone(request: InstanceRequest, zone: str) -> InstanceRequest:
+def _find_server(cluster: ClusterRecord, name: str) -> NodeRecord | None:
+    return cluster.node(name) if name else next(iter(cluster.nodes), None)
+
+
+def _predict_server(
+    cluster: ClusterRecord, requests: Sequence[InstanceRequest], context: Context
+) -> NodeRecord:
+    """Return the node that will serve the volumes, as it will be once the requests are fulfilled."""
+    no_key = KeyPair(name="", public_path="", private_path="")
+    name = context.setup.home_server(SetupJob(cluster=cluster, key=no_key, known_hosts_path=""))
+    node = cluster.node(name) or cluster.nodes[0]
+    request = next((request for request in requests if node.name in request.names), None)
+    return NodeRecord(name=node.name, spec=request.spec) if request else node
+
+
+def _find_owned(
+    spec: VolumeSpec, listed: Sequence[Volume], cluster: ClusterRecord, context: Context
+) -> Volume | None:
+    """Return the cluster owner's volume, or None if no volume of any owner has that name."""
+    owned = select_volume(listed, spec.name, cluster.owner)
+    foreign = [volume for volume in listed if volume.name == spec.name]
+    if owned or not foreign:
+        return owned
+    owners = ", ".join(f"{volume.owner} (ID {volume.id})" for volume in foreign)
+    command = ["elasticluster", "volumes", "--adopt", foreign[0].id]
+    if cluster.name in context.store.names():  # its owner may differ from the local one
+        command += ["--for", cluster.name]
+    raise ClusterConflict(
+        printable(f"Volume '{spec.name}' already exists and belongs to another owner: {owners}."),
+        hint=f"If it is yours, adopt it: {printable(shlex.join(command))}\n"
+        "Otherwise, choose another name in `volumes`.",
+    )
+
+
+def _check_available(cluster: ClusterRecord, volumes: Sequence[Volume], context: Context) -> None:
+    own = {node.instance_id for node in cluster.nodes if node.instance_id}
+    for volume in (volume for volume in volumes if volume.instance not in own):
+        if volume.instance:
+            _reject_if_in_use(volume, cluster, context)
+        elif volume.status in (VolumeStatus.ERROR, VolumeStatus.RESERVED):
+            raise CloudProviderError(
+                f"Volume '{volume.name}' ({volume.id}) cannot be attached: its status is '{volume.status}'.",
+                hint="Ask the cloud's operator to reset its status, or choose another name in `volumes`.",
+            )
+
+
+def _reject_if_in_use(volume: Volume, cluster: ClusterRecord, context: Context) -> None:
+    instances = {instance.id: instance for instance in context.provider.list_instances()}
+    instance = instances.get(volume.instance)
+    if instance and (instance.state is InstanceState.TERMINATED or instance.tags.uuid == cluster.uuid):
+        return
+    user = f"cluster '{printable(instance.tags.name)}'" if instance else f"instance '{volume.instance}'"
+    raise ClusterConflict(
+        f"Volume '{volume.name}' is in use by {user}.",
+        hint=f"Choose another name in `volumes`, or destroy {user} first, which deletes its other data.",
+    )
+
+
+def _find_zone(volumes: Sequence[Volume]) -> str:
+    zones = sorted({volume.zone for volume in volumes} - {""})
+    if len(zones) > 1:
+        names = ", ".join(volume.name for volume in volumes)
+        raise ClusterError(
+            f"The volumes {names} are in different zones: {', '.join(zones)}.",
+            hint="All volumes are attached to one node: list only volumes from one zone in `volumes`.",
+        )
+    return next(filter(None, (volume.zone or volume.preferred_zone for volume in volumes)), "")
+
+
+def _describe_mismatches(spec: VolumeSpec, volume: Volume, listed: Sequence[Volume]) -> Iterable[str]:
+    remedy = "To change that, add a new volume to `volumes` and copy the files to it."
+    if spec.size < volume.size:
+        yield f"Volume '{spec.name}' keeps its size of {volume.size} GB instead of {spec.size} GB. {remedy}"
+    if spec.type and volume.type and spec.type != volume.type:
+        yield f"Volume '{spec.name}' keeps its type {volume.type} instead of {spec.type}. {remedy}"
+    others = [other.id for other in listed if other.name == spec.name and other.id != volume.id]
+    if others:
+        yield (
+            f"Several volumes are named '{spec.name}'; using {volume.id}, not {', '.join(others)}. "
+            "To list them: elasticluster volumes"
+        )
+
+
+def _place_in_zone(request: InstanceRequest, zone: str) -> InstanceRequest:
     extra = {**request.spec.extra, VOLUME_ZONE: zone}
     return replace(request, spec=replace(request.spec, extra=extra))
-
-
-def _format(operation: Operation, node: NodeRecord, volume: Volume) -> None:
-    """Make a file system on a volume that has none.
-
-    It is marked before and after: only between the two may there be data that nobody misses.
-    """
-    if volume.state == FORMATTED:
-        return
-    if volume.state == BLANK:
-        operation.context.provider.mark_volume(volume, FORMATTING)
-    script = files("elasticluster.engine").joinpath("format-volume.sh").read_text(encoding="utf-8")
-    words = [volume.uuid, str(volume.size), volume.state, *volume.devices]
-    _run(operation, node, shlex.join(["sh", "-c", script, "format-volume", *words]), _FORMAT_SECONDS)
-    operation.context.provider.mark_volume(volume, FORMATTED)
-
-
-def _run(operation: Operation, node: NodeRecord, command: str, seconds: float) -> None:
-    """Run a command on a node as root."""
-    context = operation.context
-    target = target_of(operation.cluster, node, context.store.key_pair(operation.cluster))
-    as_root = command if node.spec.image_user == "root" else f"sudo {command}"
-    context.prober.output(target, as_root, seconds)

@@ -15,6 +15,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from elasticluster.engine.files import write_private
 from elasticluster.exceptions import ClusterNotFound, StateError
 from elasticluster.state.files import ClusterFiles
 
@@ -95,9 +96,33 @@ class AbstractClusterRepository(ABC):
 
     @property
     def owner(self) -> str:
-        """Who makes clusters here: ``user@host`` and a short hash of machine and place of the records."""
-        place = hashlib.sha256(f"{_machine()}{self.place}".encode()).hexdigest()[:8]
-        return f"{_user()}@{socket.gethostname()}/{place}"
+        """Owner of new clusters: ``user@host`` and a hash of the machine ID and the storage location."""
+        if self._owner_file:
+            with suppress(OSError, UnicodeDecodeError):
+                pinned = self._owner_file.read_text(encoding="utf-8").strip()
+                if pinned.endswith(f"/{self._location_hash}"):
+                    return pinned
+        return f"{_user()}@{socket.gethostname()}/{self._location_hash}"
+
+    def pin_owner(self, owner: str) -> None:
+        """Keep using an owner ID after the host or user is renamed, so that its volumes stay ours.
+
+        IDs from another machine or location are ignored: if a copy of the storage directory shared the
+        original's owner, ``gc`` in one would delete the other's clusters.
+        """
+        if self._owner_file and owner.endswith(f"/{self._location_hash}"):
+            with suppress(OSError, StateError):  # a full disk must not prevent `stop`; adoption still works
+                if not self._owner_file.exists():
+                    write_private(self._owner_file, f"{owner}\n".encode())
+
+    @property
+    def _location_hash(self) -> str:
+        return hashlib.sha256(f"{_machine()}{self.place}".encode()).hexdigest()[:8]
+
+    @property
+    def _owner_file(self) -> Path | None:
+        directory = getattr(self, "storage_path", None)
+        return Path(directory, f".owner-{self._location_hash}").expanduser() if directory else None
 
     @property
     def place(self) -> str:

@@ -52,6 +52,7 @@ class Settings:
         boot_seconds: time from the launch of an instance until it runs.
         shutdown_seconds: time that stopping and terminating take.
         consistency_seconds: time until listings show a new instance.
+        volume_seconds: time until a new volume is available.
         capacity: most instances by availability zone.
         vcpu_limit: most virtual processors of all instances.
     """
@@ -61,6 +62,7 @@ class Settings:
     boot_seconds: float = 0
     shutdown_seconds: float = 0
     consistency_seconds: float = 0
+    volume_seconds: float = 0.3
     capacity: Mapping[str, int] = field(default_factory=dict)
     vcpu_limit: int | None = None
 
@@ -94,6 +96,7 @@ class Cloud:
         self.placement_tags: dict[str, dict[str, str]] = {}
         self.placed: dict[str, str] = {}  # instances in placement groups
         self.tokens: dict[str, tuple[Mapping[str, str], Answer]] = {}
+        self.volumes_due: dict[str, float] = {}
         self.consoles: dict[str, str] = {}
         self.console = console
         self._public = ipaddress.ip_network(public)
@@ -121,6 +124,7 @@ class Cloud:
             self.placement_tags,
             self.placed,
             self.tokens,
+            self.volumes_due,
             self.consoles,
             self._changes,
             self._born,

@@ -294,6 +294,33 @@ def delete_security_group(cloud: Cloud, call: Call, done: Done) -> Answer:
     return done(call)
 
 
+def create_volume(cloud: Cloud, call: Call, done: Done) -> Answer:
+    """CreateVolume: a new volume is `creating` for a while (API Reference)."""
+    answer = done(call)
+    if created := re.search(rb"<volumeId>(.*?)</volumeId>", answer.body):
+        cloud.volumes_due[created[1].decode()] = cloud.now() + cloud.settings.volume_seconds
+    return answer
+
+
+def describe_volumes(cloud: Cloud, call: Call, done: Done) -> Answer:
+    answer = done(call)
+    root = ET.fromstring(answer.body)  # noqa: S314 - it is our own server's answer
+    for item in root.iterfind("{*}volumeSet/{*}item"):
+        if cloud.volumes_due.get(item.findtext("{*}volumeId"), 0) > cloud.now():
+            item.find("{*}status").text = "creating"
+    return Answer(answer.status, ET.tostring(root), answer.headers)
+
+
+def attach_volume(cloud: Cloud, call: Call, done: Done) -> Answer:
+    """AttachVolume: only a volume that is `available` (API Reference)."""
+    volume = call.parameters["VolumeId"]
+    if cloud.volumes_due.get(volume, 0) > cloud.now():
+        raise Refusal("IncorrectState", f"{volume} is not 'available'.")
+    if cloud.backend(call.region).volumes[volume].attachment:
+        raise Refusal("VolumeInUse", f"{volume} is already attached to an instance")
+    return done(call)
+
+
 def delete_key_pair(cloud: Cloud, call: Call, done: Done) -> Answer:
     """DeleteKeyPair: by its id, too (API Reference)."""
     names = {one.id: name for name, one in cloud.backend(call.region).key_pairs.items()}
@@ -412,6 +439,9 @@ RULES: Mapping[str, Rule] = {
     "StartInstances": start_instances,
     "DeleteSecurityGroup": delete_security_group,
     "DescribeTags": describe_tags,
+    "CreateVolume": create_volume,
+    "DescribeVolumes": describe_volumes,
+    "AttachVolume": attach_volume,
     "DeleteKeyPair": delete_key_pair,
     "GetConsoleOutput": get_console_output,
     "CreateImage": create_image,

@@ -26,7 +26,13 @@ from tests.clouds.google import schema
 
 PROJECT = "my-project"
 ZONES = ("us-central1-a", "us-central1-b", "europe-west6-a")
-FLAVORS = {"e2-small": (2, 2048), "e2-medium": (2, 4096), "n2-standard-2": (2, 8192)}
+FLAVORS = {
+    "e2-small": (2, 2048),
+    "e2-medium": (2, 4096),
+    "n2-standard-2": (2, 8192),
+    "n4-standard-2": (2, 8192),
+}
+DISK_TYPES = ("pd-standard", "pd-balanced", "pd-ssd", "hyperdisk-balanced")
 IMAGE = "debian-13-trixie-v20261201"
 FAMILY = "debian-13"
 PAGE = 500
@@ -399,6 +405,7 @@ class GoogleServer:
         link = self._link(f"{place}/disks/{body['name']}")
         self.disks[body["name"]] = {
             "labelFingerprint": "AA==",
+            "type": f"{place}/diskTypes/pd-standard",
             **body,
             "zone": self._link(place),
             "selfLink": link,
@@ -410,7 +417,21 @@ class GoogleServer:
             raise RefusalError(404, "notFound", f"The resource 'disks/{given['disk']}' was not found")
         return self.disks[given["disk"]]
 
+    def _on_disk_types_list(self, given: Mapping[str, str], _body: Any) -> Any:
+        return self._page(given, [{"name": name} for name in DISK_TYPES])
+
+    def _on_disks_resize(self, given: Mapping[str, str], body: Any) -> Any:
+        disk = self.disks[given["disk"]]
+        if int(body["sizeGb"]) <= int(disk["sizeGb"]):
+            raise RefusalError(400, "invalid", "The new size must be larger than the current one")
+        disk["sizeGb"] = body["sizeGb"]
+        return self._operation(given, "resize")
+
     def _on_disks_set_labels(self, given: Mapping[str, str], body: Any) -> Any:
+        if not all(
+            re.fullmatch(r"[a-z0-9_-]{0,63}", text) for pair in body["labels"].items() for text in pair
+        ):
+            raise RefusalError(400, "invalid", "Invalid value for field 'labels'")
         self.disks[given["resource"]]["labels"] = body["labels"]
         return self._operation(given, "setLabels")
 
@@ -418,6 +439,8 @@ class GoogleServer:
         instance, disk = self._instance(given), self.disks[body["source"].rpartition("/")[2]]
         if disk.get("users"):
             raise RefusalError(400, "resourceInUseByAnotherResource", f"The disk '{disk['name']}' is in use")
+        if "/n4-" in instance["machineType"] and "/pd-" in disk["type"]:
+            raise RefusalError(400, "badRequest", "The machine type does not support this disk type")
         disk["users"] = [instance["selfLink"]]
         instance["disks"].append({"source": disk["selfLink"], "autoDelete": body["autoDelete"]})
         return self._operation(given, "attachDisk")

@@ -42,7 +42,7 @@ from elasticluster.providers.common.machines import Failures, Machine, Machines
 from elasticluster.providers.common.public_keys import host_keys_of_console
 from elasticluster.providers.common.shared import Shared
 from elasticluster.providers.common.tags import image_tag
-from elasticluster.providers.common.volumes import Volumes
+from elasticluster.providers.common.volumes import STATE, Volumes
 
 R = TypeVar("R")
 
@@ -203,7 +203,11 @@ class CommonCloudProvider(AbstractCloudProvider):
         return self._volumes is not None
 
     def list_volumes(self) -> list[Volume]:
-        return self._volumes.listed() if self._volumes else []
+        return self._volumes.list_all() if self._volumes else []
+
+    def check_volumes(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeRecord) -> None:
+        if self._volumes:
+            self._volumes.check(wanted, server)
 
     def ensure_volume(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
         if not self._volumes:
@@ -212,11 +216,19 @@ class CommonCloudProvider(AbstractCloudProvider):
 
     def mark_volume(self, volume: Volume, state: str) -> None:
         if self._volumes:
-            self._volumes.mark(volume, state)
+            self._volumes.set_tag(volume, STATE, state)
+
+    def resize_volume(self, volume: Volume, size: int) -> None:
+        if self._volumes:
+            self._volumes.resize(volume, size)
+
+    def adopt_volume(self, volume: Volume, owner: str) -> None:
+        if self._volumes:
+            self._volumes.adopt(volume, owner)
 
     def remove_volume(self, volume: Volume) -> None:
         if self._volumes:
-            self._volumes.remove_free(volume)
+            self._volumes.delete(volume)
 
     def release(self, cluster: str) -> None:
         """Remove what the cluster of that UUID has of its own, as soon as no machine uses it any more."""

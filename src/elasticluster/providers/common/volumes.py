@@ -1,32 +1,33 @@
-"""Volumes that outlive clusters: found by what is written on them, made once, and had by one machine."""
+"""Persistent volumes: found by their tags, created once, and attached to one instance at a time."""
 
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
-from elasticluster.engine.volumes import BLANK
+from elasticluster.engine.filesystems import BLANK
+from elasticluster.engine.volumes import select_volume
 from elasticluster.exceptions import CloudProviderError, InstanceError, InstanceNotFoundError
-from elasticluster.model import Volume, VolumeSpec
+from elasticluster.model import NodeRecord, NodeSpec, Volume, VolumeSpec, VolumeStatus
 from elasticluster.naming import new_uuid, object_name
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.machines import Machine, Machines
+from elasticluster.providers.common.ownership import check_owned
 from elasticluster.providers.common.tags import PREFIX
 
 NAME, OWNER, FILE_SYSTEM, STATE = (f"{PREFIX}volume{part}" for part in ("", "-owner", "-uuid", "-state"))
-"""Names of the tags of a volume. None is a tag of a cluster: what removes clusters must not find it."""
+"""Tag keys of a volume. They differ from a cluster's, so that deleting a cluster cannot find a volume."""
 
-_FREE_SECONDS = 600  # to wait until a machine that is being destroyed lets go of a volume
-_ATTACH_SECONDS = 300
+_TIMEOUT = 600  # seconds for a volume to be created, attached, or detached from a terminating instance
 
 
 class Volumes(ABC):
-    """Finds, makes, attaches and removes volumes of a cloud.
+    """The volume operations of one cloud.
 
     Args:
-        lag: seconds for which a listing may lack what there is.
+        lag: eventual-consistency window of listings, in seconds.
     """
 
     def __init__(self, cloud: CloudClient[Any], machines: Machines, lag: float = 0) -> None:
@@ -35,78 +36,111 @@ class Volumes(ABC):
         self._lag = lag
 
     @abstractmethod
-    def listed(self) -> list[Volume]:
-        """Return all volumes that carry :data:`NAME`, without those that are being removed."""
+    def list_all(self) -> list[Volume]:
+        """Return all volumes tagged with :data:`NAME`, except those being deleted."""
 
     @abstractmethod
-    def make(self, spec: VolumeSpec, label: str, written: Mapping[str, str], zone: str) -> None:
-        """Make a volume with some tags, called `label` for people; return when it can be attached."""
+    def validate(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeSpec) -> None:
+        """Check types, sizes and quotas; see :meth:`CloudProvider.check_volumes`."""
+
+    @abstractmethod
+    def create(self, spec: VolumeSpec, tags: Mapping[str, str], machine: Machine) -> None:
+        """Request a volume that can be attached to an instance."""
 
     @abstractmethod
     def attach(self, volume: Volume, machine: Machine) -> None: ...
 
     @abstractmethod
-    def mark(self, volume: Volume, state: str) -> None:
-        """Write :data:`STATE` on a volume."""
+    def set_tag(self, volume: Volume, key: str, value: str) -> None:
+        """Set :data:`STATE` or :data:`OWNER`."""
 
     @abstractmethod
-    def remove(self, volume: Volume) -> None: ...
+    def resize(self, volume: Volume, size: int) -> None: ...
+
+    @abstractmethod
+    def _delete(self, volume: Volume) -> None: ...
+
+    def check(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeRecord) -> None:
+        self.validate(wanted, server.spec)
+        detached = [volume for volume in wanted.values() if volume and volume.zone and not volume.instance]
+        machines = self._machines.look_up([server.instance_id]) if detached and server.instance_id else []
+        for machine in machines:
+            if zone_of(machine) != detached[0].zone:
+                raise CloudProviderError(
+                    f"Volume '{detached[0].name}' is in zone {detached[0].zone}, but node {server.name} is "
+                    f"in {zone_of(machine)}.",
+                    hint="Remove it from `volumes`, and use it with a new cluster instead.",
+                )
 
     def ensure(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
-        """Return an owner's volume, made if need be, as soon as a machine has it."""
+        """Attach an owner's volume to an instance, creating it if necessary."""
         machine = next(iter(self._machines.look_up([instance_id])), None)
         if machine is None:
-            raise InstanceNotFoundError(f"There is no machine '{instance_id}' for volume '{spec.name}'.")
-        # A killed command may have made one a moment ago.
+            raise InstanceNotFoundError(f"Instance '{instance_id}' for volume '{spec.name}' not found.")
+        # An interrupted command may have created it a moment ago.
         if not self._cloud.wait_until(lambda: self._find(spec.name, owner) is not None, self._lag):
-            written = {NAME: spec.name, OWNER: owner, FILE_SYSTEM: new_uuid(), STATE: BLANK}
-            self.make(spec, label_of(spec.name, owner), written, machine.place.partition(" ")[0])
-        volume = self._wait(spec.name, owner, "", instance_id, _FREE_SECONDS)
-        if volume.instance != instance_id:
-            self.attach(volume, machine)
-        return self._wait(spec.name, owner, instance_id, instance_id, _ATTACH_SECONDS)
-
-    def remove_free(self, volume: Volume) -> None:
+            self.create(spec, {NAME: spec.name, OWNER: owner, FILE_SYSTEM: new_uuid(), STATE: BLANK}, machine)
+        volume = self._wait(spec.name, owner, {"", instance_id})
         if volume.instance:
-            raise InstanceError(
-                f"Volume '{volume.name}' is in use by machine '{volume.instance}'.",
-                hint="Stop its cluster first.",
-            )
-        self.remove(volume)
+            return volume
+        self.attach(volume, machine)
+        return self._wait(spec.name, owner, {instance_id})
+
+    def adopt(self, volume: Volume, owner: str) -> None:
+        live = self._reload_detached(volume)
+        if live is None or live.owner != volume.owner:
+            raise CloudProviderError(f"Volume '{volume.name}' was deleted or adopted in the meantime.")
+        self.set_tag(live, OWNER, owner)
+
+    def delete(self, volume: Volume) -> None:
+        if live := self._reload_detached(volume):
+            check_owned("volume", live.name, found=live.owner, expected=volume.owner)
+            self._delete(live)
+
+    def _reload_detached(self, volume: Volume) -> Volume | None:
+        """Return a volume's current state, or None if it is gone; raise if it is in use."""
+        live = next((other for other in self.list_all() if other.id == volume.id), None)
+        if live and (live.instance or live.status is VolumeStatus.RESERVED):
+            raise InstanceError(f"Volume '{live.name}' is in use by instance '{live.instance or 'unknown'}'.")
+        return live
 
     def _find(self, name: str, owner: str) -> Volume | None:
-        """Return an owner's volume; of two, as a lost reply may leave them, always the same one."""
-        found = [one for one in self.listed() if (one.name, one.owner) == (name, owner)]
-        return min(found, key=lambda one: (one.state == BLANK, one.id), default=None)
+        return select_volume(self.list_all(), name, owner)
 
-    def _wait(self, name: str, owner: str, first: str, second: str, seconds: float) -> Volume:
-        """Wait until a volume is had by one of two machines; an empty id stands for none."""
-        found: list[Volume] = []
+    def _wait(self, name: str, owner: str, instances: Collection[str]) -> Volume:
+        """Wait until a volume is ready and attached to one of the instances; an empty ID means detached."""
+        volume: Volume | None = None
 
-        def settled() -> bool:
+        def is_ready() -> bool:
+            nonlocal volume
             volume = self._find(name, owner)
-            found[:] = [volume] if volume else []
-            return bool(volume) and found[0].instance in {first, second}
+            if volume and volume.status is VolumeStatus.ERROR:
+                raise CloudProviderError(
+                    f"Volume '{name}' ({volume.id}) is in an error state.",
+                    hint=f"To delete it with all its data: elasticluster volumes --remove {volume.id}",
+                )
+            return volume is not None and volume.status is VolumeStatus.READY and volume.instance in instances
 
-        if not self._cloud.wait_until(settled, seconds):
-            there = (
-                f"machine '{found[0].instance}' has it" if found and found[0].instance else "it is not there"
-            )
-            raise CloudProviderError(f"Volume '{name}' cannot be used: after {seconds:g} s {there}.")
-        return found[0]
+        if self._cloud.wait_until(is_ready, _TIMEOUT) and volume:
+            return volume
+        state = f"{volume.status}, attached to {volume.instance or 'no instance'}" if volume else "not found"
+        raise CloudProviderError(f"Timed out after {_TIMEOUT} s waiting for volume '{name}' ({state}).")
+
+
+def zone_of(machine: Machine) -> str:
+    return machine.place.partition(" ")[0]
 
 
 def label_of(name: str, owner: str) -> str:
-    """Return a name for people that no other owner's volume has."""
+    """Return a volume's name in the cloud, which is unique per creator."""
     return object_name(f"elasticluster-volume-{name}", str(uuid5(NAMESPACE_URL, owner)))
 
 
-def volume_of(written: Mapping[str, str], **more: Any) -> Volume:
-    """Return the volume with some tags."""
+def volume_of(tags: Mapping[str, str], **fields: Any) -> Volume:
     return Volume(
-        name=written.get(NAME, ""),
-        owner=written.get(OWNER, ""),
-        uuid=written.get(FILE_SYSTEM, ""),
-        state=written.get(STATE, BLANK),
-        **more,
+        name=tags.get(NAME, ""),
+        owner=tags.get(OWNER, ""),
+        uuid=tags.get(FILE_SYSTEM, ""),
+        state=tags.get(STATE, ""),
+        **fields,
     )

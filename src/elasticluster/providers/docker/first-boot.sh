@@ -43,10 +43,12 @@ let_in() {
     [ -e "$home" ] || make_home
     mkdir -m 0700 "$home/.ssh" 2>/dev/null || :
     keys=$home/.ssh/authorized_keys
-    if ! grep -qxFf "$conf/authorized_keys" "$keys" 2>/dev/null; then
+    generated=' elasticluster ' # in the comment of a cluster's key; /home may come from an earlier cluster
+    if ! grep -qxFf "$conf/authorized_keys" "$keys" 2>/dev/null ||
+        grep -vxFf "$conf/authorized_keys" "$keys" | grep -q "$generated"; then
         # Written aside and renamed: other nodes do the same to the same file at the same time.
         cat "$conf/authorized_keys" >"$keys.$instance"
-        grep -vxFf "$conf/authorized_keys" "$keys" >>"$keys.$instance" 2>/dev/null || :
+        grep -vxFf "$conf/authorized_keys" "$keys" 2>/dev/null | grep -v "$generated" >>"$keys.$instance" || :
         chmod 0600 "$keys.$instance"
         chown "$user:" "$keys.$instance"
         mv -f "$keys.$instance" "$keys"

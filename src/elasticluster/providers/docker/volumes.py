@@ -1,66 +1,77 @@
-"""Volumes of the container engine that outlive clusters.
-
-All nodes of a cluster have them from the moment that they are made: a container takes no volume afterwards.
-"""
+"""Persistent Docker volumes, which are mounted on every node when its container is created."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Mapping
 
 from elasticluster.engine.volumes import volumes_of
 from elasticluster.exceptions import CloudProviderError
-from elasticluster.model import ClusterRecord, Volume, VolumeSpec
+from elasticluster.model import ClusterRecord, NodeSpec, Volume, VolumeSpec
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.volumes import FILE_SYSTEM, NAME, OWNER, Volumes, label_of, volume_of
 from elasticluster.providers.docker.client import Engine, unless_missing
+
+_MARKER = "{}-owner"
+"""Name of an empty volume whose label holds an adopted volume's owner, since labels are immutable."""
 
 
 class DockerVolumes(Volumes):
     _cloud: Engine
 
-    def listed(self) -> list[Volume]:
+    def list_all(self) -> list[Volume]:
+        volumes = []
         with self._cloud.use("list volumes") as api:
-            found = api.volumes(filters={"label": NAME})["Volumes"] or []
-            users = {one["Name"]: api.containers(all=True, filters={"volume": one["Name"]}) for one in found}
-        return [_volume(one, users[one["Name"]]) for one in found]
+            listed = api.volumes(filters={"label": OWNER})["Volumes"] or []
+            labels = {entry["Name"]: entry["Labels"] or {} for entry in listed}
+            for name in (name for name in labels if NAME in labels[name]):
+                users = api.containers(all=True, filters={"volume": name})
+                tags = labels[name] | labels.get(_MARKER.format(name), {})
+                volumes.append(volume_of(tags, id=name, instance=users[0]["Id"][:12] if users else ""))
+        return volumes
 
     def prepare(self, cluster: ClusterRecord) -> dict[str, str]:
-        """Make what a cluster's nodes are to have mounted; return the volumes by mount point."""
-        specs = volumes_of(cluster)
-        for spec in specs:
-            label = label_of(spec.name, cluster.owner)
-            self.make(spec, label, {NAME: spec.name, OWNER: cluster.owner, FILE_SYSTEM: ""}, "")
-        return {spec.mount: label_of(spec.name, cluster.owner) for spec in specs}
+        """Create the cluster's missing volumes; return the IDs of all its volumes by mount point."""
+        mounts = {}
+        for spec in volumes_of(cluster):
+            volume = self._find(spec.name, cluster.owner)
+            if volume is None:
+                self.create(spec, {NAME: spec.name, OWNER: cluster.owner, FILE_SYSTEM: ""})
+            mounts[spec.mount] = volume.id if volume else label_of(spec.name, cluster.owner)
+        return mounts
 
     def ensure(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
-        found = self._find(spec.name, owner)
-        with self._cloud.use(f"look at the container '{instance_id}'") as api:
+        volume = self._find(spec.name, owner)
+        with self._cloud.use(f"inspect the container '{instance_id}'") as api:
             mounts = api.inspect_container(instance_id)["Mounts"]
-        if found is None or all(
-            (one.get("Name"), one["Destination"]) != (found.id, spec.mount) for one in mounts
-        ):
+        mounted = {mount["Destination"]: mount.get("Name") for mount in mounts}
+        if volume is None or mounted.get(spec.mount) != volume.id:
             raise CloudProviderError(
-                f"The nodes were made without volume '{spec.name}', and cannot get it any more.",
-                hint="Stop the cluster, and start it again.",
+                f"Volume '{spec.name}' cannot be added to existing containers.",
+                hint="Save your files and recreate the cluster: `stop` deletes all data outside volumes.",
             )
-        return found
+        return volume
 
-    def make(self, spec: VolumeSpec, label: str, written: Mapping[str, str], zone: str) -> None:
-        with self._cloud.use(f"make the volume '{spec.name}'") as api:
-            api.create_volume(label, labels={**written})  # one of that name is left as it is
+    def validate(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeSpec) -> None:
+        """Accept everything: local volumes have no type, size limit or quota."""
+
+    def create(self, spec: VolumeSpec, tags: Mapping[str, str], machine: Machine | None = None) -> None:
+        name = label_of(spec.name, tags[OWNER])
+        with self._cloud.use(f"create the volume '{spec.name}'") as api:
+            api.create_volume(name, labels={**tags})
 
     def attach(self, volume: Volume, machine: Machine) -> None:
-        """Do nothing: it is done as the container is made."""
+        """Do nothing: volumes are mounted when the container is created."""
 
-    def mark(self, volume: Volume, state: str) -> None:
-        """Do nothing: there is nothing to be formatted."""
+    def set_tag(self, volume: Volume, key: str, value: str) -> None:
+        if key == OWNER:  # local volumes are never formatted, so they have no state
+            with self._cloud.use(f"adopt the volume '{volume.name}'") as api:
+                unless_missing(api.remove_volume, _MARKER.format(volume.id))
+                api.create_volume(_MARKER.format(volume.id), labels={OWNER: value})
 
-    def remove(self, volume: Volume) -> None:
-        with self._cloud.use(f"remove the volume '{volume.name}'") as api:
+    def resize(self, volume: Volume, size: int) -> None:
+        """Do nothing: local volumes have no size limit."""
+
+    def _delete(self, volume: Volume) -> None:
+        with self._cloud.use(f"delete the volume '{volume.name}'") as api:
+            unless_missing(api.remove_volume, _MARKER.format(volume.id))
             unless_missing(api.remove_volume, volume.id)
-
-
-def _volume(found: Mapping[str, Any], users: Sequence[Mapping[str, Any]]) -> Volume:
-    instance = str(users[0]["Id"])[:12] if users else ""
-    return volume_of(found["Labels"], id=found["Name"], instance=instance)

@@ -1,63 +1,138 @@
-"""Volumes of EBS."""
+"""EBS volumes."""
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Mapping
 from string import ascii_lowercase
 from typing import Any
 
-from elasticluster.model import Volume, VolumeSpec
+from elasticluster.exceptions import UnsupportedError
+from elasticluster.model import NodeSpec, Volume, VolumeSpec, VolumeStatus
+from elasticluster.providers.common.keys import filled
+from elasticluster.providers.common.lookup import suggestion
 from elasticluster.providers.common.machines import Machine
-from elasticluster.providers.common.volumes import FILE_SYSTEM, NAME, STATE, Volumes, volume_of
+from elasticluster.providers.common.volumes import (
+    FILE_SYSTEM,
+    NAME,
+    OWNER,
+    Volumes,
+    label_of,
+    volume_of,
+    zone_of,
+)
 from elasticluster.providers.ec2_boto import errors
 from elasticluster.providers.ec2_boto.client import Cloud
 from elasticluster.providers.ec2_boto.instances import tagged, texts_of
 
-_TYPE = "gp3"
-_FIRST_DEVICE = ascii_lowercase.index("f")  # EC2 user guide, "Device names for volumes"
+log = logging.getLogger("elasticluster")
+
+_DEFAULT_TYPE = "gp3"
+_SIZE_LIMITS = {  # GiB; EC2 API reference, "CreateVolume"
+    "gp2": (1, 16384),
+    "gp3": (1, 65536),
+    "io1": (4, 16384),
+    "io2": (4, 65536),
+    "sc1": (125, 16384),
+    "st1": (125, 16384),
+    "standard": (1, 1024),
+}
+_MAX_IOPS_PER_GB = {"io1": 50, "io2": 500}  # the types that require `Iops`
+_IOPS = 3000  # the baseline of gp3
+_DEVICE_LETTERS = ascii_lowercase[ascii_lowercase.index("f") :]  # EC2 user guide, "Device names for volumes"
+_STATUSES = {"creating": VolumeStatus.PENDING, "error": VolumeStatus.ERROR}
 
 
 class Ec2Volumes(Volumes):
     _cloud: Cloud
 
-    def listed(self) -> list[Volume]:
-        found = self._cloud.listed("list volumes", "describe_volumes", "Volumes", {"tag-key": [NAME]})
-        return [_volume(one) for one in found if one["State"] not in {"deleting", "deleted"}]
+    def list_all(self) -> list[Volume]:
+        disks = self._describe("tag-key", NAME)
+        return [
+            _volume(disk)
+            for disk in disks
+            if disk["State"] not in {"deleting", "deleted"} and NAME in texts_of(disk)
+        ]
 
-    def make(self, spec: VolumeSpec, label: str, written: Mapping[str, str], zone: str) -> None:
-        tags = {**self._cloud.tags, "Name": label, **written}
-        self._cloud.call(
-            f"make the volume '{spec.name}'",
-            lambda ec2: ec2.create_volume(
-                AvailabilityZone=zone,
-                Size=spec.size,
-                VolumeType=spec.type or _TYPE,  # type: ignore[arg-type]
-                ClientToken=written[FILE_SYSTEM],
-                TagSpecifications=[tagged("volume", tags)],
-            ),
-        )
+    def validate(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeSpec) -> None:
+        for spec, volume in wanted.items():
+            if volume is None:
+                _check_type_and_size(spec)
+            elif server.extra.get("boot_disk_encrypted") and not volume.encrypted:
+                log.warning(
+                    "Volume '%s' is not encrypted. To encrypt its files, copy them to a new volume.",
+                    spec.name,
+                )
+
+    def create(self, spec: VolumeSpec, tags: Mapping[str, str], machine: Machine) -> None:
+        """Create a volume that is encrypted like the instance's boot disk."""
+        disks = self._describe("attachment.instance-id", machine.id)
+        encrypted = [disk for disk in disks if disk.get("Encrypted") and NAME not in texts_of(disk)]
+        all_tags = {**self._cloud.tags, "Name": label_of(spec.name, tags[OWNER]), **tags}
+        request: dict[str, Any] = {
+            "AvailabilityZone": zone_of(machine),
+            "Size": spec.size,
+            "VolumeType": spec.type or _DEFAULT_TYPE,
+            "Iops": min(_IOPS, spec.size * _MAX_IOPS_PER_GB.get(spec.type, 0)),
+            "Encrypted": bool(encrypted),
+            "KmsKeyId": encrypted[0].get("KmsKeyId") if encrypted else None,
+            "ClientToken": tags[FILE_SYSTEM],
+            "TagSpecifications": [tagged("volume", all_tags)],
+        }
+        self._cloud.call(f"create the volume '{spec.name}'", lambda ec2: ec2.create_volume(**filled(request)))
 
     def attach(self, volume: Volume, machine: Machine) -> None:
-        used = sum(one.instance == machine.id for one in self.listed())
-        device = f"/dev/sd{ascii_lowercase[_FIRST_DEVICE + used]}"
+        disks = self._describe("attachment.instance-id", machine.id)
+        used = {attachment["Device"][-1] for disk in disks for attachment in disk["Attachments"]}
+        letter = next((letter for letter in _DEVICE_LETTERS if letter not in used), None)
+        if letter is None:
+            raise UnsupportedError(
+                f"Instance {machine.id} has no free device name for volume '{volume.name}'."
+            )
         self._cloud.call(
             f"attach the volume '{volume.name}'",
-            lambda ec2: ec2.attach_volume(VolumeId=volume.id, InstanceId=machine.id, Device=device),
+            lambda ec2: ec2.attach_volume(
+                VolumeId=volume.id, InstanceId=machine.id, Device=f"/dev/sd{letter}"
+            ),
             repeat=False,
         )
 
-    def mark(self, volume: Volume, state: str) -> None:
-        tags: Any = [{"Key": STATE, "Value": state}]
+    def set_tag(self, volume: Volume, key: str, value: str) -> None:
         self._cloud.call(
-            f"write on the volume '{volume.name}'",
-            lambda ec2: ec2.create_tags(Resources=[volume.id], Tags=tags),
+            f"tag the volume '{volume.name}'",
+            lambda ec2: ec2.create_tags(Resources=[volume.id], Tags=[{"Key": key, "Value": value}]),
         )
 
-    def remove(self, volume: Volume) -> None:
+    def resize(self, volume: Volume, size: int) -> None:
+        self._cloud.call(
+            f"enlarge the volume '{volume.name}'",
+            lambda ec2: ec2.modify_volume(VolumeId=volume.id, Size=size),
+            repeat=False,
+        )
+
+    def _delete(self, volume: Volume) -> None:
         with errors.unless_missing():
             self._cloud.call(
-                f"remove the volume '{volume.name}'", lambda ec2: ec2.delete_volume(VolumeId=volume.id)
+                f"delete the volume '{volume.name}'", lambda ec2: ec2.delete_volume(VolumeId=volume.id)
             )
+
+    def _describe(self, field: str, value: str) -> list[Any]:
+        return self._cloud.listed("list volumes", "describe_volumes", "Volumes", {field: [value]})
+
+
+def _check_type_and_size(spec: VolumeSpec) -> None:
+    disk_type = spec.type or _DEFAULT_TYPE
+    if disk_type not in _SIZE_LIMITS:
+        raise UnsupportedError(
+            f"Unknown type '{disk_type}' for volume '{spec.name}' in `volumes`.",
+            hint=suggestion(disk_type, _SIZE_LIMITS, "volume types"),
+        )
+    minimum, maximum = _SIZE_LIMITS[disk_type]
+    if not minimum <= spec.size <= maximum:
+        raise UnsupportedError(
+            f"Invalid size {spec.size} GB for volume '{spec.name}' in `volumes`.",
+            hint=f"Type {disk_type} requires {minimum} to {maximum} GB.",
+        )
 
 
 def _volume(found: Mapping[str, Any]) -> Volume:
@@ -75,6 +150,9 @@ def _volume(found: Mapping[str, Any]) -> Volume:
         texts_of(found),
         id=found["VolumeId"],
         size=found["Size"],
+        status=_STATUSES.get(found["State"], VolumeStatus.READY),
+        type=found.get("VolumeType", ""),
+        encrypted=found.get("Encrypted", False),
         zone=found["AvailabilityZone"],
         instance=had.get("InstanceId", ""),
         devices=(by_id, device.replace("/sd", "/xvd"), device) if device else (by_id,),

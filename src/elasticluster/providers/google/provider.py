@@ -78,7 +78,7 @@ class GoogleCloudProvider(BatchCloudProvider):
         self._cloud: Cloud = cloud
         self._catalog = Catalog(cloud, section)
         self._things = GoogleShared(cloud)
-        self._volumes = GoogleVolumes(cloud, self._machines)
+        self._volumes = GoogleVolumes(cloud, self._machines, self._catalog)
 
     def account(self) -> str:
         return self._cloud.project

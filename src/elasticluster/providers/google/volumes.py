@@ -4,62 +4,175 @@ from __future__ import annotations
 
 import contextlib
 import json
+import textwrap
+from collections import Counter
 from collections.abc import Mapping
 
-from elasticluster.model import Volume, VolumeSpec
+from elasticluster.exceptions import CredentialsError, UnsupportedError
+from elasticluster.model import NodeSpec, Volume, VolumeSpec, VolumeStatus
 from elasticluster.providers.common.errors import ExistsError
-from elasticluster.providers.common.machines import Machine
-from elasticluster.providers.common.volumes import STATE, Volumes, volume_of
+from elasticluster.providers.common.keys import texts
+from elasticluster.providers.common.lookup import check_quota, suggestion
+from elasticluster.providers.common.machines import Machine, Machines
+from elasticluster.providers.common.volumes import OWNER, STATE, Volumes, label_of, volume_of, zone_of
+from elasticluster.providers.google.catalog import Catalog
 from elasticluster.providers.google.client import Cloud, Thing, path_of
 from elasticluster.providers.google.instances import texts_of
 
+# A disk's description is immutable, so the tags that change are labels.
 _VOLUME = "elasticluster_volume"
-_STATE = "elasticluster_state"  # a label, as a description cannot be changed
+_STATE = "elasticluster_state"
+_OWNER = "elasticluster_owner_"  # numbered parts of the adopting owner, in hexadecimal
+_LABEL_LENGTH = 63
+
+# Machine series by the oldest disk type they support. Unlisted series are assumed to support Hyperdisk.
+_STANDARD_SERIES = {
+    "a2",
+    "c2",
+    "c2d",
+    "custom",
+    "e2",
+    "f1",
+    "g1",
+    "m1",
+    "m2",
+    "n1",
+    "n2",
+    "n2d",
+    "t2a",
+    "t2d",
+}
+_BALANCED_SERIES = {"a3", "c3", "c3d", "g2", "h3", "m3", "z3"}
+_HYPERDISK_SERIES = {"a4", "c4", "c4a", "c4d", "g4", "h4d", "m4", "n4", "n4a", "n4d", "x4"}
+_NO_HYPERDISK_SERIES = {"e2", "f1", "g1", "n1", "t2a"}
+_MIN_HYPERDISK_GB = 4
+_QUOTAS = {"pd-standard": "DISKS_TOTAL_GB", "pd-balanced": "SSD_TOTAL_GB", "pd-ssd": "SSD_TOTAL_GB"}
+_STATUSES = {"READY": VolumeStatus.READY, "FAILED": VolumeStatus.ERROR}
 
 
 class GoogleVolumes(Volumes):
     _cloud: Cloud
 
-    def listed(self) -> list[Volume]:
-        wanted = f"labels.{_VOLUME}:*"
-        return [*map(_volume, self._cloud.listed("list disks", "aggregated/disks", filter=wanted))]
+    def __init__(self, cloud: Cloud, machines: Machines, catalog: Catalog) -> None:
+        super().__init__(cloud, machines)
+        self._catalog = catalog
 
-    def make(self, spec: VolumeSpec, label: str, written: Mapping[str, str], zone: str) -> None:
-        labels = {**self._cloud.labels, _VOLUME: spec.name, _STATE: written[STATE]}
+    def list_all(self) -> list[Volume]:
+        disks = self._cloud.listed("list disks", "aggregated/disks", filter=f"labels.{_VOLUME}:*")
+        return [
+            _volume(disk)
+            for disk in disks
+            if _VOLUME in disk.get("labels", {}) and disk.get("status") != "DELETING"
+        ]
+
+    def validate(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeSpec) -> None:
+        flavors = texts(server.flavor)
+        needed: Counter[str] = Counter()
+        for spec, volume in wanted.items():
+            if volume is None:
+                self._check_type_exists(spec)
+                needed[_QUOTAS.get(spec.type or _choose_type(flavors[0]), "")] += spec.size
+            if not (volume and volume.instance):
+                for flavor in flavors:
+                    _check_compatible(spec.name, volume.type if volume else spec.type, flavor)
+        for quota in self._catalog.region().get("quotas", ()) if needed else ():
+            metric, hint = quota["metric"], "Reduce the sizes in `volumes`, or request a quota increase."
+            check_quota(metric, needed[metric], int(quota["usage"]), int(quota["limit"]), hint)
+
+    def create(self, spec: VolumeSpec, tags: Mapping[str, str], machine: Machine) -> None:
+        zone, _, flavor = machine.place.partition(" ")
+        disk_type = spec.type or _choose_type(flavor)
         disk = {
-            "name": label,
-            "sizeGb": str(spec.size),
-            "labels": labels,
-            "description": json.dumps({**written}),
+            "name": label_of(spec.name, tags[OWNER]),
+            "sizeGb": str(max(spec.size, _MIN_HYPERDISK_GB) if "hyperdisk" in disk_type else spec.size),
+            "type": f"zones/{zone}/diskTypes/{disk_type}",
+            "labels": {**self._cloud.labels, _VOLUME: spec.name, _STATE: tags[STATE]},
+            "description": json.dumps({**tags}),
         }
-        kind = {"type": f"zones/{zone}/diskTypes/{spec.type}"} if spec.type else {}
-        with contextlib.suppress(ExistsError):  # a command that was killed has made it
-            self._cloud.complete(f"make the volume '{spec.name}'", "POST", f"zones/{zone}/disks", disk | kind)
+        with contextlib.suppress(ExistsError):  # created by an interrupted command
+            self._cloud.complete(f"create the volume '{spec.name}'", "POST", f"zones/{zone}/disks", disk)
 
     def attach(self, volume: Volume, machine: Machine) -> None:
-        zone, doing = machine.place.partition(" ")[0], f"attach the volume '{volume.name}'"
+        zone, doing = zone_of(machine), f"attach the volume '{volume.name}'"
         disk = {"source": volume.id, "deviceName": volume.name, "autoDelete": False}
         path = f"zones/{zone}/instances/{machine.id}/attachDisk"
         self._cloud.complete(doing, "POST", path, disk)
 
-    def mark(self, volume: Volume, state: str) -> None:
-        doing = f"write on the volume '{volume.name}'"
-        found = self._cloud.find(doing, volume.id) or {}
-        wanted = {
-            "labels": {**found.get("labels", {}), _STATE: state},
-            "labelFingerprint": found.get("labelFingerprint", ""),
+    def set_tag(self, volume: Volume, key: str, value: str) -> None:
+        action = f"label the volume '{volume.name}'"
+        disk = self._cloud.find(action, volume.id) or {}
+        labels = disk.get("labels", {})
+        body = {
+            "labels": _replace_owner(labels, value) if key == OWNER else {**labels, _STATE: value},
+            "labelFingerprint": disk.get("labelFingerprint", ""),
         }
-        self._cloud.complete(doing, "POST", f"{volume.id}/setLabels", wanted)
+        self._cloud.complete(action, "POST", f"{volume.id}/setLabels", body)
 
-    def remove(self, volume: Volume) -> None:
-        self._cloud.remove(f"remove the volume '{volume.name}'", volume.id)
+    def resize(self, volume: Volume, size: int) -> None:
+        action = f"enlarge the volume '{volume.name}'"
+        self._cloud.complete(action, "POST", f"{volume.id}/resize", {"sizeGb": str(size)})
+
+    def _delete(self, volume: Volume) -> None:
+        self._cloud.remove(f"delete the volume '{volume.name}'", volume.id)
+
+    def _check_type_exists(self, spec: VolumeSpec) -> None:
+        if not spec.type:
+            return
+        zone = self._cloud.zones[0]
+        with contextlib.suppress(CredentialsError):  # the permission to list disk types is optional
+            known = [
+                entry["name"] for entry in self._cloud.listed("list disk types", f"zones/{zone}/diskTypes")
+            ]
+            if spec.type not in known:
+                raise UnsupportedError(
+                    f"Unknown type '{spec.type}' for volume '{spec.name}' in zone {zone}.",
+                    hint=suggestion(spec.type, known, "disk types"),
+                )
+
+
+def _choose_type(flavor: str) -> str:
+    series = flavor.partition("-")[0]
+    if series in _STANDARD_SERIES:
+        return "pd-standard"
+    return "pd-balanced" if series in _BALANCED_SERIES else "hyperdisk-balanced"
+
+
+def _check_compatible(name: str, disk_type: str, flavor: str) -> None:
+    """Reject the combinations that are known to fail; Compute Engine decides on all others."""
+    series = flavor.partition("-")[0]
+    if (
+        (series in _HYPERDISK_SERIES and disk_type.startswith("pd-"))
+        or (series in _BALANCED_SERIES and disk_type == "pd-standard")
+        or (series in _NO_HYPERDISK_SERIES and disk_type.startswith("hyperdisk-"))
+    ):
+        raise UnsupportedError(
+            f"Volume '{name}' of type {disk_type} cannot be attached to flavor {flavor}.",
+            hint=f"Choose another flavor for the node that serves /home, "
+            f"or a new {_choose_type(flavor)} volume.",
+        )
+
+
+def _replace_owner(labels: Mapping[str, str], owner: str) -> dict[str, str]:
+    parts = textwrap.wrap(owner.encode().hex(), _LABEL_LENGTH)
+    others = {key: value for key, value in labels.items() if not key.startswith(_OWNER)}
+    return others | {f"{_OWNER}{index:02}": part for index, part in enumerate(parts)}
+
+
+def _read_owner(labels: Mapping[str, str]) -> str:
+    digits = "".join(labels[key] for key in sorted(labels) if key.startswith(_OWNER))
+    try:
+        return bytes.fromhex(digits).decode()
+    except ValueError:  # edited by hand: matches no owner, but can be adopted
+        return digits
 
 
 def _volume(found: Thing) -> Volume:
-    written = texts_of(found.get("description", ""))
+    tags, labels = texts_of(found.get("description", "")), found["labels"]
     user = next(iter(found.get("users", ())), "")
     return volume_of(
-        {**written, STATE: found["labels"].get(_STATE, "")},
+        {**tags, STATE: labels.get(_STATE, ""), OWNER: _read_owner(labels) or tags.get(OWNER, "")},
+        status=_STATUSES.get(found.get("status", "READY"), VolumeStatus.PENDING),
+        type=str(found.get("type", "")).rpartition("/")[2],
         id=path_of(found),
         size=int(found["sizeGb"]),
         zone=str(found["zone"]).rpartition("/")[2],

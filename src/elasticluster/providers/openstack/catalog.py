@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any
 
+from elasticluster.engine.volumes import VOLUME_ZONE
 from elasticluster.exceptions import (
     CapacityError,
     FlavorError,
@@ -92,9 +93,22 @@ class Catalog:
     def zones(self, spec: NodeSpec) -> Sequence[str]:
         """Return the availability zones that a node may be in, the best first; an empty one: any."""
         wanted = texts(settings(spec, self._section).get("availability_zone"))
-        return [
-            one for one in wanted if self._lookup.once(("zone", one), partial(self._check_zone, one))
-        ] or [""]
+        zones = [
+            zone for zone in wanted if self._lookup.once(("zone", zone), partial(self._check_zone, zone))
+        ]
+        # Only the operator knows whether volumes attach across zones, so try the volumes' zone first.
+        preferred = str(spec.extra.get(VOLUME_ZONE) or "")
+        if preferred and (preferred in zones if zones else self._list_zones().get(preferred)):
+            return [*dict.fromkeys([preferred, *(zones or [""])])]
+        return zones or [""]
+
+    def _list_zones(self) -> dict[str, bool]:
+        """Return whether each zone is available, by name."""
+
+        def fetch(api: Any) -> dict[str, bool]:
+            return {zone.name: zone.state.get("available", True) for zone in api.compute.availability_zones()}
+
+        return self._lookup.once("zones", lambda: self._cloud.call("list availability zones", fetch))
 
     def _find_image(self, wanted: str) -> Any:
         def look(api: Any) -> list[Any]:
@@ -178,9 +192,8 @@ class Catalog:
         return str(found[0].id)
 
     def _check_zone(self, wanted: str) -> bool:
-        zones = self._cloud.call("list availability zones", lambda api: [*api.compute.availability_zones()])
         name = wanted.partition(":")[0]  # operators may name a host after it
-        state = {str(zone.name): zone.state.get("available", True) for zone in zones}
+        state = self._list_zones()
         if name not in state:
             raise CapacityError(
                 f"There is no availability zone '{name}' on this cloud.",

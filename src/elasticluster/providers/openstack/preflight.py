@@ -10,11 +10,12 @@ from typing import Any
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.exceptions import FlavorError, SubnetError, UnsupportedError
 from elasticluster.model import ClusterRecord, InstanceRequest
-from elasticluster.providers.common.lookup import check_quota, check_user_data, choose
+from elasticluster.providers.common.lookup import check_quota, check_user_data
 from elasticluster.providers.openstack.catalog import Catalog
 from elasticluster.providers.openstack.client import VOLUME_TYPE, Cloud
 from elasticluster.providers.openstack.instances import USER_DATA_BYTES, disk_gb
 from elasticluster.providers.openstack.shared import OpenStackShared, is_address, owned_address
+from elasticluster.providers.openstack.volumes import check_new_volumes
 
 _ASK = "ask for the project's limits"
 
@@ -134,30 +135,15 @@ class Preflight:
                 "This cloud has no volumes to boot from.",
                 hint="Choose a flavor with a disk, and leave out `boot_disk_size` and `boot_disk_type`.",
             )
-        known = self.cloud.call("list volume types", lambda api: [*api.block_storage.types()])
-        for wanted in filter(None, (str(one.spec.extra.get("boot_disk_type") or "") for one, _ in volumes)):
-            if not self.cloud.offers(VOLUME_TYPE):
-                raise UnsupportedError(
-                    "This cloud makes boot volumes only of its usual type.",
-                    hint="Leave out `boot_disk_type`.",
-                )
-            missing = f"There is no volume type '{wanted}' on this cloud."
-            choose(wanted, known, "volume types", UnsupportedError, missing)
-        place = f"/os-quota-sets/{self.cloud.project_id()}?usage=True"
-        answer = self.cloud.call("ask for the quotas of volumes", lambda api: api.block_storage.get(place))
-        quotas = answer.json().get("quota_set", {}) if answer.ok else {}
-        needed: Counter[str] = Counter()
-        for request, size in volumes:
-            number = len([name for name in request.names if name not in self.freed])
-            kind = str(request.spec.extra.get("boot_disk_type") or "")
-            for name in ("", f"_{kind}") if kind else ("",):
-                needed.update({f"volumes{name}": number, f"gigabytes{name}": number * size})
-            check_quota("GB of a volume", size, 0, quotas.get("per_volume_gigabytes", {}).get("limit"))
-        for name, number in needed.items():
-            quota = quotas.get(name, {})
-            words = name.replace("gigabytes", "GB of volumes").replace("_", " of type ", 1)
-            taken = int(quota.get("in_use", 0)) + int(quota.get("reserved", 0))
-            check_quota(words, number, taken, quota.get("limit"))
+        new = [
+            (str(request.spec.extra.get("boot_disk_type") or ""), size, len({*request.names} - {*self.freed}))
+            for request, size in volumes
+        ]
+        if any(disk_type for disk_type, _, _ in new) and not self.cloud.offers(VOLUME_TYPE):
+            raise UnsupportedError(
+                "This cloud makes boot volumes only of its usual type.", hint="Leave out `boot_disk_type`."
+            )
+        check_new_volumes(self.cloud, new)
 
     def _warn_of_networks(self, tell: Listener) -> None:
         """Tell of networks that let everybody in, or that most clouds keep for operators."""

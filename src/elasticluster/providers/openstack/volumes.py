@@ -1,49 +1,54 @@
-"""Volumes of Cinder."""
+"""Cinder volumes."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections import Counter
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from elasticluster.exceptions import CloudProviderError
-from elasticluster.model import Volume, VolumeSpec
+from elasticluster.exceptions import UnsupportedError
+from elasticluster.model import NodeSpec, Volume, VolumeSpec, VolumeStatus
+from elasticluster.providers.common.keys import filled
+from elasticluster.providers.common.lookup import check_quota, choose
 from elasticluster.providers.common.machines import Machine
-from elasticluster.providers.common.volumes import NAME, STATE, Volumes, volume_of
+from elasticluster.providers.common.volumes import NAME, OWNER, Volumes, label_of, volume_of
 from elasticluster.providers.openstack.client import Cloud
+from elasticluster.providers.openstack.servers import get_server
 
-_MAKE_SECONDS = 300
-_SERIAL = 20  # characters of a volume's id that a machine sees
+_SERIAL = 20  # length of the volume ID's prefix that an instance sees
+_EXTEND_ATTACHED = "3.42"  # the Cinder microversion that extends attached volumes
+_TRANSITIONS = {"creating", "downloading", "attaching", "detaching"}
 
 
 class CinderVolumes(Volumes):
     _cloud: Cloud
 
-    def listed(self) -> list[Volume]:
-        return [_volume(one) for one in self._all() if one.status != "deleting" and NAME in one.metadata]
+    def list_all(self) -> list[Volume]:
+        listed = self._cloud.call("list volumes", lambda api: [*api.block_storage.volumes(details=True)])
+        disks = [disk for disk in listed if disk.status != "deleting" and NAME in disk.metadata]
+        holders = {}
+        if any(disk.status == "reserved" for disk in disks):  # only Nova lists a shelved server's volumes
+            servers = self._cloud.call("list servers", lambda api: [*api.compute.servers()])
+            holders = {disk["id"]: server.id for server in servers for disk in server.attached_volumes or ()}
+        return [_volume(disk, holders.get(disk.id, "")) for disk in disks]
 
-    def make(self, spec: VolumeSpec, label: str, written: Mapping[str, str], zone: str) -> None:
-        """Make a volume, where Cinder wants it: its zones are its own.
+    def validate(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeSpec) -> None:
+        new = [(spec.type, spec.size, 1) for spec, volume in wanted.items() if volume is None]
+        if new:
+            check_new_volumes(self._cloud, new)
 
-        There is no token that would make the call safe to repeat, so it is made once.
-        """
-        made = self._cloud.call(
-            f"make the volume '{spec.name}'",
+    def create(self, spec: VolumeSpec, tags: Mapping[str, str], machine: Machine) -> None:
+        """Create a volume, in the server's zone if Cinder has a zone of that name."""
+        zone = getattr(get_server(self._cloud, machine.id), "availability_zone", "")
+        available = self._cloud.call("list volume zones", _list_zones)
+        options = filled({"volume_type": spec.type, "availability_zone": zone if zone in available else ""})
+        self._cloud.call(
+            f"create the volume '{spec.name}'",
             lambda api: api.block_storage.create_volume(
-                name=label,
-                size=spec.size,
-                metadata={**written},
-                **({"volume_type": spec.type} if spec.type else {}),
+                name=label_of(spec.name, tags[OWNER]), size=spec.size, metadata={**tags}, **options
             ),
-            repeat=False,
+            repeat=False,  # Cinder has no idempotency token
         )
-
-        def is_made() -> bool:
-            status = next((one.status for one in self._all() if one.id == made.id), "gone")
-            if status.startswith("error") or status == "gone":
-                raise CloudProviderError(f"Cinder could not make the volume '{spec.name}': it is {status}.")
-            return str(status) == "available"
-
-        self._cloud.wait_until(is_made, _MAKE_SECONDS)
 
     def attach(self, volume: Volume, machine: Machine) -> None:
         self._cloud.call(
@@ -52,22 +57,63 @@ class CinderVolumes(Volumes):
             repeat=False,
         )
 
-    def mark(self, volume: Volume, state: str) -> None:
+    def set_tag(self, volume: Volume, key: str, value: str) -> None:
         self._cloud.call(
-            f"write on the volume '{volume.name}'",
-            lambda api: api.block_storage.set_volume_metadata(volume.id, **{STATE: state}),
+            f"tag the volume '{volume.name}'",
+            lambda api: api.block_storage.set_volume_metadata(volume.id, **{key: value}),
         )
 
-    def remove(self, volume: Volume) -> None:
+    def resize(self, volume: Volume, size: int) -> None:
+        from openstack.exceptions import raise_from_response
+
+        def extend(api: Any) -> None:
+            path, body = f"/volumes/{volume.id}/action", {"os-extend": {"new_size": size}}
+            raise_from_response(api.block_storage.post(path, json=body, microversion=_EXTEND_ATTACHED))
+
+        self._cloud.call(f"enlarge the volume '{volume.name}'", extend, repeat=False)
+
+    def _delete(self, volume: Volume) -> None:
         self._cloud.call(
-            f"remove the volume '{volume.name}'", lambda api: api.block_storage.delete_volume(volume.id)
+            f"delete the volume '{volume.name}'", lambda api: api.block_storage.delete_volume(volume.id)
         )
 
-    def _all(self) -> list[Any]:
-        return self._cloud.call("list volumes", lambda api: [*api.block_storage.volumes(details=True)])
+
+def check_new_volumes(cloud: Cloud, volumes: Sequence[tuple[str, int, int]]) -> None:
+    """Check the types and quotas for new volumes, given as (type, size in GB, count)."""
+    known = cloud.call("list volume types", lambda api: [*api.block_storage.types()])
+    path = f"/os-quota-sets/{cloud.project_id()}?usage=True"
+    response = cloud.call("get the volume quotas", lambda api: api.block_storage.get(path))
+    quotas = response.json().get("quota_set", {}) if response.ok else {}
+    hint = "Request fewer or smaller volumes, or a quota increase."
+    needed: Counter[str] = Counter()
+    for disk_type, size, count in volumes:
+        needed.update(volumes=count, gigabytes=count * size)
+        if disk_type:
+            missing = f"There is no volume type '{disk_type}' on this cloud."
+            name = choose(disk_type, known, "volume types", UnsupportedError, missing).name
+            needed.update({f"volumes_{name}": count, f"gigabytes_{name}": count * size})
+        check_quota("GB of a volume", size, 0, quotas.get("per_volume_gigabytes", {}).get("limit"), hint)
+    for name, amount in needed.items():
+        quota = quotas.get(name, {})
+        label = name.replace("gigabytes", "GB of volumes").replace("_", " of type ", 1)
+        used = int(quota.get("in_use", 0)) + int(quota.get("reserved", 0))
+        check_quota(label, amount, used, quota.get("limit"), hint)
 
 
-def _volume(found: Any) -> Volume:
+def _list_zones(api: Any) -> set[str]:
+    return {zone.name for zone in api.block_storage.availability_zones() if zone.state["available"]}
+
+
+def _translate_status(disk: Any) -> VolumeStatus:
+    if disk.status == "reserved":
+        return VolumeStatus.RESERVED
+    # An attached volume stays usable during a backup, or after a failed extension.
+    if disk.status == "available" or (disk.attachments and disk.status not in {"error", *_TRANSITIONS}):
+        return VolumeStatus.READY
+    return VolumeStatus.ERROR if disk.status.startswith("error") else VolumeStatus.PENDING
+
+
+def _volume(found: Any, reserved_for: str) -> Volume:
     """Return a volume as Cinder describes it; which path it has depends on the hypervisor's disks."""
     had: Mapping[str, Any] = next(iter(found.attachments or ()), {})
     short = str(found.id)[:_SERIAL]
@@ -77,6 +123,10 @@ def _volume(found: Any) -> Volume:
         found.metadata,
         id=str(found.id),
         size=found.size,
-        instance=str(had.get("server_id", "")),
+        instance=str(had.get("server_id") or reserved_for),
+        status=_translate_status(found),
+        type=found.volume_type or "",
+        encrypted=bool(found.is_encrypted),
+        preferred_zone=found.availability_zone or "",
         devices=tuple(f"/dev/disk/by-id/{name}" for name in names),
     )

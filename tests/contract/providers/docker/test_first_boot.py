@@ -87,3 +87,13 @@ def test_home_that_exists_is_left_as_it_is(folder: Path) -> None:
     boot(node)
     assert {path.name for path in node.home.iterdir()} == {"work", ".ssh"}
     assert node.home.stat().st_mode & 0o777 == 0o700
+
+
+@pytest.mark.parametrize("current", ["", KEY])
+def test_keys_of_earlier_clusters_are_dropped(folder, current):
+    node = Node(folder, "i1")
+    keys = node.home / ".ssh/authorized_keys"
+    keys.parent.mkdir(parents=True)
+    keys.write_text(f"{current}ssh-ed25519 OLD elasticluster slurm\nssh-ed25519 MINE me@laptop\n")
+    boot(node)
+    assert keys.read_text() == f"{KEY}ssh-ed25519 MINE me@laptop\n"

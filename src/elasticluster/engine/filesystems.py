@@ -1,0 +1,86 @@
+"""Commands that prepare volumes on the node they are attached to."""
+
+from __future__ import annotations
+
+import shlex
+from contextlib import suppress
+from dataclasses import dataclass
+from importlib.resources import files
+
+from elasticluster.engine.operation import Operation
+from elasticluster.engine.reach import target_of
+from elasticluster.exceptions import ReadinessError
+from elasticluster.model import NodeRecord, Volume
+
+BLANK, VERIFIED, FORMATTED = "blank", "verified", "formatted"
+"""Values of a volume's state tag.
+
+Older volumes may be tagged ``formatting``. That tag was set before the disk was inspected, so it does not
+prove that the disk was empty.
+"""
+
+_FORMAT_TIMEOUT = 900
+_COMMAND_TIMEOUT = 60
+
+
+@dataclass(frozen=True, slots=True)
+class VolumeServer:
+    """The node that a cluster's volumes are attached to."""
+
+    operation: Operation
+    node: NodeRecord
+
+    def format(self, volume: Volume, *, just_created: bool) -> None:
+        """Create the volume's file system, unless it has one.
+
+        The order is check, tag, format: a rejected volume keeps its tag and is rejected again, while the
+        remains of an interrupted ``mkfs`` may be overwritten.
+        """
+        if volume.state == FORMATTED:
+            return
+        provider = self.operation.context.provider
+        if volume.state != VERIFIED:
+            # An unwritten disk may read as random bytes, especially if it is encrypted.
+            is_unwritten = volume.state == BLANK and (just_created or volume.encrypted)
+            self._run_format_step(volume, "check-signatures" if is_unwritten else "check-zeros")
+            provider.mark_volume(volume, VERIFIED)
+        self._run_format_step(volume, "format")
+        provider.mark_volume(volume, FORMATTED)
+
+    def wait_for_size(self, volume: Volume, size: int) -> None:
+        self._run_script("wait-for-size", str(size), *volume.devices)
+
+    def make_writable(self, mount: str) -> None:
+        """Open an untouched directory to all users, like ``/tmp``."""
+        untouched = ["-maxdepth", "0", "-empty", "-user", "root", "-perm", "755"]
+        self._run("find", mount, *untouched, "-exec", "chmod", "1777", "{}", "+")
+
+    def has_local_files(self, mount: str) -> bool:
+        """Return whether mounting a volume on a directory would hide files."""
+        script = 'mountpoint -q "$0" || [ -z "$(ls -A "$0" 2>/dev/null)" ] || echo not-empty'
+        return "not-empty" in self._run("sh", "-c", script, mount).split()
+
+    def sync(self) -> None:
+        with suppress(ReadinessError):  # the file system's journal covers an unreachable node
+            self._run("sync")
+
+    def _run_format_step(self, volume: Volume, step: str) -> None:
+        try:
+            self._run_script("format-volume", volume.uuid, str(volume.size), step, *volume.devices)
+        except ReadinessError as error:
+            raise ReadinessError(
+                f"Volume '{volume.name}' was not formatted: {error.message}",
+                hint=f"Inspect the disk on {self.node.name}, or rename the volume in `volumes` to get a new "
+                "one. Then run the command again.",
+            ) from error
+
+    def _run_script(self, name: str, *arguments: str) -> None:
+        script = files("elasticluster.engine").joinpath(f"{name}.sh").read_text(encoding="utf-8")
+        self._run("sh", "-c", script, name, *arguments, timeout=_FORMAT_TIMEOUT)
+
+    def _run(self, *command: str, timeout: float = _COMMAND_TIMEOUT) -> str:
+        """Run a command as root and return its output."""
+        cluster, context = self.operation.cluster, self.operation.context
+        target = target_of(cluster, self.node, context.store.key_pair(cluster))
+        sudo = [] if self.node.spec.image_user == "root" else ["sudo"]
+        return context.prober.output(target, shlex.join([*sudo, *command]), timeout)
