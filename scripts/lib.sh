@@ -8,6 +8,7 @@ set -euo pipefail
 
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 VENV="$ROOT/.venv"
+LOCK="$ROOT/requirements-dev.txt"
 ENGINE_PID="" # of a Docker engine that we started
 ENGINE_LOG=""
 APT_LISTS="" # not empty once they have been fetched here
@@ -50,7 +51,7 @@ apt_install_idle() { # apt_install_idle SERVICE PACKAGE...: without its service,
     printf '#!/bin/sh\nif kill -0 %s 2>/dev/null; then exit 101; fi\n' "$BASHPID" >"$policy"
     chmod 0755 "$policy"
     ln "$policy" "$POLICY" 2>/dev/null || true # one that is there is somebody's own and stays
-    apt_install "${@:2}"
+    apt_install "${@:2}" || exit
     update-rc.d "$1" disable >/dev/null 2>&1 || true
     systemctl --quiet disable "$1.socket" >/dev/null 2>&1 || true
   )
@@ -91,14 +92,15 @@ build_venv() { # build_venv STAMP
   say "Making the virtual environment .venv (once)"
   rm -rf "$VENV"
   quietly "$python" -m venv "$VENV"
-  quietly "$VENV/bin/python" -m pip install uv # which needs a fraction of pip's time
-  quietly "$VENV/bin/uv" pip install --python "$VENV" --editable "$ROOT" --group "$ROOT/pyproject.toml:dev" 'pip>=25.1'
+  quietly "$VENV/bin/python" -m pip install --constraint "$LOCK" uv # which needs a fraction of pip's time
+  # uv splits the paths of requirement files at spaces.
+  (cd "$ROOT" && quietly "$VENV/bin/uv" pip install --python "$VENV" --editable . --requirement "${LOCK##*/}")
   printf '%s\n' "$1" >"$VENV/stamp"
 }
 
 use_venv() { # make .venv if it is not there or out of date, and put it first on PATH
   local stamp
-  stamp="$ROOT $(cksum <"$ROOT/pyproject.toml") ${PYTHON:-}"
+  stamp="$ROOT $(cat "$ROOT/pyproject.toml" "$LOCK" | cksum) ${PYTHON:-}"
   (
     # Two scripts may come here at once; without flock(1), as on macOS, run one at a time.
     if command -v flock >/dev/null; then flock 9; fi
@@ -109,112 +111,71 @@ use_venv() { # make .venv if it is not there or out of date, and put it first on
   unset PYTHONHOME PYTHONPATH PYTHONDONTWRITEBYTECODE
 }
 
+# ---------------------------------------------------------------------------------- Prerequisites
+
+has_program() { command -v "$1" >/dev/null || [ -x "/usr/sbin/$1" ] || [ -x "/usr/local/sbin/$1" ]; }
+
+install_program() { # install_program PROGRAM PACKAGE...: fails if it is missing and cannot be installed
+  has_program "$1" || { may_install && apt_install "${@:2}"; }
+}
+
+install_server() { # install_server PROGRAM SERVICE PACKAGE: the same, leaving the service disabled
+  has_program "$1" || { may_install && apt_install_idle "${@:2}"; }
+}
+
+use_ssh() {
+  install_program sftp openssh-client || missing "OpenSSH's ssh and sftp" "Install your system's OpenSSH client."
+}
+
+provide() { # provide NAME: try to install a prerequisite listed in tests/harness/prerequisites.py
+  case $1 in
+  docker) provide_engine && install_program docker docker-cli ;;
+  sshd) install_server sshd ssh openssh-server ;;
+  postgres) has_program initdb || install_server pg_ctlcluster postgresql postgresql ;;
+  zsh | fish | faketime) install_program "$1" "$1" ;;
+  browser) install_program chromedriver chromium chromium-driver ;;
+  maven) install_program mvn maven default-jre-headless ;;
+  iproute) install_program ip iproute2 && install_program nsenter util-linux ;;
+  qemu)
+    install_program qemu-system-x86_64 qemu-system-x86 && install_program qemu-img qemu-utils &&
+      install_program genisoimage genisoimage
+    ;;
+  linux | root | loop) ;; # nothing to install
+  *) say "No installer for the prerequisite '$1'." && return 2 ;;
+  esac
+}
+
+install_actionlint() { # into .cache, with whichever installer is available; Debian has no package
+  local prefix="$ROOT/.cache/actionlint" version=1.7.12
+  if has_program actionlint || [ -x "$prefix/bin/actionlint" ]; then return; fi
+  has_program micromamba && quietly micromamba create -y -p "$prefix" -c conda-forge "actionlint=$version" && return
+  has_program go && GOBIN="$prefix/bin" quietly go install "github.com/rhysd/actionlint/cmd/actionlint@v$version"
+}
+
 # ------------------------------------------------------------------------------- Container engine
 
 engine_answers() {
-  python -c 'import docker; docker.from_env(timeout=5).ping()' 2>/dev/null
+  python -c 'import docker; docker.from_env(timeout=30).ping()' 2>/dev/null
 }
 
-use_tools() { # OpenSSH, and what builds the base image where no image registry answers
-  local packages=()
-  command -v ssh >/dev/null && command -v sftp >/dev/null || packages+=(openssh-client)
-  if may_install; then
-    command -v mmdebstrap >/dev/null || packages+=(mmdebstrap)
-    [ -e /usr/share/keyrings/debian-archive-keyring.gpg ] || packages+=(debian-archive-keyring)
+provide_engine() { # succeeds if a Docker engine is usable; root installs and starts one if necessary
+  if ! engine_answers; then
+    if [ -n "${DOCKER_HOST:-}" ] || [ "$(id -u)" != 0 ]; then return 1; fi
+    has_program dockerd || { may_install && install_engine; } || return
+    engine_answers || start_engine || return # the package may have started it
   fi
-  [ "${#packages[@]}" = 0 ] && return
-  may_install || missing "OpenSSH's ssh and sftp" "Install your system's OpenSSH client."
-  apt_install "${packages[@]}"
+  if may_install; then # to build the base image when no image registry is reachable
+    install_program mmdebstrap mmdebstrap
+    [ -e /usr/share/keyrings/debian-archive-keyring.gpg ] || apt_install debian-archive-keyring
+  fi
+  raise_inotify_limit
 }
 
-use_sshd() { # OpenSSH's server, which tests run on loopback under a port of their own
-  local PATH="$PATH:/usr/sbin:/usr/local/sbin"
-  command -v sshd >/dev/null && return
-  may_install || missing "OpenSSH's server, which the tests run on loopback" \
-    "Install your system's OpenSSH server; it need not be started."
-  apt_install_idle ssh openssh-server
-}
-
-use_trouble() { # what tests make trouble with: another clock, a network of a second engine's own
-  local packages=()
-  command -v faketime >/dev/null || packages+=(faketime)
-  command -v ip >/dev/null || packages+=(iproute2)
-  command -v nsenter >/dev/null || packages+=(util-linux)
-  [ "${#packages[@]}" = 0 ] && return
-  may_install || missing "${packages[*]}, which the tests need" "Install these packages."
-  apt_install "${packages[@]}"
-}
-
-use_machines() { # QEMU and what writes its disks, for virtual machines that need no KVM
-  local packages=()
-  command -v qemu-system-x86_64 >/dev/null || packages+=(qemu-system-x86)
-  command -v qemu-img >/dev/null || packages+=(qemu-utils)
-  command -v genisoimage >/dev/null || packages+=(genisoimage)
-  [ "${#packages[@]}" = 0 ] && return
-  may_install || missing "${packages[*]}, with which tests run virtual machines" "Install these packages."
-  apt_install "${packages[@]}"
-}
-
-use_shells() { # those that completion is tested in
-  local shell packages=()
-  for shell in bash zsh fish; do
-    command -v "$shell" >/dev/null || packages+=("$shell")
-  done
-  [ "${#packages[@]}" = 0 ] && return
-  may_install || missing "${packages[*]}, in which the tests complete commands" "Install these shells."
-  apt_install "${packages[@]}"
-}
-
-use_browser() { # which a test opens notebooks in
-  command -v chromedriver >/dev/null && return
-  may_install && apt_install chromium chromium-driver && return
-  missing "chromedriver, by which a test uses a browser" "Install Chromium and its driver."
-}
-
-use_postgres() { # PostgreSQL's server, which the long matrix runs on a socket of its own
-  local server
-  for server in "$(command -v postgres || true)" /usr/lib/postgresql/*/bin/postgres; do
-    if [ -x "$server" ]; then return; fi
-  done
-  may_install || missing "PostgreSQL's server, which the long matrix needs" \
-    "Install your system's PostgreSQL server; it need not be started."
-  apt_install_idle postgresql postgresql
-}
-
-use_openstack() { # the OpenStack services that tests run, in a virtual environment of their own
-  quietly python "$ROOT/tests/clouds/openstack/environment.py" ||
-    missing "the OpenStack services' packages" "They come from the Python package index; see the error above."
-}
-
-use_maven() { # fetches the classes of Hadoop, of which tests make an archive like that of a release
-  command -v mvn >/dev/null && return
-  may_install || missing "Maven" "Install your system's package 'maven'."
-  apt_install maven default-jre-headless
-}
-
-use_lowest() { # make .cache/lowest, an environment with the lowest versions that pyproject.toml allows
-  local folder="$ROOT/.cache/lowest" stamp
-  stamp=$(cat "$VENV/stamp")
-  [ "$(cat "$folder/stamp" 2>/dev/null)" != "$stamp" ] || return 0
-  rm -rf "$folder"
-  # The second step leaves what is there as it is.
-  quietly python -m venv --without-pip "$folder" &&
-    quietly uv pip install --python "$folder" --resolution lowest-direct --editable "${ROOT}[all]" &&
-    quietly uv pip install --python "$folder" --group "$ROOT/pyproject.toml:lowest" &&
-    printf '%s\n' "$stamp" >"$folder/stamp"
-}
-
-use_engine() { # have a Docker engine answer; start one of our own if root may
-  engine_answers && return
+use_engine() {
+  provide_engine && return
   [ -z "${DOCKER_HOST:-}" ] || missing "a Docker engine at DOCKER_HOST=$DOCKER_HOST" "Start it, or unset DOCKER_HOST."
-  [ "$(id -u)" = 0 ] || missing "a Docker engine that answers to you" \
-    "Start Docker and join the group 'docker', or run this as root on Debian or Ubuntu."
-  if ! command -v dockerd >/dev/null; then
-    may_install || missing "a Docker engine" "Install Docker (https://docs.docker.com/engine/install/)."
-    install_engine
-    engine_answers && return # the package may have started it
-  fi
-  start_engine
+  missing "a usable Docker engine" \
+    "Install and start Docker (https://docs.docker.com/engine/install/), and join the group 'docker'."
 }
 
 install_engine() {
@@ -231,12 +192,15 @@ start_engine() {
   ENGINE_LOG=$(mktemp /tmp/dockerd-XXXXXX.log)
   say "Starting a Docker engine (log: $ENGINE_LOG)"
   # Its own session: Ctrl-C must reach us and not the engine that we still need for cleaning up.
-  setsid dockerd >"$ENGINE_LOG" 2>&1 </dev/null &
+  PATH="$PATH:/usr/sbin:/usr/local/sbin" setsid dockerd >"$ENGINE_LOG" 2>&1 </dev/null &
   ENGINE_PID=$!
   until engine_answers; do
     if ! kill -0 "$ENGINE_PID" 2>/dev/null || [ "$SECONDS" -ge "$deadline" ]; then
       tail -n 5 "$ENGINE_LOG" >&2
-      missing "a Docker engine" "dockerd did not come up within a minute; its log is $ENGINE_LOG"
+      say "dockerd did not start; its log is $ENGINE_LOG"
+      kill "$ENGINE_PID" 2>/dev/null || true
+      ENGINE_PID=""
+      return 1
     fi
     sleep 0.2
   done
@@ -278,9 +242,7 @@ objects_of() { # objects_of CLUSTER OWNER: what carries that UUID, its short for
 }
 
 use_engine_client() { # the docker command, for scripts that talk to the engine in shell
-  command -v docker >/dev/null && return
-  may_install && apt_install docker-cli && return
-  missing "the docker command" "Install your system's Docker client."
+  install_program docker docker-cli || missing "the docker command" "Install your system's Docker client."
 }
 
 raise_inotify_limit() { # systemd in a container needs four or five instances; 128 are too few for thirty nodes
@@ -290,9 +252,8 @@ raise_inotify_limit() { # systemd in a container needs four or five instances; 1
   fi
 }
 
-prepare() { # everything above, in order
+prepare() { # for a local cluster
   use_venv
-  use_tools
+  use_ssh
   use_engine
-  raise_inotify_limit
 }

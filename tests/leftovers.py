@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import contextlib
+import os
+import stat
 import threading
 import time
 from collections.abc import Iterator
@@ -29,9 +31,9 @@ def nothing_left_over(*, pipes: bool = True) -> Iterator[None]:
 
 def _threads_and_files(pipes: bool) -> set[threading.Thread | tuple[str, str]]:  # noqa: FBT001
     found: set[threading.Thread | tuple[str, str]] = set(threading.enumerate())
-    for descriptor in Path("/proc/self/fd").iterdir():
-        with contextlib.suppress(FileNotFoundError):  # the one that lists them
-            target = str(descriptor.readlink())
-            if pipes or not target.startswith("pipe:"):
-                found.add((descriptor.name, target))
+    for descriptor in Path("/dev/fd").iterdir():
+        with contextlib.suppress(OSError):  # the one that lists them
+            status = os.fstat(int(descriptor.name))
+            if pipes or not stat.S_ISFIFO(status.st_mode):
+                found.add((descriptor.name, f"{stat.filemode(status.st_mode)} inode {status.st_ino}"))
     return found

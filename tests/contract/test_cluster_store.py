@@ -422,15 +422,12 @@ def disk(request: pytest.FixtureRequest, tmp_path: Path) -> DiskStore:
 
 def give_away(path: Path) -> str:
     """Let a file belong to another user of this computer; return who that is."""
-    if os.geteuid() == 0:
-        os.chown(path, 65534, -1)
-    else:
-        path.unlink()
-        path.symlink_to("/etc/passwd")
+    os.chown(path, 65534, -1)
     owner = path.stat().st_uid
     return f"user {pwd.getpwuid(owner).pw_name} ({owner})"
 
 
+@pytest.mark.requires("root")
 def test_cluster_of_another_user_is_refused_everywhere(disk: DiskStore) -> None:
     (snapshot,) = (path for path in disk.path.iterdir() if path.stem == "slurm" and path.suffix != ".lock")
     owner = give_away(snapshot)
@@ -453,6 +450,7 @@ def test_cluster_of_another_user_is_refused_everywhere(disk: DiskStore) -> None:
         )
 
 
+@pytest.mark.requires("root")
 def test_journal_and_key_of_another_user_are_refused(disk: DiskStore) -> None:
     disk.journal(CLUSTER.with_nodes(running("compute001")), ["compute001"])
     private = Path(disk.key_pair(CLUSTER).private_path)

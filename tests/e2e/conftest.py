@@ -85,7 +85,7 @@ class User:
 
 @pytest.fixture(scope="session")
 def engine():
-    """Return a client of the container engine; without one these tests fail."""
+    """Return a client of the container engine."""
     client = docker.from_env()
     client.ping()
     yield client

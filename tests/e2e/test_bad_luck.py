@@ -71,12 +71,14 @@ def test_no_permission_on_the_engine(user):
     assert str(path) in refused(user, result)
 
 
-def test_engine_on_another_machine(user):
+def test_engine_on_another_machine(user, closed_port):
+    """Only 127.0.0.1 counts as local, so another loopback address stands in for a remote host."""
     write(user)
-    environment = user.environment() | {"DOCKER_HOST": "tcp://192.0.2.1:2375"}
+    environment = user.environment() | {"DOCKER_HOST": f"tcp://127.0.0.2:{closed_port}"}
     command = [sys.executable, "-m", "elasticluster", "start", "slurm"]
     result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False, timeout=60)
-    assert "192.0.2.1" in refused(user, result)
+    assert "another machine" in result.stderr
+    assert "127.0.0.2" in refused(user, result)
 
 
 @pytest.mark.full  # an engine is asked again for a minute before it is given up
@@ -98,8 +100,8 @@ def test_engine_that_goes_away_in_the_middle(user, residue):
     assert residue(uuid) == []
 
 
-def test_image_that_cannot_be_had(user):
-    write(user, image_id="no-such-image:ever")
+def test_image_that_cannot_be_had(user, closed_port):
+    write(user, image_id=f"127.0.0.1:{closed_port}/no-such-image:ever")
     assert "no-such-image:ever" in refused(user, user.run("start", "slurm"))
 
 

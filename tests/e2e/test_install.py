@@ -11,8 +11,6 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.e2e
-
 ROOT = Path(__file__).parents[2]
 GENERATED = {"__pycache__", ".ansible"}
 
@@ -39,9 +37,10 @@ def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def installed(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The bin folder of a fresh environment, outside the checkout, with the wheel in it."""
     env = tmp_path_factory.mktemp("installed")
-    run(sys.executable, "-m", "venv", env, cwd=env)
+    run(sys.executable, "-m", "venv", "--without-pip", env, cwd=env)
     (wheel,) = built.glob("*.whl")
-    run(env / "bin" / "python", "-m", "pip", "install", "--quiet", wheel, cwd=env)
+    install = (sys.executable, "-m", "uv", "pip", "install", "--constraint=requirements-dev.txt")
+    run(*install, "--python", env, wheel, cwd=ROOT)
     return env / "bin"
 
 
@@ -76,6 +75,7 @@ def test_sdist_holds_what_a_contributor_needs(built: Path) -> None:
         held = {Path(*Path(name).parts[1:]).as_posix() for name in archive.getnames()}
     folders = (".ci", "benchmarks", "docs", "scripts", "src", "tests")
     paths = [path for folder in folders for path in (ROOT / folder).rglob("*") if path.is_file()]
+    paths = [path for path in paths if not path.match("tests-full-*.json")]
     needed = {path.relative_to(ROOT).as_posix() for path in paths if not GENERATED & set(path.parts)}
     files = {
         ".ansible-lint",
@@ -83,7 +83,7 @@ def test_sdist_holds_what_a_contributor_needs(built: Path) -> None:
         "HACKING.md",
         "LICENSE",
         "README.md",
-        "noxfile.py",
+        "requirements-dev.txt",
         "pyproject.toml",
     }
     assert (needed | files) - held == set()
@@ -96,6 +96,7 @@ def test_first_command_finds_its_template(installed: Path, tmp_path: Path) -> No
 
 
 @pytest.mark.full
+@pytest.mark.requires("docker")
 def test_program_installed_for_one_user_finds_its_ansible(for_one_user: Path) -> None:
     """The folder of its commands is not on the PATH."""
     program = for_one_user / ".local/bin/elasticluster"
@@ -115,5 +116,4 @@ def test_installed_playbooks_are_found_and_parse(installed: Path, tmp_path: Path
     playbooks = sorted((package / "playbooks").glob("*.yml"))
     assert len(playbooks) > 0
     check = (installed / "ansible-playbook", "--syntax-check", "--inventory", "localhost,")
-    for playbook in playbooks:
-        run(*check, playbook, cwd=tmp_path, home=tmp_path)
+    run(*check, *playbooks, cwd=tmp_path, home=tmp_path)

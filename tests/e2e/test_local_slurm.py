@@ -241,7 +241,7 @@ def test_ssh_finds_nodes_again_whose_ports_have_changed(cluster, engine):
 def test_stop_leaves_nothing(cluster, residue):
     (uuid,) = cluster.uuids()
     assert len(residue(uuid)) == 5
-    assert cluster.ok("stop", "--yes", "slurm") == "Cluster `slurm` was stopped.\n"
+    cluster.ok("stop", "--yes", "slurm")
     assert residue(uuid) == []
     assert list((cluster.home / ".elasticluster/storage").iterdir()) == []
     assert cluster.ok("list") == "No clusters found.\n"

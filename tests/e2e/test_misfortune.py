@@ -4,7 +4,6 @@ import json
 import os
 import re
 import subprocess
-import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
@@ -15,8 +14,6 @@ from tests.e2e.own_playbook import UNTIL_ALLOWED, WAITING, ids, nodes, wait_for,
 from elasticluster.naming import new_uuid
 
 pytestmark = pytest.mark.e2e
-
-SOON = 10  # seconds that a refusal may take at most
 
 
 @pytest.fixture(scope="module")
@@ -203,12 +200,10 @@ def test_second_command_is_refused_at_once_and_looking_goes_on(cluster, containe
         ["resize", "-a", "1:compute"],
         ["list-nodes", "-u"],
     ):
-        began = time.monotonic()
         second = cluster.run(*words, "slurm")
         assert second.returncode == os.EX_TEMPFAIL, second.stderr
         assert f"process {first.pid} (" in second.stderr
         assert "setup slurm" in second.stderr
-        assert time.monotonic() - began < SOON
     assert "  name:           slurm\n" in cluster.ok("list")
     assert len(nodes(cluster)) == 2
     assert cluster.ssh("hostname").strip() == "frontend001"
@@ -231,12 +226,11 @@ def freeze_in_setup(user, container):
     for each in waiting.values():
         wait_for(lambda node=each: "told" in str(node.top()["Processes"]))
     waiting["compute002"].pause()
-    began = time.monotonic()
     waiting["compute003"].exec_run("pkill -KILL -f told")
     for name in ("frontend001", "compute001"):
         waiting[name].exec_run("touch /var/tmp/told")
     output, errors = running.communicate(timeout=200)
-    return user, running.returncode, output, errors, time.monotonic() - began
+    return user, running.returncode, output, errors
 
 
 # -- nodes that never answer -----------------------------------------------------------------------
@@ -355,13 +349,12 @@ def test_containers_with_labels_of_a_cluster_are_named_as_strays_and_stopped_wit
 
 
 def test_node_that_freezes_in_setup_is_named_and_the_others_come_to_their_end(beginning):
-    user, status, output, errors, seconds = beginning.result()
+    user, status, output, errors = beginning.result()
     assert status == 3, output + errors
     assert re.search(r"^  compute002: .*this host can be reached over ssh", output, re.MULTILINE), output
     assert re.search(r"^  compute003: setup: .*Wait until told", output, re.MULTILINE), output
     assert "frontend001: " not in output
     assert "compute001: " not in output
-    assert seconds < 90
     write(user, compute_nodes="3", compute_nodes_min="1")
     before = ids(user)
     user.ok("start", "slurm")

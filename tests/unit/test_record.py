@@ -1,12 +1,10 @@
-"""The record of a test run: what it holds, and that a run in which no test passed is noticed."""
+"""The record of a test run."""
 
 from __future__ import annotations
 
 import json
 import subprocess
 from pathlib import Path
-
-import pytest
 
 RECORD = Path(__file__).parents[2] / "scripts" / "record"
 
@@ -15,19 +13,10 @@ SKIPPED = '<testcase classname="tests.unit.test_a" name="test_two" time="0.0"><s
 FAILED = '<testcase classname="tests.unit.test_a" name="test_three" time="1.5"><failure/></testcase>'
 
 
-def record(report: Path, *args: str | Path) -> int:
-    return subprocess.run([RECORD, *args, report], check=False).returncode
-
-
 def write_report(folder: Path, *cases: str) -> Path:
     path = folder / "report.xml"
     path.write_text(f"<testsuites><testsuite>{''.join(cases)}</testsuite></testsuites>", encoding="utf-8")
     return path
-
-
-@pytest.mark.parametrize(("cases", "status"), [([PASSED, SKIPPED], 0), ([SKIPPED, FAILED], 1), ([], 1)])
-def test_any_passed_tells_whether_a_test_was_executed(cases: list[str], status: int, tmp_path: Path) -> None:
-    assert record(write_report(tmp_path, *cases), "--any-passed") == status
 
 
 def test_result_has_every_outcome(tmp_path: Path) -> None:

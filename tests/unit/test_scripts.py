@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+import itertools
 import json
 import os
 import subprocess
 import sys
+import tomllib
 from pathlib import Path
 from threading import Timer
 
 import pytest
+from packaging.requirements import Requirement
+from packaging.utils import canonicalize_name
+from tests.harness.prerequisites import PREREQUISITES
 
 ROOT = Path(__file__).parents[2]
 
@@ -53,16 +58,19 @@ def left(policy: Path) -> dict[str, str]:
     return {path.name: path.read_text() for path in policy.parent.iterdir() if path.is_file()}
 
 
+@pytest.mark.requires("linux")
 def test_package_is_installed_without_starting_its_service(policy: Path) -> None:
     assert install_idle(policy) == 0
     assert left(policy) == {"policy-rc.d.said": "101\n", "policy-rc.d.disabled": "ssh disable\n"}
 
 
+@pytest.mark.requires("linux")
 def test_failed_installation_leaves_no_policy_behind(policy: Path) -> None:
     assert install_idle(policy, status=100) == 100
     assert left(policy) == {"policy-rc.d.said": "101\n"}
 
 
+@pytest.mark.requires("linux")
 def test_policy_that_somebody_has_written_stays(policy: Path) -> None:
     own = "#!/bin/sh\nexit 104\n"
     policy.write_text(own)
@@ -108,37 +116,57 @@ def test_benchmark_needs_no_git() -> None:
     assert done.stdout == "unknown\n"
 
 
-def residue(folder: Path, *args: str | Path) -> tuple[int, str]:
-    """List what there is, in a temporary folder of the test and without a container engine."""
-    env = os.environ | {"TMPDIR": str(folder), "DOCKER_HOST": "unix:///nonexistent"}
-    command = [sys.executable, ROOT / "scripts" / "residue", *args]
-    done = subprocess.run(command, env=env, capture_output=True, text=True, timeout=30, check=False)
+def find_residue(directory: Path, timeout: int = 0) -> tuple[int, str]:
+    command = [sys.executable, ROOT / "scripts" / "residue", directory, f"--timeout={timeout}"]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.stderr == ""
     return done.returncode, done.stdout
 
 
-def test_residue_names_what_is_new_since_a_listing_and_ends_with_1(tmp_path: Path) -> None:
-    old, new, before = tmp_path / "ec-old", tmp_path / "ec-abc_efg8", tmp_path / "before"
-    old.mkdir()
-    status, listed = residue(tmp_path)
-    assert status == 0
-    assert f"file {old}\n" in listed
-    before.write_text(listed)
-    new.mkdir()
-    waiting = ["sh", "-c", "read -r line", "worker", f"{new}/x"]
-    with subprocess.Popen(waiting, stdin=subprocess.PIPE) as process:
-        status, listed = residue(tmp_path, "--since", before, "--patience", "0")
-        process.communicate()
+@pytest.mark.requires("linux")
+def test_residue_is_reported_only_for_the_run_that_left_it(tmp_path: Path) -> None:
+    clean, dirty = tmp_path / "run", tmp_path / "run2"
+    clean.mkdir()
+    (dirty / "ec-abc_efg8").mkdir(parents=True)
+    command = ["sh", "-c", "echo; read -r line", "ansible-playbook", "site.yml"]
+    env = os.environ | {"TMPDIR": str(dirty)}
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=env) as process:
+        process.stdout.readline()
+        assert find_residue(clean) == (0, "")
+        status, listed = find_residue(dirty)
     assert status == 1
-    assert f"file {new}\n" in listed
-    assert f"process {process.pid} sh -c read -r line worker" in listed
-    assert str(old) not in listed
+    assert f"{dirty}/ec-abc_efg8" in listed
+    assert f"process {process.pid} " in listed
 
 
-def test_residue_waits_for_what_goes_by_itself(tmp_path: Path) -> None:
-    passing, before = tmp_path / "ec-passing", tmp_path / "before"
-    before.write_text(residue(tmp_path)[1])
-    passing.mkdir()
-    Timer(1, passing.rmdir).start()
-    assert str(passing) not in residue(tmp_path, "--since", before, "--patience", "5")[1]
-    assert not passing.exists()
+def test_residue_waits_for_background_cleanup(tmp_path: Path) -> None:
+    (tmp_path / "ec-passing").mkdir()
+    Timer(0.5, (tmp_path / "ec-passing").rmdir).start()
+    assert find_residue(tmp_path, timeout=120) == (0, "")
+
+
+@pytest.mark.parametrize("name", sorted(PREREQUISITES))
+def test_prerequisite_that_is_present_is_not_installed_again(name: str) -> None:
+    host = "has_program() { :; }; provide_engine() { :; }; apt_install() { exit 99; }"
+    assert shell(f"{host}; provide {name}").returncode == 0
+
+
+def test_engine_that_cannot_start_ends_the_demo_but_not_a_test_run(tmp_path: Path) -> None:
+    host = f"""
+        id() {{ echo 0; }}; has_program() {{ :; }}; mktemp() {{ echo {tmp_path}/log; }}
+        engine_answers() {{ false; }}; setsid() {{ false; }}
+    """
+    assert shell(f"{host} provide docker || echo skipped; stop_engine", DOCKER_HOST="").stdout == "skipped\n"
+    assert shell(f"{host} use_engine", DOCKER_HOST="").returncode == os.EX_UNAVAILABLE
+
+
+def test_lock_file_satisfies_pyproject() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text())
+    lines = (ROOT / "requirements-dev.txt").read_text().splitlines()
+    pins = [Requirement(line) for line in lines if not line.startswith("#")]
+    locked = {pin.name: str(pin.specifier).removeprefix("==") for pin in pins}
+    declared = itertools.chain(project["project"]["dependencies"], *project["dependency-groups"].values())
+    for requirement in (Requirement(entry) for entry in declared if isinstance(entry, str)):
+        version = locked.get(canonicalize_name(requirement.name))
+        assert version, f"{requirement} is not locked: run scripts/lock"
+        assert version in requirement.specifier, "run scripts/lock"

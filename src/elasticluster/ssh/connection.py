@@ -39,7 +39,8 @@ class Connection:
         """End the connection and the proxy command; may be called again."""
         self.socket.close()
         if self.proxy and self.proxy.returncode is None:
-            with contextlib.suppress(ProcessLookupError):
+            # macOS raises PermissionError if the proxy has exited but has not been reaped.
+            with contextlib.suppress(ProcessLookupError, PermissionError):
                 os.killpg(self.proxy.pid, signal.SIGKILL)
             self.proxy.wait()
         if self.proxy_errors:

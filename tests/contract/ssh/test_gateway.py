@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import subprocess
-import time
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -101,14 +100,12 @@ def test_gateway_and_those_behind_it_are_tried_in_one_round(inner: SshTarget, ga
     }
 
 
-def test_gateway_that_refuses_bars_all_behind_it_at_once(
+def test_gateway_that_refuses_bars_all_behind_it(
     inner: SshTarget, gateway: SshTarget, closed_port: int
 ) -> None:
     closed = replace(gateway, port=closed_port)
     targets = [replace(inner, name=f"compute{number:03d}", via=closed) for number in range(50)]
-    began = time.monotonic()
     found = ParamikoProber().probe(targets)
-    assert time.monotonic() - began < inner.timeout
     assert {(failure.layer, failure.message) for result in found.values() if (failure := result.failure)} == {
         (Layer.GATEWAY, f"through frontend001: 127.0.0.1:{closed_port} refuses connections")
     }

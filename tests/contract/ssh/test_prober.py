@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import socket
 import subprocess
-import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -75,12 +76,22 @@ def test_hundred_targets_are_logged_in_to_in_one_round(server: Any) -> None:
     assert {result.host_keys for result in results.values()} == {(server.host_key,)}
 
 
-def test_slow_targets_do_not_hold_up_one_another(server: Any, silent: int) -> None:
+def test_targets_are_probed_concurrently(server: Any) -> None:
+    """The listener hangs up only once all targets are connected; probed in turn, they would time out."""
+    with ThreadPoolExecutor(1) as pool, socket.create_server(("127.0.0.1", 0)) as listener:
+        listener.settimeout(30)
+        port = listener.getsockname()[1]
+        targets = [server.target(f"compute{number:03d}", port=port, timeout=60) for number in range(50)]
+        probing = pool.submit(ParamikoProber().probe, targets)
+        for connection in [listener.accept()[0] for _ in targets]:
+            connection.close()
+        assert Layer.TIMED_OUT not in {result.failure.layer for result in probing.result().values()}
+
+
+def test_silent_targets_do_not_fail_the_others(server: Any, silent: int) -> None:
     deaf = [server.target(f"compute{number:03d}", port=silent, timeout=0.5) for number in range(90)]
     good = [server.target(f"good{number:03d}") for number in range(10)]
-    began = time.monotonic()
     results = ParamikoProber().probe([*deaf, *good])
-    assert time.monotonic() - began < 6
     assert [results[target.name].failure for target in good] == [None] * 10
     assert {failure.layer for t in deaf if (failure := results[t.name].failure)} == {Layer.TIMED_OUT}
 

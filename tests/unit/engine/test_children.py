@@ -4,9 +4,9 @@ import signal
 import subprocess
 import sys
 import time
-from pathlib import Path
 
 import pytest
+from tests.processes import read_state
 
 from elasticluster.engine.children import child
 
@@ -19,8 +19,7 @@ with child(["sh", "-c", "sleep 30 & echo $! $$; wait"]) as process:
 
 
 def alive(pid):
-    status = Path(f"/proc/{pid}/stat")
-    return status.exists() and status.read_text().rsplit(")", 1)[1].split()[0] != "Z"
+    return read_state(pid) != "Z"
 
 
 def wait_until_dead(pid):

@@ -12,7 +12,10 @@ def install(node: Path, name: str, script: str) -> None:
     (node / name).chmod(0o755)
 
 
-def on(node: Path, *command: str, home: str = "/root") -> subprocess.CompletedProcess[str]:
+def on(node: Path, *command: str, home: str = "") -> subprocess.CompletedProcess[str]:
+    if not home:
+        home = str(node / "home")
+        Path(home).mkdir(exist_ok=True)
     environment = os.environ | {"PATH": f"{node}:{os.environ['PATH']}", "HOME": home}
     return subprocess.run(command, cwd=node, env=environment, capture_output=True, text=True, check=False)
 

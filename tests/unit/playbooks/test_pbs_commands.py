@@ -109,10 +109,10 @@ def test_options_have_the_same_meaning(node: Path, line: str, options: str) -> N
         ("-J 1-3 -j oe -o out.txt", "--output=out.txt"),
         (
             "-N 5% -o ${HOME}/$PBS_JOBNAME.out -e ~/$PBS_JOBID_e",
-            "--output=/root/5%%.out --error=/root/%j_e",
+            "--output={node}/home/5%%.out --error={node}/home/%j_e",
         ),
         ("-j oe -o $PBS_O_WORKDIR/$OTHER", "--output={node}/$OTHER"),
-        ("-N sum -k o", "--output=/root/sum.o%j --error=sum.e%j"),
+        ("-N sum -k o", "--output={node}/home/sum.o%j --error=sum.e%j"),
     ],
 )
 def test_output_goes_where_pbs_writes_it(node: Path, line: str, options: str) -> None:
@@ -238,7 +238,7 @@ def test_job_gets_the_variables_that_it_is_given(node: Path) -> None:
         everything = (node / "env").read_text().splitlines()
     finally:
         del os.environ["OWN"]
-    assert {"A=1", "B=x,y", "OWN=mine", "PBS_O_HOME=/root", "OMP_NUM_THREADS=4"} <= {*few}
+    assert {"A=1", "B=x,y", "OWN=mine", f"PBS_O_HOME={node}/home", "OMP_NUM_THREADS=4"} <= {*few}
     assert "OWN=mine" in everything
     qsub(node, "#!/bin/sh\n#PBS -v A=1\n#PBS -v B=2 -l nodes=1:ppn=4\n")
     few = (node / "env").read_text().splitlines()

@@ -184,13 +184,10 @@ def test_tables_of_a_newer_version_are_refused(store: SqlStore, file: Path) -> N
     )
 
 
+@pytest.mark.requires("root")
 def test_database_of_another_user_is_refused(store: SqlStore, file: Path) -> None:
     store.save(CLUSTER)
-    if os.geteuid() == 0:
-        os.chown(file, 65534, -1)
-    else:
-        file.unlink()
-        file.symlink_to("/etc/passwd")
+    os.chown(file, 65534, -1)
     for use in (store.names, lambda: SqlStore(f"sqlite:///{file}").save(CLUSTER)):
         with pytest.raises(StateError, match="belongs to user "):
             use()

@@ -1,0 +1,56 @@
+"""Probes for what tests need from the host. `provide` in scripts/lib.sh installs it under the same names."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import os
+import shutil
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+import docker
+from docker.errors import DockerException
+
+
+def _probe_programs(*names: str) -> Callable[[], bool]:
+    postgres = map(str, Path("/usr/lib/postgresql").glob("*/bin"))
+    path = os.pathsep.join([*os.get_exec_path(), "/usr/sbin", "/usr/local/sbin", *postgres])
+    return lambda: all(shutil.which(name, path=path) for name in names)
+
+
+def _probe_docker() -> bool:
+    try:
+        with contextlib.closing(docker.from_env(timeout=60)) as client:
+            return bool(client.ping() and shutil.which("docker"))
+    except (DockerException, OSError):
+        return False
+
+
+# The probe and the remedy for each prerequisite.
+PREREQUISITES = {
+    "docker": (_probe_docker, "install and start Docker, and join the group 'docker'"),
+    "linux": (lambda: sys.platform == "linux", "run on Linux"),
+    "root": (lambda: os.geteuid() == 0, "run as root"),
+    "loop": (lambda: os.access("/dev/loop-control", os.W_OK), "run with access to /dev/loop-control"),
+    "sshd": (_probe_programs("sshd"), "install the OpenSSH server; it need not be running"),
+    "zsh": (_probe_programs("zsh"), "install zsh"),
+    "fish": (_probe_programs("fish"), "install fish"),
+    "browser": (_probe_programs("chromedriver"), "install Chromium and chromedriver"),
+    "maven": (_probe_programs("mvn"), "install Maven"),
+    "qemu": (
+        _probe_programs("qemu-system-x86_64", "qemu-img", "genisoimage"),
+        "install QEMU and genisoimage",
+    ),
+    "postgres": (_probe_programs("initdb"), "install the PostgreSQL server; it need not be running"),
+    "faketime": (_probe_programs("faketime"), "install faketime"),
+    "iproute": (_probe_programs("ip", "nsenter"), "install iproute2 and util-linux"),
+}
+
+
+@functools.cache
+def explain_missing(name: str) -> str | None:
+    """Return how to get a prerequisite, or None if the host has it."""
+    probe, remedy = PREREQUISITES[name]
+    return None if probe() else f"needs {name}: {remedy}"

@@ -1,0 +1,29 @@
+"""Pytest plugin that reports the time per group and the reasons for skipped tests."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+
+import pytest
+
+
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    groups: defaultdict[str, Counter[str]] = defaultdict(Counter)
+    for outcome, reports in terminalreporter.stats.items():
+        for report in reports:
+            if isinstance(report, pytest.TestReport):
+                group = dict(report.user_properties).get("group", "(crashed)")
+                groups[group].update({outcome: 1, "seconds": report.duration})
+    if groups:
+        terminalreporter.section("time per group, summed over workers")
+    for group, totals in sorted(groups.items(), key=lambda row: -row[1]["seconds"]):
+        counts = [
+            f"{totals[name]} {name}" for name in ("passed", "failed", "error", "skipped") if totals[name]
+        ]
+        terminalreporter.line(f"{group:<12}{totals['seconds']:6.0f} s  ({', '.join(counts)})")
+
+    reasons = Counter(report.longrepr[2] for report in terminalreporter.stats.get("skipped", ()))
+    if reasons:
+        terminalreporter.section("skipped tests")
+    for reason, count in reasons.most_common():
+        terminalreporter.line(f"{count:5}  {reason.removeprefix('Skipped: ')}")
