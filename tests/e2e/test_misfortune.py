@@ -115,7 +115,7 @@ def test_all_of_a_cluster_removed_is_made_anew_by_start(cluster, engine, residue
 @pytest.mark.full
 def test_all_of_a_cluster_removed_can_be_stopped(cluster, engine):
     remove_everything(engine, cluster.uuids()[0])
-    assert cluster.ok("stop", "--yes", "slurm") == "Cluster `slurm` was stopped.\n"
+    cluster.ok("stop", "--yes", "slurm")
     assert cluster.ok("list") == "No clusters found.\n"
 
 

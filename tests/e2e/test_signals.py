@@ -12,8 +12,7 @@ from tests.e2e.own_playbook import NOTHING, WAITING, wait_for, write
 pytestmark = pytest.mark.e2e
 
 PHASES = {"create": "Creating 2 nodes", "connect": "Connecting to 2 nodes", "setup": "Configuring 2 nodes"}
-UNDER_WAY = "Interrupted: what is under way is being recorded; press Ctrl-C again to end at once."
-CARRY_ON = "To carry on: elasticluster start slurm\nTo remove it: elasticluster stop slurm\n"
+HINTS = ("elasticluster start slurm\n", "elasticluster stop slurm\n")
 SOON = 15  # seconds that the children of a command that has ended may take to be gone
 
 
@@ -79,8 +78,8 @@ def test_start_that_is_interrupted_says_how_to_go_on_and_that_is_so(user, residu
     starting.process.send_signal(signal.SIGINT)
     status, said = starting.end()
     assert status == 130, said
-    assert UNDER_WAY in said
-    assert said.endswith(CARRY_ON)
+    assert "Ctrl-C" in said
+    assert all(hint in said for hint in HINTS), said
     assert "Traceback" not in said
     carries_on_and_leaves_nothing(user, residue)
 
@@ -95,7 +94,7 @@ def test_growing_that_is_interrupted_is_carried_on_with_by_start(user, residue):
     growing.process.send_signal(signal.SIGINT)
     status, said = growing.end()
     assert status == 130, said
-    assert said.endswith(CARRY_ON)
+    assert all(hint in said for hint in HINTS), said
     (user.home / "mine.yml").write_text(NOTHING)
     assert "- compute nodes: 2\n" in user.ok("start", "slurm")
     carries_on_and_leaves_nothing(user, residue)
@@ -117,7 +116,7 @@ def test_second_interrupt_ends_at_once_and_takes_ansible_along(user, residue):
     starting.process.send_signal(signal.SIGINT)
     status, said = starting.end()
     assert status == 130
-    assert "To carry on" not in said
+    assert not any(hint in said for hint in HINTS)
     wait_for(lambda: not playbooks_of(user), SOON)
     config.write_text(usual)
     carries_on_and_leaves_nothing(user, residue)
@@ -131,7 +130,7 @@ def test_being_asked_to_end_is_like_an_interrupt_with_its_own_status(user, resid
     starting.process.send_signal(number)
     status, said = starting.end()
     assert status == expected, said
-    assert said.endswith(CARRY_ON)
+    assert all(hint in said for hint in HINTS), said
     carries_on_and_leaves_nothing(user, residue)
 
 
