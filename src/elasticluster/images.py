@@ -40,7 +40,7 @@ def bake(
         ElastiClusterError: it could not be begun, or something concerns all images.
     """
     cluster = _cluster(creator, template)
-    _remove_remains(creator, cluster.name, listener)
+    _remove_remains(creator, template, listener)
     cluster.listener = listener
     return cluster.bake(creator.node_specs(template), force=force)
 
@@ -98,7 +98,8 @@ def _cluster(creator: Creator, template: str) -> Cluster:
     return creator.create_cluster(template, bake_name(template))
 
 
-def _remove_remains(creator: Creator, name: str, listener: Listener) -> None:
+def _remove_remains(creator: Creator, template: str, listener: Listener) -> None:
+    name = bake_name(template)
     try:
         left = creator.load_cluster(name)
     except ClusterNotFound:
@@ -108,6 +109,7 @@ def _remove_remains(creator: Creator, name: str, listener: Listener) -> None:
             f"There is a cluster '{name}', and a bake needs that name while it lasts.",
             hint=f"Stop it first: elasticluster stop {name}",
         )
+    survey(creator, template)  # rejects an invalid template before anything is deleted
     listener(Notice(f"Removing what a bake before this one has left: cluster '{name}'."))
     left.listener = listener
     left.stop()

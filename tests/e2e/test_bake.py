@@ -154,7 +154,7 @@ def test_second_bake_does_nothing(baked):
     again = baked.run("bake", "slurm")
     assert again.returncode == 0
     assert [line.rpartition(", ")[2] for line in again.stdout.splitlines()] == ["up to date"] * 2
-    assert again.stderr == "Nothing was done: the images are up to date.\n"
+    assert all(image in again.stdout for image in baked.images.values())
 
 
 @pytest.mark.parametrize(

@@ -357,3 +357,42 @@ def test_what_a_killed_bake_has_left_is_good_for_nothing_but_to_be_stopped(world
     assert world.store.load("bake-slurm") == left
     assert not world.stop(left)
     assert nothing_is_left(world)
+
+
+def test_every_deleted_image_is_reported(world, baking):
+    old = [baked.image.id for baked in bake_images(baking, world.tools, SPECS)]
+    world.setup.keys = {"frontend": "master 2", "compute": "worker 2"}
+    bake_images(baking, world.tools, SPECS)
+    assert all(any(image in notice.text for notice in world.told(Notice)) for image in old)
+
+
+def test_unexpected_exception_leaves_no_instance(world, baking):
+    world.setup.meanwhile = lambda: 1 / 0
+    with pytest.raises(ZeroDivisionError):
+        bake_images(baking, world.tools, SPECS)
+    assert nothing_is_left(world)
+
+
+def test_volumes_of_the_template_are_ignored(world, baking):
+    baked = bake_images(replace(baking, extra={"volumes": ["results:1:/data"]}), world.tools, SPECS)
+    assert all(result.image for result in baked)
+    assert "volumes" not in world.setup.jobs[0].cluster.extra
+
+
+@pytest.mark.parametrize(
+    ("frontend", "compute", "expected"),
+    [
+        ({"request_floating_ip": True}, {}, {"request_floating_ip": True}),
+        ({"floating_ip": "192.0.2.1"}, {}, {"request_floating_ip": True}),
+        ({"network_ids": "public"}, {"network_ids": "private"}, {"network_ids": "public"}),
+        ({}, {"request_floating_ip": False, "boot_disk_size": 20}, {"boot_disk_size": 20}),
+    ],
+)
+def test_node_baked_without_its_gateway_gets_the_gateways_network(world, baking, frontend, compute, expected):
+    specs = {"frontend": replace(FRONTEND, extra=frontend), "compute": replace(COMPUTE, extra=compute)}
+    baking = replace(baking, nodes=tuple(replace(node, spec=specs[node.kind]) for node in baking.nodes))
+    bake_images(baking, world.tools, specs)
+    assert [node.spec.extra for node in world.setup.jobs[-1].cluster.nodes] == [frontend, compute]
+    world.setup.keys["compute"] = "another worker"
+    bake_images(baking, world.tools, specs)
+    assert [node.spec.extra for node in world.setup.jobs[-1].cluster.nodes] == [expected]

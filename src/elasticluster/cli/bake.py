@@ -66,7 +66,7 @@ class Bake(Command):
             say(f"Nodes without an image are set up from the beginning.\n{self._again}")
             return SetupProviderError.exit_code
         if not any(result.seconds for result in baked):
-            say("Nothing was done: the images are up to date.")
+            say("The images are up to date.")
         return 0
 
     def _list(self) -> int:
@@ -106,7 +106,8 @@ def _described(image: PreparedImage) -> str:
 
 
 def _kinds(kept: Kept) -> str:
-    return ", ".join(kept.kinds) or f"out of date ({kept.image.tags.kind})"
+    state = "out of date" if kept.image.key else "incomplete"
+    return ", ".join(kept.kinds) or f"{state} ({kept.image.tags.kind})"
 
 
 def _data(kept: Kept) -> dict[str, str | int | Sequence[str]]:

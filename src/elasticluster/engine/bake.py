@@ -12,12 +12,14 @@ from dataclasses import dataclass, replace
 from elasticluster.engine.configure import StartOptions, make_setup_job
 from elasticluster.engine.create import tags_of
 from elasticluster.engine.events import Phase
-from elasticluster.engine.images import images_of, key_of
+from elasticluster.engine.images import ImageInspector, find_boot_problem, images_of, key_of, list_all_images
 from elasticluster.engine.operation import BAKE, Context, Operation
 from elasticluster.engine.ports import CloudProvider
+from elasticluster.engine.reach import login_node
 from elasticluster.engine.start import bring_up_nodes
 from elasticluster.engine.stop import stop_cluster
-from elasticluster.exceptions import CloudProviderError, ElastiClusterError, UnsupportedError
+from elasticluster.engine.volumes import VOLUMES
+from elasticluster.exceptions import CloudProviderError, UnsupportedError
 from elasticluster.model import (
     ClusterRecord,
     Failure,
@@ -29,6 +31,7 @@ from elasticluster.model import (
 )
 from elasticluster.naming import NodeNamingPolicy
 
+_NETWORK_KEYS = ("request_floating_ip", "floating_network_id", "network_ids", "subnetwork")
 _NO_BASE = "The cloud cannot tell what the machine was made of."
 _NOT_LISTED = "The image was made, but the cloud does not list it."
 
@@ -93,21 +96,13 @@ def bake_images(
         UnsupportedError: no image can be made.
         ElastiClusterError: nothing could be begun, or something concerns all; no instance is left.
     """
-    if not context.provider.captures_instances:
-        raise UnsupportedError(
-            f"The cloud provider of template '{cluster.template}' cannot make images of machines.",
-            hint="Without images, `start` installs everything itself.",
-        )
-    context.setup.check(cluster)
-    recipes = _recipes(specs, context)
-    if not recipes:
-        raise UnsupportedError(
-            f"Nothing can be prepared for the nodes of template '{cluster.template}'.",
-            hint="Images are made by the shipped playbooks, not where one of your own runs in their place.",
-        )
+    recipes = _plan_recipes(cluster, context, specs)
     began = context.clock.now()
     present = {} if force else _present(cluster, recipes, context)
     missing = [recipe for recipe in recipes if recipe.kinds not in present]
+    if isinstance(context.provider, ImageInspector):
+        for recipe in missing:
+            context.provider.check_capture(recipe.spec)
     operation = _new_run(cluster, context, missing)
     errors = _make(operation, missing) if missing else {}
     seconds = context.clock.now() - began
@@ -132,7 +127,7 @@ def list_baked(cluster: ClusterRecord, context: Context, specs: Mapping[str, Nod
     context.setup.check(cluster)
     present = _present(cluster, _recipes(specs, context), context)
     in_use = {image.id: kinds for kinds, image in present.items()}
-    owned = [image for image in context.provider.list_images() if image.tags.owner == cluster.owner]
+    owned = [image for image in list_all_images(context.provider) if image.tags.owner == cluster.owner]
     return tuple(
         Kept(image=image, kinds=in_use.get(image.id, ()))
         for image in sorted(owned, key=lambda image: (image.tags.kind, image.tags.created))
@@ -141,10 +136,8 @@ def list_baked(cluster: ClusterRecord, context: Context, specs: Mapping[str, Nod
 
 
 def made_for(provider: CloudProvider, owner: str, template: str) -> list[PreparedImage]:
-    if not provider.captures_instances:
-        return []
     wanted = (owner, template)
-    images = [one for one in provider.list_images() if (one.tags.owner, one.tags.template) == wanted]
+    images = [one for one in list_all_images(provider) if (one.tags.owner, one.tags.template) == wanted]
     return sorted(images, key=lambda image: (image.tags.kind, image.tags.created))
 
 
@@ -153,6 +146,23 @@ def delete_images(provider: CloudProvider, owner: str, template: str) -> dict[st
     ids = [image.id for image in made_for(provider, owner, template)]
     errors = provider.remove_images(ids) if ids else {}
     return {image: str(errors.get(image, "")) for image in ids}
+
+
+def _plan_recipes(cluster: ClusterRecord, context: Context, specs: Mapping[str, NodeSpec]) -> list[_Recipe]:
+    """Return the images that a template needs, or reject the template; changes nothing."""
+    if not context.provider.captures_instances:
+        raise UnsupportedError(
+            f"The cloud provider of template '{cluster.template}' cannot make images of machines.",
+            hint="Without images, `start` installs everything itself.",
+        )
+    context.setup.check(cluster)
+    recipes = _recipes(specs, context)
+    if not recipes:
+        raise UnsupportedError(
+            f"Nothing can be prepared for the nodes of template '{cluster.template}'.",
+            hint="Images are made by the shipped playbooks, not where one of your own runs in their place.",
+        )
+    return recipes
 
 
 def _recipes(specs: Mapping[str, NodeSpec], context: Context) -> list[_Recipe]:
@@ -172,15 +182,42 @@ def _present(
     cluster: ClusterRecord, recipes: Sequence[_Recipe], context: Context
 ) -> dict[tuple[str, ...], PreparedImage]:
     images = images_of(cluster.owner, context)
-    found = {recipe.kinds: images.get(recipe.key) for recipe in recipes}
-    return {kinds: image for kinds, image in found.items() if image}
+    found = {}
+    for recipe in recipes:
+        # The image is baked with the first flavor, so baking again would not help a smaller fallback.
+        spec = replace(recipe.spec, flavor=recipe.spec.flavor.partition(",")[0].strip())
+        image = images.get(recipe.key)
+        if image and (
+            image.tags.uuid == cluster.uuid or not find_boot_problem(context.provider, spec, image.id)
+        ):
+            found[recipe.kinds] = image
+    return found
+
+
+def _ensure_gateway(cluster: ClusterRecord, specs: list[NodeSpec]) -> list[NodeSpec]:
+    """Give the first node the network settings of the template's gateway, unless that kind is baked too."""
+    candidates = [node.spec for node in (login_node(cluster), *cluster.nodes) if node]
+    if not specs or not candidates or cluster.login.proxy_command or any(map(_requests_public_ip, specs)):
+        return specs
+    gateway = next(filter(_requests_public_ip, candidates), candidates[0])
+    if any(spec.kind == gateway.kind for spec in specs):
+        return specs
+    extra = {key: value for key, value in specs[0].extra.items() if key not in _NETWORK_KEYS}
+    extra |= {key: value for key, value in gateway.extra.items() if key in _NETWORK_KEYS}
+    if _requests_public_ip(gateway):  # a running cluster may hold its fixed `floating_ip`
+        extra["request_floating_ip"] = True
+    return [replace(specs[0], security_group=gateway.security_group, extra=extra), *specs[1:]]
+
+
+def _requests_public_ip(spec: NodeSpec) -> bool:
+    return bool(spec.extra.get("request_floating_ip") or spec.extra.get("floating_ip"))
 
 
 def _new_run(cluster: ClusterRecord, context: Context, recipes: Sequence[_Recipe]) -> Operation:
     """Return the work on a cluster with a node for each image to be made."""
     naming = NodeNamingPolicy()
     # What a user runs at boot is run again by each node that boots from the image; so it is not run here.
-    specs = [replace(recipe.spec, image_userdata="") for recipe in recipes]
+    specs = _ensure_gateway(cluster, [replace(recipe.spec, image_userdata="") for recipe in recipes])
     nodes = tuple(NodeRecord(name=naming.new(spec.kind).lower(), spec=spec) for spec in specs)
     kinds = tuple(spec.kind for spec in specs)
     record = replace(
@@ -188,7 +225,7 @@ def _new_run(cluster: ClusterRecord, context: Context, recipes: Sequence[_Recipe
         kinds=kinds,
         nodes=nodes,
         min_nodes=dict.fromkeys(kinds, 0),
-        extra={**cluster.extra, BAKE: True},
+        extra={key: value for key, value in cluster.extra.items() if key != VOLUMES} | {BAKE: True},
     )
     operation = Operation(record, context)
     operation.baking = True
@@ -203,7 +240,7 @@ def _make(operation: Operation, recipes: Sequence[_Recipe]) -> dict[str, str]:
         bases = operation.bases
         keys = {one.spec.kind: one.based_on(bases.get(one.spec.kind, "")).key for one in recipes}
         errors = _capture(operation, keys)
-    except ElastiClusterError:
+    except Exception:
         _destroy(operation)
         raise
     _destroy(operation)
@@ -262,5 +299,8 @@ def _remove_outdated(operation: Operation, current: Collection[str], failed: Col
     made = made_for(operation.context.provider, operation.cluster.owner, operation.cluster.template)
     old = [image.id for image in made if image.id not in current and image.tags.kind not in failed]
     errors = operation.context.provider.remove_images(old) if old else {}
-    for image, error in errors.items():
-        operation.note(f"The older image {image} is kept: {error.message}")
+    for image in old:
+        if image in errors:
+            operation.note(f"The older image {image} is kept: {errors[image].message}")
+        else:
+            operation.note(f"Deleted the outdated image {image}.")

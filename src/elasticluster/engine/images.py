@@ -6,10 +6,43 @@ import hashlib
 import json
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from typing import Protocol, runtime_checkable
 
 from elasticluster.engine.operation import Context, Operation
-from elasticluster.exceptions import CloudProviderError, ConfigurationError
+from elasticluster.engine.ports import CloudProvider
+from elasticluster.exceptions import CloudProviderError, ConfigurationError, FlavorError, ImageError
 from elasticluster.model import InstanceRequest, NodeSpec, PreparedImage
+
+
+@runtime_checkable
+class ImageInspector(Protocol):
+    """Optional methods of a cloud provider that bakes images."""
+
+    def list_all_images(self) -> list[PreparedImage]:
+        """Return baked images, and the leftovers of interrupted commands, which have no key."""
+
+    def check_capture(self, spec: NodeSpec) -> None:
+        """Raise :class:`UnsupportedError` if no image can be created from such a node."""
+
+    def check_boot(self, spec: NodeSpec) -> None:
+        """Raise :class:`FlavorError` or :class:`ImageError` if a node cannot boot its image."""
+
+
+def list_all_images(provider: CloudProvider) -> list[PreparedImage]:
+    """Return every image and snapshot that `bake` has stored on a cloud, for any owner."""
+    if not provider.captures_instances:
+        return []
+    return provider.list_all_images() if isinstance(provider, ImageInspector) else provider.list_images()
+
+
+def find_boot_problem(provider: CloudProvider, spec: NodeSpec, image_id: str) -> str:
+    """Return why a node cannot boot a baked image, which is as large as the disk it was created from."""
+    if isinstance(provider, ImageInspector):
+        try:
+            provider.check_boot(replace(spec, image_id=image_id))
+        except (FlavorError, ImageError) as error:
+            return error.message
+    return ""
 
 
 def key_of(content: str, base: str, user: str) -> str:
@@ -79,7 +112,18 @@ def with_images(operation: Operation, requests: Sequence[InstanceRequest]) -> li
     if outdated and any(image.tags.template == operation.cluster.template for image in images.values()):
         _note_outdated(operation, outdated)
     prepared = {spec: images[key].id for spec, key in keys.items() if key in images}
-    return [replace(request, image=prepared.get(_image_spec(request.spec), "")) for request in requests]
+    return [
+        _use_image(operation, request, prepared.get(_image_spec(request.spec), "")) for request in requests
+    ]
+
+
+def _use_image(operation: Operation, request: InstanceRequest, image_id: str) -> InstanceRequest:
+    if image_id and (problem := find_boot_problem(operation.context.provider, request.spec, image_id)):
+        operation.note(
+            f"Nodes of kind '{request.spec.kind}' boot the base image instead of the baked one: {problem}"
+        )
+        return request
+    return replace(request, image=image_id)
 
 
 def _keys(requests: Sequence[InstanceRequest], context: Context) -> dict[tuple[str, ...], str]:

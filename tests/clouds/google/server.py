@@ -72,6 +72,7 @@ class GoogleServer:
         self._numbers = itertools.count(4_000_000_000)
         self.calls: Counter[str] = Counter()
         self.running = 0
+        self.ignore_filters = False
         self.asked: list[Any] = []
         self.room: dict[str, int] = {}
         self.quotas = {"CPUS": 72, "IN_USE_ADDRESSES": 50, "N2_CPUS": 72}
@@ -242,7 +243,7 @@ class GoogleServer:
         return f"{self.url}projects/{project}/{path}"
 
     def _page(self, given: Mapping[str, str], things: Sequence[Any]) -> dict[str, Any]:
-        passing = [one for one in things if _passes(given.get("filter", ""), one)]
+        passing = [one for one in things if self.ignore_filters or _passes(given.get("filter", ""), one)]
         start, size = int(given.get("pageToken", "0")), int(given.get("maxResults", PAGE))
         more = {"nextPageToken": str(start + size)} if passing[start + size :] else {}
         return {"items": passing[start : start + size], **more} if passing else {}
@@ -371,7 +372,13 @@ class GoogleServer:
         if user and user["status"] != "TERMINATED":
             raise RefusalError(400, "resourceInUseByAnotherResource", f"The disk '{disk}' is in use")
         link = self._link(f"global/images/{body['name']}")
-        self.images[body["name"]] = {**body, "status": "READY", "archiveSizeBytes": "1000", "selfLink": link}
+        self.images[body["name"]] = {
+            **body,
+            "status": "READY",
+            "archiveSizeBytes": "1000",
+            "diskSizeGb": self.disks[disk]["sizeGb"],
+            "selfLink": link,
+        }
         return self._operation(given, "insert", f"global/images/{body['name']}")
 
     def _on_images_delete(self, given: Mapping[str, str], _body: Any) -> Any:
@@ -529,6 +536,8 @@ class GoogleServer:
             "users": [self._link(f"zones/{zone}/instances/{name}")],
             "labels": asked["labels"],
             "description": asked["description"],
+            "sizeGb": asked.get("diskSizeGb", "10"),
+            "sourceImage": self.url + asked.get("sourceImage", ""),
         }
         used = {one["networkInterfaces"][0]["networkIP"] for one in self.instances.values()}
         private, public = self._free(0, used), None

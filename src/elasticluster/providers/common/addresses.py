@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 from abc import ABC, abstractmethod
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -14,6 +14,7 @@ from elasticluster.model import InstanceState, Tags
 from elasticluster.providers.base import attempt_all, errors_of
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.machines import Failures, Machine
+from elasticluster.providers.common.ownership import is_owned
 
 WORKERS = 8
 """Calls at a time, where something can be asked for only singly."""
@@ -83,9 +84,17 @@ class Addresses(ABC):
         completed = {one.id: one for one in found}
         return [completed.get(one.id, one) for one in machines]
 
-    def release(self, machines: Collection[str]) -> Failures:
-        """Give back what was allocated for some machines; return the errors by machine."""
-        left = {one.id: one for one in self.listed() if one.machine in machines} if machines else {}
+    def release(self, machines: Mapping[str, str]) -> Failures:
+        """Release the addresses of some instances and return the errors by instance.
+
+        Args:
+            machines: the UUID of each instance's cluster, by instance ID.
+        """
+        left = {
+            address.id: address
+            for address in (self.listed() if machines else ())
+            if is_owned(address.tags.uuid, machines.get(address.machine, ""))
+        }
         for one in machines:
             self._given.pop(one, None)
         errors = errors_of(attempt_all(lambda one: self.remove(left[one]), [*left], WORKERS))

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Hashable, Iterable
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from typing import Any, Protocol, TypeVar
 
 from elasticluster.config.problems import nearest
-from elasticluster.exceptions import CloudProviderError, QuotaError, UnsupportedError
-from elasticluster.model import NodeSpec
+from elasticluster.exceptions import CloudProviderError, ImageError, QuotaError, UnsupportedError
+from elasticluster.model import Json, NodeSpec
 
 _SHOWN = 10
 FEWER = "Ask for fewer or smaller nodes, have the quota raised, or remove what nobody needs."
@@ -97,3 +97,14 @@ class Lookup:
                 self._found[key] = find()
             found: R = self._found[key]
             return found
+
+
+def check_boot_disk(keys: Mapping[str, Json], image: str, required_gb: int) -> None:
+    """Reject a ``boot_disk_size`` that is smaller than the image."""
+    size = int(keys.get("boot_disk_size") or 0)
+    if 0 < size < required_gb:
+        raise ImageError(
+            f"A boot disk of {size} GB (`boot_disk_size`) is too small for the image '{image}', which "
+            f"needs {required_gb} GB.",
+            hint="Increase `boot_disk_size`, or remove it to use the size of the image.",
+        )

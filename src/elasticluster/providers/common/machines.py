@@ -17,6 +17,7 @@ from elasticluster.exceptions import (
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeState, Tags
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.errors import NoAnswerError, may_pass
+from elasticluster.providers.common.ownership import is_owned
 
 _LATE_SECONDS = 300  # for so long a part of the cloud may not know a machine
 
@@ -79,6 +80,7 @@ class Machines:
         self._alive: dict[str, float] = {}
         self._seen: set[str] = set()
         self._gone: set[str] = set()
+        self._presumed: dict[str, Tags] = {}  # for instances that passed a filter but showed no tags
         self.destroyed: set[str] = set()
         self._asked: dict[str, Counter[str]] = {}
         self._looked_for: set[str] = set()
@@ -127,7 +129,8 @@ class Machines:
         return [
             one
             for one in there.values()
-            if one.tags.uuid and not (one.state is InstanceState.TERMINATED and one.id in self.destroyed)
+            if is_owned(one.tags.uuid, cluster or None)
+            and not (one.state is InstanceState.TERMINATED and one.id in self.destroyed)
         ]
 
     def look_up(self, ids: Iterable[str]) -> list[Machine]:
@@ -145,8 +148,10 @@ class Machines:
             must_exist: whether a machine that does not exist is an error.
         """
         unknown: CloudProviderError | None = None
+        unseen = [one for one in ids if one not in self.known and not self._is_over(one)]
+        unconfirmed = [one for one in ids if one in self._presumed and not self.known[one].tags.uuid]
         try:
-            self._look_again([one for one in ids if one not in self.known and not self._is_over(one)])
+            self._look_again([*unseen, *unconfirmed])
         except NoAnswerError as exc:
             unknown = exc
         owned, failures = [], Failures()
@@ -178,7 +183,8 @@ class Machines:
         recorded, uuid = self._recorded.get(machine.id), machine.tags.uuid
         if not uuid:
             return self._untagged and recorded is not None and not recorded.batch
-        return recorded is None or recorded.uuid == uuid
+        expected = recorded or self._presumed.get(machine.id)
+        return is_owned(uuid, expected.uuid if expected else None)
 
     def _left_out(self, cluster: str, there: Mapping[str, Machine]) -> dict[str, Machine]:
         """Return what a listing of a cluster has left out: machines, and the tags of those that it shows."""
@@ -192,8 +198,10 @@ class Machines:
         found = self._look_again([*missing, *(bare - recorded.keys())])
         unnamed = Tags(uuid=cluster, name="", template="", owner="", created="")
         with self._guard:
-            for one in bare - found.keys():  # they have passed the filter
-                found[one] = self.known[one] = replace(there[one], tags=recorded.get(one, unnamed))
+            # List them, so that none is created twice; `owned` still requires their real tags.
+            for one in bare - found.keys():
+                self._presumed[one] = recorded.get(one, unnamed)
+                found[one] = replace(there[one], tags=self._presumed[one])
         return {one: machine for one, machine in found.items() if machine.tags.uuid == cluster}
 
     def _look_again(self, ids: Collection[str]) -> dict[str, Machine]:

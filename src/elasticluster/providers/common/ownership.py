@@ -6,7 +6,11 @@ cluster record can name any object, so neither is evidence of ownership.
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
+
 from elasticluster.exceptions import CloudProviderError
+from elasticluster.model import Resource
+from elasticluster.providers.base import do_all
 
 
 def is_owned(found: str, expected: str | None) -> bool:
@@ -24,3 +28,18 @@ def check_owned(kind: str, object_id: str, *, found: str, expected: str | None) 
     if not is_owned(found, expected):
         reason = f"it belongs to '{found}', not '{expected}'" if found else "ElastiCluster did not create it"
         raise CloudProviderError(f"The {kind} '{object_id}' was not deleted: {reason}.")
+
+
+def delete_owned(
+    resources: Sequence[Resource], cluster: str, delete: Callable[[Resource], None], workers: int = 1
+) -> None:
+    """Check and delete each resource of the cluster with that UUID, then raise the first error, if any."""
+    # Some IDs are names, which resources of different types can share.
+    by_key = {f"{resource.type} {resource.id}": resource for resource in resources}
+
+    def check_and_delete(key: str) -> None:
+        resource = by_key[key]
+        check_owned(resource.type, resource.id, found=resource.tags.uuid, expected=cluster)
+        delete(resource)
+
+    do_all(check_and_delete, [*by_key], workers)

@@ -37,6 +37,10 @@ from elasticluster.providers.common.access import sources_towards, ssh_sources
 from elasticluster.providers.common.addresses import WORKERS, Addresses
 from elasticluster.providers.common.batch import Batch
 from elasticluster.providers.common.connection import CloudClient
+from elasticluster.providers.common.images import (
+    ImageApi,
+    delete_image,
+)
 from elasticluster.providers.common.keys import filled, settings, texts
 from elasticluster.providers.common.machines import Failures, Machine, Machines
 from elasticluster.providers.common.public_keys import host_keys_of_console
@@ -77,9 +81,7 @@ class CommonCloudProvider(AbstractCloudProvider):
     show_command = "show {}"
     """Command of the cloud's own program that shows a machine."""
 
-    _images: Any = None
-    """Module that makes, lists and removes images of machines (``capture``, ``listed``, ``remove``)."""
-
+    _images: ImageApi | None = None
     _shared: Shared | None = None
     _addresses: Addresses | None = None
     _volumes: Volumes | None = None
@@ -142,7 +144,8 @@ class CommonCloudProvider(AbstractCloudProvider):
             self._share(cluster, key)
             if self._addresses and self._wants_addresses(cluster):
                 idle = {one.machine for one in self._addresses.listed(cluster.uuid) if not one.attachment}
-                self._addresses.release(idle - {one.id for one in self._machines.look_up(idle)})
+                gone = idle - {one.id for one in self._machines.look_up(idle)}
+                self._addresses.release(dict.fromkeys(gone, cluster.uuid))
 
     def node_vars(self, node_flavor: str) -> Mapping[str, Json]:
         """Return what is true of all flavors that a node may have; nothing if its flavor is not known."""
@@ -166,9 +169,11 @@ class CommonCloudProvider(AbstractCloudProvider):
         left = {one: error for one, error in refused.items() if not isinstance(error, InstanceNotFoundError)}
         gone = [one for one in owned if one not in left]
         self._machines.destroyed.update(gone)
-        addressed = [
-            one for one in gone if (machine := self._machines.known.get(one)) and machine.address_from
-        ]
+        addressed = {
+            one: machine.tags.uuid
+            for one in gone
+            if (machine := self._machines.known.get(one)) and machine.address_from
+        }
         return failures | left | (self._addresses.release(addressed) if self._addresses else {})
 
     def pause_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
@@ -183,20 +188,33 @@ class CommonCloudProvider(AbstractCloudProvider):
         return self._shared.resources(cluster) if self._shared else []
 
     def capture_instances(self, requests: Sequence[ImageRequest]) -> Mapping[str, CloudProviderError]:
-        if not self.captures_instances:
+        images = self._images
+        if not self.captures_instances or not images:
             return super().capture_instances(requests)
         wanted = {one.instance_id: one for one in requests}
         owned, failures = self._machines.owned([*wanted], self.show_command, must_exist=True)
         return failures | errors_of(
-            attempt_all(lambda one: self._images.capture(self._cloud, wanted[one]), owned, WORKERS)
+            attempt_all(lambda one: images.capture(self._cloud, wanted[one]), owned, WORKERS)
         )
 
     def list_images(self) -> list[PreparedImage]:
-        found: list[PreparedImage] = self._images.listed(self._cloud) if self._images else []
-        return found
+        return [image for image in self._images.listed(self._cloud) if image.key] if self._images else []
+
+    def list_all_images(self) -> list[PreparedImage]:
+        """Return baked images, and the incomplete images and snapshots of interrupted commands."""
+        return self._images.listed(self._cloud) if self._images else []
 
     def remove_images(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        return errors_of(attempt_all(lambda one: self._images.remove(self._cloud, one), ids, WORKERS))
+        images = self._images
+        if not images:
+            return {}
+        return errors_of(attempt_all(lambda image: delete_image(images, self._cloud, image), ids, WORKERS))
+
+    def check_capture(self, spec: NodeSpec) -> None:
+        """Raise :class:`UnsupportedError` if no image can be created from such a node."""
+
+    def check_boot(self, spec: NodeSpec) -> None:
+        """Raise :class:`FlavorError` or :class:`ImageError` if a node cannot boot its image."""
 
     @property
     def keeps_volumes(self) -> bool:  # type: ignore[override]

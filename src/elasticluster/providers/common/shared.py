@@ -12,12 +12,13 @@ from elasticluster.engine.create import tags_of
 from elasticluster.exceptions import KeypairError, SecurityGroupError
 from elasticluster.model import ClusterRecord, InstanceRequest, KeyPair, NodeSpec, Resource, Tags
 from elasticluster.naming import object_name
-from elasticluster.providers.base import SSH_PORT, do_all
+from elasticluster.providers.base import SSH_PORT
 from elasticluster.providers.common.addresses import WORKERS
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.errors import ExistsError
 from elasticluster.providers.common.keys import texts
 from elasticluster.providers.common.lookup import choose
+from elasticluster.providers.common.ownership import delete_owned
 from elasticluster.providers.common.public_keys import PublicKey
 from elasticluster.providers.common.rules import TCP, Rule, groups_let_in, sources
 from elasticluster.providers.common.tags import shared_name
@@ -192,10 +193,12 @@ class Shared(ABC):
             try:
                 return self.check_key(name, key)
             except KeypairError:
-                if not own:
+                owned = self.resources(cluster.uuid) if own else []
+                stale = [resource for resource in owned if (resource.type, resource.id) == (KEY, name)]
+                if not stale:
                     raise
             # The cluster's key was lost and made anew: nobody can use the old one.
-            self.remove(Resource(type=KEY, id=name, tags=tags))
+            delete_owned(stale, cluster.uuid, self.remove)
             return False
 
         def make() -> bool:
@@ -213,11 +216,8 @@ class Shared(ABC):
         """Remove what a cluster has of its own; the group last, as its tags say whose the rest is."""
         self._own_ids.pop(cluster, None)
         found = self.left(cluster)
-        rest = {one.id: one for one in found if one.type != GROUP}
-        do_all(lambda one: self.remove(rest[one]), [*rest], WORKERS)
-        for one in found:
-            if one.type == GROUP:
-                self.remove(one)
+        delete_owned([one for one in found if one.type != GROUP], cluster, self.remove, WORKERS)
+        delete_owned([one for one in found if one.type == GROUP], cluster, self.remove)
 
 
 def _ssh_from(networks: Sequence[str]) -> list[Rule]:

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from elasticluster.exceptions import ImageError
-from elasticluster.model import ImageRequest, PreparedImage
+from elasticluster.model import ImageRequest, PreparedImage, Tags
 from elasticluster.naming import object_name
 from elasticluster.providers.common.tags import EMPTY, PREFIX, to_strings, to_tags
 from elasticluster.providers.docker.client import Engine, unless_missing
@@ -27,14 +27,39 @@ def capture(engine: Engine, request: ImageRequest) -> None:
     with Engine(engine.host, _COMMIT_TIMEOUT).use(doing, ImageError) as api:
         api.stop(request.instance_id, timeout=_STOP_TIMEOUT)
         api.commit(
-            request.instance_id, repository=REPOSITORY, tag=_tag(request), conf={"Labels": _labels(request)}
+            request.instance_id,
+            repository=REPOSITORY,
+            tag=_tag(request.tags, request.key),
+            conf={"Labels": _labels(request)},
         )
 
 
 def listed(engine: Engine) -> list[PreparedImage]:
     with engine.use("list prepared images") as api:
         found = api.images(filters={"label": _KEY})
-    return [_to_image(summary) for summary in found]
+    labels = {summary["Id"]: summary["Labels"] for summary in found}
+    return [
+        _to_image(summary) for summary in found if _is_baked(summary, labels.get(summary.get("ParentId")))
+    ]
+
+
+def describe(engine: Engine, image: str) -> PreparedImage | None:
+    from docker.errors import NotFound
+
+    for baked in listed(engine):
+        if baked.id == image:
+            return baked
+    with engine.use(f"read the image '{image}'", ImageError) as api:
+        try:
+            api.inspect_image(image)
+        except NotFound:
+            return None
+    return PreparedImage(id=image, key="", tags=to_tags({}))
+
+
+def list_users(_engine: Engine, _image: str) -> list[str]:
+    """Return nothing: the engine itself refuses to delete an image that a container uses."""
+    return []
 
 
 def remove(engine: Engine, image: str) -> None:
@@ -42,10 +67,9 @@ def remove(engine: Engine, image: str) -> None:
         unless_missing(api.remove_image, image)
 
 
-def _tag(request: ImageRequest) -> str:
+def _tag(tags: Tags, key: str) -> str:
     """Return the tag for an image: the same again for the same content, owner, template and kind."""
-    tags = request.tags
-    return object_name(tags.template, digest(tags.owner, request.key), tags.kind)
+    return object_name(tags.template, digest(tags.owner, key), tags.kind)
 
 
 def _labels(request: ImageRequest) -> dict[str, str]:
@@ -64,10 +88,21 @@ def _to_image(summary: Mapping[str, Any]) -> PreparedImage:
         for name, value in summary["Labels"].items()
         if name.startswith(_PREFIX)
     }
-    names = [name for name in summary.get("RepoTags") or () if name != _NAMELESS]
+    tags, key = to_tags(given), summary["Labels"][_KEY]
+    # Podman prefixes a registry. Any other name was added by the user.
+    names = [
+        name for name in summary.get("RepoTags") or () if name.endswith(f"{REPOSITORY}:{_tag(tags, key)}")
+    ]
     return PreparedImage(
-        id=names[0] if names else summary["Id"],
-        key=summary["Labels"][_KEY],
-        tags=to_tags(given),
-        size=int(summary["Size"]),
+        id=names[0] if names else summary["Id"], key=key, tags=tags, size=int(summary["Size"])
     )
+
+
+def _is_baked(summary: Mapping[str, Any], parent_labels: Mapping[str, str] | None) -> bool:
+    """Return whether `bake` created an image: ``docker commit`` and ``FROM`` inherit its labels."""
+    labels = summary["Labels"] or {}
+    if _KEY not in labels or to_tags(labels).uuid:  # a commit of a node carries the UUID of its cluster
+        return False
+    if set(summary.get("RepoTags") or ()) - {_NAMELESS}:
+        return bool(_to_image(summary).id != summary["Id"])
+    return bool((parent_labels or {}).get(_KEY) != labels[_KEY])

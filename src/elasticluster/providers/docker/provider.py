@@ -26,6 +26,7 @@ from elasticluster.model import (
 )
 from elasticluster.providers.base import attempt_all, created, errors_of
 from elasticluster.providers.common.machines import Failures, Machine
+from elasticluster.providers.common.ownership import delete_owned, is_owned
 from elasticluster.providers.common.provider import CommonCloudProvider
 from elasticluster.providers.common.public_keys import host_keys
 from elasticluster.providers.common.tags import to_strings, to_tags
@@ -121,21 +122,14 @@ class DockerProvider(CommonCloudProvider):
         return created(made)
 
     def list_resources(self, cluster: str | None = None) -> list[Resource]:
-        wanted = labels.cluster_filter(cluster)
         with self._engine.use("list networks and volumes") as api:
-            networks = api.networks(filters=wanted)
-            volumes = api.volumes(filters=wanted)["Volumes"] or []
-        found = [("network", one["Name"], one["Labels"]) for one in networks]
-        found += [("volume", one["Name"], one["Labels"]) for one in volumes]
-        return [Resource(type=kind, id=name, tags=to_tags(given)) for kind, name, given in found]
+            return _list_resources(api, cluster, network_key="Name")
 
     def release(self, cluster: str) -> None:
         """Remove the network and the ``/home`` of the cluster of that UUID."""
         with self._engine.use("remove the cluster's network and volume") as api:
-            for network in api.networks(filters=labels.cluster_filter(cluster)):
-                _remove_network(api, network["Id"])
-            for volume in api.volumes(filters=labels.cluster_filter(cluster))["Volumes"] or []:
-                unless_missing(api.remove_volume, volume["Name"])
+            resources = _list_resources(api, cluster, network_key="Id")  # names may be ambiguous
+            delete_owned(resources, cluster, lambda resource: _delete_resource(api, resource))
 
     def host_keys(self, ids: Sequence[str]) -> Mapping[str, tuple[str, ...]]:
         """Return the host keys that nodes made on their first boot, read through the engine."""
@@ -298,6 +292,22 @@ def _remove_container(api: APIClient, instance_id: str) -> None:
             raise
         # Somebody else is removing it.
         unless_missing(api.wait, instance_id, timeout=_REMOVAL_TIMEOUT, condition="removed")
+
+
+def _list_resources(api: APIClient, cluster: str | None, *, network_key: str) -> list[Resource]:
+    """Return the networks and volumes of a cluster, or of all; `network_key` selects a network's ID field."""
+    wanted = labels.cluster_filter(cluster)
+    found = [("network", one[network_key], one["Labels"]) for one in api.networks(filters=wanted)]
+    found += [("volume", one["Name"], one["Labels"]) for one in api.volumes(filters=wanted)["Volumes"] or []]
+    resources = [Resource(type=kind, id=name, tags=to_tags(given or {})) for kind, name, given in found]
+    return [resource for resource in resources if is_owned(resource.tags.uuid, cluster)]
+
+
+def _delete_resource(api: APIClient, resource: Resource) -> None:
+    if resource.type == "network":
+        _remove_network(api, resource.id)
+    else:
+        unless_missing(api.remove_volume, resource.id)
 
 
 def _remove_network(api: APIClient, network: str) -> None:

@@ -13,7 +13,7 @@ from elasticluster.engine.events import Listener, Warned
 from elasticluster.exceptions import CloudProviderError, FlavorError, ImageError, SubnetError
 from elasticluster.model import ClusterRecord, InstanceRequest, Json, NodeSpec
 from elasticluster.providers.common.keys import settings, texts
-from elasticluster.providers.common.lookup import check_quota, check_user_data, suggestion
+from elasticluster.providers.common.lookup import check_boot_disk, check_quota, check_user_data, suggestion
 from elasticluster.providers.common.shared import Shared
 from elasticluster.providers.ec2_boto.catalog import Catalog, Image, Network, architectures, boots
 from elasticluster.providers.ec2_boto.client import Cloud
@@ -128,12 +128,7 @@ class Preflight:
                 f"not {device} (`boot_disk_device`).",
                 hint="Leave `boot_disk_device` out: the image tells it.",
             )
-        size = int(kind.keys.get("boot_disk_size") or 0)
-        if 0 < size < image.disk_size:
-            raise ImageError(
-                f"A boot disk of {size} GB (`boot_disk_size`) is too small for the image '{wanted}', which "
-                f"needs {image.disk_size} GB."
-            )
+        check_boot_disk(kind.keys, wanted, image.disk_size)
 
     def _check_places(self, kinds: Sequence[Kind]) -> None:
         """Check that flavors are offered where the machines are to be, and that there are addresses."""

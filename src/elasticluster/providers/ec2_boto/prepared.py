@@ -2,25 +2,36 @@
 
 from __future__ import annotations
 
+import logging
+import re
 from functools import partial
 from typing import Any
 
-from elasticluster.exceptions import ImageError
-from elasticluster.model import ImageRequest, PreparedImage
-from elasticluster.naming import new_uuid, object_name
-from elasticluster.providers.common.tags import IMAGE_KEY, to_strings, to_tags
+from elasticluster.exceptions import CredentialsError, ImageError
+from elasticluster.model import ImageRequest, InstanceState, PreparedImage
+from elasticluster.naming import new_uuid
+from elasticluster.providers.common.images import (
+    build_image,
+    build_image_name,
+    has_baked_name,
+)
+from elasticluster.providers.common.tags import IMAGE_KEY, to_strings
 from elasticluster.providers.ec2_boto import errors
 from elasticluster.providers.ec2_boto.catalog import AVAILABLE
 from elasticluster.providers.ec2_boto.client import Cloud
-from elasticluster.providers.ec2_boto.instances import tagged, texts_of
+from elasticluster.providers.ec2_boto.instances import described, tagged, texts_of, to_machine
 
+log = logging.getLogger("elasticluster")
+
+_SNAPSHOT_PREFIX = "snap-"
+_ORIGIN_RE = re.compile(r"Created by CreateImage\(\S+\) for (ami-\w+)")  # EC2's description of a snapshot
 _PENDING = "pending"
 _SECONDS = 3600  # that EC2 may take to copy a disk
 
 
 def capture(cloud: Cloud, request: ImageRequest) -> None:
     """Make an image of an instance, which EC2 stops for that; return when it can be booted."""
-    name = object_name(f"elasticluster-{request.tags.template}-{request.tags.kind}", new_uuid())
+    name = build_image_name(request.tags, new_uuid())
     written = cloud.tags | {"Name": name, IMAGE_KEY: request.key} | to_strings(request.tags)
     made = cloud.call(
         f"make an image of '{request.instance_id}'",
@@ -35,9 +46,7 @@ def capture(cloud: Cloud, request: ImageRequest) -> None:
     states: list[str] = []
 
     def is_made() -> bool:
-        found = cloud.listed(
-            "list images", "describe_images", "Images", {"image-id": [made]}, Owners=["self"]
-        )
+        found = _find_image(cloud, made)
         states[:] = [one["State"] for one in found if one["State"] != _PENDING]
         return bool(states)
 
@@ -47,31 +56,86 @@ def capture(cloud: Cloud, request: ImageRequest) -> None:
 
 
 def listed(cloud: Cloud) -> list[PreparedImage]:
-    wanted = {"tag-key": [IMAGE_KEY], "state": [AVAILABLE]}
-    found = cloud.listed("list prepared images", "describe_images", "Images", wanted, Owners=["self"])
-    return [
-        PreparedImage(
-            id=one["ImageId"],
-            key=texts_of(one)[IMAGE_KEY],
-            tags=to_tags(texts_of(one)),
-            size=sum(disk.get("Ebs", {}).get("VolumeSize", 0) for disk in one["BlockDeviceMappings"]) * 2**30,
-        )
-        for one in found
-    ]
+    images = map(_to_image, _list_images(cloud, {"tag-key": [IMAGE_KEY]}))
+    return [image for image in images if image.tags.uuid]
+
+
+def list_orphaned_snapshots(cloud: Cloud) -> list[PreparedImage]:
+    """Return the snapshots of baked images that were deregistered; EC2 still bills for them."""
+    try:
+        snapshots = [] if cloud.is_openstack else _list_snapshots(cloud, {"tag-key": [IMAGE_KEY]})
+    except CredentialsError as error:  # an IAM policy written for an earlier release
+        log.warning("%s Allow ec2:DescribeSnapshots to find leftover snapshots.", error.message)
+        return []
+    return [snapshot for snapshot in snapshots if snapshot.tags.uuid]
+
+
+def describe(cloud: Cloud, image: str) -> PreparedImage | None:
+    if image.startswith(_SNAPSHOT_PREFIX):
+        snapshots = _list_snapshots(cloud, {"snapshot-id": [image]})
+        return next((snapshot for snapshot in snapshots if snapshot.id == image), None)
+    return next(map(_to_image, _find_image(cloud, image)), None)
+
+
+def list_users(cloud: Cloud, image: str) -> list[str]:
+    found = [] if image.startswith(_SNAPSHOT_PREFIX) else described(cloud, {"image-id": [image]})
+    instances = [to_machine(instance) for instance in found if instance["ImageId"] == image]
+    return [instance.id for instance in instances if instance.state is not InstanceState.TERMINATED]
 
 
 def remove(cloud: Cloud, image: str) -> None:
-    """Remove an image and the copies of disks that it is made of, which EC2 keeps, and bills."""
-    doing, ours = f"remove the image '{image}'", {"image-id": [image]}
-    found = cloud.listed(doing, "describe_images", "Images", ours, Owners=["self"])
-    disks = [disk.get("Ebs", {}).get("SnapshotId") for one in found for disk in one["BlockDeviceMappings"]]
+    """Delete an orphaned snapshot, or deregister an image and delete its snapshots."""
+    doing = f"remove the image '{image}'"
+    if image.startswith(_SNAPSHOT_PREFIX):
+        found, snapshots = [], [image]
+    else:
+        found = _find_image(cloud, image)
+        snapshots = _get_snapshot_ids(found)
     if found:
         with errors.unless_missing():
             cloud.call(doing, lambda ec2: ec2.deregister_image(ImageId=image), ImageError)
-    for snapshot in filter(None, disks):
+    for snapshot in snapshots:
         with errors.unless_missing():
             cloud.call(doing, partial(_remove_snapshot, snapshot), ImageError)
 
 
 def _remove_snapshot(snapshot: str, ec2: Any) -> None:
     ec2.delete_snapshot(SnapshotId=snapshot)
+
+
+def _list_images(cloud: Cloud, filters: dict[str, list[str]]) -> list[Any]:
+    found = cloud.listed("list prepared images", "describe_images", "Images", filters, Owners=["self"])
+    return [image for image in found if image["State"] != "deregistered"]
+
+
+def _find_image(cloud: Cloud, image_id: str) -> list[Any]:
+    return [image for image in _list_images(cloud, {"image-id": [image_id]}) if image["ImageId"] == image_id]
+
+
+def _list_snapshots(cloud: Cloud, filters: dict[str, list[str]]) -> list[PreparedImage]:
+    """Return snapshots; only those that `bake` created and that no image uses keep their tags."""
+    found = cloud.if_told("list snapshots", "describe_snapshots", "Snapshots", filters, OwnerIds=["self"])
+    images = _list_images(cloud, {}) if found else []
+    # A pending image may not list its snapshots yet.
+    used = {*_get_snapshot_ids(images), *(image["ImageId"] for image in images)}
+    snapshots = []
+    for snapshot in found or ():
+        name, size = snapshot["SnapshotId"], snapshot.get("VolumeSize", 0) * 2**30
+        origin = _ORIGIN_RE.match(snapshot.get("Description", ""))
+        orphaned = origin is not None and used.isdisjoint({name, origin[1]})
+        snapshots.append(build_image(name, texts_of(snapshot), size, baked=orphaned, complete=False))
+    return snapshots
+
+
+def _get_snapshot_ids(images: list[Any]) -> list[str]:
+    disks = [disk.get("Ebs", {}) for image in images for disk in image.get("BlockDeviceMappings", ())]
+    return [disk["SnapshotId"] for disk in disks if disk.get("SnapshotId")]
+
+
+def _to_image(image: Any) -> PreparedImage:
+    tags = texts_of(image)
+    size = sum(disk.get("Ebs", {}).get("VolumeSize", 0) for disk in image.get("BlockDeviceMappings", ()))
+    baked = has_baked_name(image.get("Name", ""), tags)
+    return build_image(
+        image["ImageId"], tags, size * 2**30, baked=baked, complete=image["State"] == AVAILABLE
+    )

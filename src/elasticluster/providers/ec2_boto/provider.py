@@ -27,9 +27,11 @@ from elasticluster.model import (
     Json,
     KeyPair,
     NodeSpec,
+    PreparedImage,
 )
 from elasticluster.providers.common.batch import Batch, Choice
 from elasticluster.providers.common.keys import settings, texts
+from elasticluster.providers.common.lookup import check_boot_disk
 from elasticluster.providers.common.machines import Failures, Machine, chunks, in_bulk
 from elasticluster.providers.common.provider import USABLE_PERCENT, BatchCloudProvider
 from elasticluster.providers.common.releases import release_of
@@ -138,6 +140,12 @@ class BotoCloudProvider(BatchCloudProvider):
     def _fits(self, image: Image, spec: NodeSpec) -> bool:
         flavors = self._catalog.flavors(texts(spec.flavor)[:1]).values()
         return all(boots(one, image) for one in flavors)
+
+    def list_all_images(self) -> list[PreparedImage]:
+        return [*super().list_all_images(), *prepared.list_orphaned_snapshots(self._cloud)]
+
+    def check_boot(self, spec: NodeSpec) -> None:
+        check_boot_disk(settings(spec, self.config), spec.image_id, self._catalog.image(spec).disk_size)
 
     def image_base(self, spec: NodeSpec) -> str:
         return self._catalog.image(spec).id

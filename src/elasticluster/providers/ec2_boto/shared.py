@@ -13,6 +13,7 @@ from elasticluster.providers.base import SSH_PORT
 from elasticluster.providers.common.addresses import Address, Addresses
 from elasticluster.providers.common.errors import ExistsError, InUseError
 from elasticluster.providers.common.machines import Machine, Machines
+from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.public_keys import ED25519, RSA, PublicKey
 from elasticluster.providers.common.rules import Rule
 from elasticluster.providers.common.shared import GROUP, KEY, Group, Shared
@@ -57,6 +58,7 @@ class ElasticIps(Addresses):
                 attachment=one.get("AssociationId", ""),
             )
             for one in found
+            if is_owned(to_tags(texts_of(one)).uuid, cluster)
         ]
 
     def attach(self, machine: Machine, known: Address | None) -> str:
@@ -124,6 +126,7 @@ class Ec2Shared(Shared):
                 rules=tuple(rule for allowed in one.get("IpPermissions", ()) for rule in _rules_of(allowed)),
             )
             for one in found
+            if not cluster or is_owned(to_tags(texts_of(one)).uuid, cluster)
         ]
 
     def named_groups(self, names: Sequence[str], network: str = "") -> list[Group]:
@@ -205,7 +208,11 @@ class Ec2Shared(Shared):
         what = "describe_placement_groups"
         near = self._cloud.if_told("list placement groups", what, "PlacementGroups", wanted) or []
         found += [(PLACEMENT_GROUP, one["GroupName"], to_tags(texts_of(one))) for one in near]
-        return [Resource(type=kind, id=name, tags=tags) for kind, name, tags in found if tags.uuid]
+        return [
+            Resource(type=kind, id=name, tags=tags)
+            for kind, name, tags in found
+            if is_owned(tags.uuid, cluster)
+        ]
 
     def left(self, cluster: str) -> list[Resource]:
         """Return what a cluster may have, with one call for all types; tags outlive what they are on."""
@@ -219,7 +226,7 @@ class Ec2Shared(Shared):
         return [  # some clouds with EC2's API know key pairs by their names only
             Resource(type=kind, id=self.own_name(tags) if kind in _BY_NAME else name, tags=tags)
             for kind, name, tags in found
-            if tags.uuid == cluster
+            if is_owned(tags.uuid, cluster)
         ]
 
     def remove(self, resource: Resource) -> None:

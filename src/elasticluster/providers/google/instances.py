@@ -16,6 +16,7 @@ from elasticluster.providers.common.batch import Batch, Choice
 from elasticluster.providers.common.errors import ExistsError
 from elasticluster.providers.common.keys import filled, texts
 from elasticluster.providers.common.machines import Machine
+from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.public_keys import PublicKey
 from elasticluster.providers.common.tags import IMAGE, image_tag, shared_name, to_strings, to_tags
 from elasticluster.providers.google.client import Cloud, Thing
@@ -210,7 +211,15 @@ class InstanceBatch(Batch):
 def list_instances(cloud: Cloud, cluster: str | None = None, name: str = "") -> list[Thing]:
     """Return the instances of a cluster, in any zone; without one, all that are ours, or that of a name."""
     wanted = f"name = {name}" if name else ours(cluster)
-    return cloud.listed("list machines", "aggregated/instances", filter=wanted)
+    found = cloud.listed("list machines", "aggregated/instances", filter=wanted)
+    if name:
+        return [instance for instance in found if instance["name"] == name]
+    return [instance for instance in found if is_owned(get_cluster_label(instance), cluster)]
+
+
+def get_cluster_label(resource: Thing) -> str:
+    """Return the cluster UUID in a resource's labels, or an empty string."""
+    return str(resource.get("labels", {}).get(UUID, ""))
 
 
 def ours(cluster: str | None) -> str:
@@ -231,7 +240,7 @@ def to_machine(found: Thing) -> Machine:
     return Machine(
         id=str(found["name"]),
         state=state,
-        tags=replace(tags, node=node),
+        tags=replace(tags, node=node, uuid=tags.uuid or get_cluster_label(found)),
         public_ip=access.get("natIP") or None,
         private_ip=network.get("networkIP") or None,
         reason=""

@@ -6,10 +6,10 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from elasticluster.exceptions import ImageError, UnsupportedError
+from elasticluster.exceptions import UnsupportedError
 from elasticluster.model import InstanceRequest, Json
 from elasticluster.providers.common.keys import settings, texts
-from elasticluster.providers.common.lookup import check_quota, check_user_data
+from elasticluster.providers.common.lookup import check_boot_disk, check_quota, check_user_data
 from elasticluster.providers.google.catalog import Catalog
 from elasticluster.providers.google.client import Cloud, Thing
 from elasticluster.providers.google.instances import USER_DATA_BYTES, is_public
@@ -55,13 +55,7 @@ class Preflight:
 
     def _check_disk(self, request: InstanceRequest, keys: Mapping[str, Json]) -> None:
         image = self.catalog.image(request.spec)
-        size, least = int(keys.get("boot_disk_size") or 0), int(image.get("diskSizeGb") or 0)
-        if 0 < size < least:
-            raise ImageError(
-                f"A boot disk of {size} GB (`boot_disk_size`) is too small for the image "
-                f"'{request.spec.image_id}', which needs {least} GB.",
-                hint="Leave `boot_disk_size` out: the image tells it.",
-            )
+        check_boot_disk(keys, request.spec.image_id, int(image.get("diskSizeGb") or 0))
 
 
 def _quota_of(flavor: Thing, region: Thing, *, spot: bool) -> str:

@@ -6,9 +6,14 @@ import json
 
 from elasticluster.exceptions import ImageError, InstanceError
 from elasticluster.model import ImageRequest, PreparedImage
-from elasticluster.naming import new_uuid, object_name
-from elasticluster.providers.common.tags import IMAGE_KEY, to_strings, to_tags
-from elasticluster.providers.google.client import Cloud
+from elasticluster.naming import new_uuid
+from elasticluster.providers.common.images import (
+    build_image,
+    build_image_name,
+    has_baked_name,
+)
+from elasticluster.providers.common.tags import IMAGE_KEY, to_strings
+from elasticluster.providers.google.client import Cloud, Thing
 from elasticluster.providers.google.instances import UUID, list_instances, texts_of, to_machine
 
 
@@ -21,7 +26,7 @@ def capture(cloud: Cloud, request: ImageRequest) -> None:
     cloud.complete(doing, "POST", f"{path}/stop", default=InstanceError)
     source = str(next(disk for disk in found["disks"] if disk.get("boot"))["source"])
     image = {
-        "name": object_name(f"elasticluster-{request.tags.template}-{request.tags.kind}", new_uuid()),
+        "name": build_image_name(request.tags, new_uuid()),
         "description": json.dumps({IMAGE_KEY: request.key} | to_strings(request.tags)),
         "labels": {**cloud.labels, UUID: request.tags.uuid},
         "sourceDisk": "projects/" + source.partition("/projects/")[2],
@@ -31,18 +36,30 @@ def capture(cloud: Cloud, request: ImageRequest) -> None:
 
 def listed(cloud: Cloud) -> list[PreparedImage]:
     found = cloud.listed("list prepared images", "global/images", filter=f"labels.{UUID}:*")
-    written = [(one, texts_of(one.get("description", ""))) for one in found if one["status"] == "READY"]
+    return [image for image in map(_to_image, found) if image.tags.uuid]
+
+
+def describe(cloud: Cloud, image: str) -> PreparedImage | None:
+    found = cloud.find(f"read the image '{image}'", f"global/images/{image}")
+    return _to_image(found) if found else None
+
+
+def list_users(cloud: Cloud, image: str) -> list[str]:
     return [
-        PreparedImage(
-            id=one["name"],
-            key=said[IMAGE_KEY],
-            tags=to_tags(said),
-            size=int(one.get("archiveSizeBytes") or 0),
-        )
-        for one, said in written
-        if IMAGE_KEY in said
+        user.rpartition("/")[2]
+        for disk in cloud.listed("list disks", "aggregated/disks")
+        if disk.get("sourceImage", "").endswith(f"/global/images/{image}")
+        for user in disk.get("users", ())
     ]
 
 
 def remove(cloud: Cloud, image: str) -> None:
     cloud.remove(f"remove the image '{image}'", f"global/images/{image}")
+
+
+def _to_image(image: Thing) -> PreparedImage:
+    name, tags = image["name"], texts_of(image.get("description", ""))
+    size = int(image.get("archiveSizeBytes") or 0)
+    return build_image(
+        name, tags, size, baked=has_baked_name(name, tags), complete=image["status"] == "READY"
+    )

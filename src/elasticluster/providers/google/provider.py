@@ -16,6 +16,7 @@ from elasticluster.providers.common.access import ssh_sources
 from elasticluster.providers.common.addresses import WORKERS
 from elasticluster.providers.common.errors import unless
 from elasticluster.providers.common.keys import settings, texts
+from elasticluster.providers.common.lookup import check_boot_disk
 from elasticluster.providers.common.machines import Failures, Machine
 from elasticluster.providers.common.provider import USABLE_PERCENT, BatchCloudProvider
 from elasticluster.providers.common.public_keys import host_keys
@@ -92,6 +93,10 @@ class GoogleCloudProvider(BatchCloudProvider):
         ]
         if same:
             Preflight(self._cloud, self._catalog, self.config).check(same)
+
+    def check_boot(self, spec: NodeSpec) -> None:
+        required = int(self._catalog.image(spec).get("diskSizeGb") or 0)
+        check_boot_disk(settings(spec, self.config), spec.image_id, required)
 
     def image_base(self, spec: NodeSpec) -> str:
         return path_of(self._catalog.image(spec))

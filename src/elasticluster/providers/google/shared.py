@@ -15,9 +15,10 @@ from elasticluster.naming import object_name
 from elasticluster.providers.base import SSH_PORT, do_all
 from elasticluster.providers.common.addresses import WORKERS
 from elasticluster.providers.common.errors import ExistsError
+from elasticluster.providers.common.ownership import delete_owned, is_owned
 from elasticluster.providers.common.tags import shared_name, to_strings, to_tags
 from elasticluster.providers.google.client import Cloud, Thing, path_of
-from elasticluster.providers.google.instances import ours, texts_of
+from elasticluster.providers.google.instances import get_cluster_label, ours, texts_of
 
 RULE, DISK = "firewall rule", "disk"
 
@@ -34,17 +35,21 @@ class GoogleShared:
     def resources(self, cluster: str | None = None) -> list[Resource]:
         """Return firewall rules, and disks that no machine uses; those of a machine go with it."""
         disks = self._cloud.listed("list disks", "aggregated/disks", filter=ours(cluster))
-        idle = [(DISK, path_of(one), one) for one in disks if not one.get("users")]
+        idle = [
+            (DISK, path_of(one), one)
+            for one in disks
+            if not one.get("users") and is_owned(get_cluster_label(one), cluster)
+        ]
         rules = [(RULE, str(one["name"]), one) for one in self._rules(cluster)]
-        return [
+        found = [
             Resource(type=kind, id=name, tags=to_tags(texts_of(one.get("description", ""))))
             for kind, name, one in [*rules, *idle]
         ]
+        return [resource for resource in found if is_owned(resource.tags.uuid, cluster)]
 
     def release(self, cluster: str) -> None:
         """Remove what a cluster has."""
-        found = {one.id: one for one in self.resources(cluster)}
-        do_all(lambda one: self._remove(found[one]), [*found], WORKERS)
+        delete_owned(self.resources(cluster), cluster, self._remove, WORKERS)
 
     def _remove(self, resource: Resource) -> None:
         path = f"global/firewalls/{resource.id}" if resource.type == RULE else resource.id
@@ -74,7 +79,7 @@ class GoogleShared:
     def _rules(self, cluster: str | None) -> list[Thing]:
         found = self._cloud.listed("list firewall rules", "global/firewalls")
         known = ((one, to_tags(texts_of(one.get("description", ""))).uuid) for one in found)
-        return [one for one, uuid in known if uuid and cluster in (None, uuid)]
+        return [one for one, uuid in known if is_owned(uuid, cluster)]
 
     @staticmethod
     def _wanted(tags: Tags, network: str, sources: Sequence[str]) -> dict[str, Thing]:

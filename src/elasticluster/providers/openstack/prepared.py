@@ -2,12 +2,19 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from elasticluster.exceptions import ImageError, UnsupportedError
 from elasticluster.model import ImageRequest, PreparedImage
-from elasticluster.naming import object_name
-from elasticluster.providers.common.tags import IMAGE_KEY, to_strings, to_tags
+from elasticluster.providers.common.images import (
+    build_image,
+    build_image_name,
+)
+from elasticluster.providers.common.tags import IMAGE_KEY, to_strings
 from elasticluster.providers.openstack.client import Cloud
-from elasticluster.providers.openstack.servers import get_server
+from elasticluster.providers.openstack.servers import get_server, list_project_servers
+
+BOOT_VOLUME_HINT = "Choose a flavor with a disk, and remove `boot_disk_size` and `boot_disk_type`."
 
 _MADE = "active"
 _STOP_SECONDS = 180  # Nova lets a system shut down for a minute, then it cuts the power
@@ -17,14 +24,14 @@ _SECONDS = 3600  # that the cloud may take to copy a disk
 def capture(cloud: Cloud, request: ImageRequest) -> None:
     """Switch a server off and make an image of it; return when that can be booted."""
     tags, server = request.tags, request.instance_id
-    if not get_server(cloud, server).image.id:  # its image would be empty, and name a copy of the volume
+    if not _get_image_id(get_server(cloud, server)):  # the image would only refer to a volume snapshot
         raise UnsupportedError(
             f"There can be no image of the server '{server}', which boots from a volume.",
-            hint="Choose a flavor with a disk, and leave out `boot_disk_size` and `boot_disk_type`.",
+            hint=BOOT_VOLUME_HINT,
         )
     cloud.call(f"stop the server '{server}'", lambda api: api.compute.stop_server(server), ImageError)
     cloud.wait_until(lambda: get_server(cloud, server).status == "SHUTOFF", _STOP_SECONDS)
-    name = object_name(f"elasticluster-{tags.template}-{tags.kind}", tags.uuid)
+    name = build_image_name(tags, tags.uuid)
     written = to_strings(tags) | {IMAGE_KEY: request.key}
     made = cloud.call(
         f"make an image of '{server}'",
@@ -34,7 +41,7 @@ def capture(cloud: Cloud, request: ImageRequest) -> None:
     )
 
     def is_made() -> bool:
-        return any(one.id == made.id for one in listed(cloud))
+        return any(one.id == made.id and one.key for one in listed(cloud))
 
     if not cloud.wait_until(is_made, _SECONDS):
         remove(cloud, made.id)
@@ -42,16 +49,30 @@ def capture(cloud: Cloud, request: ImageRequest) -> None:
 
 
 def listed(cloud: Cloud) -> list[PreparedImage]:
-    found = cloud.call(
-        "list prepared images", lambda api: [*api.image.images(owner=api.current_project_id, status=_MADE)]
-    )
-    ours = ((one, {name: str(text) for name, text in (one.properties or {}).items()}) for one in found)
-    return [
-        PreparedImage(id=str(one.id), key=texts[IMAGE_KEY], tags=to_tags(texts), size=int(one.size or 0))
-        for one, texts in ours
-        if IMAGE_KEY in texts
-    ]
+    found = cloud.call("list prepared images", lambda api: [*api.image.images(owner=api.current_project_id)])
+    return [image for image in map(_to_image, found) if image.tags.uuid]
+
+
+def describe(cloud: Cloud, image: str) -> PreparedImage | None:
+    found = cloud.call(f"read the image '{image}'", lambda api: api.image.find_image(image))
+    return _to_image(found) if found else None
+
+
+def list_users(cloud: Cloud, image: str) -> list[str]:
+    servers = list_project_servers(cloud, image=image)
+    return [str(server.id) for server in servers if _get_image_id(server) == image]
 
 
 def remove(cloud: Cloud, image: str) -> None:
     cloud.call(f"remove the image '{image}'", lambda api: api.image.delete_image(image), ImageError)
+
+
+def _get_image_id(server: Any) -> str:
+    """Return the image that a server booted from, or an empty string if it boots from a volume."""
+    return str((server.image or {}).get("id") or "")
+
+
+def _to_image(image: Any) -> PreparedImage:
+    tags = {name: str(value) for name, value in (image.properties or {}).items()}
+    baked = IMAGE_KEY in tags
+    return build_image(str(image.id), tags, int(image.size or 0), baked=baked, complete=image.status == _MADE)

@@ -30,7 +30,15 @@ from elasticluster.providers.common.tags import IMAGE, image_tag
 from elasticluster.providers.openstack import CLOUD_KEYS, prepared
 from elasticluster.providers.openstack.catalog import Catalog, gpus_of
 from elasticluster.providers.openstack.client import TAGGED, Cloud
-from elasticluster.providers.openstack.instances import ANY, FLOATING, batch_tag, boot, to_machine, uuid_tag
+from elasticluster.providers.openstack.instances import (
+    ANY,
+    FLOATING,
+    batch_tag,
+    boot,
+    disk_gb,
+    to_machine,
+    uuid_tag,
+)
 from elasticluster.providers.openstack.preflight import Preflight
 from elasticluster.providers.openstack.servers import (
     ServerBatch,
@@ -148,6 +156,18 @@ class OpenStackCloudProvider(BatchCloudProvider):
     def _size(self, flavor: str) -> Mapping[str, int]:
         found = self._catalog.flavor(flavor)
         return {"cpus": found.vcpus, "memory_mb": found.ram, "gpus": gpus_of(found.extra_specs or {})}
+
+    def check_capture(self, spec: NodeSpec) -> None:
+        image = self._catalog.image(spec)
+        if any(disk_gb(spec, flavor, image) for flavor in self._catalog.flavors(spec)):
+            raise UnsupportedError(
+                f"Cannot bake an image for nodes of kind '{spec.kind}': they boot from a volume.",
+                hint=prepared.BOOT_VOLUME_HINT,
+            )
+
+    def check_boot(self, spec: NodeSpec) -> None:
+        for flavor in self._catalog.flavors(spec):
+            disk_gb(spec, flavor, self._catalog.image(spec))
 
     def image_base(self, spec: NodeSpec) -> str:
         return str(self._catalog.image(spec).id)

@@ -14,6 +14,7 @@ from elasticluster.model import InstanceRequest, InstanceState, Json
 from elasticluster.providers.common.batch import Batch, Choice
 from elasticluster.providers.common.errors import NoAnswerError, NotReachedError, translated
 from elasticluster.providers.common.machines import Machine
+from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.tags import to_tags
 from elasticluster.providers.openstack.client import TAGGED, Cloud
 from elasticluster.providers.openstack.errors import AGAIN, TABLE
@@ -46,16 +47,21 @@ def list_servers(cloud: Cloud, cluster: str | None = None, batch: str = "") -> l
     """
     tag = batch_tag(batch) if batch else uuid_tag(cluster) if cluster else ANY
     wanted: dict[str, Any] = {"tags": tag} if cloud.offers(TAGGED) else {}
-    found = cloud.call(
-        "list servers",
-        lambda api: [*_listed_server().list(api.compute, base_path="/servers/detail", **wanted)],
-    )
+    found = list_project_servers(cloud, **wanted)
     carried = ((server, to_tags(server.metadata or {})) for server in found)
     return [
         server
         for server, tags in carried
-        if tags.uuid and cluster in (None, tags.uuid) and (not batch or tags.batch == batch)
+        if is_owned(tags.uuid, cluster) and (not batch or tags.batch == batch)
     ]
+
+
+def list_project_servers(cloud: Cloud, **filters: Any) -> list[Any]:
+    """Return the project's servers that match Nova's filters, whoever created them."""
+    return cloud.call(
+        "list servers",
+        lambda api: [*_listed_server().list(api.compute, base_path="/servers/detail", **filters)],
+    )
 
 
 def delete_server(cloud: Cloud, server: str, fault: str = "", *, force: bool = False) -> None:
@@ -121,7 +127,7 @@ def delete_kept(cloud: Cloud, group: str, cluster: str) -> None:
     listed = {str(server.id) for server in list_servers(cloud, cluster)}
     users = {str(port.device_id) for port in ports if port.device_id and group in port.security_group_ids}
     for server in filter(None, (get_server(cloud, one) for one in users - listed)):
-        if server.status == _KEPT and to_tags(server.metadata or {}).uuid == cluster:
+        if server.status == _KEPT and is_owned(to_tags(server.metadata or {}).uuid, cluster):
             with contextlib.suppress(InstanceError):  # it may be gone; if not, the group stays in use
                 delete_server(cloud, str(server.id), force=True)
 

@@ -17,6 +17,7 @@ from elasticluster.providers.common.addresses import Address, Addresses
 from elasticluster.providers.common.errors import InUseError
 from elasticluster.providers.common.keys import filled
 from elasticluster.providers.common.machines import Machine
+from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.public_keys import PublicKey
 from elasticluster.providers.common.rules import TCP, Rule
 from elasticluster.providers.common.shared import GROUP, KEY, Group, Shared
@@ -52,7 +53,7 @@ class FloatingIps(Addresses):
                 attachment=str(one.port_id or ""),
             )
             for one, tags, server in found
-            if tags.uuid and cluster in (None, tags.uuid)
+            if is_owned(tags.uuid, cluster)
         ]
 
     def attach(self, machine: Machine, known: Address | None) -> str:
@@ -118,7 +119,9 @@ class OpenStackShared(Shared):
         own = {one.name for one in found if one.project_id == project}
         seen = [one for one in found if one.project_id == project or one.name not in own]
         return [
-            _group(one) for one in seen if cluster is None or described(one.description)[0].uuid == cluster
+            _group(one)
+            for one in seen
+            if cluster is None or is_owned(described(one.description)[0].uuid, cluster)
         ]
 
     def make_group(self, tags: Tags, network: str) -> Group:
@@ -190,7 +193,7 @@ class OpenStackShared(Shared):
         return [
             replace(one, tags=replace(known.get(one.tags.uuid, one.tags), kind=""))
             for one in found
-            if cluster is None or one.tags.uuid == cluster
+            if is_owned(one.tags.uuid, cluster)
         ]
 
     def remove(self, resource: Resource) -> None:

@@ -283,6 +283,7 @@ def test_prepared_image_is_booted_and_goes_with_the_copies_of_its_disks(new: New
     again = replace(cluster.request, image=image.id)
     assert not cluster.provider.create_instances(again).failures
     assert [one["ImageId"] for one in cluster.instances()] == [DEBIAN, image.id]
+    assert not cluster.provider.stop_instances([one["InstanceId"] for one in cluster.instances()])
     assert not cluster.provider.remove_images([image.id])
     assert not cluster.provider.list_images()
     assert not api.describe_snapshots(Filters=ours)["Snapshots"]  # type: ignore[arg-type]

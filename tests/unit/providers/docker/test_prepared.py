@@ -18,13 +18,14 @@ TAGS = Tags(
     kind="compute",
 )
 REQUEST = ImageRequest(instance_id="abc", key="k" * 64, tags=TAGS)
+NAME = f"elasticluster/prepared:{prepared._tag(TAGS, REQUEST.key)}"
 
 
 def summary(**changes: Any) -> dict[str, Any]:
     """Return an element of the engine's list of images."""
     return {
         "Id": "sha256:0123",
-        "RepoTags": ["elasticluster/prepared:one"],
+        "RepoTags": [NAME],
         "Labels": prepared._labels(REQUEST),
         "Size": 233_000_000,
         **changes,
@@ -33,7 +34,7 @@ def summary(**changes: Any) -> dict[str, Any]:
 
 def test_image_comes_back_with_key_and_tags() -> None:
     image = prepared._to_image(summary())
-    assert (image.id, image.key, image.tags) == ("elasticluster/prepared:one", REQUEST.key, TAGS)
+    assert (image.id, image.key, image.tags) == (NAME, REQUEST.key, TAGS)
     assert image.size == 233_000_000
 
 
@@ -50,8 +51,21 @@ def test_labels_of_an_image_undo_all_that_make_a_container_a_member_of_a_cluster
 
 def test_name_of_an_image_is_legal_and_changes_with_content_and_owner() -> None:
     others = [replace(REQUEST, key="l" * 64), replace(REQUEST, tags=replace(TAGS, owner="you"))]
-    names = [prepared._tag(request) for request in (REQUEST, REQUEST, *others)]
+    names = [prepared._tag(request.tags, request.key) for request in (REQUEST, REQUEST, *others)]
     assert names[0] == names[1]
     assert len(set(names)) == 3
     assert names[0].startswith("big-one-")
     assert names[0].endswith("-compute")
+
+
+def test_name_added_by_the_user_is_never_the_id() -> None:
+    assert prepared._to_image(summary(RepoTags=["backup:1", NAME])).id == NAME
+
+
+def test_inherited_labels_do_not_make_an_image_ours() -> None:
+    labels = prepared._labels(REQUEST)
+    assert prepared._is_baked(summary(), None)
+    assert prepared._is_baked(summary(RepoTags=[]), None)
+    assert not prepared._is_baked(summary(RepoTags=["derived:1"]), None)
+    assert not prepared._is_baked(summary(RepoTags=[]), labels)
+    assert not prepared._is_baked(summary(RepoTags=[], Labels=labels | to_strings(TAGS)), None)

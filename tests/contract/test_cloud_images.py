@@ -1,0 +1,163 @@
+"""Baking against the test clouds, with SSH and Ansible replaced by fakes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import count
+from typing import Any
+
+import pytest
+from tests.contract.clouds_under_test import CloudOfOthers, Ec2, OpenStack, on
+from tests.contract.orders import Orders
+from tests.fakes import FakeNetwork, FakeSetup, QuickClock
+
+from elasticluster.engine.bake import bake_images, delete_images
+from elasticluster.engine.configure import StartOptions
+from elasticluster.engine.events import Event, Notice
+from elasticluster.engine.operation import Context
+from elasticluster.engine.start import start_cluster
+from elasticluster.engine.stop import stop_cluster
+from elasticluster.exceptions import UnsupportedError
+from elasticluster.model import ClusterRecord, Verdict
+from elasticluster.state.memory import MemoryStore
+
+
+class Commands:
+    """Runs commands for a one-node template, each with a new provider; keywords override node settings."""
+
+    def __init__(self, cloud: CloudOfOthers, orders: Orders) -> None:
+        self.cloud, self.orders = cloud, orders
+        self.store, self.setup = MemoryStore(), FakeSetup()
+        self.setup.keys = {"worker": "packages"}
+        self.events: list[Event] = []
+        self._time = count(1)
+
+    def create_context(self) -> Context:
+        provider = self.cloud.provider()
+        provider.host_key_patience = 0
+        return Context(
+            provider=provider,
+            prober=FakeNetwork(),
+            setup=self.setup,
+            store=self.store,
+            clock=QuickClock(),
+            tell=self.events.append,
+        )
+
+    def bake(self, **settings: Any) -> str:
+        record = self._create_record("bake-t", settings)
+        (baked,) = bake_images(record, self.create_context(), {"worker": record.nodes[0].spec})
+        assert baked.image, baked.error
+        return baked.image.id
+
+    def start(self, **settings: Any) -> ClusterRecord:
+        report = start_cluster(self._create_record("t", settings), self.create_context(), StartOptions())
+        assert report.verdict is Verdict.READY, report.lost
+        return report.cluster
+
+    def stop(self, name: str = "t") -> None:
+        assert not stop_cluster(self.store.load(name), self.create_context())
+
+    def delete_images(self) -> dict[str, str]:
+        return delete_images(self.cloud.provider(), "test", "t")
+
+    def _create_record(self, name: str, settings: dict[str, Any]) -> ClusterRecord:
+        record = self.orders.new(name, ("worker001",), **settings).cluster
+        return replace(record, created=next(self._time), start_timeout=6000)
+
+
+@pytest.fixture
+def commands(cloud: CloudOfOthers, orders: Orders) -> Iterator[Commands]:
+    commands = Commands(cloud, orders)
+    yield commands
+    for name in commands.store.names():
+        commands.stop(name)
+    commands.delete_images()
+
+
+@on("ec2", "google", "openstack", rarely=["openstack"])
+def test_image_is_kept_while_an_instance_uses_it(commands: Commands) -> None:
+    image = commands.bake()
+    (node,) = commands.start().nodes
+    assert str(node.instance_id) in commands.delete_images()[image]
+    commands.stop()
+    assert commands.delete_images() == {image: ""}
+
+
+@on("google", "openstack", rarely=["openstack"])
+def test_image_too_large_for_a_node_is_skipped_and_baked_again(commands: Commands) -> None:
+    large: dict[str, Any] = {"boot_disk_size": 40}
+    small: dict[str, Any] = {"boot_disk_size": 20}
+    if isinstance(commands.cloud, OpenStack):
+        large, small = {"flavor": "m1.large"}, {"flavor": "m1.small"}
+    image = commands.bake(**large)
+    commands.start(**small)
+    assert any(isinstance(event, Notice) and "40 GB" in event.text for event in commands.events)
+    replacement = commands.bake(**small)
+    assert replacement != image
+    assert commands.delete_images() == {replacement: ""}
+
+
+@on("openstack")
+def test_boot_volumes_are_rejected_before_anything_is_created(commands: Commands, cloud: OpenStack) -> None:
+    cloud.project.cloud.reset()
+    with pytest.raises(UnsupportedError, match="worker"):
+        commands.bake(boot_disk_size=30)
+    assert not [call for call in cloud.project.cloud.calls() if " POST " in call and "keystone" not in call]
+    assert not commands.store.names()
+
+
+@on("ec2")
+def test_snapshot_left_by_an_interrupted_removal_is_deleted(commands: Commands, cloud: Ec2) -> None:
+    api, image = cloud.server.client(), commands.bake()
+    (described,) = api.describe_images(ImageIds=[image])["Images"]
+    snapshot = described["BlockDeviceMappings"][0]["Ebs"]["SnapshotId"]
+    backup = api.copy_snapshot(
+        SourceRegion=cloud.server.region, SourceSnapshotId=snapshot, Description="backup"
+    )["SnapshotId"]
+    api.create_tags(Resources=[backup], Tags=described["Tags"])
+    api.deregister_image(ImageId=image)
+    assert commands.delete_images() == {snapshot: ""}
+    assert {snapshot, backup} & {found["SnapshotId"] for found in api.describe_snapshots()["Snapshots"]} == {
+        backup
+    }
+    api.delete_snapshot(SnapshotId=backup)
+
+
+@on("ec2")
+def test_copy_of_a_baked_image_is_never_deleted(commands: Commands, cloud: Ec2) -> None:
+    api, image = cloud.server.client(), commands.bake()
+    copy = api.copy_image(SourceRegion=cloud.server.region, SourceImageId=image, Name="backup")["ImageId"]
+    api.create_tags(Resources=[copy], Tags=api.describe_images(ImageIds=[image])["Images"][0]["Tags"])
+    assert commands.delete_images() == {image: ""}
+    assert cloud.provider().remove_images([copy]).keys() == {copy}
+    assert api.describe_images(ImageIds=[copy])["Images"]
+    api.deregister_image(ImageId=copy)
+
+
+@on("openstack")
+def test_shelved_disks_and_user_snapshots_are_not_baked_images(commands: Commands, cloud: OpenStack) -> None:
+    api, image = cloud.project.connect(), commands.bake()
+    server = str(commands.start().nodes[0].instance_id)
+    provider = cloud.provider()
+    snapshot = api.compute.create_server_image(server, "backup", wait=True).id
+    assert provider._cloud.wait_until(lambda: not api.compute.get_server(server).task_state, 600)
+    assert not provider.pause_instances([server])
+    before = {found.id for found in api.image.images(owner=cloud.project.id)}
+    (shelved,) = before - {image, snapshot}
+
+    assert commands.bake() == image
+    assert commands.delete_images().keys() == {image}
+    assert provider.remove_images([shelved, snapshot]).keys() == {shelved, snapshot}
+    assert {found.id for found in api.image.images(owner=cloud.project.id)} == before
+
+    # Earlier releases did not record the source server.
+    for image_id in before:
+        api.image.patch(
+            f"/images/{image_id}",
+            json=[{"op": "remove", "path": "/elasticluster.source"}],
+            headers={"Content-Type": "application/openstack-images-v2.1-json-patch"},
+        ).raise_for_status()
+    assert [found.id for found in provider.list_images()] == [image]
+    api.image.delete_image(snapshot)
