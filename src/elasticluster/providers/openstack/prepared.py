@@ -10,13 +10,14 @@ from elasticluster.providers.common.images import (
     build_image,
     build_image_name,
 )
-from elasticluster.providers.common.tags import IMAGE_KEY, to_strings
+from elasticluster.providers.common.tags import IMAGE_KEY, to_strings, to_tags
 from elasticluster.providers.openstack.client import Cloud
 from elasticluster.providers.openstack.servers import get_server, list_project_servers
 
 BOOT_VOLUME_HINT = "Choose a flavor with a disk, and remove `boot_disk_size` and `boot_disk_type`."
 
 _MADE = "active"
+_SOURCE = "elasticluster.source"  # image property: the server that was baked
 _STOP_SECONDS = 180  # Nova lets a system shut down for a minute, then it cuts the power
 _SECONDS = 3600  # that the cloud may take to copy a disk
 
@@ -32,7 +33,7 @@ def capture(cloud: Cloud, request: ImageRequest) -> None:
     cloud.call(f"stop the server '{server}'", lambda api: api.compute.stop_server(server), ImageError)
     cloud.wait_until(lambda: get_server(cloud, server).status == "SHUTOFF", _STOP_SECONDS)
     name = build_image_name(tags, tags.uuid)
-    written = to_strings(tags) | {IMAGE_KEY: request.key}
+    written = to_strings(tags) | {IMAGE_KEY: request.key, _SOURCE: server}
     made = cloud.call(
         f"make an image of '{server}'",
         lambda api: api.compute.create_server_image(server, name, written),
@@ -74,5 +75,17 @@ def _get_image_id(server: Any) -> str:
 
 def _to_image(image: Any) -> PreparedImage:
     tags = {name: str(value) for name, value in (image.properties or {}).items()}
-    baked = IMAGE_KEY in tags
+    baked = _is_baked(image, tags)
     return build_image(str(image.id), tags, int(image.size or 0), baked=baked, complete=image.status == _MADE)
+
+
+def _is_baked(image: Any, tags: dict[str, str]) -> bool:
+    """Return whether `bake` created an image.
+
+    Nova copies the properties of a server's image to every snapshot of the server, including the one that
+    holds a shelved server's disk. It never copies ``instance_uuid`` or the name.
+    """
+    if _SOURCE in tags:
+        return bool(tags[_SOURCE] == image.instance_uuid)
+    legacy = to_tags(tags)  # earlier releases did not record the source
+    return bool(image.name == build_image_name(legacy, legacy.uuid))
