@@ -107,7 +107,7 @@ def _remove_remains(creator: Creator, template: str, listener: Listener) -> None
     if not is_bake(left.record):
         raise ClusterConflict(
             f"There is a cluster '{name}', and a bake needs that name while it lasts.",
-            hint=f"Stop it first: elasticluster stop {name}",
+            hint=f"To destroy that cluster and its data: elasticluster stop {name}",
         )
     survey(creator, template)  # rejects an invalid template before anything is deleted
     listener(Notice(f"Removing what a bake before this one has left: cluster '{name}'."))

@@ -7,19 +7,23 @@ import time
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from elasticluster.engine import orphans
 from elasticluster.engine.account import with_account
+from elasticluster.engine.images import list_all_images
 from elasticluster.engine.orphans import Orphan
 from elasticluster.exceptions import ClusterConflict, ClusterNotFound, ElastiClusterError, KeypairError
+from elasticluster.images import bake_name
 from elasticluster.naming import printable
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
     from elasticluster.conf import Creator
-    from elasticluster.model import ClusterRecord, ComponentRef
+    from elasticluster.model import ClusterRecord, ComponentRef, PreparedImage
     from elasticluster.providers import AbstractCloudProvider
+
+T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +62,23 @@ class Survey:
     silent: Mapping[str, ElastiClusterError]
 
 
+@dataclass(frozen=True, slots=True)
+class FoundImage:
+    """A baked image, or an incomplete image or snapshot that an interrupted command left behind.
+
+    Attributes:
+        cloud: the cloud section through which it was found.
+        ours: whether it was baked with this storage directory.
+        managed: whether it is a complete image of ours for a template that is still configured.
+    """
+
+    cloud: str
+    ours: bool
+    managed: bool
+    image: PreparedImage
+    provider: AbstractCloudProvider
+
+
 def survey(creator: Creator, clouds: Collection[str] = ()) -> Survey:
     """Ask clouds for everything that carries our tags without a record here.
 
@@ -70,30 +91,44 @@ def survey(creator: Creator, clouds: Collection[str] = ()) -> Survey:
         ConfigurationError: a name in `clouds` is no section.
         StateError: a record cannot be read, so that nobody knows what it is about.
     """
-    from elasticluster.conf.clouds import account_of
-    from elasticluster.providers.registry import make_cloud_provider
-
-    for name in sorted(set(clouds) - set(creator.configuration.cloud_names())):
-        creator.configuration.cloud(name)  # says that there is none
     owner = creator.create_repository().owner
     found: dict[str, Found] = {}
-    silent: dict[str, ElastiClusterError] = {}
-    asked: list[Mapping[str, object]] = []
-    for name, find in _to_ask(creator, clouds):
-        try:
-            ref = find()
-            if account_of(ref) in asked:
-                continue
-            asked.append(account_of(ref))
-            provider = make_cloud_provider(ref)
-            for orphan in orphans.find(provider):
-                ours = orphan.tags.owner == owner and not orphan.forged
-                found.setdefault(orphan.tags.uuid, Found(name, ref, ours, orphan, provider))
-        except ElastiClusterError as error:
-            silent.setdefault(name, error)
+    results, silent = _scan_clouds(creator, clouds, orphans.find)
+    for name, ref, provider, orphan in results:
+        ours = orphan.tags.owner == owner and not orphan.forged
+        found.setdefault(orphan.tags.uuid, Found(name, ref, ours, orphan, provider))
     # Only now: what was started meanwhile was on disk before it was on a cloud.
     known = _known(creator)
     return Survey(tuple(cluster for uuid, cluster in found.items() if uuid not in known), silent)
+
+
+def find_images(
+    creator: Creator, clouds: Collection[str] = ()
+) -> tuple[list[FoundImage], Mapping[str, ElastiClusterError]]:
+    """Return the baked images of all owners, and the errors by cloud; `clouds` is as for :func:`survey`."""
+    owner, templates = creator.create_repository().owner, creator.configuration.template_names()
+    found: dict[str, FoundImage] = {}
+    results, errors = _scan_clouds(creator, clouds, list_all_images)
+    for name, _, provider, image in results:
+        ours = image.tags.owner == owner
+        managed = ours and bool(image.key) and image.tags.template in templates
+        found.setdefault(image.id, FoundImage(name, ours, managed, image, provider))
+    return [*found.values()], errors
+
+
+def delete_image(creator: Creator, found: FoundImage) -> None:
+    """Delete an image that :func:`find_images` returned.
+
+    Raises:
+        ClusterLocked: its template is being baked.
+        CloudProviderError: an instance uses it, or the cloud rejected the request.
+    """
+    template = found.image.tags.template
+    with contextlib.ExitStack() as stack:
+        if found.ours and template in creator.configuration.template_names():
+            stack.enter_context(creator.create_repository().store.lock(bake_name(template)))
+        for error in found.provider.remove_images([found.image.id]).values():
+            raise error
 
 
 def remove(creator: Creator, found: Found) -> Mapping[str, str]:
@@ -222,6 +257,30 @@ def _same_cloud(made: Cluster, found: Found) -> bool:
         return True
     seen = {machine.id for machine in made.cloud_provider.list_instances(found.orphan.tags.uuid)}
     return seen >= {machine.id for machine in found.orphan.instances}
+
+
+def _scan_clouds(
+    creator: Creator, clouds: Collection[str], scan: Callable[[AbstractCloudProvider], list[T]]
+) -> tuple[list[tuple[str, ComponentRef, AbstractCloudProvider, T]], dict[str, ElastiClusterError]]:
+    """Scan each account once; return every item with its cloud, and the errors by cloud."""
+    from elasticluster.conf.clouds import account_of
+    from elasticluster.providers.registry import make_cloud_provider
+
+    for name in sorted(set(clouds) - set(creator.configuration.cloud_names())):
+        creator.configuration.cloud(name)  # raises the error for an unknown section
+    results = []
+    errors: dict[str, ElastiClusterError] = {}
+    scanned: list[Mapping[str, object]] = []
+    for name, resolve in _to_ask(creator, clouds):
+        try:
+            ref = resolve()
+            if account_of(ref) not in scanned:
+                scanned.append(account_of(ref))
+                provider = make_cloud_provider(ref)
+                results += [(name, ref, provider, item) for item in scan(provider)]
+        except ElastiClusterError as error:
+            errors.setdefault(name, error)
+    return results, errors
 
 
 def _to_ask(creator: Creator, clouds: Collection[str]) -> Iterator[tuple[str, Callable[[], ComponentRef]]]:

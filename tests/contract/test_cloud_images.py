@@ -2,16 +2,22 @@
 
 from __future__ import annotations
 
+import json
+import subprocess
+import sys
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import count
+from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.contract.clouds_under_test import CloudOfOthers, Ec2, OpenStack, on
+from tests.clouds.google.programs import section
+from tests.contract.clouds_under_test import CloudOfOthers, Ec2, Google, OpenStack, on
 from tests.contract.orders import Orders
 from tests.fakes import FakeNetwork, FakeSetup, QuickClock
 
+from elasticluster.conf import make_creator
 from elasticluster.engine.bake import bake_images, delete_images
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import Event, Notice
@@ -31,10 +37,11 @@ class Commands:
         self.store, self.setup = MemoryStore(), FakeSetup()
         self.setup.keys = {"worker": "packages"}
         self.events: list[Event] = []
+        self.owner = "test"
         self._time = count(1)
 
     def create_context(self) -> Context:
-        provider = self.cloud.provider()
+        provider = self.cloud.provider(ssh_from="127.0.0.1")
         provider.host_key_patience = 0
         return Context(
             provider=provider,
@@ -60,11 +67,11 @@ class Commands:
         assert not stop_cluster(self.store.load(name), self.create_context())
 
     def delete_images(self) -> dict[str, str]:
-        return delete_images(self.cloud.provider(), "test", "t")
+        return delete_images(self.cloud.provider(), self.owner, "t")
 
     def _create_record(self, name: str, settings: dict[str, Any]) -> ClusterRecord:
         record = self.orders.new(name, ("worker001",), **settings).cluster
-        return replace(record, created=next(self._time), start_timeout=6000)
+        return replace(record, owner=self.owner, created=next(self._time), start_timeout=6000)
 
 
 @pytest.fixture
@@ -161,3 +168,31 @@ def test_shelved_disks_and_user_snapshots_are_not_baked_images(commands: Command
         ).raise_for_status()
     assert [found.id for found in provider.list_images()] == [image]
     api.image.delete_image(snapshot)
+
+
+@on("google")
+def test_gc_lists_images_of_all_owners_and_deletes_only_the_selected(
+    commands: Commands, cloud: Google, tmp_path: Path
+) -> None:
+    config, storage = tmp_path / "config", tmp_path / "storage"
+    template = "[login/me]\nimage_user=me\n[setup/s]\nworker_groups=\n[cluster/t]\ncloud=google\nlogin=me\n"
+    config.write_text(f"{section(cloud.server)}{template}setup=s\nimage_id=i\nflavor=f\nworker_nodes=1\n")
+
+    def gc(*args: str) -> subprocess.CompletedProcess[str]:
+        command = [sys.executable, "-m", "elasticluster", "-c", str(config), "-s", str(storage), "gc"]
+        return subprocess.run(
+            [*command, "--images", *args], input="n\n", capture_output=True, text=True, check=False
+        )
+
+    foreign = commands.bake()
+    commands.owner = make_creator(str(config), str(storage)).create_repository().owner
+    current = commands.bake()
+    failed = f"{current[:-8]}00000000"
+    cloud.server.images[failed] = {**cloud.server.images[current], "name": failed, "status": "FAILED"}
+
+    assert "gc --images --owner test" in gc("--dry-run", "--yes").stdout
+    assert gc().returncode != 0
+    removed = {image["id"]: image["removed"] for image in json.loads(gc("--yes", "--json").stdout)}
+    assert removed == {foreign: False, current: False, failed: True}
+    assert gc("--yes", "--owner", "test").returncode == 0
+    assert cloud.server.images.keys() == {current}

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.cli import render
 from elasticluster.cli.command import Command, add_cloud_option, say
 from elasticluster.cli.data import print_json
+from elasticluster.cli.gc_images import collect_images
 from elasticluster.cli.start import frontend_name
 from elasticluster.exceptions import CloudProviderError, ElastiClusterError, TemplateNotFound
 from elasticluster.naming import printable
@@ -25,13 +26,16 @@ class Gc(Command):
     description = (
         "Ask clouds for everything that carries this program's labels and belongs to no stored cluster, list "
         "it, and remove it. What was started by somebody else, or with another storage folder, is listed and "
-        "left alone."
+        "left alone. Baked images are listed only with `--images`, and persistent volumes by `volumes`."
     )
     example = "elasticluster gc --dry-run"
 
     def add_arguments(self, parser: Any) -> None:
         add_cloud_option(parser)
         parser.add_argument("--owner", help="Remove what belongs to this owner, instead of what is ours.")
+        parser.add_argument(
+            "--images", action="store_true", help="Collect baked images and snapshots instead of clusters."
+        )
         parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
         parser.add_argument("--dry-run", action="store_true", help="Only list.")
         parser.add_argument("--json", action="store_true", help="Print JSON.")
@@ -39,6 +43,8 @@ class Gc(Command):
     def execute(self) -> int:
         from elasticluster import orphans
 
+        if self.params.images:
+            return collect_images(self)
         survey = orphans.survey(self.creator, self.params.cloud)
         selected = [found for found in survey.found if self._is_selected(found)]
         self._list(survey, selected)
