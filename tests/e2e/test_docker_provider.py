@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import signal
 import subprocess
 import time
 from collections.abc import Iterator, Sequence
@@ -197,12 +198,13 @@ def _log_if_ended(nodes: Nodes, instance: Instance) -> str:
 
 
 def test_paused_node_keeps_its_identity_and_runs_no_user_data_again(
-    nodes: Nodes, pair: list[Instance]
+    nodes: Nodes, pair: list[Instance], engine: APIClient
 ) -> None:
     before = (nodes.provider.host_keys([pair[1].id]), wait_for(lambda: _log_if_ended(nodes, pair[1])))
-    began = time.monotonic()
     assert not nodes.provider.pause_instances([pair[1].id])
-    assert time.monotonic() - began < 10, "killed, and not halted by its systemd"
+    assert engine.inspect_container(pair[1].id)["State"]["ExitCode"] != 128 + signal.SIGKILL, (
+        "not a clean shutdown"
+    )
     [stopped] = nodes.list([pair[1].id])
     assert (stopped.state, stopped.public_ip) == (InstanceState.STOPPED, None)
     assert not nodes.provider.resume_instances([stopped.id])

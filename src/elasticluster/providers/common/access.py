@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import ipaddress
 import socket
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import TypeAlias
 from urllib.parse import urlsplit
 
@@ -50,12 +50,18 @@ def sources_towards(address: str) -> tuple[str, ...]:
     return _networks(own_addresses([_parsed(address)]))
 
 
-def own_addresses(places: Sequence[Address], echo_url: str = ECHO_URL) -> list[Address]:
+def own_addresses(
+    places: Sequence[Address],
+    echo_url: str = ECHO_URL,
+    *,
+    route: Callable[[Address], Address | None] | None = None,
+) -> list[Address]:
     """Return this computer's addresses as a cloud sees them: one of each version by which it can be reached.
 
     The cloud's machines often have IPv4 addresses only, also where the cloud itself is reached by IPv6.
+    `route` returns the source address for a destination; by default the kernel's routing table is used.
     """
-    found = [own for own in map(_own_address, places) if own]
+    found = [own for own in map(route or _own_address, places) if own]
     by_version = {own.version: own for own in reversed(found)}
     if any(address.is_global for address in places):
         seen = {version: own for version, own in by_version.items() if own.is_global}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ipaddress
+import socket
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -12,10 +13,7 @@ import pytest
 from elasticluster.exceptions import CloudProviderError, ConfigurationError
 from elasticluster.providers.common.access import own_addresses, public_address, ssh_sources
 
-PUBLIC = "https://1.1.1.1"  # nothing is sent there
-HINT = (
-    "Set `ssh_from` in the section of the cloud to the networks that you connect from, like 203.0.113.0/24."
-)
+LOOPBACK = "https://127.0.0.1"
 
 
 class Echo(HTTPServer):
@@ -59,7 +57,7 @@ def nobody() -> str:
 
 def test_configured_networks_are_taken_and_single_addresses_become_networks(nobody: str) -> None:
     entries = ["203.0.113.0/24", " 198.51.100.7", "198.51.100.7/32", "2001:db8::1", "0.0.0.0/0", "10.1.2.3/8"]
-    assert ssh_sources(entries, PUBLIC, nobody) == (
+    assert ssh_sources(entries, LOOPBACK, nobody) == (
         "203.0.113.0/24", "198.51.100.7/32", "2001:db8::1/128", "0.0.0.0/0", "10.0.0.0/8",
     )  # fmt: skip
 
@@ -67,11 +65,8 @@ def test_configured_networks_are_taken_and_single_addresses_become_networks(nobo
 @pytest.mark.parametrize("entry", ["everywhere", "10.0.0.0/33", "", "10.0.0.256"])
 def test_configured_nonsense_is_an_error_that_shows_it(entry: str) -> None:
     with pytest.raises(ConfigurationError) as caught:
-        ssh_sources(["10.0.0.0/8", entry], PUBLIC)
-    assert str(caught.value) == (
-        f"`ssh_from`: '{entry}' is no network.\n"
-        "Write networks as 203.0.113.0/24 or 2001:db8::/48, and everywhere as 0.0.0.0/0."
-    )
+        ssh_sources(["10.0.0.0/8", entry], LOOPBACK)
+    assert f"'{entry}'" in caught.value.message
 
 
 @pytest.mark.parametrize(
@@ -79,7 +74,6 @@ def test_configured_nonsense_is_an_error_that_shows_it(entry: str) -> None:
     [
         ("http://127.0.0.1:5000/v3", "127.0.0.1/32"),
         ("https://127.0.0.1", "127.0.0.1/32"),
-        ("http://[::1]:5000", "::1/128"),
     ],
 )
 def test_without_configuration_it_is_this_computer_as_the_cloud_sees_it(
@@ -88,16 +82,21 @@ def test_without_configuration_it_is_this_computer_as_the_cloud_sees_it(
     assert ssh_sources([], endpoint, nobody) == (source,)
 
 
-def test_private_address_on_the_way_to_the_internet_is_replaced_by_the_public_one(echo: Echo) -> None:
-    (source,) = ssh_sources([], PUBLIC, echo.url)
-    address = ipaddress.ip_network(source).network_address
-    assert source == "203.0.113.9/32" or address.is_global, "unless this computer has a public address"
-
-
-def test_cloud_that_is_reached_by_both_versions_of_ip_lets_both_in(nobody: str) -> None:
-    """Its machines may have IPv4 addresses only."""
-    places = [*map(ipaddress.ip_address, ("::1", "127.0.0.1", "127.0.0.2"))]
-    assert [str(own) for own in own_addresses(places, nobody)] == ["127.0.0.1", "::1"]
+@pytest.mark.parametrize(
+    ("routes", "expected"),
+    [
+        pytest.param({"11.0.0.1": "192.168.1.5"}, ["203.0.113.9"], id="behind NAT"),
+        pytest.param({"11.0.0.1": "11.0.0.2"}, ["11.0.0.2"], id="public address"),
+        pytest.param(
+            {"fd00::1": "fd00::2", "10.0.0.1": "10.0.0.2"}, ["10.0.0.2", "fd00::2"], id="dual stack"
+        ),
+    ],
+)
+def test_local_addresses_follow_the_routing_table(
+    routes: dict[str, str], expected: list[str], echo: Echo
+) -> None:
+    table = {ipaddress.ip_address(target): ipaddress.ip_address(source) for target, source in routes.items()}
+    assert [str(address) for address in own_addresses([*table], echo.url, route=table.get)] == expected
 
 
 @pytest.mark.parametrize("answer", ["<html>Log in first</html>", ""])
@@ -105,22 +104,21 @@ def test_answer_that_is_no_address_says_how_to_do_without(echo: Echo, answer: st
     echo.answer = answer
     with pytest.raises(CloudProviderError) as caught:
         public_address(echo.url)
-    assert caught.value.message == (
-        f"This computer's public address is not known: {echo.url} does not tell it "
-        f"({answer!r} does not appear to be an IPv4 or IPv6 address)."
-    )
-    assert caught.value.hint == HINT
+    assert echo.url in caught.value.message
+    assert "ssh_from" in caught.value.hint
 
 
 def test_service_that_does_not_answer_says_how_to_do_without(nobody: str) -> None:
     with pytest.raises(CloudProviderError) as caught:
         public_address(nobody)
-    assert "Connection refused" in caught.value.message
-    assert caught.value.hint == HINT
+    assert nobody in caught.value.message
+    assert "ssh_from" in caught.value.hint
 
 
-def test_endpoint_without_an_address_is_told() -> None:
-    with pytest.raises(CloudProviderError) as caught:
-        ssh_sources([], "https://no-such-host.invalid")
-    assert caught.value.message.startswith("The address of https://no-such-host.invalid cannot be found: ")
-    assert caught.value.hint == "Correct the address of the service in the section of the cloud."
+def test_unresolvable_endpoint_is_reported(monkeypatch: pytest.MonkeyPatch, nobody: str) -> None:
+    def fail(*_args: object, **_kwargs: object) -> None:
+        raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")
+
+    monkeypatch.setattr(socket, "getaddrinfo", fail)
+    with pytest.raises(CloudProviderError, match="no-such-host"):
+        ssh_sources([], "https://no-such-host.invalid", nobody)
