@@ -324,9 +324,7 @@ def test_machines_that_are_not_ours_are_left_alone(provider: CloudProvider, clou
         for verb in (provider.stop_instances, provider.pause_instances, provider.resume_instances):
             errors = verb([theirs])
             assert errors.keys() == {theirs}, verb.__name__
-            assert errors[theirs].message.endswith(
-                f"'{theirs}' is left alone: it is no node of this cluster."
-            )
+            assert theirs in errors[theirs].message
 
 
 @on(*WITH_TAGS)

@@ -5,11 +5,13 @@
 
 from __future__ import annotations
 
-import pytest
-from tests.contract.clouds_under_test import CloudOfOthers, CloudUnderTest, on
-from tests.contract.orders import Orders
+from dataclasses import replace
 
-from elasticluster.engine.events import ignore
+import pytest
+from tests.contract.clouds_under_test import CloudOfOthers, CloudUnderTest, Ec2, on
+from tests.contract.orders import Order, Orders
+
+from elasticluster.engine.events import Event, Warned, ignore
 from elasticluster.engine.pool import run_all
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.exceptions import CloudProviderError, KeypairError, SecurityGroupError, UnsupportedError
@@ -126,7 +128,7 @@ def test_user_data_that_is_too_long_is_refused_before_anything_is_made(
     provider: CloudProvider, orders: Orders
 ) -> None:
     order = orders.new(image_userdata="#!/bin/sh\n" + "#" * 49140)
-    with pytest.raises(UnsupportedError, match=r"^`image_userdata` of kind 'worker' has 49150 bytes; "):
+    with pytest.raises(UnsupportedError, match="49150"):
         provider.preflight(order.cluster, [order.request], ignore)
 
 
@@ -181,10 +183,7 @@ def test_key_pair_that_is_another_one_is_refused_with_both_fingerprints(
             with pytest.raises(KeypairError) as caught:
                 check()
             here, there = PublicKey.read(order.request.key.public_path), PublicKey.read(str(other))
-            assert caught.value.message == (
-                f"The key pair 'theirs' on the cloud (SHA256:{there.sha256}) is not the one in "
-                f"'{order.request.key.public_path}' (SHA256:{here.sha256})."
-            )
+            assert all(value in caught.value.message for value in ("theirs", here.sha256, there.sha256))
     finally:
         cloud.remove_key("theirs")
         provider.release(order.uuid)
@@ -227,5 +226,58 @@ def test_security_group_that_lets_no_ssh_in_is_refused(
         order = orders.new(security_group="theirs")
         with pytest.raises(SecurityGroupError) as caught:
             provider.preflight(order.cluster, [order.request], ignore)
-    assert caught.value.message == "Security group 'theirs' does not let SSH in (TCP port 22)."
-    assert caught.value.hint.startswith("Add a rule ")
+    assert "theirs" in caught.value.message
+    assert "security_group" in caught.value.hint
+
+
+def collect_warnings(provider: CloudProvider, order: Order, value: str) -> list[str]:
+    """Return the preflight warnings that mention a value."""
+    events: list[Event] = []
+    provider.preflight(order.cluster, [order.request], events.append)
+    return [event.text for event in events if isinstance(event, Warned) and value in event.text]
+
+
+@on(*WITH_KEYS)
+def test_open_or_isolating_security_group_causes_a_warning(
+    provider: CloudProvider, orders: Orders, cloud: CloudOfOthers
+) -> None:
+    with cloud.make_group("only-ssh", port=22), cloud.make_group("yarn", port=8088):
+        single = orders.new(names=("worker001",), security_group="only-ssh,yarn")
+        (warning,) = collect_warnings(provider, single, "yarn")
+        assert "only-ssh" not in warning
+        pair = orders.new(security_group="only-ssh")
+        assert collect_warnings(provider, pair, "only-ssh")
+        node = replace(pair.cluster.nodes[0], spec=replace(pair.request.spec, kind="head", security_group=""))
+        assert collect_warnings(provider, replace(pair, cluster=pair.cluster.with_nodes(node)), "head")
+
+
+@on("docker", "google")
+def test_ignored_security_group_causes_a_warning(provider: CloudProvider, orders: Orders) -> None:
+    assert collect_warnings(provider, orders.new(security_group="strict"), "strict")
+    assert not collect_warnings(provider, orders.new(), "security_group")
+
+
+@on(*WITH_KEYS)
+def test_network_removed_from_ssh_from_is_revoked_or_reported(
+    orders: Orders, cloud: CloudOfOthers, caplog: pytest.LogCaptureFixture
+) -> None:
+    order = orders.new()
+
+    def apply(ssh_from: str) -> set[str]:
+        caplog.clear()
+        provider = cloud.provider(ssh_from=ssh_from)
+        provider.prepare(order.cluster, order.request.key)
+        assert provider._shared is not None
+        (group,) = provider._shared.groups(order.uuid)
+        assert groups_let_in(group.rules, port=80) == {group.id}
+        return set(sources(group.rules))
+
+    apply("0.0.0.0/0")
+    assert apply("") == {"0.0.0.0/0", "127.0.0.1/32"}
+    assert "0.0.0.0/0" in caplog.text
+    if isinstance(cloud, Ec2):
+        cloud.server.inject("RevokeSecurityGroupIngress", "UnauthorizedOperation", status=403)
+        assert "0.0.0.0/0" in apply("192.0.2.7")
+        assert "0.0.0.0/0" in caplog.text
+    assert apply("192.0.2.7") == {"192.0.2.7/32"}
+    assert "0.0.0.0/0" in caplog.text

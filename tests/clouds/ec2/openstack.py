@@ -24,6 +24,7 @@ ARGUMENTS: Mapping[str, str] = {
     "AllowReassociation",
     "AttachVolume": "VolumeId InstanceId Device",
     "AuthorizeSecurityGroupIngress": "GroupId GroupName IpPermissions",
+    "RevokeSecurityGroupIngress": "GroupId GroupName IpPermissions",
     "CreateImage": "InstanceId Name Description NoReboot BlockDeviceMapping",
     "CreateSecurityGroup": "GroupName GroupDescription VpcId",
     "CreateTags": "ResourceId Tag",

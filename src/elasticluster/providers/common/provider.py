@@ -362,7 +362,7 @@ class CommonCloudProvider(AbstractCloudProvider):
         if not cluster.nodes or any(not node.spec.security_group for node in cluster.nodes):
             named = texts(self.config.get("ssh_from"))
             networks = ssh_sources(named, self._cloud.url)
-            self._shared.prepare_group(cluster, networks, self._network_of(cluster))
+            self._shared.prepare_group(cluster, networks, self._network_of(cluster), configured=bool(named))
             if not named:
                 self._let_in[cluster.uuid] = {*networks}
         self._shared.prepare_key(cluster, key)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from elasticluster.providers.base import SSH_PORT
 
@@ -23,6 +23,7 @@ class Rule:
         group: id of the group whose members it lets in.
         family: ``IPv4`` or ``IPv6`` where a cloud has a rule for each; empty: as `source`, or both.
         outgoing: whether it lets members out, and nobody in.
+        id: its ID, on clouds that delete rules by ID.
     """
 
     protocol: str = ""
@@ -32,6 +33,7 @@ class Rule:
     group: str = ""
     family: str = ""
     outgoing: bool = False
+    id: str = field(default="", compare=False)
 
     def covers(self, port: int) -> bool:
         if self.outgoing:

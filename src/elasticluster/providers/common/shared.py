@@ -3,25 +3,36 @@
 from __future__ import annotations
 
 import contextlib
+import logging
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from elasticluster.engine.create import tags_of
-from elasticluster.exceptions import KeypairError, SecurityGroupError
+from elasticluster.engine.events import Listener, Warned, ignore
+from elasticluster.engine.operation import is_bake
+from elasticluster.exceptions import CloudProviderError, KeypairError, SecurityGroupError, UnsupportedError
 from elasticluster.model import ClusterRecord, InstanceRequest, KeyPair, NodeSpec, Resource, Tags
 from elasticluster.naming import object_name
 from elasticluster.providers.base import SSH_PORT
 from elasticluster.providers.common.addresses import WORKERS
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.errors import ExistsError
+from elasticluster.providers.common.exposure import (
+    admits_nodes,
+    is_open_to_world,
+    report_revoked,
+    select_revoked,
+)
 from elasticluster.providers.common.keys import texts
 from elasticluster.providers.common.lookup import choose
 from elasticluster.providers.common.ownership import delete_owned
 from elasticluster.providers.common.public_keys import PublicKey
 from elasticluster.providers.common.rules import TCP, Rule, groups_let_in, sources
 from elasticluster.providers.common.tags import shared_name
+
+log = logging.getLogger("elasticluster")
 
 GROUP, KEY = "security group", "key pair"
 
@@ -83,6 +94,10 @@ class Shared(ABC):
     def remove(self, resource: Resource) -> None:
         """Remove one of :meth:`resources`, a group as soon as nothing uses it; what is gone is no error."""
 
+    def delete_rules(self, group: Group, rules: Sequence[Rule]) -> None:
+        """Delete rules from a cluster's own group."""
+        raise UnsupportedError("This cloud provider cannot delete firewall rules.")
+
     def left(self, cluster: str) -> list[Resource]:
         """Return what may be left of a cluster, to be removed: some of it may be gone."""
         return self.resources(cluster)
@@ -116,11 +131,13 @@ class Shared(ABC):
             )
         return [one.id for one in named] or [self._own_ids[cluster]]
 
-    def prepare_group(self, cluster: ClusterRecord, networks: Sequence[str], network: str = "") -> None:
+    def prepare_group(
+        self, cluster: ClusterRecord, networks: Sequence[str], network: str = "", *, configured: bool = False
+    ) -> None:
         """Make a cluster's own group unless it exists, with all the rules that it is to have.
 
-        SSH is let in from some networks, and everything among the members. Rules that are there already stay:
-        they may let somebody in who works with the same cluster from elsewhere.
+        It allows SSH from `networks` and all traffic between members. If the networks were `configured` in
+        ``ssh_from``, all others lose SSH access.
         """
         group = self._cloud.find_or_make(
             lambda: self.own_group(cluster.uuid),
@@ -137,6 +154,16 @@ class Shared(ABC):
             for rule in missing:
                 with contextlib.suppress(ExistsError):
                     self.add_rules(group, [rule])
+        current = {
+            rule.source: rule for rule in group.rules if rule.source and [rule] == _ssh_from([rule.source])
+        }
+        if revoked := select_revoked(current, networks, configured=configured):
+            try:
+                self.delete_rules(group, [current[source] for source in revoked])
+            except CloudProviderError as error:  # e.g. an IAM policy written for an earlier release
+                log.warning("The cluster still allows SSH from %s. %s", ", ".join(revoked), error)
+            else:
+                report_revoked(revoked)
 
     def let_in(self, cluster: str, networks: Sequence[str]) -> None:
         """Let SSH into a cluster's own group from more networks."""
@@ -158,7 +185,13 @@ class Shared(ABC):
             for name in names
         ]
 
-    def check(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest], network: str = "") -> None:
+    def check(
+        self,
+        cluster: ClusterRecord,
+        requests: Sequence[InstanceRequest],
+        network: str = "",
+        tell: Listener = ignore,
+    ) -> None:
         """Check the key pair and the groups that the user names."""
         if cluster.login.names_key:
             self.check_key(requests[0].key.name, requests[0].key)
@@ -166,6 +199,9 @@ class Shared(ABC):
         groups = [self.named_groups(names, network) for names in sorted(named)]
         if not cluster.login.proxy_command:  # whatever that goes through may be let in where we cannot see it
             check_ssh(groups, self.add_rule)
+        _warn_open_groups(groups, tell)
+        if len(cluster.nodes) > 1 and not is_bake(cluster):
+            _warn_blocked_traffic(cluster, groups, tell)
 
     def check_key(self, name: str, key: KeyPair) -> bool:
         """Return whether the cloud has a key pair; one of that name has to be the one on this computer."""
@@ -227,6 +263,39 @@ def _ssh_from(networks: Sequence[str]) -> list[Rule]:
 def _is_begun(cluster: ClusterRecord) -> bool:
     """Return whether machines were ever asked for; before that, what they share is most likely not there."""
     return any(node.batch or node.instance_id for node in cluster.nodes)
+
+
+def _warn_open_groups(kinds: Sequence[Sequence[Group]], tell: Listener) -> None:
+    for name in sorted(
+        {group.name for groups in kinds for group in groups if any(map(is_open_to_world, group.rules))}
+    ):
+        tell(
+            Warned(
+                f"Security group '{name}' opens ports other than SSH to the whole internet, and some "
+                "cluster services have no authentication. Restrict its rules; see docs/security.md."
+            )
+        )
+
+
+def _warn_blocked_traffic(cluster: ClusterRecord, kinds: Sequence[Sequence[Group]], tell: Listener) -> None:
+    if without := sorted({node.kind for node in cluster.nodes if kinds and not node.spec.security_group}):
+        tell(
+            Warned(
+                f"Nodes without a `security_group` ({', '.join(without)}) block traffic from nodes that "
+                "have one. Set `security_group` for all kinds of nodes or for none."
+            )
+        )
+    senders = [{group.id for group in groups} for groups in kinds]
+    for groups in kinds:
+        rules = [rule for group in groups for rule in group.rules]
+        if not all(any(admits_nodes(rule, sender) for rule in rules) for sender in senders):
+            names = ", ".join(f"'{group.name}'" for group in groups)
+            tell(
+                Warned(
+                    f"Security group {names} may block traffic between nodes, which would make setup fail. "
+                    "Add a rule that allows all traffic from the security groups of the cluster's nodes."
+                )
+            )
 
 
 def check_ssh(kinds: Sequence[Sequence[Group]], hint: str) -> None:

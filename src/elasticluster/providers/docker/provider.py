@@ -25,6 +25,9 @@ from elasticluster.model import (
     Tags,
 )
 from elasticluster.providers.base import attempt_all, created, errors_of
+from elasticluster.providers.common.exposure import (
+    warn_ignored_groups,
+)
 from elasticluster.providers.common.machines import Failures, Machine
 from elasticluster.providers.common.ownership import delete_owned, is_owned
 from elasticluster.providers.common.provider import CommonCloudProvider
@@ -100,6 +103,9 @@ class DockerProvider(CommonCloudProvider):
         return self._account
 
     def preflight(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest], tell: Listener) -> None:
+        # Callers of the Python API have to name a group, and pass "default" if they have none.
+        named = [request for request in requests if request.spec.security_group != "default"]
+        warn_ignored_groups(named, tell, "containers have no security groups.")
         sizes = [parse_flavor(request.spec.flavor, self._custom) for request in requests]
         present = sum(one.state is InstanceState.RUNNING for one in self.list_instances())
         wanted = sum(len(request.names) for request in requests)

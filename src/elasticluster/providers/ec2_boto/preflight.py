@@ -96,7 +96,7 @@ class Preflight:
                 kinds.append(kind)
         vpc = self.catalog.vpc_of(specs, self.config)
         self._check_places(kinds)
-        self.shared.check(cluster, requests, vpc)
+        self.shared.check(cluster, requests, vpc, self.tell)
         self._check_placement_groups(kinds, own)
         for profile in sorted({str(kind.keys.get("instance_profile") or "") for kind in kinds} - {""}):
             self._check_profile(profile)

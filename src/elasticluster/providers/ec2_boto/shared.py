@@ -12,6 +12,7 @@ from elasticluster.model import InstanceState, KeyPair, Resource, Tags
 from elasticluster.providers.base import SSH_PORT
 from elasticluster.providers.common.addresses import Address, Addresses
 from elasticluster.providers.common.errors import ExistsError, InUseError
+from elasticluster.providers.common.keys import filled
 from elasticluster.providers.common.machines import Machine, Machines
 from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.public_keys import ED25519, RSA, PublicKey
@@ -160,6 +161,14 @@ class Ec2Shared(Shared):
             )
 
         self._cloud.retry(add, errors.is_missing, LATE_SECONDS)
+
+    def delete_rules(self, group: Group, rules: Sequence[Rule]) -> None:
+        permissions = [_permission(rule, description="") for rule in rules]
+        self._cloud.call(
+            f"delete rules from the security group '{group.id}'",
+            lambda ec2: ec2.revoke_security_group_ingress(GroupId=group.id, IpPermissions=permissions),
+            SecurityGroupError,
+        )
 
     def ensure_placement_group(self, tags: Tags) -> None:
         """Make a cluster's own placement group, whose machines are near each other."""
@@ -317,9 +326,9 @@ def _rules_of(allowed: Mapping[str, Any]) -> list[Rule]:
     ]
 
 
-def _permission(rule: Rule) -> Any:
+def _permission(rule: Rule, description: str = "SSH") -> Any:
     if rule.group:
         return {"IpProtocol": "-1", "UserIdGroupPairs": [{"GroupId": rule.group}]}
     asked = {"IpProtocol": rule.protocol, "FromPort": rule.first, "ToPort": rule.last}
     ranges, name = ("Ipv6Ranges", "CidrIpv6") if ":" in str(rule.source) else ("IpRanges", "CidrIp")
-    return asked | {ranges: [{name: rule.source, "Description": "SSH"}]}
+    return asked | {ranges: [filled({name: rule.source, "Description": description})]}

@@ -15,6 +15,9 @@ from elasticluster.providers.base import attempt_all, errors_of
 from elasticluster.providers.common.access import ssh_sources
 from elasticluster.providers.common.addresses import WORKERS
 from elasticluster.providers.common.errors import unless
+from elasticluster.providers.common.exposure import (
+    warn_ignored_groups,
+)
 from elasticluster.providers.common.keys import settings, texts
 from elasticluster.providers.common.lookup import check_boot_disk
 from elasticluster.providers.common.machines import Failures, Machine
@@ -86,6 +89,7 @@ class GoogleCloudProvider(BatchCloudProvider):
 
     def preflight(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest], tell: Listener) -> None:
         self._catalog = Catalog(self._cloud, self.config)  # an image may have been replaced since
+        warn_ignored_groups(requests, tell, "on Google Cloud, use `tags` to apply your own firewall rules.")
         same = [
             replace(one, spec=self._same_image(one.spec, cluster.uuid, self._catalog.image))
             for one in requests
@@ -210,5 +214,8 @@ class GoogleCloudProvider(BatchCloudProvider):
         return f"zones/{zone}/instances/{instance_id}"
 
     def _share(self, cluster: ClusterRecord, key: KeyPair) -> None:
-        sources = ssh_sources(texts(self.config.get("ssh_from")), self._cloud.url)
-        self._things.ensure_rules(tags_of(cluster), self._catalog.network(), sources)
+        ssh_from = texts(self.config.get("ssh_from"))
+        sources = ssh_sources(ssh_from, self._cloud.url)
+        self._things.ensure_rules(
+            tags_of(cluster), self._catalog.network(), sources, configured=bool(ssh_from)
+        )

@@ -15,6 +15,10 @@ from elasticluster.naming import object_name
 from elasticluster.providers.base import SSH_PORT, do_all
 from elasticluster.providers.common.addresses import WORKERS
 from elasticluster.providers.common.errors import ExistsError
+from elasticluster.providers.common.exposure import (
+    report_revoked,
+    select_revoked,
+)
 from elasticluster.providers.common.ownership import delete_owned, is_owned
 from elasticluster.providers.common.tags import shared_name, to_strings, to_tags
 from elasticluster.providers.google.client import Cloud, Thing, path_of
@@ -23,6 +27,7 @@ from elasticluster.providers.google.instances import get_cluster_label, ours, te
 RULE, DISK = "firewall rule", "disk"
 
 _ALLOWING, _DENYING = 1000, 2000  # priorities: the lower number counts
+_ALL = [{"IPProtocol": "all"}]
 _SSH = [{"IPProtocol": "tcp", "ports": [str(SSH_PORT)]}]
 
 
@@ -55,45 +60,56 @@ class GoogleShared:
         path = f"global/firewalls/{resource.id}" if resource.type == RULE else resource.id
         self._cloud.remove(f"remove the {resource.type} '{resource.id}'", path)
 
-    def ensure_rules(self, tags: Tags, network: str, sources: Sequence[str]) -> None:
-        """Let SSH in from some networks and from nowhere else, and everything among the machines.
+    def ensure_rules(
+        self, tags: Tags, network: str, sources: Sequence[str], *, configured: bool = False
+    ) -> None:
+        """Allow SSH from `sources` and all traffic between members, and deny everything else.
 
-        A default network lets SSH in from everywhere, so that has to be denied. Networks that a rule lets in
-        already stay: somebody may work with the same cluster from there.
+        Without the deny rule, a default network admits SSH from anywhere and its other instances to every
+        port. If the sources were `configured` in ``ssh_from``, all others lose SSH access.
         """
-        there = {one["name"]: one for one in self._rules(tags.uuid)}
-        wanted = self._wanted(tags, network, sources)
+        existing = {str(rule["name"]): rule for rule in self._rules(tags.uuid)}
+        # After a cluster is renamed, its new instances have a different network tag.
+        members = {
+            shared_name(tags),
+            *(tag for rule in existing.values() for tag in rule.get("targetTags", ())),
+        }
+        ssh_rules = [rule for name, rule in existing.items() if _get_purpose(name) == "ssh"]
+        current = sorted({source for rule in ssh_rules for source in rule.get("sourceRanges", ())})
+        revoked = select_revoked(current, sources, configured=configured)
+        wanted = _build_rules(sorted(members), sorted({*current, *sources} - {*revoked}))
+        missing = wanted.keys() - map(_get_purpose, existing)
+        names = [object_name(f"elasticluster-{tags.name}", tags.uuid, purpose) for purpose in sorted(missing)]
+        common = {"network": network, "direction": "INGRESS", "description": json.dumps(to_strings(tags))}
 
-        def make(name: str) -> None:
-            doing, rule, known = f"make the firewall rule '{name}'", wanted[name], there.get(name)
-            missing = {*rule.get("sourceRanges", ())} - {*(known or {}).get("sourceRanges", ())}
-            if known is None:
-                with contextlib.suppress(ExistsError):  # another command makes it
-                    self._cloud.complete(doing, "POST", "global/firewalls", rule, SecurityGroupError)
-            elif missing:
-                more = {"sourceRanges": sorted({*known["sourceRanges"], *missing})}
-                self._cloud.complete(doing, "PATCH", f"global/firewalls/{name}", more, SecurityGroupError)
+        def apply(name: str) -> None:
+            doing, rule = f"make the firewall rule '{name}'", wanted.get(_get_purpose(name), {})
+            if name not in existing:
+                with contextlib.suppress(ExistsError):  # created by a concurrent command
+                    body = {"name": name, **common, **rule}
+                    self._cloud.complete(doing, "POST", "global/firewalls", body, SecurityGroupError)
+            elif changes := {key: value for key, value in rule.items() if existing[name].get(key) != value}:
+                self._cloud.complete(doing, "PATCH", f"global/firewalls/{name}", changes, SecurityGroupError)
 
-        do_all(make, [*wanted], WORKERS)
+        do_all(apply, [*existing, *names], WORKERS)
+        report_revoked(revoked)
 
     def _rules(self, cluster: str | None) -> list[Thing]:
         found = self._cloud.listed("list firewall rules", "global/firewalls")
         known = ((one, to_tags(texts_of(one.get("description", ""))).uuid) for one in found)
         return [one for one, uuid in known if is_owned(uuid, cluster)]
 
-    @staticmethod
-    def _wanted(tags: Tags, network: str, sources: Sequence[str]) -> dict[str, Thing]:
-        """Return the rules by name."""
-        members = shared_name(tags)
-        common = {"network": network, "direction": "INGRESS", "targetTags": [members]}
-        version_4 = [one for one in sources if ":" not in one]  # a rule has networks of one version
-        rules: dict[str, Thing] = {
-            "ssh": {"priority": _ALLOWING, "allowed": _SSH, "sourceRanges": version_4 or [*sources]},
-            "inside": {"priority": _ALLOWING, "allowed": [{"IPProtocol": "all"}], "sourceTags": [members]},
-            "others": {"priority": _DENYING, "denied": _SSH, "sourceRanges": ["0.0.0.0/0"]},
-        }
-        names = {kind: object_name(f"elasticluster-{tags.name}", tags.uuid, kind) for kind in rules}
-        text = json.dumps(to_strings(tags))
-        return {
-            names[kind]: {"name": names[kind], "description": text, **common, **rules[kind]} for kind in rules
-        }
+
+def _get_purpose(rule_name: str) -> str:
+    return rule_name.rpartition("-")[2]
+
+
+def _build_rules(members: list[str], sources: list[str]) -> dict[str, Thing]:
+    """Return the updatable fields of a cluster's rules, by purpose."""
+    ipv4 = [source for source in sources if ":" not in source]  # a rule cannot mix IP versions
+    rules: dict[str, Thing] = {
+        "ssh": {"priority": _ALLOWING, "allowed": _SSH, "sourceRanges": ipv4 or sources},
+        "inside": {"priority": _ALLOWING, "allowed": _ALL, "sourceTags": members},
+        "others": {"priority": _DENYING, "denied": _ALL, "sourceRanges": ["0.0.0.0/0"]},
+    }
+    return {purpose: {**rule, "targetTags": members} for purpose, rule in rules.items()}

@@ -52,7 +52,7 @@ class Preflight:
     def check(self, cluster: ClusterRecord, tell: Listener) -> None:
         """Check names and sizes, and tell of networks that let everybody in."""
         sizes = [self._check_sizes(request) for request in self.requests]
-        self.shared.check(cluster, self.requests)
+        self.shared.check(cluster, self.requests, tell=tell)
         self._warn_of_networks(tell)
         self._check_volumes([(one, size) for one, size in zip(self.requests, sizes, strict=True) if size])
 

@@ -151,6 +151,13 @@ class OpenStackShared(Shared):
             repeat=False,
         )
 
+    def delete_rules(self, group: Group, rules: Sequence[Rule]) -> None:
+        self._cloud.call(
+            f"delete rules from the security group '{group.id}'",
+            lambda api: [api.network.delete_security_group_rule(rule.id) for rule in rules],
+            SecurityGroupError,
+        )
+
     def check_key(self, name: str, key: KeyPair) -> bool:
         """Return whether Nova has a key pair; before 2022 it makes none with other characters in the name."""
         there = super().check_key(name, key)
@@ -294,4 +301,5 @@ def _rule(found: dict[str, Any]) -> Rule:
         group=group,
         family=family if group or outgoing else "",
         outgoing=outgoing,
+        id=found["id"],
     )

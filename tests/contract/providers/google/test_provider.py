@@ -149,8 +149,9 @@ def test_ssh_is_let_in_from_where_it_should_and_nowhere_else(cloud: Google, orde
     cloud.provider(ssh_from="203.0.113.0/24").prepare(order.cluster, order.request.key)
     cloud.provider(ssh_from="198.51.100.7").prepare(order.cluster, order.request.key)
     rules = {name.rpartition("-")[2]: rule for name, rule in cloud.server.firewalls.items()}
-    assert rules["ssh"]["sourceRanges"] == ["198.51.100.7/32", "203.0.113.0/24"]
-    assert rules["others"]["denied"] == rules["ssh"]["allowed"] == [{"IPProtocol": "tcp", "ports": ["22"]}]
+    assert rules["ssh"]["sourceRanges"] == ["198.51.100.7/32"]
+    assert rules["others"]["denied"] == [{"IPProtocol": "all"}]
+    assert rules["ssh"]["allowed"] == [{"IPProtocol": "tcp", "ports": ["22"]}]
     assert (
         rules["ssh"]["priority"] < rules["others"]["priority"] < 65534
     )  # that of the default network's rules
@@ -261,3 +262,18 @@ def test_documented_arguments_and_filter_of_the_original(cloud: Google, orders: 
     assert [(one.id, one.tags.node) for one in found] == [(machine, "alone")]
     provider.stop_instance(machine)
     assert cloud.server.things() == {}
+
+
+def test_existing_rules_are_upgraded_and_cover_a_renamed_cluster(cloud: Google, orders: Orders) -> None:
+    order = orders.new()
+    cloud.provider().prepare(order.cluster, order.request.key)
+    rules = {name.rpartition("-")[2]: rule for name, rule in cloud.server.firewalls.items()}
+    rules["others"]["denied"] = [{"IPProtocol": "tcp", "ports": ["22"]}]  # as earlier releases created it
+    renamed = replace(order.cluster, name="renamed")
+    cloud.provider().prepare(renamed, order.request.key)
+    assert rules["others"]["denied"] == [{"IPProtocol": "all"}]
+    members = [f"elasticluster-{name}-{order.uuid[:8]}" for name in ("contract", "renamed")]
+    assert rules["inside"]["sourceTags"] == rules["others"]["targetTags"] == members
+    patches = cloud.server.calls["firewalls.patch"]
+    cloud.provider().prepare(renamed, order.request.key)
+    assert cloud.server.calls["firewalls.patch"] == patches
