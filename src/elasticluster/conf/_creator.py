@@ -440,7 +440,7 @@ class Creator:
             raise ConfigurationError(
                 f"Template '{name}' is for the cloud provider '{template.cloud.type}', "
                 "which this version does not have yet.",
-                hint="Use a cloud section with `provider=docker`, `ec2_boto` or `openstack`.",
+                hint=f"Set `provider` in the cloud section to one of: {', '.join(_registry().CLOUDS)}.",
             )
         for warning in template.warnings:
             self._warn(warning)
@@ -448,8 +448,7 @@ class Creator:
 
     def _warn(self, warning: Problem) -> None:
         """Log a warning once; those about variables without effect come from the setup provider."""
-        by_setup = "_var_" in warning.key and warning.message.startswith(("has no effect", "says "))
-        if warning not in self._warned and not by_setup:
+        if warning not in self._warned and warning.code != "ineffective-variable":
             self._warned.add(warning)
             log.warning("%s", warning)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Literal
 
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.naming import printable
@@ -28,12 +29,17 @@ class Position:
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """A problem or warning: ``file:line: [section] key: message``."""
+    """A problem or warning: ``file:line: [section] key: message``.
+
+    Attributes:
+        code: identifies the problems that callers treat specially.
+    """
 
     at: Position
     message: str
     section: str = ""
     key: str = ""
+    code: Literal["", "misspelled-section", "ineffective-variable"] = ""
 
     def __str__(self) -> str:
         section = f" [{shortened(self.section)}]" if self.section else ""

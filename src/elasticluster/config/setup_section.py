@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from elasticluster.config.check import provider_name, report_unknown_entries, section_values
@@ -128,7 +129,11 @@ class SetupSection:
                 self._add(entry, problem, warning, needed=kind in self._kinds)
         for _, _, name, entry in (*self._variables, *self._cluster_variables):
             problem = schema.variable_problem(name, entry.text)
-            self._add(entry, problem, schema.variable_warning(name, entry.text))
+            warning = schema.variable_warning(name, entry.text)
+            if problem or name.startswith("ansible_"):
+                self._add(entry, problem, warning)
+            elif warning:
+                self._report.warnings.append(replace(entry.problem(warning), code="ineffective-variable"))
 
     def _add(self, entry: Entry, problem: str, warning: str = "", *, needed: bool = True) -> None:
         """Report an entry; its problem is only a warning if the cluster does not need the entry."""

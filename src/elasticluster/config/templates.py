@@ -259,7 +259,7 @@ class Configuration:
         unmatched = self._unmatched(name)
         kind, *rest = name.split("/")
         if unmatched or name in _ALONE or len(rest) > 1:  # a kind's section is checked with the cluster
-            misspelt = [problem for problem in unmatched if problem.message.endswith("?")]
+            misspelt = [problem for problem in unmatched if problem.code == "misspelled-section"]
             return Report(misspelt, [] if misspelt else unmatched)
         section, report = self._sections[name], Report()
         if kind == "cluster":
@@ -288,7 +288,8 @@ class Configuration:
             message = f"there is no section [cluster/{rest[0]}]"
         else:
             return []
-        return [self._sections[name].problem(message + guess)]
+        problem = self._sections[name].problem(message + guess)
+        return [replace(problem, code="misspelled-section") if guess else problem]
 
     def _overruled(self, cloud: str) -> list[Problem]:
         section = self._sections.below("cloud").get(cloud)
