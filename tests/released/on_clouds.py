@@ -1,6 +1,6 @@
 """Clusters on EC2 and OpenStack as a version stores them, with what they have on their cloud; see README.md.
 
-``python tests/released/on_clouds.py FOLDER`` makes the samples with the version that is imported.
+``python -m tests.released.on_clouds COMMIT`` makes the samples with the version that is imported.
 """
 
 from __future__ import annotations
@@ -8,6 +8,7 @@ from __future__ import annotations
 import contextlib
 import json
 import sys
+import tempfile
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager
@@ -22,7 +23,6 @@ from tests.clouds.openstack.cloud import FLAVOR, IMAGE, REGION, Project
 from tests.clouds.template import quick, quick_on_openstack
 from tests.released.record import HERE, Home
 
-SAMPLES = HERE / "clouds"
 NAME = "slurm"
 
 
@@ -171,8 +171,9 @@ def configured(folder: Path, account: Account) -> Home:
     return home
 
 
-def record(folder: Path) -> None:
+def record(samples: Path, folder: Path) -> None:
     """Start a cluster on each cloud, and write down what is stored of it and what there is on the cloud."""
+    samples.mkdir(exist_ok=True)
     for name, cloud in CLOUDS.items():
         (folder / name).mkdir()
         with cloud() as account:
@@ -180,11 +181,12 @@ def record(folder: Path) -> None:
             started = home.run(f"elasticluster start {NAME}")
             stored = json.loads((home.path / f".elasticluster/storage/{NAME}.json").read_text())
             sample = {"stored": stored, "made": account.described()}
-            (SAMPLES / f"{name}.json").write_text(json.dumps(sample) + "\n")
+            (samples / f"{name}.json").write_text(json.dumps(sample) + "\n")
             home.run(f"elasticluster stop --yes {NAME}")
             assert started.returncode == 0, started.stderr
             assert not account.contents()
 
 
 if __name__ == "__main__":
-    record(Path(sys.argv[1]))
+    with tempfile.TemporaryDirectory() as directory:
+        record(HERE / sys.argv[1] / "clouds", Path(directory))

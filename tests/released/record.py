@@ -2,89 +2,22 @@
 
 from __future__ import annotations
 
+import contextlib
 import getpass
-import inspect
 import json
 import os
 import shutil
+import sqlite3
 import subprocess
 import sys
-from collections.abc import Iterator
-from enum import EnumType
-from importlib import import_module
+import tempfile
 from pathlib import Path
 from typing import Any
 
+from tests.released.interface import INVENTORIES, api
+
 HERE = Path(__file__).parent
-MODULES = (
-    "archives",
-    "cluster",
-    "conf",
-    "engine.events",
-    "exceptions",
-    "gc3_config",
-    "helpers",
-    "images",
-    "main",
-    "model",
-    "naming",
-    "orphans",
-    "packages",
-    "providers",
-    "providers.ansible_provider",
-    "providers.docker",
-    "providers.ec2_boto",
-    "providers.openstack",
-    "repository",
-    "subcommands",
-)
-
-
-def api() -> dict[str, str]:
-    """Return the arguments of all functions, classes and methods that ``docs/api.md`` documents, by name.
-
-    What has no arguments is an empty text. An argument that may be left out ends in ``=``. What a class has
-    from another documented one is told there.
-    """
-    found = dict(pair for module in MODULES for pair in _members(f"elasticluster.{module}"))
-    classes = {one for one in found.values() if isinstance(one, type)} | {str, int, Exception}
-    named = {name: _arguments(one) for name, one in found.items()}
-    for name, kind in found.items():
-        if isinstance(kind, type):
-            above = [base for base in kind.__mro__[1:] if base in classes]
-            named |= {
-                f"{name}.{part}": _arguments(getattr(kind, part))
-                for part in dir(kind)
-                if not part.startswith("_") and not any(hasattr(base, part) for base in above)
-                if part not in getattr(kind, "__dataclass_fields__", ())
-            }
-    return dict(sorted(named.items()))
-
-
-def _members(name: str) -> Iterator[tuple[str, object]]:
-    module = import_module(name)
-    listed = getattr(module, "__all__", None)
-    for member in listed or vars(module):
-        found = getattr(module, member)
-        ours = not member.startswith("_") and getattr(found, "__module__", "") == name
-        if listed or (ours and hasattr(found, "__qualname__")):
-            yield f"{name.removeprefix('elasticluster.')}:{member}", found
-
-
-def _arguments(found: object) -> str:
-    if not callable(found) or isinstance(found, EnumType):
-        return ""
-    try:
-        parameters = inspect.signature(found).parameters.values()
-    except ValueError:  # of a built-in
-        return ""
-    marks = {inspect.Parameter.VAR_POSITIONAL: "*", inspect.Parameter.VAR_KEYWORD: "**"}
-    words = []
-    for one in parameters:
-        if one.kind is one.KEYWORD_ONLY and "*" not in "".join(words):
-            words.append("*")
-        words.append(f"{marks.get(one.kind, '')}{one.name}{'' if one.default is one.empty else '='}")
-    return " ".join(words)
+RELEASES = ("3b65a5c", "a8d6ee0")
 
 
 class Home:
@@ -131,18 +64,22 @@ def fields(value: Any) -> Any:
     return type(value).__name__
 
 
-def calls() -> list[dict[str, Any]]:
+def calls(release: str) -> list[dict[str, Any]]:
     """Return the command lines that were recorded, in their order."""
-    return [json.loads(line) for line in (HERE / "calls.jsonl").read_text().splitlines()]
+    return [json.loads(line) for line in (HERE / release / "calls.jsonl").read_text().splitlines()]
 
 
-def record(home: Home) -> None:
+def record(release: str, home: Home) -> None:
     """Write down what this version does."""
+    target = HERE / release
+    (target / "storage").mkdir(exist_ok=True)
+    for name, inventory in INVENTORIES.items():
+        (target / name).write_text("\n".join(sorted(set(inventory()))) + "\n")
     lines = [f"{name} {arguments}".rstrip() for name, arguments in api().items()]
-    (HERE / "api.txt").write_text("\n".join(lines) + "\n")
-    done = [json.dumps(home.call(call["line"])) for call in calls()]
-    (HERE / "calls.jsonl").write_text("\n".join(done) + "\n")
-    (HERE / "program.txt").write_text(home.run(f"python {HERE}/program.py").stdout)
+    (target / "api.txt").write_text("\n".join(lines) + "\n")
+    done = [json.dumps(home.call(call["line"])) for call in calls(release)]
+    (target / "calls.jsonl").write_text("\n".join(done) + "\n")
+    (target / "program.txt").write_text(home.run(f"python {HERE}/program.py").stdout)
     for form in ("json", "yaml", "pickle"):
         config = home.path / ".elasticluster/config"
         config.write_text(config.read_text().replace("storage_type=json", f"storage_type={form}"))
@@ -150,9 +87,19 @@ def record(home: Home) -> None:
         config.write_text(config.read_text().replace(f"storage_type={form}", "storage_type=json"))
         for file in (home.path / ".elasticluster/storage").glob(f"{form}.*"):
             if file.suffix in {f".{form}", ".journal"}:
-                shutil.copy(file, HERE / "storage")
+                shutil.copy(file, target / "storage")
+        if form == "json":
+            home.run(
+                f"elasticluster export json --output-file {target}/export.zip --overwrite"
+            ).check_returncode()
         home.run(f"elasticluster stop --yes {form}")
+    command = "elasticluster --storage sqlite:///clusters.db"
+    home.run(f"{command} start loop --no-setup --name sql --nodes 1:worker").check_returncode()
+    with contextlib.closing(sqlite3.connect(home.path / "clusters.db")) as database:
+        (target / "database.sql").write_text("\n".join(database.iterdump()) + "\n")
+    home.run(f"{command} stop --yes sql").check_returncode()
 
 
 if __name__ == "__main__":
-    record(Home(Path(sys.argv[1])))
+    with tempfile.TemporaryDirectory() as directory:
+        record(sys.argv[1], Home(Path(directory)))

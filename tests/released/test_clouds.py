@@ -1,4 +1,4 @@
-"""Clusters on EC2 and OpenStack that commit 3b65a5c stored, and machines like theirs; see README.md."""
+"""Clusters on EC2 and OpenStack that releases stored, and machines like theirs; see README.md."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from tests.released.on_clouds import CLOUDS, NAME, SAMPLES, Account, configured
+from tests.released.on_clouds import CLOUDS, NAME, Account, configured
 from tests.released.record import HERE, Home
 
 pytestmark = pytest.mark.e2e
@@ -29,15 +29,16 @@ def remembered(home: Home, account: Account, sample: Path) -> None:
     (storage / f"{NAME}.json").write_text(json.dumps(then["stored"]))
 
 
+@pytest.mark.parametrize("release", [pytest.param("3b65a5c", marks=pytest.mark.full), "a8d6ee0"])
 @pytest.mark.parametrize("cloud", CLOUDS)
 def test_stored_cluster_is_listed_resized_and_stopped(
-    cloud: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    release: str, cloud: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("PYTHONPATH", f"{HERE.parents[1] / 'src'}:{HERE.parents[1]}")
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
     with CLOUDS[cloud]() as account:
         home = configured(tmp_path, account)
-        remembered(home, account, SAMPLES / f"{cloud}.json")
+        remembered(home, account, HERE / release / f"clouds/{cloud}.json")
 
         def run(command: str) -> str:
             done = home.run(f"elasticluster {command}")

@@ -1,18 +1,21 @@
-"""What was written for the first released version, commit 3b65a5c, works with this one; see README.md."""
+"""What was written for a released version works with this one; see README.md."""
 
 from __future__ import annotations
 
 import contextlib
 import json
 import os
+import re
 import shutil
 import signal
-from collections.abc import Iterator
+import sqlite3
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.released.record import HERE, Home, api, calls
+from tests.released.interface import INVENTORIES, describe_arguments
+from tests.released.record import HERE, RELEASES, Home, calls
 
 pytestmark = pytest.mark.usefixtures("source")
 
@@ -40,19 +43,30 @@ def refused(then: str, now: str) -> list[str]:
     missing = (
         given - {word.strip("*=") for word in new} if not any(w.startswith("**") for w in new) else set()
     )
-    wanted = [word for word in new if "=" not in word and "*" not in word and word not in given]
+    wanted = [word for word in new if "=" not in word and "*" not in word and word not in old]
     return [*wrong, *missing, *wanted]
 
 
-def test_documented_names_take_the_same_arguments() -> None:
-    now, broken = api(), {}
-    for line in (HERE / "api.txt").read_text().splitlines():
+@pytest.mark.parametrize("release", RELEASES)
+def test_documented_names_take_the_same_arguments(release: str) -> None:
+    broken = {}
+    for line in (HERE / release / "api.txt").read_text().splitlines():
         name, _, arguments = line.partition(" ")
-        if name not in now:
-            broken[name] = "is gone"
-        elif wrong := refused(arguments, now[name]):
-            broken[name] = f"{arguments} -> {now[name]}: {wrong}"
+        current = describe_arguments(name)
+        if wrong := refused(arguments, current):
+            broken[name] = f"{arguments} -> {current}: {wrong}"
     assert broken == {}
+
+
+def parse_features(lines: Iterable[str]) -> set[tuple[str, str]]:
+    rows = (line.split(": ", 1) for line in lines)
+    return {(subject, feature) for subject, features in rows for feature in features.split()}
+
+
+@pytest.mark.parametrize("name", INVENTORIES)
+def test_nothing_released_is_missing(name: str) -> None:
+    released = parse_features((HERE / "a8d6ee0" / name).read_text().splitlines())
+    assert sorted(released - parse_features(INVENTORIES[name]())) == []
 
 
 def lacking(then: Any, now: Any) -> list[str]:
@@ -67,29 +81,58 @@ def lacking(then: Any, now: Any) -> list[str]:
     return [] if "NoneType" in (then, now) or then == now else [f"{then} became {now}"]
 
 
-def test_command_lines_end_with_the_same_status_and_print_the_same_fields(home: Home) -> None:
-    for then in calls():
+@pytest.mark.parametrize("release", RELEASES)
+def test_command_lines_end_with_the_same_status_and_print_the_same_fields(home: Home, release: str) -> None:
+    for then in calls(release):
         now = home.call(then["line"])
         assert now["status"] == then["status"], now
         assert lacking(then.get("fields"), now.get("fields")) == [], now
     assert list((home.path / "machines").iterdir()) == []
 
 
+def strip_wording(output: str) -> list[list[str]]:
+    """Reduce the two error messages in the output of program.py to the names and values in them."""
+    lines = [line.split() for line in output.splitlines()]
+    for index in (-5, -4):
+        lines[index] = sorted(set(re.findall(r"night-run|loop|^True|\d+$", " ".join(lines[index]))))
+    return lines
+
+
 def test_program_prints_the_same(home: Home) -> None:
     done = home.run(f"python {HERE}/program.py")
-    assert (done.stdout, done.returncode) == ((HERE / "program.txt").read_text(), 0), done.stderr
+    assert done.returncode == 0, done.stderr
+    for release in RELEASES:
+        assert strip_wording(done.stdout) == strip_wording((HERE / release / "program.txt").read_text())
 
 
-@pytest.mark.parametrize("form", ["json", "yaml", "pickle"])
-def test_stored_cluster_is_listed_and_stopped(home: Home, form: str) -> None:
-    storage = home.path / ".elasticluster/storage"
-    shutil.copytree(HERE / "storage", storage)
-    assert f"name:           {form}\n" in home.run("elasticluster list").stdout
-    nodes = json.loads(home.run(f"elasticluster list-nodes --json {form}").stdout)["nodes"]
+def list_and_stop(home: Home, name: str, command: str = "elasticluster") -> None:
+    assert f"name:           {name}\n" in home.run(f"{command} list").stdout
+    nodes = json.loads(home.run(f"{command} list-nodes --json {name}").stdout)["nodes"]
     assert [node["name"] for node in nodes] == ["frontend001", "worker001"]
     for node in nodes:
         (home.path / "machines" / node["instance_id"]).mkdir(parents=True)
-    stopped = home.run(f"elasticluster stop --yes {form}")
+    stopped = home.run(f"{command} stop --yes {name}")
     assert stopped.returncode == 0, stopped.stderr
     assert list((home.path / "machines").iterdir()) == []
+    assert home.run(f"{command} list-nodes {name}").returncode == os.EX_NOINPUT
+
+
+@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("form", ["json", "yaml", "pickle"])
+def test_stored_cluster_is_listed_and_stopped(home: Home, form: str, release: str) -> None:
+    storage = home.path / ".elasticluster/storage"
+    shutil.copytree(HERE / release / "storage", storage)
+    list_and_stop(home, form)
     assert list(storage.glob(f"{form}.*")) == []
+
+
+def test_cluster_in_a_database_is_listed_and_stopped(home: Home) -> None:
+    with contextlib.closing(sqlite3.connect(home.path / "clusters.db")) as database:
+        database.executescript((HERE / "a8d6ee0/database.sql").read_text())
+    list_and_stop(home, "sql", "elasticluster --storage sqlite:///clusters.db")
+
+
+def test_exported_cluster_is_imported_and_stopped(home: Home) -> None:
+    imported = home.run(f"elasticluster import --yes {HERE}/a8d6ee0/export.zip")
+    assert imported.returncode == 0, imported.stderr
+    list_and_stop(home, "json")

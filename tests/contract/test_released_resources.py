@@ -1,0 +1,31 @@
+"""Volumes and images that a release created are still found; see tests/released/README.md."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import asdict
+
+from tests.contract.clouds_under_test import CloudUnderTest, on
+from tests.released.record import HERE
+from tests.released.resources import CREATE, OWNER, select
+
+from elasticluster.engine.ports import CloudProvider
+
+
+@on(*CREATE)
+def test_released_volume_and_image_are_found_and_deleted(
+    cloud: CloudUnderTest, provider: CloudProvider
+) -> None:
+    name = type(cloud).__name__.lower()
+    sample = json.loads((HERE / f"a8d6ee0/resources/{name}.json").read_text())
+    with CREATE[name](cloud, *sample["stored"]):
+        (volume,) = [found for found in provider.list_volumes() if found.owner == OWNER]
+        assert select(asdict(volume), *sample["volume"]) == sample["volume"]
+        (image,) = [found for found in provider.list_images() if found.tags.owner == OWNER]
+        assert image.key == sample["image"]["key"]
+        assert select(asdict(image.tags), *sample["image"]["tags"]) == sample["image"]["tags"]
+
+        provider.remove_volume(volume)
+        assert not provider.remove_images([image.id])
+        assert volume.id not in [found.id for found in provider.list_volumes()]
+        assert image.id not in [found.id for found in provider.list_images()]
