@@ -15,7 +15,7 @@ from dataclasses import dataclass, field, replace
 from elasticluster.engine.create import tags_of
 from elasticluster.engine.events import Listener, NodeDone, Phase
 from elasticluster.engine.ports import CloudProvider, Created, SetupJob
-from elasticluster.engine.systems import Ask, SystemStatus, Worker
+from elasticluster.engine.systems import Ask, StoredData, SystemStatus, Worker
 from elasticluster.exceptions import (
     CloudProviderError,
     ConfigurationError,
@@ -365,6 +365,8 @@ class FakeSetup:
         master: name of the node whose scheduler is asked; empty: there is none.
         without_packages: systems on which nothing can be installed.
         memory: how many MB of memory each node needs.
+        data: what its systems keep on nodes.
+        immovable: for node names, why their data cannot be moved.
     """
 
     failing: dict[str, str] = field(default_factory=dict)
@@ -380,6 +382,8 @@ class FakeSetup:
     without_packages: Sequence[Mapping[str, str]] = ()
     memory: int = 0
     kernel_group: str = ""
+    data: Sequence[StoredData] = ()
+    immovable: dict[str, str] = field(default_factory=dict)
 
     def check(self, cluster: ClusterRecord) -> None:
         """Say no if told to."""
@@ -452,13 +456,21 @@ class FakeSetup:
         workers = {name: Worker(state=state, usable=state == "idle") for name, state in states.items()}
         return (SystemStatus(name="fake", workers=workers),)
 
+    def list_data(self, cluster: ClusterRecord) -> Sequence[StoredData]:
+        """Return what a test has set."""
+        return self.data
+
+    def find_refusals(self, job: SetupJob) -> Mapping[str, str]:
+        """Refuse the leaving nodes that are immovable."""
+        return {name: why for name, why in self.immovable.items() if name in job.leaving}
+
     def leave(self, job: SetupJob, tell: Listener) -> SetupResult:
         """Note the job; every node leaves that is not stubborn."""
         self.jobs.append(job)
         self.meanwhile()
         failures = {
             name: Failure(layer=Layer.SETUP, message=why)
-            for name, why in self.stubborn.items()
+            for name, why in (self.stubborn | self.immovable).items()
             if name in job.leaving
         }
-        return SetupResult(failures=failures)
+        return SetupResult(failures=failures, refused=tuple(self.find_refusals(job)))

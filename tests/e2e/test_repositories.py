@@ -211,5 +211,5 @@ def test_cluster_exported_with_keys_is_taken_over_grown_and_stopped_elsewhere(ow
         assert residue(uuid) == []
     finally:
         (owner.home / "away").rename(owner.home / "key")
-    assert "Cluster `slurm` was stopped." in owner.ok("stop", "--yes", "slurm")  # forgets what is gone
+    assert "Cluster `slurm` was destroyed." in owner.ok("stop", "--yes", "slurm")  # forgets what is gone
     assert not list((owner.home / ".elasticluster/storage").glob("slurm.*"))

@@ -217,7 +217,8 @@ def test_forgotten_cluster_is_listed_adopted_and_used(user, engine):
     assert "  - compute001\n    public IP:   127.0.0.1:" in adopted
     assert adopted.endswith(
         "Cluster `slurm` is known here again.\n"
-        "To carry on: elasticluster start slurm\nTo remove it: elasticluster stop slurm\n"
+        "To carry on: elasticluster start slurm\n"
+        "To destroy the cluster and its data: elasticluster stop slurm\n"
     )
     assert user.uuids() == [uuid]
     user.ok("start", "slurm")
@@ -285,7 +286,7 @@ def test_start_that_fails_leaves_nothing_if_asked_for_by_option_or_template(user
     assert kept.returncode == 4
     assert kept.stderr.endswith(
         "What there is was kept.\nTo carry on: elasticluster start slurm\n"
-        "To remove it: elasticluster stop slurm\n"
+        "To destroy the cluster and its data: elasticluster stop slurm\n"
     )
     (uuid,) = user.uuids()
     user.ok("stop", "--yes", "slurm")

@@ -121,7 +121,7 @@ def test_full_disk_during_setup_is_said_and_does_not_keep_from_stopping(user, di
     refused(user, "No space left on device", "setup", "slurm")
     (uuid,) = user.uuids()
     assert user.ok("ssh", "slurm", "--", "hostname").strip() == "frontend001"
-    assert user.ok("stop", "--yes", "slurm") == "Cluster `slurm` was stopped.\n"
+    assert user.ok("stop", "--yes", "slurm") == "Cluster `slurm` was destroyed.\n"
     assert residue(uuid) == []
     assert user.ok("list") == "No clusters found.\n"
 
@@ -178,4 +178,4 @@ def test_storage_copied_from_another_machine_works_since_the_record_says_whose_i
     other.ok("setup", "slurm")
     other.ok("stop", "--yes", "slurm")
     assert residue(uuid) == []
-    assert user.ok("stop", "--yes", "slurm") == "Cluster `slurm` was stopped.\n"
+    assert user.ok("stop", "--yes", "slurm") == "Cluster `slurm` was destroyed.\n"

@@ -8,7 +8,7 @@ from tests.fakes import FakeCloud
 from elasticluster.archives import export_cluster, import_cluster
 from elasticluster.conf import make_creator
 from elasticluster.engine.account import ACCOUNT
-from elasticluster.engine.resize import refresh_nodes
+from elasticluster.engine.live import read_live_state
 from elasticluster.engine.start import create_nodes, refresh_cluster
 from elasticluster.engine.status import read_status
 from elasticluster.engine.stop import destroy_nodes, read_stop_plan
@@ -39,7 +39,7 @@ COMMANDS = {
     "remove --force": lambda world, cluster: world.shrink(
         cluster, ["compute002"], force=True, configure=False
     ),
-    "where": lambda world, cluster: refresh_nodes(cluster, world.tools),
+    "where": lambda world, cluster: read_live_state(cluster, world.tools),
     "destroy": lambda world, cluster: destroy_nodes(cluster, world.tools, ["compute002"]),
     "launch": lambda world, cluster: create_nodes(cluster, world.tools, ["compute002"]),
     "update": lambda world, cluster: refresh_cluster(cluster, world.tools),

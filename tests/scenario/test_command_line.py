@@ -287,7 +287,8 @@ def test_commands_that_are_named_as_the_next_step_work_on_the_same_storage(run, 
     assert result.stderr.endswith("Nothing is left of the cluster.\n")
     result = run("start", "slurm")
     assert result.stderr.endswith(
-        "To carry on: elasticluster start slurm\nTo remove it: elasticluster stop slurm\n"
+        "To carry on: elasticluster start slurm\n"
+        "To destroy the cluster and its data: elasticluster stop slurm\n"
     )
 
 

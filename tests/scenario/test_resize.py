@@ -93,6 +93,15 @@ def test_grow_leaves_lost_nodes_alone_and_names_them(world, cluster):
     assert report.cluster.node("compute002") == before.node("compute002")
 
 
+def test_grow_keeps_a_running_node_that_failed_setup_in_the_scheduler(world, cluster):
+    world.setup.failing["compute002"] = "disk full"
+    before = world.start(replace(cluster, min_nodes={"compute": 1})).cluster
+    report = world.grow(with_new(before), NEW)
+    assert world.setup.jobs[-1].joining == tuple(NEW)
+    assert world.setup.jobs[-1].cluster.node("compute002").usable
+    assert list(report.lost) == ["compute002"]
+
+
 def test_new_node_that_fails_is_kept_for_the_next_start(world, cluster):
     before = world.start(cluster).cluster
     world.network.deaf["compute004"] = Failure(layer=Layer.LOGIN, message="denied")
@@ -181,7 +190,7 @@ def test_node_that_cannot_be_taken_out_is_kept(world, cluster):
     with pytest.raises(ClusterError) as caught:
         world.shrink(before, ["compute001", "compute002"])
     assert "compute001 could not be taken out of the services: setup: the contr" in caught.value.message
-    assert "Nodes whose data would be lost stay all the same." in caught.value.hint
+    assert "--force" in caught.value.hint
     assert names(world.store.load("slurm")) == ["frontend001", "compute001"]
     assert len(world.cloud.machines) == 2
     world.shrink(world.store.load("slurm"), ["compute001"], force=True)

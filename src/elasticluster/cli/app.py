@@ -14,7 +14,7 @@ from elasticluster.cli import plugins, streams
 from elasticluster.cli.abbreviations import StableAbbreviationParser
 from elasticluster.cli.archives import ExportCluster, ImportCluster
 from elasticluster.cli.bake import Bake
-from elasticluster.cli.command import AbstractCommand, say
+from elasticluster.cli.command import AbstractCommand, add_options_to_hints, say
 from elasticluster.cli.completion import PrintCompletion
 from elasticluster.cli.config import ShowConfiguration
 from elasticluster.cli.exit_codes import EXIT_CODES
@@ -78,7 +78,7 @@ of three containers on this computer."""
 def main(argv: Sequence[str] | None = None) -> int:
     """Run a command line, that of this process if none is given; return the exit status."""
     streams.prepare()
-    params = argparse.Namespace(verbose=0)
+    params = argparse.Namespace(verbose=0, config=None, storage=None)
     with Interruptions() as interruptions:
         try:
             command = _parse(sys.argv[1:] if argv is None else list(argv), params)
@@ -87,7 +87,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         except KeyboardInterrupt:
             return interruptions.status
         except Exception as error:  # noqa: BLE001 - users are shown a message, not the inside of the program
-            return _report(error, params.verbose)
+            return _report(error, params)
 
 
 def _parse(argv: list[str], params: argparse.Namespace) -> AbstractCommand:
@@ -119,7 +119,7 @@ def _run(command: AbstractCommand) -> int:
     return int(status)
 
 
-def _report(error: Exception, verbosity: int) -> int:
+def _report(error: Exception, params: argparse.Namespace) -> int:
     """Tell the user what went wrong; return the exit status."""
     if isinstance(error, BrokenPipeError):  # the reader has closed the pipe
         streams.give_up()
@@ -130,11 +130,15 @@ def _report(error: Exception, verbosity: int) -> int:
     elif not isinstance(error, ElastiClusterError):
         error = _internal(error)
     with contextlib.suppress(OSError):  # standard error cannot be written either
-        if verbosity >= _TRACEBACK:
+        if params.verbose >= _TRACEBACK:
             import traceback
 
             traceback.print_exception(error)
-        say("\n".join([f"Error: {error}", *getattr(error, "__notes__", ())]))
+        say(
+            "\n".join(
+                [f"Error: {add_options_to_hints(str(error), params)}", *getattr(error, "__notes__", ())]
+            )
+        )
     return error.exit_code
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import re
 import shlex
 import sys
 from abc import ABC, abstractmethod
@@ -114,12 +115,7 @@ class AbstractCommand(ABC):
 
     def line(self, *words: str) -> str:
         """Return a command line that works on the same clusters as this one; passwords in it are masked."""
-        from elasticluster.config.masking import presentable
-
-        storage = presentable("", self.params.storage or "")
-        options = [("-c", self.params.config), ("-s", storage)]
-        given = [word for option, value in options if value for word in (option, value)]
-        return shlex.join(["elasticluster", *given, *words])
+        return format_command(self.params, *words)
 
     def stored(self, name: str) -> ClusterRecord | None:
         """Return what is stored of a cluster; None if that is nothing, or cannot be read."""
@@ -133,7 +129,17 @@ class AbstractCommand(ABC):
         record = self.stored(name)
         if record is None:
             return ""
-        return f"To carry on: {self.bring_up(record)}\nTo remove it: {self.line('stop', name)}"
+        destroy = self.line("stop", name)
+        return f"To carry on: {self.bring_up(record)}\nTo destroy the cluster and its data: {destroy}"
+
+    def suggest_firewall_update(self, record: ClusterRecord) -> None:
+        """Name the usual cause of SSH timeouts on the clouds whose firewall we manage."""
+        if record.cloud.type in ("ec2_boto", "google", "openstack") and record.cloud.section:
+            say(
+                "If your IP address has changed, the firewall may be blocking SSH. Check `ssh_from` in "
+                f"[cloud/{record.cloud.section}], or your own `security_group`, then update the rules: "
+                f"{self.bring_up(record)}"
+            )
 
     def bring_up(self, record: ClusterRecord) -> str:
         """Return the command that brings up what is there of a cluster, and makes what is missing."""
@@ -162,6 +168,21 @@ class Command(AbstractCommand):
 
     @abstractmethod
     def add_arguments(self, parser: Any) -> None: ...
+
+
+def format_command(params: argparse.Namespace, *words: str) -> str:
+    """Return a command line with the ``-c`` and ``-s`` options in `params`; passwords are masked."""
+    from elasticluster.config.masking import presentable
+
+    storage = presentable("", params.storage or "")
+    options = [("-c", params.config), ("-s", storage)]
+    given = [word for option, value in options if value for word in (option, value)]
+    return shlex.join(["elasticluster", *given, *words])
+
+
+def add_options_to_hints(text: str, params: argparse.Namespace) -> str:
+    """Add ``-c`` and ``-s`` to suggested commands, which could otherwise act on a namesake cluster."""
+    return re.sub(r"(?:(?<=`)|(?<=: ))elasticluster(?= [a-z])", lambda _: format_command(params), text)
 
 
 def add_cloud_option(parser: Any) -> None:

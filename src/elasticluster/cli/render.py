@@ -5,15 +5,16 @@ People's scripts read these layouts; change nothing about them lightly.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from textwrap import indent
 from typing import TYPE_CHECKING
 
-from elasticluster.model import OUT_OF_USE, ClusterRecord, NodeRecord, NodeSpec, Report, Verdict
+from elasticluster.model import OUT_OF_USE, ClusterRecord, NodeRecord, NodeSpec, NodeState, Report, Verdict
+from elasticluster.naming import printable
 
 if TYPE_CHECKING:
-    from elasticluster.config.differences import Difference
     from elasticluster.config.templates import TemplateSummary
+    from elasticluster.engine.losses import StopImpact
     from elasticluster.engine.plan import StartPlan, StopPlan
 
 _SSH = 22
@@ -135,6 +136,8 @@ def what_is_left(report: Report, commands: str) -> str:
 
 
 def start_plan(cluster: ClusterRecord, plan: StartPlan) -> str:
+    from elasticluster.engine.volumes import volumes_of
+
     lines = []
     for batch in plan.create:
         what = f"{batch.spec.image_id}, {batch.spec.flavor}"
@@ -143,45 +146,56 @@ def start_plan(cluster: ClusterRecord, plan: StartPlan) -> str:
     lines += [f"  > {name} would be started again" for name in plan.resume]
     lines += [f"  - instance {instance_id}, broken, would be replaced" for instance_id in plan.discard]
     lines += [f"  ? instance {instance.id} belongs to no node" for instance in plan.unmatched]
+    lines += [f"  ! {name} would be replaced; lost with it: {lost}" for name, lost in plan.replaced.items()]
+    lines += _format_pending_removals(cluster)
+    lines += [
+        f"  * volume {spec.name} ({spec.size} GB at {spec.mount}), created if it does not exist"
+        for spec in volumes_of(cluster)
+    ]
     return _dry_run(cluster, lines)
 
 
-def differences(
-    cluster: ClusterRecord, found: Collection[Difference], command: Callable[[Sequence[str]], str]
-) -> str:
-    """Return how a cluster differs from its template; `command` completes the words of a command line."""
-    from elasticluster.config.differences import Fate
-
-    lines = [f"Cluster `{cluster.name}` is not as its template `{cluster.template}` says."]
-    for fate in dict.fromkeys(difference.fate for difference in found):
-        lines.append(f"{fate[0].upper()}{fate[1:]}:")
-        lines += [_difference(difference, command) for difference in found if difference.fate is fate]
-    if any(difference.fate is Fate.KEPT and not difference.remedy for difference in found):
-        words = ("resize", "--template", cluster.template, "--add", "N:KIND")
-        lines.append(f"New nodes are as the template says with: {command(words)}")
-        lines.append("The whole cluster is so when it was stopped and started again.")
-    return "\n".join(lines)
+def _format_pending_removals(cluster: ClusterRecord) -> list[str]:
+    return [
+        f"  - {node.name} would be destroyed, finishing an interrupted removal"
+        for node in cluster.nodes
+        if node.state is NodeState.LEAVING
+    ]
 
 
-def _difference(difference: Difference, command: Callable[[Sequence[str]], str]) -> str:
-    from elasticluster.config.differences import Fate
-
-    subject, stored, wanted = difference.subject, difference.stored, difference.wanted
-    kept = difference.fate is Fate.KEPT
-    if stored == wanted:  # secrets, scripts
-        return f"  {subject}: {'the template has another' if kept else 'changed'}"
-    if not kept:
-        return f"  {subject}: {wanted} (was {stored})"
-    remedy = f"; to change that: {command(difference.remedy)}" if difference.remedy else ""
-    return f"  {subject}: {stored}, the template says {wanted}{remedy}"
-
-
-def stop_plan(cluster: ClusterRecord, plan: StopPlan) -> str:
+def stop_plan(cluster: ClusterRecord, plan: StopPlan, impact: Sequence[str] = ()) -> str:
     names = {node.instance_id: node.name for node in cluster.nodes}
     lines = [f"  - {names.get(i, 'no node')} (instance {i})" for i in plan.instances]
-    lines.append("  - what its instances share: network, volumes, keys made for it")
+    lines.append("  - the network, firewall rules and keys created for it")
     lines.append("  - what is stored of it here")
-    return _dry_run(cluster, lines)
+    return _dry_run(cluster, [*lines, *impact])
+
+
+def format_stop_impact(
+    cluster: ClusterRecord, impact: StopImpact, jobs: Mapping[str, str] | None, command: Callable[..., str]
+) -> list[str]:
+    """List what `stop` deletes and keeps; `jobs` is None if unknown, `command` formats a command line."""
+    from elasticluster.engine.operation import is_bake
+
+    running = ["any running jobs"] if jobs is None else [f"{work} on {name}" for name, work in jobs.items()]
+    lines = [f"Destroying cluster `{cluster.name}` permanently deletes:"]
+    lines += [f"  {item}" for item in (*running, *impact.lost, "all other files on the nodes' disks")]
+    if impact.volumes or impact.images:
+        lines.append("Kept, and still billed on a cloud:")
+    for volume in impact.volumes:
+        delete = command("volumes", "--remove", volume.name)
+        lines.append(printable(f"  volume {volume.name}; to delete it and its data: {delete}"))
+    if impact.images:
+        delete = command("bake", cluster.template, "--remove")
+        lines.append(f"  baked images ({len(impact.images)}); to delete them: {delete}")
+    lines += [f"This list may be incomplete: {error}" for error in impact.errors]
+    if not is_bake(cluster) and any(node.instance_id for node in cluster.nodes):
+        lines.append(f"To shut the nodes down and keep their disks instead: {command('pause', cluster.name)}")
+    return lines
+
+
+def format_losses(losses: Mapping[str, str]) -> list[str]:
+    return [f"  ! the data on {name} will be permanently deleted: {why}" for name, why in losses.items()]
 
 
 def resize_plan(
@@ -189,6 +203,7 @@ def resize_plan(
     specs: Mapping[str, NodeSpec],
     counts: Mapping[str, int],
     leaving: Mapping[str, str],
+    losses: Mapping[str, str] | None = None,
 ) -> str:
     lines = []
     for kind, count in counts.items():
@@ -199,7 +214,7 @@ def resize_plan(
         node = cluster.node(name)
         machine = f"instance {node.instance_id}" if node and node.instance_id else "no instance"
         lines.append(f"  - {name} ({machine}{f', at work on {work}' if work else ''})")
-    return _dry_run(cluster, lines)
+    return _dry_run(cluster, [*lines, *format_losses(losses or {})])
 
 
 def leaving(cluster: ClusterRecord, nodes: Mapping[str, str], *, waited_for: bool) -> str:
@@ -218,7 +233,7 @@ def leaving(cluster: ClusterRecord, nodes: Mapping[str, str], *, waited_for: boo
 
 def pause_plan(cluster: ClusterRecord) -> str:
     lines = [f"  . {node.name} (instance {node.instance_id})" for node in cluster.nodes if node.instance_id]
-    return _dry_run(cluster, lines)
+    return _dry_run(cluster, [*lines, *_format_pending_removals(cluster)])
 
 
 def _dry_run(cluster: ClusterRecord, lines: Sequence[str]) -> str:

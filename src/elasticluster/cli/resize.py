@@ -8,12 +8,21 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
 from elasticluster.cli.command import Command, say
-from elasticluster.cli.start import add_start_options, bring_up, frontend_name, print_verdict
-from elasticluster.exceptions import ElastiClusterError, SetupProviderError, UsageError
-from elasticluster.model import NodeState, Report, Verdict
+from elasticluster.cli.start import add_start_options, bring_up, check_locally, frontend_name, print_verdict
+from elasticluster.cli.template_edits import Scope, apply_template, report_template
+from elasticluster.exceptions import (
+    CapacityError,
+    ClusterError,
+    ElastiClusterError,
+    QuotaError,
+    SetupProviderError,
+    UsageError,
+)
+from elasticluster.model import NodeSpec, NodeState, Report, Verdict
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
+    from elasticluster.engine.removal import ShrinkOptions
 
 _COUNTS = "N1:KIND1[,N2:KIND2,…]"
 
@@ -29,25 +38,41 @@ class _Removal(Command):
             help="Do not wait for the jobs of the nodes that are removed, and remove a node even if it could "
             "not be taken out of the cluster's services.",
         )
+        parser.add_argument(
+            "--discard-data",
+            action="store_true",
+            help="Remove nodes even if they may hold the last copy of data, which is permanently deleted.",
+        )
         parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
         parser.add_argument("--dry-run", action="store_true", help="Say what would be done, and do nothing.")
 
-    def _confirm(self, cluster: Cluster, nodes: Mapping[str, str]) -> None:
+    @property
+    def _options(self) -> ShrinkOptions:
+        from elasticluster.engine.removal import ShrinkOptions
+
+        params = self.params
+        return ShrinkOptions(
+            configure=not params.no_setup,
+            force=params.force,
+            discard_data=params.discard_data,
+            verbosity=params.verbose,
+        )
+
+    def _confirm(self, cluster: Cluster, nodes: Mapping[str, str], losses: Mapping[str, str]) -> None:
         waited_for = not (self.params.force or self.params.no_setup)
         say(render.leaving(cluster.record, nodes, waited_for=waited_for))
+        for line in render.format_losses(losses):
+            say(line)
         self.confirm("Do you want to remove them?")
         self._leaving = nodes
 
     def _remove(self, cluster: Cluster, names: Collection[str]) -> None:
         """Remove nodes; print a line for each that is gone, also if others cannot be removed."""
         from elasticluster.cli.progress import show_progress
-        from elasticluster.engine.resize import ShrinkOptions
 
-        params = self.params
-        options = ShrinkOptions(configure=not params.no_setup, force=params.force, verbosity=params.verbose)
         try:
-            with show_progress(params.verbose) as cluster.listener:
-                cluster.shrink(list(names), options)
+            with show_progress(self.params.verbose) as cluster.listener:
+                cluster.shrink(list(names), self._options)
         finally:
             for name in names:
                 if cluster.record.node(name) is None:
@@ -63,7 +88,9 @@ class _Removal(Command):
         left = [node for node in record.nodes if node.name in self._leaving]
         if not left:
             return f"Removed: {', '.join(self._leaving)}."
-        again = f"To carry on: {self.line('remove-node', name, *(node.name for node in left))}"
+        given = [key for key in ("no_setup", "force", "discard_data") if getattr(self.params, key, False)]
+        flags = [f"--{key.replace('_', '-')}" for key in given]
+        again = f"To carry on: {self.line('remove-node', *flags, name, *(node.name for node in left))}"
         if not any(node.staying for node in left):
             return again
         return f"{again}\nTo put those that have not left yet back into service: {self.bring_up(record)}"
@@ -81,7 +108,7 @@ class RemoveNode(_Removal):
         parser.add_argument("cluster", help="Name of a started cluster.")
         parser.add_argument("node", nargs="+", help="Name of a node of the cluster.")
         parser.add_argument(
-            "--no-setup", action="store_true", help="Do not take them out of the cluster's services before."
+            "--no-setup", action="store_true", help="Do not drain the nodes first: their jobs are lost."
         )
         super().add_arguments(parser)
 
@@ -90,28 +117,25 @@ class RemoveNode(_Removal):
         for name in self.params.node:
             if cluster.record.node(name) is None:  # a program may have removed it, while its machine runs on
                 cluster.get_node_by_name(name)
-        if not self.params.no_setup:
-            cluster.check_removal(self.params.node)
+        plan = cluster.preview_removal(self.params.node, self._options)
         asked = self.params.dry_run or not self.params.yes  # else nobody is shown the answer
-        ask_services = asked and not (self.params.no_setup or self.params.force)
-        work = at_work(cluster) if ask_services else {}
+        work = _query_jobs(cluster) if asked and plan.drain_from and not self.params.force else {}
         leaving = {name: work.get(name, "") for name in self.params.node}
         if self.params.dry_run:
-            print(render.resize_plan(cluster.record, {}, {}, leaving))
+            print(render.resize_plan(cluster.record, {}, {}, leaving, plan.losses))
             return 0
-        self._confirm(cluster, leaving)
+        self._confirm(cluster, leaving, plan.losses)
         self._remove(cluster, leaving)
         return 0
 
 
-def at_work(cluster: Cluster) -> Mapping[str, str]:
-    """Return what nodes are at work on; nothing, with a warning, if the services cannot be asked."""
+def _query_jobs(cluster: Cluster) -> Mapping[str, str]:
+    """Map each busy node to its jobs; fail with the exit code that the drain would fail with."""
     say("Asking what the nodes are at work on …")
     try:
         return cluster.at_work()
-    except ElastiClusterError as error:
-        say(f"WARNING: What the nodes are at work on is not known: {error.message}")
-        return {}
+    except SetupProviderError as error:
+        raise ClusterError(error.message, hint=error.hint) from error
 
 
 class Resize(_Removal):
@@ -150,16 +174,17 @@ class Resize(_Removal):
         fewer = self._counts("remove", cluster.nodes)
         if add:
             cluster.check_growth()
-            self.creator.update(cluster)
+            apply_template(self, cluster, Scope.NEW_NODES)
+        else:
+            report_template(self, cluster.name)
         specs = self.creator.specs_to_grow(cluster, add, self.params.template)
         leaving = self._choose(cluster, fewer) if fewer else {}
-        if leaving and not self.params.no_setup:
-            cluster.check_removal(leaving)
+        losses = self._check(cluster, specs, add, leaving)
         if self.params.dry_run:
-            print(render.resize_plan(cluster.record, specs, add, leaving))
+            print(render.resize_plan(cluster.record, specs, add, leaving, losses))
             return 0
         if leaving:
-            self._confirm(cluster, leaving)
+            self._confirm(cluster, leaving, losses)
         if not add and not fewer:
             say("There is nothing to add or remove.")
         report = None
@@ -170,6 +195,41 @@ class Resize(_Removal):
             ]
             report = bring_up(self, cluster, lambda options: cluster.grow(self._growing, options))
         return self._finish(cluster, report)
+
+    def _check(
+        self,
+        cluster: Cluster,
+        specs: Mapping[str, NodeSpec],
+        add: Mapping[str, int],
+        leaving: Collection[str],
+    ) -> Mapping[str, str]:
+        """Check every step on a copy of the cluster before taking the first; return the data losses."""
+        if not add:
+            return cluster.preview_removal(leaving, self._options).losses if leaving else {}
+        trial = self.load(cluster.name)
+        self.creator.update(trial)
+        down = [n for n in trial.get_all_nodes() if n.name in leaving and n.record.state is NodeState.DOWN]
+        first = trial.preview_removal([node.name for node in down], self._options)
+        for node in down:
+            trial.nodes[node.kind].remove(node)
+        rest = [node.name for node in trial.get_all_nodes() if node.name in leaving]
+        names = [name for kind, spec in specs.items() for name in trial.add_specified(spec, add[kind])]
+        # Whether the data fits on the remaining nodes is only known once the new ones have joined.
+        last = trial.preview_removal(rest, self._options, defer_refusals=True)
+        check_locally(self, trial)
+        if self.params.dry_run or down:  # otherwise the first step begins with this same preflight
+            self._preflight(trial, names, freed=sum(bool(node.instance_id) for node in down))
+        return {**first.losses, **last.losses}
+
+    def _preflight(self, trial: Cluster, names: Collection[str], freed: int) -> None:
+        from elasticluster.cli.progress import show_progress
+
+        try:
+            with show_progress(self.params.verbose) as trial.listener:
+                trial.dry_run(only=names)
+        except (QuotaError, CapacityError):
+            if freed < len(names):  # otherwise the instances that are destroyed first make room
+                raise
 
     def _counts(self, option: str, kinds: Collection[str] | None = None) -> dict[str, int]:
         from elasticluster.config.counts import parse_node_counts
@@ -211,6 +271,12 @@ class Resize(_Removal):
             say(f"Not removed, since adding nodes failed: {', '.join(self._leaving)}.")
         gone = [name for name in self._leaving if cluster.record.node(name) is None]
         status = print_verdict(self, _without(report, gone)) if report else 0
+        broken = [
+            name for name in self._growing if report and name in report.lost and cluster.record.node(name)
+        ]
+        if broken:
+            remove = self.line("remove-node", cluster.name, *broken)
+            say(f"To destroy only the new nodes that failed: {remove}")
         if problem:
             raise problem
         return status

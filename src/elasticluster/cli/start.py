@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
 from elasticluster.cli.command import Command, say
+from elasticluster.cli.template_edits import Scope, apply_template
 from elasticluster.exceptions import (
     CloudProviderError,
     ClusterConflict,
@@ -17,12 +18,11 @@ from elasticluster.exceptions import (
     SetupProviderError,
     UsageError,
 )
-from elasticluster.model import NodeSpec, Report, Verdict
+from elasticluster.model import Layer, NodeSpec, Report, Verdict
 from elasticluster.naming import printable
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
-    from elasticluster.config.differences import Difference
     from elasticluster.engine.configure import StartOptions
 
 EXIT_CODES = {
@@ -72,7 +72,7 @@ class Start(Command):
         from elasticluster.cli.progress import show_progress
 
         cluster = self._cluster()
-        self.creator.check(cluster, configure=not self.params.no_setup)
+        check_locally(self, cluster)
         if self.params.dry_run:
             with show_progress(self.params.verbose) as cluster.listener:
                 plan = cluster.dry_run(self._specs)
@@ -105,22 +105,8 @@ class Start(Command):
         if cluster.template != template:
             raise _other_template(name, template, cluster.template)
         _refuse_other_counts(cluster, counts)
-        different = self.creator.update(cluster)
-        if template in self.creator.configuration.template_names():  # else all is as stored
-            self._specs = self.creator.node_specs(template)
-        if different:
-            settled = self._settled(cluster, different)
-            say(render.differences(cluster.record, settled, lambda words: self.line(*words, name)))
+        self._specs = apply_template(self, cluster, Scope.CLUSTER)
         return cluster
-
-    def _settled(self, cluster: Cluster, found: Sequence[Difference]) -> Sequence[Difference]:
-        """Return differences as the plan has it; the cloud is asked only if that can make another of them."""
-        from elasticluster.config.differences import settled
-
-        begun = any(node.instance_id or node.batch for node in cluster.record.nodes)
-        if not begun or not any(difference.made_of for difference in found):
-            return found
-        return settled(found, cluster.preview_start(self._specs).kinds_there)
 
     def _adopted(self) -> Cluster | None:
         """Store a cluster of that name again that was started from here on the template's cloud, if any."""
@@ -156,7 +142,8 @@ class SetupCluster(Command):
 
     def execute(self) -> int:
         cluster = self.load(self.params.cluster)
-        self.creator.update(cluster)
+        apply_template(self, cluster, Scope.SETUP)
+        check_locally(self, cluster)
         report = bring_up(self, cluster, cluster.configure, made=False)
         return print_verdict(self, report)
 
@@ -239,12 +226,18 @@ def bring_up(
         raise
 
 
-def _options(params: Any, cluster: Cluster) -> StartOptions:
-    from elasticluster.engine.configure import StartOptions
+def check_locally(command: Command, cluster: Cluster) -> None:
+    """Run the checks of ``config check`` on a cluster, and check the arguments for Ansible."""
     from elasticluster.setup.arguments import arguments_problem
 
-    if cluster.record.setup.type == "ansible" and (problem := arguments_problem(params.rest)):
+    command.creator.check(cluster, configure=not getattr(command.params, "no_setup", False))
+    if cluster.record.setup.type == "ansible" and (problem := arguments_problem(command.params.rest)):
         raise UsageError(f"After `--`: {problem}.")
+
+
+def _options(params: Any, cluster: Cluster) -> StartOptions:
+    from elasticluster.engine.configure import StartOptions
+
     on_failure = getattr(params, "on_failure", None) or cluster.record.start_failure
     return StartOptions(
         configure=not getattr(params, "no_setup", False),
@@ -270,6 +263,8 @@ def print_verdict(command: Command, report: Report) -> int:
     if details := render.evidence(report):
         say(details)
     print(render.verdict(report), flush=True)
+    if any(failure.layer is Layer.TIMED_OUT for failure in report.lost.values()):
+        command.suggest_firewall_update(report.cluster)
     if report.verdict is Verdict.NOT_READY:
         say("\n" + render.what_is_left(report, command.carry_on(report.cluster.name)))
     if report.verdict is Verdict.NOT_VERIFIED and command.params.require_check:

@@ -46,6 +46,8 @@ class ShowStatus(Command):
     def say_what_to_do(self, status: Status) -> None:
         """Name the command that may mend it; none does what an administrator of the scheduler has to do."""
         faulty = [node for node in status.nodes if node.problem]
+        if any(node.reachable is False for node in faulty) and not any(n.reachable for n in status.nodes):
+            self.suggest_firewall_update(status.cluster)
         if not status.nodes or any(not node.reachable for node in faulty):
             say(f"To bring it up: {self.bring_up(status.cluster)}")
         elif status.silent_systems or any(node.node.state not in SET_UP for node in faulty):

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
 from elasticluster.cli.command import Command, say
-from elasticluster.cli.resize import at_work
-from elasticluster.cli.start import add_start_options, bring_up, frontend_name, print_verdict
+from elasticluster.cli.start import add_start_options, bring_up, check_locally, frontend_name, print_verdict
+from elasticluster.cli.template_edits import Scope, apply_template
 from elasticluster.exceptions import ClusterError, ElastiClusterError
 from elasticluster.model import NodeState
 
@@ -18,10 +19,10 @@ if TYPE_CHECKING:
 
 class Stop(Command):
     name = "stop"
-    help = "Stop a cluster and all associated instances."
+    help = "Destroy a cluster and the data on its nodes."
     description = (
-        "Destroy all instances of a cluster and what they share, and delete its record. It is not checked "
-        "whether the cluster is in use."
+        "Destroy all instances of a cluster and what they share, and delete its record. Running jobs end and "
+        "all data that is not on a volume is deleted, including /home. To keep the disks, use `pause`."
     )
     example = "elasticluster stop --yes slurm"
     _began = False
@@ -44,8 +45,10 @@ class Stop(Command):
 
         cluster = self.load(self.params.cluster)
         if self.params.dry_run:
-            print(render.stop_plan(cluster.record, cluster.preview_stop()))
+            plan = cluster.preview_stop()
+            print(render.stop_plan(cluster.record, plan, self._describe_impact(cluster)))
             return 0
+        say("\n".join(self._describe_impact(cluster)))
         count = len(cluster.get_all_nodes())
         self.confirm(
             f"Do you want to destroy cluster `{cluster.name}` with its {count} nodes and all their data?"
@@ -53,13 +56,20 @@ class Stop(Command):
         self._began = True
         with show_progress(self.params.verbose) as cluster.listener:
             cluster.stop(force=self.params.force, wait=self.params.wait)
-        print(f"Cluster `{cluster.name}` was stopped.")
+        print(f"Cluster `{cluster.name}` was destroyed.")
         return 0
+
+    def _describe_impact(self, cluster: Cluster) -> list[str]:
+        jobs = _find_jobs(cluster) if self.params.dry_run or not self.params.yes else None
+        return render.format_stop_impact(cluster.record, cluster.preview_losses(), jobs, self.line)
 
     def how_to_go_on(self) -> str:
         if not self._began:
             return "Nothing was changed."
-        return self.carry_on(self.params.cluster) or f"Nothing is left of cluster `{self.params.cluster}`."
+        name = self.params.cluster
+        if self.stored(name) is None:
+            return f"Nothing is left of cluster `{name}`."
+        return f"To destroy the rest of the cluster and its data: {self.line('stop', name)}"
 
 
 class Pause(Command):
@@ -79,9 +89,14 @@ class Pause(Command):
 
     def execute(self) -> int:
         from elasticluster.cli.progress import show_progress
+        from elasticluster.engine.operation import refuse_bake
+        from elasticluster.engine.rollback import begun
 
         cluster = self.load(self.params.cluster)
+        refuse_bake(cluster.record)
         if self.params.dry_run:
+            if not any(begun(node) for node in cluster.record.nodes):
+                raise self._nothing_to_pause(cluster)
             print(render.pause_plan(cluster.record))
             return 0
         if any(node.state is not NodeState.PAUSED for node in cluster.record.nodes):
@@ -90,17 +105,19 @@ class Pause(Command):
         with show_progress(self.params.verbose) as cluster.listener:
             cluster.pause()
         if not any(node.state is NodeState.PAUSED for node in cluster.record.nodes):
-            raise ClusterError(
-                f"Cluster '{cluster.name}' has no machines that could be paused.",
-                hint=self._to_resume(cluster),
-            )
+            raise self._nothing_to_pause(cluster)
         print(f"Cluster `{cluster.name}` is paused.\n{self._to_resume(cluster)}")
         return 0
+
+    def _nothing_to_pause(self, cluster: Cluster) -> ClusterError:
+        return ClusterError(
+            f"Cluster '{cluster.name}' has no machines that could be paused.", hint=self._to_resume(cluster)
+        )
 
     def _confirm(self, cluster: Cluster) -> None:
         say(f"All nodes of cluster `{cluster.name}` are going to be stopped; their disks are kept.")
         say("Jobs that are running end.")
-        work = {} if self.params.yes else _work(cluster)
+        work = {} if self.params.yes else _find_jobs(cluster) or {}
         for name, jobs in work.items():
             say(f"  {name} is at work on {jobs}.")
         self.confirm("Do you want to pause it?")
@@ -133,8 +150,9 @@ class Resume(Command):
 
     def execute(self) -> int:
         cluster = self.load(self.params.cluster)
-        self.creator.update(cluster)
-        report = bring_up(self, cluster, cluster.bring_up)
+        specs = apply_template(self, cluster, Scope.CLUSTER)
+        check_locally(self, cluster)
+        report = bring_up(self, cluster, lambda options: cluster.bring_up(replace(options, specs=specs)))
         print(render.summary(report.cluster, frontend_name(cluster)))
         return print_verdict(self, report)
 
@@ -142,13 +160,15 @@ class Resume(Command):
         return f"To carry on: {self.line('resume', self.params.cluster)}"
 
 
-def _work(cluster: Cluster) -> Mapping[str, str]:
-    """Return what nodes are at work on; nothing if the login node does not answer at once."""
+def _find_jobs(cluster: Cluster) -> Mapping[str, str] | None:
+    """Map each busy node to its jobs; None if that is unknown, as when the login node does not answer."""
     from elasticluster.ssh.probe import answers
 
     try:
         login = cluster.get_ssh_to_node()
-        reachable = login.preferred_ip and answers(login.ssh_target())
-    except ElastiClusterError:
-        reachable = False
-    return at_work(cluster) if reachable else {}
+        if login.preferred_ip and answers(login.ssh_target()):
+            say("Checking for running jobs …")
+            return cluster.at_work()
+    except ElastiClusterError as error:
+        say(f"WARNING: Cannot list the running jobs: {error.message}")
+    return None

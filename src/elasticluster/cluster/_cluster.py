@@ -28,15 +28,20 @@ from elasticluster.engine.account import without_account
 from elasticluster.engine.bake import Baked, Kept, bake_images, list_baked
 from elasticluster.engine.configure import StartOptions, make_setup_job
 from elasticluster.engine.events import Listener, ignore
+from elasticluster.engine.losses import StopImpact, read_stop_impact
 from elasticluster.engine.operation import Context
 from elasticluster.engine.plan import StartPlan, StopPlan
+from elasticluster.engine.removal import (
+    RemovalPlan,
+    can_replace_nodes,
+    find_busy_nodes,
+    plan_removal,
+    refuse_essential,
+)
 from elasticluster.engine.resize import (
     ShrinkOptions,
     add_nodes,
     choose_nodes,
-    find_busy_nodes,
-    refresh_nodes,
-    refuse_essential,
     refuse_paused,
     remove_nodes,
 )
@@ -56,6 +61,7 @@ from elasticluster.exceptions import (
     ClusterError,
     ClusterNotFound,
     ClusterSizeError,
+    ElastiClusterError,
     NodeNotFound,
     StateError,
 )
@@ -298,7 +304,7 @@ class Cluster(ClusterView):
             raise NodeNotFound(f"{node.name} is no node of cluster '{self.name}'.")
         with self._locked():
             if stop and begun(node.record):
-                self.shrink([node.name], ShrinkOptions(configure=False))
+                self.shrink([node.name], ShrinkOptions(configure=False, discard_data=True))
             else:
                 self.nodes[node.kind] = [one for one in self.nodes[node.kind] if one is not node]
                 self._adopt(self.record.without(()))
@@ -374,7 +380,11 @@ class Cluster(ClusterView):
         """Make nodes that were added, and take them into the cluster's services; the others go on."""
         self._require_lasting_provider()
         with self._traced("resize"):
-            return self._adopt_report(add_nodes(self.record, self._context(), names, options))
+            try:
+                return self._adopt_report(add_nodes(self.record, self._context(), names, options))
+            except ElastiClusterError:
+                self._adopt(self._stored or self.record.without(names))  # rejected nodes are not kept
+                raise
 
     def shrink(self, names: Collection[str], options: ShrinkOptions | None = None) -> None:
         """Take nodes out of the cluster's services, destroy their instances, and forget them."""
@@ -385,8 +395,6 @@ class Cluster(ClusterView):
     def choose(self, counts: Mapping[str, int], *, ask: bool = True) -> dict[str, str]:
         """Choose which nodes to remove, as :func:`elasticluster.engine.resize.choose` does."""
         with self._locked():
-            if ask:
-                self._adopt(refresh_nodes(self.record, self._context()))
             return choose_nodes(self.record, self._context(), counts, ask=ask)
 
     def check_growth(self) -> None:
@@ -397,10 +405,20 @@ class Cluster(ClusterView):
         """Raise :class:`ClusterError` if the cluster cannot do without some nodes."""
         refuse_essential(self.record, self._context(), names)
 
+    def can_replace(self, names: Collection[str]) -> bool:
+        """Return whether adding new nodes and then removing these would keep the cluster valid."""
+        return can_replace_nodes(self.record, self._context(), names)
+
+    def preview_removal(
+        self, names: Collection[str], options: ShrinkOptions, *, defer_refusals: bool = False
+    ) -> RemovalPlan:
+        """Run the checks that :meth:`shrink` begins with; changes nothing."""
+        with self._locked():
+            return plan_removal(self.record, self._context(), names, options, defer_refusals=defer_refusals)
+
     def at_work(self) -> Mapping[str, str]:
         """Return what nodes are at work on (``"job 17"``), by name; idle ones are left out."""
         with self._locked():
-            self._adopt(refresh_nodes(self.record, self._context()))
             return find_busy_nodes(self.record, self._context())
 
     def stop(self, force: bool = False, wait: bool = False) -> None:  # noqa: FBT001, FBT002 - documented
@@ -496,13 +514,20 @@ class Cluster(ClusterView):
         """Return what :meth:`bring_up` would do now with such `specs` in its options; changes nothing."""
         return read_start_plan(self.record, self._context(), specs)
 
-    def dry_run(self, specs: Mapping[str, NodeSpec] | None = None) -> StartPlan:
-        """Return the same as :meth:`preview_start`, after all checks that :meth:`bring_up` begins with."""
+    def dry_run(
+        self, specs: Mapping[str, NodeSpec] | None = None, *, only: Collection[str] | None = None
+    ) -> StartPlan:
+        """Run the checks of :meth:`bring_up`, or of :meth:`grow` for the nodes `only`; return the plan."""
         from elasticluster.state.memory import MemoryStore
 
         begun = any(node.instance_id for node in self.record.nodes)
         store = self._store if begun else MemoryStore()  # a new key pair is not kept
-        return check_start(self.record, self._context(), store.key_pair(self.record), specs)
+        record = replace(self.record, owner=self.record.owner or self.repository.owner)
+        return check_start(record, self._context(), store.key_pair(record), specs, only)
+
+    def preview_losses(self) -> StopImpact:
+        """Return the data that :meth:`stop` would delete, and what it would keep; contacts no node."""
+        return read_stop_impact(self.record, self._context())
 
     def preview_stop(self) -> StopPlan:
         """Return what :meth:`stop` would destroy now; changes nothing."""
@@ -546,6 +571,10 @@ class Cluster(ClusterView):
                 proxy_command=value_of("ssh_proxy_command", base.login.proxy_command) or "",
             ),
         )
+
+    def update_extra(self, values: Mapping[str, Any]) -> None:
+        """Set entries of the record's ``extra``; the next operation that is accepted stores them."""
+        self._base = replace(self._base, extra={**self._base.extra, **values})
 
     @property
     def known_hosts_file(self) -> str:
@@ -600,7 +629,8 @@ class Cluster(ClusterView):
         The store's lock keeps processes apart; threads of this one wait for each other.
         """
         with _thread_locks[self.repository.place, self.name], self._store.lock(self.name):
-            self._refuse_if_changed(self._load())
+            before = self._load()
+            self._refuse_if_changed(before)
             if not self._base.owner:
                 self._base = replace(self._base, owner=self.repository.owner)
             if self._base.extra.get("volumes"):
@@ -610,7 +640,8 @@ class Cluster(ClusterView):
             except BaseException:
                 with contextlib.suppress(StateError):  # it would take the place of the error itself
                     self._stored = self._load()
-                    self._adopt(self._stored or self.record)  # what was done before the error is true
+                    if self._stored != before:  # otherwise the caller's unsaved edits are kept
+                        self._adopt(self._stored or self.record)
                 raise
             self._stored = self._load()
 

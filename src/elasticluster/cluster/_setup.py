@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from elasticluster.engine.events import Listener
 from elasticluster.engine.ports import SetupJob, SetupProvider
-from elasticluster.engine.systems import Ask, SystemStatus
+from elasticluster.engine.systems import Ask, StoredData, SystemStatus
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, Page, SetupResult
 
@@ -80,6 +80,12 @@ class SetupPort:
 
     def pages(self, cluster: ClusterRecord) -> Sequence[Page]:
         return self._call("pages", (), cluster)
+
+    def list_data(self, cluster: ClusterRecord) -> Sequence[StoredData]:
+        return self._call("list_data", (), cluster)
+
+    def find_refusals(self, job: SetupJob) -> Mapping[str, str]:
+        return self._call("find_refusals", {}, job)
 
     def leave(self, job: SetupJob, tell: Listener) -> SetupResult:
         return self._call("leave", SetupResult(), job, tell)

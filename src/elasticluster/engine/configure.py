@@ -25,6 +25,9 @@ from elasticluster.model import (
 HOME_SERVER = "home_server"
 """Names the node that serves ``/home`` to the others, in what is further known of a cluster."""
 
+PENDING_EDITS = "pending_edits"
+"""Key in ``ClusterRecord.extra``: the template keys that are stored, but not yet applied to every node."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StartOptions:
@@ -49,8 +52,16 @@ class StartOptions:
     specs: Mapping[str, NodeSpec] = field(default_factory=dict)
 
 
-def configure(operation: Operation, options: StartOptions, joining: Collection[str] = ()) -> Report:
-    """Configure the reachable nodes, unless there are too few; return one outcome per node."""
+def configure(
+    operation: Operation,
+    options: StartOptions,
+    joining: Collection[str] = (),
+    recovered: Collection[NodeRecord] = (),
+) -> Report:
+    """Configure the reachable nodes, unless there are too few; return one outcome per node.
+
+    The `recovered` nodes are recorded as down, but remain members of the services while others join.
+    """
     shortage = too_few(operation.cluster)
     if shortage or not options.configure:
         verdict = Verdict.NOT_READY if shortage else Verdict.NOT_CONFIGURED
@@ -58,15 +69,20 @@ def configure(operation: Operation, options: StartOptions, joining: Collection[s
         return Report(
             cluster=operation.cluster, verdict=verdict, lost=lost(operation.cluster), error=shortage
         )
+    in_use = HOME_SERVER in operation.cluster.extra
     _make_secrets(operation)
     _choose_home_server(operation, options)
     volumes = attach_volumes(operation, str(operation.cluster.extra[HOME_SERVER]))
-    job = make_setup_job(operation.cluster, operation.context, options)
+    job = make_setup_job(operation.cluster.with_nodes(*recovered), operation.context, options)
     job = replace(job, joining=tuple(joining), volumes=volumes)
     concerned = [node.name for node in operation.cluster.nodes if node.usable and _takes_part(node, joining)]
+    operation.joined = in_use
     with operation.phase(Phase.SETUP, len(concerned)):
         result = operation.context.setup.setup(job, operation.tell)
         _store_results(operation, result, joining)
+    if not (joining or result.error or result.failures):
+        extra = {key: value for key, value in operation.cluster.extra.items() if key != PENDING_EDITS}
+        operation.cluster = replace(operation.cluster, extra=extra)
     report = _report(operation.cluster, result)
     operation.cluster = report.cluster
     operation.save()

@@ -14,6 +14,9 @@ from elasticluster.engine.status import was_set_up
 from elasticluster.exceptions import KeypairError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
 
+ADOPTED = "adopted"
+"""Key in ``ClusterRecord.extra``: the record was rebuilt from the tags on the cloud."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LiveState:
@@ -33,9 +36,9 @@ class LiveState:
 def may_have_services(cluster: ClusterRecord) -> bool:
     """Return whether a setup has ever begun, whatever its result.
 
-    The history of an adopted cluster (no image ID) or one from version 1.x (untagged) is unknown.
+    The history of an adopted cluster, or of one from version 1.x (untagged), is unknown.
     """
-    unknown = any(node.untagged or (node.instance_id and not node.spec.image_id) for node in cluster.nodes)
+    unknown = ADOPTED in cluster.extra or any(node.untagged for node in cluster.nodes)
     return was_set_up(cluster) or HOME_SERVER in cluster.extra or unknown
 
 

@@ -56,6 +56,8 @@ class Operation:
     Attributes:
         cluster: the cluster as it is now.
         context: what to work with.
+        accepted: whether the preflight has passed; an existing record is not changed before that.
+        joined: whether this run's nodes may have joined services that were already in use.
         preparing: whether something that the cluster's instances share may have been made.
         made: names of the nodes whose instances were asked for by this run.
         fresh: whether the cluster was not stored before this run.
@@ -66,6 +68,8 @@ class Operation:
     def __init__(self, cluster: ClusterRecord, context: Context) -> None:
         self.cluster = cluster
         self.context = context
+        self.accepted = False
+        self.joined = False
         self.preparing = False
         self.made: set[str] = set()
         self.fresh = False

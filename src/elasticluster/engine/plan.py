@@ -30,6 +30,8 @@ class StartPlan:
         leaving: instance ids of the nodes that are about to be removed, by name; empty where none is known.
         unmatched: instances that carry this cluster's UUID and belong to no node of it.
         kinds_there: kinds of nodes of which there is an instance; others of these kinds are made like them.
+        replaced: the data lost with each node that has been in use and is created again, by name. Filled in
+            by the preflight.
     """
 
     present: Mapping[str, Instance] = field(default_factory=dict)
@@ -39,6 +41,7 @@ class StartPlan:
     leaving: Mapping[str, str] = field(default_factory=dict)
     unmatched: tuple[Instance, ...] = ()
     kinds_there: frozenset[str] = frozenset()
+    replaced: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

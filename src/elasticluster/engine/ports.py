@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from typing import Protocol
 
 from elasticluster.engine.events import Listener
-from elasticluster.engine.systems import Ask, SystemStatus
+from elasticluster.engine.systems import Ask, StoredData, SystemStatus
 from elasticluster.exceptions import CloudProviderError, UnsupportedError
 from elasticluster.model import (
     ClusterRecord,
@@ -357,6 +357,14 @@ class SetupProvider(Protocol):
 
     def pages(self, cluster: ClusterRecord) -> Sequence[Page]:
         """Return the web pages of the cluster's systems, those of masters first."""
+
+    def list_data(self, cluster: ClusterRecord) -> Sequence[StoredData]:
+        """Return the data that the cluster's systems keep on its nodes; contacts no node."""
+        return ()
+
+    def find_refusals(self, job: SetupJob) -> Mapping[str, str]:
+        """Map each node in ``job.leaving`` whose data cannot be moved to the reason; changes nothing."""
+        return {}
 
     def leave(self, job: SetupJob, tell: Listener) -> SetupResult:
         """Take the nodes in ``job.leaving`` out of the cluster's services, so that their instances can go.

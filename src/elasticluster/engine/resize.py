@@ -2,44 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Mapping
+from dataclasses import replace
 
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import StartOptions, configure, make_setup_job
 from elasticluster.engine.connect import write_known_hosts
 from elasticluster.engine.events import Phase
-from elasticluster.engine.live import may_have_services, read_live_state
-from elasticluster.engine.operation import Context, Operation, refuse_bake
+from elasticluster.engine.live import read_live_state
+from elasticluster.engine.losses import describe_data, find_data
+from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.plan import plan_start
+from elasticluster.engine.removal import (
+    FORCE_HINT,
+    ShrinkOptions,
+    check_data_loss,
+    find_busy_nodes,
+    format_names,
+    plan_removal,
+)
 from elasticluster.engine.rollback import begun, rollback_instances
 from elasticluster.engine.start import bring_up_nodes, refresh_addresses
 from elasticluster.engine.stop import delete_nodes
 from elasticluster.exceptions import (
     ClusterError,
     ClusterSizeError,
-    ConfigurationError,
     ElastiClusterError,
     KeypairError,
-    NodeNotFound,
     SetupProviderError,
 )
-from elasticluster.model import SET_UP, ClusterRecord, NodeState, Report, SetupResult, Verdict
+from elasticluster.model import SET_UP, ClusterRecord, NodeRecord, NodeState, Report, Verdict
 
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ShrinkOptions:
-    """How to remove nodes.
-
-    Attributes:
-        configure: whether to take them out of the cluster's services first.
-        force: do not wait for their jobs, and remove a node even if it could not be taken out.
-        verbosity: 0 quiet … 4 everything.
-    """
-
-    configure: bool = True
-    force: bool = False
-    verbosity: int = 0
+__all__ = ["ShrinkOptions", "add_nodes", "choose_nodes", "refuse_paused", "remove_nodes"]
 
 
 def add_nodes(
@@ -55,13 +49,15 @@ def add_nodes(
     """
     refuse_paused(cluster)
     operation = Operation.begin(cluster, context, names)
-    operation.save()
     settled = _is_settled(cluster.without(names))
+    recovered = _find_recovered(cluster, context)
+    if not settled:
+        operation.cluster = operation.cluster.with_nodes(*recovered)
     try:
         bring_up_nodes(operation, options.max_parallel, names)
-        report = configure(operation, options, names if settled else ())
+        report = configure(operation, options, names, recovered) if settled else configure(operation, options)
     except ElastiClusterError:
-        if options.stop_on_failure or not operation.made:
+        if operation.accepted and (options.stop_on_failure or not operation.made):
             _undo_growth(operation, cluster, names)
         raise
     if report.verdict is Verdict.NOT_READY and options.stop_on_failure:
@@ -83,31 +79,30 @@ def remove_nodes(
         ClusterError: the cluster cannot do without one of them, or one could not be taken out or destroyed;
             the message names each.
     """
-    refuse_bake(cluster)
-    unknown = [name for name in names if cluster.node(name) is None]
-    if unknown:
-        raise NodeNotFound(f"Cluster '{cluster.name}' has no node {_shortened(unknown)}.")
+    plan = plan_removal(cluster, context, names, options, defer_refusals=True)
     operation = Operation(cluster, context)
     failures: Mapping[str, str] = {}
-    staying = [node.name for node in cluster.nodes if node.name in names and node.staying]
-    if options.configure and staying:
-        refuse_essential(cluster, context, staying)
-        refresh_addresses(operation)
-        failures = _remove_from_services(operation, staying, options)
+    losses = plan.losses
+    if plan.drain_from:
+        staying = [node.name for node in cluster.nodes if node.name in names and node.staying]
+        failures, losses = _drain(operation, plan.drain_from, staying, options)
+    for name, why in losses.items():
+        operation.warn(f"Deleting the data on {name}: {why}.")
+    if losses:
+        operation.warn("The services still expect the removed nodes. Replace them with `resize --add`.")
     leaving = [node for node in cluster.nodes if node.name in names and node.name not in failures]
+    if not leaving:
+        _raise_failures(cluster, failures, {})
+    instances = list_cluster_instances(cluster, context.provider, strict=True)
     operation.update(replace(node, state=NodeState.LEAVING, failure=None) for node in leaving)
-    found = plan_start(
-        operation.cluster, list_cluster_instances(cluster, context.provider, strict=True)
-    ).leaving
+    if losses:  # the next node that is added needs a full setup
+        operation.cluster = replace(operation.cluster, ready=False)
+    remaining = plan_start(operation.cluster, instances)
+    refresh_addresses(operation, remaining)
+    found = remaining.leaving
     errors = delete_nodes(operation, {name: instance for name, instance in found.items() if name in names})
     write_known_hosts(operation)
     _raise_failures(cluster, failures, errors)
-    return operation.cluster
-
-
-def refresh_nodes(cluster: ClusterRecord, context: Context) -> ClusterRecord:
-    operation = Operation(cluster, context)
-    refresh_addresses(operation)
     return operation.cluster
 
 
@@ -139,78 +134,54 @@ def choose_nodes(
     return chosen
 
 
-def find_busy_nodes(cluster: ClusterRecord, context: Context) -> Mapping[str, str]:
-    """Return what nodes are at work on, by name; idle ones are left out."""
-    if not may_have_services(cluster):
-        return {}
-    live = read_live_state(cluster, context)
-    if not live.running:
-        return {}
-    try:
-        return context.setup.busy(make_setup_job(live.cluster, context, StartOptions()), context.tell)
-    except KeypairError as error:
-        raise SetupProviderError(
-            f"The services of cluster '{cluster.name}' cannot be asked: {error.message}", hint=_FORCE
-        ) from error
-
-
-_FORCE = (
-    "`--force` does not wait for jobs, which are lost then. Nodes whose data would be lost stay all the same."
-)
-
-
 def refuse_paused(cluster: ClusterRecord) -> None:
     paused = [node.name for node in cluster.nodes if node.state is NodeState.PAUSED]
     if paused:
         raise ClusterError(
-            f"Cluster '{cluster.name}' is paused ({_shortened(paused)}); it cannot grow now.",
+            f"Cluster '{cluster.name}' is paused ({format_names(paused)}); it cannot grow now.",
             hint=f"Start it again first: elasticluster resume {cluster.name}",
         )
 
 
-def refuse_essential(cluster: ClusterRecord, context: Context, names: Collection[str]) -> None:
-    """Let the setup provider say whether the cluster can do without some nodes."""
-    try:
-        context.setup.check(cluster)
-    except ConfigurationError:
-        return  # wrong with them too: no reason to keep them
-    try:
-        context.setup.check(cluster.without(names))
-    except ConfigurationError as error:
-        raise ClusterError(
-            f"Cluster '{cluster.name}' cannot do without {_shortened(sorted(names))}. {error.message}",
-            hint=f"To destroy the whole cluster: elasticluster stop {cluster.name}",
-        ) from error
+def _drain(
+    operation: Operation, live: ClusterRecord, names: Collection[str], options: ShrinkOptions
+) -> tuple[Mapping[str, str], Mapping[str, str]]:
+    """Take nodes out of the cluster's services.
 
-
-def _remove_from_services(
-    operation: Operation, names: Collection[str], options: ShrinkOptions
-) -> Mapping[str, str]:
-    """Take nodes out of the cluster's services; return why one could not be, by name.
-
-    With `force` that is only a warning, unless data would be lost.
+    Returns:
+        why a node must stay, and why its data is discarded, both by name.
     """
-    if not may_have_services(operation.cluster):
-        return {}
-    live = read_live_state(operation.cluster, operation.context)
-    if not live.running:
-        return {}
+    context = operation.context
     try:
-        job = make_setup_job(live.cluster, operation.context, StartOptions(verbosity=options.verbosity))
+        job = make_setup_job(live, context, StartOptions(verbosity=options.verbosity))
         job = replace(job, leaving=tuple(names), wait_for_jobs=not options.force)
         with operation.phase(Phase.LEAVE, len(names)):
-            result = operation.context.setup.leave(job, operation.tell)
+            result = context.setup.leave(job, operation.tell)
             failures = {name: str(failure) for name, failure in result.failures.items()}
             failures |= dict.fromkeys(names, result.error) if result.error else {}
             for name in names:
                 operation.done(Phase.LEAVE, name, failures.get(name, ""))
+        refused = result.refused
     except (KeypairError, SetupProviderError) as error:
-        result, failures = SetupResult(), dict.fromkeys(names, error.message)
-    if options.force and not result.refused:
-        for name, why in failures.items():
-            operation.warn(f"{name} could not be taken out of the services: {why}")
-        return {}
-    return failures
+        failures = dict.fromkeys(names, error.message)
+        data = find_data(live, context)
+        refused = tuple(name for name in names if describe_data(data, name))
+    if refused:
+        losses = {name: failures.get(name, "its data cannot be moved") for name in refused}
+        check_data_loss(operation.cluster, context, names, options, losses)
+        return {}, losses
+    if not options.force:
+        return failures, {}
+    for name, why in failures.items():
+        operation.warn(f"{name} could not be taken out of the services: {why}")
+    return {}, {}
+
+
+def _find_recovered(cluster: ClusterRecord, context: Context) -> list[NodeRecord]:
+    """Return the nodes that are recorded as down but accept a login, and so may be running jobs."""
+    down = {node.name for node in cluster.nodes if node.state is NodeState.DOWN and node.host_keys}
+    nodes = read_live_state(cluster, context).cluster.nodes if down else ()
+    return [node for node in nodes if node.name in down and node.usable]
 
 
 def _is_settled(cluster: ClusterRecord) -> bool:
@@ -236,18 +207,9 @@ def _raise_failures(cluster: ClusterRecord, failures: Mapping[str, str], left: M
         again = f"`elasticluster start {cluster.template} --name {cluster.name}` tries to destroy it again."
         raise ClusterError(
             "\n".join([f"Cluster '{cluster.name}' could not be made smaller as asked:", *lines]),
-            hint=again if left else _FORCE,
+            hint=again if left else FORCE_HINT,
         )
 
 
 def _kinds(cluster: ClusterRecord) -> str:
     return ", ".join(f"{len(cluster.of_kind(kind))} {kind}" for kind in cluster.kinds) or "none"
-
-
-def _shortened(names: Sequence[str]) -> str:
-    """Return the first names, and the number of the others."""
-    shown = ", ".join(names[:_MOST_NAMES])
-    return f"{shown} and {len(names) - _MOST_NAMES} others" if len(names) > _MOST_NAMES else shown
-
-
-_MOST_NAMES = 5

@@ -6,11 +6,13 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 
 from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.losses import find_data
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import instances_of
+from elasticluster.engine.removal import find_busy_nodes
 from elasticluster.engine.stop import stop_cluster
-from elasticluster.exceptions import CloudProviderError
-from elasticluster.model import NodeRecord, Report, Verdict
+from elasticluster.exceptions import CloudProviderError, ElastiClusterError
+from elasticluster.model import SET_UP, NodeRecord, Report, Verdict
 
 
 def rollback(operation: Operation, report: Report | None = None) -> Report:
@@ -29,10 +31,31 @@ def rollback(operation: Operation, report: Report | None = None) -> Report:
 
 
 def rollback_instances(operation: Operation, report: Report | None = None) -> Report:
+    if in_use := _find_nodes_in_use(operation):
+        operation.made -= in_use
+        names = " ".join(sorted(in_use))
+        operation.warn(
+            f"Keeping new nodes that may already hold jobs or data: {names}. "
+            "`remove-node` drains and destroys them."
+        )
     nodes = [node for node in operation.cluster.nodes if begun(node) and node.name in operation.made]
     return _report(
         operation, report, _destroy_and_warn(operation, lambda: _destroy_instances(operation, nodes))
     )
+
+
+def _find_nodes_in_use(operation: Operation) -> set[str]:
+    """Return the new nodes to which running services may have given jobs or data during the setup."""
+    if not (operation.joined and operation.made):
+        return set()
+    cluster, context = operation.cluster, operation.context
+    holders = {name for data in find_data(cluster, context) if data.movable for name in data.nodes}
+    try:
+        busy = set(find_busy_nodes(cluster, context))
+    except ElastiClusterError:
+        busy = {node.name for node in cluster.nodes if node.state in SET_UP}
+    reached = {node.name for node in cluster.nodes if node.host_keys}
+    return operation.made & reached & (holders | busy)
 
 
 def begun(node: NodeRecord) -> bool:
@@ -48,7 +71,7 @@ def _destroy_and_warn(operation: Operation, destroy: Callable[[], dict[str, str]
     for what, reason in left.items():
         operation.warn(
             f"{what} could not be destroyed: {reason} "
-            f"`elasticluster stop {operation.cluster.name}` removes it."
+            f"`elasticluster stop {operation.cluster.name}` destroys the whole cluster and its data."
         )
     return left
 

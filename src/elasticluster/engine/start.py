@@ -13,19 +13,19 @@ from dataclasses import replace
 from elasticluster.engine.account import list_cluster_instances, remember_account
 from elasticluster.engine.configure import StartOptions, configure
 from elasticluster.engine.connect import boot, connect, ended, gone, write_known_hosts
-from elasticluster.engine.create import create, requests_for
+from elasticluster.engine.create import create
 from elasticluster.engine.events import Phase
-from elasticluster.engine.images import bases_of, check_images, check_kernels, check_memory, with_images
+from elasticluster.engine.images import bases_of, check_images
 from elasticluster.engine.operation import Context, Operation, seen
 from elasticluster.engine.plan import Batch, StartPlan, plan_start
+from elasticluster.engine.preflight import run_preflight
 from elasticluster.engine.rollback import begun, delete_record, rollback
-from elasticluster.engine.stop import delete_nodes, warn_of_untraceable
+from elasticluster.engine.stop import finish_removal, warn_of_untraceable
 from elasticluster.engine.volumes import check_volumes
-from elasticluster.exceptions import CloudProviderError, ClusterError, ElastiClusterError
+from elasticluster.exceptions import CloudProviderError, ElastiClusterError
 from elasticluster.model import (
     ClusterRecord,
     Failure,
-    InstanceRequest,
     InstanceState,
     KeyPair,
     Layer,
@@ -44,13 +44,14 @@ def start_cluster(cluster: ClusterRecord, context: Context, options: StartOption
     """
     operation = Operation.begin(cluster, context)
     operation.fresh = cluster.name not in context.store.names()
-    operation.save()
+    if operation.fresh:
+        operation.save()
     try:
         bring_up_nodes(operation, options.max_parallel, specs=options.specs)
         report = configure(operation, options)
     except ElastiClusterError:
         has_instances = any(begun(node) for node in operation.cluster.nodes)
-        if has_instances and options.stop_on_failure:
+        if has_instances and operation.accepted and options.stop_on_failure:
             rollback(operation)
         elif operation.fresh and not has_instances:
             delete_record(operation)
@@ -72,56 +73,53 @@ def bring_up_nodes(
     for instance in plan.unmatched:
         operation.warn(
             f"Instance {instance.id} carries this cluster's UUID but belongs to no node; "
-            "`stop` removes it too."
+            "it is destroyed along with the cluster."
         )
-    refresh_addresses(operation, plan)
-    resumed = create_missing(
-        operation, plan if only is None else restrict(plan, only, operation.cluster), key, max_parallel
-    )
+    resumed = create_missing(operation, plan, key, max_parallel, only)
     boot(operation, timeout, resumed, only)
     connect(operation, key, timeout, only)
 
 
 def create_missing(
-    operation: Operation, plan: StartPlan, key: KeyPair, max_parallel: int = 0
+    operation: Operation,
+    plan: StartPlan,
+    key: KeyPair,
+    max_parallel: int = 0,
+    only: Collection[str] | None = None,
 ) -> Collection[str]:
+    """Run the preflight, and only then store the cluster and carry out the plan; return the resumed nodes."""
     provider = operation.context.provider
-    _refuse_untagged(operation, plan)
-    operation.update(seen(operation.node(name), instance) for name, instance in plan.present.items())
-    warn_of_untraceable(operation)
+    full_plan = plan
     with operation.phase(Phase.PREFLIGHT, len(operation.cluster.nodes)):
-        requests = check_requests(operation, plan, key, max_parallel)
+        plan, requests = run_preflight(operation, restrict(plan, only, operation.cluster), key, max_parallel)
         provider.provide_images(requests, operation.tell)
         check_images(requests, operation.context)
         if operation.baking:
             operation.bases = bases_of(requests, operation.context)
+    operation.accepted = True
+    if not operation.fresh:
+        operation.save()
+    refresh_addresses(operation, full_plan)
+    operation.update(seen(operation.node(name), instance) for name, instance in plan.present.items())
+    warn_of_untraceable(operation)
     remember_account(operation, plan)
     operation.preparing = True
     provider.prepare(operation.cluster, key)
-    for instance, error in (provider.stop_instances(plan.discard) if plan.discard else {}).items():
-        operation.warn(f"The broken instance {instance} could not be destroyed: {error}")
-    delete_nodes(operation, plan.leaving)
+    _clear_for_creation(operation, plan)
     resumed = _resume(operation, plan)
     create(operation, requests)
     return resumed
 
 
-def check_requests(
-    operation: Operation, plan: StartPlan, key: KeyPair, max_parallel: int = 0
-) -> list[InstanceRequest]:
-    """Return the create calls of a plan, after everything was checked that can be; makes nothing."""
-    provider = operation.context.provider
-    if not operation.baking:  # it has not the nodes that a service needs
-        operation.context.setup.check(operation.cluster)
-    single = not provider.tags_instances  # what a lost reply was about could not be found by listing
-    requests = requests_for(operation.cluster, plan.create, key, max_parallel, single=single)
-    requests = check_volumes(operation.cluster, requests, operation.context)
-    requests = with_images(operation, requests)
-    check_kernels(requests, operation.context)
-    provider.preflight(operation.cluster, requests, operation.tell)
-    if not operation.baking:
-        check_memory(requests, operation.context)
-    return requests
+def _clear_for_creation(operation: Operation, plan: StartPlan) -> None:
+    """Announce the replaced nodes, then destroy broken instances and finish interrupted removals."""
+    for name, lost in plan.replaced.items():
+        operation.warn(f"Replacing node {name}, whose instance is gone or broken. Lost with it: {lost}.")
+    if plan.discard:
+        operation.note(f"Destroying broken instances and their disks: {', '.join(plan.discard)}.")
+        for instance, error in operation.context.provider.stop_instances(plan.discard).items():
+            operation.warn(f"The broken instance {instance} could not be destroyed: {error}")
+    finish_removal(operation, plan.leaving)
 
 
 def read_start_plan(
@@ -131,25 +129,23 @@ def read_start_plan(
 
 
 def check_start(
-    cluster: ClusterRecord, context: Context, key: KeyPair, specs: Mapping[str, NodeSpec] | None = None
+    cluster: ClusterRecord,
+    context: Context,
+    key: KeyPair,
+    specs: Mapping[str, NodeSpec] | None = None,
+    only: Collection[str] | None = None,
 ) -> StartPlan:
-    plan = read_start_plan(cluster, context, specs)
-    check_images(check_requests(Operation(cluster, context), plan, key), context)
+    """Dry-run :func:`bring_up_nodes`: everything up to the end of its preflight, except fetching images."""
+    operation = Operation.begin(cluster, context, only)
+    plan = restrict(read_start_plan(operation.cluster, context, specs), only, operation.cluster)
+    plan, requests = run_preflight(operation, plan, key)
+    check_images(requests, context)
     return plan
 
 
-def _refuse_untagged(operation: Operation, plan: StartPlan) -> None:
-    """Make no instance a second time that may well exist."""
-    names = [name for batch in plan.create for name in batch.names if operation.node(name).untagged]
-    if names:
-        raise ClusterError(
-            f"The machines of {', '.join(names)} carry no tags of this program, so it cannot tell whether "
-            "they exist, and would make them a second time.",
-            hint=f"Cluster '{operation.cluster.name}' can be listed, used, set up and stopped as it is.",
-        )
-
-
-def restrict(plan: StartPlan, names: Collection[str], cluster: ClusterRecord) -> StartPlan:
+def restrict(plan: StartPlan, names: Collection[str] | None, cluster: ClusterRecord) -> StartPlan:
+    if names is None:
+        return plan
     kept = (Batch(spec=b.spec, names=tuple(n for n in b.names if n in names)) for b in plan.create)
     recorded = {node.instance_id for node in cluster.nodes if node.name in names}
     return StartPlan(
@@ -191,16 +187,19 @@ def setup_cluster(cluster: ClusterRecord, context: Context, options: StartOption
     """
     operation = Operation.begin(cluster, context)
     context.setup.check(operation.cluster)
+    check_volumes(operation.cluster, (), context)
+    key = context.store.key_pair(operation.cluster)
     refresh_all_nodes(operation)
-    connect(operation, context.store.key_pair(operation.cluster), 3 * cluster.login.probe_timeout)
+    connect(operation, key, 3 * cluster.login.probe_timeout)
     return configure(operation, options)
 
 
 def create_nodes(cluster: ClusterRecord, context: Context, names: Collection[str]) -> ClusterRecord:
     operation = Operation.begin(cluster, context, names)
-    operation.save()
-    plan = restrict(read_start_plan(operation.cluster, context), names, operation.cluster)
-    create_missing(operation, plan, context.store.key_pair(operation.cluster))
+    if cluster.name not in context.store.names():
+        operation.save()
+    plan = read_start_plan(operation.cluster, context)
+    create_missing(operation, plan, context.store.key_pair(operation.cluster), only=names)
     operation.save()
     return operation.cluster
 

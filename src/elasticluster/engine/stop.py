@@ -88,7 +88,7 @@ def pause_cluster_nodes(cluster: ClusterRecord, context: Context, names: Collect
     """Stop the instances of some nodes; :func:`~.start.start_cluster` starts them again."""
     refuse_bake(cluster)
     operation = Operation(replace(cluster, ready=False), context)
-    delete_nodes(
+    finish_removal(
         operation, plan_start(cluster, list_cluster_instances(cluster, context.provider, strict=True)).leaving
     )
     staying = [node.name for node in operation.cluster.nodes if node.staying and node.name in names]
@@ -106,10 +106,19 @@ def pause_cluster_nodes(cluster: ClusterRecord, context: Context, names: Collect
         )
         for name, instance in instances.items():
             operation.done(Phase.PAUSE, name, str(failures.get(instance, "")))
+    if len(failures) == len(instances):  # nothing was paused
+        operation.cluster = replace(operation.cluster, ready=cluster.ready)
     write_known_hosts(operation)
     operation.save()
     _raise_failures(cluster, failures, "paused")
     return operation.cluster
+
+
+def finish_removal(operation: Operation, instances: Mapping[str, str]) -> None:
+    """Destroy the nodes that an interrupted removal has already confirmed and drained."""
+    if instances:
+        operation.note(f"Finishing an interrupted removal: destroying {', '.join(instances)}.")
+        delete_nodes(operation, instances)
 
 
 def delete_nodes(operation: Operation, instances: Mapping[str, str]) -> dict[str, str]:

@@ -16,6 +16,8 @@ command fails.
 BATCH = "batch"
 """Class of the systems that run jobs."""
 
+HOME = "/home"
+
 UP = "up"
 """State of a partition that takes and starts jobs."""
 
@@ -76,3 +78,18 @@ class SystemStatus:
     problems: tuple[str, ...] = ()
     notes: tuple[str, ...] = ()
     error: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StoredData:
+    """Data that a system keeps on the disks of nodes.
+
+    Attributes:
+        description: a noun phrase for users, or :data:`HOME`.
+        nodes: names of the nodes that hold it.
+        movable: whether draining one of these nodes can move its share to the others.
+    """
+
+    description: str
+    nodes: tuple[str, ...]
+    movable: bool = False

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.config.keys import Key
 from elasticluster.engine.events import Listener, Warned, ignore
 from elasticluster.engine.ports import SetupJob, SetupProvider
-from elasticluster.engine.systems import BATCH, Ask, SystemStatus
+from elasticluster.engine.systems import BATCH, Ask, StoredData, SystemStatus
 from elasticluster.model import ClusterRecord, Json, Page, SetupResult
 from elasticluster.providers.base import AbstractSetupProvider
 
@@ -197,6 +197,16 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
     def scheduler(self, cluster: ClusterRecord, ask: Ask) -> SystemStatus | None:
         """Return the status of the first batch system; None if there is none."""
         return next((system for system in self.status(cluster, ask) if system.kind == BATCH), None)
+
+    def list_data(self, cluster: ClusterRecord) -> Sequence[StoredData]:
+        from elasticluster.setup.members import list_stored_data
+
+        return list_stored_data(self._settings, cluster)
+
+    def find_refusals(self, job: SetupJob) -> Mapping[str, str]:
+        from elasticluster.setup.members import query_refusals
+
+        return query_refusals(self._settings, job)
 
     def leave(self, job: SetupJob, tell: Listener) -> SetupResult:
         from elasticluster.engine.wait import SystemClock

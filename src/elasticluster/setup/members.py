@@ -7,10 +7,13 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.events import Listener, Notice, Warned, ignore
 from elasticluster.engine.ports import Clock, SetupJob
+from elasticluster.engine.systems import BATCH, HOME, StoredData
 from elasticluster.exceptions import SetupProviderError
-from elasticluster.model import Failure, Json, Layer, SetupResult
+from elasticluster.model import ClusterRecord, Failure, Json, Layer, SetupResult
+from elasticluster.setup.home import find_home_server
 from elasticluster.setup.inventory import group_members, informed, nodes_at_hand
 from elasticluster.setup.runner import PlaybookRun, play, set_up
 from elasticluster.setup.settings import BUSY, LEAVE, REFUSE, SITE, Settings
@@ -25,6 +28,31 @@ _MOST_NAMED = 5  # nodes that a notice names
 
 def jobs_by_node(settings: Settings, job: SetupJob) -> dict[str, str]:
     return _ask(settings, job, BUSY).working if settings.systems else {}
+
+
+def list_stored_data(settings: Settings, cluster: ClusterRecord) -> list[StoredData]:
+    """Return ``/home``, the files in each storage system, and the state of each system's only controller."""
+    members = group_members([node for node in cluster.nodes if node.staying], settings)
+    found = []
+    if cluster.extra.get(HOME_SERVER):
+        found.append(StoredData(description=HOME, nodes=(find_home_server(settings, cluster),)))
+    for system in settings.systems:
+        holders = tuple(dict.fromkeys(name for group in system.holds_data for name in members[group]))
+        found.append(StoredData(description=f"the {system.name} file system", nodes=holders, movable=True))
+        if system.groups[system.answers].most == 1 and system.answers not in system.holds_data:
+            state = "job queue and history" if system.kind == BATCH else "server state"
+            state = "file system metadata" if system.holds_data else state
+            controller = tuple(members[system.answers])
+            found.append(StoredData(description=f"the {system.name} {state}", nodes=controller))
+    return [data for data in found if data.nodes]
+
+
+def query_refusals(settings: Settings, job: SetupJob) -> Mapping[str, str]:
+    """Ask the systems which leaving nodes must stay; without an answer, all that hold data must."""
+    try:
+        return _ask(settings, job, REFUSE).refused
+    except SetupProviderError as error:
+        return dict.fromkeys(_holding_data(settings, job), f"{error.message} {_repair_hint(job)}")
 
 
 def leave_services(settings: Settings, job: SetupJob, tell: Listener, clock: Clock) -> SetupResult:
@@ -155,7 +183,10 @@ _NO_ANSWER = "The master of a service cannot be asked which nodes are at work: "
 
 
 def _repair_hint(job: SetupJob) -> str:
-    return f"`elasticluster setup {job.cluster.name}` mends the services."
+    cluster = job.cluster
+    if not all(node.usable for node in cluster.nodes if node.staying):  # `setup` starts no instance
+        return f"`elasticluster start {cluster.template} --name {cluster.name}` brings the nodes back up."
+    return f"`elasticluster setup {cluster.name}` mends the services."
 
 
 def _answer(lines: Sequence[str]) -> _Answer:

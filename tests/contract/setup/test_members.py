@@ -16,7 +16,7 @@ from elasticluster.engine.events import Event, Notice, Warned, ignore
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import SetupProviderError
 from elasticluster.model import NodeState
-from elasticluster.setup.members import jobs_by_node, leave_services
+from elasticluster.setup.members import jobs_by_node, leave_services, query_refusals
 from elasticluster.setup.runner import configure_nodes
 from elasticluster.setup.settings import BUSY, LEAVE, REFUSE, SITE, Settings
 
@@ -356,6 +356,13 @@ def test_node_with_data_stays_where_its_system_cannot_be_asked(job: SetupJob, an
     result = leave_services(settings, leaving, ignore, FakeClock())
     assert result.refused == ("compute001",)
     assert "no route" in result.failures["compute001"].message
+
+
+@pytest.mark.parametrize("reply", [said_by_both("refused compute001 it has files"), NO_ANSWER])
+def test_refusals_are_queried_without_draining(job: SetupJob, ansible: Ansible, reply: Any) -> None:
+    settings = replace(ansible.answers(reply), groups=SHARED)
+    assert list(query_refusals(settings, replace(job, leaving=("compute001",)))) == ["compute001"]
+    assert ansible.playbooks() == [str(REFUSE)]
 
 
 def test_each_system_of_a_node_takes_its_part_when_it_leaves(job: SetupJob, ansible: Ansible) -> None:

@@ -55,7 +55,8 @@ def going_on(storage):
 
 def test_start(going_on, cluster):
     assert going_on(Start) == (
-        "To carry on: elasticluster start slurm --name mine\nTo remove it: elasticluster stop mine"
+        "To carry on: elasticluster start slurm --name mine\n"
+        "To destroy the cluster and its data: elasticluster stop mine"
     )
     cluster.repository.delete(cluster)
     assert going_on(Start) == "Nothing was made."
@@ -63,7 +64,7 @@ def test_start(going_on, cluster):
 
 def test_stop(going_on, cluster):
     assert going_on(Stop) == "Nothing was changed."
-    assert going_on(Stop, _began=True).endswith("To remove it: elasticluster stop mine")
+    assert going_on(Stop, _began=True).endswith("elasticluster stop mine")
     cluster.repository.delete(cluster)
     assert going_on(Stop, _began=True) == "Nothing is left of cluster `mine`."
 

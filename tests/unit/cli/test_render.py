@@ -179,7 +179,7 @@ def test_dry_run_of_stop():
         "Cluster `slurm` on local:\n"
         "  - frontend001 (instance i-0000299f)\n"
         "  - no node (instance i-7)\n"
-        "  - what its instances share: network, volumes, keys made for it\n"
+        "  - the network, firewall rules and keys created for it\n"
         "  - what is stored of it here\n"
         "Nothing was changed."
     )

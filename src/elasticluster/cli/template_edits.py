@@ -1,0 +1,154 @@
+"""Apply a template's edits to an existing cluster, and report each edit that a command does not apply."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Mapping, Sequence
+from enum import Enum, auto
+from typing import TYPE_CHECKING
+
+from elasticluster.cli.command import Command, add_options_to_hints, say
+from elasticluster.exceptions import ElastiClusterError
+from elasticluster.model import NodeSpec, NodeState, VolumeSpec
+
+if TYPE_CHECKING:
+    from elasticluster.cluster import Cluster
+    from elasticluster.config.differences import Difference
+
+
+class Scope(Enum):
+    """What a command works on, which decides the edits that it can apply."""
+
+    CLUSTER = auto()  # start, resume
+    SETUP = auto()  # setup: neither instances nor the firewall
+    NEW_NODES = auto()  # resize --add
+    NOTHING = auto()  # resize --remove
+
+
+def apply_template(command: Command, cluster: Cluster, scope: Scope) -> Mapping[str, NodeSpec]:
+    """Update a cluster in memory and report the edits; the engine stores it once its preflight has passed.
+
+    Returns:
+        the template's node specifications by kind; empty if the template no longer exists.
+    """
+    from elasticluster.config.differences import settled
+    from elasticluster.engine.rollback import begun
+
+    creator = command.creator
+    if cluster.template not in creator.configuration.template_names():
+        return {}
+    found = creator.update(cluster)
+    specs = creator.node_specs(cluster.template)
+    if scope is not Scope.CLUSTER:
+        found = settled(found, specs)
+    elif any(edit.made_of for edit in found) and any(map(begun, cluster.record.nodes)):
+        found = settled(found, cluster.preview_start(specs).kinds_there)
+    report = _EditReport(command, cluster, scope)
+    for edit in found:
+        report.add(edit)
+    report.finish()
+    return specs
+
+
+def report_template(command: Command, name: str) -> None:
+    """Report the edits and apply none. An invalid template must not prevent removing nodes."""
+    with contextlib.suppress(ElastiClusterError):
+        apply_template(command, command.load(name), Scope.NOTHING)
+
+
+class _EditReport:
+    """Sorts edits into those that are applied and those that are not, the latter grouped by remedy."""
+
+    def __init__(self, command: Command, cluster: Cluster, scope: Scope) -> None:
+        self._command = command
+        self._cluster = cluster
+        self._scope = scope
+        self._resizing = scope in (Scope.NEW_NODES, Scope.NOTHING)
+        self._full_setup = not (self._resizing or getattr(command.params, "no_setup", False))
+        self._applied: list[str] = []
+        self._skipped: dict[str, list[str]] = {}
+        self._needs_setup: dict[str, str] = {}
+
+    def add(self, edit: Difference) -> None:
+        from elasticluster.config.differences import Fate
+        from elasticluster.engine.volumes import VOLUMES
+
+        line = _format_edit(edit.subject, edit.stored, edit.wanted)
+        if edit.subject == VOLUMES:
+            self._merge_volumes()
+        elif edit.remedy:
+            if not self._resizing:  # its purpose is to depart from the template's node counts
+                effect = ", destroying nodes and their local files" if "--remove" in edit.remedy else ""
+                self._skip(line, f"To apply{effect}: {self._command.line(*edit.remedy, self._cluster.name)}")
+        elif edit.fate is Fate.KEPT:
+            self._skip(line, self._suggest_replacement(edit.made_of))
+        elif edit.fate is Fate.SET_UP:
+            self._needs_setup[edit.subject] = line
+        elif self._scope is Scope.NOTHING or (self._scope is Scope.SETUP and edit.subject == "ssh_from"):
+            self._skip(line, f"To apply: {self._command.bring_up(self._cluster.record)}")
+        else:
+            self._applied.append(line)
+
+    def finish(self) -> None:
+        """Print the report. Edits that need a setup are reported until one has succeeded on every node."""
+        from elasticluster.engine.configure import PENDING_EDITS
+
+        cluster = self._cluster
+        pending = {key: f"{key}: changed" for key in cluster.record.extra.get(PENDING_EDITS, ())}
+        pending |= self._needs_setup
+        if pending:
+            cluster.update_extra({PENDING_EDITS: [*pending]})
+        paused = any(node.state is NodeState.PAUSED for node in cluster.record.nodes)
+        setup = self._command.line("resume" if paused else "setup", cluster.name)
+        for line in pending.values():
+            if self._full_setup and not (paused and self._scope is Scope.SETUP):
+                self._applied.append(line)
+            else:
+                self._skip(line, f"To apply to all nodes: {setup}")
+        lines = (
+            ["Applied by this command:", *(f"  {line}" for line in self._applied)] if self._applied else []
+        )
+        lines += ["Not applied:"] if self._skipped else []
+        for remedy, edits in self._skipped.items():
+            lines += [f"  {line}" for line in edits]
+            lines += [f"    {remedy}"] if remedy else []
+        if lines:
+            say("\n".join([f"Cluster `{cluster.name}` differs from template `{cluster.template}`.", *lines]))
+
+    def _skip(self, line: str, remedy: str = "") -> None:
+        self._skipped.setdefault(remedy, []).append(line)
+
+    def _merge_volumes(self) -> None:
+        from elasticluster.engine.volumes import VOLUMES, merge_volumes, volumes_of
+
+        cluster = self._cluster
+        template = self._command.creator.configuration.template(cluster.template)
+        wanted = [VolumeSpec.parse(text) for text in template.extra.get(VOLUMES) or ()]
+        stored = volumes_of(cluster.record)
+        merged, rejected = merge_volumes(cluster.record, wanted, cluster.cloud_provider)
+        for message in rejected:
+            self._skip(add_options_to_hints(message, self._command.params))
+        if merged != stored:
+            self._needs_setup[VOLUMES] = _format_edit(VOLUMES, _join(stored), _join(merged))
+            if not self._resizing:  # the existing workers would not mount them
+                cluster.update_extra({VOLUMES: [str(spec) for spec in merged]})
+
+    def _suggest_replacement(self, kind: str) -> str:
+        """Suggest replacing the nodes of a kind if the cluster can spare them, else the whole cluster."""
+        cluster, line = self._cluster, self._command.line
+        names = [node.name for node in cluster.record.of_kind(kind) if node.staying]
+        if names and cluster.can_replace(names):
+            count = f"{len(names)}:{kind}"
+            resize = line("resize", "-t", cluster.template, "--add", count, "--remove", count, cluster.name)
+            return f"To apply, replacing these nodes and deleting their local files: {resize}"
+        recreate = f"{line('stop', cluster.name)} && {line('start', cluster.template, '-n', cluster.name)}"
+        return f"To apply, destroying the cluster and all data that is not on a volume: {recreate}"
+
+
+def _format_edit(subject: str, stored: str, wanted: str) -> str:
+    """Masked secrets and shortened scripts look the same before and after."""
+    return f"{subject}: changed" if stored == wanted else f"{subject}: {stored} -> {wanted}"
+
+
+def _join(volumes: Sequence[VolumeSpec]) -> str:
+    return ", ".join(map(str, volumes)) or "nothing"
