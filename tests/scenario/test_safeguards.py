@@ -228,6 +228,13 @@ def test_hint_in_an_error_acts_on_the_same_storage(lab):
     lab.follow(lab.reject("resize lab --add 1:compute", 1), "resume")
 
 
+def test_hint_in_a_warning_acts_on_the_same_storage(lab, world):
+    world.setup.failing["compute003"] = "disk full"
+    world.cloud.stop_instances = lambda ids: dict.fromkeys(ids, CloudProviderError("locked"))
+    text = lab.run("resize lab --add 1:compute --on-failure stop").text
+    assert re.search(f"locked.*-s {lab.storage} stop lab", text)
+
+
 # -- stop ---------------------------------------------------------------------------------------------
 
 

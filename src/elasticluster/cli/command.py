@@ -15,8 +15,11 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.exceptions import ConfirmationRefused, ElastiClusterError, ReadinessError, StateError
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from elasticluster.cluster import Cluster, Node
     from elasticluster.conf import Creator
+    from elasticluster.engine.events import Event, Listener
     from elasticluster.model import ClusterRecord
 
 
@@ -116,6 +119,22 @@ class AbstractCommand(ABC):
     def line(self, *words: str) -> str:
         """Return a command line that works on the same clusters as this one; passwords in it are masked."""
         return format_command(self.params, *words)
+
+    @contextlib.contextmanager
+    def show_progress(self) -> Iterator[Listener]:
+        """Yield a listener that shows events, with this command's ``-c`` and ``-s`` in their hints."""
+        from dataclasses import replace
+
+        from elasticluster.cli.progress import show_progress
+        from elasticluster.engine.events import Notice, Warned
+
+        def listen(event: Event) -> None:
+            if isinstance(event, Notice | Warned):
+                event = replace(event, text=add_options_to_hints(event.text, self.params))
+            show(event)
+
+        with show_progress(self.params.verbose) as show:
+            yield listen
 
     def stored(self, name: str) -> ClusterRecord | None:
         """Return what is stored of a cluster; None if that is nothing, or cannot be read."""

@@ -68,10 +68,8 @@ class _Removal(Command):
 
     def _remove(self, cluster: Cluster, names: Collection[str]) -> None:
         """Remove nodes; print a line for each that is gone, also if others cannot be removed."""
-        from elasticluster.cli.progress import show_progress
-
         try:
-            with show_progress(self.params.verbose) as cluster.listener:
+            with self.show_progress() as cluster.listener:
                 cluster.shrink(list(names), self._options)
         finally:
             for name in names:
@@ -222,10 +220,8 @@ class Resize(_Removal):
         return {**first.losses, **last.losses}
 
     def _preflight(self, trial: Cluster, names: Collection[str], freed: int) -> None:
-        from elasticluster.cli.progress import show_progress
-
         try:
-            with show_progress(self.params.verbose) as trial.listener:
+            with self.show_progress() as trial.listener:
                 trial.dry_run(only=names)
         except (QuotaError, CapacityError):
             if freed < len(names):  # otherwise the instances that are destroyed first make room

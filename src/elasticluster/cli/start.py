@@ -69,12 +69,10 @@ class Start(Command):
         either.add_argument("--dry-run", action="store_true", help="Say what would be done, and do nothing.")
 
     def execute(self) -> int:
-        from elasticluster.cli.progress import show_progress
-
         cluster = self._cluster()
         check_locally(self, cluster)
         if self.params.dry_run:
-            with show_progress(self.params.verbose) as cluster.listener:
+            with self.show_progress() as cluster.listener:
                 plan = cluster.dry_run(self._specs)
             print(render.start_plan(cluster.record, plan))
             return 0
@@ -212,11 +210,9 @@ def bring_up(
 
     If it makes nodes (`made`), an error ends with what is left of them.
     """
-    from elasticluster.cli.progress import show_progress
-
     options = _options(command.params, cluster)
     try:
-        with show_progress(command.params.verbose) as cluster.listener:
+        with command.show_progress() as cluster.listener:
             return work(options)
     except (CloudProviderError, SetupProviderError) as error:
         lost_key = isinstance(error, KeypairError)  # its hint says all that can be done

@@ -41,8 +41,6 @@ class Stop(Command):
         parser.add_argument("--dry-run", action="store_true", help="Say what would be done, and do nothing.")
 
     def execute(self) -> int:
-        from elasticluster.cli.progress import show_progress
-
         cluster = self.load(self.params.cluster)
         if self.params.dry_run:
             plan = cluster.preview_stop()
@@ -54,7 +52,7 @@ class Stop(Command):
             f"Do you want to destroy cluster `{cluster.name}` with its {count} nodes and all their data?"
         )
         self._began = True
-        with show_progress(self.params.verbose) as cluster.listener:
+        with self.show_progress() as cluster.listener:
             cluster.stop(force=self.params.force, wait=self.params.wait)
         print(f"Cluster `{cluster.name}` was destroyed.")
         return 0
@@ -88,7 +86,6 @@ class Pause(Command):
         parser.add_argument("--dry-run", action="store_true", help="Say what would be done, and do nothing.")
 
     def execute(self) -> int:
-        from elasticluster.cli.progress import show_progress
         from elasticluster.engine.operation import refuse_bake
         from elasticluster.engine.rollback import begun
 
@@ -102,7 +99,7 @@ class Pause(Command):
         if any(node.state is not NodeState.PAUSED for node in cluster.record.nodes):
             self._confirm(cluster)
         self._began = True
-        with show_progress(self.params.verbose) as cluster.listener:
+        with self.show_progress() as cluster.listener:
             cluster.pause()
         if not any(node.state is NodeState.PAUSED for node in cluster.record.nodes):
             raise self._nothing_to_pause(cluster)
