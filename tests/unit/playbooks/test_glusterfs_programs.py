@@ -162,3 +162,12 @@ def test_room_for_files_is_not_that_of_a_server_that_keeps_only_names(tmp_path: 
     install(tmp_path, "sudo", 'shift; exec "$@"')
     said = json.loads(on(tmp_path, sys.executable, str(FILES / "status.py")).stdout)
     assert said["notes"] == ["GlusterFS has used 2.0 of 3.0 GB"]
+
+
+def test_failed_unmount_deletes_no_files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("TMPDIR", str(tmp_path))
+    volume(tmp_path, "a")
+    install(tmp_path, "mount", 'echo results >"$4/thesis"')
+    install(tmp_path, "umount", "exit 32")
+    members(tmp_path, "join", "replica 1", "a", "b")
+    assert [path.read_text() for path in tmp_path.glob("*/thesis")] == ["results\n"]

@@ -172,3 +172,11 @@ def test_worker_is_proved_by_a_job(tmp_path: Path, state: str, qsub: str, proble
 )
 def test_settings_that_would_not_work_are_refused(name: str, value: str, problem: str) -> None:
     assert SetupSchema(Settings(groups={})).variable_problem(name, value) == problem
+
+
+def test_member_that_only_ssh_cannot_reach_keeps_its_jobs(tmp_path: Path) -> None:
+    say(tmp_path, {"compute001": NODE | {"state": "job-busy", "jobs": ["7.frontend001"]}})
+    (tmp_path / "cluster.json").write_text(json.dumps({"workers": {}, "members": ["compute001"], "conf": {}}))
+    done = on(tmp_path, sys.executable, str(FILES / "configure.py"), "cluster.json")
+    assert done.returncode == 0, done.stderr
+    assert [line for line in told(tmp_path) if "001" in line] == []

@@ -208,12 +208,13 @@ def identity(server: str) -> None:
 @contextmanager
 def mounted() -> Iterator[Path]:
     """Mount the volume for the length of a ``with`` block."""
-    with tempfile.TemporaryDirectory() as folder:
+    folder = Path(tempfile.mkdtemp())
+    try:
         subprocess.run(["mount", "-t", "glusterfs", f"localhost:/{VOLUME}", folder], check=True)
-        try:
-            yield Path(folder)
-        finally:
-            subprocess.run(["umount", folder], check=True)
+        yield folder
+    finally:
+        subprocess.run(["umount", "--lazy", folder], check=False)
+        folder.rmdir()  # never recursively: the volume may still be mounted
 
 
 @contextmanager

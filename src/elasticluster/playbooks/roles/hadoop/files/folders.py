@@ -37,10 +37,11 @@ def main(user: str) -> None:
     for path, (owner, mode) in wanted.items():
         said = ask("GET", path, op="GETFILESTATUS")
         there = said["FileStatus"] if said else {}
-        if (there.get("owner"), there.get("permission")) != (owner, mode):
+        # The mode of the user's own directory is the user's choice.
+        if there.get("owner") != owner or (owner != user and there.get("permission") != mode):
             ask("PUT", path, op="MKDIRS")
-            ask("PUT", path, op="SETOWNER", owner=owner)
             ask("PUT", path, op="SETPERMISSION", permission=mode)
+            ask("PUT", path, op="SETOWNER", owner=owner)
             print(path)
 
 

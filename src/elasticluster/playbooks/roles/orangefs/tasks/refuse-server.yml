@@ -19,5 +19,5 @@
   ansible.builtin.fail:
     msg: >-
       the machine is a new one, and the files of the old one are lost: OrangeFS has no copies.
-      Save what can be read, then stop the cluster and start it again
+      Save what can be read, then stop the cluster, which deletes all its data, and start it again
   when: orangefs_is_in_use

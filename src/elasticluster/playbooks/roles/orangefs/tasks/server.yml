@@ -34,7 +34,7 @@
     set -e
     mkdir -p {{ orangefs_storage }}
     cd {{ orangefs_storage }}
-    if [ -e unfinished ]; then # by a run that was interrupted
+    if [ -e unfinished ] && [ ! -e {{ orangefs_mark }} ]; then # by a run that was interrupted
       rm -rf meta data
     elif [ -e meta ]; then
       exit
@@ -42,6 +42,7 @@
     touch unfinished
     pvfs2-server -f -a {{ inventory_hostname }} {{ orangefs_file }}
     rm unfinished
+    sync -f . # the marker must not reappear after a power loss
     echo changed
   environment:
     PATH: "{{ orangefs_path }}"

@@ -96,7 +96,9 @@ def main(file: str) -> None:
     nodes = ask("nodes", "pbsnodes", "-a", "-F", "json", wrong=False)  # it fails where there are none
     find_again(nodes, workers)
     for name in sorted(nodes.keys() - workers.keys()):
-        remove(name, nodes[name])
+        # A member that SSH cannot reach may still be running jobs.
+        if name not in cluster.get("members", ()) or "down" in nodes[name]["state"].split(","):
+            remove(name, nodes[name])
     for name, worker in workers.items():
         if name not in nodes:
             output("qmgr", "-c", f"create node {name}")

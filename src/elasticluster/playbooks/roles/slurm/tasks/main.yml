@@ -22,6 +22,13 @@
   when: slurm_is_controller
   changed_when: false
 
+- name: Protect jobs on workers that SSH cannot reach
+  ansible.builtin.script: check-unreachable.sh {{ ([elasticluster.name] + slurm_unreachable) | map("quote") | join(" ") }}
+  vars:
+    slurm_unreachable: "{{ elasticluster.members.slurm_worker | difference(elasticluster.groups.slurm_worker) }}"
+  when: slurm_is_controller and slurm_unreachable | length > 0
+  changed_when: false
+
 - name: Refuse a version that cannot work with the controller's
   ansible.builtin.fail:
     msg: "{{ slurm_version_problem }}"
