@@ -88,7 +88,10 @@ def startworker(*words):
     need((SERVICES / host).exists(), f"mjs is not running on {host}")
     manager = MANAGERS / given["-jobmanagerhost"]
     need(manager.exists() and manager.read_text() == given["-jobmanager"], "there is no such job manager")
-    need((SERVICES / host).read_text() == "27000@license.example.org", "License checkout failed")
+    need(
+        (SERVICES / host).read_text() == "27000@license.example.org:/opt/100% mine/a.lic",
+        "License checkout failed",
+    )
     for number in range(int(given["-num"])):
         (WORKERS / host).mkdir(exist_ok=True)
         (WORKERS / host / f"{given['-name']}_{number + 1}").touch(exist_ok=False)

@@ -11,6 +11,7 @@ import pytest
 from docker import DockerClient
 from tests.e2e.images import glusterfs_image
 from tests.e2e.nodes import container
+from tests.e2e.outsider import NETWORK, create_outsider, list_listening_ports, run_in
 from tests.e2e.own_playbook import wait_for
 
 pytestmark = pytest.mark.e2e
@@ -28,6 +29,7 @@ frontend_groups=slurm_master,glusterfs_server,glusterfs_client
 compute_groups=slurm_worker,gluster_data,gluster_client
 storage_groups=glusterfs_server
 global_var_glusterfs_replicas=3
+frontend_var_common_trusted_networks={trusted}
 global_var_slurm_accounting=no
 global_var_slurm_mpi=no
 
@@ -41,6 +43,7 @@ frontend_nodes=1
 compute_nodes=2
 storage_nodes=0
 ssh_to=frontend
+start_timeout=60
 """
 # Each task writes a file, and waits until it sees that of the other.
 MEET = """srun --nodes=2 sh -c '
@@ -55,7 +58,7 @@ BY_NAME = "for i in $(seq 50); do cat /glusterfs/number$i; done"  # not all that
 @pytest.fixture(scope="module")
 def cluster(new_user: Any, engine: DockerClient) -> Iterator[Any]:
     user = new_user("glusterfs")
-    user.configure(CONFIGURATION.format(image=glusterfs_image(engine.api)))
+    user.configure(CONFIGURATION.format(image=glusterfs_image(engine.api), trusted=NETWORK))
     user.started = user.ok("start", "slurm")
     yield user
     user.run("stop", "--yes", "--force", "slurm")
@@ -79,6 +82,15 @@ def test_job_writes_on_every_node_and_each_sees_the_files_of_the_others(cluster:
     assert cluster.ssh("cat /glusterfs/compute*").split() == ["compute001", "compute002"]
 
 
+def test_routed_host_reaches_glusterfs_only_where_it_is_trusted(cluster: Any, engine: DockerClient) -> None:
+    trusting, other = (container(engine, cluster, name) for name in ("frontend001", "compute001"))
+    with create_outsider(engine, other) as outsider:
+        for node in (trusting, other):
+            ports = {port for port in list_listening_ports(node) if port >= 24007}
+            assert ports > {24007}  # and a brick
+            assert outsider.connect(node, {22, *ports}) == ({22, *ports} if node is trusting else {22})
+
+
 def test_lost_server_is_named_and_healed_when_it_is_back(cluster: Any, engine: DockerClient) -> None:
     lost = container(engine, cluster, "compute002")
     lost.kill()
@@ -87,6 +99,7 @@ def test_lost_server_is_named_and_healed_when_it_is_back(cluster: Any, engine: D
     lost.start()
     wait_for(lambda: problems(cluster) == [])
     assert on_disk(cluster, "compute002", "news") == "meanwhile\n"
+    assert "24007" in run_in(lost, "nft list table inet elasticluster")  # restored at boot
 
 
 @pytest.mark.full
@@ -97,6 +110,26 @@ def test_server_that_is_made_anew_gets_its_files_again(cluster: Any, engine: Doc
     assert on_disk(cluster, "compute002", "news") == "meanwhile\n"
     again = cluster.run("setup", "-v", "slurm")
     assert re.findall(r"changed=(\d+)", again.stdout + again.stderr) == ["0", "0", "0"]
+
+
+@pytest.mark.full
+def test_setup_keeps_the_jobs_of_a_worker_that_only_ssh_cannot_reach(
+    cluster: Any, engine: DockerClient
+) -> None:
+    worker = container(engine, cluster, "compute001")
+    job = cluster.ssh("sbatch --parsable --no-requeue --nodelist=compute001 --wrap='sleep 3600'").strip()
+    state = f"squeue --noheader --jobs={job} --format=%T"
+    wait_for(lambda: cluster.ssh(state) == "RUNNING\n")
+    run_in(worker, "systemctl stop ssh")
+    try:
+        done = cluster.run("setup", "slurm")
+        assert cluster.ssh(state) == "RUNNING\n"
+        assert done.returncode != 0
+        assert f"({job})" in done.stdout + done.stderr
+    finally:
+        run_in(worker, "systemctl start ssh")
+        cluster.ssh(f"scancel {job}")
+        cluster.ok("start", "slurm")
 
 
 def test_number_of_servers_that_does_not_fit_is_refused_whatever_is_forced(cluster: Any) -> None:

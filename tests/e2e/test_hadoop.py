@@ -19,6 +19,8 @@ import pytest
 from tests.e2e.apache import archives
 from tests.e2e.browser import browser
 from tests.e2e.images import java_image, release_image
+from tests.e2e.nodes import container
+from tests.e2e.outsider import NETWORK, create_outsider, list_listening_ports, run_in
 from tests.e2e.own_playbook import wait_for
 from tests.e2e.pages import page
 
@@ -37,6 +39,8 @@ frontend_groups=hadoop_master,spark_master
 compute_groups=hadoop_worker,spark_worker
 global_var_hadoop_archive={archive}
 global_var_spark_driver_maxresultsize_mb=100
+global_var_hadoop_conf={{fs.s3a.secret.key: test-secret, dfs.namenode.name.dir: /var/lib/hadoop/namenode/own}}
+global_var_spark_conf={{spark.test.token: test-secret, spark.id: "{{% raw %}}{{{{APP_ID}}}}{{% endraw %}}"}}
 
 [cluster/hadoop]
 cloud=local
@@ -108,6 +112,43 @@ def workers(user: Any) -> dict[str, str]:
 
 def test_start_proves_every_service(cluster: Any) -> None:
     assert cluster.started.endswith("Your cluster `hadoop` is ready!\n")
+
+
+def test_routed_host_reaches_only_ssh(cluster: Any, engine: Any) -> None:
+    nodes = [container(engine, cluster, name) for name in ("frontend001", *workers(cluster))]
+    frontend = container(engine, cluster, "frontend001")
+    services = {8020, 8032, 8088, 7077, 8080}
+    assert 6066 not in list_listening_ports(frontend)
+    with create_outsider(engine, frontend) as outsider:
+        for node in nodes:
+            assert outsider.connect(node, list_listening_ports(node)) == {22}
+        run_in(frontend, f"nft insert rule inet elasticluster input ip saddr {NETWORK} accept")
+        try:
+            assert outsider.connect(frontend, services) == services
+        finally:
+            run_in(frontend, "systemctl reload elasticluster-firewall")
+
+
+def test_secret_settings_are_not_world_readable_or_logged(cluster: Any, engine: Any) -> None:
+    frontend = container(engine, cluster, "frontend001")
+    search = "grep -rls test-secret /etc /var/log || :"
+    assert "/etc/spark/spark-defaults.conf" in run_in(frontend, search)
+    assert run_in(frontend, f"runuser -u nobody -- {search}") == ""
+    assert run_in(frontend, "{ journalctl --all; ps -efww; } | grep 'test-secre[t]' || :") == ""
+
+
+def test_raw_block_in_a_variable_is_literal_text(cluster: Any) -> None:
+    assert "spark.id {{APP_ID}}\n" in on(cluster, "frontend001", "cat /etc/spark/spark-defaults.conf")
+
+
+def test_namenode_with_a_custom_directory_is_not_formatted_again(cluster: Any, engine: Any) -> None:
+    frontend = container(engine, cluster, "frontend001")
+    identity = "grep blockpoolID /var/lib/hadoop/namenode/own/current/VERSION"
+    before = run_in(frontend, identity)
+    run_in(frontend, "systemctl restart hadoop-namenode")
+    assert run_in(frontend, identity) == before
+    wait_for(lambda: 8020 in list_listening_ports(frontend))
+    on(cluster, "frontend001", "HADOOP_USER_NAME=hdfs hdfs dfsadmin -safemode wait")
 
 
 def test_mapreduce_counts_the_words_of_a_file(cluster: Any) -> None:

@@ -31,7 +31,9 @@ provider=ansible
 before=image.yml
 frontend_groups=mdce_master,mdce_worker,prometheus_server,prometheus_node
 worker_groups=mdce_worker,prometheus_node
-global_var_matlab_license=27000@license.example.org
+global_var_matlab_license=27000@license.example.org:/opt/100% mine/a.lic
+global_var_matlab_root=/opt/My MATLAB
+global_var_matlab_conf={SITE_TOKEN: test-secret}
 
 [cluster/matlab]
 cloud=local
@@ -48,7 +50,7 @@ IMAGE = f"""
   hosts: all
   gather_facts: false
   vars:
-    folder: /usr/local/MATLAB/R2024b/toolbox/parallel/bin
+    folder: /opt/My MATLAB/toolbox/parallel/bin
   tasks:
     - ansible.builtin.file: {{path: "{{{{ folder }}}}", state: directory}}
     - ansible.builtin.copy: {{content: "HOSTNAME=`hostname -f`\\n", dest: "{{{{ folder }}}}/mjs_def.sh"}}

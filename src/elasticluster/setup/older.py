@@ -21,7 +21,7 @@ SUCCESSORS: Mapping[str, Mapping[str, str]] = {
 
 _NO_NIS = "users are not shared out by NIS; `common_users` makes them on all nodes"
 _ONLY_HOME = "only `/home` is shared; `common_home_server` and `common_home_clients` say who takes part"
-_NO_FIREWALL = "nodes have no packet filter; the cloud's security group decides who can reach them"
+_NO_FIREWALL = "nodes filter only unauthenticated ports; `common_trusted_networks` admits other hosts"
 _CLOCK = "the clock is kept by the time service of the image"
 _DATABASE = "only Slurm's own user reaches the database of the accounting, and without a password"
 

@@ -7,6 +7,7 @@ made in Python.
 from __future__ import annotations
 
 import difflib
+import re
 import shlex
 import shutil
 from collections.abc import Callable, Collection, Mapping
@@ -132,7 +133,17 @@ class SetupSchema:
             or name in known_variables(self._settings.role_folders)
             or self._settings.own_playbooks
         )
-        return "" if known else "has no effect: no role knows it"
+        return _describe_risk(name, str(value)) if known else "has no effect: no role knows it"
+
+
+def _describe_risk(name: str, text: str) -> str:
+    """Return a warning about a valid but insecure value, without quoting it; empty if there is none."""
+    plain_urls = re.findall(r"http://[^\s,]+", text) if name.endswith("_packages") else []
+    if any(not re.search("#sha(256|512)=", url) for url in plain_urls):
+        return "has an http:// URL that cannot be verified: use https://, or append #sha256=CHECKSUM"
+    if name == "common_mounts" and re.search(r"[\s,]secret=", text):
+        return "puts a secret into /etc/fstab, which every user can read: use secretfile= instead of secret="
+    return ""
 
 
 def program_problem(name: str) -> str:

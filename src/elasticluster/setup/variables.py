@@ -6,6 +6,7 @@ import contextlib
 import re
 from collections.abc import Callable, Mapping
 from functools import cache
+from ipaddress import ip_network
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -63,7 +64,20 @@ def typed(name: str, value: Json, *, older: bool = True, folders: tuple[str, ...
     choices = spec.get("choices")
     if choices and converted not in choices:
         raise ValueError(f"expected {', '.join(map(str, choices))}, not '{value}'")
+    if name == "common_trusted_networks":
+        _validate_networks(_list(value))
     return converted
+
+
+def _validate_networks(networks: list[Json]) -> None:
+    for network in map(str, networks):
+        try:
+            if "{{" not in network:  # Jinja is evaluated later
+                ip_network(network, strict=False)
+        except ValueError:
+            raise ValueError(
+                f"expected a network such as 10.8.0.0/16 or fd00::/64, not '{network}'"
+            ) from None
 
 
 def set_for_roles(

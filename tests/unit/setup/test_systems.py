@@ -52,3 +52,16 @@ def test_checks_that_cannot_be_run_are_named_with_their_file(role: Path, cluster
         f"{role}/meta/checks.py cannot be run: SyntaxError: invalid syntax"
     )
     assert "line 2" in caught.value.message
+
+
+def test_unauthenticated_ports_default_to_tcp(role: Path) -> None:
+    (role / "meta/service.yml").write_text(SERVICE + "unauthenticated_ports: [80, 90-99, 53/udp]")
+    system = catalog((str(role.parent),)).groups["mine_master"]
+    assert system.unauthenticated_ports == ("80/tcp", "90-99/tcp", "53/udp")
+
+
+@pytest.mark.parametrize("port", ["0", "65536", "99-90", "80/sctp", "http"])
+def test_invalid_port_is_rejected(role: Path, port: str) -> None:
+    (role / "meta/service.yml").write_text(SERVICE + f"unauthenticated_ports: [{port}]")
+    with pytest.raises(ConfigurationError, match=f"unauthenticated_ports.*'{port}'"):
+        catalog((str(role.parent),))

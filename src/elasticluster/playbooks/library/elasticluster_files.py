@@ -28,6 +28,17 @@ _FILE = {
 }
 
 
+class UnloggedModule(AnsibleModule):  # type: ignore[misc]
+    """A module that writes nothing to the node's journal.
+
+    Ansible does not mask multi-line values of nested options there, and it overrides the ``no_log`` argument
+    of the constructor with the task's setting.
+    """
+
+    def log(self, *_args: object, **_kwargs: object) -> None:
+        """Discard the message."""
+
+
 def _text(file: dict[str, Any]) -> str:
     """Return the text that the file is to have."""
     text: str = file["content"]
@@ -88,8 +99,7 @@ def _write(module: AnsibleModule, file: dict[str, Any]) -> bool:
 def main() -> None:
     """Run as Ansible runs a module."""
     files = {"type": "list", "elements": "dict", "required": True, "options": _FILE}
-    # Ansible's log on the node would show secret texts of several lines.
-    module = AnsibleModule(argument_spec={"files": files}, supports_check_mode=True, no_log=True)
+    module = UnloggedModule(argument_spec={"files": files}, supports_check_mode=True)
     written = [file["path"] for file in module.params["files"] if _write(module, file)]
     module.exit_json(changed=bool(written), written=written)
 

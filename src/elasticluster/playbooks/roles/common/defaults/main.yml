@@ -14,3 +14,5 @@ common_security_mirror: ""
 common_upgrade_packages: false
 common_reboot: false
 common_disable_selinux: false
+common_firewall: true
+common_trusted_networks: []

@@ -16,3 +16,4 @@ if ! DESTDIR="$work/installed" MAKEFLAGS="-j$(nproc)" sh -euc "$commands" build 
 fi
 tar -czf "$result.part" -C "$work/installed$(dirname "$folder")" "$(basename "$folder")"
 mv "$result.part" "$result"
+sha256sum "$result" >"$result.sha256"

@@ -1,6 +1,15 @@
 #!/bin/sh
-# Lets the other nodes fetch what is in a folder, for half an hour. Arguments: the folder, and the port.
+# Serves one archive to the other nodes for half an hour, named after its SHA-256 checksum, which it prints.
+# Arguments: the archive, and the port.
 set -eu
+archive=$1 port=$2 served=/run/elasticluster-archives
+umask 022
+digest=$(sha256sum <"$archive")
+digest=${digest%% *}
 systemctl stop elasticluster-archives 2>/dev/null || : # it may be there for another release
-exec systemd-run --quiet --collect --unit=elasticluster-archives --uid=nobody --property=RuntimeMaxSec=1800 \
-  python3 -m http.server --directory "$1" "$2"
+rm -rf "$served"
+mkdir -m 0711 "$served" # the server cannot list it
+ln -s "$archive" "$served/$digest"
+systemd-run --quiet --collect --unit=elasticluster-archives --uid=nobody --property=RuntimeMaxSec=1800 \
+  python3 -m http.server --directory "$served" "$port"
+echo "$digest"

@@ -109,3 +109,14 @@ argument_specs:
         description:
           - Whether users may log in by password.
           - By default as the image has it.
+      common_firewall:
+        type: bool
+        default: true
+        description: Whether nodes use nftables to limit unauthenticated ports to the cluster's subnets.
+      common_trusted_networks:
+        type: list
+        elements: str
+        default: []
+        description:
+          - Other IPv4 or IPv6 networks that may reach the unauthenticated ports, such as C(10.8.0.0/16). Hosts in them can
+            run code on the cluster and read its data.

@@ -1,13 +1,15 @@
 ---
 # Makes an archive of the release that can be unpacked on every node: out of the source, or of what an image has brought.
 
-- name: Look whether it was made before
-  ansible.builtin.stat:
-    path: "{{ common_archive_ready }}"
+- name: Verify the result of an earlier build
+  ansible.builtin.command:
+    argv: [sha256sum, --check, --status, "{{ common_archive_ready }}.sha256"]
   register: common_built
+  changed_when: false
+  failed_when: false
 
 - name: Build the release
-  when: not common_built.stat.exists and inventory_hostname in common_missing_nodes
+  when: common_built.rc != 0 and inventory_hostname in common_missing_nodes
   block:
     - name: Install what building needs
       ansible.builtin.include_tasks: packages.yml
@@ -23,14 +25,10 @@
       ansible.builtin.command:
         argv: [sh, -s, "{{ common_release }}", "{{ common_archive_file }}", "{{ common_archive_ready }}", "{{ common_archive.build }}"]
         stdin: "{{ lookup('ansible.builtin.file', 'build-archive.sh') }}"
-        creates: "{{ common_archive_ready }}"
+      changed_when: true
 
-- name: Pack the release that is there
-  ansible.builtin.shell: >-
-    mkdir -p {{ common_archive_ready | dirname }} && tar -czf {{ part }} -C /opt {{ common_release | basename }} &&
-    mv {{ part }} {{ common_archive_ready }}
-  args:
-    creates: "{{ common_archive_ready }}"
-  vars:
-    part: "{{ common_archive_ready }}.part"
-  when: not common_built.stat.exists and inventory_hostname not in common_missing_nodes
+- name: Pack the release that is there # noqa: command-instead-of-module - not cached, as it may come from another source
+  ansible.builtin.command: >-
+    tar -czf {{ common_archive_ready | quote }} -C /opt {{ common_release | basename | quote }}
+  changed_when: true
+  when: common_built.rc != 0 and inventory_hostname not in common_missing_nodes

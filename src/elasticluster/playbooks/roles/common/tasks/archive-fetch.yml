@@ -1,21 +1,22 @@
 ---
-- name: Bring the archive from the user's computer
-  ansible.builtin.copy:
-    src: "{{ common_archive.urls[0] }}"
-    dest: "{{ common_archive_file | dirname }}/" # which makes the folder
-    mode: "0644"
-  when: common_archive.urls[0] is not search("://")
-
-- name: Fetch the archive
-  ansible.builtin.command:
-    argv: "{{ ['python3', '-', common_archive_file, common_archive.checksum] + common_archive.urls }}"
-    stdin: "{{ lookup('ansible.builtin.file', 'archive.py') }}"
+- name: Download the archive
+  elasticluster_download:
+    dest: "{{ common_archive_file }}"
+    urls: "{{ common_archive.urls }}"
+    checksum: "{{ common_archive.checksum }}"
+    reuse: "{{ common_archive_file | dirname }}/{{ common_archive_old_name }}"
+    optional: true
   environment: "{{ common_proxy }}"
-  when: common_archive.urls[0] is search("://")
+  when: common_archive_is_url
   register: common_fetched
-  changed_when: common_fetched.stdout == "changed"
-  failed_when: common_fetched.rc not in [0, 3]
 
 - name: Fetch it by way of the computer that ElastiCluster runs on
   ansible.builtin.include_tasks: archive-by-user.yml
-  when: common_fetched.rc | default(0) == 3
+  when: common_fetched.error is defined
+
+- name: Upload the archive from the user's computer # compares checksums, also with a file that is already there
+  ansible.builtin.copy:
+    src: "{{ common_archive_cache if common_archive_is_url else common_archive.urls[0] }}"
+    dest: "{{ common_archive_file }}"
+    mode: "0644"
+  when: not common_archive_is_url or common_fetched.error is defined

@@ -11,5 +11,7 @@
   vars:
     common_install: >-
       {{ common_packages + [common_software.ssh]
+         + ([common_software.ip] if common_firewall | bool and common_needs_subnet else [])
+         + (["nftables"] if common_firewall | bool and common_ports else [])
          + ([common_software.resolver] if common_has_resolver and common_is_resolver else [])
          + ([common_software[common_nfs_side]] if common_shared_home == "nfs" else []) }}

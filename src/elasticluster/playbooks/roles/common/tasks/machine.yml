@@ -39,5 +39,5 @@
   ansible.builtin.script: firewall.sh {{ common_addresses | select | map("quote") | join(" ") }}
   vars:
     common_addresses: "{{ elasticluster.nodes.values() | map(attribute='private_ip') }}"
-  register: common_firewall
-  changed_when: "'changed' in common_firewall.stdout_lines"
+  register: common_firewalld
+  changed_when: "'changed' in common_firewalld.stdout_lines"

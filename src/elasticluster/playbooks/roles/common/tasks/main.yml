@@ -4,6 +4,10 @@
 - name: Install
   ansible.builtin.import_tasks: install.yml
 
+- name: Set up the firewall # before any service listens
+  ansible.builtin.include_tasks: firewall.yml
+  when: common_needs_subnet
+
 - name: Upgrade
   ansible.builtin.include_tasks: upgrade.yml
   when: common_is_new and (common_upgrade_packages | bool or common_reboot | bool)

@@ -1,12 +1,18 @@
 ---
-- name: Install what mounts NFS
+- name: Install mount helpers
   ansible.builtin.include_tasks: packages.yml
   vars:
-    common_install: ["{{ common_software.nfs_client }}"]
-  when: common_mounts | select("search", " nfs4? ") | length > 0
+    common_install: "{{ common_mount_helpers }}"
+  when: common_mount_helpers | length > 0
+
+- name: Write CIFS credentials files
+  elasticluster_files:
+    files: "{{ common_mount_credentials }}"
+  when: common_mount_credentials | length > 0
 
 - name: Mount file systems that exist already
-  ansible.builtin.script: mount.sh {{ item.split()[:4] | map("quote") | join(" ") }}
-  loop: "{{ common_mounts }}"
+  ansible.builtin.script: mount.sh {{ common_mount_fields[item] | map("quote") | join(" ") }}
+  loop: "{{ range(common_mounts | length) | list }}" # Ansible logs loop items
+  loop_control: {label: "{{ common_mount_fields[item][1:2] | join }}"}
   register: common_mounted
   changed_when: "'changed' in common_mounted.stdout"

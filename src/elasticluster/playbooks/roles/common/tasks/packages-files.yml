@@ -8,34 +8,36 @@
 - name: Bring files from the user's computer
   ansible.builtin.copy:
     src: "{{ item }}"
-    dest: "{{ common_files_folder }}/{{ item | basename }}"
+    dest: "{{ common_files_folder }}/{{ item | common_name_package }}"
     mode: "0644"
   loop: "{{ common_files | reject('search', '://') }}"
 
-- name: Fetch URLs
-  ansible.builtin.get_url:
-    url: "{{ item }}"
-    dest: "{{ common_files_folder }}/{{ item | basename }}"
-    force: false
-    mode: "0644"
-  loop: "{{ common_files | select('search', '://') }}"
+- name: Download packages # by index, because Ansible logs loop items and a URL may be signed
+  elasticluster_download:
+    urls: ["{{ common_urls[item] }}"]
+    dest: "{{ common_files_folder }}/{{ common_urls[item] | common_name_package }}"
+    checksum: "{{ common_urls[item] | regex_findall('#(sha256|sha512)=(.*)') | flatten | join(':') }}"
+    require_checksum: false
+  loop: "{{ range(common_urls | length) | list }}"
+  vars:
+    common_urls: "{{ common_files | select('search', '://') }}"
   environment: "{{ common_proxy }}"
 
 - name: Install them (apt)
   ansible.builtin.apt:
-    deb: "{{ common_files_folder }}/{{ item | basename }}"
+    deb: "{{ common_files_folder }}/{{ item }}"
     update_cache: true
     cache_valid_time: 3600
     install_recommends: false
     policy_rc_d: 101
     lock_timeout: 300
     dpkg_options: "{{ common_dpkg_options }}"
-  loop: "{{ common_files }}"
+  loop: "{{ common_files | map('common_name_package') }}"
   when: common_system.family == "debian"
 
 - name: Install them (dnf)
   ansible.builtin.dnf:
-    name: "{{ common_files | map('basename') | map('regex_replace', '^', common_files_folder ~ '/') }}"
+    name: "{{ common_files | map('common_name_package') | map('regex_replace', '^', common_files_folder ~ '/') }}"
     disable_gpg_check: true # the user has chosen the files themselves
     install_weak_deps: false
     lock_timeout: 300

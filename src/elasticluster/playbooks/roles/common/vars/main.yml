@@ -11,6 +11,8 @@ common_software_by_family:
     makers_repository: /etc/apt/sources.list.d/{{ common_makers }}.sources
     java: "{{ 'openjdk-17-jre-headless' if common_system.name == 'ubuntu-22.04' else 'default-jre-headless' }}" # 17 or newer
     ps: procps
+    ip: iproute2
+    xz: xz-utils
   redhat:
     ssh: openssh-clients
     resolver: dnsmasq # its own service is not started
@@ -21,6 +23,8 @@ common_software_by_family:
     makers_repository: /etc/yum.repos.d/{{ common_makers }}.repo
     java: java-21-openjdk-headless
     ps: procps-ng
+    ip: iproute
+    xz: xz
 common_package_query: # prints the state and the name of each of the packages that follow
   debian: dpkg-query --show --showformat='${db:Status-Status} ${Package}\n'
   redhat: rpm --query --queryformat='installed %{NAME}\n'
@@ -37,13 +41,23 @@ common_files_folder: /var/cache/elasticluster
 
 # What archive.yml is given as `common_archive`, and what follows from it.
 common_release: /opt/{{ common_archive.name }}-{{ common_archive.version }}
-common_archive_file: "{{ common_files_folder }}/archives/{{ common_archive.urls[0] | basename }}"
+# Cached files are named after a digest of their source, because a URL may contain a signature or any character.
+common_archive_is_url: "{{ common_archive.urls[0] is search('://') }}"
+common_archive_key: >-
+  {{ ((common_archive.checksum | lower if common_archive_is_url else "") or common_archive.urls[0] ~ common_archive.version)
+     | ansible.builtin.hash("sha256") }}
+common_archive_file: "{{ common_files_folder }}/archives/{{ common_archive.name }}-{{ common_archive_key[:16] }}"
 # What is unpacked: the archive itself, or what was built of it.
 common_archive_ready: >-
-  {{ common_files_folder ~ "/archives/" ~ common_release | basename ~ "-built.tar.gz" if common_archive.build is defined else common_archive_file }}
+  {{ common_archive_file ~ ("-" ~ common_archive.version ~ "-built.tar.gz" if common_archive.build is defined else "") }}
+common_archive_digest: "{{ hostvars[common_archive_server].common_served.stdout_lines | last }}"
+common_archive_old_name: "{{ (common_archive.urls[0] | urlsplit('path') | basename)[:200] }}" # in caches of earlier releases
 common_archive_system: "{{ hostvars[common_archive_server].common_system.name }} on {{ hostvars[common_archive_server].common_system.processor }}"
 common_this_system: "{{ common_system.name }} on {{ common_system.processor }}"
-common_archive_cache: "{{ lookup('ansible.builtin.env', 'HOME') }}/.cache/elasticluster/{{ common_archive.urls[0] | basename }}"
+common_archive_cache: "{{ lookup('ansible.builtin.env', 'HOME') }}/.cache/elasticluster/{{ common_archive_file | basename }}"
+common_decompressor: >-
+  {{ {"xz": common_software.xz, "txz": common_software.xz, "bz2": "bzip2", "tbz2": "bzip2", "zst": "zstd"}
+     .get(common_archive.urls[0] | urlsplit("path") | split(".") | last, "") }}
 common_archive_port: 8099
 common_missing_nodes: >-
   {{ ansible_play_hosts | map("extract", hostvars) | selectattr("common_missing", "defined")
@@ -52,6 +66,12 @@ common_missing_nodes: >-
 common_archive_server: "{{ common_archive.server if common_archive.server in ansible_play_hosts_all else inventory_hostname }}"
 common_hands_out: "{{ inventory_hostname == common_archive_server and common_missing_nodes | length > 0 }}"
 common_proxy: "{{ {'http_proxy': common_proxy_url, 'https_proxy': common_proxy_url} if common_proxy_url else {} }}"
+
+common_mount_fields: "{{ common_mounts | map('common_parse_mount') | map(attribute='fields') }}"
+common_mount_credentials: "{{ common_mounts | map('common_parse_mount') | selectattr('file', 'defined') | map(attribute='file') }}"
+common_mount_helpers: >-
+  {{ ([common_software.nfs_client] if common_mounts | select("search", " nfs4? ") | length > 0 else [])
+     + (["cifs-utils"] if common_mount_credentials else []) }}
 
 common_is_new: "{{ 'elasticluster_set_up' not in group_names }}"
 common_home_address: "{{ elasticluster.nodes[common_home_server].private_ip | default(common_home_server, true) }}"
@@ -63,6 +83,13 @@ common_nfs_side: "{{ 'nfs_server' if inventory_hostname == common_home_server el
 common_resolver_address: "{{ (elasticluster.nodes[elasticluster.name_server] | default({})).private_ip | default('', true) }}"
 common_has_resolver: "{{ common_resolver == 'frontend' and common_resolver_address != '' }}"
 common_is_resolver: "{{ inventory_hostname == elasticluster.name_server }}"
+
+# The unauthenticated ports of this node. A node without any still reports its subnet if other nodes need it.
+common_ports: >-
+  {{ (elasticluster.systems | common_select_ports(group_names))
+     + (["53/tcp", "53/udp"] if common_has_resolver and common_is_resolver else []) }}
+common_systems_have_ports: "{{ elasticluster.systems | selectattr('unauthenticated_ports') | length > 0 }}"
+common_needs_subnet: "{{ common_systems_have_ports or common_ports | length > 0 }}"
 
 # How root is become before there may be any sudo, and what to blame if somebody else is.
 common_sudo: >-

@@ -10,20 +10,34 @@
     shell: /usr/sbin/nologin
   loop: [hdfs, yarn]
 
+- name: Grant access to secret settings
+  ansible.builtin.include_role:
+    name: common
+    tasks_from: secret-readers
+  vars:
+    common_daemon_users: [hdfs, yarn]
+  when: hadoop_has_secrets
+
 - name: Write the configuration and the commands
   elasticluster_files:
     files:
       - path: /etc/hadoop/core-site.xml
+        <<: &access {owner: "{{ hadoop_conf_owner }}", group: "{{ hadoop_conf_group }}", mode: "{{ hadoop_conf_mode }}"}
         content: "{{ lookup('ansible.builtin.template', 'site.xml.j2', template_vars={'settings': hadoop_core}) }}"
       - path: /etc/hadoop/replication.xml
+        <<: *access
         content: "{{ lookup('ansible.builtin.template', 'site.xml.j2', template_vars={'settings': hadoop_replicas}) }}"
       - path: /etc/hadoop/hdfs-site.xml
+        <<: *access
         content: "{{ lookup('ansible.builtin.template', 'site.xml.j2', template_vars={'settings': hadoop_hdfs, 'included': 'replication.xml'}) }}"
       - path: /etc/hadoop/yarn-site.xml
+        <<: *access
         content: "{{ lookup('ansible.builtin.template', 'site.xml.j2', template_vars={'settings': hadoop_yarn}) }}"
       - path: /etc/hadoop/mapred-site.xml
+        <<: *access
         content: "{{ lookup('ansible.builtin.template', 'site.xml.j2', template_vars={'settings': hadoop_mapred}) }}"
       - path: /etc/hadoop/capacity-scheduler.xml
+        <<: *access
         content: "{{ lookup('ansible.builtin.template', 'site.xml.j2', template_vars={'settings': hadoop_queues}) }}"
       - path: /etc/hadoop/hadoop-env.sh
         content: "{{ lookup('ansible.builtin.template', 'hadoop-env.sh.j2') }}"

@@ -111,3 +111,9 @@ hadoop_queues:
   yarn.scheduler.capacity.maximum-am-resource-percent: 0.5
 
 hadoop_how: "{{ 'wait' if elasticluster_leave.wait else 'end' }}"
+
+# Settings with secrets are not world-readable. The login user owns them, because a new group applies only to new sessions.
+hadoop_has_secrets: "{{ hadoop_conf | common_has_secrets }}"
+hadoop_conf_owner: "{{ elasticluster.nodes[inventory_hostname].image_user if hadoop_has_secrets else 'root' }}"
+hadoop_conf_group: "{{ 'cluster-secrets' if hadoop_has_secrets else 'root' }}"
+hadoop_conf_mode: "{{ '0440' if hadoop_has_secrets else '0644' }}"

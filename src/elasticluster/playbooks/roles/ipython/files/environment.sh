@@ -1,9 +1,21 @@
 #!/bin/sh
 # Makes a virtual environment, anew where it was made for another Python, and installs packages into it.
-# Arguments: its folder, the Python to take, and the packages.
+# Arguments: its directory, the Python to use, and the directory with pip.sh and requirements.txt.
 set -eu
-folder=$1 python=$2
-shift 2
-"$folder/bin/python" -m pip --version >/dev/null 2>&1 || "$python" -m venv --clear "$folder"
+folder=$1 python=$2 settings=$3
+# shellcheck source=/dev/null
+. "$settings/pip.sh"
+if ! "$folder/bin/python" -m pip --version >/dev/null 2>&1; then
+  if [ -e "$folder" ]; then # it holds what the user has installed
+    mv -T "$folder" "$(mktemp -d "$folder.old-XXXXXX")"
+    echo replaced
+  fi
+  "$python" -m venv "$folder"
+fi
 # Python compiles a module when it is first used: most of them never are.
-exec "$folder/bin/python" -m pip install --no-compile --disable-pip-version-check --no-input --progress-bar=off "$@"
+status=0
+output=$("$folder/bin/python" -m pip install --no-compile --disable-pip-version-check --no-input --progress-bar=off \
+  --requirement "$settings/requirements.txt" 2>&1) || status=$?
+# pip masks the passwords in URLs, but not their signatures.
+printf '%s\n' "$output" | sed 's/?[^ ]*=[^ ]*/?****/g'
+exit "$status"

@@ -4,14 +4,34 @@
     msg: "root's home directory is on no other node: choose an image_user that is not root"
   when: ipython_user == "root"
 
+- name: Write the pip settings # in files, because URLs may contain passwords
+  elasticluster_files:
+    files:
+      - path: /etc/ipython/pip.sh
+        content: "{{ lookup('ansible.builtin.template', 'pip.sh.j2') }}"
+        owner: "{{ ipython_user }}"
+        mode: "0400"
+      - path: /etc/ipython/requirements.txt
+        content: "{{ (['ipyparallel>=8', 'jupyterlab>=4'] + ipython_packages) | join('\n') }}"
+        owner: "{{ ipython_user }}"
+        mode: "0400"
+
 - name: Install Python packages for all nodes
   ansible.builtin.command:
-    argv: "{{ ['sh', '-s', ipython_environment, ipython_python, 'ipyparallel>=8', 'jupyterlab>=4'] + ipython_packages }}"
+    argv: [sh, -s, "{{ ipython_environment }}", "{{ ipython_python }}", /etc/ipython]
     stdin: "{{ lookup('ansible.builtin.file', 'environment.sh') }}"
-  environment: "{{ ipython_proxy | combine(ipython_index) }}"
   become: false # as the user who logs in, who can add further ones
   register: ipython_installed
   changed_when: "'Successfully installed' in ipython_installed.stdout"
+
+- name: Report that the Python environment was replaced
+  ansible.builtin.set_stats:
+    data:
+      elasticluster_warnings: "{{ {inventory_hostname: ipython_warning} }}"
+  vars:
+    ipython_warning: >-
+      {{ ipython_environment }} no longer worked and was recreated. The old one is in {{ ipython_environment }}.old-*.
+  when: "'replaced' in ipython_installed.stdout_lines"
 
 - name: Describe the services
   elasticluster_files:

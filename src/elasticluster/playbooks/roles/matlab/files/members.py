@@ -15,6 +15,7 @@ from __future__ import annotations
 
 import json
 import re
+import shlex
 import subprocess
 import sys
 import time
@@ -30,7 +31,7 @@ RESTART = 30  # seconds in which the workers of a service that has just begun ag
 def run(command: str, *arguments: str) -> str:
     """Run one of MATLAB's commands; return what it prints."""
     match = re.search(r"^\. (.*)/mjs_def.sh$", DEFINITION.read_text(), re.MULTILINE)
-    folder = match[1] if match else ""
+    folder = shlex.split(match[1])[0] if match else ""
     limited = ["timeout", "120", f"{folder}/{command}", *arguments]
     done = subprocess.run(limited, capture_output=True, text=True, check=False)
     if done.returncode:

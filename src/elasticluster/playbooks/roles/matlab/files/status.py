@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import json
 import re
+import shlex
 import subprocess
 import sys
 from pathlib import Path
@@ -13,7 +14,7 @@ from pathlib import Path
 def main() -> None:
     """Ask the job manager, and print what it says."""
     match = re.search(r"^\. (.*)/mjs_def.sh$", Path("/etc/matlab/mjs_def.sh").read_text(), re.MULTILINE)
-    command = ["timeout", "20", f"{match[1] if match else ''}/resize", "status"]
+    command = ["timeout", "20", f"{shlex.split(match[1])[0] if match else ''}/resize", "status"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode:
         sys.exit((done.stderr or done.stdout).strip() or "the job manager does not answer")

@@ -19,6 +19,9 @@
     files:
       - path: /etc/matlab/mjs_def.sh
         content: "{{ lookup('ansible.builtin.template', 'mjs_def.sh.j2') }}"
+        owner: "{{ elasticluster.nodes[inventory_hostname].image_user if matlab_has_secrets else 'root' }}" # for `status`
+        group: "{{ 'matlab' if matlab_has_secrets else 'root' }}"
+        mode: "{{ '0440' if matlab_has_secrets else '0644' }}"
       - path: /etc/systemd/system/mjs.service
         content: "{{ lookup('ansible.builtin.template', 'mjs.service.j2') }}"
   vars:

@@ -7,3 +7,4 @@ matlab_cpus: "{{ matlab_nodes | map('extract', elasticluster.nodes) | map(attrib
 # compute001=4, how many workers each node has
 matlab_wanted: >-
   {% for node, given, cpus in matlab_nodes | zip(matlab_given, matlab_cpus) %}{{ node }}={{ given or cpus }} {% endfor %}
+matlab_has_secrets: "{{ matlab_conf | common_has_secrets }}"

@@ -8,10 +8,22 @@
     state: absent
     unsafe_writes: true # in a container the file cannot be replaced
 
+- name: Grant access to secret settings
+  ansible.builtin.include_role:
+    name: common
+    tasks_from: secret-readers
+  vars:
+    common_daemon_users: "{{ ['spark'] if spark_daemons else [] }}"
+  when: spark_has_secrets or hadoop_conf | default({}) | common_has_secrets # Spark reads Hadoop's settings too
+
 - name: Write the configuration and the commands of Spark
   elasticluster_files:
     files:
-      - {path: /etc/spark/spark-defaults.conf, content: "{{ lookup('ansible.builtin.template', 'spark-defaults.conf.j2') }}"}
+      - path: /etc/spark/spark-defaults.conf
+        content: "{{ lookup('ansible.builtin.template', 'spark-defaults.conf.j2') }}"
+        owner: "{{ spark_conf_owner }}"
+        group: "{{ spark_conf_group }}"
+        mode: "{{ spark_conf_mode }}"
       - {path: /etc/spark/spark-env.sh, content: "{{ lookup('ansible.builtin.template', 'spark-env.sh.j2') }}"}
       - {path: /etc/spark/log4j2.properties, content: "{{ lookup('ansible.builtin.file', 'log4j2.properties') }}"}
       - {path: /usr/local/bin/spark-submit, content: "{{ spark_command }}", mode: "0755"}

@@ -1,7 +1,4 @@
 ---
-- name: Configure the commands
-  ansible.builtin.import_tasks: commands.yml
-
 - name: Make the user that daemons run as
   ansible.builtin.user:
     name: spark
@@ -9,6 +6,9 @@
     home: /var/lib/spark
     create_home: false
     shell: /usr/sbin/nologin
+
+- name: Configure the commands
+  ansible.builtin.import_tasks: commands.yml
 
 - name: Describe the services
   elasticluster_files:

@@ -30,6 +30,7 @@ spark_quick_java: -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
 # What is in spark-defaults.conf; `spark_conf` is added to it.
 spark_defaults:
   spark.master: "{{ 'spark://' ~ spark_master ~ ':7077' if spark_master else 'yarn' }}"
+  spark.master.rest.enabled: false # it runs any code that is posted to port 6066
   spark.driver.memory: "{{ spark_driver_mb }}m"
   spark.executor.memory: "{{ spark_executor_mb }}m"
   spark.driver.maxResultSize: "{{ spark_driver_maxresultsize_mb | default(spark_driver_mb) }}m"
@@ -54,3 +55,9 @@ spark_worker_daemon:
     worker.Worker --cores {{ elasticluster.nodes[inventory_hostname].cpus | default(1) }} --memory {{ spark_worker_mb }}m
     --webui-port 8081 --work-dir /var/lib/spark spark://{{ spark_master }}:7077
   port: 8081
+
+# Settings with secrets are not world-readable. The login user owns them, because a new group applies only to new sessions.
+spark_has_secrets: "{{ spark_conf | common_has_secrets }}"
+spark_conf_owner: "{{ elasticluster.nodes[inventory_hostname].image_user if spark_has_secrets else 'root' }}"
+spark_conf_group: "{{ 'cluster-secrets' if spark_has_secrets else 'root' }}"
+spark_conf_mode: "{{ '0440' if spark_has_secrets else '0644' }}"

@@ -1,0 +1,68 @@
+# ruff: noqa: INP001 - Ansible loads it by its path
+"""Ansible module that reports a node's subnet. It changes nothing.
+
+Options:
+    address: the node's address in the cluster.
+
+Returns:
+    subnet: the network that contains the address.
+    neighbors: all networks that are directly attached to the same interface, IPv6 included.
+    firewall: the state that ``elasticluster_firewall`` last applied; empty if it has never run.
+"""
+
+from __future__ import annotations
+
+import json
+from ipaddress import ip_address, ip_network
+from pathlib import Path
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
+
+STATE = Path("/etc/elasticluster/firewall.json")
+ASSUMED_PREFIX = 20  # the size of the subnets in Google's default network
+
+
+def infer_subnet(address: str, gateway: str) -> str:
+    """Return the subnet of a /32 interface, as on Google Cloud, whose gateway is the subnet's first host."""
+    start = ip_address(gateway) - 1
+    for prefix in (*range(ASSUMED_PREFIX, 30), *range(ASSUMED_PREFIX - 1, 7, -1)):
+        network = ip_network(f"{address}/{prefix}", strict=False)
+        if network.network_address == start:
+            return str(network)
+    return address
+
+
+def find_networks(address: str, routes: list[dict[str, Any]]) -> tuple[str, list[str]]:
+    """Return the subnet of an address and all networks on its interface, given ``ip --json route``."""
+    attached = [
+        (ip_network(route["dst"]), route.get("dev"))
+        for route in routes
+        if "/" in route["dst"] and not route.keys() & {"gateway", "via", "nexthops", "type"}
+    ]
+    matching = [(network, device) for network, device in attached if ip_address(address) in network]
+    if matching:
+        network, interface = max(matching, key=lambda match: match[0].prefixlen)
+        subnet = str(network)
+    else:  # a /32 interface, or an address behind NAT
+        default = next((route for route in routes if route["dst"] == "default" and "gateway" in route), {})
+        interface = default.get("dev")
+        subnet = infer_subnet(address, default["gateway"]) if default else address
+    return subnet, [str(network) for network, device in attached if device == interface]
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule({"address": {"type": "str", "required": True}}, supports_check_mode=True)
+    ip = module.get_bin_path("ip", required=True)
+    routes = []
+    for family in ("-4", "-6"):  # IPv6 may be disabled
+        status, output, _ = module.run_command([ip, "--json", family, "route"], check_rc=family == "-4")
+        routes += [] if status else json.loads(output or "[]")
+    subnet, neighbors = find_networks(module.params["address"], routes)
+    firewall = json.loads(STATE.read_text()) if STATE.exists() else {}
+    module.exit_json(changed=False, subnet=subnet, neighbors=neighbors, firewall=firewall)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,15 @@
+---
+# For roles whose configuration contains secrets and is read by daemons and users alike. They set `common_daemon_users`.
+
+- name: Create the group that may read secret settings
+  ansible.builtin.group:
+    name: cluster-secrets
+    system: true
+
+- name: Add daemon accounts and cluster users to the group
+  ansible.builtin.user:
+    name: "{{ item }}"
+    groups: [cluster-secrets]
+    append: true
+    create_home: false
+  loop: "{{ common_daemon_users + common_users | list }}"

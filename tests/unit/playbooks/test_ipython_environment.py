@@ -1,0 +1,22 @@
+"""The script that creates the Python environment for notebooks."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from tests.unit.playbooks.programs import install, on
+
+from elasticluster.setup.settings import PLAYBOOKS
+
+
+def test_broken_environment_is_kept_and_signatures_are_masked(tmp_path: Path) -> None:
+    (tmp_path / "env").mkdir()
+    (tmp_path / "env/mine.py").touch()
+    (tmp_path / "pip.sh").write_text("export PIP_INDEX_URL='https://example.org/?sig=hush'")
+    install(tmp_path, "pip", 'echo "Looking in $PIP_INDEX_URL"; exit 7')
+    install(tmp_path, "snake", "mkdir -p env/bin; cp pip env/bin/python")
+    done = on(tmp_path, "sh", str(PLAYBOOKS / "roles/ipython/files/environment.sh"), "env", "snake", ".")
+    assert len([*tmp_path.glob("env.old-*/mine.py")]) == 1
+    assert done.returncode == 7
+    assert "example.org" in done.stdout
+    assert "hush" not in done.stdout

@@ -1,0 +1,54 @@
+"""Which networks the node firewall trusts."""
+
+from __future__ import annotations
+
+import runpy
+
+import pytest
+from tests.unit.playbooks.filters import filters
+
+from elasticluster.setup.settings import PLAYBOOKS
+from elasticluster.setup.variables import typed
+
+FILTERS = filters("common")
+find_networks = runpy.run_path(str(PLAYBOOKS / "library/elasticluster_subnet.py"))["find_networks"]
+
+
+def test_only_networks_on_the_clusters_interface_are_trusted() -> None:
+    routes = [
+        {"dst": "default", "gateway": "10.0.2.2", "dev": "public"},
+        {"dst": "10.0.2.0/24", "dev": "public"},
+        {"dst": "10.0.0.0/8", "gateway": "10.1.0.1", "dev": "private"},
+        {"dst": "10.1.0.0/24", "dev": "private"},
+        {"dst": "fd00::/64", "dev": "private"},
+    ]
+    assert find_networks("10.1.0.5", routes) == ("10.1.0.0/24", ["10.1.0.0/24", "fd00::/64"])
+
+
+@pytest.mark.parametrize(
+    ("address", "gateway", "subnet"),
+    [
+        ("10.128.0.2", "10.128.0.1", "10.128.0.0/20"),
+        ("10.128.15.200", "10.128.0.1", "10.128.0.0/20"),
+        ("10.0.3.7", "10.0.3.1", "10.0.3.0/24"),
+        ("10.0.17.7", "10.0.0.1", "10.0.0.0/19"),
+        ("10.0.0.7", "172.31.1.1", "10.0.0.7"),
+    ],
+)
+def test_subnet_of_a_32_bit_interface_follows_from_its_gateway(
+    address: str, gateway: str, subnet: str
+) -> None:
+    routes = [{"dst": "default", "gateway": gateway, "dev": "ens4"}, {"dst": gateway, "dev": "ens4"}]
+    assert find_networks(address, routes) == (subnet, [])
+
+
+def test_stored_subnets_are_kept_but_addresses_of_former_members_are_not() -> None:
+    reports = [{"subnet": "10.0.1.0/24", "firewall": {"subnets": ["10.0.2.0/24", "10.9.9.9"]}}]
+    subnets = FILTERS["common_select_subnets"](reports, ["10.0.1.5", "10.0.2.5", "10.0.3.5"])
+    assert subnets == ["10.0.1.0/24", "10.0.2.0/24", "10.0.3.5"]
+
+
+def test_invalid_trusted_network_is_rejected() -> None:
+    assert typed("common_trusted_networks", "10.8.0.0/16, fd00::/64") == ["10.8.0.0/16", "fd00::/64"]
+    with pytest.raises(ValueError, match=r"10\.8\.0\.0/33"):
+        typed("common_trusted_networks", "10.8.0.0/33")
