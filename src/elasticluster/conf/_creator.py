@@ -491,7 +491,8 @@ def _refuse_another_cloud(cluster: Cluster, cloud: ComponentRef) -> None:
             f"Cluster '{cluster.name}' has machines on cloud '{record.cloud.section}' "
             f"({_place(there, changed)}), but its template '{cluster.template}' is for another one now: "
             f"'{cloud.section}' ({_place(here, changed)}).",
-            hint="Let the template say the old one until the cluster was stopped, or use another template.",
+            hint="Restore the previous cloud in the template to keep using this cluster, "
+            "or start a second cluster with `--name`.",
         )
 
 

@@ -62,7 +62,7 @@ def check_same(stored: str | None, cluster: ClusterRecord) -> None:
     if stored not in (None, cluster.uuid):
         raise ClusterConflict(
             f"Another cluster is stored under the name `{cluster.name}`.",
-            hint="Stop that one first, or use another name.",
+            hint="Use another name, or stop that cluster first, which deletes its nodes and their data.",
         )
 
 
