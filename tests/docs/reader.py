@@ -63,17 +63,9 @@ class Reader:
             if expected is not None:
                 assert_printed(expected, done.stdout, self.home)
 
-    def execute(self, blocks: Iterable[Block], replaced: Iterable[tuple[str, str]] = ()) -> str:
-        """Run the blocks of a page as one Python program; return what it printed.
-
-        Args:
-            blocks: its parts.
-            replaced: what stands for what on this computer; each has to occur.
-        """
+    def execute(self, blocks: Iterable[Block]) -> str:
+        """Run the blocks of a page as one Python program; return what it printed."""
         program = "\n".join(block.text for block in blocks)
-        for written, here in replaced:
-            assert written in program, written
-            program = program.replace(written, here)
         done = self.run(sys.executable, "-c", program)
         assert done.returncode == 0, done.stdout
         return done.stdout

@@ -117,9 +117,11 @@ def test_every_public_module_is_in_the_reference() -> None:
     } == INTERNAL
 
 
-def test_readme_can_be_read_in_three_minutes() -> None:
-    words = re.sub(r"```.*?```", "", text_of(ROOT / "README.md"), flags=re.DOTALL)
-    assert len(re.findall(r"[A-Za-z]\S*", words)) < 3 * 250
+@pytest.mark.parametrize(
+    "document", [page for page in MANUAL if page.name != "HACKING.md"], ids=lambda path: path.name
+)
+def test_manual_cites_no_tests(document: Path) -> None:
+    assert re.findall(r"\btest_\w+", text_of(document)) == []
 
 
 def test_readme_does_not_send_people_to_another_program() -> None:

@@ -43,15 +43,19 @@ def parts_of(text: ast.AST) -> list[str | None]:
     return parts if any(parts) else []
 
 
-def is_said(text: str) -> bool:
-    """Return whether the program may say this: all of its words stand in the source or are examples."""
-    text = text.strip()
+def is_value(text: str) -> bool:
+    """Return whether text can be an interpolated value: an example, or another message."""
     words = [word.strip(",.;:") for word in text.split()]
-    if all(EXAMPLES.fullmatch(word) or not (word.isalpha() and word.islower()) for word in words):
-        return True
+    plain = [word for word in words if word.isalpha() and word.islower()]
+    return all(map(EXAMPLES.fullmatch, plain)) or is_said(text)
+
+
+def is_said(text: str) -> bool:
+    """Return whether a string in the source can produce this text."""
+    text = text.strip()
     for pattern in messages():
         found = pattern.fullmatch(text)
-        if found and text not in found.groups() and all(map(is_said, found.groups())):
+        if found and text not in found.groups() and all(map(is_value, found.groups())):
             return True
     return False
 
@@ -67,6 +71,7 @@ def test_quoted_message_is_one_of_the_program(place: str, line: str) -> None:
 @pytest.mark.parametrize(
     "line",
     [
+        "Totally Invented Message 42",
         "its instance 1f0c5d3a9b72 is a banana",
         "its instance 1f0c5d3a9b72 banana.",
         "no such thing in any role; did you mean 'slurm_mpi'?",

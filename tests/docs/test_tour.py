@@ -11,9 +11,12 @@ from tests.docs.reader import Reader
 
 TOUR = ROOT / "docs" / "tour.md"
 OTHERS = [page for page in MANUAL if page != TOUR and claiming("tour", pages=[page])]
-PROGRAMS = [page for page in MANUAL if claiming("python with a cluster", pages=[page])]
-SPARING = "[setup/slurm]\nglobal_var_slurm_mpi=no\n"  # takes long, and no page is about it
-NOTHING = "- hosts: all\n  gather_facts: false\n  tasks: []\n"
+# Each program installs Slurm; the one in the README is a short form of the Python guide.
+PROGRAMS = [
+    pytest.param(page, marks=[pytest.mark.full] if page.name == "README.md" else [])
+    for page in MANUAL
+    if claiming("python with a cluster", pages=[page])
+]
 
 
 def commands_of_the_tour() -> list[str]:
@@ -41,10 +44,7 @@ def traveller(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Reader]:
 @pytest.fixture(scope="module")
 def arrived(traveller: Reader) -> Reader:
     """Return one who has followed the tour but for its end."""
-    first, *others = claiming("tour", "file", pages=[TOUR])
-    traveller.follow(first)  # writes the configuration
-    traveller.configure("sparing", SPARING)
-    for block in others:
+    for block in claiming("tour", "file", pages=[TOUR]):
         traveller.follow(block)
     return traveller
 
@@ -79,14 +79,9 @@ def test_end_of_the_tour(arrived: Reader) -> None:
 @pytest.mark.e2e
 @pytest.mark.parametrize("page", PROGRAMS, ids=lambda page: page.name)
 def test_programs_run_on_nodes(page: Path, tmp_path: Path) -> None:
-    """Nothing is installed on the nodes, which is what takes time; the tour installs all."""
     reader = Reader.new(tmp_path)
-    playbook = tmp_path / "nothing.yml"
-    playbook.write_text(NOTHING, encoding="utf-8")
-    groups = '"compute": ["slurm_worker"]}'
-    replaced = [(groups, f"{groups}, playbook_path={str(playbook)!r}")]
     try:
-        printed = reader.execute(claiming("python with a cluster", pages=[page]), replaced)
+        printed = reader.execute(claiming("python with a cluster", pages=[page]))
     finally:
         left = stop_all(reader)
     assert "127.0.0.1" in printed

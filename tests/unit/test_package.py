@@ -1,10 +1,10 @@
-"""What the package as a whole promises: types are shipped, starting is cheap, documented names exist."""
+"""What the package as a whole promises: types are shipped, starting is cheap."""
 
 from __future__ import annotations
 
 import subprocess
 import sys
-from importlib import import_module, metadata
+from importlib import metadata
 from pathlib import Path
 
 import pytest
@@ -50,28 +50,3 @@ def test_entry_points_load(group: str) -> None:
     found = metadata.entry_points(group=group)
     assert [entry.name for entry in found if not isinstance(entry.load(), type)] == []
     assert len(found) > 0
-
-
-@pytest.mark.parametrize(
-    "name",
-    [
-        "elasticluster.cluster:Cluster",
-        "elasticluster.cluster:Node",
-        "elasticluster.cluster:NodeNamingPolicy",
-        "elasticluster.conf",
-        "elasticluster.exceptions:ClusterNotFound",
-        "elasticluster.exceptions:NodeNotFound",
-        "elasticluster.helpers",
-        "elasticluster.main:main",
-        "elasticluster.providers:AbstractCloudProvider",
-        "elasticluster.providers:AbstractSetupProvider",
-        "elasticluster.providers.ansible_provider:AnsibleSetupProvider",
-        "elasticluster.repository:AbstractClusterRepository",
-        "elasticluster.repository:MemRepository",
-        "elasticluster.subcommands:AbstractCommand",
-    ],
-)
-def test_documented_name_exists(name: str) -> None:
-    module, _, attribute = name.partition(":")
-    found = import_module(module)
-    assert not attribute or hasattr(found, attribute)

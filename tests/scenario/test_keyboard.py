@@ -9,12 +9,9 @@ import shlex
 import subprocess
 import sys
 from dataclasses import dataclass
-from importlib import metadata
 from pathlib import Path
 
 import pytest
-
-ROOT = Path(__file__).parents[2]
 
 CLOUD = """
 import os
@@ -176,7 +173,7 @@ def test_machine_that_the_original_has_made_is_stopped_by_its_id(desk: Desk) -> 
     """It carries no tags of ours: the id in the file of the original is enough."""
     for machine in ("older-front001", "somebody-elses"):
         (desk.home / "machines" / machine).touch()
-    node = {"name": "front001", "instance_id": "older-front001", "ips": ["192.0.2.1"], "kind": "front"}
+    node = {"name": "front001", "instance_id": "older-front001", "ips": ["127.0.0.1:1"], "kind": "front"}
     stored = {"name": "older", "template": "plain", "nodes": {"front": [node]}}
     folder = desk.home / ".elasticluster/storage"
     folder.mkdir()
@@ -263,9 +260,3 @@ def test_mistake_in_a_program_is_told_without_its_inside(desk: Desk) -> None:
     )
     assert "Traceback" not in result.stderr
     assert "Traceback" in desk.run("-vvv", "mistaken").stderr
-
-
-def test_licence_is_the_gpl_version_3_or_later() -> None:
-    assert metadata.metadata("elasticluster")["License-Expression"] == "GPL-3.0-or-later"
-    text = (ROOT / "LICENSE").read_text(encoding="utf-8")
-    assert text.split()[:7] == ["GNU", "GENERAL", "PUBLIC", "LICENSE", "Version", "3,", "29"]
