@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.test_archives import CLUSTER, Place
 
 from elasticluster.archives import export_cluster, import_cluster
@@ -60,13 +61,15 @@ def run(place: Place, *args: str, **options: Any) -> subprocess.CompletedProcess
 # -- commands --------------------------------------------------------------------------------------
 
 
-def test_cluster_is_exported_and_imported_without_its_configuration(here: Place, there: Place) -> None:
+def test_cluster_is_exported_and_imported_without_its_configuration(
+    here: Place, there: Place, snapshot: Snapshot
+) -> None:
     exported = run(here, "export", "slurm", "--save-keys", "--yes")
     assert (exported.returncode, exported.stderr) == (0, "")
-    assert exported.stdout == f"Cluster `slurm` was exported to {here.path}/slurm.zip\n"
+    assert exported.stdout == snapshot("slurm", f"{here.path}/slurm.zip")
     imported = run(there, "import", f"{here.path}/slurm.zip")
     assert (imported.returncode, imported.stderr) == (0, "")
-    assert imported.stdout.endswith("Cluster `slurm` was imported.\n")
+    assert imported.stdout == snapshot("slurm")
     assert "Frontend node: compute001\n- compute nodes: 1\n" in imported.stdout
     assert "  name:           slurm\n" in run(there, "list").stdout
     nodes = json.loads(run(there, "list-nodes", "--json", "slurm").stdout)["nodes"]
@@ -74,33 +77,23 @@ def test_cluster_is_exported_and_imported_without_its_configuration(here: Place,
     assert there.store.load("slurm") == CLUSTER
 
 
-def test_what_is_left_out_is_said_at_both_ends(here: Place, there: Place) -> None:
+def test_what_is_left_out_is_said_at_both_ends(here: Place, there: Place, snapshot: Snapshot) -> None:
     exported = run(here, "export", "slurm", "-o", "moved")
-    assert (exported.returncode, exported.stdout) == (
-        0,
-        f"Cluster `slurm` was exported to {here.path}/moved.zip\n",
-    )
-    assert exported.stderr == (
-        "Not in the file: key, secrets.munge_key, secrets.ssh_ca_key.\n"
-        "Elsewhere the cluster can be listed; to log in to it, give its private key to `import`.\n"
-        "New secrets are made by the first `setup` there; run that before you resize it.\n"
-    )
+    assert (exported.returncode, exported.stdout) == (0, snapshot("slurm", f"{here.path}/moved.zip"))
+    assert exported.stderr == snapshot("secrets.munge_key", "secrets.ssh_ca_key", "import", "setup")
     imported = run(there, "import", f"{here.path}/moved.zip", "--rename", "mine")
     assert imported.returncode == 0
     again = f"elasticluster -c {there.path}/config -s {there.storage} setup mine"
-    assert imported.stderr == (
-        "WARNING: The private key that opens the nodes is not here: the cluster can be listed and stopped, "
-        f"but not logged in to or set up. Put it into place: {there.storage}/mine.key\n"
-        "WARNING: Not in the file: secrets.munge_key, secrets.ssh_ca_key.\n"
-        f"WARNING: Before you resize the cluster, make new secrets: {again}\n"
+    assert imported.stderr == snapshot(
+        "WARNING", f"{there.storage}/mine.key", "secrets.munge_key", "secrets.ssh_ca_key", again
     )
     assert run(there, "ssh", "mine").returncode == 69
 
 
-def test_keys_are_exported_only_after_a_yes(here: Place) -> None:
+def test_keys_are_exported_only_after_a_yes(here: Place, snapshot: Snapshot) -> None:
     refused = run(here, "export", "slurm", "--save-keys")
     assert refused.returncode == os.EX_TEMPFAIL
-    assert "Add `--yes` if you are sure." in refused.stderr
+    assert refused.stderr == snapshot("--yes")
     assert not (here.path / "slurm.zip").exists()
     for answer, status in ((b"n\n", os.EX_TEMPFAIL), (b"y\n", 0)):
         ours, theirs = pty.openpty()
@@ -109,24 +102,20 @@ def test_keys_are_exported_only_after_a_yes(here: Place) -> None:
         os.close(theirs)
         os.close(ours)
         assert done.returncode == status, done.stderr
-        assert "Do you want to write keys and passwords into it? [y/N]" in done.stderr
+        assert done.stderr == snapshot("[y/N]")
         assert (here.path / "slurm.zip").exists() == (status == 0)
 
 
-def test_archive_that_may_run_programs_is_imported_only_after_a_yes(here: Place, there: Place) -> None:
+def test_archive_that_may_run_programs_is_imported_only_after_a_yes(
+    here: Place, there: Place, snapshot: Snapshot
+) -> None:
     setup = replace(CLUSTER.setup, args={"groups": {}, "ansible_command": "run \x1b[31mme"})
     here.store.save(replace(CLUSTER, setup=setup))
     export_cluster(here.creator, "slurm", str(here.path / "out"))
     command = ("import", f"{here.path}/out.zip")
     refused = run(there, *command)
     assert refused.returncode == os.EX_TEMPFAIL
-    assert refused.stderr == (
-        "By these settings of the file, programs of this computer may be run, or files of it used:\n"
-        "  setup.args.ansible_command=run ?[31mme\n"
-        "Whoever wrote the file can do by them what you can do. Do you trust it? [y/N] \n"
-        "Error: This needs a confirmation, but standard input ended without an answer.\n"
-        "Add `--yes` if you are sure.\n"
-    )
+    assert refused.stderr == snapshot("setup.args.ansible_command=run", "[31mme", "[y/N]", "--yes")
     assert there.files() == []
     assert run(there, *command, "--yes").returncode == 0
     assert there.store.names() == ["slurm"]
@@ -135,14 +124,14 @@ def test_archive_that_may_run_programs_is_imported_only_after_a_yes(here: Place,
 @pytest.mark.parametrize(
     ("args", "status", "message"),
     [
-        (["export", "none"], os.EX_NOINPUT, "There is no cluster 'none'."),
+        (["export", "none"], os.EX_NOINPUT, "none"),
         (["export", "slurm", "-o", "config"], 0, ""),
-        (["export", "slurm", "-o", "full"], 2, "full.zip exists already.\n`--overwrite` replaces a file."),
+        (["export", "slurm", "-o", "full"], 2, "--overwrite"),
         (["export", "slurm", "-o", "full", "--overwrite"], 0, ""),
-        (["import", "none.zip"], os.EX_DATAERR, "Cannot read none.zip: No such file or directory."),
-        (["import", "full.zip"], os.EX_DATAERR, "full.zip cannot be imported: it is not a ZIP archive"),
+        (["import", "none.zip"], os.EX_DATAERR, "none.zip: No such file or directory"),
+        (["import", "full.zip"], os.EX_DATAERR, "full.zip"),
         (["import"], 2, "the following arguments are required: file"),
-        (["gc3pie-config", "none"], os.EX_NOINPUT, "There is no cluster 'none'."),
+        (["gc3pie-config", "none"], os.EX_NOINPUT, "none"),
     ],
 )
 def test_command_ends_with_its_code_and_says_why(
@@ -155,15 +144,15 @@ def test_command_ends_with_its_code_and_says_why(
     assert "Traceback" not in done.stderr
 
 
-def test_frontend_that_does_not_answer_is_named_by_gc3pie_config(here: Place, closed_port: int) -> None:
+def test_frontend_that_does_not_answer_is_named_by_gc3pie_config(
+    here: Place, closed_port: int, snapshot: Snapshot
+) -> None:
     node = here.store.load("slurm").nodes[0]
     silent = replace(node, public_ip="127.0.0.1", ssh_port=closed_port)
     here.store.journal(CLUSTER.with_nodes(silent), ["compute001"])
     done = run(here, "gc3pie-config", "slurm")
     assert (done.returncode, done.stdout) == (4, "")
-    assert (
-        "Cannot log in to compute001 of cluster `slurm`.\n`elasticluster ssh slurm` says why." in done.stderr
-    )
+    assert done.stderr == snapshot("compute001", "ssh slurm")
 
 
 # -- the end of the process ------------------------------------------------------------------------

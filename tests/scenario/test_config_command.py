@@ -2,11 +2,11 @@
 
 import json
 import os
-import re
 import subprocess
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 import elasticluster
 
@@ -68,49 +68,43 @@ def config(tmp_path):
     return write
 
 
-def test_check_of_a_good_configuration_names_its_templates(run):
+def test_check_of_a_good_configuration_names_its_templates(run, snapshot: Snapshot):
     assert run("list-templates").returncode == 0
     result = run("config", "check")
     assert (result.returncode, result.stderr) == (0, "")
-    assert re.fullmatch(r"\d+ templates are fine: .*slurm.*\.\n", result.stdout)
+    assert result.stdout == snapshot("slurm")
 
 
-def test_check_names_everything_that_is_wrong_in_the_order_of_the_file(run, config):
+def test_check_names_everything_that_is_wrong_in_the_order_of_the_file(run, config, snapshot: Snapshot):
     path = config(BROKEN)
     result = run("-c", path, "config", "check")
     assert result.returncode == os.EX_CONFIG
     assert result.stdout.splitlines() == [
-        f"{path}:5: [login/local] image_sodu: unknown key; did you mean 'image_sudo'?",
-        f"{path}:8: [login/unused] image_sudo: expected yes or no, not 'perhaps'",
-        f"{path}:12: [cluster/broken] flavor: is missing; nodes of kind frontend need it",
-        f"{path}:17: [cluster/broken] flavour: unknown key; did you mean 'flavor'?",
+        snapshot(f"{path}:5: [login/local] image_sodu", "image_sudo"),
+        snapshot(f"{path}:8: [login/unused] image_sudo", "perhaps"),
+        snapshot(f"{path}:12: [cluster/broken] flavor", "frontend"),
+        snapshot(f"{path}:17: [cluster/broken] flavour", "flavor"),
     ]
 
 
-def test_check_of_one_template_looks_only_at_what_it_needs(run, config):
+def test_check_of_one_template_looks_only_at_what_it_needs(run, config, snapshot: Snapshot):
     path = config(BROKEN)
     result = run("-c", path, "config", "check", "fine")
-    assert (result.returncode, result.stdout, result.stderr) == (0, "1 template is fine: fine.\n", "")
+    assert (result.returncode, result.stdout, result.stderr) == (0, snapshot("1", "fine"), "")
     result = run("-c", path, "config", "check", "broken")
     assert result.returncode == os.EX_CONFIG
     assert [line.split()[0] for line in result.stdout.splitlines()] == [f"{path}:{n}:" for n in (5, 12, 17)]
 
 
-def test_check_warns_of_what_this_version_cannot_do_and_does_not_fail(run, config):
+def test_check_warns_of_what_this_version_cannot_do_and_does_not_fail(run, config, snapshot: Snapshot):
     text = BROKEN.replace("image_sodu=no\n", "").replace("perhaps", "yes").replace("flavour", "flavor")
     path = config(text + LATER)
     result = run("-c", path, "config", "check")
-    assert (result.returncode, result.stdout) == (
-        0,
-        "3 templates are fine: broken, fine, later. This version cannot start later yet.\n",
-    )
-    assert result.stderr == (
-        f"WARNING: {path}:29: [cloud/later] provider: "
-        "this version cannot start clusters on 'opennebula' yet\n"
-    )
+    assert (result.returncode, result.stdout) == (0, snapshot("3", "broken", "fine", "later"))
+    assert result.stderr == snapshot("WARNING", f"{path}:29: [cloud/later] provider", "opennebula")
 
 
-def test_check_as_json_has_problems_and_warnings(run, config):
+def test_check_as_json_has_problems_and_warnings(run, config, snapshot: Snapshot):
     path = config(BROKEN + LATER)
     result = run("-c", path, "config", "check", "--json")
     assert result.returncode == os.EX_CONFIG
@@ -121,24 +115,23 @@ def test_check_as_json_has_problems_and_warnings(run, config):
         "line": 5,
         "section": "login/local",
         "key": "image_sodu",
-        "message": "unknown key; did you mean 'image_sudo'?",
+        "message": snapshot("image_sudo"),
     }
     assert [(one["line"], one["key"]) for one in data["warnings"]] == [(30, "provider")]
 
 
-def test_check_of_a_file_without_templates_says_so(run, config):
+def test_check_of_a_file_without_templates_says_so(run, config, snapshot: Snapshot):
     path = config("[cloud/local]\nprovider=docker\n")
     result = run("-c", path, "config", "check")
-    said = f"Nothing is wrong, but there is no template: no [cluster/NAME] in {path}.\n"
-    assert (result.returncode, result.stdout) == (0, said)
+    assert (result.returncode, result.stdout) == (0, snapshot("[cluster/NAME]", path))
 
 
-def test_check_and_show_of_an_unknown_template_fail_with_a_guess(run, config):
+def test_check_and_show_of_an_unknown_template_fail_with_a_guess(run, config, snapshot: Snapshot):
     path = config(BROKEN)
     for action in ("check", "show"):
         result = run("-c", path, "config", action, "fune")
         assert result.returncode == os.EX_NOINPUT
-        assert f"There is no template 'fune' in {path}; did you mean 'fine'?" in result.stderr
+        assert result.stderr == snapshot("fune", path, "fine")
 
 
 def test_show_prints_each_value_with_where_it_comes_from(run, config):
@@ -162,12 +155,12 @@ def test_show_prints_each_value_with_where_it_comes_from(run, config):
     ]
 
 
-def test_show_hides_secrets_also_of_clouds_that_cannot_be_used_yet(run, config):
+def test_show_hides_secrets_also_of_clouds_that_cannot_be_used_yet(run, config, snapshot: Snapshot):
     path = config(BROKEN.replace("image_sodu=no\n", "") + LATER)
     text = run("-c", path, "config", "show", "later")
     data = run("-c", path, "config", "show", "later", "--json")
     assert (text.returncode, data.returncode) == (0, 0)
-    assert "cannot start clusters on 'opennebula' yet" in text.stderr
+    assert text.stderr == snapshot("opennebula")
     assert "hunter22" not in text.stdout + text.stderr + data.stdout + data.stderr
     cloud = json.loads(data.stdout)["sections"][0]
     password = next(setting for setting in cloud["settings"] if setting["key"] == "password")
@@ -183,11 +176,11 @@ def test_options_may_stand_before_the_name_of_a_template(run, config):
     assert (result.returncode, "unrecognized arguments: more" in result.stderr) == (2, True)
 
 
-def test_show_of_a_broken_template_fails_and_says_why(run, config):
+def test_show_of_a_broken_template_fails_and_says_why(run, config, snapshot: Snapshot):
     path = config(BROKEN)
     result = run("-c", path, "config", "show", "broken")
     assert (result.returncode, result.stdout) == (os.EX_CONFIG, "")
-    assert f"{path}:17: [cluster/broken] flavour: unknown key; did you mean 'flavor'?" in result.stderr
+    assert result.stderr == snapshot(f"{path}:17: [cluster/broken] flavour", "flavor")
 
 
 def test_folder_of_the_playbooks_is_printed(run):
@@ -201,15 +194,15 @@ def test_folder_of_the_playbooks_is_printed(run):
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        (["show"], "`config show` needs the name of a template."),
-        (["playbooks", "slurm"], "`config playbooks` takes no name"),
-        (["verify"], "invalid choice: 'verify'"),
+        (["show"], ["config show"]),
+        (["playbooks", "slurm"], ["config playbooks"]),
+        (["verify"], ["verify"]),
     ],
 )
-def test_wrong_words_are_usage_errors(run, words, said):
+def test_wrong_words_are_usage_errors(run, words, said, snapshot: Snapshot):
     result = run("config", *words)
     assert result.returncode == 2
-    assert said in result.stderr
+    assert result.stderr == snapshot(*said)
 
 
 FINE = (
@@ -260,14 +253,11 @@ def test_check_dry_run_and_start_say_the_same_before_any_machine(run, config, tm
         assert (start.returncode, start.stderr.splitlines()[0]) == (os.EX_CONFIG, f"Error: {path}:{problem}")
 
 
-def test_check_names_programs_that_are_missing(run, config, monkeypatch, tmp_path):
+def test_check_names_programs_that_are_missing(run, config, monkeypatch, tmp_path, snapshot: Snapshot):
     monkeypatch.setenv("PATH", str(tmp_path))
     path = config(FINE)
     check = run("-c", path, "config", "check", "fine")
     assert (check.returncode, check.stdout.splitlines()) == (
         os.EX_CONFIG,
-        [
-            f"{path}:18: [cluster/fine] there is no program '{name}' here: install the client of OpenSSH"
-            for name in ("sftp", "ssh")
-        ],
+        [snapshot(f"{path}:18: [cluster/fine]", name, "OpenSSH") for name in ("sftp", "ssh")],
     )

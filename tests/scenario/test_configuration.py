@@ -4,6 +4,7 @@ import json
 import os
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.setup.manuals import INSTEAD
 
@@ -78,60 +79,57 @@ def plain_cloud(tmp_path, monkeypatch):
     return "provider=plain_cloud:Cloud\nplace=here"
 
 
-def test_commands_are_not_troubled_by_what_they_do_not_need(run, configure, stored):
+def test_commands_are_not_troubled_by_what_they_do_not_need(run, configure, stored, snapshot: Snapshot):
     """`ssh` gets so far that it asks the engine for the node's address."""
     configure(GOOD + BROKEN)
     stored()
     assert run("list").returncode == 0
     assert run("list-nodes", "slurm").returncode == 0
-    assert "There is no container engine" in run("ssh", "slurm").stderr
+    assert run("ssh", "slurm").stderr == snapshot()
     assert run("config", "check", "slurm").returncode == 0
 
 
-def test_templates_are_listed_beside_broken_ones(run, configure):
+def test_templates_are_listed_beside_broken_ones(run, configure, snapshot: Snapshot):
     path = configure(GOOD + BROKEN + "[cluster/third\n")
     listed = run("list-templates", "--json")
     assert {one["name"]: one["nodes"] for one in json.loads(listed.stdout)} == {
         "other": {"compute": 0},
         "slurm": {"frontend": 1, "compute": 2},
     }
-    assert listed.stderr == (
-        f"WARNING: {path}:29: expected a section such as [cluster/NAME]\n"
-        f"WARNING: {path}:28: [cluster/other] compute_nodes: expected a whole number, not 'many'\n"
+    assert listed.stderr == snapshot(
+        "WARNING", f"{path}:29", "[cluster/NAME]", f"{path}:28: [cluster/other] compute_nodes", "many"
     )
 
 
 def test_group_that_is_not_shipped_loads_with_one_warning_and_is_refused_before_anything(
-    run, configure, plain_cloud
+    run, configure, plain_cloud, snapshot: Snapshot
 ):
     text = GOOD.replace("provider=docker", plain_cloud)
     path = configure(text.replace("=slurm_worker", "=slurm_worker,kubernetes_worker"))
-    reason = f"group 'kubernetes_worker' is not part of this version: {INSTEAD['kubernetes_worker']}"
     for options in (["--dry-run"], []):
         refused = run("start", *options, "slurm")
         assert refused.returncode == 78
-        assert refused.stderr == (
-            f"WARNING: {path}:9: [setup/slurm] compute_groups: {reason}\n"
-            f"Error: {path}:7: [setup/slurm] {reason}\n"
+        assert refused.stderr == snapshot(
+            "WARNING",
+            f"{path}:9: [setup/slurm] compute_groups",
+            "kubernetes_worker",
+            INSTEAD["kubernetes_worker"],
+            f"{path}:7: [setup/slurm]",
         )
     assert run("list").stdout == "No clusters found.\n"
 
 
-def test_gc_passes_over_clouds_that_this_version_does_not_have(run, configure):
+def test_gc_passes_over_clouds_that_this_version_does_not_have(run, configure, snapshot: Snapshot):
     configure("[cloud/there]\nprovider=azure\n")
     done = run("gc")
-    assert (done.returncode, done.stdout, done.stderr) == (
-        0,
-        "Nothing was found that no stored cluster owns.\n",
-        "",
-    )
+    assert (done.returncode, done.stdout, done.stderr) == (0, snapshot(), "")
 
 
-def test_gc_says_which_cloud_section_is_wrong(run, configure):
+def test_gc_says_which_cloud_section_is_wrong(run, configure, snapshot: Snapshot):
     path = configure("[cloud/here]\nprovider=docker\ndocker_hots=x\n")
     done = run("gc")
     assert done.returncode == 69
-    assert f"{path}:3: [cloud/here] docker_hots: unknown key; did you mean 'docker_host'?" in done.stderr
+    assert done.stderr == snapshot(f"{path}:3: [cloud/here] docker_hots", "docker_host")
 
 
 def test_relative_configuration_and_storage_start_from_the_current_folder(
@@ -156,11 +154,10 @@ def test_kind_of_node_may_be_called_login(run, configure, plain_cloud):
     assert "+ login002" in run("start", "--dry-run", "slurm").stdout
 
 
-def test_keys_of_somebody_elses_cloud_are_checked(run, configure, plain_cloud):
+def test_keys_of_somebody_elses_cloud_are_checked(run, configure, plain_cloud, snapshot: Snapshot):
     path = configure(GOOD.replace("provider=docker", plain_cloud.replace("place", "plaec")))
-    assert run("start", "slurm").stderr == (
-        f"Error: {path}:2: [cloud/local] place: is missing: where the machines are\n"
-        f"{path}:4: [cloud/local] plaec: unknown key; did you mean 'place'?\n"
+    assert run("start", "slurm").stderr == snapshot(
+        f"{path}:2: [cloud/local] place", f"{path}:4: [cloud/local] plaec", "place"
     )
 
 
@@ -171,23 +168,23 @@ def test_defaults_do_not_disturb_somebody_elses_cloud(run, configure, plain_clou
     assert (done.returncode, done.stderr) == (0, "")
 
 
-def test_variable_whose_name_ends_like_a_number_of_nodes_is_a_variable(run, configure, tmp_path):
+def test_variable_whose_name_ends_like_a_number_of_nodes_is_a_variable(
+    run, configure, tmp_path, snapshot: Snapshot
+):
     (tmp_path / "own.yml").write_text("- hosts: all\n")
     text = GOOD.replace("[setup/slurm]", f"[setup/slurm]\nafter={tmp_path}/own.yml")
     configure(f"{text}global_var_reserved_nodes=4\nglobal_var_pool_min_nodes=3\n")
-    assert run("config", "check").stdout == "1 template is fine: slurm.\n"
+    assert run("config", "check").stdout == snapshot("1", "slurm")
     shown = run("config", "show", "slurm").stdout
     assert "compute_var_reserved_nodes=4" in shown
     assert "compute_var_pool_min_nodes=3" in shown
 
 
-def test_flavor_that_is_none_is_found_with_its_line(run, configure):
+def test_flavor_that_is_none_is_found_with_its_line(run, configure, snapshot: Snapshot):
     path = configure(GOOD.replace("flavor=1cpu-2ram", "flavor=1cpu2ram"))
     done = run("config", "check")
     assert done.returncode == 78
-    assert done.stdout.startswith(
-        f"{path}:15: [cluster/slurm] flavor: There is no flavor '1cpu2ram'. For containers a flavor is '"
-    )
+    assert done.stdout == snapshot(f"{path}:15: [cluster/slurm] flavor", "1cpu2ram")
 
 
 def test_flavor_of_ones_own_is_one(run, configure):
@@ -196,47 +193,43 @@ def test_flavor_of_ones_own_is_one(run, configure):
     assert run("config", "check").returncode == 0
 
 
-def test_misspelt_storage_is_told_by_commands_that_look_there(run, configure):
+def test_misspelt_storage_is_told_by_commands_that_look_there(run, configure, snapshot: Snapshot):
     path = configure(GOOD + "[storag]\nstorage_path=/no/such\n")
     done = run("list")
     assert (done.returncode, done.stdout) == (0, "No clusters found.\n")
-    assert done.stderr.startswith(f"WARNING: {path}:18: [storag] no such section; ")
-    assert done.stderr.endswith("; did you mean 'storage'?\n")
+    assert done.stderr == snapshot("WARNING", f"{path}:18: [storag]")
+    assert done.stderr == snapshot("storage")
 
 
-def test_variables_and_groups_of_roles_that_come_later_load(run, configure):
+def test_variables_and_groups_of_roles_that_come_later_load(run, configure, snapshot: Snapshot):
     text = GOOD.replace("[setup/slurm]", "[setup/slurm]\nglobal_var_kubernetes_version=1.19")
     path = configure(text)
     done = run("config", "check")
     assert done.returncode == 0
-    assert done.stderr == (
-        f"WARNING: {path}:7: [setup/slurm] global_var_kubernetes_version: "
-        "has no effect: it belongs to a role that is not part of this version\n"
-    )
+    assert done.stderr == snapshot("WARNING", f"{path}:7: [setup/slurm] global_var_kubernetes_version")
 
 
-def test_mistake_in_settings_of_ansible_is_found_with_its_line(run, configure):
+def test_mistake_in_settings_of_ansible_is_found_with_its_line(run, configure, snapshot: Snapshot):
     wrong = "ansible_command=/no/ansible\nansible_fork=20\nansible_extra_args=-e @vars.yml"
     path = configure(GOOD.replace("[setup/slurm]", f"[setup/slurm]\n{wrong}"))
     done = run("config", "check")
     assert done.returncode == 78
-    assert done.stdout.startswith(
-        f"{path}:7: [setup/slurm] ansible_command: there is no program '/no/ansible'\n"
-        f"{path}:9: [setup/slurm] ansible_extra_args: there is no file '{path.parent}/vars.yml'\n"
+    assert done.stdout == snapshot(
+        f"{path}:7: [setup/slurm] ansible_command",
+        "/no/ansible",
+        f"{path}:9: [setup/slurm] ansible_extra_args",
+        f"{path.parent}/vars.yml",
     )
-    assert done.stderr == (
-        f"WARNING: {path}:8: [setup/slurm] ansible_fork: "
-        "Ansible has nothing of that name; did you mean 'ansible_forks'?\n"
-    )
+    assert done.stderr == snapshot("WARNING", f"{path}:8: [setup/slurm] ansible_fork", "ansible_forks")
 
 
 @pytest.mark.parametrize("name", ["site.yml", "main.yml"])
-def test_playbook_of_older_files_is_ours(run, configure, name):
+def test_playbook_of_older_files_is_ours(run, configure, name, snapshot: Snapshot):
     text = GOOD.replace("[setup/slurm]", f"[setup/slurm]\nplaybook_path=%(ansible_pb_dir)s/{name}")
     path = configure(text.replace("slurm_worker", "slurm_wroking"))
     done = run("config", "check")
     assert done.returncode == 78
-    assert f"{path}:9: [setup/slurm] compute_groups: there is no group 'slurm_wroking'" in done.stdout
+    assert done.stdout == snapshot(f"{path}:9: [setup/slurm] compute_groups", "slurm_wroking")
 
 
 def test_folder_of_files_is_read_in_order_and_wins(run, configure, home):

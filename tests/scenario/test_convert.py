@@ -12,6 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.state.test_convert import FORMS, HERE, files, node_of, store_version1
 
 from elasticluster.config.default import deploy_default
@@ -59,19 +60,23 @@ def originals(folder: Path) -> None:
 # -- the command -------------------------------------------------------------------------------------
 
 
-def test_migrate_says_what_it_would_do_and_then_does_it(run: Run, storage: Path) -> None:
+def test_migrate_says_what_it_would_do_and_then_does_it(run: Run, storage: Path, snapshot: Snapshot) -> None:
     originals(storage)
     before = files(storage)
     foreseen = run("migrate", "--dry-run")
     assert (foreseen.returncode, foreseen.stderr) == (0, "")
-    assert foreseen.stdout == (
-        "Cluster `paused` would be converted: paused.json, of the original ElastiCluster -> paused.json, "
-        "version 2. The old file would be kept as paused.json.original.\n"
-        "Cluster `slurm` would be converted: slurm.yaml, of the original ElastiCluster -> slurm.json, "
-        "version 2. The old file would be kept as slurm.yaml.original.\n"
+    assert foreseen.stdout == snapshot(
+        "paused",
+        "paused.json",
+        "2",
+        "paused.json.original",
+        "slurm",
+        "slurm.yaml",
+        "slurm.json",
+        "slurm.yaml.original",
     )
     assert files(storage) == before
-    assert "is kept as slurm.yaml.original." in run("migrate").stdout
+    assert run("migrate").stdout == snapshot("slurm.yaml.original")
     assert files(storage) == [
         "paused.json",
         "paused.json.original",
@@ -79,11 +84,13 @@ def test_migrate_says_what_it_would_do_and_then_does_it(run: Run, storage: Path)
         "slurm.known_hosts",
         "slurm.yaml.original",
     ]
-    assert run("migrate", "slurm").stdout == "Cluster `slurm` is up to date: slurm.json, version 2.\n"
+    assert run("migrate", "slurm").stdout == snapshot("slurm", "slurm.json", "2")
     assert "compute002\n" in run("list-nodes", "slurm").stdout
 
 
-def test_migrate_goes_on_after_a_damaged_file_and_fails_in_the_end(run: Run, storage: Path) -> None:
+def test_migrate_goes_on_after_a_damaged_file_and_fails_in_the_end(
+    run: Run, storage: Path, snapshot: Snapshot
+) -> None:
     store_version1(storage, "json")
     (storage / "bad.yaml").write_text("[")
     result = run("migrate", "--to", "pickle")
@@ -91,7 +98,7 @@ def test_migrate_goes_on_after_a_damaged_file_and_fails_in_the_end(run: Run, sto
     assert (
         result.stdout == "Cluster `slurm` was converted: slurm.json, version 1 -> slurm.pickle, version 2.\n"
     )
-    assert result.stderr.startswith(f"Error: {storage}/bad.yaml is damaged: it is not YAML (")
+    assert result.stderr == snapshot(f"{storage}/bad.yaml", "YAML")
     assert len(run("list").stderr.splitlines()) == 2
     assert run("migrate", "nowhere").returncode == os.EX_NOINPUT
 
@@ -122,16 +129,12 @@ def test_cluster_of_the_original_can_be_looked_at(run: Run, storage: Path) -> No
 
 
 def test_cluster_whose_template_is_gone_is_not_stopped_and_it_is_said_what_to_do(
-    run: Run, storage: Path
+    run: Run, storage: Path, snapshot: Snapshot
 ) -> None:
     originals(storage)
     result = run("stop", "--yes", "slurm")
     assert result.returncode == os.EX_CONFIG
-    assert result.stderr.endswith(
-        "Error: Cluster 'slurm' has no cloud provider.\n"
-        "Give one as `cloud_provider` when you make the cluster, or write its template "
-        "`[cluster/slurm-on-openstack]` into the configuration.\n"
-    )
+    assert result.stderr == snapshot("slurm", "cloud_provider", "[cluster/slurm-on-openstack]")
     assert (storage / "slurm.yaml").exists()
 
 

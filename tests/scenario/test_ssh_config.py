@@ -7,6 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.model import NodeState
 
@@ -39,12 +40,12 @@ def understood(path, alias):
     return dict(line.split(" ", 1) for line in done.stdout.splitlines() if " " in line)
 
 
-def test_frontend_is_called_like_the_cluster_and_each_node_by_both_names(run, cluster):
+def test_frontend_is_called_like_the_cluster_and_each_node_by_both_names(run, cluster, snapshot: Snapshot):
     cluster()
     result = run("ssh-config", "slurm")
     assert result.returncode == 0
     assert hosts(result.stdout) == [["slurm", "slurm-frontend001"], ["slurm-compute001"]]
-    assert "WARNING: Cluster 'slurm': no address is known of compute002.\n" in result.stderr
+    assert result.stderr == snapshot("WARNING", "slurm", "compute002")
 
 
 def test_nodes_can_be_called_by_their_names_alone(run, cluster):
@@ -87,7 +88,7 @@ def test_all_clusters_are_in_one_file_and_one_that_is_of_no_use_is_named(run, cl
     assert "bad.json" in result.stderr
 
 
-def test_name_that_would_mean_several_nodes_is_left_out(run, cluster):
+def test_name_that_would_mean_several_nodes_is_left_out(run, cluster, snapshot: Snapshot):
     cluster("one")
     cluster("one-frontend001")
     result = run("ssh-config", "one", "one-frontend001", "one", "--bare")
@@ -97,10 +98,7 @@ def test_name_that_would_mean_several_nodes_is_left_out(run, cluster):
         ["one-frontend001-frontend001"],
         ["one-frontend001-compute001"],
     ]
-    assert result.stderr.endswith(
-        "WARNING: These would be names of several nodes, and are left out: "
-        "compute001, frontend001, one-frontend001.\n"
-    )
+    assert result.stderr == snapshot("WARNING", "compute001", "frontend001", "one-frontend001")
 
 
 def test_several_clusters_can_be_named(run, cluster):
@@ -109,35 +107,32 @@ def test_several_clusters_can_be_named(run, cluster):
     assert len(hosts(run("ssh-config", "two", "one").stdout)) == 4
 
 
-def test_cluster_without_addresses_is_an_error(run, stored):
+def test_cluster_without_addresses_is_an_error(run, stored, snapshot: Snapshot):
     stored()
     result = run("ssh-config", "slurm")
     assert (result.returncode, result.stdout) == (4, "")
-    assert result.stderr.endswith(
-        "Error: Cluster 'slurm' has no node whose address is known.\n"
-        "Bring it up with: elasticluster start slurm\n"
-    )
+    assert result.stderr == snapshot("slurm", "elasticluster start slurm")
 
 
-def test_way_to_bring_a_cluster_up_is_for_its_storage_and_its_state(run, stored, home):
+def test_way_to_bring_a_cluster_up_is_for_its_storage_and_its_state(run, stored, home, snapshot: Snapshot):
     cluster = stored()
     for node in cluster.get_all_nodes():
         node.record = replace(node.record, instance_id="m", state=NodeState.PAUSED)
     cluster.repository.save_or_update(cluster)
     storage = str(home / ".elasticluster/storage")
-    assert run("-s", storage, "ssh-config", "slurm").stderr.endswith(
-        f"Bring it up with: elasticluster -s {storage} resume slurm\n"
+    assert run("-s", storage, "ssh-config", "slurm").stderr == snapshot(
+        f"elasticluster -s {storage} resume slurm"
     )
 
 
 @pytest.mark.parametrize("args", [(), ("--all", "slurm")])
-def test_it_has_to_be_clear_which_clusters_are_meant(run, args):
+def test_it_has_to_be_clear_which_clusters_are_meant(run, args, snapshot: Snapshot):
     result = run("ssh-config", *args)
     assert result.returncode == 2
-    assert result.stderr.endswith("Error: `ssh-config` needs the name of a cluster, or `--all`.\n")
+    assert result.stderr == snapshot("ssh-config", "--all")
 
 
-def test_unknown_cluster_and_missing_key_are_errors(run, cluster):
+def test_unknown_cluster_and_missing_key_are_errors(run, cluster, snapshot: Snapshot):
     assert run("ssh-config", "x").returncode == os.EX_NOINPUT
     stored = cluster()
     for node in stored.get_all_nodes():
@@ -146,16 +141,16 @@ def test_unknown_cluster_and_missing_key_are_errors(run, cluster):
     os.unlink(stored.key_pair().private_path)  # noqa: PTH108 - it is a text
     result = run("ssh-config", "slurm")
     assert result.returncode == os.EX_UNAVAILABLE
-    assert "The private key of cluster `slurm` is gone" in result.stderr
+    assert result.stderr == snapshot("slurm")
 
 
-def test_file_that_cannot_be_written_is_named(run, cluster, home):
+def test_file_that_cannot_be_written_is_named(run, cluster, home, snapshot: Snapshot):
     cluster()
     (home / "file").write_text("")
     result = run("ssh-config", "slurm", "-o", str(home / "file" / "x"))
     assert result.returncode == os.EX_DATAERR
-    assert f"Error: Cannot write {home}/file/x: " in result.stderr
-    assert result.stderr.endswith("Name another file with `--output`.\n")
+    assert result.stderr == snapshot(f"{home}/file/x")
+    assert result.stderr == snapshot("--output")
 
 
 def test_known_hosts_that_are_gone_are_written_anew(run, cluster):
@@ -169,25 +164,22 @@ def test_known_hosts_that_are_gone_are_written_anew(run, cluster):
     assert stat.S_IMODE(written.stat().st_mode) == 0o600
 
 
-def test_path_in_which_openssh_would_put_a_variable_is_refused(run, cluster, home):
+def test_path_in_which_openssh_would_put_a_variable_is_refused(run, cluster, home, snapshot: Snapshot):
     cluster()
     storage = home / "at ${HOME}"
     (home / ".elasticluster/storage").rename(storage)
     result = run("-s", str(storage), "ssh-config", "slurm")
     assert result.returncode == 2
-    assert f"Error: OpenSSH cannot use the file {storage}/slurm.known_hosts: " in result.stderr
+    assert result.stderr == snapshot("OpenSSH", f"{storage}/slurm.known_hosts")
 
 
-def test_file_of_somebody_else_is_replaced_only_if_told_to(run, cluster, home):
+def test_file_of_somebody_else_is_replaced_only_if_told_to(run, cluster, home, snapshot: Snapshot):
     cluster()
     path = home / "config"
     path.write_text("Host precious\n")
     result = run("ssh-config", "slurm", "-o", str(path))
     assert result.returncode == 2
-    assert result.stderr.endswith(
-        f"Error: {path} exists, and was not written by `ssh-config`.\n"
-        "Name another file with `--output`, or replace this one with `--overwrite`.\n"
-    )
+    assert result.stderr == snapshot(path, "ssh-config", "--output", "--overwrite")
     assert path.read_text() == "Host precious\n"
     assert run("ssh-config", "slurm", "-o", str(path), "--overwrite").returncode == 0
     first = path.read_text()

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.archives import Imported, export_cluster, import_cluster, without_secrets
 from elasticluster.conf import Creator, make_creator
@@ -147,12 +148,12 @@ def test_export_goes_into_the_present_folder_by_default(
     assert export_cluster(here.creator, "slurm")[0] == tmp_path / "slurm.zip"
 
 
-def test_export_replaces_a_file_only_if_told_to(here: Place) -> None:
+def test_export_replaces_a_file_only_if_told_to(here: Place, snapshot: Snapshot) -> None:
     file = here.path / "out.zip"
     file.write_text("precious")
     with pytest.raises(UsageError) as caught:
         export_cluster(here.creator, "slurm", str(file))
-    assert str(caught.value) == f"{file} exists already.\n`--overwrite` replaces a file."
+    assert str(caught.value) == snapshot(file, "--overwrite")
     assert file.read_text() == "precious"
     export_cluster(here.creator, "slurm", str(file), overwrite=True)
     assert read(file).cluster.name == "slurm"
@@ -160,11 +161,13 @@ def test_export_replaces_a_file_only_if_told_to(here: Place) -> None:
 
 @pytest.mark.parametrize(
     ("path", "problem"),
-    [("none/out", "out.zip cannot be written: there is no folder"), ("folder", "folder.zip exists already.")],
+    [("none/out", ["out.zip"]), ("folder", ["folder.zip"])],
 )
-def test_export_to_a_place_that_takes_no_file_is_refused(here: Place, path: str, problem: str) -> None:
+def test_export_to_a_place_that_takes_no_file_is_refused(
+    here: Place, path: str, problem: list[str], snapshot: Snapshot
+) -> None:
     (here.path / "folder.zip").mkdir()
-    with pytest.raises(UsageError, match=problem):
+    with snapshot.raises(UsageError, *problem):
         export_cluster(here.creator, "slurm", str(here.path / path), overwrite=True)
 
 
@@ -261,10 +264,10 @@ def test_list_with_a_secret_in_it_is_left_out() -> None:
     assert shown.extra == shown.setup.args["environment_vars"]["compute"] == {"names": ["a", "b"]}
 
 
-def test_file_that_is_no_key_is_not_exported_as_one(here: Place) -> None:
+def test_file_that_is_no_key_is_not_exported_as_one(here: Place, snapshot: Snapshot) -> None:
     key = with_named_key(here)
     key.write_text("root:x:0:0")
-    with pytest.raises(KeypairError, match=f"{key} is not a private key"):
+    with snapshot.raises(KeypairError, key):
         export_cluster(here.creator, "slurm", str(here.path / "out"), keys=True)
     assert not (here.path / "out.zip").exists()
 
@@ -317,11 +320,11 @@ def test_given_key_is_used_where_it_is(here: Place, there: Place) -> None:
     assert there.files() == ["slurm.json", "slurm.known_hosts"]
 
 
-def test_another_key_than_the_clusters_is_refused(here: Place, there: Place) -> None:
+def test_another_key_than_the_clusters_is_refused(here: Place, there: Place, snapshot: Snapshot) -> None:
     key = there.write_key("mine")
     with pytest.raises(KeypairError) as caught:
         hand_over(here, there, key=str(key))
-    assert str(caught.value) == f"The nodes of cluster `slurm` accept another key than {key}."
+    assert str(caught.value) == snapshot("slurm", key)
     assert there.files() == []
 
 
@@ -357,32 +360,28 @@ def test_imported_cluster_can_be_renamed(here: Place, there: Place) -> None:
     assert there.store.load("other") == replace(CLUSTER, name="other")
 
 
-def test_import_refuses_a_name_that_exists(here: Place, there: Place) -> None:
+def test_import_refuses_a_name_that_exists(here: Place, there: Place, snapshot: Snapshot) -> None:
     there.store.save(replace(CLUSTER, uuid="99999999-2222-4333-8444-555555555555"))
     with pytest.raises(ClusterConflict) as caught:
         hand_over(here, there)
-    assert str(caught.value) == (
-        "There is a cluster `slurm` here already.\nGive it another name with `--rename`."
-    )
+    assert str(caught.value) == snapshot("slurm", "--rename")
 
 
-def test_import_refuses_a_cluster_that_is_here_under_another_name(here: Place) -> None:
-    with pytest.raises(
-        ClusterConflict, match="Cluster `slurm` is the same cluster: it has the same machines"
-    ):
+def test_import_refuses_a_cluster_that_is_here_under_another_name(here: Place, snapshot: Snapshot) -> None:
+    with snapshot.raises(ClusterConflict, "slurm"):
         hand_over(here, here, name="twin")
 
 
-def test_import_refuses_an_impossible_name(here: Place, there: Place) -> None:
-    with pytest.raises(ConfigurationError, match=r"'\.\./x' cannot be the name of a cluster"):
+def test_import_refuses_an_impossible_name(here: Place, there: Place, snapshot: Snapshot) -> None:
+    with snapshot.raises(ConfigurationError, "../x"):
         hand_over(here, there, name="../x")
     assert there.files() == []
 
 
-def test_import_leaves_the_key_of_a_lost_cluster_alone(here: Place, there: Place) -> None:
+def test_import_leaves_the_key_of_a_lost_cluster_alone(here: Place, there: Place, snapshot: Snapshot) -> None:
     there.store.key_pair(replace(CLUSTER, nodes=()))
     before = (there.storage / "slurm.key").read_bytes()
-    with pytest.raises(ClusterConflict, match="There is a key of a cluster `slurm` whose record is lost"):
+    with snapshot.raises(ClusterConflict, "slurm"):
         hand_over(here, there, keys=True)
     assert (there.storage / "slurm.key").read_bytes() == before
 
@@ -570,16 +569,16 @@ def test_archive_of_the_original_is_imported_with_its_keys(there: Place) -> None
     assert (imported.left_out, imported.cluster.record.cloud.type) == ((), "")
 
 
-def test_refused_archive_leaves_nothing(there: Place) -> None:
+def test_refused_archive_leaves_nothing(there: Place, snapshot: Snapshot) -> None:
     file = there.path / "bad.zip"
     file.write_bytes(b"PK")
-    with pytest.raises(StateError, match=r"bad\.zip cannot be imported"):
+    with snapshot.raises(StateError, "bad.zip"):
         import_cluster(there.creator, str(file))
     assert there.files() == []
 
 
-def test_cluster_that_cannot_be_stored_leaves_nothing(here: Place, there: Place) -> None:
+def test_cluster_that_cannot_be_stored_leaves_nothing(here: Place, there: Place, snapshot: Snapshot) -> None:
     (there.storage / ".slurm.json.new").mkdir(parents=True)
-    with pytest.raises(StateError, match=r"Cannot write .*slurm\.json"):
+    with snapshot.raises(StateError, "slurm.json"):
         hand_over(here, there, keys=True)
     assert there.files() == [".slurm.json.new"]

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 import elasticluster
 from elasticluster import exceptions
@@ -267,14 +268,16 @@ def test_root_has_the_documented_name(name: str) -> None:
 @pytest.mark.parametrize(
     ("module", "message"),
     [
-        ("providers.azure_provider", "has no AzureCloudProvider yet, the provider for Microsoft Azure"),
-        ("providers.libcloud_provider", "has no LibCloudProvider yet, the provider for the clouds of Apache"),
-        ("providers.opennebula", "has no OpenNebulaCloudProvider yet, the provider for OpenNebula"),
-        ("utils", "has no module `elasticluster.utils`: it was never documented"),
+        ("providers.azure_provider", ["AzureCloudProvider"]),
+        ("providers.libcloud_provider", ["LibCloudProvider"]),
+        ("providers.opennebula", ["OpenNebulaCloudProvider", "OpenNebula"]),
+        ("utils", ["elasticluster.utils"]),
     ],
 )
-def test_module_that_cannot_work_any_more_says_so(module: str, message: str) -> None:
-    with pytest.raises(ImportError, match=message):
+def test_module_that_cannot_work_any_more_says_so(
+    module: str, message: list[str], snapshot: Snapshot
+) -> None:
+    with snapshot.raises(ImportError, *message):
         import_module(f"elasticluster.{module}")
 
 

@@ -1,6 +1,6 @@
 """The helpers that programs import."""
 
-import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.helpers import Singleton
 
@@ -16,6 +16,6 @@ def test_singleton_has_one_object_which_is_of_its_class():
     assert not isinstance(object(), only)
 
 
-def test_singleton_cannot_be_called():
-    with pytest.raises(TypeError, match=r"^Singletons must be accessed through `Instance\(\)`\.$"):
+def test_singleton_cannot_be_called(snapshot: Snapshot):
+    with snapshot.raises(TypeError, "Instance()"):
         Singleton(Registry)()

@@ -5,6 +5,7 @@ import re
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.naming import (
@@ -26,8 +27,8 @@ def test_cluster_names_in_use_are_legal(name):
 
 
 @pytest.mark.parametrize("name", ["", ".", "..", "../x", "a/b", "a b", "-a", "ä", "a\n", "x" * 101])
-def test_cluster_names_that_no_file_takes_are_refused(name):
-    with pytest.raises(ConfigurationError, match="cannot be the name of a cluster"):
+def test_cluster_names_that_no_file_takes_are_refused(name, snapshot: Snapshot):
+    with snapshot.raises(ConfigurationError):
         check_cluster_name(name)
 
 
@@ -37,8 +38,8 @@ def test_kinds_in_use_are_legal(kind):
 
 
 @pytest.mark.parametrize("kind", ["", "pvfs2", "-a", "a_b", "a.b", "a b", "7"])
-def test_kinds_that_no_host_name_takes_are_refused(kind):
-    with pytest.raises(ValueError, match="cannot be a kind of node"):
+def test_kinds_that_no_host_name_takes_are_refused(kind, snapshot: Snapshot):
+    with snapshot.raises(ValueError):
         check_kind(kind)
 
 
@@ -73,9 +74,9 @@ def test_object_name_stays_the_same_and_only_what_would_be_lost_becomes_a_digest
     assert object_name(cluster, UUID, suffix) == made
 
 
-def test_kind_that_leaves_no_room_for_a_number_is_refused():
+def test_kind_that_leaves_no_room_for_a_number_is_refused(snapshot: Snapshot):
     assert check_kind("k" * 57)
-    with pytest.raises(ValueError, match=r"^'k{57}…' cannot be a kind of node: use 57 characters at most, "):
+    with snapshot.raises(ValueError, "k" * 57, 57):
         check_kind("k" * 58)
 
 
@@ -102,6 +103,6 @@ def test_naming_policy_does_not_repeat_after_the_highest_was_freed():
     assert [policy.new("c"), policy.new("c")] == ["c001", "c002"]
 
 
-def test_naming_policy_names_what_it_cannot_parse():
-    with pytest.raises(ValueError, match="cannot find the number in node name 'frontend'"):
+def test_naming_policy_names_what_it_cannot_parse(snapshot: Snapshot):
+    with snapshot.raises(ValueError, "frontend"):
         NodeNamingPolicy().use("frontend", "frontend")

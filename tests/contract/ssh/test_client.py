@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec, NodeState
@@ -154,21 +155,16 @@ def test_output_of_a_command_is_what_it_prints_and_nothing_is_read(server: Any) 
 @pytest.mark.parametrize(
     ("command", "seconds", "changes", "said"),
     [
-        ("echo first >&2; echo last words >&2; exit 3", 30, {}, "node compute001: last words"),
-        ("exit 3", 30, {}, "node compute001: exit status 3"),
-        ("exec sleep 600", 0.5, {}, "node compute001 gave no answer within 0.5 s"),
-        (
-            "true",
-            30,
-            {"key_path": "/nowhere"},
-            "node compute001: the private key /nowhere cannot be used: No such file or directory",
-        ),
+        ("echo first >&2; echo last words >&2; exit 3", 30, {}, ["compute001", "words"]),
+        ("exit 3", 30, {}, ["compute001", "3"]),
+        ("exec sleep 600", 0.5, {}, ["compute001", "0.5"]),
+        ("true", 30, {"key_path": "/nowhere"}, ["No such file or directory", "compute001", "/nowhere"]),
     ],
     ids=["words", "status", "time", "login"],
 )
 def test_command_without_output_says_why(
-    server: Any, command: str, seconds: float, changes: dict[str, str], said: str
+    server: Any, command: str, seconds: float, changes: dict[str, str], said: list[str], snapshot: Snapshot
 ) -> None:
     with pytest.raises(ReadinessError) as caught:
         ParamikoProber().output(server.target(host_keys=(server.host_key,), **changes), command, seconds)
-    assert caught.value.message == said
+    assert caught.value.message == snapshot(*said)

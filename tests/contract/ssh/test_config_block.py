@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
@@ -128,10 +129,8 @@ def test_another_host_key_is_refused(config: Path) -> None:
     assert "HOST IDENTIFICATION HAS CHANGED" in done.stderr
 
 
-def test_value_of_several_lines_is_refused() -> None:
+def test_value_of_several_lines_is_refused(snapshot: Snapshot) -> None:
     target = SshTarget(name="a", host="h", port=22, user="me", key_path="", proxy_command="x\nHost *")
     with pytest.raises(UsageError) as caught:
         config_block(target, "/h", ["a"])
-    assert caught.value.message == (
-        "The ProxyCommand of node a has several lines, which a configuration file of OpenSSH cannot hold."
-    )
+    assert caught.value.message == snapshot("ProxyCommand", "OpenSSH")

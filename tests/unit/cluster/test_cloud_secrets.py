@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.archives import export_cluster, import_cluster
 from elasticluster.cluster import Cluster
@@ -129,14 +130,16 @@ def test_secret_of_the_environment_is_in_no_file_and_is_had_again(
     assert password(creator_of(config).load_cluster("slurm")) == "a newer one"
 
 
-def test_place_of_the_environment_is_stored(config: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_place_of_the_environment_is_stored(
+    config: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
+) -> None:
     config.write_text(SECTION.replace(f"url={URL}\n", "") + REST)
     monkeypatch.setenv("SECRETIVE_URL", URL)
     saved(config)
     monkeypatch.setenv("SECRETIVE_URL", "https://elsewhere.example")
     loaded = creator_of(config).load_cluster("slurm")
     assert loaded.record.cloud.args["url"] == URL
-    assert "password is not stored with clusters" in reason(loaded)
+    assert reason(loaded) == snapshot("password")
 
 
 def test_new_password_comes_with_its_account(config: Path) -> None:
@@ -148,37 +151,34 @@ def test_new_password_comes_with_its_account(config: Path) -> None:
 @pytest.mark.parametrize(
     "section", ["", SECTION.replace("honest", "another"), "[cloud/mine]\nprovider=docker\n"]
 )
-def test_secret_that_is_nowhere_is_named_with_its_section_and_variables(config: Path, section: str) -> None:
+def test_secret_that_is_nowhere_is_named_with_its_section_and_variables(
+    config: Path, section: str, snapshot: Snapshot
+) -> None:
     saved(config)
     config.write_text(section)
     cluster = creator_of(config).load_cluster("slurm")
     assert cluster.get_all_nodes()
-    assert reason(cluster) == (
-        "[cloud/mine] cannot be used: password is not stored with clusters, and neither the section nor "
-        "$SECRETIVE_PASSWORD says it.\n"
-        f"Write it into [cloud/mine] of the configuration, which has to be for the same place (url={URL}), "
-        "or set SECRETIVE_PASSWORD with SECRETIVE_URL of that place."
+    assert reason(cluster) == snapshot(
+        "[cloud/mine]", "password", "$SECRETIVE_PASSWORD", f"url={URL}", "SECRETIVE_PASSWORD", "SECRETIVE_URL"
     )
 
 
-def test_secret_that_the_section_has_no_more_is_missing(config: Path) -> None:
+def test_secret_that_the_section_has_no_more_is_missing(config: Path, snapshot: Snapshot) -> None:
     saved(config)
     config.write_text(SECTION.replace("password=hunter22\n", "") + REST)
-    assert "neither the section nor $SECRETIVE_PASSWORD says it" in reason(
-        creator_of(config).load_cluster("slurm")
-    )
+    assert reason(creator_of(config).load_cluster("slurm")) == snapshot("$SECRETIVE_PASSWORD")
 
 
 def test_environment_supplies_a_secret_without_configuration_for_the_very_same_place_only(
-    config: Path, monkeypatch: pytest.MonkeyPatch
+    config: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     saved(config)
     folder = str(config.with_name("storage"))
     monkeypatch.setenv("SECRETIVE_PASSWORD", "hunter22")
     monkeypatch.setenv("SECRETIVE_URL", "https://elsewhere.example")
-    assert "password is not stored" in reason(JsonRepository(folder).get("slurm"))
+    assert reason(JsonRepository(folder).get("slurm")) == snapshot("password")
     monkeypatch.delenv("SECRETIVE_URL")
-    assert "password is not stored" in reason(JsonRepository(folder).get("slurm"))
+    assert reason(JsonRepository(folder).get("slurm")) == snapshot("password")
     monkeypatch.setenv("SECRETIVE_URL", URL)
     assert login(JsonRepository(folder).get("slurm")) == {"account": None, "password": "hunter22"}
 
@@ -211,7 +211,7 @@ def test_secret_given_in_python_is_stored(tmp_path: Path) -> None:
 
 
 def test_secret_that_python_had_from_the_environment_is_had_from_there_again(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.setenv("SECRETIVE_PASSWORD", "hunter22")
     folder = str(tmp_path / "storage")
@@ -221,10 +221,8 @@ def test_secret_that_python_had_from_the_environment_is_had_from_there_again(
     assert "hunter22" not in (tmp_path / "storage" / "own.json").read_text()
     assert password(JsonRepository(folder).get("own")) == "hunter22"
     monkeypatch.delenv("SECRETIVE_PASSWORD")
-    assert reason(JsonRepository(folder).get("own")) == (
-        "The cloud provider 'secretive:Cloud' cannot be made: password came from the environment, and "
-        "$SECRETIVE_PASSWORD does not say it any more.\n"
-        "Set SECRETIVE_PASSWORD as it was when the cluster was made."
+    assert reason(JsonRepository(folder).get("own")) == snapshot(
+        "secretive:Cloud", "password", "$SECRETIVE_PASSWORD", "SECRETIVE_PASSWORD"
     )
 
 
@@ -277,14 +275,16 @@ def test_archive_holds_secrets_of_the_section_only_if_they_are_asked_for(
     assert login(import_cluster(there, str(file)).cluster) == {"account": "me", "password": "hunter22"}
 
 
-def test_archive_without_secrets_says_what_is_missing_when_it_is_needed(config: Path, tmp_path: Path) -> None:
+def test_archive_without_secrets_says_what_is_missing_when_it_is_needed(
+    config: Path, tmp_path: Path, snapshot: Snapshot
+) -> None:
     saved(config)
     file, _ = export_cluster(creator_of(config), "slurm", str(tmp_path / "plain"))
     config.write_text("")
     there = creator_of(config, "elsewhere")
     imported = import_cluster(there, str(file))
     assert "cloud.password" in imported.left_out
-    assert "password is not stored with clusters" in reason(imported.cluster)
+    assert reason(imported.cluster) == snapshot("password")
     config.write_text(SECTION)
     assert password(creator_of(config, "elsewhere").load_cluster("slurm")) == "hunter22"
 

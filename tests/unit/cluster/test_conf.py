@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.conf import Creator, make_creator
 from elasticluster.config.default import deploy_default
@@ -42,22 +43,22 @@ def test_cluster_may_have_another_name_and_other_numbers_of_nodes(creator):
     assert len(cluster.get_all_nodes()) == 1
 
 
-def test_unknown_kind_is_refused(creator):
-    with pytest.raises(UsageError, match="has no nodes of kind 'cmopute'"):
+def test_unknown_kind_is_refused(creator, snapshot: Snapshot):
+    with snapshot.raises(UsageError, "cmopute"):
         creator.create_cluster("slurm", counts={"cmopute": 1})
 
 
-def test_unknown_template_is_refused(creator):
-    with pytest.raises(TemplateNotFound, match="There is no template 'slurn'"):
+def test_unknown_template_is_refused(creator, snapshot: Snapshot):
+    with snapshot.raises(TemplateNotFound, "slurn"):
         creator.create_cluster("slurn")
 
 
-def test_provider_that_is_not_there_yet_is_refused(creator, config):
+def test_provider_that_is_not_there_yet_is_refused(creator, config, snapshot: Snapshot):
     config.write_text(
         config.read_text() + "\n[cloud/aws]\nprovider=azure\n[cluster/aws]\ncloud=aws\nlogin=local\n"
         "setup=slurm\nimage_id=ami-1\nflavor=t3.small\nfrontend_nodes=1\n"
     )
-    with pytest.raises(ConfigurationError, match="'azure', which this version does not have yet"):
+    with snapshot.raises(ConfigurationError, "azure"):
         creator.create_cluster("aws")
 
 
@@ -66,8 +67,8 @@ def test_providers_are_made_of_templates(creator):
     assert list(creator.create_setup_provider("slurm").groups["compute"]) == ["slurm_worker"]
 
 
-def test_unknown_cluster_is_an_error_that_lists_the_others(creator):
-    with pytest.raises(ClusterNotFound, match="No clusters were started yet"):
+def test_unknown_cluster_is_an_error_that_lists_the_others(creator, snapshot: Snapshot):
+    with snapshot.raises(ClusterNotFound, "slurm"):
         creator.load_cluster("slurm")
     cluster = creator.create_cluster("slurm")
     cluster.repository.save_or_update(cluster)
@@ -143,36 +144,32 @@ def test_new_nodes_of_an_empty_kind_are_as_the_template_says(growing):
     assert creator.specs_to_grow(cluster, ["compute"]) == {"compute": template["compute"]}
 
 
-def test_new_nodes_are_as_another_template_says_if_that_is_named(growing):
+def test_new_nodes_are_as_another_template_says_if_that_is_named(growing, snapshot: Snapshot):
     creator, cluster = growing
     assert creator.specs_to_grow(cluster, ["gpu"], "gpu")["gpu"].flavor == "8cpu-8ram"
-    with pytest.raises(UsageError, match="Template 'gpu' has no nodes of kind 'compute'"):
+    with snapshot.raises(UsageError, "gpu", "compute"):
         creator.specs_to_grow(cluster, ["compute"], "gpu")
     with pytest.raises(TemplateNotFound):
         creator.specs_to_grow(cluster, ["gpu"], "gup")
 
 
-def test_new_nodes_of_which_nothing_is_known_are_refused(growing):
+def test_new_nodes_of_which_nothing_is_known_are_refused(growing, snapshot: Snapshot):
     creator, cluster = growing
-    message = (
-        "Cluster 'slurm' has no node of kind 'gpu' to make others like, and its template 'slurm' says "
-        "nothing of such nodes."
-    )
     with pytest.raises(UsageError) as caught:
         creator.specs_to_grow(cluster, ["gpu"])
-    assert caught.value.message == message
+    assert caught.value.message == snapshot("slurm", "gpu")
     cluster._base = replace(cluster.record, template="lost")
-    with pytest.raises(UsageError, match="its template 'lost' is not in the configuration"):
+    with snapshot.raises(UsageError, "lost"):
         creator.specs_to_grow(cluster, ["gpu"])
 
 
-def test_new_nodes_of_another_cloud_are_refused(growing):
+def test_new_nodes_of_another_cloud_are_refused(growing, snapshot: Snapshot):
     creator, cluster = growing
-    with pytest.raises(ClusterConflict, match="is on cloud 'local', but template 'far' is for another one"):
+    with snapshot.raises(ClusterConflict, "local", "far"):
         creator.specs_to_grow(cluster, ["gpu"], "far")
 
 
-def test_template_may_not_move_a_running_cluster_to_another_cloud(creator, config):
+def test_template_may_not_move_a_running_cluster_to_another_cloud(creator, config, snapshot: Snapshot):
     cluster = creator.create_cluster("slurm")
     cluster.nodes["frontend"][0].record = replace(cluster.nodes["frontend"][0].record, instance_id="c-1")
     cluster.repository.save_or_update(cluster)
@@ -182,10 +179,7 @@ def test_template_may_not_move_a_running_cluster_to_another_cloud(creator, confi
     again = make_creator(str(config), creator.storage_path)
     with pytest.raises(ClusterConflict) as caught:
         again.update(again.load_cluster("slurm"))
-    assert caught.value.message == (
-        "Cluster 'slurm' has machines on cloud 'local' (docker_host=), but its template 'slurm' is for "
-        "another one now: 'local' (docker_host=tcp://127.0.0.1:1)."
-    )
+    assert caught.value.message == snapshot("slurm", "local", "docker_host=", "docker_host=tcp://127.0.0.1:1")
 
 
 def test_section_of_a_running_clusters_cloud_may_get_another_name(creator, config):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cli.gc3pie import untold
 from elasticluster.cluster import Cluster
@@ -33,18 +34,16 @@ def test_timeout_holds_for_the_gateway_too(cluster: Cluster) -> None:
     assert (target.timeout, target.via.timeout) == (2.5, 2.5)
 
 
-def test_gc3pie_is_not_told_of_a_gateway_and_users_are(cluster: Cluster) -> None:
+def test_gc3pie_is_not_told_of_a_gateway_and_users_are(cluster: Cluster, snapshot: Snapshot) -> None:
     assert untold(cluster, "elasticluster ssh-config slurm") == ""
     cluster.ssh_to = "compute001"
-    assert untold(cluster, "elasticluster ssh-config slurm") == (
-        "GC3Pie is not told that compute001 is reached through frontend001. Let `ssh_config` in the section "
-        "[auth/…] name a file that holds what `elasticluster ssh-config slurm` prints."
+    assert untold(cluster, "elasticluster ssh-config slurm") == snapshot(
+        "GC3Pie", "compute001", "frontend001", "ssh_config", "[auth/", "elasticluster ssh-config slurm"
     )
 
 
-def test_gc3pie_is_not_told_of_a_proxy_command_and_users_are(cluster: Cluster) -> None:
+def test_gc3pie_is_not_told_of_a_proxy_command_and_users_are(cluster: Cluster, snapshot: Snapshot) -> None:
     cluster.ssh_proxy_command = "gate %h"
-    assert untold(cluster, "elasticluster ssh-config slurm") == (
-        "GC3Pie is not told the cluster's proxy command. If the frontend is reached only by that, let "
-        "`ssh_config` in the section [auth/…] name a file with that ProxyCommand."
+    assert untold(cluster, "elasticluster ssh-config slurm") == snapshot(
+        "GC3Pie", "frontend", "ssh_config", "[auth/", "ProxyCommand"
     )

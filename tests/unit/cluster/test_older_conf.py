@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 import voluptuous
+from tests.snapshots import Snapshot
 
 import elasticluster
 from elasticluster.conf import (
@@ -163,24 +164,27 @@ def test_user_of_one_kind_of_nodes_is_among_its_values(tmp_path):
     assert ("image_user" in nodes["frontend"], nodes["compute"]["image_user"]) == (False, "eve")
 
 
-def test_reader_names_everything_that_is_wrong_with_file_and_line(config, tmp_path):
+def test_reader_names_everything_that_is_wrong_with_file_and_line(config, tmp_path, snapshot: Snapshot):
     path = tmp_path / "config"
     path.write_text(FILE.replace("login=debian\nsetup", "login=deban\nsetup").replace("=yes", "=maybe"))
     with pytest.raises(voluptuous.MultipleInvalid) as caught:
         ConfigReader(config).read_config()
     assert isinstance(caught.value, ConfigurationError)
-    assert str(caught.value) == (
-        f"{path}:8: [login/debian] image_sudo: expected yes or no, not 'maybe'\n"
-        f"{path}:18: [cluster/slurm] login: there is no section [login/deban]; did you mean 'debian'?"
+    assert str(caught.value) == snapshot(
+        f"{path}:8: [login/debian] image_sudo",
+        "maybe",
+        f"{path}:18: [cluster/slurm] login",
+        "[login/deban]",
+        "debian",
     )
 
 
-def test_reader_refuses_a_file_without_templates(tmp_path):
+def test_reader_refuses_a_file_without_templates(tmp_path, snapshot: Snapshot):
     path = tmp_path / "empty"
     path.write_text("[cloud/here]\nprovider=docker\n")
     with pytest.raises(voluptuous.Invalid) as caught:
         ConfigReader(str(path)).read_config()
-    assert str(caught.value) == f"{path}: there is no section [cluster/NAME], so there is nothing to start"
+    assert str(caught.value) == snapshot(path, "[cluster/NAME]")
 
 
 def test_validator_turns_texts_into_values_and_may_be_called_again(by_hand):
@@ -202,33 +206,27 @@ def test_values_of_a_dictionary_stand_for_nothing_else(by_hand):
 @pytest.mark.parametrize(
     ("config", "message"),
     [
-        ({}, "cluster_conf: there is no section [cluster/NAME], so there is nothing to start"),
-        ([], "cluster_conf: expected a dictionary, not list"),
-        (
-            {"mini": {**BY_HAND["mini"], "login": 3}},
-            (
-                "cluster_conf: [login/mini] expected a dictionary, not int\n"
-                "cluster_conf: [login/mini] image_user: is missing: user to log in as"
-            ),
-        ),
+        ({}, ["[cluster/NAME]"]),
+        ([], ["list"]),
+        ({"mini": {**BY_HAND["mini"], "login": 3}}, ["int", "[login/mini] image_user"]),
         (
             {"mini": {**BY_HAND["mini"], "nodes": {"node": {"image_id": "debian-12", "flavor": {}}}}},
-            "cluster_conf: [cluster/mini/node] flavor: expected a text, a number or a list",
+            ["[cluster/mini/node] flavor"],
         ),
         (
             {"mini": {**BY_HAND["mini"], "cluster": {"node_nodes": "two"}}},
-            "cluster_conf: [cluster/mini] node_nodes: expected a whole number, not 'two'",
+            ["[cluster/mini] node_nodes", "two"],
         ),
         (
             {"mini": {key: part for key, part in BY_HAND["mini"].items() if key != "cloud"}},
-            "cluster_conf: [cluster/mini] cloud: is missing: name of a [cloud/…] section",
+            ["[cluster/mini] cloud"],
         ),
     ],
 )
-def test_validator_names_what_is_wrong(config, message):
+def test_validator_names_what_is_wrong(config, message, snapshot: Snapshot):
     with pytest.raises(voluptuous.MultipleInvalid) as caught:
         ConfigValidator(copy.deepcopy(config)).validate()
-    assert str(caught.value).splitlines()[: message.count("\n") + 1] == message.splitlines()
+    assert str(caught.value) == snapshot("cluster_conf", *message)
 
 
 def test_configurator_makes_clusters_and_providers_of_a_dictionary(by_hand, tmp_path):
@@ -252,8 +250,10 @@ def test_configurator_loads_what_it_has_stored(by_hand, tmp_path):
         configurator.load_cluster("other")
 
 
-def test_configurator_refuses_unknown_templates_and_what_is_wrong(by_hand, config, tmp_path):
-    with pytest.raises(ConfigurationError, match=r"^There is no template 'mni' in cluster_conf") as caught:
+def test_configurator_refuses_unknown_templates_and_what_is_wrong(
+    by_hand, config, tmp_path, snapshot: Snapshot
+):
+    with snapshot.raises(ConfigurationError, "mni", "cluster_conf") as caught:
         Configurator(by_hand).create_cluster("mni")
     assert isinstance(caught.value, TemplateNotFound)
     by_hand["mini"]["cluster"]["node_nodes"] = -1
@@ -270,19 +270,16 @@ def test_configurator_refuses_unknown_templates_and_what_is_wrong(by_hand, confi
         load_config_files,
     ],
 )
-def test_wrong_template_is_left_out_with_a_warning(config, caplog, read):
+def test_wrong_template_is_left_out_with_a_warning(config, caplog, read, snapshot: Snapshot):
     good = Path(config).read_text()
     Path(config).write_text(f"{good}[cluster/half]\ncloud=here\n[clutser/x]\n")
     line = len(good.splitlines()) + 1
     assert read(config) == READ
     told = [record.getMessage() for record in caplog.records if record.module == "_creator"]
     assert [text.splitlines()[:2] for text in told] == [
+        [snapshot("half"), snapshot(f"{config}:{line}", "[cluster/half]", "[login/")],
         [
-            "Template 'half' is left out:",
-            f"{config}:{line}: [cluster/half] login: is missing: name of a [login/…] section",
-        ],
-        [
-            f"{config}:{line + 2}: [clutser/x] no such section; expected {SECTIONS}; did you mean 'cluster'?",
+            snapshot(f"{config}:{line + 2}", "[clutser/x]", SECTIONS, "cluster"),
         ],
     ]
     Path(config).write_text("[cluster/half]\ncloud=here\n")
@@ -301,14 +298,14 @@ def test_templates_of_a_dictionary_may_share_a_cloud_or_have_another_of_that_nam
     assert configurator.create_cluster("other").record.cloud.args["docker_host"] == "unix:///far"
 
 
-def test_configurator_of_the_root_reads_file_and_storage(config, tmp_path, monkeypatch):
+def test_configurator_of_the_root_reads_file_and_storage(config, tmp_path, monkeypatch, snapshot: Snapshot):
     configurator = elasticluster.get_configurator(config, storage=str(tmp_path / "storage"))
     cluster = configurator.create_cluster("slurm")
     assert len(cluster.get_all_nodes()) == 4
     assert cluster.repository.storage_path == str(tmp_path / "storage")
     assert configurator.cluster_conf == READ
     monkeypatch.setenv("HOME", str(tmp_path))
-    with pytest.raises(ConfigurationError, match=r"/\.elasticluster/config: there is no such file"):
+    with snapshot.raises(ConfigurationError, "/.elasticluster/config"):
         elasticluster.get_configurator()
 
 

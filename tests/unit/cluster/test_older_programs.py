@@ -7,6 +7,7 @@ import threading
 from dataclasses import replace
 
 import pytest
+from tests.snapshots import Snapshot
 
 import elasticluster
 from elasticluster.cluster import Cluster, Node
@@ -98,10 +99,10 @@ def test_older_order_may_be_mixed_with_keywords(args, named):
         assert made.repository is parts["repository"]
 
 
-def test_older_order_refuses_an_argument_given_twice_or_too_many():
-    with pytest.raises(TypeError, match=r"Cluster\(\) got multiple values for argument 'setup_provider'"):
+def test_older_order_refuses_an_argument_given_twice_or_too_many(snapshot: Snapshot):
+    with snapshot.raises(TypeError, "setup_provider"):
         Cluster("c", Cloud(), Setup(), setup_provider=Setup())
-    with pytest.raises(TypeError, match=r"Cluster\(\) takes at most 7 arguments in the older order, not 8"):
+    with snapshot.raises(TypeError, "7", "8"):
         Cluster("c", Cloud(), Setup(), "key", "/k.pub", "/k", MemRepository(), 600)
 
 
@@ -245,7 +246,7 @@ def test_node_is_looked_at_again_after_it_was_stopped_or_the_interval_is_over():
     assert not second.is_alive()
 
 
-def test_machine_that_cannot_be_looked_at_is_named_in_the_log(caplog):
+def test_machine_that_cannot_be_looked_at_is_named_in_the_log(caplog, snapshot: Snapshot):
     class Ill(Cloud):
         def is_instance_running(self, instance_id):
             raise RuntimeError("no route")
@@ -253,9 +254,7 @@ def test_machine_that_cannot_be_looked_at_is_named_in_the_log(caplog):
     node = new_cluster(Ill(), count=1).get_all_nodes()[0]
     node.start()
     assert not node.is_alive()
-    assert (
-        "Instance m-0 cannot be looked at: is_instance_running failed: RuntimeError: no route" in caplog.text
-    )
+    assert caplog.text == snapshot("m-0", "is_instance_running", "RuntimeError", "route")
 
 
 def test_machine_without_tags_is_asked_for_by_its_id():
@@ -280,10 +279,10 @@ def test_machine_without_tags_is_asked_for_by_its_id():
 
 
 @pytest.mark.parametrize(("start_failure", "left"), [("keep", 2), ("stop", 0)])
-def test_start_that_fails_keeps_or_destroys_what_it_made(start_failure, left):
+def test_start_that_fails_keeps_or_destroys_what_it_made(start_failure, left, snapshot: Snapshot):
     cloud = Cloud(NOBODY)
     cluster = new_cluster(cloud, start_timeout=0.1, start_failure=start_failure)
-    with pytest.raises(ClusterSizeError, match="Cluster 'slurm' is not ready"):
+    with snapshot.raises(ClusterSizeError, "slurm"):
         cluster.start()
     assert len(cloud.list_instances()) == left
 

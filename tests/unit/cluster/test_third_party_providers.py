@@ -3,6 +3,7 @@
 import threading
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
 from elasticluster.cluster._setup import SetupPort
@@ -79,7 +80,7 @@ class Positional(Pair):
         super().__init__()
 
 
-def test_cluster_that_nobody_could_stop_is_not_started(tmp_path):
+def test_cluster_that_nobody_could_stop_is_not_started(tmp_path, snapshot: Snapshot):
     class Local(Pair):
         pass
 
@@ -92,14 +93,14 @@ def test_cluster_that_nobody_could_stop_is_not_started(tmp_path):
         for start in (cluster.start, node.start):
             with pytest.raises(ConfigurationError) as caught:
                 start()
-            assert caught.value.message.endswith(f"again, and so stop the cluster: {problem}.")
+            assert caught.value.message == snapshot(problem)
         assert cloud.machines == set()
 
 
-def test_provider_of_the_program_itself_is_warned_of(caplog, monkeypatch):
+def test_provider_of_the_program_itself_is_warned_of(caplog, monkeypatch, snapshot: Snapshot):
     monkeypatch.setattr(Pair, "__module__", "__main__")
     check_lasting(Pair())
-    assert "cannot import the provider __main__:Pair: put its class into a module." in caplog.text
+    assert caplog.text == snapshot("__main__:Pair")
 
 
 class Raising(Noting):
@@ -113,10 +114,10 @@ class Raising(Noting):
         raise RuntimeError(f"boom with {self.api_token}")
 
 
-def test_exception_of_a_setup_provider_is_the_reason_of_the_failure_without_secrets():
+def test_exception_of_a_setup_provider_is_the_reason_of_the_failure_without_secrets(snapshot: Snapshot):
     cluster = Cluster("c", cloud_provider=Pair(), setup_provider=Raising("T0KEN"))
     job = SetupJob(
         cluster=cluster.record, key=KeyPair(name="", public_path="", private_path=""), known_hosts_path=""
     )
     result = SetupPort(cluster).setup(job, ignore)
-    assert result == SetupResult(error="Raising has failed: RuntimeError: boom with ********")
+    assert result == SetupResult(error=snapshot("Raising", "RuntimeError: boom with ********"))

@@ -12,13 +12,16 @@ from types import SimpleNamespace
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
+from tests.snapshots import Snapshot, contains_value
 
 from elasticluster.conf._creator import schema
 from elasticluster.config.problems import Problem
 from elasticluster.config.templates import Configuration
 from elasticluster.exceptions import ConfigurationError
 
-any_folder = settings(deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+any_folder = settings(
+    deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow]
+)
 
 
 @pytest.fixture
@@ -143,14 +146,14 @@ def test_any_encoding_gives_templates_or_located_problems(
 
 @pytest.mark.parametrize("content", ["é".encode("latin-1"), b"\xff", b"a\x80"])
 def test_line_that_is_no_utf8_is_a_problem_of_its_section_alone(
-    files: SimpleNamespace, content: bytes
+    files: SimpleNamespace, content: bytes, snapshot: Snapshot
 ) -> None:
     text = files.good.encode() + b"[login/other]\nimage_user=" + content + b"\n"
     configuration = files.read(text)
     assert list(configuration.template("slurm").kinds) == ["frontend", "compute"]
     assert [str(p).replace(f"{files.folder}/", "") for p in configuration.problems()] == [
-        "config:17: [login/other] image_user: is missing: user to log in as",
-        "config:18: [login/other] is not UTF-8 text",
+        snapshot("config:17: [login/other] image_user"),
+        snapshot("config:18: [login/other]", "UTF-8"),
     ]
 
 
@@ -158,20 +161,22 @@ def test_comment_may_be_in_any_encoding(files: SimpleNamespace) -> None:
     assert files.read("# für Köln\n".encode("latin-1") + files.good.encode()).problems() == []
 
 
-def test_header_that_is_no_utf8_keeps_its_keys_from_the_section_before(files: SimpleNamespace) -> None:
+def test_header_that_is_no_utf8_keeps_its_keys_from_the_section_before(
+    files: SimpleNamespace, snapshot: Snapshot
+) -> None:
     text = files.good.encode() + b"[cluster/k\xf6ln]\nflavor=huge\n"
-    assert files.lines(lambda: files.read(text).template("slurm")) == ["config:17: is not UTF-8 text"]
+    assert files.lines(lambda: files.read(text).template("slurm")) == [snapshot("config:17", "UTF-8")]
 
 
-def test_nul_byte_is_a_problem_of_its_line(files: SimpleNamespace) -> None:
+def test_nul_byte_is_a_problem_of_its_line(files: SimpleNamespace, snapshot: Snapshot) -> None:
     assert files.problems(files.good.replace("flavor=small", "flavor=small\x00\nflavor=small")) == [
-        "config:14: [cluster/slurm] has a NUL byte: expected text"
+        snapshot("config:14: [cluster/slurm]", "NUL")
     ]
 
 
-def test_names_are_shown_without_what_confuses_a_terminal(files: SimpleNamespace) -> None:
+def test_names_are_shown_without_what_confuses_a_terminal(files: SimpleNamespace, snapshot: Snapshot) -> None:
     [warning] = files.read(files.good + "\x1b[31mred=1\n").warnings()
-    assert str(warning).endswith("config:17: [cluster/slurm] ?[31mred: has no effect: unknown key")
+    assert str(warning) == snapshot("config:17: [cluster/slurm]", "[31mred")
 
 
 def test_tabs_are_blanks(files: SimpleNamespace) -> None:
@@ -186,13 +191,15 @@ def test_windows_file_is_read(files: SimpleNamespace, encoding: str) -> None:
     assert (configuration.problems(), configuration.template_names()) == ([], ["slurm"])
 
 
-def test_second_value_of_a_key_in_one_file_wins_with_a_warning(files: SimpleNamespace) -> None:
+def test_second_value_of_a_key_in_one_file_wins_with_a_warning(
+    files: SimpleNamespace, snapshot: Snapshot
+) -> None:
     configuration = files.read(
         files.good + "[cluster/slurm]\nflavor=big\n", a="[cluster/slurm]\nflavor=huge\n"
     )
     assert configuration.template("slurm").kinds["compute"].spec.flavor == "huge"
     assert [str(w).replace(f"{files.folder}/", "") for w in configuration.warnings()] == [
-        "config:18: [cluster/slurm] flavor: takes the place of line 14"
+        snapshot("config:18: [cluster/slurm] flavor", "14")
     ]
 
 
@@ -205,41 +212,36 @@ def message(call: Callable[[], object]) -> str:
     return caught.value.message
 
 
-def test_link_to_itself_is_told_even_beside_a_folder_of_files(path: Path) -> None:
+def test_link_to_itself_is_told_even_beside_a_folder_of_files(path: Path, snapshot: Snapshot) -> None:
     path.symlink_to(path)
     folder = path.with_name("config.d")
     folder.mkdir()
     (folder / "a.conf").touch()
-    assert message(lambda: Configuration.read(path)) == (
-        f"{path}: cannot be read: Too many levels of symbolic links"
-    )
+    assert message(lambda: Configuration.read(path)) == snapshot("Too many levels of symbolic links", path)
 
 
-def test_folder_of_files_that_cannot_be_read_is_told(path: Path) -> None:
+def test_folder_of_files_that_cannot_be_read_is_told(path: Path, snapshot: Snapshot) -> None:
     path.touch()
     folder = path.with_name("config.d")
     folder.symlink_to(folder)
-    assert message(lambda: Configuration.read(path)) == (
-        f"{folder}: cannot be read: Too many levels of symbolic links"
-    )
+    assert message(lambda: Configuration.read(path)) == snapshot("Too many levels of symbolic links", folder)
 
 
-def test_file_that_cannot_be_read_is_told(path: Path) -> None:
+@pytest.mark.requires("linux")
+def test_file_that_cannot_be_read_is_told(path: Path, snapshot: Snapshot) -> None:
     path.symlink_to("/proc/self/mem")  # nobody can read it from its beginning, not even root
-    assert message(lambda: Configuration.read(path)) == f"{path}: cannot be read: Input/output error"
+    assert message(lambda: Configuration.read(path)) == snapshot("Input/output error", path)
 
 
-def test_file_without_an_end_is_told(path: Path) -> None:
+def test_file_without_an_end_is_told(path: Path, snapshot: Snapshot) -> None:
     path.symlink_to("/dev/zero")
-    assert message(lambda: Configuration.read(path)) == (
-        f"{path}: is larger than 100 MB: it cannot be a configuration"
-    )
+    assert message(lambda: Configuration.read(path)) == snapshot(path, "100", "MB")
 
 
-def test_folder_in_place_of_a_file_of_the_folder_is_told(path: Path) -> None:
+def test_folder_in_place_of_a_file_of_the_folder_is_told(path: Path, snapshot: Snapshot) -> None:
     inner = path.with_name("config.d") / "a.conf"
     inner.mkdir(parents=True)
-    assert message(lambda: Configuration.read(path)) == f"{inner}: cannot be read: Is a directory"
+    assert message(lambda: Configuration.read(path)) == snapshot("Is a directory", inner)
 
 
 def test_configuration_may_come_through_a_pipe(files: SimpleNamespace) -> None:
@@ -323,25 +325,19 @@ def test_ten_megabytes_are_read(path: Path, text: str) -> None:
     assert max(len(str(problem)) for problem in configuration.problems()) < 500
 
 
-def test_names_within_names_do_not_explode(files: SimpleNamespace) -> None:
+def test_names_within_names_do_not_explode(files: SimpleNamespace, snapshot: Snapshot) -> None:
     laughs = "".join(f"k{i}={f'%(k{i + 1})s' * 1000}\n" for i in range(9))
     text = files.good.replace("flavor=small", "flavor=%(k0)s") + f"[DEFAULT]\n{laughs}k9=ha\n"
-    assert (
-        "config:14: [cluster/slurm] flavor: names within %(…)s make it longer than 1000000 characters"
-        in files.problems(text)
-    )
+    assert snapshot("config:14: [cluster/slurm] flavor", 1000000) in files.problems(text)
 
 
 def test_many_problems_are_told_without_a_guess_for_each(files: SimpleNamespace) -> None:
     lines = files.problems(files.good + "".join(f"flavour{i}=1\n" for i in range(150)))
     assert len(lines) == 100
-    assert all(line.endswith("unknown key; did you mean 'flavor'?") for line in lines)
+    assert all(contains_value(line, "flavor") for line in lines)
 
 
-def test_file_that_is_something_else_is_told_in_few_lines(files: SimpleNamespace) -> None:
+def test_file_that_is_something_else_is_told_in_few_lines(files: SimpleNamespace, snapshot: Snapshot) -> None:
     lines = files.problems(files.good + "Dear Sir or Madam\n" * 5000)
     assert len(lines) == 101
-    assert lines[-1] == (
-        "config:117: [cluster/slurm] this line and others cannot be understood either: "
-        "is this a configuration file?"
-    )
+    assert lines[-1] == snapshot("config:117: [cluster/slurm]")

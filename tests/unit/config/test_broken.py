@@ -1,11 +1,13 @@
 """Configurations that are wrong on purpose, and every word that `elasticluster start slurm` says of each.
 
 ``broken/NAME.conf`` is a mistake that people make, ``broken/NAME.txt`` what is printed; ``{folder}`` stands
-for the folder that the command is run in.
+for the folder that the command is run in. ``UPDATE_SNAPSHOTS=1`` rewrites the wording, but not the locations.
 """
 
 from __future__ import annotations
 
+import os
+import re
 import shutil
 from pathlib import Path
 
@@ -14,6 +16,7 @@ import pytest
 from elasticluster.cli.app import main
 
 BROKEN = Path(__file__).with_name("broken")
+LOCATION = re.compile(r"\.conf:\d+:(?: \[\S+\](?: \w+:)?)?")
 NAMES = sorted(path.stem for path in BROKEN.glob("*.conf"))
 
 
@@ -26,8 +29,11 @@ def test_start_says_everything_that_is_wrong_and_makes_nothing(
     monkeypatch.setenv("HOME", str(tmp_path))
     status = main(["-c", f"{name}.conf", "-s", "storage", "start", "slurm"])
     output = capsys.readouterr()
-    expected = (BROKEN / f"{name}.txt").read_text()
-    assert output.err.replace(str(tmp_path), "{folder}") == expected
+    stored, printed = BROKEN / f"{name}.txt", output.err.replace(str(tmp_path), "{folder}")
+    assert LOCATION.findall(printed) == LOCATION.findall(stored.read_text())
+    if os.environ.get("UPDATE_SNAPSHOTS") == "1":
+        stored.write_text(printed)
+    assert printed == stored.read_text()
     assert (status, output.out) == (66 if name == "unknown-section" else 78, "")
     assert not list(tmp_path.glob("storage/*"))
 

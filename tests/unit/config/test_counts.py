@@ -1,6 +1,7 @@
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from tests.snapshots import Snapshot
 
 from elasticluster.config.counts import parse_node_counts
 from elasticluster.exceptions import UsageError
@@ -22,40 +23,35 @@ def test_counts_are_read_in_order() -> None:
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("", "--nodes: expected NUMBER:KIND, not ''"),
-        ("2compute", "--nodes: expected NUMBER:KIND, not '2compute'"),
-        ("2:", "--nodes: expected NUMBER:KIND, not '2:'"),
-        (":compute", "--nodes: expected NUMBER:KIND, not ':compute'"),
-        ("2:compute,", "--nodes: expected NUMBER:KIND, not ''"),
-        ("two:compute", "--nodes: 'two:compute': expected a whole number, not 'two'"),
-        ("1.5:compute", "--nodes: '1.5:compute': expected a whole number, not '1.5'"),
-        ("-1:compute", "--nodes: '-1:compute': expected 0 or more nodes, not -1"),
-        ("100001:compute", "--nodes: '100001:compute': expected 100000 nodes at most, not 100001"),
-        ("2:compte", "--nodes: there is no kind of node 'compte'; did you mean 'compute'?"),
-        ("2:gpu", "--nodes: there is no kind of node 'gpu'"),
-        ("2:compute,3:compute", "--nodes: kind 'compute' comes twice"),
-        (
-            "x,-1:compute",
-            "--nodes: expected NUMBER:KIND, not 'x'\n--nodes: '-1:compute': expected 0 or more nodes, not -1",
-        ),
+        ("", ["--nodes", "NUMBER:KIND"]),
+        ("2compute", ["--nodes", "NUMBER:KIND", "2compute"]),
+        ("2:", ["--nodes", "NUMBER:KIND", "2:"]),
+        (":compute", ["--nodes", "NUMBER:KIND", ":compute"]),
+        ("2:compute,", ["--nodes", "NUMBER:KIND"]),
+        ("two:compute", ["--nodes", "two:compute", "two"]),
+        ("1.5:compute", ["--nodes", "1.5:compute", "1.5"]),
+        ("-1:compute", ["--nodes", "-1:compute", "0", "-1"]),
+        ("100001:compute", ["--nodes", "100001:compute", "100000", "100001"]),
+        ("2:compte", ["--nodes", "compte", "compute"]),
+        ("2:gpu", ["--nodes", "gpu"]),
+        ("2:compute,3:compute", ["--nodes", "compute"]),
+        ("x,-1:compute", ["--nodes", "NUMBER:KIND", "x", "-1:compute", "0", "-1"]),
     ],
 )
-def test_wrong_counts_are_told_exactly(text: str, expected: str) -> None:
-    assert message(text) == expected
+def test_wrong_counts_are_told_exactly(text: str, expected: list[str], snapshot: Snapshot) -> None:
+    assert message(text) == snapshot(*expected)
 
 
-def test_without_known_kinds_a_kind_must_only_be_legal() -> None:
+def test_without_known_kinds_a_kind_must_only_be_legal(snapshot: Snapshot) -> None:
     assert parse_node_counts("1:gpu") == {"gpu": 1}
-    assert message("1:gpu2", None).startswith("--nodes: 'gpu2' cannot be a kind of node")
+    assert message("1:gpu2", None) == snapshot("--nodes", "gpu2")
 
 
-def test_hint_names_the_option_and_the_kinds() -> None:
+def test_hint_names_the_option_and_the_kinds(snapshot: Snapshot) -> None:
     with pytest.raises(UsageError) as caught:
         parse_node_counts("x", KINDS, option="--add")
-    assert caught.value.message == "--add: expected NUMBER:KIND, not 'x'"
-    assert caught.value.hint == (
-        "Write for example --add 2:compute,1:frontend.\nKinds of nodes here: frontend, compute."
-    )
+    assert caught.value.message == snapshot("--add", "NUMBER:KIND", "x")
+    assert caught.value.hint == snapshot("--add", "2:compute,1:frontend", "frontend", "compute")
 
 
 @given(text=st.text() | st.from_regex(r"(-?[0-9]{1,30}:[a-z0-9-]*,?){0,4}", fullmatch=True))

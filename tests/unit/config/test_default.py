@@ -4,6 +4,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.config.default import deploy_default
 from elasticluster.config.templates import Configuration
@@ -46,13 +47,13 @@ def test_default_is_not_written_beside_a_folder_of_files(path: Path) -> None:
     assert not path.exists()
 
 
-def test_default_that_cannot_be_written_is_told(tmp_path: Path) -> None:
+def test_default_that_cannot_be_written_is_told(tmp_path: Path, snapshot: Snapshot) -> None:
     (tmp_path / "file").touch()
     path = tmp_path / "file" / "config"
     with pytest.raises(ConfigurationError) as caught:
         deploy_default(path)
     reason = f"File exists: '{tmp_path / 'file'}'"
-    assert caught.value.message == f"{path}: the default configuration cannot be written: {reason}"
+    assert caught.value.message == snapshot(path, reason)
 
 
 def test_default_has_a_slurm_template_that_needs_no_edit(path: Path) -> None:

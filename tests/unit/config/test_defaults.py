@@ -3,6 +3,7 @@
 from types import SimpleNamespace
 
 import pytest
+from tests.snapshots import Snapshot
 
 
 def warnings(files: SimpleNamespace, text: str, name: str | None = None) -> list[str]:
@@ -59,7 +60,7 @@ def test_default_number_of_nodes_loses_in_whatever_words_it_is_written(files: Si
     assert template.kinds["compute"].count == 2
 
 
-def test_default_that_no_section_can_use_is_a_warning(files: SimpleNamespace) -> None:
+def test_default_that_no_section_can_use_is_a_warning(files: SimpleNamespace, snapshot: Snapshot) -> None:
     text = """\
 [DEFAULT]
 flavuor=x
@@ -77,38 +78,37 @@ provider=toy
 region=%(base)s
 """
     assert warnings(files, text + files.good) == [
-        (
-            "config:2: [DEFAULT] flavuor: no section has such a key, and no %(flavuor)s stands for it; "
-            "did you mean 'flavor'?"
-        ),
-        "config:3: [DEFAULT] zzz: no section has such a key, and no %(zzz)s stands for it",
+        snapshot("config:2: [DEFAULT] flavuor", "%(flavuor)s", "flavor"),
+        snapshot("config:3: [DEFAULT] zzz", "%(zzz)s"),
     ]
 
 
 @pytest.mark.parametrize(
     ("header", "expected"),
     [
-        ("[clutser/slurm/frontend]", "; did you mean 'cluster'?"),
-        ("[cluster/slrum/frontend]", "there is no section [cluster/slrum]; did you mean 'slurm'?"),
-        ("[cluster:slurm]", "; did you mean 'cluster'?"),
-        ("[default]", "; did you mean 'DEFAULT'?"),
-        ("[storag]", "; did you mean 'storage'?"),
+        ("[clutser/slurm/frontend]", ["cluster"]),
+        ("[cluster/slrum/frontend]", ["[cluster/slrum]", "slurm"]),
+        ("[cluster:slurm]", ["cluster"]),
+        ("[default]", ["DEFAULT"]),
+        ("[storag]", ["storage"]),
     ],
 )
 def test_section_that_nobody_looks_at_is_a_warning_of_each_template(
-    files: SimpleNamespace, header: str, expected: str
+    files: SimpleNamespace, header: str, expected: list[str], snapshot: Snapshot
 ) -> None:
     text = f"{files.good}{header}\nflavor=big\n"
     [warning] = warnings(files, text, "slurm")
     assert warning.startswith(f"config:17: {header} ")
-    assert warning.endswith(expected)
+    assert warning == snapshot(*expected)
     template = files.read(text).template("slurm")
     assert [str(one).replace(f"{files.folder}/", "") for one in template.warnings] == [warning]
 
 
-def test_section_like_that_of_the_storage_is_a_warning_of_the_storage(files: SimpleNamespace) -> None:
+def test_section_like_that_of_the_storage_is_a_warning_of_the_storage(
+    files: SimpleNamespace, snapshot: Snapshot
+) -> None:
     [warning] = files.read("[storag]\nstorage_path=/shared\n[cloud]\n").storage().warnings
-    assert (warning.section, warning.message.rpartition("; ")[2]) == ("storag", "did you mean 'storage'?")
+    assert (warning.section, warning.message.rpartition("; ")[2]) == ("storag", snapshot("storage"))
 
 
 # Values
@@ -117,18 +117,22 @@ def test_section_like_that_of_the_storage_is_a_warning_of_the_storage(files: Sim
 @pytest.mark.parametrize(
     ("value", "message"),
     [
-        ("small   # the size", "'#' and what follows belong to the value: a comment needs a line of its own"),
-        ("${NO_SUCH}x", "the environment variable 'NO_SUCH' is not set, so this stays as it is written"),
-        ("$NO_SUCH", "the environment variable 'NO_SUCH' is not set, so this stays as it is written"),
-        ("$NO_SUCH/x", "the environment variable 'NO_SUCH' is not set, so this stays as it is written"),
+        ("small   # the size", ["#"]),
+        ("${NO_SUCH}x", ["NO_SUCH"]),
+        ("$NO_SUCH", ["NO_SUCH"]),
+        ("$NO_SUCH/x", ["NO_SUCH"]),
     ],
 )
 def test_value_that_is_likely_not_meant_is_a_warning(
-    files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch, value: str, message: str
+    files: SimpleNamespace,
+    monkeypatch: pytest.MonkeyPatch,
+    value: str,
+    message: list[str],
+    snapshot: Snapshot,
 ) -> None:
     monkeypatch.delenv("NO_SUCH", raising=False)
     text = files.good.replace("flavor=small", f"flavor={value}")
-    assert warnings(files, text, "slurm") == [f"config:14: [cluster/slurm] flavor: {message}"]
+    assert warnings(files, text, "slurm") == [snapshot("config:14: [cluster/slurm] flavor", *message)]
 
 
 @pytest.mark.parametrize(
@@ -148,17 +152,16 @@ def test_value_that_is_likely_not_meant_is_a_warning(
         ('image_userdata=""', "image_userdata="),
     ],
 )
-def test_comment_and_quotes_are_left_out(files: SimpleNamespace, written: str, meant: str) -> None:
-    one, other = (files.read(f"{files.good}{text}\n").template("slurm") for text in (written, meant))
+def test_comment_and_quotes_are_left_out(
+    files: SimpleNamespace, written: str, meant: str, snapshot: Snapshot
+) -> None:
+    key = written.partition("=")[0]
+    base = "".join(line for line in files.good.splitlines(keepends=True) if not line.startswith(key))
+    one, other = (files.read(f"{base}{text}\n").template("slurm") for text in (written, meant))
     assert one == other
-    told = [
-        str(warning).split(": ", 2)[-1] for warning in one.warnings if "takes the place" not in str(warning)
-    ]
-    assert set(told) <= {
-        "';' and what follows are left out: a comment needs a line of its own",
-        "the quotes are left out: write it without",
-    }
-    assert bool(told) == (written != 'image_userdata=""')
+    added = sorted({w.message for w in one.warnings} - {w.message for w in other.warnings})
+    assert added == [snapshot() for _ in added]
+    assert bool(added) == (written != 'image_userdata=""')
 
 
 @pytest.mark.parametrize(
@@ -182,32 +185,23 @@ def test_what_may_well_be_part_of_a_value_stays(files: SimpleNamespace, line: st
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        (
-            "compute_nodes=2",
-            "compute_nodes=2 # two",
-            (
-                "16: [cluster/slurm] compute_nodes: expected a whole number, not '2 # two' "
-                "('#' and what follows belong to the value: a comment needs a line of its own)"
-            ),
-        ),
-        (
-            "login=me",
-            "login=$NO_SUCH",
-            (
-                "11: [cluster/slurm] login: there is no section [login/$NO_SUCH] (there are: me) "
-                "(the environment variable 'NO_SUCH' is not set, so this stays as it is written)"
-            ),
-        ),
+        ("compute_nodes=2", "compute_nodes=2 # two", ["16: [cluster/slurm] compute_nodes", "2 # two"]),
+        ("login=me", "login=$NO_SUCH", ["11: [cluster/slurm] login", "[login/$NO_SUCH]", "me", "NO_SUCH"]),
     ],
 )
 def test_error_tells_the_warning_that_may_be_its_cause(
-    files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch, old: str, new: str, message: str
+    files: SimpleNamespace,
+    monkeypatch: pytest.MonkeyPatch,
+    old: str,
+    new: str,
+    message: list[str],
+    snapshot: Snapshot,
 ) -> None:
     monkeypatch.delenv("NO_SUCH", raising=False)
     text = files.good.replace(old, new)
-    assert files.problems(text) == [f"config:{message}"]
+    assert files.problems(text) == [snapshot("config", *message)]
     assert [str(one).replace(f"{files.folder}/", "") for one in files.read(text).problems()] == [
-        f"config:{message}"
+        snapshot("config", *message)
     ]
     assert files.read(text).warnings() == []
 
@@ -224,5 +218,5 @@ def test_error_tells_the_warning_that_may_be_its_cause(
     ],
 )
 def test_value_that_may_well_be_meant_is_none(files: SimpleNamespace, line: str) -> None:
-    text = files.good.replace("flavor=small", f"flavor=small\n{line}")
-    assert [w for w in warnings(files, text, "slurm") if "takes the place" not in w] == []
+    text = files.good.replace("flavor=small", line if line.startswith("flavor=") else f"flavor=small\n{line}")
+    assert warnings(files, text, "slurm") == []

@@ -5,6 +5,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.config.documented import DOCUMENTED, OPEN
 from elasticluster.providers.registry import CLOUDS, cloud_keys
@@ -70,15 +71,17 @@ def test_every_documented_key_of_a_cloud_is_understood(files: SimpleNamespace, p
 
 
 @pytest.mark.parametrize("provider", sorted(SECTIONS.keys() - OPEN))
-def test_unknown_key_of_a_documented_cloud_is_a_problem(files: SimpleNamespace, provider: str) -> None:
+def test_unknown_key_of_a_documented_cloud_is_a_problem(
+    files: SimpleNamespace, provider: str, snapshot: Snapshot
+) -> None:
     text = configuration(files.good, provider).replace("[login", "providr=1\n[login", 1) + "flavr=1\n"
     assert [line.partition(" ")[2] for line in files.problems(text)] == [
-        "[cloud/here] providr: unknown key; did you mean 'provider'?",
-        "[cluster/slurm] flavr: unknown key; did you mean 'flavor'?",
+        snapshot("[cloud/here]", "providr", "provider"),
+        snapshot("[cluster/slurm]", "flavr", "flavor"),
     ]
 
 
-def test_libcloud_needs_its_driver_and_hands_on_the_rest(files: SimpleNamespace) -> None:
+def test_libcloud_needs_its_driver_and_hands_on_the_rest(files: SimpleNamespace, snapshot: Snapshot) -> None:
     text = configuration(files.good, "libcloud")
     assert files.read(text).template("slurm").cloud.args == {
         "driver_name": "exoscale",
@@ -86,7 +89,7 @@ def test_libcloud_needs_its_driver_and_hands_on_the_rest(files: SimpleNamespace)
         "anything": "b",
     }
     assert files.problems(text.replace("driver_name=exoscale\n", "")) == [
-        "config:1: [cloud/here] driver_name: is missing: driver of Apache Libcloud, like exoscale"
+        snapshot("config:1: [cloud/here] driver_name")
     ]
 
 

@@ -7,6 +7,7 @@ import threading
 from types import SimpleNamespace
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.config import environment
 from elasticluster.providers.registry import CLOUDS, cloud_keys
@@ -124,24 +125,25 @@ def test_value_of_the_environment_is_shown_with_its_variable_and_a_secret_masked
 
 
 def test_variable_that_is_overruled_by_the_file_is_a_warning_of_the_check(
-    files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch
+    files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.setenv("OS_USERNAME", "another")
     monkeypatch.setenv("OS_PASSWORD", "hunter22")
     text = configuration(files.good, "openstack", f"auth_url={AUTH_URL} username=u password=hunter22")
     read = files.read(text)
-    expected = "config:4: [cloud/here] username: counts, although $OS_USERNAME says something else"
     for warnings in (read.warnings(), read.warnings("slurm")):
-        assert [str(one).replace(f"{files.folder}/", "") for one in warnings] == [expected]
+        assert [str(one).replace(f"{files.folder}/", "") for one in warnings] == [
+            snapshot("config:4: [cloud/here] username", "$OS_USERNAME")
+        ]
     assert read.template("slurm").warnings == ()
 
 
 def test_wrong_value_of_a_variable_is_a_problem_that_names_it(
-    files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch
+    files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.setenv("OS_IDENTITY_API_VERSION", "5")
     assert files.problems(configuration(files.good, "openstack")) == [
-        "config:1: [cloud/here] $OS_IDENTITY_API_VERSION: expected one of 2, 3, not '5'"
+        snapshot("config:1: [cloud/here]", "$OS_IDENTITY_API_VERSION", "2", "3", "5")
     ]
 
 
@@ -172,94 +174,68 @@ def test_nothing_is_found_while_the_environment_is_closed(monkeypatch: pytest.Mo
 @pytest.mark.parametrize(
     ("provider", "cloud", "node", "expected"),
     [
-        (
-            "ec2_boto",
-            "ec2_secret_key=s",
-            "",
-            "config:3: [cloud/here] ec2_secret_key: is of no use without ec2_access_key",
-        ),
+        ("ec2_boto", "ec2_secret_key=s", "", ["config:3: [cloud/here] ec2_secret_key", "ec2_access_key"]),
         (
             "ec2_boto",
             "ec2_access_key=a ec2_secret_key=s ec2_profile=p",
             "",
-            (
-                "config:5: [cloud/here] ec2_profile: a profile and ec2_access_key are two ways to log in; "
-                "remove one"
-            ),
+            ["config:5: [cloud/here] ec2_profile", "ec2_access_key"],
         ),
-        (
-            "ec2_boto",
-            "vpc=mine",
-            "",
-            (
-                "config:9: [cluster/slurm] network_ids: is missing; [cloud/…] says vpc=mine, so it has to "
-                "name subnets of it"
-            ),
-        ),
+        ("ec2_boto", "vpc=mine", "", ["config:9: [cluster/slurm] network_ids", "[cloud/", "vpc=mine"]),
         (
             "ec2_boto",
             "",
             "boot_disk_iops=100",
-            "config:16: [cluster/slurm] boot_disk_iops: is for disks with boot_disk_type=io1, io2 or gp3",
+            ["config:16: [cluster/slurm] boot_disk_iops", "boot_disk_type=io1", "io2", "gp3"],
         ),
         (
             "ec2_boto",
             "",
             "boot_disk_type=gp2 boot_disk_iops=100",
-            "config:17: [cluster/slurm] boot_disk_iops: is for disks with boot_disk_type=io1, io2 or gp3",
+            ["config:17: [cluster/slurm] boot_disk_iops", "boot_disk_type=io1", "io2", "gp3"],
         ),
         (
             "ec2_boto",
             "",
             "boot_disk_type=io1",
-            "config:16: [cluster/slurm] boot_disk_type: a disk of type io1 needs boot_disk_iops",
+            ["config:16: [cluster/slurm] boot_disk_type", "io1", "boot_disk_iops"],
         ),
         (
             "ec2_boto",
             "tags=CostCentre=4711,Owner",
             "",
-            (
-                "config:3: [cloud/here] tags: 'Owner' is not like NAME=VALUE, or begins like the tags of "
-                "this program"
-            ),
+            ["config:3: [cloud/here] tags", "Owner", "NAME=VALUE"],
         ),
         (
             "openstack",
             f"os_cloud=mine auth_url={AUTH_URL} password=p",
             "",
-            "config:3: [cloud/here] os_cloud: `clouds.yaml` says that already: remove auth_url",
+            ["config:3: [cloud/here] os_cloud", "clouds.yaml", "auth_url"],
         ),
         (
             "openstack",
             "application_credential_secret=s",
             "",
-            (
-                "config:3: [cloud/here] application_credential_secret: is of no use without "
-                "application_credential_id, or application_credential_name with username"
-            ),
+            [
+                "config:3: [cloud/here] application_credential_secret",
+                "application_credential_id",
+                "application_credential_name",
+            ],
         ),
         (
             "openstack",
             "application_credential_name=n",
             "",
-            (
-                "config:3: [cloud/here] application_credential_name: is of no use without username, or use "
-                "application_credential_id"
-            ),
+            ["config:3: [cloud/here] application_credential_name", "application_credential_id"],
         ),
-        (
-            "openstack",
-            "token=t password=p",
-            "",
-            "config:3: [cloud/here] token: password and token are different ways to log in; keep one",
-        ),
+        ("openstack", "token=t password=p", "", ["config:3: [cloud/here] token", "token"]),
     ],
 )
 def test_keys_that_make_no_sense_together_are_one_located_line(
-    files: SimpleNamespace, provider: str, cloud: str, node: str, expected: str
+    files: SimpleNamespace, provider: str, cloud: str, node: str, expected: list[str], snapshot: Snapshot
 ) -> None:
     text = configuration(files.good, provider, cloud, node)
-    assert files.problems(text) == [expected]
+    assert files.problems(text) == [snapshot(*expected)]
     assert len(files.read(text).problems()) == 1
 
 

@@ -1,6 +1,7 @@
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 import elasticluster
 from elasticluster.config.expand import Sections
@@ -50,13 +51,15 @@ def test_variables_in_a_script_are_the_nodes(path: Path, monkeypatch: pytest.Mon
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("x=%(usr)s", "%(usr)s names no key of this section or of [DEFAULT]; did you mean 'user'?"),
-        ("x=%(x)s", "names within %(…)s go round in a circle, or too deep"),
+        ("x=%(usr)s", ["%(usr)s", "[DEFAULT]", "user"]),
+        ("x=%(x)s", []),
     ],
 )
-def test_names_that_stand_for_nothing_are_problems(path: Path, text: str, message: str) -> None:
+def test_names_that_stand_for_nothing_are_problems(
+    path: Path, text: str, message: list[str], snapshot: Snapshot
+) -> None:
     problems = section(path, f"[cloud/a]\nuser=me\n{text}\n").problems
-    assert [str(problem) for problem in problems] == [f"{path}:3: [cloud/a] x: {message}"]
+    assert [str(problem) for problem in problems] == [snapshot(f"{path}:3: [cloud/a] x", *message)]
 
 
 def test_default_keys_count_for_sections_but_not_for_kinds(path: Path) -> None:
@@ -85,10 +88,11 @@ def test_old_names_of_keys_become_the_present_ones(path: Path, name: str, old: s
     assert {key: entry.key for key, entry in found.entries.items()} == {new: old}
 
 
-def test_old_and_new_name_of_a_key_with_two_values_are_a_problem(path: Path) -> None:
+def test_old_and_new_name_of_a_key_with_two_values_are_a_problem(path: Path, snapshot: Snapshot) -> None:
     text = "[cluster/a]\nsetup_provider=x\nsetup=y\nimage=z\nimage_id=z\n"
-    message = f"{path}:3: [cluster/a] setup: means the same as 'setup_provider' ({path}:2); remove one"
-    assert [str(problem) for problem in section(path, text, "cluster/a").problems] == [message]
+    assert [str(problem) for problem in section(path, text, "cluster/a").problems] == [
+        snapshot(f"{path}:3: [cluster/a] setup", "setup_provider", f"{path}:2")
+    ]
 
 
 @pytest.mark.parametrize(
@@ -102,9 +106,9 @@ def test_two_names_of_a_key_that_say_the_same_are_fine(path: Path, text: str, na
     assert section(path, text, name).problems == []
 
 
-def test_names_of_opposites_that_both_say_yes_are_a_problem(path: Path) -> None:
+def test_names_of_opposites_that_both_say_yes_are_a_problem(path: Path, snapshot: Snapshot) -> None:
     [problem] = section(path, "[cloud/a]\nauto_ip_assignment=yes\nrequest_floating_ip=yes\n").problems
-    assert problem.message == f"means the opposite of 'auto_ip_assignment' ({path}:2); remove one"
+    assert problem.message == snapshot("auto_ip_assignment", f"{path}:2")
 
 
 def test_later_file_wins_in_whatever_words_it_is_written(path: Path) -> None:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.conf._creator import schema
 from elasticluster.config.templates import Configuration, Template
@@ -390,17 +391,18 @@ def test_example_is_right_and_warns_of_groups_that_are_not_shipped(tmp_path: Pat
     later = {group for group in groups if not {*catalog().present_names([group])} <= catalog().groups.keys()}
     told = [warning.message for warning in read.warnings() if warning.section.startswith("setup")]
     assert read.problems() == []
-    assert {message.split("'")[1] for message in told if message.startswith("group ")} == later
-    assert any("Slurm does the work" in message for message in told) is ("pbs_master" in groups)
+    assert {group for group in groups & INSTEAD.keys() if any(INSTEAD[group] in m for m in told)} == later
+    assert (catalog().notes["pbs_master"] in told) is ("pbs_master" in groups)
 
 
-def test_warning_of_a_group_that_is_not_shipped_names_file_line_and_key(tmp_path: Path) -> None:
+def test_warning_of_a_group_that_is_not_shipped_names_file_line_and_key(
+    tmp_path: Path, snapshot: Snapshot
+) -> None:
     text = SHARED + MATLAB.replace("mdce_worker,ganglia_monitor\n", "mdce_worker,kubernetes_worker\n")
     line = text.splitlines().index("worker_groups=mdce_worker,kubernetes_worker") + 1
     warnings = configuration(tmp_path, text).template("matlab").warnings
     where = f"{tmp_path}/config:{line}: [setup/ansible_matlab] worker_groups:"
-    what = f"group 'kubernetes_worker' is not part of this version: {INSTEAD['kubernetes_worker']}"
-    assert f"{where} {what}" in map(str, warnings)
+    assert snapshot(where, "kubernetes_worker", INSTEAD["kubernetes_worker"]) in map(str, warnings)
 
 
 def test_example_clouds_have_what_their_sections_say(tmp_path: Path) -> None:
@@ -466,35 +468,32 @@ def test_variable_of_a_class_reaches_that_class_only(tmp_path: Path) -> None:
             "login=gc3-user\n",
             "",
             "[cluster/matlab]",
-            "[cluster/matlab] login: is missing: name of a [login/…] section",
+            ["[cluster/matlab] login"],
         ),
         (
             PVFS2,
             "pvfs-nodes_nodes=10",
             "pvfs2-nodes=10",
             "pvfs2-nodes=10",
-            (
-                "[cluster/slurm+pvfs2] pvfs2-nodes: "
-                "unknown key; the number of nodes of kind 'pvfs-nodes' is written 'pvfs-nodes_nodes'"
-            ),
+            ["[cluster/slurm+pvfs2] pvfs2-nodes", "pvfs-nodes_nodes"],
         ),
         (
             EXAMPLES["4.4.6 hadoop"].text,
             "ssh_to=hadoop-name\n",
             "ssh_to=hadoop-name\n...\n",
             "...",
-            "[cluster/hadoop] expected [SECTION], KEY=VALUE or a comment",
+            ["[cluster/hadoop]", "KEY=VALUE"],
         ),
     ],
 )
 def test_slip_of_the_manual_gives_a_located_line(
-    tmp_path: Path, text: str, right: str, slip: str, at: str, message: str
+    tmp_path: Path, text: str, right: str, slip: str, at: str, message: list[str], snapshot: Snapshot
 ) -> None:
     shared = SHARED.replace("login=gc3-user\n", "") if right.startswith("login") else SHARED
     wrong = shared + text.replace(right, slip, 1)
     line = wrong.splitlines().index(at) + 1
-    name = message.partition("]")[0].removeprefix("[cluster/")
+    name = message[0].partition("]")[0].removeprefix("[cluster/")
     assert right in text
     with pytest.raises(ConfigurationError) as caught:
         configuration(tmp_path, wrong).template(name)
-    assert caught.value.message == f"{tmp_path}/config:{line}: {message}"
+    assert caught.value.message == snapshot(f"{tmp_path}/config:{line}", *message)

@@ -1,6 +1,7 @@
 """Which values are shown to nobody."""
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.config.keys import Key
 from elasticluster.config.masking import MASK, as_written, is_secret, presentable, public, secret_texts
@@ -134,9 +135,9 @@ def test_public_table_is_without_secrets_at_any_depth():
     assert public({"password": "x", "vars": {"token": "y", "size": 1}}) == {"vars": {"size": 1}}
 
 
-def test_of_a_script_only_the_length_is_told():
-    assert presentable("image_userdata", "\n#!/bin/sh\necho secret") == "(script of 2 lines)"
-    assert presentable("image_userdata", "reboot") == "(script of 1 line)"
+def test_of_a_script_only_the_length_is_told(snapshot: Snapshot):
+    assert presentable("image_userdata", "\n#!/bin/sh\necho secret") == snapshot("2")
+    assert presentable("image_userdata", "reboot") == snapshot("1")
 
 
 @pytest.mark.parametrize(

@@ -5,11 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from tests.snapshots import contains_value
 
 from elasticluster.conf._creator import schema
 from elasticluster.config.templates import Configuration
+from elasticluster.setup.manuals import INSTEAD
 
-NOT_SHIPPED = "is not part of this version: "
 SETUPS = {
     "cephfs": (
         {"mon": "ceph_mon,ceph_mds", "osd": "ceph_osd", "client": "ceph_client"},
@@ -81,5 +82,9 @@ def test_example_is_right_or_says_what_to_use_instead(tmp_path: Path, name: str)
     missing = {
         group for names in groups.values() for group in names.split(",") if group.startswith(WITHOUT_ROLE)
     }
-    assert {message.split("'")[1] for message in told if NOT_SHIPPED in message} == missing
-    assert all(message.partition(NOT_SHIPPED)[2] for message in told if message.startswith("group "))
+    advised = {
+        group
+        for group, advice in INSTEAD.items()
+        if advice and any(advice in text and contains_value(text.replace(advice, ""), group) for text in told)
+    }
+    assert advised == missing

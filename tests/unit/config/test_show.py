@@ -1,6 +1,7 @@
 """What a template comes to, and where each value came from."""
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.config.masking import MASK
 from elasticluster.exceptions import ConfigurationError, TemplateNotFound
@@ -171,12 +172,12 @@ def test_names_of_keys_with_secrets_in_their_values_are_told(files):
     assert "image_id" not in names
 
 
-def test_template_with_mistakes_is_not_shown(files):
+def test_template_with_mistakes_is_not_shown(files, snapshot: Snapshot):
     configuration = files.read(files.good.replace("flavor=small", "flavour=small"))
-    with pytest.raises(ConfigurationError, match=r"\[cluster/slurm\] flavour: unknown key"):
+    with snapshot.raises(ConfigurationError, "[cluster/slurm]", "flavour"):
         configuration.explain("slurm")
 
 
-def test_unknown_template_is_not_shown(files):
-    with pytest.raises(TemplateNotFound, match="There is no template 'slurn'"):
+def test_unknown_template_is_not_shown(files, snapshot: Snapshot):
+    with snapshot.raises(TemplateNotFound, "slurn"):
         files.read(files.good).explain("slurn")

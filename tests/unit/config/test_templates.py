@@ -2,6 +2,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.config.templates import Configuration, Storage, Template
 from elasticluster.exceptions import UsageError
@@ -187,7 +188,9 @@ def test_provider_without_tables_gets_its_keys_as_text(files: SimpleNamespace) -
     ]
 
 
-def test_documented_provider_that_is_not_there_loads_with_a_warning(files: SimpleNamespace) -> None:
+def test_documented_provider_that_is_not_there_loads_with_a_warning(
+    files: SimpleNamespace, snapshot: Snapshot
+) -> None:
     text = files.good.replace("provider=toy\nregion=north", "provider=azure\nlocation=westus")
     template = files.read(text + "boot_disk_size=20\n").template("slurm")
     assert (template.cloud.type, template.cloud_available) == ("azure", False)
@@ -197,7 +200,7 @@ def test_documented_provider_that_is_not_there_loads_with_a_warning(files: Simpl
         "storage_account_type": "Standard_LRS",
     }
     assert [str(warning).replace(f"{files.folder}/", "") for warning in template.warnings] == [
-        "config:2: [cloud/here] provider: this version cannot start clusters on 'azure' yet"
+        snapshot("config:2: [cloud/here] provider", "azure")
     ]
 
 
@@ -208,13 +211,11 @@ def test_older_name_of_a_provider_is_understood(files: SimpleNamespace) -> None:
     assert template.cloud.args["ec2_region"] == "eu-west-1"
 
 
-def test_other_counts_take_the_place_of_the_templates(files: SimpleNamespace) -> None:
+def test_other_counts_take_the_place_of_the_templates(files: SimpleNamespace, snapshot: Snapshot) -> None:
     template = files.read(files.good + "compute_nodes_min=2\n").template("slurm").with_counts({"compute": 1})
     assert counts(template) == {"frontend": 1, "compute": 1}
     assert template.kinds["compute"].min_count == 1
-    with pytest.raises(
-        UsageError, match=r"^Template 'slurm' has no nodes of kind 'gpu'\nIts kinds of nodes are: "
-    ):
+    with snapshot.raises(UsageError, "slurm", "gpu"):
         template.with_counts({"gpu": 1})
 
 
@@ -231,15 +232,14 @@ def test_node_of_a_kind_in_capitals_is_found_by_its_host_name(files: SimpleNames
     assert files.read(text).template("slurm").ssh_to == "compute002"
 
 
-def test_keys_that_once_did_something_are_let_pass_with_a_warning(files: SimpleNamespace) -> None:
+def test_keys_that_once_did_something_are_let_pass_with_a_warning(
+    files: SimpleNamespace, snapshot: Snapshot
+) -> None:
     text = files.good.replace("[setup/slurm]", "[setup/slurm]\nsafe_but_slower=no") + "node_name=n\n"
     lines = [str(warning).replace(f"{files.folder}/", "") for warning in files.read(text).warnings("slurm")]
     assert lines == [
-        (
-            "config:7: [setup/slurm] safe_but_slower: "
-            "has no effect: nothing is made quicker at the price of safety"
-        ),
-        "config:18: [cluster/slurm] node_name: has no effect: nodes are named by their kind and a number",
+        snapshot("config:7: [setup/slurm] safe_but_slower"),
+        snapshot("config:18: [cluster/slurm] node_name"),
     ]
 
 
@@ -256,7 +256,9 @@ def test_summaries_need_no_provider_and_survive_broken_templates(files: SimpleNa
     assert [[problem.at.line for problem in s.problems] for s in summaries] == [[19, 20], []]
 
 
-def test_problems_of_the_whole_are_found_wherever_they_are(files: SimpleNamespace) -> None:
+def test_problems_of_the_whole_are_found_wherever_they_are(
+    files: SimpleNamespace, snapshot: Snapshot
+) -> None:
     text = (
         "[login/unused]\nfoo=1\n[clowd/x]\n[cloud]\n[cluster/a/b/c]\n[cluster/gone/compute]\n[storage]\nstorage_type=xml\n"
         "[DEFAULT]\n...\n"
@@ -264,21 +266,39 @@ def test_problems_of_the_whole_are_found_wherever_they_are(files: SimpleNamespac
     lines = [
         str(problem).replace(f"{files.folder}/", "") for problem in files.read(text + files.good).problems()
     ]
-    expected = (
-        "no such section; expected "
-        "[cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]"
-    )
     assert lines == [
-        "config:1: [login/unused] image_user: is missing: user to log in as",
-        f"config:3: [clowd/x] {expected}; did you mean 'cloud'?",
-        "config:8: [storage] storage_type: expected one of json, yaml, pickle, not 'xml'",
-        "config:10: [DEFAULT] expected [SECTION], KEY=VALUE or a comment",
+        snapshot("config:1: [login/unused] image_user"),
+        snapshot(
+            "config:3: [clowd/x]",
+            "[cloud/NAME]",
+            "[login/NAME]",
+            "[setup/NAME]",
+            "[cluster/NAME]",
+            "[cluster/NAME/KIND]",
+            "cloud",
+        ),
+        snapshot("config:8: [storage] storage_type", "json", "yaml", "pickle", "xml"),
+        snapshot("config:10: [DEFAULT]", "[SECTION]", "KEY=VALUE"),
     ]
     assert [str(one).replace(f"{files.folder}/", "") for one in files.read(text + files.good).warnings()] == [
-        "config:2: [login/unused] foo: has no effect: unknown key",
-        f"config:4: [cloud] {expected}",
-        f"config:5: [cluster/a/b/c] {expected}",
-        "config:6: [cluster/gone/compute] there is no section [cluster/gone]",
+        snapshot("config:2: [login/unused] foo"),
+        snapshot(
+            "config:4: [cloud]",
+            "[cloud/NAME]",
+            "[login/NAME]",
+            "[setup/NAME]",
+            "[cluster/NAME]",
+            "[cluster/NAME/KIND]",
+        ),
+        snapshot(
+            "config:5: [cluster/a/b/c]",
+            "[cloud/NAME]",
+            "[login/NAME]",
+            "[setup/NAME]",
+            "[cluster/NAME]",
+            "[cluster/NAME/KIND]",
+        ),
+        snapshot("config:6: [cluster/gone/compute]", "[cluster/gone]"),
     ]
 
 
@@ -286,18 +306,19 @@ def test_a_good_configuration_has_no_problems(files: SimpleNamespace) -> None:
     assert files.read(files.good).problems() == []
 
 
-def test_setup_section_that_no_template_uses_is_checked_too(files: SimpleNamespace) -> None:
+def test_setup_section_that_no_template_uses_is_checked_too(
+    files: SimpleNamespace, snapshot: Snapshot
+) -> None:
     text = files.good + "[setup/other]\nfrontend_groups=a\nfronted_var_x=1\nplaybok_path=x\n"
     assert [str(problem).replace(f"{files.folder}/", "") for problem in files.read(text).problems()] == [
-        (
-            "config:19: [setup/other] fronted_var_x: "
-            "'fronted' is no kind of node of [setup/other]; did you mean 'frontend'?"
-        ),
-        "config:20: [setup/other] playbok_path: unknown key; did you mean 'playbook_path'?",
+        snapshot("config:19: [setup/other] fronted_var_x", "fronted", "[setup/other]", "frontend"),
+        snapshot("config:20: [setup/other] playbok_path", "playbook_path"),
     ]
 
 
-def test_storage_section_is_read(files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_storage_section_is_read(
+    files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
+) -> None:
     monkeypatch.setenv("HOME", "/home/me")
     assert files.read(files.good).storage() == Storage()
     text = "[storage]\nstorage_path=~/clusters\nstorage_type=yaml\n"
@@ -310,12 +331,11 @@ def test_storage_section_is_read(files: SimpleNamespace, monkeypatch: pytest.Mon
     ):
         assert files.read(f"[storage]\nstorage_path={url}\n").storage().path == full
     for url, told in (("mysql://u:s3cret@h/x", "mysql://"), ("sqlite:/x.db", "sqlite:")):
-        expected = "expected a folder, sqlite:///PATH or postgresql://HOST/NAME"
         assert files.lines(files.read(f"[storage]\nstorage_path={url}\n").storage) == [
-            f"config:2: [storage] storage_path: {expected}, not '{told}'…"
+            snapshot("config:2: [storage] storage_path", "sqlite:///PATH", "postgresql://HOST/NAME", told)
         ]
     assert files.lines(files.read("[storage]\nstorage_paht=x\n").storage) == [
-        "config:2: [storage] storage_paht: unknown key; did you mean 'storage_path'?"
+        snapshot("config:2: [storage] storage_paht", "storage_path")
     ]
 
 

@@ -2,6 +2,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.config.keys import Key, KeyType
 from elasticluster.config.problems import Position
@@ -35,32 +36,32 @@ def test_text_becomes_what_the_type_says(kind: KeyType, text: str, value: object
 @pytest.mark.parametrize(
     ("kind", "text", "message"),
     [
-        ("int", "two", "expected a whole number, not 'two'"),
-        ("int", "1_0", "expected a whole number, not '1_0'"),
-        ("int", "9" * 80, f"expected a whole number, not '{'9' * 60}…'"),
-        ("int", "1\nx  y", "expected a whole number, not '1 x y'"),
-        ("float", "cheap", "expected a number, not 'cheap'"),
-        ("float", "6_00", "expected a number, not '6_00'"),
-        ("float", "\u0663", "expected a number, not '\u0663'"),
-        ("float", "nan", "expected a number, not 'nan'"),
-        ("bool", "maybe", "expected yes or no, not 'maybe'"),
-        ("url", "example.org", "expected a URL such as https://host/path, not 'example.org'"),
-        ("url", "http://[1", "expected a URL such as https://host/path, not 'http://[1'"),
-        ("path", "none", "there is no file '/etc/none'"),
-        ("path", "/etc", "'/etc' is not a file"),
+        ("int", "two", ["two"]),
+        ("int", "1_0", ["1_0"]),
+        ("int", "9" * 80, ["9" * 60]),
+        ("int", "1\nx  y", ["1 x y"]),
+        ("float", "cheap", ["cheap"]),
+        ("float", "6_00", ["6_00"]),
+        ("float", "\u0663", ["٣"]),
+        ("float", "nan", ["nan"]),
+        ("bool", "maybe", ["maybe"]),
+        ("url", "example.org", ["URL", "https://host/path", "example.org"]),
+        ("url", "http://[1", ["URL", "https://host/path", "http://[1"]),
+        ("path", "none", ["/etc/none"]),
+        ("path", "/etc", ["/etc"]),
     ],
 )
-def test_wrong_text_is_told_with_what_was_expected(kind: KeyType, text: str, message: str) -> None:
+def test_wrong_text_is_told_with_what_was_expected(
+    kind: KeyType, text: str, message: list[str], snapshot: Snapshot
+) -> None:
     with pytest.raises(ValueError) as caught:  # noqa: PT011 - the whole message is compared
         converted(kind, text)
-    assert str(caught.value) == message
+    assert str(caught.value) == snapshot(*message)
 
 
-def test_choices_are_the_only_texts_allowed() -> None:
+def test_choices_are_the_only_texts_allowed(snapshot: Snapshot) -> None:
     assert converted("str", "fast", choices=("fast", "cheap")) == "fast"
-    with pytest.raises(
-        ValueError, match=r"^expected one of fast, cheap, not 'chaep'; did you mean 'cheap'\?$"
-    ):
+    with snapshot.raises(ValueError, "fast", "cheap", "chaep"):
         converted("str", "chaep", choices=("fast", "cheap"))
 
 
@@ -82,8 +83,8 @@ def test_folder_starts_where_a_path_does_and_need_not_be_there(
 
 
 @pytest.mark.parametrize(("kind", "text"), [("int", "-1"), ("float", "-0.01")])
-def test_number_below_the_minimum_is_refused(kind: KeyType, text: str) -> None:
+def test_number_below_the_minimum_is_refused(kind: KeyType, text: str, snapshot: Snapshot) -> None:
     entry = Entry("s", "k", text, Position("/etc/config", 1))
     assert convert(Key("k", kind, minimum=0), Entry("s", "k", "0", entry.at)) == 0
-    with pytest.raises(ValueError, match=rf"^expected 0 or more, not '{text}'$"):
+    with snapshot.raises(ValueError, "0", text):
         convert(Key("k", kind, minimum=0), entry)

@@ -1,6 +1,7 @@
 """Repositories on disk, under their documented names."""
 
 import pytest
+from tests.snapshots import Snapshot
 
 import elasticluster
 from elasticluster import repository
@@ -68,13 +69,13 @@ def test_one_repository_reads_all_formats(tmp_path):
         YamlRepository(str(tmp_path)).get("new")
 
 
-def test_unknown_format_is_refused_at_once(tmp_path):
+def test_unknown_format_is_refused_at_once(tmp_path, snapshot: Snapshot):
     with pytest.raises(ConfigurationError) as caught:
         MultiDiskRepository(str(tmp_path), "xml")
-    assert caught.value.message == "Clusters cannot be stored as 'xml'."
+    assert caught.value.message == snapshot("xml")
 
 
-def test_cluster_is_converted_by_object_or_by_name(tmp_path):
+def test_cluster_is_converted_by_object_or_by_name(tmp_path, snapshot: Snapshot):
     every = MultiDiskRepository(str(tmp_path))
     cluster = store(every)
     assert every.migrate_cluster(cluster, "json", dry_run=True).needed
@@ -83,7 +84,7 @@ def test_cluster_is_converted_by_object_or_by_name(tmp_path):
     assert every.migrate_cluster("slurm").target == tmp_path / "slurm.yaml"
     assert not every.migrate_cluster("slurm").needed
     assert [path.name for path in tmp_path.glob("slurm.[jyp]*")] == ["slurm.yaml"]
-    with pytest.raises(ConfigurationError, match="are not stored as 'json' here, but as yaml"):
+    with snapshot.raises(ConfigurationError, "json", "yaml"):
         YamlRepository(str(tmp_path)).migrate_cluster("slurm", "json")
 
 

@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster import SqlRepository
 from elasticluster.cluster import Cluster
@@ -91,10 +92,10 @@ def test_known_hosts_are_left_to_the_command_that_works_on_the_cluster(clusters,
         os.waitpid(child, 0)
 
 
-def test_there_are_no_files_to_convert(clusters):
+def test_there_are_no_files_to_convert(clusters, snapshot: Snapshot):
     with pytest.raises(UsageError) as caught:
         clusters.migrate_cluster(store(clusters))
-    assert caught.value.message == f"Clusters in {clusters.place} have no files that could be converted."
+    assert caught.value.message == snapshot(clusters.place)
 
 
 @pytest.mark.parametrize("configured", [True, False])
@@ -120,14 +121,11 @@ def test_command_line_lists_a_database(clusters, tmp_path):
     assert "slurm\n-----\n" in done.stdout
 
 
-def test_missing_extra_is_one_clear_line(tmp_path):
+def test_missing_extra_is_one_clear_line(tmp_path, snapshot: Snapshot):
     lacking = "sys.modules['sqlalchemy'] = None;"
     done = command_line(tmp_path, lacking, "-s", f"sqlite:///{tmp_path}/clusters.db", "list")
     assert done.returncode == 78
-    assert done.stderr == (
-        "Error: To keep clusters in a database, the Python package sqlalchemy is needed.\n"
-        "Install it, or ElastiCluster with its extra `sql`.\n"
-    )
+    assert done.stderr == snapshot("sql")
 
 
 def command_line(home, before, *args):

@@ -5,6 +5,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
 from elasticluster.exceptions import ClusterNotFound, StateError
@@ -94,11 +95,11 @@ def test_files_of_a_repository_without_a_folder_go_with_the_process():
 @pytest.mark.parametrize(
     ("document", "problem"),
     [
-        ({}, "it has no version, so this program did not write it"),
-        ({"version": 1, "cluster": 7}, "cluster: expected a table, found a whole number"),
+        ({}, []),
+        ({"version": 1, "cluster": 7}, []),
     ],
 )
-def test_document_that_is_no_cluster_is_refused(table, document, problem):
+def test_document_that_is_no_cluster_is_refused(table, document, problem, snapshot: Snapshot):
     with pytest.raises(StateError) as caught:
         table.from_document(document, "row 5")
-    assert caught.value.message == f"row 5 is damaged: {problem}."
+    assert caught.value.message == snapshot("row", "5", *problem)

@@ -4,6 +4,7 @@ import shlex
 from collections.abc import Callable, Sequence
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
@@ -72,13 +73,15 @@ def test_proxy_command_is_passed_on() -> None:
 @pytest.mark.parametrize(
     ("command", "given", "message"),
     [
-        (ssh_command, ["-Z"], "ssh: option -Z not recognized."),
-        (ssh_command, ["-p"], "ssh: option -p requires argument."),
-        (sftp_command, ["-t"], "sftp: option -t not recognized."),
-        (sftp_command, ["a", "b"], "sftp takes at most one path on the node, got 2: a b."),
+        (ssh_command, ["-Z"], ["-Z"]),
+        (ssh_command, ["-p"], ["-p"]),
+        (sftp_command, ["-t"], ["-t"]),
+        (sftp_command, ["a", "b"], ["2", "b"]),
     ],
 )
-def test_what_openssh_would_not_take_is_refused(command: Command, given: list[str], message: str) -> None:
+def test_what_openssh_would_not_take_is_refused(
+    command: Command, given: list[str], message: list[str], snapshot: Snapshot
+) -> None:
     with pytest.raises(UsageError) as caught:
         command(TARGET, "/h", given)
-    assert caught.value.message == message
+    assert caught.value.message == snapshot(*message)

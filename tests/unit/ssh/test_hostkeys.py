@@ -5,6 +5,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import StateError
 from elasticluster.model import ClusterRecord, ComponentRef, NodeRecord, NodeSpec
@@ -86,13 +87,13 @@ def test_fingerprint_is_that_of_openssh(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("key", ["", "ssh-ed25519", "ssh-ed25519 !"])
-def test_fingerprint_of_nonsense_says_so(key: str) -> None:
-    assert fingerprint(key) == f"'{key}' (no key)"
+def test_fingerprint_of_nonsense_says_so(key: str, snapshot: Snapshot) -> None:
+    assert fingerprint(key) == snapshot(key)
 
 
-def test_file_that_cannot_be_written_is_named(tmp_path: Path) -> None:
+def test_file_that_cannot_be_written_is_named(tmp_path: Path, snapshot: Snapshot) -> None:
     (tmp_path / "file").write_text("")
     path = tmp_path / "file" / "known_hosts"
     with pytest.raises(StateError) as caught:
         write_known_hosts(cluster(), str(path))
-    assert caught.value.message == f"Cannot write {path}: File exists."
+    assert caught.value.message == snapshot(path)

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 from tests.leftovers import nothing_left_over
+from tests.snapshots import Snapshot
 
 from elasticluster.model import Failure, Layer, SshTarget
 from elasticluster.ssh.probe import ParamikoProber
@@ -64,79 +65,59 @@ def leaves_nothing() -> Iterator[None]:
         yield
 
 
-def test_closed_port_refuses(closed_port: int) -> None:
-    assert failure_of(port=closed_port) == (Layer.REFUSED, f"127.0.0.1:{closed_port} refuses connections")
+def test_closed_port_refuses(closed_port: int, snapshot: Snapshot) -> None:
+    assert failure_of(port=closed_port) == (Layer.REFUSED, snapshot(f"127.0.0.1:{closed_port}"))
 
 
-def test_ipv6_address_is_written_with_brackets() -> None:
-    assert failure_of(host="::1", proxy_command="true") == (
-        Layer.PROXY,
-        "[::1]:22 was not reached: `true` ended with status 0",
-    )
+def test_ipv6_address_is_written_with_brackets(snapshot: Snapshot) -> None:
+    assert failure_of(host="::1", proxy_command="true") == (Layer.PROXY, snapshot("[::1]:22", "true", "0"))
 
 
-def test_port_that_accepts_and_closes_refuses(speak: Speak) -> None:
+def test_port_that_accepts_and_closes_refuses(speak: Speak, snapshot: Snapshot) -> None:
     port = speak(b"")
-    assert failure_of(port=port) == (
-        Layer.REFUSED,
-        f"127.0.0.1:{port} closed the connection before SSH answered",
-    )
+    assert failure_of(port=port) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
 
 
-def test_port_that_accepts_and_says_nothing_is_timed_out(speak: Speak) -> None:
+def test_port_that_accepts_and_says_nothing_is_timed_out(speak: Speak, snapshot: Snapshot) -> None:
     port = speak(None)
-    assert failure_of(port=port, timeout=0.3) == (
-        Layer.TIMED_OUT,
-        f"127.0.0.1:{port} accepts connections, but SSH did not answer within 0.3 s",
-    )
+    assert failure_of(port=port, timeout=0.3) == (Layer.TIMED_OUT, snapshot(f"127.0.0.1:{port}", "0.3"))
 
 
-def test_server_that_breaks_off_after_its_banner_is_told(speak: Speak) -> None:
+def test_server_that_breaks_off_after_its_banner_is_told(speak: Speak, snapshot: Snapshot) -> None:
     port = speak(b"SSH-2.0-Odd\r\n")
-    assert failure_of(port=port) == (
-        Layer.REFUSED,
-        f"127.0.0.1:{port} broke off SSH: the connection was closed",
-    )
+    assert failure_of(port=port) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
 
 
-def test_server_that_is_none_of_ssh_is_told(speak: Speak) -> None:
+def test_server_that_is_none_of_ssh_is_told(speak: Speak, snapshot: Snapshot) -> None:
     port = speak(b"Exceeded MaxStartups\r\n")
-    assert failure_of(port=port, timeout=1) == (
-        Layer.REFUSED,
-        f"127.0.0.1:{port} answers, but does not speak SSH",
-    )
+    assert failure_of(port=port, timeout=1) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
 
 
 @pytest.mark.parametrize(
     ("host", "reason"),
-    [("fe80::1%nowhere", "Name or service not known"), ("no..name", "it is not a host name")],
+    [("fe80::1%nowhere", []), ("no..name", [])],
 )
-def test_name_without_address_is_told(host: str, reason: str) -> None:
-    assert failure_of(host=host) == (Layer.NO_ADDRESS, f"'{host}' has no address: {reason}")
+def test_name_without_address_is_told(host: str, reason: list[str], snapshot: Snapshot) -> None:
+    assert failure_of(host=host) == (Layer.NO_ADDRESS, snapshot(host, *reason))
 
 
-def test_failing_proxy_command_is_quoted() -> None:
+def test_failing_proxy_command_is_quoted(snapshot: Snapshot) -> None:
     assert failure(proxy_command="sh -c 'echo one; echo no route to %h; exit 1' >&2") == Failure(
         layer=Layer.PROXY,
-        message="127.0.0.1:22 was not reached: `sh -c 'echo one; echo no route to 127.0.0.1; exit 1' >&2` "
-        "ended with status 1: no route to 127.0.0.1",
+        message=snapshot(
+            "127.0.0.1:22", "sh -c 'echo one; echo no route to 127.0.0.1; exit 1' >&2", "1", "127.0.0.1"
+        ),
         evidence="one\nno route to 127.0.0.1",
     )
 
 
-def test_proxy_command_that_lives_on_without_output_is_told() -> None:
+def test_proxy_command_that_lives_on_without_output_is_told(snapshot: Snapshot) -> None:
     command = "sh -c 'echo no route >&2; exec >&- <&-; exec sleep 60'"
-    assert failure_of(proxy_command=command) == (
-        Layer.PROXY,
-        f"127.0.0.1:22 was not reached: `{command}` closed its output: no route",
-    )
+    assert failure_of(proxy_command=command) == (Layer.PROXY, snapshot("127.0.0.1:22", command))
 
 
-def test_silent_proxy_command_is_told() -> None:
-    assert failure_of(proxy_command="sleep 5", timeout=0.3) == (
-        Layer.PROXY,
-        "127.0.0.1:22 did not answer through the proxy command within 0.3 s",
-    )
+def test_silent_proxy_command_is_told(snapshot: Snapshot) -> None:
+    assert failure_of(proxy_command="sleep 5", timeout=0.3) == (Layer.PROXY, snapshot("127.0.0.1:22", "0.3"))
 
 
 def test_paramiko_logs_only_when_debugging(speak: Speak, caplog: pytest.LogCaptureFixture) -> None:

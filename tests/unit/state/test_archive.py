@@ -18,6 +18,7 @@ import pytest
 import yaml
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
+from tests.snapshots import Snapshot
 from tests.unit.state.mutations import JSON, altered, damaged
 
 from elasticluster.exceptions import StateError
@@ -51,7 +52,6 @@ CLUSTER = ClusterRecord(
 )
 FULL = Archive(cluster=CLUSTER, private_key=PRIVATE, public_key=PUBLIC, left_out=("cloud.password",))
 WHOLE = write(FULL, b"compute001 ssh-ed25519 AAAA\n")
-HINT = "Nothing was imported. Use a file as `elasticluster export` writes it."
 
 
 @pytest.fixture
@@ -60,14 +60,13 @@ def file(tmp_path: Path) -> Path:
 
 
 def refusal(file: Path, data: bytes) -> str:
-    """Return what is said of an archive, without the part that every message begins with."""
+    """Return the message with which an archive is rejected."""
     file.write_bytes(data)
     with pytest.raises(StateError) as caught:
         read(file)
-    message, beginning = caught.value.message, f"{file} cannot be imported: "
-    assert message.startswith(beginning), message
-    assert caught.value.hint == HINT
-    return message.removeprefix(beginning)
+    assert str(file) in caught.value.message
+    assert "elasticluster export" in caught.value.hint
+    return caught.value.message
 
 
 def packed(*members: tuple[str | zipfile.ZipInfo, bytes], compression: int = zipfile.ZIP_DEFLATED) -> bytes:
@@ -185,189 +184,182 @@ def test_original_key_of_the_first_node_is_taken_where_the_cluster_has_none(file
 
 # -- what is refused -------------------------------------------------------------------------------
 
-LEADS_OUT = "has a path that leads out of the archive."
-
 
 @pytest.mark.parametrize(
     ("name", "problem"),
     [
-        ("/etc/cron.d/job", f"'/etc/cron.d/job' {LEADS_OUT}"),
-        ("../.ssh/authorized_keys", f"'../.ssh/authorized_keys' {LEADS_OUT}"),
-        ("a/../../b", f"'a/../../b' {LEADS_OUT}"),
-        ("a/./b", f"'a/./b' {LEADS_OUT}"),
-        ("a//b", f"'a//b' {LEADS_OUT}"),
-        ("..\\b", f"'..\\b' {LEADS_OUT}"),
-        ("C:boot.ini", f"'C:boot.ini' {LEADS_OUT}"),
-        ("a\nb", "'a?b' has unprintable characters in its name."),
-        ("nul", "'nul' has the name of a device."),
-        ("a/COM1.txt", "'a/COM1.txt' has the name of a device."),
-        (of_mode(stat.S_IFLNK | 0o777), "'link' is a link or a device."),
-        (of_mode(stat.S_IFCHR | 0o600), "'link' is a link or a device."),
-        (of_mode(stat.S_IFIFO | 0o600), "'link' is a link or a device."),
-        (of_mode(stat.S_IFSOCK | 0o600), "'link' is a link or a device."),
-        ("old.pickle", "'old.pickle' is a pickle, which may run programs when it is read."),
-        ("a/b.PKL", "'a/b.PKL' is a pickle, which may run programs when it is read."),
-        ("slurm.json", "'slurm.json' is in it 2 times."),
-        ("SLURM.key", "'slurm.key' is in it 2 times."),
+        ("/etc/cron.d/job", ["/etc/cron.d/job"]),
+        ("../.ssh/authorized_keys", ["../.ssh/authorized_keys"]),
+        ("a/../../b", ["a/../../b"]),
+        ("a/./b", ["a/./b"]),
+        ("a//b", ["a//b"]),
+        ("..\\b", ["..\\b"]),
+        ("C:boot.ini", ["C:boot.ini"]),
+        ("a\nb", ["a?b"]),
+        ("nul", ["nul"]),
+        ("a/COM1.txt", ["a/COM1.txt"]),
+        (of_mode(stat.S_IFLNK | 0o777), ["link"]),
+        (of_mode(stat.S_IFCHR | 0o600), ["link"]),
+        (of_mode(stat.S_IFIFO | 0o600), ["link"]),
+        (of_mode(stat.S_IFSOCK | 0o600), ["link"]),
+        ("old.pickle", ["old.pickle", "pickle"]),
+        ("a/b.PKL", ["a/b.PKL", "pickle"]),
+        ("slurm.json", ["slurm.json", "2"]),
+        ("SLURM.key", ["slurm.key", "2"]),
     ],
 )
-def test_unsafe_member_is_named(file: Path, name: str, problem: str) -> None:
-    assert refusal(file, with_member(name)) == f"the member {problem}"
+def test_unsafe_member_is_named(file: Path, name: str, problem: list[str], snapshot: Snapshot) -> None:
+    assert refusal(file, with_member(name)) == snapshot(*problem)
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
-def test_rare_compression_is_refused(file: Path, method: int) -> None:
+def test_rare_compression_is_refused(file: Path, method: int, snapshot: Snapshot) -> None:
     data = packed(("slurm.json", b"{}"), compression=method)
-    assert refusal(file, data) == "the member 'slurm.json' is packed in a way that is not in use here."
+    assert refusal(file, data) == snapshot("slurm.json")
 
 
-def test_encrypted_member_is_refused(file: Path) -> None:
+def test_encrypted_member_is_refused(file: Path, snapshot: Snapshot) -> None:
     data = bytearray(packed(("slurm.json", b"{}"), compression=zipfile.ZIP_STORED))
     data[data.index(b"PK\x01\x02") + 8] |= 1
-    assert refusal(file, bytes(data)) == "the member 'slurm.json' is encrypted."
+    assert refusal(file, bytes(data)) == snapshot("slurm.json")
 
 
-def test_bomb_is_refused_before_it_goes_off(file: Path) -> None:
+def test_bomb_is_refused_before_it_goes_off(file: Path, snapshot: Snapshot) -> None:
     data = packed(("slurm.json", b"0" * (unzip.MOST_BYTES + 1)))
     assert len(data) < 100_000
-    assert refusal(file, data) == "unpacked it would have 67108865 bytes, more than 67108864."
+    assert refusal(file, data) == snapshot("67108865", "67108864")
 
 
-def test_bomb_that_lies_about_its_size_is_refused(file: Path) -> None:
+def test_bomb_that_lies_about_its_size_is_refused(file: Path, snapshot: Snapshot) -> None:
     data = bytearray(packed(("slurm.json", b"0" * unzip.MOST_BYTES)))
     place = data.index(b"PK\x01\x02") + 24
     data[place : place + 4] = (100).to_bytes(4, "little")
     problem = refusal(file, bytes(data))
-    assert problem == ("it is not a ZIP archive, or a damaged one (Bad CRC-32 for file 'slurm.json').")
+    assert problem == snapshot("ZIP", "CRC-32", "slurm.json")
 
 
-def test_archive_of_too_many_files_is_refused(file: Path) -> None:
+def test_archive_of_too_many_files_is_refused(file: Path, snapshot: Snapshot) -> None:
     data = packed(*((f"{number}", b"") for number in range(unzip.MOST_MEMBERS + 1)))
-    assert refusal(file, data) == "it holds 1001 files, more than 1000."
+    assert refusal(file, data) == snapshot("1001", "1000")
 
 
-def test_huge_file_is_refused_unread(file: Path) -> None:
+def test_huge_file_is_refused_unread(file: Path, snapshot: Snapshot) -> None:
     with file.open("wb") as opened:
         opened.truncate(1 << 40)
-    with pytest.raises(StateError, match="it has 1099511627776 bytes, more than 16777216"):
+    with snapshot.raises(StateError, "1099511627776", "16777216"):
         read(file)
 
 
 @pytest.mark.parametrize(
     ("data", "problem"),
     [
-        (b"", "it is not a ZIP archive, or a damaged one (File is not a zip file)."),
-        (b"\x1f\x8b\x08", "it is not a ZIP archive, or a damaged one (File is not a zip file)."),
-        (packed(), "it holds no cluster."),
-        (packed(("notes.txt", b"")), "it holds no cluster."),
-        (packed(("a.json", b""), ("b.yaml", b"")), "it holds more than one cluster: a.json, b.yaml."),
+        (b"", ["ZIP"]),
+        (b"\x1f\x8b\x08", ["ZIP"]),
+        (packed(), []),
+        (packed(("notes.txt", b"")), []),
+        (packed(("a.json", b""), ("b.yaml", b"")), ["a.json", "b.yaml"]),
     ],
 )
-def test_file_without_a_cluster_is_refused(file: Path, data: bytes, problem: str) -> None:
-    assert refusal(file, data) == problem
+def test_file_without_a_cluster_is_refused(
+    file: Path, data: bytes, problem: list[str], snapshot: Snapshot
+) -> None:
+    assert refusal(file, data) == snapshot(*problem)
 
 
-def test_two_marked_clusters_are_refused(file: Path) -> None:
+def test_two_marked_clusters_are_refused(file: Path, snapshot: Snapshot) -> None:
     other = zipfile.ZipInfo("other.json")
     other.comment = b"cluster-file"
     problem = refusal(file, with_member(other))
-    assert problem == "it holds more than one cluster: other.json, slurm.json."
+    assert problem == snapshot("other.json", "slurm.json")
 
 
-def test_marked_member_in_a_folder_is_refused(file: Path) -> None:
+def test_marked_member_in_a_folder_is_refused(file: Path, snapshot: Snapshot) -> None:
     info = zipfile.ZipInfo("a/slurm.json")
     info.comment = b"cluster-file"
-    assert refusal(file, packed((info, b"{}"))) == "'a/slurm.json' is no file of a cluster."
+    assert refusal(file, packed((info, b"{}"))) == snapshot("a/slurm.json")
 
 
-def test_pipe_folder_or_missing_file_is_refused_at_once(tmp_path: Path) -> None:
+def test_pipe_folder_or_missing_file_is_refused_at_once(tmp_path: Path, snapshot: Snapshot) -> None:
     os.mkfifo(tmp_path / "pipe")
     for name in ("pipe", "."):
-        with pytest.raises(StateError, match="it is not a file"):
+        with snapshot.raises(StateError):
             read(tmp_path / name)
     with pytest.raises(StateError) as caught:
         read(tmp_path / "none.zip")
-    assert caught.value.message == f"Cannot read {tmp_path}/none.zip: No such file or directory."
+    assert caught.value.message == snapshot("No such file or directory", f"{tmp_path}/none.zip")
 
 
 @pytest.mark.parametrize(
     ("change", "problem"),
     [
-        (lambda d: d.update(version=99), "was written by a newer version of ElastiCluster "),
-        (lambda d: d["archive"].update(version=2), "is an archive of a newer version of ElastiCluster "),
-        (lambda d: d.pop("version"), "is damaged: it has no version, so this program did not write it."),
-        (
-            lambda d: d.pop("archive"),
-            "is damaged: it is the file of a stored cluster and not of an exported ",
-        ),
-        (lambda d: d["archive"].update(left_out=[1]), "is damaged: it is the file of a stored cluster and "),
-        (lambda d: d["cluster"].pop("uuid"), "is damaged: cluster: missing: uuid."),
+        (lambda d: d.update(version=99), []),
+        (lambda d: d["archive"].update(version=2), []),
+        (lambda d: d.pop("version"), []),
+        (lambda d: d.pop("archive"), []),
+        (lambda d: d["archive"].update(left_out=[1]), []),
+        (lambda d: d["cluster"].pop("uuid"), ["uuid"]),
     ],
 )
 def test_document_that_cannot_be_read_is_named(
-    file: Path, change: Callable[[dict[str, Any]], object], problem: str
+    file: Path, change: Callable[[dict[str, Any]], object], problem: list[str], snapshot: Snapshot
 ) -> None:
     file.write_bytes(with_document(change))
     with pytest.raises(StateError) as caught:
         read(file)
-    assert caught.value.message.startswith(f"{file} (slurm.json) {problem}")
+    assert caught.value.message == snapshot(file, "slurm.json", *problem)
 
 
 def node(**values: object) -> Callable[[dict[str, Any]], object]:
     return lambda document: document["cluster"]["nodes"][0].update(values)
 
 
-NO_NODE = "node 'compute001' has a name, user, address or host key that is none."
-
-
 @pytest.mark.parametrize(
     ("change", "problem"),
     [
-        (lambda d: d["cluster"].update(uuid="../x"), "'../x' is no UUID of a cluster."),
-        (lambda d: d["cluster"].update(name="other"), "the file of cluster 'slurm' holds cluster 'other'."),
-        (node(public_ip="-oProxyCommand=x"), NO_NODE),
-        (node(public_ip="a b"), NO_NODE),
-        (node(host_keys=["ssh-ed25519 AAAA\n* ssh-rsa BBBB"]), NO_NODE),
-        (node(name="../x"), "node '../x' has a name, user, address or host key that is none."),
-        (node(spec={**codec.plain(SPEC), "image_user": "-l"}), NO_NODE),
-        (node(ssh_port=-5), "node 'compute001' has no port of SSH: -5."),
-        (node(spec={**codec.plain(SPEC), "kind": "\x1b[31mx\n"}), "'?[31mx?' is no kind of node."),
-        (node(spec={**codec.plain(SPEC), "flavor": "a\nb"}), "'a?b' is the name of no flavor."),
-        (lambda d: d["cluster"].update(kinds=["a" * 300]), f"'{'a' * 300}' is no kind of node."),
-        (
-            lambda d: d["cluster"].update(template="a\n\x1b[31mRED"),
-            "'a??[31mRED' is the name of no template.",
-        ),
+        (lambda d: d["cluster"].update(uuid="../x"), ["../x", "UUID"]),
+        (lambda d: d["cluster"].update(name="other"), ["slurm", "other"]),
+        (node(public_ip="-oProxyCommand=x"), ["compute001"]),
+        (node(public_ip="a b"), ["compute001"]),
+        (node(host_keys=["ssh-ed25519 AAAA\n* ssh-rsa BBBB"]), ["compute001"]),
+        (node(name="../x"), ["../x"]),
+        (node(spec={**codec.plain(SPEC), "image_user": "-l"}), ["compute001"]),
+        (node(ssh_port=-5), ["compute001", "-5"]),
+        (node(spec={**codec.plain(SPEC), "kind": "\x1b[31mx\n"}), ["?[31mx?"]),
+        (node(spec={**codec.plain(SPEC), "flavor": "a\nb"}), ["a?b"]),
+        (lambda d: d["cluster"].update(kinds=["a" * 300]), ["a" * 300]),
+        (lambda d: d["cluster"].update(template="a\n\x1b[31mRED"), ["a??[31mRED"]),
     ],
 )
 def test_record_that_no_cluster_has_is_refused(
-    file: Path, change: Callable[[dict[str, Any]], object], problem: str
+    file: Path, change: Callable[[dict[str, Any]], object], problem: list[str], snapshot: Snapshot
 ) -> None:
-    assert refusal(file, with_document(change)) == problem
+    assert refusal(file, with_document(change)) == snapshot(*problem)
 
 
-def test_name_that_no_cluster_can_have_is_refused(file: Path) -> None:
+def test_name_that_no_cluster_can_have_is_refused(file: Path, snapshot: Snapshot) -> None:
     data = with_document(lambda d: d["cluster"].update(name="-x"), name="-x.json")
-    assert refusal(file, data) == "'-x' cannot be the name of a cluster."
+    assert refusal(file, data) == snapshot("-x")
 
 
 @pytest.mark.parametrize(
     ("archive", "problem"),
     [
-        (replace(FULL, private_key=b"hello"), "the private key in it is none."),
-        (replace(FULL, public_key=b"ssh-rsa AAAA\nssh-rsa BBBB\n"), "the public key in it is none."),
+        (replace(FULL, private_key=b"hello"), []),
+        (replace(FULL, public_key=b"ssh-rsa AAAA\nssh-rsa BBBB\n"), []),
     ],
 )
-def test_key_that_is_none_is_refused(file: Path, archive: Archive, problem: str) -> None:
-    assert refusal(file, write(archive, b"")) == problem
+def test_key_that_is_none_is_refused(
+    file: Path, archive: Archive, problem: list[str], snapshot: Snapshot
+) -> None:
+    assert refusal(file, write(archive, b"")) == snapshot(*problem)
 
 
-def test_record_that_is_nested_too_deeply_is_refused(file: Path) -> None:
+def test_record_that_is_nested_too_deeply_is_refused(file: Path, snapshot: Snapshot) -> None:
     deep: list[Any] = []
     for _ in range(700):
         deep = [deep]
     data = with_document(lambda d: d["cluster"].update(extra={"x": deep}))
-    assert refusal(file, data) == "'slurm.json' is nested too deeply."
+    assert refusal(file, data) == snapshot("slurm.json")
 
 
 # -- anything whatever -----------------------------------------------------------------------------
@@ -391,7 +383,9 @@ def _refusal(file: Path) -> StateError | None:
 
 
 ANYTHING = settings(
-    max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    max_examples=60,
+    deadline=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
 
 

@@ -7,6 +7,7 @@ from dataclasses import fields, replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import StateError
 from elasticluster.model import (
@@ -21,13 +22,6 @@ from elasticluster.model import (
     NodeState,
 )
 from elasticluster.state.codec import CURRENT_VERSION, decode, encode
-
-DAMAGED = (
-    "\nPut back a good copy of the file. Without one, move it away; the cluster's machines, if there are "
-    "any, are then only known to the cloud."
-)
-
-LAYERS = f"expected one of {', '.join(Layer)}"
 
 FAILURE = Failure(layer=Layer.HOST_KEY, message="wrong", evidence="e")
 SPEC = NodeSpec(
@@ -104,42 +98,42 @@ def test_every_version_can_be_read_for_ever(version: int) -> None:
 @pytest.mark.parametrize(
     ("way", "value", "problem"),
     [
-        ("name", 7, "cluster.name: expected text, found a whole number"),
-        ("created", "now", "cluster.created: expected a number, found text"),
-        ("ready", 1, "cluster.ready: expected true or false, found a whole number"),
-        ("kinds", "compute", "cluster.kinds: expected a list, found text"),
-        ("nodes", None, "cluster.nodes: expected a list, found nothing"),
-        ("nodes.0", [], "cluster.nodes[0]: expected a table, found a list"),
-        ("nodes.0.ssh_port", True, "cluster.nodes[0].ssh_port: expected a whole number, found true or false"),
-        ("nodes.0.spec.flavor", None, "cluster.nodes[0].spec.flavor: expected text, found nothing"),
-        ("nodes.0.failure.layer", "air", f"cluster.nodes[0].failure.layer: {LAYERS}, found 'air'"),
-        ("min_nodes.compute", 1.5, "cluster.min_nodes.compute: expected a whole number, found a number"),
-        ("secrets.munge_key", 42, "cluster.secrets.munge_key: expected text, found a whole number"),
-        ("colour", "red", "cluster: not known: colour"),
+        ("name", 7, ["cluster.name"]),
+        ("created", "now", ["cluster.created"]),
+        ("ready", 1, ["cluster.ready"]),
+        ("kinds", "compute", ["cluster.kinds"]),
+        ("nodes", None, ["cluster.nodes"]),
+        ("nodes.0", [], ["cluster.nodes[0]"]),
+        ("nodes.0.ssh_port", True, ["cluster.nodes[0].ssh_port"]),
+        ("nodes.0.spec.flavor", None, ["cluster.nodes[0].spec.flavor"]),
+        ("nodes.0.failure.layer", "air", ["cluster.nodes[0].failure.layer", ", ".join(Layer), "air"]),
+        ("min_nodes.compute", 1.5, ["cluster.min_nodes.compute"]),
+        ("secrets.munge_key", 42, ["cluster.secrets.munge_key"]),
+        ("colour", "red", ["colour"]),
     ],
 )  # fmt: skip
-def test_wrong_value_is_named_and_not_shown(way: str, value: Json, problem: str) -> None:
+def test_wrong_value_is_named_and_not_shown(
+    way: str, value: Json, problem: list[str], snapshot: Snapshot
+) -> None:
     with pytest.raises(StateError) as caught:
         decode(with_value(way, value), "/s/slurm.json")
-    assert str(caught.value) == f"/s/slurm.json is damaged: {problem}.{DAMAGED}"
+    assert str(caught.value) == snapshot("/s/slurm.json", *problem)
 
 
-def test_missing_and_unknown_attributes_are_named() -> None:
+def test_missing_and_unknown_attributes_are_named(snapshot: Snapshot) -> None:
     changed = with_value("nodes.0.spec.ram", 4)
     del changed["cluster"]["nodes"][0]["spec"]["kind"]
     with pytest.raises(StateError) as caught:
         decode(changed, "/s/slurm.json")
-    assert caught.value.message == (
-        "/s/slurm.json is damaged: cluster.nodes[0].spec: missing: kind; not known: ram."
-    )
+    assert caught.value.message == snapshot("/s/slurm.json", "cluster.nodes[0].spec", "ram")
 
 
-def test_two_nodes_of_one_name_are_refused() -> None:
+def test_two_nodes_of_one_name_are_refused(snapshot: Snapshot) -> None:
     changed = document()
     changed["cluster"]["nodes"] *= 2
     with pytest.raises(StateError) as caught:
         decode(changed, "/s/slurm.json")
-    assert caught.value.message == "/s/slurm.json is damaged: it holds two nodes called compute001."
+    assert caught.value.message == snapshot("/s/slurm.json", "compute001")
 
 
 def test_whole_number_is_read_where_seconds_are_expected() -> None:
@@ -147,51 +141,45 @@ def test_whole_number_is_read_where_seconds_are_expected() -> None:
 
 
 @pytest.mark.parametrize("stored", [[], None, {}, {"version": True}, {"version": 0}])
-def test_document_without_version_is_not_ours(stored: Json) -> None:
+def test_document_without_version_is_not_ours(stored: Json, snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         decode(stored, "/s/slurm.json")
-    problem = "it has no version, so this program did not write it"
-    assert str(caught.value) == f"/s/slurm.json is damaged: {problem}.{DAMAGED}"
+    assert str(caught.value) == snapshot("/s/slurm.json")
 
 
 @pytest.mark.parametrize(("version", "found"), [("2", "text"), (2.0, "a number")])
-def test_version_that_was_written_otherwise_is_named(version: Json, found: str) -> None:
+def test_version_that_was_written_otherwise_is_named(version: Json, found: str, snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         decode({"version": version}, "/s/slurm.json")
-    problem = f"version: expected a whole number, found {found}"
-    assert caught.value.message == f"/s/slurm.json is damaged: {problem}."
+    assert caught.value.message == snapshot("/s/slurm.json", found)
 
 
-def test_document_without_cluster_is_damaged() -> None:
+def test_document_without_cluster_is_damaged(snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         decode({"version": 1}, "/s/slurm.json")
-    assert caught.value.message == "/s/slurm.json is damaged: cluster: expected a table, found nothing."
+    assert caught.value.message == snapshot("/s/slurm.json")
 
 
-def test_newer_version_says_so() -> None:
+def test_newer_version_says_so(snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         decode(document() | {"version": 7}, "/s/slurm.json")
-    assert str(caught.value) == (
-        "/s/slurm.json was written by a newer version of ElastiCluster (state version 7, this one knows up "
-        "to 2).\nUse that version for this cluster, or install it here."
-    )
+    assert str(caught.value) == snapshot("/s/slurm.json", "7", "2")
 
 
 @pytest.mark.parametrize(
     ("extra", "problem"),
     [
-        (
-            {"path": Path("/x")},
-            "cluster.extra.path: something of type 'PosixPath' cannot be written as JSON",
-        ),
-        ({"ports": {22: "ssh"}}, "cluster.extra.ports: the key 22 is not a text"),
-        ({"ratio": [1.5, float("nan")]}, "cluster.extra.ratio[1]: nan cannot be written as JSON"),
+        ({"path": Path("/x")}, ["cluster.extra.path", "PosixPath", "JSON"]),
+        ({"ports": {22: "ssh"}}, ["cluster.extra.ports", "22"]),
+        ({"ratio": [1.5, float("nan")]}, ["cluster.extra.ratio[1]", "nan", "JSON"]),
     ],
 )
-def test_what_json_cannot_hold_is_refused(extra: dict[str, Json], problem: str) -> None:
+def test_what_json_cannot_hold_is_refused(
+    extra: dict[str, Json], problem: list[str], snapshot: Snapshot
+) -> None:
     with pytest.raises(StateError) as caught:
         encode(replace(CLUSTER, extra=extra))
-    assert caught.value.message == f"Cluster `slurm` cannot be stored: {problem}."
+    assert caught.value.message == snapshot("slurm", *problem)
 
 
 def test_node_with_what_json_cannot_hold_is_named() -> None:

@@ -10,6 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ClusterConflict, ClusterLocked, ClusterNotFound, StateError
 from elasticluster.model import ClusterRecord, NodeRecord
@@ -119,7 +120,7 @@ def test_conversion_waits_for_nobody_and_disturbs_nobody(tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("same", [True, False])
-def test_two_files_of_one_name_are_both_named(tmp_path: Path, same: bool) -> None:  # noqa: FBT001 - a parameter
+def test_two_files_of_one_name_are_both_named(tmp_path: Path, same: bool, snapshot: Snapshot) -> None:  # noqa: FBT001 - a parameter
     store = store_version1(tmp_path, "json")
     cluster = store.load("slurm")
     other = DiskStore(tmp_path / "other", ["yaml"])
@@ -133,28 +134,23 @@ def test_two_files_of_one_name_are_both_named(tmp_path: Path, same: bool) -> Non
     ):
         with pytest.raises(StateError) as caught:
             use()
-        assert str(caught.value) == (
-            f"Cluster `slurm` is stored twice: {tmp_path}/slurm.json and {tmp_path}/slurm.yaml.\n"
-            "Find out which of them is right, and move the other one out of the folder."
-        )
+        assert str(caught.value) == snapshot("slurm", f"{tmp_path}/slurm.json", f"{tmp_path}/slurm.yaml")
     store.delete("slurm")
     assert files(tmp_path) == ["other"]
 
 
-def test_store_of_one_format_sees_no_other_and_does_no_harm_to_it(tmp_path: Path) -> None:
+def test_store_of_one_format_sees_no_other_and_does_no_harm_to_it(tmp_path: Path, snapshot: Snapshot) -> None:
     store = store_version1(tmp_path, "yaml")
     cluster, before = store.load("slurm"), files(tmp_path)
     only = DiskStore(tmp_path, ["json"])
     assert only.names() == []
     with pytest.raises(ClusterNotFound) as missing:
         only.load("slurm")
-    assert missing.value.message == (
-        f"Cluster `slurm` not found; there is one in another format: {tmp_path}/slurm.yaml."
-    )
+    assert missing.value.message == snapshot("slurm", f"{tmp_path}/slurm.yaml")
     for write in (lambda: only.save(cluster), lambda: only.journal(cluster, ["compute001"])):
         with pytest.raises(ClusterConflict) as caught:
             write()
-        assert caught.value.message == f"Cluster `slurm` is stored in another format: {tmp_path}/slurm.yaml."
+        assert caught.value.message == snapshot("slurm", f"{tmp_path}/slurm.yaml")
     only.delete("slurm")
     assert files(tmp_path) == before
     assert store.load("slurm") == cluster

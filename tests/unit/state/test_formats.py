@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ConfigurationError, StateError
 from elasticluster.state.formats import SUFFIXES, dump, parse
@@ -55,38 +56,40 @@ def test_yaml_of_python_2_is_read() -> None:
 
 
 NO_KEY = "Expecting property name enclosed in double quotes: line 1 column 2 (char 1)"
-NO_TAG = (
-    "could not determine a constructor for the tag "
-    "'tag:yaml.org,2002:python/object/apply:os.system' in line 1"
-)
 
 
 @pytest.mark.parametrize(
     ("form", "data", "problem"),
     [
-        ("json", b"", "it is empty"),
-        ("yaml", b" \n", "it is empty"),
-        ("pickle", b"", "it is empty"),
-        ("json", b"{", f"it is not JSON ({NO_KEY})"),
-        ("yaml", b"a: 1\nb: [1,\n", "it is not YAML (did not find expected node content in line 3)"),
-        ("yaml", b"a: \xff", "it is not YAML (bad character)"),
-        ("yaml", b"a: !!python/object/apply:os.system [id]", f"it is not YAML ({NO_TAG})"),
-        ("pickle", b"\x80\x04}", "it is not a pickle (Ran out of input)"),
-        ("pickle", b"hello", "it is not a pickle (Memo value not found at index 101)"),
-        ("pickle", b"0.", "it is not a pickle (unpickling stack underflow)"),
-        ("json", b"[" * 100_000, "it is nested too deeply"),
-        ("yaml", b"[" * 200_000 + b"]" * 200_000, "it is nested too deeply"),
-        ("yaml", b"- " * 200_000 + b"x", "it is nested too deeply"),
+        ("json", b"", []),
+        ("yaml", b" \n", []),
+        ("pickle", b"", []),
+        ("json", b"{", ["JSON", NO_KEY]),
+        ("yaml", b"a: 1\nb: [1,\n", ["YAML", "3"]),
+        ("yaml", b"a: \xff", ["YAML"]),
+        (
+            "yaml",
+            b"a: !!python/object/apply:os.system [id]",
+            ["YAML", "tag:yaml.org,2002:python/object/apply:os.system", "1"],
+        ),
+        ("pickle", b"\x80\x04}", ["pickle"]),
+        ("pickle", b"hello", ["pickle", "101"]),
+        ("pickle", b"0.", ["pickle"]),
+        ("json", b"[" * 100_000, []),
+        ("yaml", b"[" * 200_000 + b"]" * 200_000, []),
+        ("yaml", b"- " * 200_000 + b"x", []),
     ],
 )
-def test_file_that_is_no_such_thing_is_named(form: str, data: bytes, problem: str) -> None:
+def test_file_that_is_no_such_thing_is_named(
+    form: str, data: bytes, problem: list[str], snapshot: Snapshot
+) -> None:
     with pytest.raises(StateError) as caught:
         parse(data, form, "/s/slurm")
-    assert caught.value.message == f"/s/slurm is damaged: {problem}."
+    assert caught.value.message == snapshot("/s/slurm", *problem)
 
 
 @pytest.mark.parametrize("form", SUFFIXES)
-def test_file_cut_anywhere_is_an_error_or_no_cluster(form: str, tmp_path: Path) -> None:
+def test_file_cut_anywhere_is_an_error_or_no_cluster(form: str, tmp_path: Path, snapshot: Snapshot) -> None:
     stored = json.loads((Path(__file__).parent / "version2.json").read_text())
     whole = dump(stored | {"generation": "g"}, form)
     path = tmp_path / f"slurm{SUFFIXES[form]}"
@@ -94,15 +97,15 @@ def test_file_cut_anywhere_is_an_error_or_no_cluster(form: str, tmp_path: Path) 
         path.write_bytes(whole[:size])
         with pytest.raises(StateError) as caught:
             DiskStore(tmp_path, [form]).load("slurm")
-        assert caught.value.message.startswith(f"{path} is damaged: ")
+        assert caught.value.message == snapshot(path)
         assert "\n" not in caught.value.message
 
 
-def test_unknown_format_is_refused() -> None:
+def test_unknown_format_is_refused(snapshot: Snapshot) -> None:
     with pytest.raises(ConfigurationError) as caught:
         DiskStore("x", ["xml"])
-    assert str(caught.value) == "Clusters cannot be stored as 'xml'.\nUse one of json, yaml, pickle."
-    with pytest.raises(ConfigurationError, match="are not stored as 'yaml' here, but as json"):
+    assert str(caught.value) == snapshot("xml", "json", "yaml", "pickle")
+    with snapshot.raises(ConfigurationError, "yaml", "json"):
         DiskStore("x", ["json"], "yaml")
 
 

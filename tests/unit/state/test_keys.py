@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.children import child
 from elasticluster.exceptions import KeypairError
@@ -16,17 +17,6 @@ from elasticluster.model import ClusterRecord, ComponentRef, KeyPair, Login
 from elasticluster.state.keys import check_login, given_pair, own_pair
 
 PEM = serialization.Encoding.PEM
-AGENT_HINT = "`eval $(ssh-agent)` starts an agent, `ssh-add -L` shows what it holds."
-ADD_HINT = f"Set `user_key_private`, or run `ssh-add PRIVATE_KEY` first. {AGENT_HINT}"
-NO_AGENT = "no SSH agent is known: SSH_AUTH_SOCK is not set"
-OWN_HINT = (
-    "in the configuration, or remove both `user_key_private` and `user_key_public`: each cluster then gets a "
-    "key pair of its own."
-)
-NOT_PRIVATE = (
-    "is not a private key, or is damaged: expected a file that begins with `-----BEGIN … PRIVATE KEY-----`."
-)
-NOT_PUBLIC = "is not a public key: expected `ssh-ed25519 AAAA…` or the like on one line."
 NO_COPY = Path("/no/folder/to/write/to")
 
 Maker = Callable[..., Path]
@@ -105,13 +95,13 @@ def test_supported_pair_is_accepted(key: Maker, kind: str, more: list[str]) -> N
 
 
 @pytest.mark.parametrize("form", ["TraditionalOpenSSL", "PKCS8"])
-def test_older_formats_are_compared_too(tmp_path: Path, key: Maker, form: str) -> None:
+def test_older_formats_are_compared_too(tmp_path: Path, key: Maker, form: str, snapshot: Snapshot) -> None:
     made = ec.generate_private_key(ec.SECP256R1())
     private = write(tmp_path / "old", pem(made, form))
     line = made.public_key().public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH)
     right, wrong = write(tmp_path / "old.pub", line), public(key())
     check_pair(right, private)
-    with pytest.raises(KeypairError, match="do not belong together"):
+    with snapshot.raises(KeypairError, "user_key_public"):
         check_pair(wrong, private)
 
 
@@ -128,50 +118,43 @@ def test_no_pair_named_is_none() -> None:
     assert given_pair(cluster(), NO_COPY) is None
 
 
-def test_pair_that_does_not_match_is_refused(key: Maker) -> None:
+def test_pair_that_does_not_match_is_refused(key: Maker, snapshot: Snapshot) -> None:
     one, two = key("one"), key("two")
     with pytest.raises(KeypairError) as caught:
         check_pair(public(two), one)
-    assert str(caught.value) == (
-        f"The private key {one} and the public key {public(two)} do not belong together.\n"
-        "Remove `user_key_public` from the configuration: it is worked out from the private key."
-    )
+    assert str(caught.value) == snapshot(one, public(two), "user_key_public")
 
 
 @pytest.mark.parametrize("half", ["private", "public"])
-def test_missing_file_is_named(key: Maker, half: str) -> None:
+def test_missing_file_is_named(key: Maker, half: str, snapshot: Snapshot) -> None:
     private = key()
     missing = private if half == "private" else public(private)
     missing.unlink()
     with pytest.raises(KeypairError) as caught:
         check_pair(public(private), private)
-    assert str(caught.value) == (
-        f"The {half} key {missing} cannot be read: No such file or directory.\n"
-        f"Correct `user_key_{half}` {OWN_HINT}"
+    assert str(caught.value) == snapshot(
+        "No such file or directory", half, missing, f"user_key_{half}", "user_key_private", "user_key_public"
     )
 
 
-def test_private_key_open_to_others_is_refused(key: Maker) -> None:
+def test_private_key_open_to_others_is_refused(key: Maker, snapshot: Snapshot) -> None:
     private = key()
     private.chmod(0o644)
     with pytest.raises(KeypairError) as caught:
         check_pair(public(private), private)
-    assert str(caught.value) == (
-        f"The private key {private} is open to others (mode 0644); OpenSSH refuses it.\n"
-        f"Run `chmod 600 {private}`."
-    )
+    assert str(caught.value) == snapshot(private, "0644", "OpenSSH", f"chmod 600 {private}")
 
 
 DSA_PUBLIC = b"ssh-dss AAAAB3NzaC1kc3MAAAABAQ== old\n"
-DSA = "a DSA key, which SSH servers refuse since OpenSSH 7.0; use ed25519, RSA or ECDSA."
-NEW_KEY = "Make a new one with `ssh-keygen -t ed25519`, or name none: each cluster then gets its own."
 
 
-def test_dsa_public_key_is_refused_by_name(tmp_path: Path) -> None:
+def test_dsa_public_key_is_refused_by_name(tmp_path: Path, snapshot: Snapshot) -> None:
     path = write(tmp_path / "id_dsa.pub", DSA_PUBLIC)
     with pytest.raises(KeypairError) as caught:
         check_pair(path, None)
-    assert str(caught.value) == f"The key {path} is {DSA}\n{NEW_KEY}"
+    assert str(caught.value) == snapshot(
+        path, "DSA", "OpenSSH", "7.0", "ed25519", "RSA", "ECDSA", "ssh-keygen -t ed25519"
+    )
 
 
 # Made for these tests: libraries that could make one are dropping DSA.
@@ -185,21 +168,25 @@ FgIUUQNEF9prxABhEe/v+Bs3lkxtPpg=
 
 
 @pytest.mark.parametrize(("kind", "body"), [("DSA ", "MIIBuwIBAAKBgQCdJ4PJ"), ("", DSA_PKCS8)])
-def test_dsa_private_key_is_refused_by_name(key: Maker, tmp_path: Path, kind: str, body: str) -> None:
+def test_dsa_private_key_is_refused_by_name(
+    key: Maker, tmp_path: Path, kind: str, body: str, snapshot: Snapshot
+) -> None:
     data = f"-----BEGIN {kind}PRIVATE KEY-----\n{body}\n-----END {kind}PRIVATE KEY-----\n"
     path = write(tmp_path / "id_dsa", data.encode())
     with pytest.raises(KeypairError) as caught:
         check_pair(public(key()), path)
-    assert str(caught.value) == f"The key {path} is {DSA}\n{NEW_KEY}"
+    assert str(caught.value) == snapshot(
+        path, "DSA", "OpenSSH", "7.0", "ed25519", "RSA", "ECDSA", "ssh-keygen -t ed25519"
+    )
 
 
-def test_other_type_is_refused_by_name(tmp_path: Path) -> None:
+def test_other_type_is_refused_by_name(tmp_path: Path, snapshot: Snapshot) -> None:
     line = b"sk-ssh-ed25519@openssh.com AAAAGnNrLXNzaC1lZDI1NTE5QG9wZW5zc2guY29t\n"
     path = write(tmp_path / "sk.pub", line)
     with pytest.raises(KeypairError) as caught:
         check_pair(path, None)
     kind = "sk-ssh-ed25519@openssh.com"
-    assert caught.value.message == f"The key {path} is of type {kind}; use ed25519, RSA or ECDSA."
+    assert caught.value.message == snapshot(path, kind, "ed25519", "RSA", "ECDSA")
 
 
 @pytest.mark.parametrize(
@@ -213,11 +200,11 @@ def test_other_type_is_refused_by_name(tmp_path: Path) -> None:
         b"ssh-rsa AAAAC3NzaC1lZDI1NTE5",
     ],
 )
-def test_what_is_no_public_key_is_refused(tmp_path: Path, content: bytes) -> None:
+def test_what_is_no_public_key_is_refused(tmp_path: Path, content: bytes, snapshot: Snapshot) -> None:
     path = write(tmp_path / "key.pub", content)
     with pytest.raises(KeypairError) as caught:
         check_pair(path, None)
-    assert caught.value.message == f"{path} {NOT_PUBLIC}"
+    assert caught.value.message == snapshot(path, "ssh-ed25519 AAAA")
 
 
 OPENSSH = b"-----BEGIN OPENSSH PRIVATE KEY-----\n%s\n-----END OPENSSH PRIVATE KEY-----\n"
@@ -235,22 +222,21 @@ RSA = b"-----BEGIN RSA PRIVATE KEY-----\nAAAA\n-----END RSA PRIVATE KEY-----\n"
         RSA,
     ],
 )
-def test_what_is_no_private_key_is_refused(key: Maker, tmp_path: Path, content: bytes) -> None:
+def test_what_is_no_private_key_is_refused(
+    key: Maker, tmp_path: Path, content: bytes, snapshot: Snapshot
+) -> None:
     path = write(tmp_path / "bad", content)
     with pytest.raises(KeypairError) as caught:
         check_pair(public(key()), path)
-    assert str(caught.value) == (
-        f"{path} {NOT_PRIVATE}\n`user_key_private` usually is the file without `.pub` at its end."
-    )
+    assert str(caught.value) == snapshot(path, "-----BEGIN", "user_key_private", ".pub")
 
 
-def test_protected_key_without_agent_is_refused(key: Maker) -> None:
+def test_protected_key_without_agent_is_refused(key: Maker, snapshot: Snapshot) -> None:
     private = key("key", "ed25519", "secret")
     with pytest.raises(KeypairError) as caught:
         check_pair(public(private), private)
-    assert str(caught.value) == (
-        f"The private key {private} is protected by a passphrase, and {NO_AGENT}.\n"
-        f"Run `ssh-add {private}` first. {AGENT_HINT}"
+    assert str(caught.value) == snapshot(
+        private, "SSH_AUTH_SOCK", f"ssh-add {private}", "eval $(ssh-agent)", "ssh-add -L"
     )
 
 
@@ -261,40 +247,44 @@ def test_protected_key_that_the_agent_holds_is_accepted(key: Maker, agent: None)
     check_pair(public(private), private)
 
 
-def test_protected_key_is_compared_without_its_passphrase(key: Maker) -> None:
+def test_protected_key_is_compared_without_its_passphrase(key: Maker, snapshot: Snapshot) -> None:
     private, other = key("key", "ed25519", "secret"), key("other")
-    with pytest.raises(KeypairError, match="do not belong together"):
+    with snapshot.raises(KeypairError, "user_key_public"):
         check_pair(public(other), private)
 
 
-def test_protected_key_in_an_older_format_is_taken_on_trust(key: Maker, tmp_path: Path) -> None:
+def test_protected_key_in_an_older_format_is_taken_on_trust(
+    key: Maker, tmp_path: Path, snapshot: Snapshot
+) -> None:
     private = write(tmp_path / "old", pem(ec.generate_private_key(ec.SECP256R1()), "PKCS8", b"secret"))
-    with pytest.raises(KeypairError, match=f"is protected by a passphrase, and {NO_AGENT}"):
+    with snapshot.raises(KeypairError, "SSH_AUTH_SOCK"):
         check_pair(public(key()), private)
 
 
-def test_public_key_alone_needs_an_agent(key: Maker) -> None:
+def test_public_key_alone_needs_an_agent(key: Maker, snapshot: Snapshot) -> None:
     path = public(key())
     with pytest.raises(KeypairError) as caught:
         given_pair(cluster(public=str(path)), NO_COPY)
-    assert str(caught.value) == (
-        f"Of the key {path} the template names no private half, and {NO_AGENT}.\n{ADD_HINT}"
+    assert str(caught.value) == snapshot(
+        path, "SSH_AUTH_SOCK", "user_key_private", "ssh-add PRIVATE_KEY", "eval $(ssh-agent)", "ssh-add -L"
     )
 
 
-def test_agent_that_is_gone_is_named(key: Maker, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_agent_that_is_gone_is_named(
+    key: Maker, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
+) -> None:
     monkeypatch.setenv("SSH_AUTH_SOCK", str(tmp_path / "gone"))
     with pytest.raises(KeypairError) as caught:
         check_pair(public(key()), None)
-    assert caught.value.message.endswith(f"and no SSH agent answers at SSH_AUTH_SOCK={tmp_path / 'gone'}.")
+    assert caught.value.message == snapshot(f"SSH_AUTH_SOCK={tmp_path / 'gone'}")
 
 
-def test_agent_that_lacks_the_key_is_named(key: Maker, agent: None) -> None:
+def test_agent_that_lacks_the_key_is_named(key: Maker, agent: None, snapshot: Snapshot) -> None:
     subprocess.run(["ssh-add", "-q", str(key("other"))], check=True)
     with pytest.raises(KeypairError) as caught:
         check_pair(public(key()), None)
     socket = os.environ["SSH_AUTH_SOCK"]
-    assert caught.value.message.endswith(f"and the SSH agent at SSH_AUTH_SOCK={socket} does not hold it.")
+    assert caught.value.message == snapshot(f"SSH_AUTH_SOCK={socket}")
 
 
 def test_public_key_alone_is_enough_with_an_agent(key: Maker, agent: None) -> None:
@@ -333,11 +323,13 @@ def test_own_pair_that_was_copied_as_text_is_mended(tmp_path: Path) -> None:
     assert b"\r" not in public(path).read_bytes()
 
 
-def test_lost_public_half_of_a_damaged_private_one_blames_the_private_one(tmp_path: Path) -> None:
+def test_lost_public_half_of_a_damaged_private_one_blames_the_private_one(
+    tmp_path: Path, snapshot: Snapshot
+) -> None:
     path = write(tmp_path / "slurm.key", b"hello")
     with pytest.raises(KeypairError) as caught:
         own_pair(cluster(), path)
-    assert caught.value.message == f"{path} {NOT_PRIVATE}"
+    assert caught.value.message == snapshot(path, "-----BEGIN")
 
 
 def test_generated_key_is_private_whatever_the_umask(tmp_path: Path) -> None:
@@ -414,14 +406,13 @@ def test_protected_key_in_openssh_format_tells_its_public_half(
     assert Path(pair.public_path).read_text().split() == line
 
 
-def test_protected_key_that_does_not_tell_needs_the_public_half_beside_it(key: Maker, tmp_path: Path) -> None:
+def test_protected_key_that_does_not_tell_needs_the_public_half_beside_it(
+    key: Maker, tmp_path: Path, snapshot: Snapshot
+) -> None:
     private = write(tmp_path / "my key.pem", pem(MADE["rsa"], "TraditionalOpenSSL", b"secret"))
     with pytest.raises(KeypairError) as caught:
         given_pair(cluster(str(private)), NO_COPY)
-    assert str(caught.value) == (
-        f"The private key {private} is protected by a passphrase and does not tell its public half.\n"
-        f"Run `ssh-keygen -y -f '{private}' > '{private}.pub'`."
-    )
+    assert str(caught.value) == snapshot(private, f"ssh-keygen -y -f '{private}' > '{private}.pub'")
     line = (
         MADE["rsa"]
         .public_key()
@@ -430,58 +421,42 @@ def test_protected_key_that_does_not_tell_needs_the_public_half_beside_it(key: M
     write(public(private), line)
     with pytest.raises(KeypairError) as caught:
         given_pair(cluster(str(private)), NO_COPY)
-    assert str(caught.value) == (
-        f"The private key {private} is protected by a passphrase, and {NO_AGENT}.\n"
-        f"Run `ssh-add '{private}'` first. {AGENT_HINT}"
+    assert str(caught.value) == snapshot(
+        private, "SSH_AUTH_SOCK", f"ssh-add '{private}'", "eval $(ssh-agent)", "ssh-add -L"
     )
 
 
-WITHOUT_PUB = "`user_key_private` usually is the file without `.pub` at its end."
 PUTTY = b"PuTTY-User-Key-File-3: ssh-ed25519\r\nEncryption: none\r\n"
-CONVERT = (
-    "Convert it: `puttygen '{0}.ppk' -O private-openssh -o '{0}'`, or in PuTTYgen by Conversions > Export "
-    "OpenSSH key. Then set `user_key_private` to the new file, and no `user_key_public`."
-)
+CONVERT = "puttygen '{0}.ppk' -O private-openssh -o '{0}'"
 CERTIFICATE = b"ssh-ed25519-cert-v01@openssh.com AAAAIHNzaC1lZDI1NTE5LWNlcnQtdjAxQG9wZW5zc2guY29t me\n"
 
 
 @pytest.mark.parametrize("half", ["private", "public"])
 @pytest.mark.parametrize(
-    ("content", "message", "hint"),
+    ("content", "message"),
     [
-        (
-            PUTTY,
-            "is a key of PuTTY, which OpenSSH cannot read.",
-            CONVERT,
-        ),
-        (CERTIFICATE, "is a certificate and no key.", "Name the key that it was made for."),
-        (
-            b"-----BEGIN CERTIFICATE-----\nMIIB\n",
-            "is a certificate and no key.",
-            "Name the key that it was made for.",
-        ),
+        (PUTTY, ["PuTTY", "user_key_private", CONVERT]),
+        (CERTIFICATE, ["certificate"]),
+        (b"-----BEGIN CERTIFICATE-----\nMIIB\n", ["certificate"]),
     ],
 )
 def test_what_is_mistaken_for_a_key_is_called_what_it_is(
-    key: Maker, tmp_path: Path, half: str, content: bytes, message: str, hint: str
+    key: Maker, tmp_path: Path, half: str, content: bytes, message: list[str], snapshot: Snapshot
 ) -> None:
     path, good = write(tmp_path / "my key.ppk", content), key()
     with pytest.raises(KeypairError) as caught:
         check_pair(*((path, good) if half == "public" else (public(good), path)))
-    assert str(caught.value) == f"{path} {message}\n{hint.format(path.with_suffix(''))}"
+    assert str(caught.value) == snapshot(path, *(value.format(path.with_suffix("")) for value in message))
 
 
-def test_halves_in_each_others_place_are_named(key: Maker) -> None:
+def test_halves_in_each_others_place_are_named(key: Maker, snapshot: Snapshot) -> None:
     private = key()
     with pytest.raises(KeypairError) as caught:
         check_pair(private, public(private))
-    assert str(caught.value) == f"{public(private)} is a public key and not a private one.\n{WITHOUT_PUB}"
+    assert str(caught.value) == snapshot(public(private), "user_key_private", ".pub")
     with pytest.raises(KeypairError) as caught:
         check_pair(private, private)
-    assert str(caught.value) == (
-        f"{private} is a private key and not a public one.\n"
-        "Set `user_key_private` to it. `user_key_public` is not needed then."
-    )
+    assert str(caught.value) == snapshot(private, "user_key_private", "user_key_public")
 
 
 MADE = {

@@ -14,6 +14,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ClusterConflict, StateError
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeState
@@ -124,7 +125,7 @@ def test_identity_is_the_same_at_each_load_and_another_for_other_machines(store:
     ("name", "file"), [("slurm", "slurm.yaml"), ("paused", "paused.json"), ("old2", "old2.pickle")]
 )
 def test_first_write_keeps_the_format_and_a_copy_of_the_old_file(
-    store: DiskStore, name: str, file: str, caplog: pytest.LogCaptureFixture
+    store: DiskStore, name: str, file: str, caplog: pytest.LogCaptureFixture, snapshot: Snapshot
 ) -> None:
     caplog.set_level(logging.INFO, "elasticluster")
     path, cluster = store.path / file, store.load(name)
@@ -136,7 +137,7 @@ def test_first_write_keeps_the_format_and_a_copy_of_the_old_file(
     assert kept.stat().st_mode & 0o777 == 0o600
     assert formats.parse(path.read_bytes(), path.suffix[1:], "x")["version"] == CURRENT_VERSION
     assert DiskStore(store.path, FORMS).load(name) == changed
-    assert caplog.messages == [f"{path} was written by the original ElastiCluster; it is kept as {kept}."]
+    assert caplog.messages == [snapshot(path, kept)]
     store.save(cluster)
     assert store.load(name) == cluster
     assert kept.read_bytes() == old
@@ -157,19 +158,21 @@ def test_other_cluster_does_not_write_over_one_of_the_original(store: DiskStore)
 @pytest.mark.parametrize(
     ("nodes", "problem"),
     [
-        ([], "`nodes` is not a table of kinds of nodes"),
-        ({"compute": [{"name": None}]}, "node 0 of kind compute is not a table with a name"),
-        ({"compute": [{"name": "a"}, "b"]}, "node 1 of kind compute is not a table with a name"),
-        ({"compute": "x"}, "node 0 of kind compute is not a table with a name"),
-        ({"compute": [{"name": "a"}, {"name": "a"}]}, "it holds two nodes called a"),
+        ([], ["nodes"]),
+        ({"compute": [{"name": None}]}, ["0", "compute"]),
+        ({"compute": [{"name": "a"}, "b"]}, ["1", "compute"]),
+        ({"compute": "x"}, ["0", "compute"]),
+        ({"compute": [{"name": "a"}, {"name": "a"}]}, []),
     ],
 )
-def test_file_that_makes_no_sense_is_named(tmp_path: Path, nodes: object, problem: str) -> None:
+def test_file_that_makes_no_sense_is_named(
+    tmp_path: Path, nodes: object, problem: list[str], snapshot: Snapshot
+) -> None:
     path = tmp_path / "x.json"
     path.write_text(json.dumps({"name": "x", "nodes": nodes}))
     with pytest.raises(StateError) as caught:
         DiskStore(tmp_path).load("x")
-    assert caught.value.message == f"{path} is damaged: {problem}."
+    assert caught.value.message == snapshot(path, *problem)
 
 
 def one_node(**attributes: object) -> ClusterRecord:
@@ -207,40 +210,40 @@ class _Exploit:
 
 @pytest.mark.parametrize("protocol", range(pickle.HIGHEST_PROTOCOL + 1))
 def test_pickle_that_runs_a_program_is_refused_by_name(
-    tmp_path: Path, protocol: int, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, protocol: int, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.chdir(tmp_path)
     path = tmp_path / "slurm.pickle"
     path.write_bytes(pickle.dumps({"name": "slurm", "nodes": _Exploit()}, protocol=protocol))
     with pytest.raises(StateError) as caught:
         DiskStore(tmp_path, ["pickle"]).load("slurm")
-    assert caught.value.message == (
-        f"{path} asks for posix.system, which does not belong into a cluster's file. Nothing of it was used."
-    )
+    assert caught.value.message == snapshot(path, "posix.system")
     assert not (tmp_path / "exploited").exists()
 
 
 @pytest.mark.parametrize(
     ("code", "name"),
     [
-        (b"cbuiltins\neval\n(Vprint()\ntR.", "builtins.eval"),
-        (b"c__builtin__\ngetattr\n.", "__builtin__.getattr"),
-        (b"csubprocess\nPopen\n.", "subprocess.Popen"),
-        (b"celasticlusterx\nCluster\n.", "elasticlusterx.Cluster"),
-        (b"(ios\nsystem\n.", "os.system"),
-        (b"ccopy_reg\n_reconstructor\n(c__builtin__\nset\nc__builtin__\nobject\nNtR.", "an object of "),
-        (b"c_codecs\nencode\n(Vx\nVzip\ntR.", "the encoding zip"),
+        (b"cbuiltins\neval\n(Vprint()\ntR.", ["builtins.eval"]),
+        (b"c__builtin__\ngetattr\n.", ["__builtin__.getattr"]),
+        (b"csubprocess\nPopen\n.", ["subprocess.Popen"]),
+        (b"celasticlusterx\nCluster\n.", ["elasticlusterx.Cluster"]),
+        (b"(ios\nsystem\n.", ["os.system"]),
+        (b"ccopy_reg\n_reconstructor\n(c__builtin__\nset\nc__builtin__\nobject\nNtR.", []),
+        (b"c_codecs\nencode\n(Vx\nVzip\ntR.", []),
     ],
 )  # fmt: skip
-def test_pickle_gets_nothing_that_is_not_harmless(tmp_path: Path, code: bytes, name: str) -> None:
+def test_pickle_gets_nothing_that_is_not_harmless(
+    tmp_path: Path, code: bytes, name: list[str], snapshot: Snapshot
+) -> None:
     (tmp_path / "slurm.pickle").write_bytes(code)
     with pytest.raises(StateError) as caught:
         DiskStore(tmp_path, ["pickle"]).load("slurm")
-    assert f"slurm.pickle asks for {name}" in caught.value.message
+    assert caught.value.message == snapshot("slurm.pickle", *name)
 
 
-def test_pickled_stand_in_imports_nothing(tmp_path: Path) -> None:
+def test_pickled_stand_in_imports_nothing(tmp_path: Path, snapshot: Snapshot) -> None:
     """What has the name of our own package is made up, never looked up."""
     (tmp_path / "slurm.pickle").write_bytes(b"celasticluster.main\nmain\n(V--version\ntR.")
-    with pytest.raises(StateError, match="it has no version, so this program did not write it"):
+    with snapshot.raises(StateError):
         DiskStore(tmp_path, ["pickle"]).load("slurm")

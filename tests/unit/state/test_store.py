@@ -12,6 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ClusterLocked, ClusterNotFound, StateError
 from elasticluster.model import ClusterRecord, ComponentRef, NodeRecord, NodeSpec, NodeState
@@ -29,7 +30,6 @@ CLUSTER = ClusterRecord(
     kinds=("compute",),
     nodes=NODES,
 )
-UNDECODABLE = "it is not JSON ('utf-8' codec can't decode byte 0xff in position 1: invalid start byte)"
 
 
 def ports(store: DiskStore) -> list[int]:
@@ -125,7 +125,7 @@ def test_journal_with_a_torn_tail_can_be_loaded_and_continued(store: DiskStore, 
     assert ports(DiskStore(store.path)) == [1, 2, 22]
 
 
-def test_journal_damaged_in_the_middle_is_an_error(store: DiskStore) -> None:
+def test_journal_damaged_in_the_middle_is_an_error(store: DiskStore, snapshot: Snapshot) -> None:
     path = store.path / "slurm.journal"
     for number in (1, 2):
         store.journal(with_ports(number, 22, 22), ["compute001"])
@@ -133,7 +133,7 @@ def test_journal_damaged_in_the_middle_is_an_error(store: DiskStore) -> None:
     for use in (lambda: store.load("slurm"), lambda: store.journal(CLUSTER, ["compute001"])):
         with pytest.raises(StateError) as caught:
             use()
-        assert caught.value.message == f"{path} is damaged: the checksum of line 1 is wrong."
+        assert caught.value.message == snapshot(path, "1")
 
 
 @pytest.mark.parametrize(
@@ -242,38 +242,35 @@ def test_left_over_temporary_file_is_no_obstacle(store: DiskStore) -> None:
 @pytest.mark.parametrize(
     ("content", "problem"),
     [
-        (b"", "it is empty"),
-        (b" \n", "it is empty"),
-        (b'{"version": 1', "it is not JSON (Expecting ',' delimiter: line 1 column 14 (char 13))"),
-        (b"[" * 100_000, "it is nested too deeply"),
-        (b'"\xff"', UNDECODABLE),
-        (b'{"version": 1, "cluster": {}}', "it holds no cluster (KeyError('generation'))"),
+        (b"", []),
+        (b" \n", []),
+        (b'{"version": 1', ["JSON", ",", "1", "14", "13"]),
+        (b"[" * 100_000, []),
+        (b'"\xff"', ["JSON", "utf-8", "can't", "0xff", "1", "start"]),
+        (b'{"version": 1, "cluster": {}}', ["KeyError('generation"]),
         (b'{"version": 1, "generation": "g", "cluster": []}',
-         "it holds no cluster (TypeError('list indices must be integers or slices, not str'))"),
-        (b"[1]", "it has no version, so this program did not write it"),
-        (b'{"name": "slurm"}', "it has no version, so this program did not write it"),
+         ["TypeError('list"]),
+        (b"[1]", []),
+        (b'{"name": "slurm"}', []),
     ],
 )  # fmt: skip
 def test_damaged_snapshot_is_named_and_not_written_over(
-    store: DiskStore, content: bytes, problem: str
+    store: DiskStore, content: bytes, problem: list[str], snapshot: Snapshot
 ) -> None:
     path = store.path / "slurm.json"
     path.write_bytes(content)
     with pytest.raises(StateError) as caught:
         store.load("slurm")
-    assert caught.value.message == f"{path} is damaged: {problem}."
+    assert caught.value.message == snapshot(path, *problem)
     with pytest.raises(StateError):
         store.save(CLUSTER)
     assert path.read_bytes() == content
     assert store.names() == ["slurm"]
 
 
-def test_newer_version_is_neither_read_nor_written_over(store: DiskStore) -> None:
+def test_newer_version_is_neither_read_nor_written_over(store: DiskStore, snapshot: Snapshot) -> None:
     path = store.path / "slurm.json"
     path.write_text(path.read_text().replace('"version": 2', '"version": 3'))
-    message = (
-        f"{path} was written by a newer version of ElastiCluster (state version 3, this one knows up to 2)."
-    )
     for use in (
         lambda: store.load("slurm"),
         lambda: store.save(CLUSTER),
@@ -281,17 +278,14 @@ def test_newer_version_is_neither_read_nor_written_over(store: DiskStore) -> Non
     ):
         with pytest.raises(StateError) as caught:
             use()
-        assert caught.value.message == message
+        assert caught.value.message == snapshot(path, "3", "2")
 
 
-def test_file_of_another_cluster_is_refused(store: DiskStore) -> None:
+def test_file_of_another_cluster_is_refused(store: DiskStore, snapshot: Snapshot) -> None:
     (store.path / "copy.json").write_bytes((store.path / "slurm.json").read_bytes())
     with pytest.raises(StateError) as caught:
         store.load("copy")
-    assert str(caught.value) == (
-        f"{store.path / 'copy.json'} holds cluster `slurm` and not `copy`.\n"
-        "Give it back its name, and so the files of that cluster beside it."
-    )
+    assert str(caught.value) == snapshot(store.path / "copy.json", "slurm", "copy")
 
 
 def test_older_version_is_read_with_its_journal_and_stored_in_the_current_one(store: DiskStore) -> None:
@@ -323,7 +317,7 @@ def test_second_store_on_the_same_directory_is_noticed(store: DiskStore) -> None
 # -- disks -----------------------------------------------------------------------------------------
 
 
-def test_full_disk_is_named_and_nothing_is_lost(store: DiskStore) -> None:
+def test_full_disk_is_named_and_nothing_is_lost(store: DiskStore, snapshot: Snapshot) -> None:
     """A limit on the size of files ends a write half-way, as a full disk does."""
     code = f"""
         import resource, signal
@@ -340,8 +334,8 @@ def test_full_disk_is_named_and_nothing_is_lost(store: DiskStore) -> None:
                 print(exc.message)
     """
     assert run_python(code).splitlines() == [
-        f"Cannot write {store.path}/slurm.json: File too large.",
-        f"Cannot write {store.path}/slurm.journal: File too large.",
+        snapshot("File too large", f"{store.path}/slurm.json"),
+        snapshot("File too large", f"{store.path}/slurm.journal"),
     ]
     assert ports(store) == [22, 22, 22]
     assert sorted(path.name for path in store.path.iterdir()) == ["slurm.journal", "slurm.json", "slurm.lock"]
@@ -363,13 +357,13 @@ def test_unusable_directory_is_named(tmp_path: Path) -> None:
         assert caught.value.message == message
 
 
-def test_file_that_cannot_be_read_is_named(store: DiskStore) -> None:
+def test_file_that_cannot_be_read_is_named(store: DiskStore, snapshot: Snapshot) -> None:
     path = store.path / "slurm.json"
     path.unlink()
     path.mkdir()
     with pytest.raises(StateError) as caught:
         store.load("slurm")
-    assert caught.value.message == f"Cannot read {path}: Is a directory."
+    assert caught.value.message == snapshot("Is a directory", path)
 
 
 # -- locks -----------------------------------------------------------------------------------------
@@ -433,15 +427,13 @@ def test_lock_on_a_removed_file_is_not_taken_for_the_lock(store: DiskStore) -> N
             assert path.exists()
 
 
-def test_holder_that_tells_nothing_is_reported_all_the_same(store: DiskStore) -> None:
+def test_holder_that_tells_nothing_is_reported_all_the_same(store: DiskStore, snapshot: Snapshot) -> None:
     path = store.path / "slurm.lock"
     with path.open("w") as file:
         subprocess.run(["flock", "--nonblock", str(file.fileno())], check=True, pass_fds=[file.fileno()])
         with pytest.raises(ClusterLocked) as caught, store.lock("slurm"):
             pass
-    assert caught.value.message == (
-        "Another command is working on cluster `slurm`: a process that has not told its name."
-    )
+    assert caught.value.message == snapshot("slurm")
 
 
 def test_load_after_deletion_finds_nothing(store: DiskStore) -> None:

@@ -14,6 +14,7 @@ import pytest
 import yaml
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
+from tests.snapshots import Snapshot
 from tests.unit.state.mutations import JSON, altered, damaged
 
 from elasticluster.exceptions import StateError
@@ -27,7 +28,11 @@ ORIGINALS: Any = {
     "paused": json.loads((HERE / "original" / "paused.json").read_text()),
 }
 KNOWN_HOSTS = (HERE / "original" / "slurm.known_hosts").read_bytes()
-MANY = settings(max_examples=40, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+MANY = settings(
+    max_examples=40,
+    deadline=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
+)
 
 
 @pytest.fixture(scope="module")
@@ -120,17 +125,17 @@ def test_arbitrary_or_damaged_journal_is_read_or_refused(folder: Path, data: st.
 @pytest.mark.parametrize(
     ("payload", "problem"),
     [
-        (b"{", "line 1 is not JSON"),
-        (b"[" * 100_000, "line 1 is not JSON"),
-        (b"\xff", "line 1 is not JSON"),
-        (b"{}", "line 1 holds no nodes"),
-        (b'{"generation": "g", "nodes": [{}]}', "line 1 holds no nodes"),
-        (b'{"generation": "g", "nodes": 1}', "line 1 holds no nodes"),
+        (b"{", ["1", "JSON"]),
+        (b"[" * 100_000, ["1", "JSON"]),
+        (b"\xff", ["1", "JSON"]),
+        (b"{}", ["1"]),
+        (b'{"generation": "g", "nodes": [{}]}', ["1"]),
+        (b'{"generation": "g", "nodes": 1}', ["1"]),
     ],
 )
 @pytest.mark.parametrize("use", ["load", "journal"])
 def test_journal_line_with_a_right_checksum_and_no_nodes_is_named(
-    tmp_path: Path, payload: bytes, problem: str, use: str
+    tmp_path: Path, payload: bytes, problem: list[str], use: str, snapshot: Snapshot
 ) -> None:
     (tmp_path / "slurm.json").write_bytes(dump(STORED, "json"))
     store = DiskStore(tmp_path)
@@ -138,7 +143,7 @@ def test_journal_line_with_a_right_checksum_and_no_nodes_is_named(
     (tmp_path / "slurm.journal").write_bytes(b"%08x %s\n" % (binascii.crc32(payload), payload))
     with pytest.raises(StateError) as caught:
         store.load("slurm") if use == "load" else store.journal(cluster, [cluster.nodes[0].name])
-    assert caught.value.message == f"{tmp_path}/slurm.journal is damaged: {problem}."
+    assert caught.value.message == snapshot(f"{tmp_path}/slurm.journal", *problem)
 
 
 @pytest.mark.parametrize(
@@ -159,7 +164,7 @@ def test_original_file_with_impossible_text_is_refused_or_read(tmp_path: Path, d
     is_read_or_refused(tmp_path, json=dump(document, "json"), known_hosts=salt.encode())
 
 
-def test_pickle_that_would_run_a_program_is_refused_by_name(tmp_path: Path) -> None:
+def test_pickle_that_would_run_a_program_is_refused_by_name(tmp_path: Path, snapshot: Snapshot) -> None:
     class Evil:
         def __reduce__(self) -> tuple[object, ...]:
             return (print, ("this must not be printed",))
@@ -167,4 +172,4 @@ def test_pickle_that_would_run_a_program_is_refused_by_name(tmp_path: Path) -> N
     (tmp_path / "slurm.pickle").write_bytes(pickle.dumps({"version": 2, "x": Evil()}))
     with pytest.raises(StateError) as caught:
         DiskStore(tmp_path, ["pickle"]).load("slurm")
-    assert f"{tmp_path}/slurm.pickle asks for builtins.print" in caught.value.message
+    assert caught.value.message == snapshot(f"{tmp_path}/slurm.pickle", "builtins.print")

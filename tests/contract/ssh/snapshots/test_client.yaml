@@ -1,0 +1,8 @@
+test_command_without_output_says_why[login]:
+- 'node compute001: the private key /nowhere cannot be used: No such file or directory'
+test_command_without_output_says_why[status]:
+- 'node compute001: exit status 3'
+test_command_without_output_says_why[time]:
+- node compute001 gave no answer within 0.5 s
+test_command_without_output_says_why[words]:
+- 'node compute001: last words'

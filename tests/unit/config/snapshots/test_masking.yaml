@@ -1,0 +1,3 @@
+test_of_a_script_only_the_length_is_told:
+- (script of 2 lines)
+- (script of 1 line)

@@ -1,0 +1,4 @@
+test_template_with_mistakes_is_not_shown:
+- '…[cluster/slurm] flavour: unknown key…'
+test_unknown_template_is_not_shown:
+- …There is no template 'slurn'…
