@@ -40,10 +40,14 @@ def test_files_are_there_again_in_the_next_cluster(
 ) -> None:
     monkeypatch.setenv("PYTHONPATH", str(Path(__file__).parents[2]), prepend=":")
     user = new_user("disks")
-    user.configure(CONFIGURATION.format(folder=tmp_path, image=disk(engine.api)))
+    configuration = CONFIGURATION.format(folder=tmp_path, image=disk(engine.api))
+    user.configure(configuration)
     try:
         user.ok("start", "plain", timeout=1800)
         user.ssh("echo kept > /data/file; echo home > file", cluster="plain")
+        user.configure(configuration.replace("results:1:", "results:2:"))
+        user.ok("setup", "plain", timeout=1800)
+        assert int(user.ssh("findmnt -bno SIZE /data", cluster="plain")) > 1.5 * 2**30
         user.ok("stop", "--yes", "plain")
         user.ok("start", "plain", timeout=1800)
         found = user.ssh(

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import os
+import secrets
 from typing import Any
 
 import pytest
@@ -12,40 +14,51 @@ from elasticluster.setup.settings import PLAYBOOKS
 
 pytestmark = pytest.mark.e2e
 
+HOMES, RESULTS = (f"{name}-{secrets.token_hex(4)}" for name in ("homes", "results"))  # the engine is shared
+
 
 @pytest.fixture(scope="module")
 def user(new_user: Any) -> Any:
-    made = new_user("volumes")
-    own_playbook.write(made, volumes="results:1:/data, homes:1:/home")
-    yield made
-    for name in ("slurm", "other"):
-        made.run("stop", "--yes", "--force", name)
-    for name in ("results", "homes"):
-        made.run("volumes", "--yes", "--remove", name)
+    """A user on a new computer, whose volumes were created and filled from the old one."""
+    old, new = new_user("old-volumes"), new_user("volumes")
+    for computer in (old, new):
+        own_playbook.write(computer, volumes=f"{RESULTS}:1:/data, {HOMES}:1:/home")
+    try:
+        old.ok("start", "slurm")
+        old.ssh("echo kept > /data/file && echo home > file")
+        old.ok("stop", "--yes", "slurm")
+        yield new
+    finally:
+        for computer in (old, new):
+            computer.run("stop", "--yes", "--force", "slurm")
+            for name in list_users(computer):
+                computer.run("volumes", "--yes", "--remove", name)
 
 
-def test_files_are_there_again_in_the_next_cluster(user: Any) -> None:
+def list_users(user):
+    """Map each of the user's volumes to the cluster that uses it."""
+    return {
+        entry["name"]: entry["cluster"] for entry in json.loads(user.ok("volumes", "--json")) if entry["ours"]
+    }
+
+
+def test_next_cluster_has_the_files_but_not_the_old_key(user: Any) -> None:
+    assert user.run("start", "slurm").returncode == os.EX_CANTCREAT
+    for name in (HOMES, RESULTS):
+        user.ok("volumes", "--yes", "--adopt", name)
+    assert list_users(user) == {HOMES: None, RESULTS: None}
     user.ok("start", "slurm")
-    user.ssh("sudo chmod 1777 /data; echo kept > /data/file; echo home > file")
-    assert user.ok("ssh", "slurm", "-n", "compute001", "--", "cat /data/file file").split() == [
-        "kept",
-        "home",
-    ]
-    user.ok("stop", "--yes", "slurm")
-    listed = json.loads(user.ok("volumes", "--json"))
-    assert [(one["name"], one["cluster"]) for one in listed] == [("homes", None), ("results", None)]
-    user.ok("start", "slurm")
-    assert user.ssh("cat /data/file file").split() == ["kept", "home"]
+    assert user.ok("ssh", "slurm", "-n", "compute001", "--", "cat /data/file file") == "kept\nhome\n"
+    assert len(user.ssh("cat .ssh/authorized_keys").splitlines()) == 1
 
 
-def test_volume_that_a_cluster_has_is_neither_shared_nor_removed(user: Any) -> None:
-    taken = user.run("start", "slurm", "--name", "other")
-    assert taken.returncode != 0
-    assert "Volume 'results' is in use by cluster 'slurm'." in taken.stderr
-    refused = user.run("volumes", "--yes", "--remove", "results")
-    assert refused.returncode != 0
-    assert "Volume 'results' is in use by cluster 'slurm'." in refused.stderr
-    assert "homes: on local, in use by cluster slurm\n" in user.ok("volumes")
+def test_volume_in_use_is_neither_shared_nor_removed(user: Any) -> None:
+    start = ["start", "slurm", "--name", "other"]
+    for command in (start, [*start, "--dry-run"], ["volumes", "--yes", "--remove", RESULTS]):
+        result = user.run(*command)
+        assert result.returncode == os.EX_CANTCREAT
+        assert RESULTS in result.stderr
+    assert list_users(user) == {HOMES: "slurm", RESULTS: "slurm"}
 
 
 def test_file_system_is_mounted_now_and_at_each_boot(user: Any) -> None:
@@ -60,10 +73,9 @@ def test_file_system_is_mounted_now_and_at_each_boot(user: Any) -> None:
 
 
 def test_volume_is_removed_by_its_name_only(user: Any) -> None:
+    assert RESULTS in user.ok("stop", "--dry-run", "slurm")
     user.ok("stop", "--yes", "slurm")
-    assert "results" not in user.ok("gc", "--yes")
-    assert user.run("volumes", "--remove", "results").returncode == 75
-    assert user.ok("volumes", "--yes", "--remove", "results") == "Volume `results` was removed.\n"
-    assert user.ok("volumes") == "homes: on local\n"
-    user.ok("volumes", "--yes", "--remove", "homes")
-    assert user.ok("volumes") == "No volumes found.\n"
+    user.ok("gc", "--yes")
+    assert user.run("volumes", "--remove", RESULTS).returncode == os.EX_TEMPFAIL
+    assert RESULTS in user.ok("volumes", "--yes", "--remove", RESULTS)
+    assert list_users(user) == {HOMES: None}

@@ -14,7 +14,7 @@ from elasticluster.engine.account import list_cluster_instances, remember_accoun
 from elasticluster.engine.configure import StartOptions, configure
 from elasticluster.engine.connect import boot, connect, ended, gone, write_known_hosts
 from elasticluster.engine.create import create
-from elasticluster.engine.events import Phase, ignore
+from elasticluster.engine.events import Phase
 from elasticluster.engine.images import bases_of, check_images
 from elasticluster.engine.operation import Context, Operation, seen
 from elasticluster.engine.plan import Batch, StartPlan, plan_start
@@ -45,7 +45,6 @@ def start_cluster(cluster: ClusterRecord, context: Context, options: StartOption
     operation = Operation.begin(cluster, context)
     operation.fresh = cluster.name not in context.store.names()
     if operation.fresh:  # its key pair and trace need a record, which is deleted if the preflight fails
-        check_volumes(cluster, (), replace(context, tell=ignore))  # so that no hint names that record
         operation.save()
     try:
         bring_up_nodes(operation, options.max_parallel, specs=options.specs)

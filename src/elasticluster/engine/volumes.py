@@ -110,7 +110,7 @@ def check_volumes(
             "This cloud provider does not support volumes.", hint="Remove `volumes` from the template."
         )
     listed = context.provider.list_volumes()
-    wanted = {spec: _find_owned(spec, listed, cluster, context) for spec in specs}
+    wanted = {spec: _find_owned(spec, listed, cluster) for spec in specs}
     existing = [volume for volume in wanted.values() if volume]
     _check_available(cluster, existing, context)
     zone = _find_zone(existing)
@@ -135,7 +135,7 @@ def attach_volumes(operation: Operation, server: str) -> dict[str, str]:
     listed = provider.list_volumes()
     mounts = {}
     for spec in specs:
-        before = _find_owned(spec, listed, cluster, operation.context)
+        before = _find_owned(spec, listed, cluster)
         if before is None:
             operation.note(f"Creating empty volume '{spec.name}' ({spec.size} GB) for {spec.mount}.")
         volume = provider.ensure_volume(spec, cluster.owner, node.instance_id or "")
@@ -191,9 +191,7 @@ def _predict_server(
     return NodeRecord(name=node.name, spec=request.spec) if request else node
 
 
-def _find_owned(
-    spec: VolumeSpec, listed: Sequence[Volume], cluster: ClusterRecord, context: Context
-) -> Volume | None:
+def _find_owned(spec: VolumeSpec, listed: Sequence[Volume], cluster: ClusterRecord) -> Volume | None:
     """Return the cluster owner's volume, or None if no volume of any owner has that name."""
     owned = select_volume(listed, spec.name, cluster.owner)
     foreign = [volume for volume in listed if volume.name == spec.name]
@@ -201,7 +199,7 @@ def _find_owned(
         return owned
     owners = ", ".join(f"{volume.owner} (ID {volume.id})" for volume in foreign)
     command = ["elasticluster", "volumes", "--adopt", foreign[0].id]
-    if cluster.name in context.store.names():  # its owner may differ from the local one
+    if any(node.instance_id or node.batch for node in cluster.nodes):  # it may have been imported
         command += ["--for", cluster.name]
     raise ClusterConflict(
         printable(f"Volume '{spec.name}' already exists and belongs to another owner: {owners}."),

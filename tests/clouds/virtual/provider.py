@@ -143,6 +143,13 @@ class VirtualMachines(AbstractCloudProvider):
     def mark_volume(self, volume: Volume, state: str) -> None:
         self._write(replace(volume, state=state))
 
+    def resize_volume(self, volume: Volume, size: int) -> None:
+        _command(
+            self._home(volume.instance), "block_resize", {"node-name": volume.name, "size": size * 2**30}
+        )
+        (current,) = (other for other in self.list_volumes() if other.id == volume.id)
+        self._write(replace(current, size=size))
+
     def _write(self, volume: Volume) -> None:
         (self.folder / f"{volume.name}.volume").write_text(json.dumps(asdict(volume)))
 

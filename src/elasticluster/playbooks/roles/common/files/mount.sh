@@ -58,7 +58,7 @@ case $what in UUID=*)
 esac
 if ! grep -qxF "$line" /etc/fstab; then
     sed -i "\\|^[^# ]* $place |d" /etc/fstab
-    echo "$line" >>/etc/fstab
+    printf '%s\n' "$line" >>/etc/fstab
     systemctl daemon-reload
     changed=yes
 fi

@@ -1,0 +1,230 @@
+"""Persistent volumes through the command line, on the test clouds."""
+
+import json
+import os
+import shutil
+import socket
+
+import pytest
+from tests.simulation.nodes import EXT4, RANDOM, RAW_DATA
+from tests.simulation.world import KILLED, create_world
+
+from elasticluster.engine.wait import SystemClock, wait_until
+
+
+def on(*kinds):
+    return pytest.mark.parametrize("cloud", kinds)
+
+
+@pytest.fixture
+def cloud():
+    return "fake"
+
+
+@pytest.fixture
+def world(cloud, tmp_path):
+    with create_world(cloud, tmp_path) as world:
+        edit(world, volumes="results:10:/data", compute_nodes=0)
+        yield world
+
+
+def edit(world, **keys):
+    world.config["cluster/a"] |= keys
+
+
+def get_volume(world):
+    (volume,) = world.provider().list_volumes()
+    return volume
+
+
+def wait_for(condition):
+    assert wait_until(condition, timeout=600, interval=2, clock=SystemClock())
+
+
+def stop(world, **options):
+    world.ok("stop a --yes", **options)
+    world.settle()
+
+
+def leave_unformatted(world):
+    world.nodes.disks_hidden = True
+    assert world.run("start a").code
+    world.nodes.disks_hidden = False
+    return get_volume(world)
+
+
+def assert_rejected_early(world, value):
+    for command in ("start a --dry-run", "start a"):
+        result = world.run(command)
+        assert result.code == os.EX_UNAVAILABLE, result.output
+        assert value in result.output
+    assert not world.records()
+
+
+@pytest.mark.parametrize("tag", ["blank", "formatting"])
+def test_volume_with_raw_data_is_rejected_every_time(world, tag):
+    volume = leave_unformatted(world)
+    world.provider().mark_volume(volume, tag)
+    world.nodes.disks[volume.uuid] = RAW_DATA
+    for _ in range(2):
+        assert world.run("start a").code
+    edit(world, volumes="fresh:10:/data")  # as the hint suggests
+    world.ok("start a")
+    assert world.nodes.disks[volume.uuid] == RAW_DATA
+
+
+def test_new_volume_may_read_as_random_bytes(world):
+    world.nodes.new_disk = RANDOM
+    world.ok("start a")
+    assert world.nodes.disks == {get_volume(world).uuid: EXT4}
+
+
+def test_start_killed_at_any_point_ends_with_one_formatted_volume(world):
+    lifetime = 0
+    while world.run("start a", kill_after=lifetime).code == KILLED:
+        world.ok("start a")
+        assert world.nodes.disks[get_volume(world).uuid] == EXT4
+        stop(world)
+        world.ok("volumes --remove results --yes")
+        lifetime += 1
+    assert lifetime > 10
+
+
+def test_volume_survives_renaming_the_host_and_user(world, monkeypatch):
+    world.ok("start a")
+    stop(world)
+    monkeypatch.setattr(socket, "gethostname", lambda: "renamed")
+    monkeypatch.setenv("LOGNAME", "renamed")
+    world.ok("start a")
+    assert get_volume(world).instance
+    assert [entry["ours"] for entry in json.loads(world.ok("volumes --json"))] == [True]
+
+
+@on("fake", "ec2", "google", "openstack")
+def test_another_computer_must_adopt_a_volume(world):
+    world.ok("start a")
+    assert world.run("volumes --adopt results --yes", computer="desktop").code == os.EX_CANTCREAT
+    stop(world)
+    shutil.copytree(world.directory / "laptop", world.directory / "desktop", dirs_exist_ok=True)
+    volume = get_volume(world)
+    assert volume.owner in world.ok("volumes", computer="desktop")
+    assert world.run("volumes --remove results --yes", computer="desktop").code
+    rejected = world.run("start a", computer="desktop")
+    assert rejected.code == os.EX_CANTCREAT
+    assert get_volume(world).owner == volume.owner
+
+    world.ok(rejected.find_command("volumes --adopt") + " --yes", computer="desktop")
+    assert world.run("start a").code == os.EX_CANTCREAT
+    world.ok("start a", computer="desktop")
+    assert get_volume(world).uuid == volume.uuid
+
+
+def test_imported_cluster_can_adopt_a_local_volume(world):
+    world.ok("start a")
+    stop(world)
+    world.ok("start b", computer="desktop")
+    world.ok(f"export b --save-keys --yes -o {world.directory}/b.zip", computer="desktop")
+    world.ok(f"import {world.directory}/b.zip")
+    world.config["cluster/b"]["volumes"] = "results:10:/data"
+    world.ok(world.run("setup b").find_command("volumes --adopt") + " --yes")
+    world.ok("setup b")
+    assert world.nodes.mounts["b"] == {"/data"}
+
+
+@on("fake", "ec2", "google", "openstack")
+def test_setup_enlarges_and_adds_volumes(world):
+    world.ok("start a")
+    edit(world, volumes="results:20:/data, more:10:/more")
+    world.ok("setup a")
+    assert world.nodes.mounts["a"] == {"/data", "/more"}
+    wait_for(lambda: sorted(volume.size for volume in world.provider().list_volumes()) == [10, 20])
+
+
+@pytest.mark.parametrize(
+    "volumes", ["", "results:10:/moved", "other:10:/data", "results:10:/data, h:1:/home"]
+)
+def test_unsafe_edit_is_reported_and_not_applied(world, volumes):
+    world.ok("start a")
+    edit(world, volumes=volumes)
+    for _ in range(2):
+        assert "elasticluster stop a" in world.ok("setup a")
+    assert world.nodes.mounts["a"] == {"/data"}
+    assert get_volume(world).name == "results"
+
+
+@on("ec2")
+def test_volume_enlarged_by_hand_does_not_block_the_cluster(world):
+    world.ok("start a")
+    world.cloud.server.client().modify_volume(VolumeId=get_volume(world).id, Size=20)
+    for command in ("pause a --yes", "resume a", "resize a --add 1:compute --yes"):
+        world.ok(command)
+
+
+@on("ec2", "google", "openstack")
+def test_unknown_type_and_excessive_size_are_rejected_early(world):
+    if world.kind == "google":
+        world.cloud.server.quotas["DISKS_TOTAL_GB"] = 2048
+    edit(world, volumes="results:10:/data:floppy")
+    assert_rejected_early(world, "floppy")
+    edit(world, volumes="results:99999:/data")
+    assert_rejected_early(world, "99999")
+
+
+@on("ec2")
+def test_ebs_volume_is_attached_once_available(world):
+    world.cloud.server.set(volume_seconds=2)
+    world.ok("start a")
+    assert get_volume(world).instance
+
+
+@on("ec2")
+def test_ebs_volume_gets_iops_and_the_boot_disks_encryption(world):
+    edit(world, volumes="results:100:/data:io2", boot_disk_encrypted="yes")
+    world.nodes.new_disk = RANDOM
+    volume = leave_unformatted(world)
+    world.ok("start a")
+    (disk,) = world.cloud.server.client().describe_volumes(VolumeIds=[volume.id])["Volumes"]
+    assert (disk["VolumeType"], disk["Iops"], disk["Encrypted"]) == ("io2", 3000, True)
+
+
+@on("google")
+def test_disk_type_follows_the_serving_nodes_flavor(world):
+    edit(world, compute_nodes=1)
+    world.config["cluster/a/frontend"] = {"flavor": "n4-standard-2"}
+    world.ok("start a")
+    stop(world)
+    del world.config["cluster/a/frontend"]
+    assert_rejected_early(world, "hyperdisk-balanced")
+
+
+@on("openstack")
+def test_reserved_and_broken_cinder_volumes_are_shown_and_rejected(world):
+    world.ok("start a")
+    world.ok("pause a --yes")
+    assert json.loads(world.ok("volumes --json"))[0]["cluster"] == "a"
+    assert world.run("volumes --remove results --yes").code == os.EX_CANTCREAT
+    assert world.run("start a --name second").code == os.EX_CANTCREAT
+    world.ok("resume a")
+    stop(world)
+    volume = get_volume(world)
+    world.cloud.project.cloud.admin.block_storage.reset_volume_status(volume.id, "error")
+    assert json.loads(world.ok("volumes --json"))[0]["status"] == "error"
+    assert_rejected_early(world, volume.id)
+
+
+@on("openstack")
+def test_cinder_volume_and_later_servers_request_the_same_zone(world, monkeypatch):
+    from keystoneauth1.session import Session
+
+    zones, send = [], Session.request
+
+    def record_zone(session, url, method, **options):
+        body = options.get("json") or {}
+        zones.extend(body[kind].get("availability_zone") for kind in ("server", "volume") if kind in body)
+        return send(session, url, method, **options)
+
+    monkeypatch.setattr(Session, "request", record_zone)
+    world.ok("start a")
+    stop(world)
+    world.ok("start a")
+    assert zones == [None, "nova", "nova"]

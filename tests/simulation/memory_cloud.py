@@ -1,0 +1,122 @@
+"""An in-memory cloud with volumes and images, built on the shared provider code.
+
+Its images follow Nova's rules, the most dangerous of the supported clouds: pausing stores an instance's disk
+as a snapshot, and snapshots inherit the properties of the instance's image.
+"""
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+from tests.contract.toy_cloud import ToyProvider, ToyService
+
+from elasticluster.model import InstanceState
+from elasticluster.providers.common.volumes import OWNER, Volumes, volume_of
+from elasticluster.providers.openstack import prepared
+
+
+class MemoryService(ToyService):
+    current_project_id = "project"
+
+    def __init__(self):
+        super().__init__()
+        self.volumes, self.snapshots, self.booted_from, self.shelved = {}, {}, {}, {}
+        self.compute = self.image = self
+
+    def new_id(self, prefix):
+        return f"{prefix}-{next(self._numbers):04}"
+
+    def make(self, request, places):
+        machines = super().make(request, places)
+        self.booted_from |= {machine.id: request.image or "base" for machine in machines}
+        return machines
+
+    def turn(self, instance_id, state):
+        super().turn(instance_id, state)
+        if state is not InstanceState.STOPPED:
+            self.snapshots.pop(self.shelved.pop(instance_id, ""), None)
+        elif instance_id not in self.shelved:
+            self.shelved[instance_id] = self.create_server_image(instance_id, f"{instance_id}-shelved", {}).id
+        if state is InstanceState.TERMINATED:
+            del self.machines[instance_id]
+            for volume in [*self.volumes.values()]:
+                if volume.instance == instance_id:
+                    self.update_volume(volume, instance="")
+
+    def update_volume(self, volume, **fields):
+        self.volumes[volume.id] = replace(self.volumes[volume.id], **fields)
+
+    # The part of openstacksdk that manages images.
+
+    def get_server(self, server):
+        status = "SHUTOFF" if self.machines[server].state is InstanceState.STOPPED else "ACTIVE"
+        return SimpleNamespace(id=server, status=status, image={"id": self.booted_from[server]})
+
+    def stop_server(self, server):
+        super().turn(server, InstanceState.STOPPED)
+
+    def create_server_image(self, server, name, metadata):
+        parent = self.snapshots.get(self.booted_from[server])
+        image = SimpleNamespace(
+            id=self.new_id("image"), name=name, size=1, status="active", instance_uuid=server
+        )
+        image.properties = (parent.properties if parent else {}) | metadata
+        self.snapshots[image.id] = image
+        return image
+
+    def images(self, **_filters):
+        return [*self.snapshots.values()]
+
+    def find_image(self, image):
+        return self.snapshots.get(image)
+
+    def delete_image(self, image):
+        self.snapshots.pop(image, None)
+
+
+class MemoryVolumes(Volumes):
+    def list_all(self):
+        return self._cloud.call("list volumes", lambda api: [*api.volumes.values()])
+
+    def validate(self, wanted, server):
+        pass
+
+    def create(self, spec, tags, machine):
+        with self._cloud.use("create a volume") as api:
+            volume = volume_of(tags, id=api.new_id("volume"), size=spec.size, devices=("/dev/sdf",))
+            api.volumes[volume.id] = volume
+
+    def attach(self, volume, machine):
+        self._update(volume, instance=machine.id)
+
+    def set_tag(self, volume, key, value):
+        self._update(volume, **{"owner" if key == OWNER else "state": value})
+
+    def resize(self, volume, size):
+        self._update(volume, size=size)
+
+    def _delete(self, volume):
+        self._cloud.call("delete a volume", lambda api: api.volumes.pop(volume.id))
+
+    def _update(self, volume, **fields):
+        self._cloud.call("update a volume", lambda api: api.update_volume(volume, **fields))
+
+
+def list_image_users(cloud, image):
+    return [server for server in cloud.api.machines if cloud.api.booted_from[server] == image]
+
+
+class MemoryProvider(ToyProvider):
+    service = None  # set by the test
+    captures_instances = True
+    host_key_patience = 0
+    _images = SimpleNamespace(**vars(prepared) | {"list_users": list_image_users})
+
+    def __init__(self, **config):
+        super().__init__(self.service, **config)
+        self._volumes = MemoryVolumes(self._cloud, self._machines)
+
+    def image_base(self, spec):
+        return spec.image_id
+
+    def _size(self, flavor):
+        return {"cpus": 2, "memory_mb": 4096}

@@ -1,0 +1,85 @@
+"""Simulated nodes: their disks, their scheduler, and the outcome of SSH and Ansible on them."""
+
+import shlex
+from dataclasses import replace
+
+from tests.fakes import FakeNetwork, FakeSetup
+
+from elasticluster.engine.systems import Partition, SystemStatus
+from elasticluster.exceptions import ReadinessError, SetupProviderError
+from elasticluster.model import SetupResult
+from elasticluster.providers.ansible_provider import AnsibleSetupProvider
+from elasticluster.ssh.probe import ParamikoProber
+
+ZEROS, RANDOM, RAW_DATA, EXT4 = "zeros", "random bytes", "raw data", "ext4"
+
+
+class Nodes:
+    """Replaces everything that would connect to a node. Roles and variables are still validated.
+
+    Attributes:
+        disks: contents of volumes, by file system UUID; `new_disk` for all others.
+        jobs: IDs of the instances that run a job. A job ends when its node is drained.
+        homes: IDs of the instances that serve /home.
+        mounts: mount points of volumes, by cluster name.
+    """
+
+    def __init__(self, patch, on_call):
+        self.disks, self.new_disk = {}, ZEROS
+        self.jobs, self.homes, self.mounts = set(), set(), {}
+        self.setup_fails = self.disks_hidden = False
+        self._on_call = on_call
+        patch.setattr(ParamikoProber, "probe", FakeNetwork().probe)
+        patch.setattr(ParamikoProber, "output", self.output)
+        for name in ("setup", "bake", "busy", "leave", "status"):
+            patch.setattr(AnsibleSetupProvider, name, getattr(self, name))
+
+    def output(self, target, command, seconds):
+        """Model format-volume.sh, which has its own tests on real block devices."""
+        self._on_call()
+        words = shlex.split(command)
+        if "format-volume" in words:
+            uuid, _, step, *_ = words[words.index("format-volume") + 1 :]
+            if self.disks_hidden:
+                raise ReadinessError("device not found")
+            if step == "check-zeros" and self.disks.get(uuid, self.new_disk) not in (ZEROS, EXT4):
+                raise ReadinessError("the disk is not empty")
+            if step == "format":
+                self.disks[uuid] = EXT4
+        return ""
+
+    def setup(self, job, tell):
+        self._on_call()
+        cluster = job.cluster
+        if not self.setup_fails:
+            self.homes.add(cluster.node(cluster.extra["home_server"]).instance_id)
+            self.mounts[cluster.name] = {*job.volumes}
+        failing = {node.name: "no such package" for node in cluster.nodes if self.setup_fails}
+        return FakeSetup(failing=failing).setup(job, tell)
+
+    def bake(self, job, tell):
+        self._on_call()
+        return SetupResult()
+
+    def busy(self, job, tell):
+        if not self._has_controller(job.cluster):
+            raise SetupProviderError("the controller is unreachable")
+        return {node.name: "job 17" for node in job.cluster.nodes if node.instance_id in self.jobs}
+
+    def leave(self, job, tell):
+        self._on_call()
+        if not self._has_controller(job.cluster):
+            return SetupResult(error="the controller is unreachable")
+        if job.wait_for_jobs:
+            self.jobs -= {job.cluster.node(name).instance_id for name in job.leaving}
+        return SetupResult()
+
+    def status(self, cluster, ask):
+        status = SystemStatus(name="slurm")
+        if not self._has_controller(cluster):
+            return [replace(status, error="the controller is unreachable")]
+        running = sum(node.instance_id in self.jobs for node in cluster.nodes)
+        return [replace(status, partitions=(Partition(name="main", state="up", running=running),))]
+
+    def _has_controller(self, cluster):
+        return any(node.usable for node in cluster.of_kind("frontend"))

@@ -1,0 +1,188 @@
+"""Runs the real command line in this process, on a test cloud with simulated nodes."""
+
+import io
+import logging
+import shlex
+import time
+from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout
+from dataclasses import dataclass
+
+import pytest
+from tests.clouds.google.server import PROJECT
+from tests.clouds.template import account
+from tests.contract.clouds_under_test import CLOUDS
+from tests.simulation.memory_cloud import MemoryProvider, MemoryService
+from tests.simulation.nodes import Nodes
+
+from elasticluster.cli.app import main
+from elasticluster.engine.wait import SystemClock, wait_until
+from elasticluster.providers.common.connection import CloudClient
+from elasticluster.providers.common.provider import CommonCloudProvider
+from elasticluster.repository import JsonRepository
+from elasticluster.state.store import DiskStore
+
+KILLED = -9
+SECTIONS = {
+    "ec2": lambda cloud: {"provider": "ec2_boto", **account(cloud.server)},
+    "google": lambda cloud: {"provider": "google", "gce_project_id": PROJECT, "gce_url": cloud.server.url},
+    "openstack": lambda cloud: cloud.project.section,
+}
+SPEEDUP = {"fake": 10_000, "ec2": 50, "google": 50, "openstack": 5}  # of the program's waits
+
+
+class Killed(BaseException):
+    """Raised by every side effect of a command once it has been killed."""
+
+
+@dataclass
+class Result:
+    code: int
+    output: str
+
+    def find_command(self, beginning):
+        """Return the arguments of a suggested command."""
+        return beginning + self.output.split(f"elasticluster {beginning}")[1].splitlines()[0]
+
+
+class World:
+    """A user with the templates `a` and `b`, whose sections are in `config`."""
+
+    def __init__(self, kind, cloud, directory, patch):
+        self.kind, self.cloud, self.directory = kind, cloud, directory
+        self.nodes = Nodes(patch, self._count_side_effect)
+        self._lifetime = None
+        if cloud:
+            section = {**SECTIONS[kind](cloud), "ssh_from": "127.0.0.1/32"}
+        else:
+            section = {"provider": "tests.simulation.memory_cloud:MemoryProvider"}
+            patch.setattr(MemoryProvider, "service", MemoryService())
+        template = {
+            **dict.fromkeys(("cloud", "login", "setup"), "test"),
+            "image_id": cloud.image if cloud else "any",
+            "flavor": cloud.flavor if cloud else "small",
+            "frontend_nodes": 1,
+            "compute_nodes": 1,
+        }
+        self.config = {
+            "cloud/test": section,
+            "login/test": {"image_user": "admin"},
+            "setup/test": {
+                "provider": "ansible",
+                "frontend_groups": "slurm_master",
+                "compute_groups": "slurm_worker",
+            },
+            "cluster/a": {**template},
+            "cluster/b": {**template},
+        }
+        self._patch = patch
+        patch.setenv("HOME", str(directory))
+        patch.setattr(CommonCloudProvider, "host_key_patience", 0)
+        self._shorten_waits(patch, SPEEDUP[kind])
+        for owner, name in [
+            (CloudClient, "use"),
+            *((DiskStore, name) for name in ("save", "journal", "delete")),
+        ]:
+            patch.setattr(owner, name, self._make_killable(getattr(owner, name)))
+
+    def provider(self):
+        return self.cloud.provider() if self.cloud else MemoryProvider()
+
+    def storage(self, computer="laptop"):
+        return self.directory / computer / ".elasticluster/storage"
+
+    def owner(self, computer):
+        return JsonRepository(str(self.storage(computer))).owner
+
+    def settle(self):
+        """Wait for the cloud to finish its asynchronous work."""
+        assert wait_until(self._is_settled, timeout=900, interval=2, clock=SystemClock())
+
+    def _is_settled(self):
+        if self.kind == "openstack":
+            servers = self.cloud.project.connect().compute.servers()
+            if any(server.task_state or server.status in {"BUILD", "SHELVED"} for server in servers):
+                return False
+        provider = self.provider()
+        instances = {instance.id for instance in provider.list_instances()}
+        if self.kind == "google" and self.cloud.server._since:
+            return False
+        return all(
+            volume.status != "pending" and volume.instance in {"", *instances}
+            for volume in provider.list_volumes()
+        )
+
+    def records(self):
+        store = DiskStore(str(self.storage()))
+        return {name: store.load(name) for name in store.names()}
+
+    def run(self, command, *, computer="laptop", kill_after=None):
+        """Run a command; with `kill_after`, it dies after that many cloud calls, writes and node commands."""
+        self._patch.setenv("HOME", str(self.directory / computer))
+        path = self.storage(computer).with_name("config")
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(
+            "".join(
+                f"[{name}]\n" + "".join(f"{key}={value}\n" for key, value in keys.items() if value != "")
+                for name, keys in self.config.items()
+            )
+        )
+        output = io.StringIO()
+        self._lifetime = kill_after
+        try:
+            with redirect_stdout(output), redirect_stderr(output), _restore_logging():
+                code = main(shlex.split(command))
+        except Killed:
+            code = KILLED
+        finally:
+            self._lifetime = None
+        return Result(code, output.getvalue())
+
+    def ok(self, command, **options):
+        result = self.run(command, **options)
+        assert result.code == 0, result.output
+        return result.output
+
+    def _count_side_effect(self):
+        if self._lifetime is not None:
+            self._lifetime -= 1
+            if self._lifetime < 0:
+                raise Killed
+
+    def _make_killable(self, method):
+        def killable(*args, **kwargs):
+            self._count_side_effect()
+            return method(*args, **kwargs)
+
+        return killable
+
+    def _shorten_waits(self, patch, speedup):
+        skipped = 0
+
+        def sleep(_clock, seconds):
+            nonlocal skipped
+            time.sleep(seconds / speedup)
+            skipped += seconds - seconds / speedup
+
+        patch.setattr(SystemClock, "sleep", sleep)
+        patch.setattr(SystemClock, "now", lambda _clock: time.monotonic() + skipped)
+
+
+@contextmanager
+def _restore_logging():
+    """Undo the command line's logging configuration."""
+    loggers = [logging.getLogger(name) for name in ("", "elasticluster")]
+    saved = [([*logger.handlers], logger.level, logger.propagate) for logger in loggers]
+    try:
+        yield
+    finally:
+        for logger, (handlers, level, propagate) in zip(loggers, saved, strict=True):
+            logger.handlers, logger.propagate = handlers, propagate
+            logger.setLevel(level)
+
+
+@contextmanager
+def create_world(kind, directory):
+    """Yield a world with an empty account on the cloud `fake`, `ec2`, `google` or `openstack`."""
+    with ExitStack() as stack:
+        cloud = None if kind == "fake" else stack.enter_context(CLOUDS[kind]())
+        yield World(kind, cloud, directory, stack.enter_context(pytest.MonkeyPatch.context()))
