@@ -118,8 +118,8 @@ def _list_options(command: str, parser: argparse.ArgumentParser) -> Iterator[str
     for option, action in actions.items():
         spellings = [option]
         for prefix in (option[:end] for end in range(len("--x"), len(option))):
-            matches = [name for name in actions if name.startswith(prefix)]
-            if actions.get(prefix) is action or (parser.allow_abbrev and matches == [option]):
+            matches = [match[1] for match in parser._get_option_tuples(prefix)]
+            if actions.get(prefix) is action or (prefix not in actions and matches == [option]):
                 spellings.append(prefix)
         yield f"{command} {option}{'' if action.nargs == 0 else ' VALUE'}: {' '.join(sorted(spellings))}"
         if action.choices:
