@@ -9,7 +9,7 @@ import threading
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import Generic, TypeVar
+from typing import Generic, Self, TypeVar
 
 from elasticluster.engine import trace
 from elasticluster.engine.ports import Clock
@@ -21,7 +21,6 @@ from elasticluster.providers.common.errors import (
     NotReachedError,
     causes,
     may_pass,
-    verb_of,
 )
 
 A = TypeVar("A")
@@ -30,6 +29,22 @@ R = TypeVar("R")
 log = logging.getLogger("elasticluster")
 
 _FIRST_PATIENCE = 40  # seconds, while the service has never answered: its address may simply be wrong
+
+
+class Action(str):
+    """The description of an API call for error messages, with the code under which traces count it."""
+
+    __slots__ = ("code",)
+    code: str
+
+    def __new__(cls, code: str, description: str) -> Self:
+        action = super().__new__(cls, description)
+        action.code = code
+        return action
+
+
+def _get_code(doing: str) -> str:
+    return doing.code if isinstance(doing, Action) else doing
 
 
 class CloudClient(ABC, Generic[A]):
@@ -91,12 +106,12 @@ class CloudClient(ABC, Generic[A]):
         """Lend the library's client for a ``with`` block, and turn its errors into ours.
 
         Args:
-            doing: what is done, to follow "Cannot", e.g. ``make the security group 'x'``. Traces count it
-                without names: ``make security group``.
+            doing: an :class:`Action`, whose description follows "Cannot" in errors. A constant such as
+                ``list images`` can serve as both code and description.
             default: class of an error that says nothing more precise.
         """
         try:
-            with trace.call(verb_of(doing)):
+            with trace.call(_get_code(doing)):
                 yield self.api
         except CloudProviderError:
             raise
@@ -127,7 +142,7 @@ class CloudClient(ABC, Generic[A]):
         def passes(error: CloudProviderError) -> bool:
             if not repeat and not isinstance(error, (NotReachedError, ThrottledError)):
                 return False
-            if may_pass(error) and self._is_news(verb_of(doing)):
+            if may_pass(error) and self._is_news(_get_code(doing)):
                 log.warning("%s Trying again for %d s.", error.message, seconds)
             return may_pass(error)
 

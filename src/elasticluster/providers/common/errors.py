@@ -9,9 +9,6 @@ from dataclasses import dataclass
 
 from elasticluster.exceptions import CloudProviderError, SecurityGroupError, ThrottledError
 
-_OBJECT_RE = re.compile(r"(?: (?:for|from|in|of|to)(?: node)?)? '.*", re.DOTALL)
-_ARTICLE_RE = re.compile(r"\b(?:an?|the) ")
-
 
 class NoAnswerError(CloudProviderError):
     """The cloud did not answer, or failed on the way: nobody knows whether it did what was asked."""
@@ -89,12 +86,3 @@ def causes(exc: BaseException) -> Iterator[BaseException]:
             yield one
             inner = (one.__cause__, one.__context__, getattr(one, "reason", None), *one.args)
             todo += [each for each in inner if isinstance(each, BaseException)]
-
-
-def verb_of(doing: str) -> str:
-    """Return what is done, without articles and names, so that it can be counted.
-
-    >>> verb_of("make a container for node 'compute001'")
-    'make container'
-    """
-    return _ARTICLE_RE.sub("", _OBJECT_RE.sub("", doing))

@@ -12,6 +12,7 @@ from typing import Any
 
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.exceptions import CapacityError, FlavorError, QuotaError, UnsupportedError
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.flavors import Flavor
 from elasticluster.providers.docker.node import FUSE
@@ -25,7 +26,9 @@ _MIN_DISK = 2 * _GIB  # a node image and what a few nodes install
 
 def check_machine(engine: Engine, sizes: Sequence[Flavor], wanted: int, present: int, tell: Listener) -> None:
     """Check the engine and the computer that it runs on."""
-    with engine.use("ask the container engine about itself") as api:
+    with engine.use(
+        Action("ask container engine about itself", "ask the container engine about itself")
+    ) as api:
         info: Mapping[str, Any] = api.info()
     if info.get("OSType") != "linux":
         raise UnsupportedError(f"The container engine runs {info.get('OSType')} containers; nodes are Linux.")

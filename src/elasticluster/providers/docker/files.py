@@ -8,6 +8,7 @@ import tarfile
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.docker.client import Engine
 
 if TYPE_CHECKING:
@@ -18,7 +19,7 @@ def os_release(engine: Engine, image: str) -> Mapping[str, str]:
     """Return the fields of an image's os-release(5); empty if the image is not on this computer."""
     from docker.errors import ImageNotFound
 
-    with engine.use(f"look into the image '{image}'") as api:
+    with engine.use(Action("look into image", f"look into the image '{image}'")) as api:
         try:
             container = api.create_container(image, command=["true"])["Id"]
         except ImageNotFound:

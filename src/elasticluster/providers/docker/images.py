@@ -21,6 +21,7 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.engine.children import child
 from elasticluster.engine.events import Listener, Notice, Warned, ignore
 from elasticluster.exceptions import CloudProviderError, ImageError
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.tags import PREFIX
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.files import archive
@@ -132,7 +133,10 @@ def _inspect(engine: Engine, reference: str) -> dict[str, Any]:
     from docker.errors import NotFound
 
     found: dict[str, Any] = {}
-    with engine.use(f"look at the image '{reference}'", ImageError) as api, contextlib.suppress(NotFound):
+    with (
+        engine.use(Action("look at image", f"look at the image '{reference}'"), ImageError) as api,
+        contextlib.suppress(NotFound),
+    ):
         found = api.inspect_image(reference)  # type: ignore[no-untyped-call]
     return found
 
@@ -141,7 +145,7 @@ def _ensure_pulled(engine: Engine, reference: str, tell: Listener) -> None:
     tell(Notice(f"Fetching the image '{reference}'."))
     hint = f"image_id is one of {', '.join(sorted(RELEASES))}, or an image that `docker pull` can get."
     try:
-        with engine.use(f"fetch the image '{reference}'", ImageError) as api:
+        with engine.use(Action("fetch image", f"fetch the image '{reference}'"), ImageError) as api:
             reason = _pull(api, reference, tell) or "the engine does not say why"
     except CloudProviderError as exc:
         reason, hint = exc.message, exc.hint or hint
@@ -202,7 +206,7 @@ def _bootstrap(engine: Engine, release: str, reference: str, tell: Listener) -> 
         Path(folder).chmod(0o755)
         made = Path(folder, "base.tar")
         _run_mmdebstrap(release, made)
-        with engine.use(f"import the image '{reference}'", ImageError) as api:
+        with engine.use(Action("import image", f"import the image '{reference}'"), ImageError) as api:
             api.import_image_from_file(str(made), repository=reference)
 
 
@@ -238,7 +242,7 @@ def _build(engine: Engine, base: str, tag: str, image_id: str, tell: Listener) -
     }
     context = {name: (_script(name), 0o755) for name in _SCRIPTS}
     context["Dockerfile"] = (_DOCKERFILE.format(base=base, scripts=" ".join(_SCRIPTS)), 0o644)
-    with engine.use(f"build the node image of '{image_id}'", ImageError) as api:
+    with engine.use(Action("build node image", f"build the node image of '{image_id}'"), ImageError) as api:
         events = api.build(
             fileobj=io.BytesIO(archive(context)),
             custom_context=True,

@@ -8,6 +8,7 @@ from typing import Any
 from elasticluster.exceptions import ImageError
 from elasticluster.model import ImageRequest, PreparedImage, Tags
 from elasticluster.naming import object_name
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.tags import EMPTY, PREFIX, to_strings, to_tags
 from elasticluster.providers.docker.client import Engine, unless_missing
 from elasticluster.providers.docker.images import digest
@@ -23,7 +24,7 @@ _STOP_TIMEOUT = 30  # seconds that the services of a node have to end; then it i
 
 def capture(engine: Engine, request: ImageRequest) -> None:
     """Stop a container and make an image of it; what is on volumes is not in it."""
-    doing = f"make an image of the container '{request.instance_id}'"
+    doing = Action("make image of container", f"make an image of the container '{request.instance_id}'")
     with Engine(engine.host, _COMMIT_TIMEOUT).use(doing, ImageError) as api:
         api.stop(request.instance_id, timeout=_STOP_TIMEOUT)
         api.commit(
@@ -49,9 +50,9 @@ def describe(engine: Engine, image: str) -> PreparedImage | None:
     for baked in listed(engine):
         if baked.id == image:
             return baked
-    with engine.use(f"read the image '{image}'", ImageError) as api:
+    with engine.use(Action("read image", f"read the image '{image}'"), ImageError) as api:
         try:
-            api.inspect_image(image)
+            api.inspect_image(image)  # type: ignore[no-untyped-call]
         except NotFound:
             return None
     return PreparedImage(id=image, key="", tags=to_tags({}))
@@ -63,7 +64,7 @@ def list_users(_engine: Engine, _image: str) -> list[str]:
 
 
 def remove(engine: Engine, image: str) -> None:
-    with engine.use(f"remove the image '{image}'", ImageError) as api:
+    with engine.use(Action("remove image", f"remove the image '{image}'"), ImageError) as api:
         unless_missing(api.remove_image, image)
 
 

@@ -25,6 +25,7 @@ from elasticluster.model import (
     Tags,
 )
 from elasticluster.providers.base import attempt_all, created, errors_of
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.exposure import (
     warn_ignored_groups,
 )
@@ -97,7 +98,9 @@ class DockerProvider(CommonCloudProvider):
         Empty for Podman, which answers with a new id each time.
         """
         if self._account is None:
-            with self._engine.use("ask the container engine who it is") as api:
+            with self._engine.use(
+                Action("ask container engine who it is", "ask the container engine who it is")
+            ) as api:
                 info = api.info()
             self._account = "" if "BuildahVersion" in info else str(info.get("ID") or "")
         return self._account
@@ -133,7 +136,9 @@ class DockerProvider(CommonCloudProvider):
 
     def release(self, cluster: str) -> None:
         """Remove the network and the ``/home`` of the cluster of that UUID."""
-        with self._engine.use("remove the cluster's network and volume") as api:
+        with self._engine.use(
+            Action("remove cluster's network and volume", "remove the cluster's network and volume")
+        ) as api:
             resources = _list_resources(api, cluster, network_key="Id")  # names may be ambiguous
             delete_owned(resources, cluster, lambda resource: _delete_resource(api, resource))
 
@@ -181,14 +186,14 @@ class DockerProvider(CommonCloudProvider):
 
     def _console(self, instance_id: str) -> str:
         """Return the end of what the container wrote at boot, and of its journal if it runs."""
-        with self._engine.use(f"read the console of '{instance_id}'") as api:
+        with self._engine.use(Action("read console", f"read the console of '{instance_id}'")) as api:
             text = api.logs(instance_id, tail=_CONSOLE_LINES) + _journal(api, instance_id)
         return text.decode(errors="replace")
 
     def _share(self, cluster: ClusterRecord, key: KeyPair) -> None:
         """Make the cluster's network and its ``/home``; does nothing where they exist."""
         tags = tags_of(cluster)
-        with self._engine.use(f"make the network '{node.network_name(tags)}'") as api:
+        with self._engine.use(Action("make network", f"make the network '{node.network_name(tags)}'")) as api:
             there = api.networks(filters=labels.cluster_filter(tags.uuid))
             if there:  # a cluster that was adopted or imported may be called something else since
                 tags = to_tags(there[0]["Labels"])
@@ -201,7 +206,7 @@ class DockerProvider(CommonCloudProvider):
         self._as_made[tags.uuid] = tags
         self._mounts[tags.uuid] = {"/home": node.volume_name(tags), **self._volumes.prepare(cluster)}
         volume = node.volume_name(tags)
-        with self._engine.use(f"make the volume '{volume}'") as api:
+        with self._engine.use(Action("make volume", f"make the volume '{volume}'")) as api:
             api.create_volume(volume, labels=to_strings(tags))  # one of that name is left as it is
 
     def _make(self, request: InstanceRequest, name: str, flavor: Flavor, image: str) -> Instance:
@@ -217,7 +222,9 @@ class DockerProvider(CommonCloudProvider):
     def _make_of(self, request: InstanceRequest, name: str, flavor: Flavor, image: str) -> Instance:
         """Make and start one container; a second call with the same token finds the first one's."""
         tags = replace(request.tags, node=name, batch=request.token)
-        with self._engine.use(f"make a container for node '{name}'", InstanceError) as api:
+        with self._engine.use(
+            Action("make container", f"make a container for node '{name}'"), InstanceError
+        ) as api:
             shared = self._as_made.get(tags.uuid, tags)
             mounts = self._mounts.get(tags.uuid, {"/home": node.volume_name(shared)})
             options = node.container_options(api, image, flavor, tags, shared, mounts)
@@ -233,16 +240,22 @@ class DockerProvider(CommonCloudProvider):
         return replace(found, state=InstanceState.PENDING, reason="")
 
     def _remove(self, instance_id: str) -> None:
-        with self._engine.use(f"remove the container '{instance_id}'", InstanceError) as api:
+        with self._engine.use(
+            Action("remove container", f"remove the container '{instance_id}'"), InstanceError
+        ) as api:
             _remove_container(api, instance_id)
 
     def _halt(self, instance_id: str) -> None:
-        with self._engine.use(f"stop the container '{instance_id}'", InstanceError) as api:
+        with self._engine.use(
+            Action("stop container", f"stop the container '{instance_id}'"), InstanceError
+        ) as api:
             api.stop(instance_id, timeout=_STOP_TIMEOUT)
 
     def _start_again(self, instance_id: str) -> None:
         self._resumed.add(instance_id)
-        with self._engine.use(f"start the container '{instance_id}'", InstanceError) as api:
+        with self._engine.use(
+            Action("start container", f"start the container '{instance_id}'"), InstanceError
+        ) as api:
             if api.inspect_container(instance_id)["State"]["Paused"]:  # by hand: it was frozen as it ran
                 api.unpause(instance_id)
             else:
@@ -263,7 +276,7 @@ class DockerProvider(CommonCloudProvider):
         return found
 
     def _host_keys(self, instance_id: str) -> tuple[str, ...]:
-        with self._engine.use(f"read the host keys of '{instance_id}'") as api:
+        with self._engine.use(Action("read host keys", f"read the host keys of '{instance_id}'")) as api:
             return host_keys(read_file(api, instance_id, f"{node.STATE_DIR}/{instance_id}/host_keys"))
 
 

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from elasticluster.engine.volumes import volumes_of
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import ClusterRecord, NodeSpec, Volume, VolumeSpec
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.volumes import FILE_SYSTEM, NAME, OWNER, Volumes, label_of, volume_of
 from elasticluster.providers.docker.client import Engine, unless_missing
@@ -41,7 +42,7 @@ class DockerVolumes(Volumes):
 
     def ensure(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
         volume = self._find(spec.name, owner)
-        with self._cloud.use(f"inspect the container '{instance_id}'") as api:
+        with self._cloud.use(Action("inspect container", f"inspect the container '{instance_id}'")) as api:
             mounts = api.inspect_container(instance_id)["Mounts"]
         mounted = {mount["Destination"]: mount.get("Name") for mount in mounts}
         if volume is None or mounted.get(spec.mount) != volume.id:
@@ -56,7 +57,7 @@ class DockerVolumes(Volumes):
 
     def create(self, spec: VolumeSpec, tags: Mapping[str, str], machine: Machine | None = None) -> None:
         name = label_of(spec.name, tags[OWNER])
-        with self._cloud.use(f"create the volume '{spec.name}'") as api:
+        with self._cloud.use(Action("create volume", f"create the volume '{spec.name}'")) as api:
             api.create_volume(name, labels={**tags})
 
     def attach(self, volume: Volume, machine: Machine) -> None:
@@ -64,7 +65,7 @@ class DockerVolumes(Volumes):
 
     def set_tag(self, volume: Volume, key: str, value: str) -> None:
         if key == OWNER:  # local volumes are never formatted, so they have no state
-            with self._cloud.use(f"adopt the volume '{volume.name}'") as api:
+            with self._cloud.use(Action("adopt volume", f"adopt the volume '{volume.name}'")) as api:
                 unless_missing(api.remove_volume, _MARKER.format(volume.id))
                 api.create_volume(_MARKER.format(volume.id), labels={OWNER: value})
 
@@ -72,6 +73,6 @@ class DockerVolumes(Volumes):
         """Do nothing: local volumes have no size limit."""
 
     def _delete(self, volume: Volume) -> None:
-        with self._cloud.use(f"delete the volume '{volume.name}'") as api:
+        with self._cloud.use(Action("delete volume", f"delete the volume '{volume.name}'")) as api:
             unless_missing(api.remove_volume, _MARKER.format(volume.id))
             unless_missing(api.remove_volume, volume.id)

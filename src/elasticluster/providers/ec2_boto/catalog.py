@@ -10,6 +10,7 @@ from typing import Any
 
 from elasticluster.exceptions import FlavorError, ImageError, SubnetError, VpcError
 from elasticluster.model import Json, NodeSpec
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.keys import settings, texts
 from elasticluster.providers.common.lookup import Lookup, choose, suggestion
 from elasticluster.providers.ec2_boto.client import Cloud
@@ -168,7 +169,7 @@ class Catalog:
             asked = {"ImageIds": [wanted]}
         elif match or self._cloud.is_aws:
             asked["Owners"] = owners
-        doing, found = f"look for the image '{wanted}'", []
+        doing, found = Action("look for image", f"look for the image '{wanted}'"), []
         with contextlib.suppress(ImageError):  # there is none of that id
             found = self._cloud.listed(doing, "describe_images", "Images", **asked)
             # After two years at most, public images are left out (EC2 user guide, "Deprecate an AMI").
@@ -227,7 +228,8 @@ class Catalog:
 
     def _networks(self, name: str, what: str, where: str) -> list[Network]:
         return self._lookup.once(
-            name, lambda: [*map(_network, self._cloud.listed(f"list {name}", what, where))]
+            name,
+            lambda: [*map(_network, self._cloud.listed(Action(f"list {name}", f"list {name}"), what, where))],
         )
 
 

@@ -15,6 +15,7 @@ from elasticluster.exceptions import (
 )
 from elasticluster.model import InstanceRequest, InstanceState, Json
 from elasticluster.providers.common.batch import Choice
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.keys import filled, own_tags
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.tags import IMAGE, PREFIX, image_tag, to_strings, to_tags
@@ -147,7 +148,7 @@ class Launch:
 
         def call() -> list[Machine]:
             made = self.cloud.call(
-                f"make {count} machine{'s' if count > 1 else ''} of kind '{kind}'",
+                Action("make machines", f"make {count} machine{'s' if count > 1 else ''} of kind '{kind}'"),
                 lambda ec2: ec2.run_instances(**parameters)["Instances"],
                 InstanceError,
             )

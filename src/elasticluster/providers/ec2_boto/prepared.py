@@ -10,6 +10,7 @@ from typing import Any
 from elasticluster.exceptions import CredentialsError, ImageError
 from elasticluster.model import ImageRequest, InstanceState, PreparedImage
 from elasticluster.naming import new_uuid
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.images import (
     build_image,
     build_image_name,
@@ -34,7 +35,7 @@ def capture(cloud: Cloud, request: ImageRequest) -> None:
     name = build_image_name(request.tags, new_uuid())
     written = cloud.tags | {"Name": name, IMAGE_KEY: request.key} | to_strings(request.tags)
     made = cloud.call(
-        f"make an image of '{request.instance_id}'",
+        Action("make image", f"make an image of '{request.instance_id}'"),
         lambda ec2: ec2.create_image(
             InstanceId=request.instance_id,
             Name=name,
@@ -85,7 +86,7 @@ def list_users(cloud: Cloud, image: str) -> list[str]:
 
 def remove(cloud: Cloud, image: str) -> None:
     """Delete an orphaned snapshot, or deregister an image and delete its snapshots."""
-    doing = f"remove the image '{image}'"
+    doing = Action("remove image", f"remove the image '{image}'")
     if image.startswith(_SNAPSHOT_PREFIX):
         found, snapshots = [], [image]
     else:

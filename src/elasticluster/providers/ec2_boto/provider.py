@@ -30,6 +30,7 @@ from elasticluster.model import (
     PreparedImage,
 )
 from elasticluster.providers.common.batch import Batch, Choice
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.keys import settings, texts
 from elasticluster.providers.common.lookup import check_boot_disk
 from elasticluster.providers.common.machines import Failures, Machine, chunks, in_bulk
@@ -280,14 +281,14 @@ class BotoCloudProvider(BatchCloudProvider):
 
     def _change(self, verb: str, ids: Sequence[str], work: Any) -> None:
         named = f"'{ids[0]}'" + (f" and {len(ids) - 1} more" if len(ids) > 1 else "")
-        self._cloud.call(f"{verb} the machine {named}", work, InstanceError)
+        self._cloud.call(Action(f"{verb} machine", f"{verb} the machine {named}"), work, InstanceError)
 
     def _console(self, instance_id: str) -> str:
         """Return what a machine wrote to its console, up to now where its type can tell."""
 
         def read(**latest: bool) -> str:
             return self._cloud.call(
-                f"read the console of '{instance_id}'",
+                Action("read console", f"read the console of '{instance_id}'"),
                 lambda ec2: ec2.get_console_output(InstanceId=instance_id, **latest).get("Output", ""),
             )
 

@@ -11,6 +11,7 @@ from elasticluster.exceptions import CloudProviderError, KeypairError, SecurityG
 from elasticluster.model import InstanceState, KeyPair, Resource, Tags
 from elasticluster.providers.base import SSH_PORT
 from elasticluster.providers.common.addresses import Address, Addresses
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import ExistsError, InUseError
 from elasticluster.providers.common.keys import filled
 from elasticluster.providers.common.machines import Machine, Machines
@@ -65,7 +66,7 @@ class ElasticIps(Addresses):
     def attach(self, machine: Machine, known: Address | None) -> str:
         address = known or self._allocate(machine)
         self._cloud.call(
-            f"give the address {address.ip} to machine '{machine.id}'",
+            Action("give address", f"give the address {address.ip} to machine '{machine.id}'"),
             lambda ec2: ec2.associate_address(
                 AllocationId=address.id, InstanceId=machine.id, AllowReassociation=False
             ),
@@ -77,12 +78,12 @@ class ElasticIps(Addresses):
             if address.attachment:  # one in use cannot be released
                 with errors.unless_missing():
                     self._cloud.call(
-                        f"take the address '{address.ip}' away",
+                        Action("take address", f"take the address '{address.ip}' away"),
                         lambda ec2: ec2.disassociate_address(AssociationId=address.attachment),
                     )
             with errors.unless_missing():
                 self._cloud.call(
-                    f"release the address '{address.ip}'",
+                    Action("release address", f"release the address '{address.ip}'"),
                     lambda ec2: ec2.release_address(AllocationId=address.id),
                 )
 
@@ -92,7 +93,7 @@ class ElasticIps(Addresses):
         tags = machine.tags
         written = to_strings(tags) | {"Name": f"{tags.name}-{tags.node or tags.kind}", FOR: machine.id}
         made = self._cloud.call(
-            f"allocate an address for machine '{machine.id}'",
+            Action("allocate address for machine", f"allocate an address for machine '{machine.id}'"),
             lambda ec2: ec2.allocate_address(
                 Domain="vpc", TagSpecifications=[tagged("elastic-ip", self._cloud.tags | written)]
             ),
@@ -137,7 +138,7 @@ class Ec2Shared(Shared):
         name = self.own_name(tags)
         place: Any = {"VpcId": network} if network else {}
         made = self._cloud.call(
-            f"make the security group '{name}'",
+            Action("make security group", f"make the security group '{name}'"),
             lambda ec2: ec2.create_security_group(
                 GroupName=name,
                 Description=f"ElastiCluster: machines of one cluster ({tags.uuid})",
@@ -155,7 +156,7 @@ class Ec2Shared(Shared):
 
         def add() -> None:
             self._cloud.call(
-                f"add rules to the security group '{group.id}'",
+                Action("add rules to security group", f"add rules to the security group '{group.id}'"),
                 lambda ec2: ec2.authorize_security_group_ingress(GroupId=group.id, IpPermissions=permissions),
                 SecurityGroupError,
             )
@@ -165,7 +166,7 @@ class Ec2Shared(Shared):
     def delete_rules(self, group: Group, rules: Sequence[Rule]) -> None:
         permissions = [_permission(rule, description="") for rule in rules]
         self._cloud.call(
-            f"delete rules from the security group '{group.id}'",
+            Action("delete rules from security group", f"delete rules from the security group '{group.id}'"),
             lambda ec2: ec2.revoke_security_group_ingress(GroupId=group.id, IpPermissions=permissions),
             SecurityGroupError,
         )
@@ -175,7 +176,7 @@ class Ec2Shared(Shared):
         name, written = self.own_name(tags), tagged("placement-group", self._cloud.tags | to_strings(tags))
         with contextlib.suppress(ExistsError):
             self._cloud.call(
-                f"make the placement group '{name}'",
+                Action("make placement group", f"make the placement group '{name}'"),
                 lambda ec2: ec2.create_placement_group(
                     GroupName=name, Strategy="cluster", TagSpecifications=[written]
                 ),
@@ -203,7 +204,7 @@ class Ec2Shared(Shared):
             {"TagSpecifications": [tagged("key-pair", self._cloud.tags | to_strings(tags))]} if tags else {}
         )
         self._cloud.call(
-            f"upload the public key '{name}'",
+            Action("upload public key", f"upload the public key '{name}'"),
             lambda ec2: ec2.import_key_pair(KeyName=name, PublicKeyMaterial=public.line.encode(), **written),
             KeypairError,
         )
@@ -241,7 +242,10 @@ class Ec2Shared(Shared):
     def remove(self, resource: Resource) -> None:
         name = resource.id
         if resource.type == KEY:
-            self._cloud.call(f"remove the key pair '{name}'", lambda ec2: ec2.delete_key_pair(KeyName=name))
+            self._cloud.call(
+                Action("remove key pair", f"remove the key pair '{name}'"),
+                lambda ec2: ec2.delete_key_pair(KeyName=name),
+            )
         elif resource.type == PLACEMENT_GROUP:
             self._cloud.retry(
                 lambda: self._remove_placement_group(name),
@@ -260,7 +264,8 @@ class Ec2Shared(Shared):
     def _remove_placement_group(self, name: str) -> None:
         with errors.unless_missing():
             self._cloud.call(
-                f"remove the placement group '{name}'", lambda ec2: ec2.delete_placement_group(GroupName=name)
+                Action("remove placement group", f"remove the placement group '{name}'"),
+                lambda ec2: ec2.delete_placement_group(GroupName=name),
             )
 
     def _remove_group(self, group: str) -> None:
@@ -269,7 +274,7 @@ class Ec2Shared(Shared):
         def remove() -> None:
             with errors.unless_missing():
                 self._cloud.call(
-                    f"remove the security group '{group}'",
+                    Action("remove security group", f"remove the security group '{group}'"),
                     lambda ec2: ec2.delete_security_group(GroupId=group),
                     SecurityGroupError,
                 )

@@ -9,6 +9,7 @@ from typing import Any
 
 from elasticluster.exceptions import UnsupportedError
 from elasticluster.model import NodeSpec, Volume, VolumeSpec, VolumeStatus
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.keys import filled
 from elasticluster.providers.common.lookup import suggestion
 from elasticluster.providers.common.machines import Machine
@@ -79,7 +80,10 @@ class Ec2Volumes(Volumes):
             "ClientToken": tags[FILE_SYSTEM],
             "TagSpecifications": [tagged("volume", all_tags)],
         }
-        self._cloud.call(f"create the volume '{spec.name}'", lambda ec2: ec2.create_volume(**filled(request)))
+        self._cloud.call(
+            Action("create volume", f"create the volume '{spec.name}'"),
+            lambda ec2: ec2.create_volume(**filled(request)),
+        )
 
     def attach(self, volume: Volume, machine: Machine) -> None:
         disks = self._describe("attachment.instance-id", machine.id)
@@ -90,7 +94,7 @@ class Ec2Volumes(Volumes):
                 f"Instance {machine.id} has no free device name for volume '{volume.name}'."
             )
         self._cloud.call(
-            f"attach the volume '{volume.name}'",
+            Action("attach volume", f"attach the volume '{volume.name}'"),
             lambda ec2: ec2.attach_volume(
                 VolumeId=volume.id, InstanceId=machine.id, Device=f"/dev/sd{letter}"
             ),
@@ -99,13 +103,13 @@ class Ec2Volumes(Volumes):
 
     def set_tag(self, volume: Volume, key: str, value: str) -> None:
         self._cloud.call(
-            f"tag the volume '{volume.name}'",
+            Action("tag volume", f"tag the volume '{volume.name}'"),
             lambda ec2: ec2.create_tags(Resources=[volume.id], Tags=[{"Key": key, "Value": value}]),
         )
 
     def resize(self, volume: Volume, size: int) -> None:
         self._cloud.call(
-            f"enlarge the volume '{volume.name}'",
+            Action("enlarge volume", f"enlarge the volume '{volume.name}'"),
             lambda ec2: ec2.modify_volume(VolumeId=volume.id, Size=size),
             repeat=False,
         )
@@ -113,7 +117,8 @@ class Ec2Volumes(Volumes):
     def _delete(self, volume: Volume) -> None:
         with errors.unless_missing():
             self._cloud.call(
-                f"delete the volume '{volume.name}'", lambda ec2: ec2.delete_volume(VolumeId=volume.id)
+                Action("delete volume", f"delete the volume '{volume.name}'"),
+                lambda ec2: ec2.delete_volume(VolumeId=volume.id),
             )
 
     def _describe(self, field: str, value: str) -> list[Any]:

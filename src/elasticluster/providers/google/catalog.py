@@ -8,6 +8,7 @@ from functools import partial
 
 from elasticluster.exceptions import FlavorError, ImageError, SubnetError
 from elasticluster.model import Json, NodeSpec
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.lookup import Lookup, suggestion
 from elasticluster.providers.google.client import Cloud, Thing
 
@@ -52,7 +53,7 @@ class Catalog:
     def region(self) -> Thing:
         """Return the region of the first zone, with its quotas."""
         name = region_of(self._cloud.zones[0])
-        found = self._cloud.find(f"look at the region '{name}'", f"regions/{name}")
+        found = self._cloud.find(Action("look at region", f"look at the region '{name}'"), f"regions/{name}")
         if found is None:
             known = [one["name"] for one in self._cloud.listed("list zones", "zones")]
             hint = suggestion(self._cloud.zones[0], known, "zones")
@@ -67,7 +68,7 @@ class Catalog:
         else:
             projects = [_PUBLIC.get(wanted.partition("-")[0], ""), self._cloud.project]
             places = [(one, kind, wanted) for one in projects if one for kind in ("", "family/")]
-        doing = f"look for the image '{wanted}'"
+        doing = Action("look for image", f"look for the image '{wanted}'")
         paths = (f"projects/{project}/global/images/{kind}{name}" for project, kind, name in places)
         found = next(filter(None, map(partial(self._cloud.find, doing), paths)), None)
         if found is None:
@@ -91,7 +92,10 @@ class Catalog:
         return found
 
     def _find_flavor(self, wanted: str, zone: str) -> Thing:
-        found = self._cloud.find(f"look for the flavor '{wanted}'", f"zones/{zone}/machineTypes/{wanted}")
+        found = self._cloud.find(
+            Action("look for flavor", f"look for the flavor '{wanted}'"),
+            f"zones/{zone}/machineTypes/{wanted}",
+        )
         if found is None:
             known = self._cloud.listed("list flavors", f"zones/{zone}/machineTypes")
             raise FlavorError(
@@ -103,7 +107,10 @@ class Catalog:
 
     def _find_network(self) -> str:
         path = f"global/networks/{self._network}"
-        if self._cloud.find(f"look for the network '{self._network}'", path) is None:
+        if (
+            self._cloud.find(Action("look for network", f"look for the network '{self._network}'"), path)
+            is None
+        ):
             known = [one["name"] for one in self._cloud.listed("list networks", "global/networks")]
             raise SubnetError(
                 f"The project has no network '{self._network}' (`network`).",

@@ -13,6 +13,7 @@ from elasticluster.exceptions import CloudProviderError, InstanceError
 from elasticluster.model import InstanceRequest, InstanceState, Json
 from elasticluster.naming import NODE_DOMAIN, object_name
 from elasticluster.providers.common.batch import Batch, Choice
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import ExistsError
 from elasticluster.providers.common.keys import filled, texts
 from elasticluster.providers.common.machines import Machine
@@ -85,7 +86,9 @@ class InstanceBatch(Batch):
         """Ask for the instances of some places with one call, which makes as many as there is room for."""
         names = [self.request.names[place] for place in places]
         kind = self.request.tags.kind or "node"
-        doing = f"make {len(names)} machine{'s' if names[1:] else ''} of kind '{kind}'"
+        doing = Action(
+            "make machines", f"make {len(names)} machine{'s' if names[1:] else ''} of kind '{kind}'"
+        )
         body = {
             "count": str(len(names)),
             "minCount": "1",

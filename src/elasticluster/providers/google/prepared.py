@@ -7,6 +7,7 @@ import json
 from elasticluster.exceptions import ImageError, InstanceError
 from elasticluster.model import ImageRequest, PreparedImage
 from elasticluster.naming import new_uuid
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.images import (
     build_image,
     build_image_name,
@@ -19,7 +20,7 @@ from elasticluster.providers.google.instances import UUID, list_instances, texts
 
 def capture(cloud: Cloud, request: ImageRequest) -> None:
     """Make an image of an instance, which is stopped for that; return when it can be booted."""
-    doing = f"make an image of '{request.instance_id}'"
+    doing = Action("make image", f"make an image of '{request.instance_id}'")
     (found,) = list_instances(cloud, name=request.instance_id)
     zone = to_machine(found).place.partition(" ")[0]
     path = f"zones/{zone}/instances/{request.instance_id}"
@@ -40,7 +41,7 @@ def listed(cloud: Cloud) -> list[PreparedImage]:
 
 
 def describe(cloud: Cloud, image: str) -> PreparedImage | None:
-    found = cloud.find(f"read the image '{image}'", f"global/images/{image}")
+    found = cloud.find(Action("read image", f"read the image '{image}'"), f"global/images/{image}")
     return _to_image(found) if found else None
 
 
@@ -54,7 +55,7 @@ def list_users(cloud: Cloud, image: str) -> list[str]:
 
 
 def remove(cloud: Cloud, image: str) -> None:
-    cloud.remove(f"remove the image '{image}'", f"global/images/{image}")
+    cloud.remove(Action("remove image", f"remove the image '{image}'"), f"global/images/{image}")
 
 
 def _to_image(image: Thing) -> PreparedImage:

@@ -14,6 +14,7 @@ from elasticluster.model import ClusterRecord, Instance, InstanceRequest, KeyPai
 from elasticluster.providers.base import attempt_all, errors_of
 from elasticluster.providers.common.access import ssh_sources
 from elasticluster.providers.common.addresses import WORKERS
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import unless
 from elasticluster.providers.common.exposure import (
     warn_ignored_groups,
@@ -132,7 +133,10 @@ class GoogleCloudProvider(BatchCloudProvider):
         """Return the host keys that machines have told Google ("Guest attributes"): a call for each."""
 
         def look(one: str) -> tuple[str, ...]:
-            doing, path = f"read the host keys of '{one}'", f"{self._path(one)}/getGuestAttributes"
+            doing, path = (
+                Action("read host keys", f"read the host keys of '{one}'"),
+                f"{self._path(one)}/getGuestAttributes",
+            )
             found = self._cloud.find(doing, path, queryPath="hostkeys/") or {}
             items = found.get("queryValue", {}).get("items", ())
             return host_keys("\n".join(f"{item['key']} {item['value']}" for item in items))
@@ -172,7 +176,7 @@ class GoogleCloudProvider(BatchCloudProvider):
 
         def delete(one: str) -> None:
             with unless(is_missing):
-                doing, path = f"delete the machine '{one}'", self._path(one)
+                doing, path = Action("delete machine", f"delete the machine '{one}'"), self._path(one)
                 self._cloud.change(doing, "DELETE", path, None, InstanceError)
 
         errors = errors_of(attempt_all(delete, ids, WORKERS))
@@ -189,14 +193,16 @@ class GoogleCloudProvider(BatchCloudProvider):
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
         """Start or stop machines; all are asked to before the first is waited for: each takes a minute."""
         verb, more = ("start", {}) if on else ("stop", {"discardLocalSsd": "false"})
-        doing = f"{verb} the machine '{{}}'"
+
+        def describe(name: str) -> Action:
+            return Action(f"{verb} machine", f"{verb} the machine '{name}'")
 
         def begin(one: str) -> Thing:
             path = f"{self._path(one)}/{verb}"
-            return self._cloud.change(doing.format(one), "POST", path, None, InstanceError, **more)
+            return self._cloud.change(describe(one), "POST", path, None, InstanceError, **more)
 
         def end(one: str) -> None:
-            self._cloud.finish(doing.format(one), begun[one], InstanceError)
+            self._cloud.finish(describe(one), begun[one], InstanceError)
 
         asked = attempt_all(begin, ids, WORKERS)
         begun = {one: answer for one, answer in asked.items() if not isinstance(answer, CloudProviderError)}
@@ -204,7 +210,8 @@ class GoogleCloudProvider(BatchCloudProvider):
 
     def _console(self, instance_id: str) -> str:
         found = self._cloud.find(
-            f"read the console of '{instance_id}'", f"{self._path(instance_id)}/serialPort"
+            Action("read console", f"read the console of '{instance_id}'"),
+            f"{self._path(instance_id)}/serialPort",
         )
         return str((found or {}).get("contents", ""))
 

@@ -14,6 +14,7 @@ from elasticluster.model import Resource, Tags
 from elasticluster.naming import object_name
 from elasticluster.providers.base import SSH_PORT, do_all
 from elasticluster.providers.common.addresses import WORKERS
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import ExistsError
 from elasticluster.providers.common.exposure import (
     report_revoked,
@@ -58,7 +59,9 @@ class GoogleShared:
 
     def _remove(self, resource: Resource) -> None:
         path = f"global/firewalls/{resource.id}" if resource.type == RULE else resource.id
-        self._cloud.remove(f"remove the {resource.type} '{resource.id}'", path)
+        self._cloud.remove(
+            Action(f"remove {resource.type}", f"remove the {resource.type} '{resource.id}'"), path
+        )
 
     def ensure_rules(
         self, tags: Tags, network: str, sources: Sequence[str], *, configured: bool = False
@@ -83,7 +86,10 @@ class GoogleShared:
         common = {"network": network, "direction": "INGRESS", "description": json.dumps(to_strings(tags))}
 
         def apply(name: str) -> None:
-            doing, rule = f"make the firewall rule '{name}'", wanted.get(_get_purpose(name), {})
+            doing, rule = (
+                Action("make firewall rule", f"make the firewall rule '{name}'"),
+                wanted.get(_get_purpose(name), {}),
+            )
             if name not in existing:
                 with contextlib.suppress(ExistsError):  # created by a concurrent command
                     body = {"name": name, **common, **rule}

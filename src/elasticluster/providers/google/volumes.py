@@ -10,6 +10,7 @@ from collections.abc import Mapping
 
 from elasticluster.exceptions import CredentialsError, UnsupportedError
 from elasticluster.model import NodeSpec, Volume, VolumeSpec, VolumeStatus
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import ExistsError
 from elasticluster.providers.common.keys import texts
 from elasticluster.providers.common.lookup import check_quota, suggestion
@@ -90,10 +91,15 @@ class GoogleVolumes(Volumes):
             "description": json.dumps({**tags}),
         }
         with contextlib.suppress(ExistsError):  # created by an interrupted command
-            self._cloud.complete(f"create the volume '{spec.name}'", "POST", f"zones/{zone}/disks", disk)
+            self._cloud.complete(
+                Action("create volume", f"create the volume '{spec.name}'"),
+                "POST",
+                f"zones/{zone}/disks",
+                disk,
+            )
 
     def attach(self, volume: Volume, machine: Machine) -> None:
-        zone, doing = zone_of(machine), f"attach the volume '{volume.name}'"
+        zone, doing = zone_of(machine), Action("attach volume", f"attach the volume '{volume.name}'")
         disk = {"source": volume.id, "deviceName": volume.name, "autoDelete": False}
         path = f"zones/{zone}/instances/{machine.id}/attachDisk"
         self._cloud.complete(doing, "POST", path, disk)
@@ -113,7 +119,7 @@ class GoogleVolumes(Volumes):
         self._cloud.complete(action, "POST", f"{volume.id}/resize", {"sizeGb": str(size)})
 
     def _delete(self, volume: Volume) -> None:
-        self._cloud.remove(f"delete the volume '{volume.name}'", volume.id)
+        self._cloud.remove(Action("delete volume", f"delete the volume '{volume.name}'"), volume.id)
 
     def _check_type_exists(self, spec: VolumeSpec) -> None:
         if not spec.type:

@@ -17,6 +17,7 @@ from elasticluster.exceptions import (
     UnsupportedError,
 )
 from elasticluster.model import Json, NodeSpec
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.keys import settings, texts
 from elasticluster.providers.common.lookup import Lookup, choose, suggestion
 from elasticluster.providers.openstack.client import Cloud
@@ -118,7 +119,7 @@ class Catalog:
             found = [*every(name=wanted)] or [*filter(None, [api.image.find_image(wanted)])]
             return found or [*every(name=wanted, visibility="community")] or [*every()]
 
-        known = self._cloud.call(f"look for the image '{wanted}'", look)
+        known = self._cloud.call(Action("look for image", f"look for the image '{wanted}'"), look)
         image = choose(wanted, known, "images", ImageError, f"There is no image '{wanted}' on this cloud.")
         if image.status != "active":
             raise ImageError(
@@ -152,7 +153,7 @@ class Catalog:
                 hint="Add a subnet to it, or set `network_ids` to other networks.",
             )
         off = [one for one in networks if not one.is_port_security_enabled]
-        doing = "list extensions of the network service"
+        doing = Action("list extensions of network service", "list extensions of the network service")
         known = self._cloud.call(doing, lambda api: [*api.network.extensions()]) if off else ()
         if all(one.alias != "port-security" for one in known):  # the SDK says "off" where there is none, too
             return True

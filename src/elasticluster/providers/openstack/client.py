@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.config import environment
 from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.model import ComponentRef
-from elasticluster.providers.common.connection import CloudClient
+from elasticluster.providers.common.connection import Action, CloudClient
 from elasticluster.providers.common.errors import NoAnswerError, causes
 from elasticluster.providers.common.lookup import suggestion
 from elasticluster.providers.openstack import CLOUD_KEYS, credentials
@@ -93,7 +93,9 @@ class Cloud(CloudClient["Connection"]):
 
     def _logged_in(self) -> Connection:
         """Return the client, which has found out project and versions as it was made."""
-        return self._api or self.call("log in to the cloud", lambda api: api, CredentialsError)
+        return self._api or self.call(
+            Action("log in to cloud", "log in to the cloud"), lambda api: api, CredentialsError
+        )
 
     def _connect(self) -> Connection:
         from openstack.connection import Connection

@@ -10,6 +10,7 @@ from typing import Any
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.exceptions import FlavorError, SubnetError, UnsupportedError
 from elasticluster.model import ClusterRecord, InstanceRequest
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.lookup import check_quota, check_user_data
 from elasticluster.providers.openstack.catalog import Catalog
 from elasticluster.providers.openstack.client import VOLUME_TYPE, Cloud
@@ -17,7 +18,7 @@ from elasticluster.providers.openstack.instances import USER_DATA_BYTES, disk_gb
 from elasticluster.providers.openstack.shared import OpenStackShared, is_address, owned_address
 from elasticluster.providers.openstack.volumes import check_new_volumes
 
-_ASK = "ask for the project's limits"
+_ASK = Action("ask for project's limits", "ask for the project's limits")
 
 _SERVER_LIMITS = {
     "instances": ("instances", "instances_used", "instances"),
@@ -81,7 +82,10 @@ class Preflight:
             )
         absolute = self.cloud.call(_ASK, lambda api: api.compute.get_limits().absolute)
         place = f"/quotas/{self.cloud.project_id()}/details.json"
-        answer = self.cloud.call("ask for the project's quotas", lambda api: api.network.get(place))
+        answer = self.cloud.call(
+            Action("ask for project's quotas", "ask for the project's quotas"),
+            lambda api: api.network.get(place),
+        )
         details = answer.json().get("quota", {}) if answer.ok else {}  # not every Neutron has `quota_details`
         for name, (limit, used, words) in _SERVER_LIMITS.items():
             # With unified limits, 0 may mean that no limit is registered.
@@ -130,7 +134,10 @@ class Preflight:
         """Check that the cloud makes the nodes' boot volumes: where it does not, servers only break."""
         if not volumes:
             return
-        if not self.cloud.call("find the volume service", lambda api: api.endpoint_for("block-storage")):
+        if not self.cloud.call(
+            Action("find volume service", "find the volume service"),
+            lambda api: api.endpoint_for("block-storage"),
+        ):
             raise UnsupportedError(
                 "This cloud has no volumes to boot from.",
                 hint="Choose a flavor with a disk, and leave out `boot_disk_size` and `boot_disk_type`.",

@@ -6,6 +6,7 @@ from typing import Any
 
 from elasticluster.exceptions import ImageError, UnsupportedError
 from elasticluster.model import ImageRequest, PreparedImage
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.images import (
     build_image,
     build_image_name,
@@ -30,12 +31,16 @@ def capture(cloud: Cloud, request: ImageRequest) -> None:
             f"There can be no image of the server '{server}', which boots from a volume.",
             hint=BOOT_VOLUME_HINT,
         )
-    cloud.call(f"stop the server '{server}'", lambda api: api.compute.stop_server(server), ImageError)
+    cloud.call(
+        Action("stop server", f"stop the server '{server}'"),
+        lambda api: api.compute.stop_server(server),
+        ImageError,
+    )
     cloud.wait_until(lambda: get_server(cloud, server).status == "SHUTOFF", _STOP_SECONDS)
     name = build_image_name(tags, tags.uuid)
     written = to_strings(tags) | {IMAGE_KEY: request.key, _SOURCE: server}
     made = cloud.call(
-        f"make an image of '{server}'",
+        Action("make image", f"make an image of '{server}'"),
         lambda api: api.compute.create_server_image(server, name, written),
         ImageError,
         repeat=False,
@@ -55,7 +60,9 @@ def listed(cloud: Cloud) -> list[PreparedImage]:
 
 
 def describe(cloud: Cloud, image: str) -> PreparedImage | None:
-    found = cloud.call(f"read the image '{image}'", lambda api: api.image.find_image(image))
+    found = cloud.call(
+        Action("read image", f"read the image '{image}'"), lambda api: api.image.find_image(image)
+    )
     return _to_image(found) if found else None
 
 
@@ -65,7 +72,11 @@ def list_users(cloud: Cloud, image: str) -> list[str]:
 
 
 def remove(cloud: Cloud, image: str) -> None:
-    cloud.call(f"remove the image '{image}'", lambda api: api.image.delete_image(image), ImageError)
+    cloud.call(
+        Action("remove image", f"remove the image '{image}'"),
+        lambda api: api.image.delete_image(image),
+        ImageError,
+    )
 
 
 def _get_image_id(server: Any) -> str:

@@ -21,6 +21,7 @@ from elasticluster.model import (
 )
 from elasticluster.providers.base import attempt_all, errors_of
 from elasticluster.providers.common.addresses import WORKERS
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import NoAnswerError
 from elasticluster.providers.common.keys import filled, own_tags
 from elasticluster.providers.common.machines import Failures, Machine
@@ -248,7 +249,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
 
     def _change(self, server: Any, verb: str) -> None:
         self._cloud.call(
-            f"{verb.partition('_')[0]} the server '{server.id}'",
+            Action(f"{verb.partition('_')[0]} server", f"{verb.partition('_')[0]} the server '{server.id}'"),
             lambda api: getattr(api.compute, verb)(server.id),
             InstanceError,
             repeat=False,
@@ -270,7 +271,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
     def _console(self, instance_id: str) -> str:
         with contextlib.suppress(InstanceError, NoAnswerError, UnsupportedError):
             answer = self._cloud.call(
-                f"read the console of '{instance_id}'",
+                Action("read console", f"read the console of '{instance_id}'"),
                 lambda api: api.compute.get_server_console_output(instance_id, length=CONSOLE_LINES),
                 InstanceError,
                 repeat=False,

@@ -12,6 +12,7 @@ from elasticluster.engine.ports import Created
 from elasticluster.exceptions import CapacityError, CloudProviderError, InstanceError
 from elasticluster.model import InstanceRequest, InstanceState, Json
 from elasticluster.providers.common.batch import Batch, Choice
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import NoAnswerError, NotReachedError, translated
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.ownership import is_owned
@@ -78,12 +79,12 @@ def delete_server(cloud: Cloud, server: str, fault: str = "", *, force: bool = F
         volume = lost[1]
 
         def delete_volume() -> None:
-            doing = f"delete the volume '{volume}'"
+            doing = Action("delete volume", f"delete the volume '{volume}'")
             cloud.call(doing, lambda api: api.block_storage.delete_volume(volume), InstanceError)
 
         cloud.retry(delete_volume, lambda error: isinstance(error, InstanceError), cloud.patience)
     cloud.call(
-        f"delete the server '{server}'",
+        Action("delete server", f"delete the server '{server}'"),
         lambda api: api.compute.delete_server(server, force=force),
         InstanceError,
     )
@@ -141,7 +142,7 @@ def get_server(cloud: Cloud, instance_id: str) -> Any:
         except NotFoundException:
             return None
 
-    return cloud.call(f"look at the server '{instance_id}'", get)
+    return cloud.call(Action("look at server", f"look at the server '{instance_id}'"), get)
 
 
 @functools.cache
@@ -217,7 +218,7 @@ class ServerBatch(Batch):
         self._unlisted = True
         try:
             self._cloud.call(
-                f"make servers for '{self.request.tags.name}'",
+                Action("make servers", f"make servers for '{self.request.tags.name}'"),
                 lambda api: api.compute.create_server(**asked),
                 InstanceError,
                 repeat=False,

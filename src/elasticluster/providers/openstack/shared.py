@@ -14,6 +14,7 @@ from elasticluster.exceptions import KeypairError, QuotaError, SecurityGroupErro
 from elasticluster.model import KeyPair, Resource, Tags
 from elasticluster.providers.base import SSH_PORT
 from elasticluster.providers.common.addresses import Address, Addresses
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import InUseError
 from elasticluster.providers.common.keys import filled
 from elasticluster.providers.common.machines import Machine
@@ -76,7 +77,7 @@ class FloatingIps(Addresses):
 
     def remove(self, address: Address) -> None:
         self._cloud.call(
-            f"release the floating IP address '{address.id}'",
+            Action("release floating IP address", f"release the floating IP address '{address.id}'"),
             lambda api: api.network.delete_ip(address.id),
         )
 
@@ -85,12 +86,12 @@ class FloatingIps(Addresses):
         if is_address(network):
             own = owned_address(self._cloud, network)
             self._cloud.call(
-                f"give the address {network} to '{machine.id}'",
+                Action("give address", f"give the address {network} to '{machine.id}'"),
                 lambda api: api.network.update_ip(own, port_id=port),
             )
             return network
         made = self._cloud.call(
-            f"allocate a floating IP address for '{machine.id}'",
+            Action("allocate floating IP address", f"allocate a floating IP address for '{machine.id}'"),
             lambda api: api.network.create_ip(floating_network_id=network, port_id=port, description=said),
             repeat=False,  # the next look finds it if the reply was lost
         )
@@ -126,7 +127,7 @@ class OpenStackShared(Shared):
 
     def make_group(self, tags: Tags, network: str) -> Group:
         return self._cloud.call(
-            f"make the security group for cluster '{tags.name}'",
+            Action("make security group for cluster", f"make the security group for cluster '{tags.name}'"),
             lambda api: _group(
                 api.network.create_security_group(name=full_name(tags), description=description(tags))
             ),
@@ -145,16 +146,20 @@ class OpenStackShared(Shared):
     def add_rules(self, group: Group, rules: Sequence[Rule]) -> None:
         asked = [_asked(group, rule) for rule in rules]
         self._cloud.call(
-            f"add rules to the security group '{group.id}'",
+            Action("add rules to security group", f"add rules to the security group '{group.id}'"),
             lambda api: [api.network.create_security_group_rule(**one) for one in asked],
             SecurityGroupError,
             repeat=False,
         )
 
     def delete_rules(self, group: Group, rules: Sequence[Rule]) -> None:
+        def delete(api: Any) -> None:
+            for rule in rules:
+                api.network.delete_security_group_rule(rule.id)
+
         self._cloud.call(
-            f"delete rules from the security group '{group.id}'",
-            lambda api: [api.network.delete_security_group_rule(rule.id) for rule in rules],
+            Action("delete rules from security group", f"delete rules from the security group '{group.id}'"),
+            delete,
             SecurityGroupError,
         )
 
@@ -170,14 +175,14 @@ class OpenStackShared(Shared):
 
     def key(self, name: str) -> tuple[str, str] | None:
         there = self._cloud.call(
-            f"look for the key pair '{name}'",
+            Action("look for key pair", f"look for the key pair '{name}'"),
             lambda api: next((one for one in api.compute.keypairs() if one.name == name), None),
         )
         return (there.public_key or "", there.fingerprint or "") if there else None
 
     def upload_key(self, name: str, public: PublicKey, tags: Tags | None) -> None:
         self._cloud.call(
-            f"upload the public key '{name}'",
+            Action("upload public key", f"upload the public key '{name}'"),
             lambda api: api.compute.create_keypair(name=name, public_key=public.line),
             KeypairError,
             repeat=False,
@@ -215,7 +220,9 @@ class OpenStackShared(Shared):
 
         def remove() -> None:
             try:
-                self._cloud.call(f"remove the {resource.type} '{resource.id}'", delete)
+                self._cloud.call(
+                    Action(f"remove {resource.type}", f"remove the {resource.type} '{resource.id}'"), delete
+                )
             except InUseError:
                 delete_kept(self._cloud, resource.id, resource.tags.uuid)
                 raise
@@ -234,7 +241,7 @@ class OpenStackShared(Shared):
 
         def make() -> str:
             return self._cloud.call(
-                f"make the server group '{name}'",
+                Action("make server group", f"make the server group '{name}'"),
                 lambda api: str(api.compute.create_server_group(name=name, **said).id),
                 QuotaError,
                 repeat=False,
@@ -259,7 +266,7 @@ class OpenStackShared(Shared):
 def owned_address(cloud: Cloud, address: str) -> Any:
     """Return a floating IP address (openstacksdk's) that the user has, and names."""
     found = cloud.call(
-        f"look for the floating IP address '{address}'",
+        Action("look for floating IP address", f"look for the floating IP address '{address}'"),
         lambda api: [*api.network.ips(floating_ip_address=address, project_id=api.current_project_id)],
     )
     if not found:

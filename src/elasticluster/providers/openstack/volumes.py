@@ -8,6 +8,7 @@ from typing import Any
 
 from elasticluster.exceptions import UnsupportedError
 from elasticluster.model import NodeSpec, Volume, VolumeSpec, VolumeStatus
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.keys import filled
 from elasticluster.providers.common.lookup import check_quota, choose
 from elasticluster.providers.common.machines import Machine
@@ -43,7 +44,7 @@ class CinderVolumes(Volumes):
         available = self._cloud.call("list volume zones", _list_zones)
         options = filled({"volume_type": spec.type, "availability_zone": zone if zone in available else ""})
         self._cloud.call(
-            f"create the volume '{spec.name}'",
+            Action("create volume", f"create the volume '{spec.name}'"),
             lambda api: api.block_storage.create_volume(
                 name=label_of(spec.name, tags[OWNER]), size=spec.size, metadata={**tags}, **options
             ),
@@ -52,14 +53,14 @@ class CinderVolumes(Volumes):
 
     def attach(self, volume: Volume, machine: Machine) -> None:
         self._cloud.call(
-            f"attach the volume '{volume.name}'",
+            Action("attach volume", f"attach the volume '{volume.name}'"),
             lambda api: api.compute.create_volume_attachment(machine.id, volume_id=volume.id),
             repeat=False,
         )
 
     def set_tag(self, volume: Volume, key: str, value: str) -> None:
         self._cloud.call(
-            f"tag the volume '{volume.name}'",
+            Action("tag volume", f"tag the volume '{volume.name}'"),
             lambda api: api.block_storage.set_volume_metadata(volume.id, **{key: value}),
         )
 
@@ -70,11 +71,14 @@ class CinderVolumes(Volumes):
             path, body = f"/volumes/{volume.id}/action", {"os-extend": {"new_size": size}}
             raise_from_response(api.block_storage.post(path, json=body, microversion=_EXTEND_ATTACHED))
 
-        self._cloud.call(f"enlarge the volume '{volume.name}'", extend, repeat=False)
+        self._cloud.call(
+            Action("enlarge volume", f"enlarge the volume '{volume.name}'"), extend, repeat=False
+        )
 
     def _delete(self, volume: Volume) -> None:
         self._cloud.call(
-            f"delete the volume '{volume.name}'", lambda api: api.block_storage.delete_volume(volume.id)
+            Action("delete volume", f"delete the volume '{volume.name}'"),
+            lambda api: api.block_storage.delete_volume(volume.id),
         )
 
 
@@ -82,7 +86,9 @@ def check_new_volumes(cloud: Cloud, volumes: Sequence[tuple[str, int, int]]) -> 
     """Check the types and quotas for new volumes, given as (type, size in GB, count)."""
     known = cloud.call("list volume types", lambda api: [*api.block_storage.types()])
     path = f"/os-quota-sets/{cloud.project_id()}?usage=True"
-    response = cloud.call("get the volume quotas", lambda api: api.block_storage.get(path))
+    response = cloud.call(
+        Action("get volume quotas", "get the volume quotas"), lambda api: api.block_storage.get(path)
+    )
     quotas = response.json().get("quota_set", {}) if response.ok else {}
     hint = "Request fewer or smaller volumes, or a quota increase."
     needed: Counter[str] = Counter()

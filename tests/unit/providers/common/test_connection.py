@@ -11,7 +11,7 @@ import pytest
 from tests.fakes import FakeClock
 
 from elasticluster.exceptions import CloudProviderError, ThrottledError
-from elasticluster.providers.common.connection import CloudClient
+from elasticluster.providers.common.connection import Action, CloudClient
 from elasticluster.providers.common.errors import ExistsError, NoAnswerError, NotReachedError, may_pass
 
 URL = "https://cloud.example:5000/v3"
@@ -92,7 +92,7 @@ def test_service_that_has_never_answered_is_given_up_sooner(client: Client) -> N
 def test_waiting_is_told_once(client: Client, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.WARNING):
         for name in ("a", "b"):
-            client.call(f"stop the machine '{name}'", failing(NoAnswerError, NoAnswerError))
+            client.call(Action("stop", f"stop the machine '{name}'"), failing(NoAnswerError, NoAnswerError))
     assert caplog.messages == ["Cannot stop the machine 'a': No. Trying again for 40 s."]
 
 
