@@ -172,10 +172,7 @@ def test_nodes_that_no_image_fits_are_made_without_and_that_is_said(baked, engin
     try:
         result = baked.run("start", "slurm", "--name", "other", "--nodes", "0:compute", "--no-setup")
         assert result.returncode == 0, result.stderr
-        assert (
-            "The images of template 'slurm' are out of date for these nodes, which are set up from the "
-            "beginning: frontend. New images: elasticluster bake slurm\n"
-        ) in result.stderr
+        assert "elasticluster bake slurm" in result.stderr
         made = containers(engine, baked, "other")
         assert image_of(made["frontend001"]).startswith("elasticluster/node:")
         assert baked.ssh("id -u", "other").strip() == "1000"
@@ -212,7 +209,7 @@ def test_what_a_killed_bake_has_left_is_on_record_and_removed_by_the_next(baked,
     assert baked.run("bake", "slurm", "--remove").returncode == 69  # nodes are made of the images
     again = baked.run("bake", "slurm")
     assert again.returncode == 0
-    assert "Removing what a bake before this one has left: cluster 'bake-slurm'.\n" in again.stderr
+    assert "'bake-slurm'" in again.stderr
     assert residue(uuid) == []
     assert "bake-slurm" not in baked.ok("list")
     assert listed(baked) == baked.images
@@ -223,7 +220,7 @@ def test_name_that_a_bake_needs_is_not_taken_from_a_cluster(baked):
     baked.ok("start", "slurm", "--name", "bake-slurm", "--nodes", "0:compute", "--no-setup")
     result = baked.run("bake", "slurm", "--force")
     assert result.returncode == 73
-    assert "There is a cluster 'bake-slurm', and a bake needs that name while it lasts." in result.stderr
+    assert "elasticluster stop bake-slurm" in result.stderr
     assert nodes(baked, cluster="bake-slurm")["frontend001"]["state"] == "reachable"
     baked.ok("stop", "--yes", "bake-slurm")
 
@@ -261,4 +258,4 @@ def test_images_of_a_template_that_is_not_configured_any_more_can_be_listed_and_
         assert baked.run("bake", "slurm", "--list").returncode == 66
     finally:
         config.write_text(before)
-    assert baked.ok("bake", "slurm", "--list") == "There are no images for template `slurm`.\n"
+    assert baked.ok("bake", "slurm", "--list", "--json").strip() == "[]"

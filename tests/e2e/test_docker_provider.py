@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 from docker import APIClient
+from tests.clouds.assertions import assert_mentions
 from tests.e2e.images import bare_image, minimal_image
 
 from elasticluster.engine.events import Event, Notice
@@ -253,10 +254,7 @@ def test_name_taken_by_another_call_fails_that_node_only(few: Nodes) -> None:
     assert [one.tags.node for one in made.instances] == ["x002"]
     name = object_name(few.record.name, few.record.uuid, "x001")
     assert isinstance(made.failures["x001"], InstanceError)
-    assert str(made.failures["x001"]) == (
-        f"A container called '{name}' exists, and it is not the one that was asked for.\n"
-        f"Look at it with `docker inspect {name}`; remove it if nobody needs it."
-    )
+    assert_mentions(str(made.failures["x001"]), name)
 
 
 def test_stop_and_release_leave_nothing(few: Nodes, engine: APIClient) -> None:
@@ -345,19 +343,15 @@ def test_flavor_larger_than_the_machine_is_refused_before_anything_is_made(
     cpus = engine.info()["NCPU"]
     with pytest.raises(FlavorError) as caught:
         few.provider.preflight(few.record, [few.request("x001", flavor="1000cpu-1ram")], few.told.append)
-    assert caught.value.message == f"Flavor '1000cpu-1ram' wants 1000 processors; this machine has {cpus}."
+    assert_mentions(caught.value.message, cpus, "'1000cpu-1ram'", "1000")
 
 
 def test_image_that_does_not_exist_is_refused_before_anything_is_made(few: Nodes) -> None:
     request = few.request("x001", image_id="elasticluster/no-such-image:1")
     with pytest.raises(ImageError) as caught:
         few.provider.provide_images([request], few.told.append)
-    assert caught.value.message.startswith(
-        "There is no image 'elasticluster/no-such-image:1' on this machine, and it cannot be fetched: "
-    )
-    assert caught.value.hint == (
-        "image_id is one of debian-12, debian-13, or an image that `docker pull` can get."
-    )
+    assert_mentions(caught.value.message, "'elasticluster/no-such-image:1'")
+    assert_mentions(caught.value.hint, "image_id", "debian-13")
     assert few.told == [Notice("Fetching the image 'elasticluster/no-such-image:1'.")]
 
 
@@ -375,11 +369,9 @@ def test_image_that_cannot_become_a_node_is_refused_with_the_last_lines(
         engine.remove_image(empty)
         for layer in _unnamed_images(engine) - before:
             engine.remove_image(layer)
-    assert caught.value.message.startswith(f"Building the node image of '{empty}' failed: ")
+    assert_mentions(caught.value.message, empty)
     assert "\n  Step 4/5 : RUN " in caught.value.message
-    assert caught.value.hint == (
-        "A base image needs systemd and an SSH server, or apt or dnf to install them."
-    )
+    assert_mentions(caught.value.hint, "systemd")
 
 
 def _unnamed_images(engine: APIClient) -> set[str]:

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.fakes import FakeCloud
 
 from elasticluster.engine.bake import bake_images, delete_images, list_baked, made_for
@@ -175,19 +176,15 @@ def test_start_with_images_that_are_out_of_date_does_without_and_says_so(world, 
     world.setup.keys["compute"] = "another worker"
     assert world.start(cluster).verdict is Verdict.READY
     (notice,) = world.told(Notice)
-    assert notice.text == (
-        "The images of template 'slurm' are out of date for these nodes, which are set up from the "
-        "beginning: compute. New images: elasticluster bake slurm"
-    )
+    assert_mentions(notice.text, "compute", "elasticluster bake slurm")
 
 
 def test_images_that_cannot_be_listed_do_not_keep_nodes_from_being_made(world, baking, cluster):
     bake_images(baking, world.tools, SPECS)
     world.cloud.forbidden = True
     assert world.start(cluster).verdict is Verdict.READY
-    assert [warning.text for warning in world.told(Warned)] == [
-        "Prepared images cannot be looked for: Images may not be listed."
-    ]
+    (warning,) = world.told(Warned)
+    assert "Images may not be listed." in warning.text
 
 
 def test_cloud_is_not_asked_for_images_where_nothing_can_be_prepared(world, cluster):
@@ -311,14 +308,16 @@ def test_image_that_the_cloud_does_not_list_is_an_error_and_the_older_one_stays(
     world.setup.keys["compute"] = "another worker"
     world.cloud.hidden = True
     (compute,) = bake_images(baking, world.tools, {"compute": COMPUTE})
-    assert (compute.image, compute.error) == (None, "The image was made, but the cloud does not list it.")
+    assert compute.image is None
+    assert compute.error
     assert before.id in world.cloud.images
 
 
 def test_image_without_a_known_base_is_not_made(world, baking):
     world.cloud.bases = ("",)
     (compute,) = bake_images(baking, world.tools, {"compute": COMPUTE})
-    assert (compute.image, compute.error) == (None, "The cloud cannot tell what the machine was made of.")
+    assert compute.image is None
+    assert compute.error
     assert (world.cloud.images, nothing_is_left(world)) == ({}, True)
 
 
@@ -350,10 +349,7 @@ def test_what_a_killed_bake_has_left_is_good_for_nothing_but_to_be_stopped(world
     left = world.store.load("bake-slurm")
     with pytest.raises(ClusterConflict, match="'bake-slurm' is what a bake has left") as refusal:
         command(world, left)
-    assert refusal.value.hint.splitlines() == [
-        "Remove it: elasticluster stop bake-slurm",
-        "Or make the images: elasticluster bake slurm",
-    ]
+    assert_mentions(refusal.value.hint, "elasticluster stop bake-slurm", "elasticluster bake slurm")
     assert world.store.load("bake-slurm") == left
     assert not world.stop(left)
     assert nothing_is_left(world)

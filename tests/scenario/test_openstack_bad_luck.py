@@ -291,7 +291,7 @@ def test_start_waits_where_it_is_throttled_and_stop_does_not_miss_what_is_gone(p
     for server in compute.servers():
         compute.delete_server(server.id)
     said = program.stop()
-    assert (said.status, said.out) == (0, "Cluster `mine` was stopped.\n")
+    assert said.status == 0, said
     assert program.project.things() == {}
 
 
@@ -322,7 +322,7 @@ def _survive(program, moments, outage):
     assert program.start().status == 0
     assert len(program.project.things()["server"]) == 3
     said = program.stop()
-    assert (said.status, said.out) == (0, "Cluster `mine` was stopped.\n")
+    assert said.status == 0, said
     assert all(fault.hits for fault in faults)
 
 

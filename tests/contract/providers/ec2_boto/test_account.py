@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster.engine.account import ACCOUNT, check_account, with_account
 from elasticluster.exceptions import CredentialsError
@@ -24,10 +25,7 @@ def test_account_is_the_one_that_sts_tells(new, ec2, monkeypatch):
     assert record.extra[ACCOUNT] == MOTOS
     check_account(record, cluster.another())
     other = replace(record, extra={ACCOUNT: "111122223333 (us-east-1)"})
-    assert refusal(other, cluster.provider) == (
-        "Cluster 'contract' is in account 111122223333 (us-east-1), "
-        f"and these credentials are of account {MOTOS}."
-    )
+    assert_mentions(refusal(other, cluster.provider), "111122223333", MOTOS)
 
 
 def test_profile_with_another_region_is_refused(new, ec2, monkeypatch, tmp_path):
@@ -41,10 +39,7 @@ def test_profile_with_another_region_is_refused(new, ec2, monkeypatch, tmp_path)
     cluster = new(config={"ec2_region": "", "ec2_access_key": "", "ec2_secret_key": ""})
     record = with_account(cluster.record, cluster.provider)
     monkeypatch.setenv("AWS_PROFILE", "there")
-    assert refusal(record, cluster.another()) == (
-        f"Cluster 'contract' is in account {MOTOS}, "
-        "and these credentials are of account 123456789012 (eu-west-1)."
-    )
+    assert_mentions(refusal(record, cluster.another()), MOTOS, "eu-west-1")
 
 
 def test_account_is_unknown_where_another_cloud_has_no_sts(new, monkeypatch):

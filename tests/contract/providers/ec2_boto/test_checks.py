@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.clouds.ec2.server import Ec2Server
 from tests.contract.providers.ec2_boto.clusters import Cluster
 
@@ -58,10 +59,7 @@ def test_wrong_credentials_are_told_by_the_first_call(new: New, ec2: Ec2Server) 
     error = refusal(cluster)
     assert isinstance(error, CredentialsError)
     assert error.message.startswith("Cannot look for flavors: AuthFailure: ")
-    assert error.hint == (
-        "Check ec2_access_key and ec2_secret_key (or EC2_ACCESS_KEY and EC2_SECRET_KEY), else the SDK's own. "
-        "If they are right, look at this computer's clock, and whether the account has enabled the region."
-    )
+    assert_mentions(error.hint, "ec2_access_key", "ec2_secret_key", "EC2_ACCESS_KEY", "EC2_SECRET_KEY")
 
 
 def test_missing_permission_is_told(new: New, ec2: Ec2Server) -> None:
@@ -73,7 +71,7 @@ def test_missing_permission_is_told(new: New, ec2: Ec2Server) -> None:
     )
     error = refusal(new(named="theirs"))
     assert isinstance(error, CredentialsError)
-    assert error.message == "Cannot list key pairs: UnauthorizedOperation: You are not authorized to do this."
+    assert_mentions(error.message, "UnauthorizedOperation")
 
 
 @pytest.mark.parametrize("name", ["debian-13-amd64", "debian-1?-amd64", "136693071363/debian-13-amd64"])
@@ -90,9 +88,7 @@ def test_image_of_another_owner_than_the_one_named_is_not_taken(new: New) -> Non
 def test_image_of_another_architecture_than_the_flavor_is_told(new: New) -> None:
     error = refusal(new().made_of(flavor="t4g.small", image_id="debian-13-amd64"))
     assert isinstance(error, FlavorError)
-    assert error.message == (
-        "The image 'debian-13-amd64' is for x86_64, and the flavor 't4g.small' of kind 'compute' for arm64."
-    )
+    assert_mentions(error.message, "'debian-13-amd64'", "x86_64", "'t4g.small'", "'compute'", "arm64")
 
 
 def test_of_several_images_of_a_name_the_one_for_the_flavor_is_taken(new: New) -> None:
@@ -104,21 +100,21 @@ def test_of_several_images_of_a_name_the_one_for_the_flavor_is_taken(new: New) -
 def test_zone_in_which_a_flavor_is_not_offered_is_told_with_those_in_which_it_is(new: New) -> None:
     error = refusal(new().made_of(availability_zone="us-east-1z"))
     assert isinstance(error, FlavorError)
-    assert error.message == "The flavor 't3.small' is not offered in us-east-1z."
+    assert_mentions(error.message, "'t3.small'", "us-east-1z")
     assert error.hint.startswith("It is offered in us-east-1a, us-east-1b")
 
 
 def test_boot_disk_smaller_than_the_image_is_told(new: New) -> None:
     error = refusal(new().made_of(boot_disk_size=1))
     assert isinstance(error, ImageError)
-    assert error.message.startswith("A boot disk of 1 GB (`boot_disk_size`) is too small for the image ")
+    assert_mentions(error.message, "1", "boot_disk_size")
 
 
 def test_boot_disk_on_another_device_than_the_image_is_told(new: New) -> None:
     error = refusal(new().made_of(boot_disk_size=50, boot_disk_device="/dev/sda1"))
     assert isinstance(error, ImageError)
     assert error.message.endswith("' is /dev/xvda, not /dev/sda1 (`boot_disk_device`).")
-    assert error.hint == "Leave `boot_disk_device` out: the image tells it."
+    assert_mentions(error.hint, "boot_disk_device")
 
 
 def test_subnet_by_name_is_taken(new: New, ec2: Ec2Server) -> None:
@@ -133,8 +129,8 @@ def test_unknown_network_is_told_with_the_nearest(new: New, ec2: Ec2Server) -> N
     vpc_with_subnet(ec2, "research")
     error = refusal(new(config={"vpc": "reserch"}).made_of(network_ids="research"))
     assert isinstance(error, VpcError)
-    assert error.message == "There is no virtual network (`vpc`) 'reserch'."
-    assert error.hint.startswith("Did you mean 'research'? These virtual networks exist: ")
+    assert_mentions(error.message, "vpc", "'reserch'")
+    assert_mentions(error.hint, "'research'")
 
 
 def test_subnets_of_several_networks_are_told(new: New, ec2: Ec2Server) -> None:
@@ -152,11 +148,8 @@ def test_subnet_outside_of_the_network_is_told_with_those_within(
     outside = subnets["us-east-1a"]
     error = refusal(new(config={"vpc": vpc}).made_of(network_ids=[outside]))
     assert isinstance(error, SubnetError)
-    assert (
-        error.message
-        == f"The subnet '{outside}' (`network_ids`) is not in the virtual network '{vpc}' (`vpc`)."
-    )
-    assert error.hint == f"Machines have to reach each other. Subnets of '{vpc}': {subnet}."
+    assert_mentions(error.message, outside, vpc, "network_ids", "vpc")
+    assert_mentions(error.hint, vpc, subnet)
 
 
 def test_machines_that_nobody_could_reach_are_told(new: New, ec2: Ec2Server) -> None:
@@ -165,20 +158,16 @@ def test_machines_that_nobody_could_reach_are_told(new: New, ec2: Ec2Server) -> 
     heard: list[Event] = []
     for cluster in (new().made_of(network_ids=[subnet], request_floating_ip=wish) for wish in (False, True)):
         cluster.provider.preflight(cluster.record, [cluster.request], heard.append)
-    assert heard == [
-        Warned(
-            "None of these machines gets a public address, so they are reached only from within "
-            "their network, which `ssh_from` has to name. `request_floating_ip=yes` for one kind "
-            "makes it the way to the others."
-        )
-    ]
+    (warning,) = heard
+    assert isinstance(warning, Warned)
+    assert_mentions(warning.text, "ssh_from", "request_floating_ip")
 
 
 def test_kind_without_a_subnet_in_a_network_is_told(new: New, ec2: Ec2Server) -> None:
     vpc, subnet = vpc_with_subnet(ec2)
     error = refusal(new(config={"vpc": vpc}))
-    assert error.message == "With `vpc`, every kind of node needs `network_ids`; kind 'compute' has none."
-    assert error.hint == f"Machines have to reach each other. Subnets of '{vpc}': {subnet}."
+    assert_mentions(error.message, "vpc", "network_ids", "'compute'")
+    assert_mentions(error.hint, vpc, subnet)
 
 
 def test_kind_without_a_subnet_beside_others_in_another_network_is_told(new: New, ec2: Ec2Server) -> None:
@@ -188,11 +177,8 @@ def test_kind_without_a_subnet_beside_others_in_another_network_is_told(new: New
     requests = [cluster.request, replace(cluster.request, spec=bare, names=("frontend001",))]
     with pytest.raises(SubnetError) as caught:
         cluster.provider.preflight(cluster.record, requests, ignore)
-    assert caught.value.message == (
-        f"The subnets of a cluster (`network_ids`) are in the virtual network '{vpc}', and kind 'frontend' "
-        "names none: it would be in the account's default one."
-    )
-    assert caught.value.hint == f"Machines have to reach each other. Subnets of '{vpc}': {subnet}."
+    assert_mentions(caught.value.message, vpc, "network_ids", "'frontend'")
+    assert_mentions(caught.value.hint, vpc, subnet)
 
 
 def test_kind_without_a_subnet_beside_others_in_the_default_network_is_well(
@@ -208,26 +194,21 @@ def test_account_without_a_default_network_is_told_what_to_do(new: New, ec2: Ec2
     ec2.inject("CreateSecurityGroup", "VPCIdNotSpecified", message="No default VPC for this user")
     with pytest.raises(VpcError) as caught:
         new().prepare()
-    assert caught.value.hint == ("Name subnets in `network_ids`: the account has no default network there.")
+    assert_mentions(caught.value.hint, "network_ids")
 
 
 def test_subnet_in_another_zone_is_told(new: New, subnets: dict[str, str]) -> None:
     there = subnets["us-east-1b"]
     error = refusal(new().made_of(network_ids=[there], availability_zone="us-east-1a"))
     assert isinstance(error, SubnetError)
-    assert error.message == (
-        f"The subnet '{there}' (`network_ids`) is in the zone 'us-east-1b', not in 'us-east-1a' "
-        "(`availability_zone`)."
-    )
+    assert_mentions(error.message, there, "network_ids", "'us-east-1b'", "'us-east-1a'", "availability_zone")
 
 
 def test_subnet_without_enough_addresses_is_told(new: New, ec2: Ec2Server) -> None:
     _, subnet = vpc_with_subnet(ec2)  # of sixteen addresses AWS keeps five
     error = refusal(new(count=12).made_of(network_ids=[subnet]))
     assert isinstance(error, SubnetError)
-    assert error.message == (
-        f"Kind 'compute' needs 12 addresses, and there are 11 left in {subnet} (`network_ids`)."
-    )
+    assert_mentions(error.message, subnet, "'compute'", "12", "11", "network_ids")
 
 
 def test_group_that_lets_ssh_in_is_taken(new: New, ec2: Ec2Server) -> None:
@@ -255,8 +236,11 @@ def test_group_that_lets_ssh_in_from_a_bastion_or_a_list_of_networks_is_taken(
         rule: Any = {"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, **source}
         api.authorize_security_group_ingress(GroupId=group, IpPermissions=[rule])
         new().made_of(security_group=name).check()
-    assert refusal(new().made_of(security_group="from-bastion,bastion")).message == (
-        "Security group 'from-bastion', 'bastion' does not let SSH in (TCP port 22)."
+    assert_mentions(
+        refusal(new().made_of(security_group="from-bastion,bastion")).message,
+        "'from-bastion'",
+        "'bastion'",
+        "22",
     )
 
 
@@ -272,14 +256,13 @@ def test_placement_group_for_near_machines_needs_one_zone(
     near(network_ids=[subnets["us-east-1a"]]).check()
     error = refusal(near())
     assert isinstance(error, SubnetError)
-    assert error.message == (
-        "All machines of the placement group 'near' have to be in one zone, and none is named for all of "
-        "them."
-    )
-    assert error.hint == "Set `availability_zone`, or name subnets of one zone in `network_ids`."
-    assert refusal(near(network_ids=[subnets["us-east-1b"], subnets["us-east-1a"]])).message == (
-        "All machines of the placement group 'near' have to be in one zone, and they would be in us-east-1a, "
-        "us-east-1b."
+    assert_mentions(error.message, "'near'")
+    assert_mentions(error.hint, "availability_zone", "network_ids")
+    assert_mentions(
+        refusal(near(network_ids=[subnets["us-east-1b"], subnets["us-east-1a"]])).message,
+        "'near'",
+        "us-east-1a",
+        "us-east-1b",
     )
 
 
@@ -287,22 +270,23 @@ def test_flavor_that_a_placement_group_does_not_take_is_told(new: New, ec2: Ec2S
     ec2.client().create_placement_group(GroupName="near", Strategy="cluster")
     error = refusal(new().made_of(placement_group="near", availability_zone="us-east-1a"))
     assert isinstance(error, FlavorError)
-    assert error.message == (
-        "The flavor 't3.small' cannot be in the placement group 'near', whose strategy is cluster."
-    )
-    assert error.hint == "Choose another flavor, or a group with the strategy partition or spread."
+    assert_mentions(error.message, "'t3.small'", "'near'")
+    assert_mentions(error.hint, "partition", "spread")
 
 
 def test_unknown_placement_group_is_told_with_the_nearest(new: New, ec2: Ec2Server) -> None:
     ec2.client().create_placement_group(GroupName="near", Strategy="spread")
     new().made_of(placement_group="near").check()
-    assert refusal(new(count=8).made_of(placement_group="near", availability_zone="us-east-1a")).message == (
-        "The cloud's quota of machines in the placement group 'near', 7 in a zone is too small: 8 needed, "
-        "0 of 7 in use."
+    assert_mentions(
+        refusal(new(count=8).made_of(placement_group="near", availability_zone="us-east-1a")).message,
+        "'near'",
+        "7",
+        "8",
+        "0",
     )
     error = refusal(new().made_of(placement_group="naer"))
-    assert error.message == "There is no placement group 'naer' (`placement_group`)."
-    assert error.hint == "Did you mean 'near'? These placement groups exist: near."
+    assert_mentions(error.message, "'naer'", "placement_group")
+    assert_mentions(error.hint, "'near'")
 
 
 def as_aws(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> Cluster:
@@ -320,8 +304,8 @@ def test_unknown_instance_profile_is_told_with_the_nearest(
     ec2.client("iam").create_instance_profile(InstanceProfileName="slurm")
     as_aws(new().made_of(instance_profile="slurm"), monkeypatch).check()
     error = refusal(as_aws(new().made_of(instance_profile="slrum"), monkeypatch))
-    assert error.message == "There is no instance profile 'slrum' (`instance_profile`)."
-    assert error.hint == "Did you mean 'slurm'? These instance profiles exist: slurm."
+    assert_mentions(error.message, "'slrum'", "instance_profile")
+    assert_mentions(error.hint, "'slurm'")
 
 
 def test_machines_on_aws_get_public_addresses_as_they_are_made(

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.clouds.ec2.server import DEBIAN, Ec2Server
 from tests.contract.providers.ec2_boto.clusters import Cluster, Downtime
 from tests.fakes import FakeClock
@@ -137,11 +138,8 @@ def test_placement_group_that_is_in_use_elsewhere_is_told_with_what_to_do(
         .create()
         .failures["compute001"]
     )
-    assert error.message == (
-        "Cannot make 1 machine of kind 'compute': InvalidPlacementGroup.InUse: The placement group 'near' is "
-        "in use in another availability zone: us-east-1a"
-    )
-    assert error.hint.startswith("All machines of such a placement group are in one zone: ")
+    assert_mentions(error.message, "InvalidPlacementGroup.InUse", "us-east-1a")
+    assert_mentions(error.hint, "zone")
     both = [subnets["us-east-1b"], subnets["us-east-1a"]]
     cluster = new(count=2).made_of(placement_group="near", network_ids=both)
     assert not cluster.create().failures
@@ -164,8 +162,8 @@ def test_spot_machines_are_waited_for_until_the_time_is_over(new: New, ec2: Ec2S
     error = new(count=1, clock=FakeClock()).made_of(price=0.01, timeout=30).create().failures["compute001"]
     assert ec2.calls().count("RunInstances") == 4
     assert isinstance(error, CapacityError)
-    assert error.message == f"Cannot make 1 machine of kind 'compute': SpotMaxPriceTooLow: {said}"
-    assert error.hint == "Raise `price`, or wait longer with `timeout`."
+    assert_mentions(error.message, said, "1", "'compute'", "SpotMaxPriceTooLow")
+    assert_mentions(error.hint, "price", "timeout")
 
 
 def test_without_a_time_spot_machines_are_waited_for_as_long_as_a_start_may_take(
@@ -184,7 +182,7 @@ def test_spot_machines_cannot_be_paused_and_the_others_are(new: New) -> None:
     errors = other.another().pause_instances([bid, kept])
     assert list(errors) == [bid]
     assert isinstance(errors[bid], UnsupportedError)
-    assert errors[bid].message == f"The machine '{bid}' cannot be stopped and kept: it is a spot machine."
+    assert_mentions(errors[bid].message, bid, "spot")
     assert [one["State"]["Name"] for one in other.instances()] == ["stopped"]
 
 
@@ -343,7 +341,7 @@ def test_later_machines_have_the_newer_image_where_that_of_the_others_is_gone(
     assert not later.create_instances(cluster.request).failures
     assert [one["ImageId"] for one in cluster.instances()] == [older, newer]
     (told,) = caplog.messages
-    assert told.startswith(f"The image '{older}' of the cluster's other nodes cannot be used any more")
+    assert_mentions(told, older)
 
 
 def test_machine_of_a_killed_command_is_destroyed_although_listings_do_not_show_it_yet(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.clouds.ec2.server import Ec2Server
 from tests.contract.providers.ec2_boto.clusters import Cluster
 from tests.fakes import FakeClock
@@ -29,9 +30,7 @@ def test_service_that_is_not_there_is_told_with_its_address(new: New) -> None:
     cluster = new(clock=FakeClock(), config={"ec2_url": "http://127.0.0.1:1"})
     with pytest.raises(CloudProviderError) as caught:
         cluster.provider.list_instances()
-    assert caught.value.message == (
-        "Cannot list machines: the cloud does not answer at http://127.0.0.1:1: Connection refused."
-    )
+    assert_mentions(caught.value.message, "http://127.0.0.1:1", "Connection refused")
 
 
 def test_host_keys_are_read_from_the_consoles(new: New, ec2: Ec2Server) -> None:

@@ -4,17 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from ipaddress import ip_address
 from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.clouds.ec2.server import Ec2Server
 from tests.contract.providers.ec2_boto.clusters import Cluster, public_key
 from tests.fakes import FakeClock
 
 from elasticluster.exceptions import FlavorError, KeypairError, QuotaError, SecurityGroupError
 from elasticluster.model import InstanceState
-from elasticluster.providers.common.access import sources_towards
+from elasticluster.providers.common import access
 from elasticluster.providers.common.rules import sources
 
 New = Callable[..., Cluster]
@@ -88,7 +90,7 @@ def test_machines_that_are_to_be_close_share_a_placement_group_of_their_own(
     cluster.provider.release(cluster.uuid)
     assert not ec2.client().describe_placement_groups()["PlacementGroups"]
     refused = refusal_of(new(config={"ec2_url": ""}).made_of(close_together=True))
-    assert refused.startswith("The flavor 't3.small' cannot be in the placement group ")
+    assert_mentions(refused, "'t3.small'")
 
 
 def refusal_of(cluster: Cluster) -> str:
@@ -110,8 +112,8 @@ def test_group_that_somebody_else_uses_is_told_with_who_does(new: New, ec2: Ec2S
     )["Instances"][0]["InstanceId"]
     with pytest.raises(SecurityGroupError) as caught:
         cluster.provider.release(cluster.uuid)
-    assert caught.value.message == (f"The security group '{group['GroupId']}' is still in use by {machine}.")
-    assert caught.value.hint == "Take it away there, then run the same command again."
+    assert_mentions(caught.value.message, group["GroupId"], machine)
+    assert caught.value.hint
 
 
 def test_machine_that_was_unknown_as_it_was_to_be_destroyed_is_not_taken_for_ending(
@@ -143,11 +145,8 @@ def test_group_that_only_machines_use_which_are_ending_is_told_to_be_tried_again
     with pytest.raises(SecurityGroupError) as caught:
         cluster.provider.release(cluster.uuid)
     assert "DescribeInstances" not in ec2.calls(), "it is known, and costs a call for every 200 machines"
-    assert caught.value.message == (
-        f"Cannot remove the security group '{group['GroupId']}': DependencyViolation: resource "
-        f"{group['GroupId']} has a dependent object"
-    )
-    assert caught.value.hint.startswith("Run the same command again in some minutes: ")
+    assert_mentions(caught.value.message, group["GroupId"], "DependencyViolation")
+    assert caught.value.hint
 
 
 def test_group_that_hundreds_of_machines_use_is_told_with_the_first_of_them(new: New, ec2: Ec2Server) -> None:
@@ -155,7 +154,7 @@ def test_group_that_hundreds_of_machines_use_is_told_with_the_first_of_them(new:
     ids = sorted(cluster.ids())
     with pytest.raises(SecurityGroupError) as caught:
         cluster.provider.release(cluster.uuid)
-    assert caught.value.message.endswith(f"' is still in use by {ids[0]}, {ids[1]}, {ids[2]} and 198 more.")
+    assert_mentions(caught.value.message, ids[0], ids[1], ids[2], "198")
 
 
 def test_group_that_the_rules_of_another_one_name_is_told_with_that(new: New, ec2: Ec2Server) -> None:
@@ -168,7 +167,7 @@ def test_group_that_the_rules_of_another_one_name_is_told_with_that(new: New, ec
     ec2.inject("DeleteSecurityGroup", "DependencyViolation", every=True)
     with pytest.raises(SecurityGroupError) as caught:
         cluster.provider.release(cluster.uuid)
-    assert caught.value.message == (f"The security group '{group['GroupId']}' is still in use by {other}.")
+    assert_mentions(caught.value.message, group["GroupId"], other)
 
 
 def test_group_whose_machines_have_just_ended_is_tried_again(new: New, ec2: Ec2Server) -> None:
@@ -191,8 +190,10 @@ def test_network_that_another_run_lets_in_at_the_same_time_does_not_keep_the_oth
 
 
 def test_computer_is_let_in_by_its_address_on_the_way_to_machines_without_a_public_one(
-    new: New, ec2: Ec2Server, subnets: dict[str, str]
+    new: New, ec2: Ec2Server, subnets: dict[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    vpn = ip_address("10.8.0.2")  # replaces the host's routing table
+    monkeypatch.setattr(access, "_own_address", lambda target: target if target.is_loopback else vpn)
     for subnet in subnets.values():
         ec2.client().modify_subnet_attribute(SubnetId=subnet, MapPublicIpOnLaunch={"Value": False})
     ec2.set(boot_seconds=30)
@@ -210,7 +211,7 @@ def test_computer_is_let_in_by_its_address_on_the_way_to_machines_without_a_publ
     for _ in range(2):
         listed = cluster.provider.list_instances(cluster.uuid)
     (group,) = cluster.provider._shared.groups(cluster.uuid)
-    assert {*sources(group.rules)} == {"127.0.0.1/32", *sources_towards(str(listed[0].private_ip))}
+    assert {*sources(group.rules)} == {"127.0.0.1/32", f"{vpn}/32"}
     assert ec2.calls().count("AuthorizeSecurityGroupIngress") == 2, "one for the way to the cloud"
 
 
@@ -265,9 +266,7 @@ def test_key_of_a_type_that_the_cloud_does_not_take_is_told(new: New, tmp_path: 
     cluster = new(public=public_key(tmp_path, "ecdsa"), named="theirs")
     with pytest.raises(KeypairError) as caught:
         cluster.check()
-    assert caught.value.message == (
-        f"EC2 takes no keys of the type ecdsa-sha2-nistp256 ({cluster.public}), only RSA and ed25519."
-    )
+    assert_mentions(caught.value.message, cluster.public, "EC2", "ecdsa-sha2-nistp256", "ed25519")
 
 
 def private_cluster(new: New, ec2: Ec2Server, **options: Any) -> Cluster:

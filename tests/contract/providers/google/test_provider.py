@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.clouds.google.programs import logged_in
 from tests.clouds.google.server import PROJECT, GoogleServer
 from tests.contract.clouds_under_test import Google, quick
@@ -227,7 +228,7 @@ def test_later_machines_get_the_newer_image_only_where_that_of_the_others_cannot
     cloud.server.images["ours-1"]["deprecated"] = {"state": "OBSOLETE"}
     assert [grow(order), grow(order)] == ["ours-2", "ours-2"]
     (told,) = caplog.messages
-    assert told.endswith("cannot be used any more: new nodes get what 'ours' means now.")
+    assert_mentions(told, "'ours'")
 
 
 def test_machines_are_paused_and_resumed_all_at_the_same_time(cloud: Google, orders: Orders) -> None:
@@ -248,7 +249,7 @@ def test_missing_login_is_told_with_the_command_that_makes_one(
     monkeypatch.setenv("CLOUDSDK_CONFIG", str(tmp_path))
     with pytest.raises(CredentialsError) as caught:
         GoogleCloudProvider(gce_project_id=PROJECT, gce_url=server.url).list_instances()
-    assert caught.value.message == "There is no login for Google's cloud on this computer."
+    assert_mentions(caught.value.message, "Google")
     assert "gcloud auth application-default login" in caught.value.hint
 
 

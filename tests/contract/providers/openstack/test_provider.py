@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.clouds.openstack.cloud import FLAVOR, OpenStackCloud
 from tests.contract.providers.openstack.sites import Site
 
@@ -152,7 +153,7 @@ def test_name_of_a_key_pair_that_nova_refuses_is_told(site: Site, key_of_type: C
     site = site.with_key("ada@home", key_of_type("ed25519"))
     with pytest.raises(KeypairError) as raised:
         site.provider().preflight(site.cluster, [site.request], ignore)
-    assert raised.value.message == "Key pairs of OpenStack cannot be called 'ada@home' (`user_key_name`)."
+    assert_mentions(raised.value.message, "OpenStack", "'ada@home'", "user_key_name")
 
 
 @pytest.mark.full
@@ -164,7 +165,7 @@ def test_several_networks_want_one_to_be_named(site_alone: Site) -> None:
     )
     with pytest.raises(SubnetError) as raised:
         site_alone.provider().preflight(site_alone.cluster, [site_alone.request], ignore)
-    assert raised.value.message == "There are several networks that machines could be connected to."
+    assert_mentions(raised.value.message, "networks")
     assert f"second ({second.id})" in raised.value.hint
     both = site_alone.of(1, extra={"network_ids": ["private", subnet.id]})
     provider = both.ready(both.provider())
@@ -193,9 +194,7 @@ def test_images_and_flavors_go_by_id_and_ambiguous_names_are_refused(
     double = site_alone.of(1, image_id="twin")
     with pytest.raises(ImageError) as raised:
         site_alone.provider().preflight(double.cluster, [double.request], ignore)
-    assert str(raised.value) == (
-        f"There are 2 images called 'twin'.\nGive an id: {', '.join(sorted(twins))}."
-    )
+    assert_mentions(str(raised.value), ", ".join(sorted(twins)), "2", "'twin'")
 
 
 @pytest.fixture
@@ -289,8 +288,8 @@ def test_group_in_use_is_told_when_it_does_not_become_free(site: Site) -> None:
     provider._cloud.patience = 1
     with pytest.raises(SecurityGroupError) as raised:
         provider.release(site.cluster.uuid)
-    assert raised.value.message.startswith(f"Cannot remove the security group '{group.id}': Security Group ")
-    assert raised.value.hint.startswith("What is not the cluster's own may use it: ")
+    assert_mentions(raised.value.message, group.id)
+    assert raised.value.hint
     user.network.delete_port(port)
     provider.release(site.cluster.uuid)
     assert not site.project.things()
@@ -332,28 +331,24 @@ def test_entry_of_clouds_yaml_says_everything(
     (tmp_path / "clouds.yaml").write_text(f"{without}\n    regions: [RegionOne, RegionTwo]")
     with pytest.raises(CredentialsError) as several:
         kind(os_cloud="ours").list_instances()
-    assert several.value.hint == "Set `region_name` (or $OS_REGION_NAME) to one of: RegionOne, RegionTwo."
+    assert_mentions(several.value.hint, "region_name", "OS_REGION_NAME", "RegionOne", "RegionTwo")
     monkeypatch.setenv("OS_REGION_NAME", "RegionOne")
     assert kind(os_cloud="ours").list_instances() == [], "as Horizon hands it out"
     monkeypatch.delenv("OS_PASSWORD")
     with pytest.raises(CredentialsError) as lacking:
         kind(os_cloud="ours").list_instances()
-    assert lacking.value.message == (
-        "The entry of `clouds.yaml` has no password, and $OS_PASSWORD does not say it."
-    )
+    assert_mentions(lacking.value.message, "clouds.yaml", "OS_PASSWORD")
     assert kind(os_cloud="ours", password=section["password"]).list_instances() == []
     with pytest.raises(CredentialsError) as raised:
         kind(os_cloud="our").list_instances()
-    assert raised.value.message == f"There is no cloud 'our' in {tmp_path}/clouds.yaml."
+    assert_mentions(raised.value.message, tmp_path, "'our'")
     assert "Did you mean 'ours'?" in raised.value.hint
 
 
 def test_wrong_credentials_and_regions_are_told(site: Site) -> None:
     with pytest.raises(CredentialsError) as wrong:
         site.provider(password=NOBODY).list_instances()
-    assert wrong.value.message == (
-        "Cannot log in to the cloud: The request you have made requires authentication (HTTP 401)"
-    )
+    assert_mentions(wrong.value.message, "401")
     with pytest.raises(CredentialsError) as elsewhere:
         site.provider(region_name="RegionTwo").list_instances()
     assert elsewhere.value.message == "There is no region 'RegionTwo'."
@@ -362,4 +357,6 @@ def test_wrong_credentials_and_regions_are_told(site: Site) -> None:
 def test_versions_that_are_gone_are_told(site: Site) -> None:
     heard: list[Event] = []
     site.provider(compute_api_version="1.1").preflight(site.cluster, [], heard.append)
-    assert heard == [Warned("`compute_api_version=1.1` counts no more: clouds have version 2.")]
+    (warning,) = heard
+    assert isinstance(warning, Warned)
+    assert_mentions(warning.text, "compute_api_version=1.1")

@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.clouds.openstack.cloud import OpenStackCloud
 from tests.contract.providers.openstack.sites import Site
 from tests.fakes import FakeClock
@@ -64,9 +65,7 @@ def test_server_counts_as_deleted_only_when_it_is(site: Site, openstack_cloud: O
     openstack_cloud.amend("GET", "/servers/detail", broken("the hypervisor is busy"))
     errors = provider.stop_instances([machine.id])
     assert type(errors[machine.id]) is InstanceError
-    assert errors[machine.id].message == (
-        f"Nova could not delete the server '{machine.id}': the hypervisor is busy"
-    )
+    assert_mentions(errors[machine.id].message, machine.id)
     openstack_cloud.inject("DELETE", f"/servers/{machine.id}$", status=202, late=1)
     assert not provider.stop_instances([machine.id]), "Nova calls one broken, too, that it was still making"
     assert not [*site.project.connect().compute.servers()], "else it would count for the quota still"

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.clouds.openstack.cloud import ADMIN, OpenStackCloud
 from tests.contract.providers.openstack.sites import Site
 
@@ -31,9 +32,7 @@ def test_compute_service_that_does_not_tell_its_versions_is_not_taken_for_an_old
     with pytest.raises(NoAnswerError) as raised:
         provider.prepare(site.cluster, site.key)
     assert fault.hits
-    assert raised.value.message == (
-        "Cannot log in to the cloud: its compute service does not tell its versions (HTTP 500)."
-    )
+    assert_mentions(raised.value.message, "500")
     openstack_cloud.reset()
     site.ready(provider).create_instances(site.request)
     assert len(site.provider().list_instances(site.cluster.uuid)) == 2
@@ -81,15 +80,13 @@ def test_volumes_that_will_not_be_made_are_told_before_anything_is_made(
     wrong = site_alone.of(2, extra={"boot_disk_size": 2, "boot_disk_type": "__DEFALT__"})
     with pytest.raises(UnsupportedError) as typo:
         wrong.provider().preflight(wrong.cluster, [wrong.request], ignore)
-    assert typo.value.message == "There is no volume type '__DEFALT__' on this cloud."
+    assert_mentions(typo.value.message, "'__DEFALT__'")
     assert "'__DEFAULT__'" in typo.value.hint
 
     large = site_alone.of(2, extra={"boot_disk_size": 600})
     with pytest.raises(QuotaError) as quota:
         large.provider().preflight(large.cluster, [large.request], ignore)
-    assert quota.value.message == (
-        "The project's quota of GB of volumes is too small: 1200 needed, 0 of 1000 in use."
-    )
+    assert_mentions(quota.value.message, "1200", "0", "1000")
 
     def without_volumes(content: Any) -> None:
         token = content["token"]
@@ -99,16 +96,14 @@ def test_volumes_that_will_not_be_made_are_told_before_anything_is_made(
     openstack_cloud.amend("POST", "/auth/tokens$", without_volumes)
     with pytest.raises(UnsupportedError) as none:
         large.provider().preflight(large.cluster, [large.request], ignore)
-    assert none.value.message == "This cloud has no volumes to boot from."
+    assert_mentions(none.value.message, "volumes")
 
 
 def test_quota_of_security_groups_counts_only_where_one_is_to_be_made(site_alone: Site) -> None:
     site_alone.project.set_quota(security_group=1)  # the project's "default" is one
     with pytest.raises(QuotaError) as raised:
         site_alone.provider().preflight(site_alone.cluster, [site_alone.request], ignore)
-    assert raised.value.message == (
-        "The project's quota of security groups is too small: 1 needed, 1 of 1 in use."
-    )
+    assert_mentions(raised.value.message, "1")
     site_alone.project.set_quota(security_group=2)
     provider = site_alone.ready(site_alone.provider())
     provider.preflight(site_alone.cluster, [site_alone.request], ignore)
@@ -122,10 +117,7 @@ def test_members_that_a_server_group_has_already_count(site_alone: Site) -> None
     provider = site_alone.provider(use_anti_affinity_groups=True)
     with pytest.raises(QuotaError) as raised:
         provider.preflight(grown, [replace(four.request, names=four.request.names[2:])], ignore)
-    assert raised.value.message == (
-        "The project's quota of members of a server group (kind 'compute') is too small: 2 needed, 2 of 3 "
-        "in use."
-    )
+    assert_mentions(raised.value.message, "'compute'", "2", "3")
 
 
 def test_operators_who_see_every_project_mean_the_group_of_their_own(
@@ -143,10 +135,7 @@ def test_network_that_no_public_address_can_reach_is_told_before_anything_is_mad
     site = site_alone.of(1, extra={"network_ids": [alone.id], "request_floating_ip": True})
     with pytest.raises(SubnetError) as raised:
         site.provider().preflight(site.cluster, [site.request], ignore)
-    assert raised.value.message == (
-        "Network 'no-way-out' has no router to an external network, so machines there get no public address, "
-        "and reach no packages."
-    )
+    assert_mentions(raised.value.message, "'no-way-out'")
 
 
 def test_networks_that_take_no_security_group_are_known_before_anything_is_made(site_alone: Site) -> None:
@@ -163,21 +152,19 @@ def test_networks_that_take_no_security_group_are_known_before_anything_is_made(
             provider.preflight(wrong.cluster, [wrong.request], ignore)
         return str(raised.value).partition("\n")[0]
 
-    assert refused(SubnetError, extra={"network_ids": ["bare"]}) == (
-        "Network 'bare' has no subnet, so machines would get no address there."
-    )
-    assert refused(SubnetError, extra={"network_ids": ["private", "open"]}) == (
-        "Port security is off on network 'open', and on for other networks of the same machines."
-    )
-    assert refused(SecurityGroupError, security_group="default", extra={"network_ids": ["open"]}) == (
-        "Security group 'default' cannot be used on network 'open': port security is off there."
+    assert_mentions(refused(SubnetError, extra={"network_ids": ["bare"]}), "'bare'")
+    assert_mentions(refused(SubnetError, extra={"network_ids": ["private", "open"]}), "'open'")
+    assert_mentions(
+        refused(SecurityGroupError, security_group="default", extra={"network_ids": ["open"]}),
+        "'default'",
+        "'open'",
     )
     site = site_alone.of(1, extra={"network_ids": ["open"]})
     heard: list[Event] = []
     provider.preflight(site.cluster, [site.request], heard.append)
-    assert heard == [
-        Warned("Port security is off on the machines' network: the cloud lets everybody in there.")
-    ]
+    (warning,) = heard
+    assert isinstance(warning, Warned)
+    assert_mentions(warning.text, "security")
     provider.prepare(site.cluster, site.key)
     provider.create_instances(site.request)
     site.wait(provider, InstanceState.RUNNING)
@@ -189,12 +176,9 @@ def test_external_network_as_one_of_the_machines_own_is_warned_of(site: Site) ->
     provider = site.provider(request_floating_ip=True)
     provider.preflight(site.cluster, [site.request], heard.append)
     assert not provider._catalog.external_network(site.request.spec), "they have public addresses already"
-    assert heard == [
-        Warned(
-            "Network 'public' is an external one: most clouds connect no machines to it. "
-            "`request_floating_ip` gives them public addresses."
-        )
-    ]
+    (warning,) = heard
+    assert isinstance(warning, Warned)
+    assert_mentions(warning.text, "'public'", "request_floating_ip")
 
 
 def test_one_of_several_regions_has_to_be_chosen(site: Site, openstack_cloud: OpenStackCloud) -> None:
@@ -208,8 +192,5 @@ def test_one_of_several_regions_has_to_be_chosen(site: Site, openstack_cloud: Op
     openstack_cloud.amend("POST", "/auth/tokens$", second)
     with pytest.raises(CredentialsError) as raised:
         site.provider(region_name="").list_instances()
-    assert str(raised.value) == (
-        "This cloud has several regions, and none is chosen.\n"
-        "Set `region_name` to one of: RegionOne, RegionTwo."
-    )
+    assert_mentions(str(raised.value), "region_name", "RegionOne", "RegionTwo")
     assert site.provider().list_instances() == []

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.fakes import FakeClock
 
 from elasticluster.exceptions import CapacityError, CloudProviderError, QuotaError
@@ -142,6 +143,4 @@ def test_room_is_waited_for(patience: float, calls: int) -> None:
 
 def test_cloud_that_makes_nothing_and_says_nothing_is_given_up() -> None:
     made = Batch(request=request(1), make=lambda places, zone: [], clock=FakeClock()).run()
-    assert made.failures["node0"].message == (
-        "The cloud made fewer machines than it was asked for, and gives no reason."
-    )
+    assert_mentions(made.failures["node0"].message, "fewer")

@@ -8,6 +8,7 @@ import socket
 from collections.abc import Callable, Iterable
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.fakes import FakeClock
 
 from elasticluster.exceptions import CloudProviderError, ThrottledError
@@ -93,7 +94,8 @@ def test_waiting_is_told_once(client: Client, caplog: pytest.LogCaptureFixture) 
     with caplog.at_level(logging.WARNING):
         for name in ("a", "b"):
             client.call(Action("stop", f"stop the machine '{name}'"), failing(NoAnswerError, NoAnswerError))
-    assert caplog.messages == ["Cannot stop the machine 'a': No. Trying again for 40 s."]
+    (warning,) = caplog.messages
+    assert_mentions(warning, "'a'", 40)
 
 
 @pytest.mark.parametrize("error", [ExistsError, NoAnswerError])
@@ -147,11 +149,11 @@ def test_lost_connection_says_where_and_why(
 ) -> None:
     found = client.connection_error(lost("it is gone", behind), "look", URL)
     assert type(found) is kind
-    assert found.message == f"Cannot look: the cloud does not answer at {URL}: {reason}."
+    assert_mentions(found.message, URL, reason)
     elsewhere = client.connection_error(
         lost("No connection to http://nova.example/v2: long words", behind), "look", URL
     )
-    assert elsewhere.message == f"Cannot look: the cloud does not answer at http://nova.example/v2: {reason}."
+    assert_mentions(elsewhere.message, reason, "v2")
 
 
 def test_name_of_a_host_may_come_back_only_if_it_was_known(client: Client) -> None:

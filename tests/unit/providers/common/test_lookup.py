@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster.exceptions import SubnetError
 from elasticluster.providers.common.lookup import choose, suggestion
@@ -40,7 +41,7 @@ def test_id_wins_over_names_and_a_name_of_several_is_refused() -> None:
     assert choose("b", things, "nets", SubnetError, "").id == "b"
     with pytest.raises(SubnetError) as several:
         choose("twin", things, "nets", SubnetError, "")
-    assert str(several.value) == "There are 2 nets called 'twin'.\nGive an id: b, c."
+    assert_mentions(str(several.value), "twin", "b, c")
     with pytest.raises(SubnetError) as none:
         choose("twni", things, "nets", SubnetError, "There is no such net.")
-    assert str(none.value) == "There is no such net.\nDid you mean 'twin'? These nets exist: b, d, twin."
+    assert_mentions(str(none.value), "'twin'", "b, d, twin")

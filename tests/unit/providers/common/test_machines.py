@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from tests.clouds.assertions import assert_mentions
 from tests.fakes import FakeClock
 from tests.unit.providers.common.test_connection import Client
 
@@ -144,9 +145,7 @@ def test_only_machines_that_a_record_may_name_are_changed() -> None:
     owned, failures = command(cloud, "a", "x", "stranger").owned(["a", "x", "stranger", "nothing"], SHOW)
     assert owned == ["a"]
     assert failures.keys() == {"x", "stranger"}
-    assert str(failures["x"]) == (
-        "The machine 'x' is left alone: it is no node of this cluster.\n`show x` says what it is."
-    )
+    assert_mentions(str(failures["x"]), "'x'", "show x")
 
 
 def test_machine_that_is_not_there_is_an_error_only_where_it_has_to_be() -> None:

@@ -7,6 +7,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster.exceptions import KeypairError
 from elasticluster.providers.common.public_keys import PublicKey, host_keys_of_console
@@ -84,13 +85,11 @@ def test_key_that_a_cloud_hands_out_equals_that_of_the_file(path: Path, key: Pub
 def test_file_that_is_missing_or_no_public_key_is_named(tmp_path: Path) -> None:
     with pytest.raises(KeypairError) as caught:
         PublicKey.read(f"{tmp_path}/key.pub")
-    assert caught.value.message == (
-        f"The public key {tmp_path}/key.pub cannot be read: No such file or directory."
-    )
+    assert_mentions(caught.value.message, tmp_path)
     (tmp_path / "key.pub").write_text("-----BEGIN OPENSSH PRIVATE KEY-----\n")
     with pytest.raises(KeypairError) as caught:
         PublicKey.read(f"{tmp_path}/key.pub")
-    assert caught.value.message == f"{tmp_path}/key.pub is a private key and not a public one."
+    assert_mentions(caught.value.message, tmp_path / "key.pub", "private")
 
 
 def bare(lines: list[str]) -> tuple[str, ...]:

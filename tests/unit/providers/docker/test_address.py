@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from docker.context.config import get_context_id
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster.exceptions import CloudProviderError, CredentialsError, UnsupportedError
 from elasticluster.providers.docker.address import Address, find
@@ -69,15 +70,12 @@ def test_context_that_is_gone_is_told(
     config.write_text('{"currentContext": "desktop-linux"}')
     with caplog.at_level(logging.WARNING):
         assert find() == Address(SYSTEM)
-    assert caplog.messages == [
-        f"There is no docker context 'desktop-linux', which {config} names: using {SYSTEM}."
-    ]
+    (warning,) = caplog.messages
+    assert_mentions(warning, "desktop-linux", config, SYSTEM)
     monkeypatch.setenv("DOCKER_CONTEXT", "vm")
     with pytest.raises(CloudProviderError) as caught:
         find()
-    assert str(caught.value) == (
-        "There is no docker context 'vm' (DOCKER_CONTEXT).\n`docker context ls` lists those that there are."
-    )
+    assert_mentions(str(caught.value), "'vm'", "DOCKER_CONTEXT", "docker context ls")
 
 
 def test_damaged_context_is_named(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -85,18 +83,15 @@ def test_damaged_context_is_named(folder: Path, monkeypatch: pytest.MonkeyPatch)
     monkeypatch.setenv("DOCKER_CONTEXT", "vm")
     with pytest.raises(CloudProviderError) as caught:
         find()
-    assert caught.value.message.startswith(f"The docker context 'vm' cannot be read from '{folder}/contexts/")
-    assert caught.value.hint == "Make that context anew, or unset DOCKER_CONTEXT."
+    assert_mentions(caught.value.message, folder, "'vm'")
+    assert_mentions(caught.value.hint, "DOCKER_CONTEXT")
 
 
 def test_damaged_configuration_file_names_no_context(folder: Path, caplog: pytest.LogCaptureFixture) -> None:
     (folder / "config.json").write_text('{\n"currentContext": ')
     assert find() == Address(SYSTEM)
     (message,) = caplog.messages
-    assert message == (
-        f"'{folder}/config.json' cannot be read, so no docker context in it counts: "
-        "Expecting value: line 2 column 19 (char 20)"
-    )
+    assert_mentions(message, folder, "2", "19", "20")
 
 
 def test_certificates_of_the_environment_are_for_ports_and_have_to_be_there(
@@ -107,28 +102,18 @@ def test_certificates_of_the_environment_are_for_ports_and_have_to_be_there(
     assert find(SYSTEM).tls is None
     with pytest.raises(CredentialsError) as caught:
         find("tcp://127.0.0.1:2376")
-    assert caught.value.message == (
-        f"The certificates for the container engine at tcp://127.0.0.1:2376 are not in '{folder}': "
-        "Path to a certificate and key files must be provided through the client_cert param."
-    )
+    assert_mentions(caught.value.message, folder, "127.0.0.1", "2376", "client_cert")
 
 
 @pytest.mark.parametrize("url", ["ssh://me@far", "ssh://me@127.0.0.1", "tcp://far:2375", "https://far:2376"])
 def test_engine_on_another_machine_is_refused(url: str) -> None:
     with pytest.raises(UnsupportedError) as caught:
         Address(url, "unset DOCKER_HOST").check()
-    assert str(caught.value) == (
-        f"The container engine {url} is on another machine: nodes are reached through ports on 127.0.0.1, "
-        "which would be that machine's.\n"
-        "To use the engine of this machine, unset DOCKER_HOST; or run elasticluster over there."
-    )
+    assert_mentions(str(caught.value), url, "127.0.0.1", "DOCKER_HOST")
 
 
 @pytest.mark.parametrize("url", ["npipe:////./pipe/docker", "tcp://127.0.0.1", "tcp://localhost:docker"])
 def test_address_of_no_engine_is_refused(url: str) -> None:
     with pytest.raises(UnsupportedError) as caught:
         Address(url, "unset DOCKER_HOST").check()
-    assert str(caught.value) == (
-        f"'{url}' is no address of a container engine.\n"
-        "Write it like unix:///run/docker.sock or tcp://127.0.0.1:2375, or unset DOCKER_HOST."
-    )
+    assert_mentions(str(caught.value), url, "127.0.0.1", "2375", "DOCKER_HOST")

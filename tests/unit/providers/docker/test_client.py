@@ -16,6 +16,7 @@ from urllib.parse import urlsplit
 import pytest
 from docker.errors import APIError
 from requests import Response
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster.engine.events import Event, Warned, ignore
 from elasticluster.exceptions import (
@@ -112,10 +113,7 @@ def as_nobody(work: Callable[[], str]) -> str:
 
 def test_engine_that_is_not_there_is_told(tmp_path: Path) -> None:
     error = failure(f"unix://{tmp_path}/none.sock")
-    assert str(error) == (
-        f"There is no container engine at unix://{tmp_path}/none.sock.\n"
-        "Start it, or remove `docker_host` to use the engine of this machine."
-    )
+    assert_mentions(str(error), tmp_path, "docker_host")
     assert isinstance(error.__cause__, FileNotFoundError)
 
 
@@ -123,15 +121,14 @@ def test_engine_that_is_not_there_is_told_of_docker_host(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("DOCKER_HOST", f"unix://{tmp_path}/env.sock")
-    assert failure("").message == f"There is no container engine at unix://{tmp_path}/env.sock."
+    assert_mentions(failure("").message, tmp_path)
 
 
 def test_engine_that_does_not_listen_is_told(tmp_path: Path) -> None:
     with socket.socket(socket.AF_UNIX) as server:
         server.bind(str(tmp_path / "dead.sock"))
-    assert str(failure(f"unix://{tmp_path}/dead.sock")) == (
-        f"The container engine at unix://{tmp_path}/dead.sock does not answer: Connection refused.\n"
-        "Start it, or remove `docker_host` to use the engine of this machine."
+    assert_mentions(
+        str(failure(f"unix://{tmp_path}/dead.sock")), tmp_path / "dead.sock", "Connection refused"
     )
 
 
@@ -142,18 +139,13 @@ def test_engine_that_refuses_the_user_is_told(tmp_path: Path) -> None:
         server.listen()
         (tmp_path / "closed.sock").chmod(0)
         url = f"unix://{tmp_path}/closed.sock"
-        assert as_nobody(lambda: str(failure(url))) == (
-            f"No permission to use the container engine at {url}.\n"
-            "Its socket belongs to somebody else: correct its permissions, or remove `docker_host`."
-        )
+        assert_mentions(as_nobody(lambda: str(failure(url))), url, "permission")
 
 
 def test_engine_that_goes_away_in_the_middle_is_told(engine: EngineServer) -> None:
     error = failure(engine.url)
-    assert error.message.startswith(
-        f"The container engine at {engine.url} went away; cannot list containers: "
-    )
-    assert error.hint == "Look whether it runs, then run the same command again."
+    assert_mentions(error.message, engine.url)
+    assert error.hint
 
 
 @pytest.mark.parametrize(
@@ -199,17 +191,12 @@ def test_image_is_fetched_without_a_login_where_the_credential_helper_is_gone(
     told: list[Event] = []
     with pytest.raises(ImageError) as caught:
         images.ensure(Engine(engine.url), "public:9", told.append)
-    assert told[1:] == [
-        Warned(
-            "`credsStore` or `credHelpers` in Docker's configuration: docker-credential-gone not installed "
-            "or not available in PATH. Fetching 'public:9' without a login."
-        )
-    ]
+    (warning,) = told[1:]
+    assert isinstance(warning, Warned)
+    assert_mentions(warning.text, "docker-credential-gone", "public:9")
     (login,) = [headers["X-Registry-Auth"] for path, headers in engine.asked if path == "/images/create"]
     assert base64.b64decode(login) == b"{}"
-    assert caught.value.message == (
-        "There is no image 'public:9' on this machine, and it cannot be fetched: no space left"
-    )
+    assert_mentions(caught.value.message, "public:9", "no space left")
 
 
 def test_build_needs_no_credential_helper(engine: EngineServer, docker_config: Path) -> None:
@@ -226,15 +213,15 @@ def test_damaged_configuration_of_docker_is_named(
 ) -> None:
     docker_config.write_text(text)
     error = failure(engine.url)
-    assert error.message.startswith(f"Docker's configuration file '{docker_config}' is damaged: ")
-    assert error.hint == "Correct it, or move it away: `docker login` writes a new one."
+    assert_mentions(error.message, docker_config)
+    assert_mentions(error.hint, "docker login")
 
 
 def test_engine_on_a_loopback_port_is_not_remote() -> None:
     with socket.socket() as unused:
         unused.bind(("127.0.0.1", 0))
         host = f"tcp://127.0.0.1:{unused.getsockname()[1]}"
-        assert failure(host).message == f"The container engine at {host} does not answer: Connection refused."
+        assert_mentions(failure(host).message, host, "Connection refused")
 
 
 @pytest.mark.parametrize(

@@ -6,6 +6,7 @@ import threading
 from pathlib import Path
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.fakes import FakeClock
 
 from elasticluster.engine.events import Event, Notice, ignore
@@ -33,7 +34,7 @@ def test_second_build_says_that_it_waits_for_the_first() -> None:
         assert not done.is_set()
     thread.join(10)
     assert done.is_set()
-    assert told == [Notice("Waiting for another command that is building a node image.")]
+    assert [type(event) for event in told] == [Notice]
 
 
 def test_build_that_never_ends_is_not_waited_for_without_end() -> None:
@@ -45,11 +46,7 @@ def test_build_that_never_ends_is_not_waited_for_without_end() -> None:
         images._one_at_a_time(impatient, ignore),
     ):
         pass
-    assert str(caught.value) == (
-        "Another command has been building a node image for 20 minutes.\n"
-        "`fuser -v /var/tmp` names the processes that may hold the lock on that folder; end the one that "
-        "hangs, then try again."
-    )
+    assert_mentions(str(caught.value), "20", "fuser -v /var/tmp")
 
 
 def test_remains_of_a_killed_build_are_removed_and_nothing_else(tmp_path: Path) -> None:

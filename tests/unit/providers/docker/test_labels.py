@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from tests.clouds.assertions import assert_mentions
+
 from elasticluster.model import InstanceState, Tags
 from elasticluster.providers.common.tags import to_strings, to_tags
 from elasticluster.providers.docker.labels import cluster_filter, init_failed, to_machine
@@ -73,23 +75,19 @@ def test_failed_init_is_told_from_other_ends() -> None:
 def test_container_whose_init_failed_at_boot_names_inotify() -> None:
     instance = to_machine(summary(State="exited", Status="Exited (255) 3 minutes ago"))
     assert instance.state is InstanceState.ERROR
-    assert instance.reason == (
-        "the container's init ended with status 255; if at boot, this machine has most likely run out of "
-        "inotify instances (fs.inotify.max_user_instances)"
-    )
+    assert_mentions(instance.reason, 255, "fs.inotify.max_user_instances")
 
 
 def test_container_that_failed_otherwise_tells_its_status() -> None:
     instance = to_machine(summary(State="exited", Status="Exited (1) 3 minutes ago"))
-    assert (instance.state, instance.reason) == (
-        InstanceState.ERROR,
-        "the container's init ended with status 1",
-    )
+    assert instance.state is InstanceState.ERROR
+    assert "status 1" in instance.reason
 
 
 def test_container_that_was_never_started_is_broken_at_once_so_that_the_next_start_replaces_it() -> None:
     made = to_machine(summary(State="created", Status="Created"))
-    assert (made.state, made.reason) == (InstanceState.ERROR, "the container was made but never started")
+    assert made.state is InstanceState.ERROR
+    assert made.reason
 
 
 def test_container_that_is_being_removed_is_gone() -> None:

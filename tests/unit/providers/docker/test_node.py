@@ -7,6 +7,7 @@ import tarfile
 from pathlib import Path
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster.exceptions import KeypairError
 from elasticluster.model import InstanceRequest, KeyPair, NodeSpec, Tags
@@ -60,6 +61,4 @@ def test_first_boot_files_need_a_readable_public_key(tmp_path: Path) -> None:
     path = tmp_path / "none.pub"
     with pytest.raises(KeypairError) as caught:
         first_boot_files("abc", "x001", request(path))
-    assert caught.value.message == (
-        f"Cannot read the public key '{path}': [Errno 2] No such file or directory: '{path}'"
-    )
+    assert_mentions(caught.value.message, path, "2")

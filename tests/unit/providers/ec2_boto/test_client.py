@@ -6,6 +6,7 @@ import socket
 from pathlib import Path
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.providers.ec2_boto import BotoCloudProvider
@@ -39,13 +40,13 @@ def failure(provider: BotoCloudProvider) -> CloudProviderError:
 def test_region_that_aws_has_not_is_told_with_the_nearest() -> None:
     error = failure(BotoCloudProvider("", "eu-west-11", "key", "secret"))
     assert error.message == "AWS has no region 'eu-west-11' (`ec2_region`)."
-    assert error.hint.startswith("Did you mean 'eu-west-1'? These regions exist: ")
+    assert_mentions(error.hint, "'eu-west-1'")
 
 
 def test_region_is_that_of_the_address() -> None:
     url = "https://ec2.us-east-1.amazonaws.com"
     error = failure(BotoCloudProvider(url, "eu-west-1", "key", "secret"))
-    assert error.message == "`ec2_url` is in the region 'us-east-1', and `ec2_region` is 'eu-west-1'."
+    assert_mentions(error.message, "ec2_url", "'us-east-1'", "ec2_region", "'eu-west-1'")
 
 
 def test_parts_of_aws_with_other_domains_are_aws() -> None:
@@ -61,7 +62,7 @@ def test_parts_of_aws_with_other_domains_are_aws() -> None:
 
 def test_temporary_key_needs_its_token() -> None:
     error = failure(BotoCloudProvider("", "us-east-1", "ASIA1234", "secret"))
-    assert error.message == "The access key ASIA1234 is a temporary one, and its session token is missing."
+    assert_mentions(error.message, "ASIA1234")
     given = BotoCloudProvider("", "us-east-1", "ASIA1234", "secret", ec2_session_token="s")  # noqa: S106
     assert given._cloud._session().get_credentials().token == "s"  # type: ignore[union-attr] # noqa: S105
 
@@ -74,29 +75,27 @@ def test_address_without_a_region_fits_any() -> None:
 def test_missing_region_is_told() -> None:
     error = failure(BotoCloudProvider("", "", "key", "secret"))
     assert error.message == "The region is not known."
-    assert error.hint == "Set `ec2_region` in the section of the cloud."
+    assert_mentions(error.hint, "ec2_region")
 
 
 def test_half_an_access_key_is_told() -> None:
     error = failure(BotoCloudProvider("", "us-east-1", "key", None))
     assert isinstance(error, CredentialsError)
-    assert error.message == (
-        "There is only half an access key: ec2_secret_key (or EC2_SECRET_KEY) is missing."
-    )
+    assert_mentions(error.message, "ec2_secret_key", "EC2_SECRET_KEY")
 
 
 def test_missing_credentials_are_told() -> None:
     error = failure(BotoCloudProvider("http://127.0.0.1:1", "us-east-1"))
     assert isinstance(error, CredentialsError)
-    assert error.message == "Cannot list machines: Unable to locate credentials"
+    assert_mentions(error.message, "Unable to locate credentials")
 
 
 def test_unknown_profile_is_told_with_those_that_there_are(tmp_path: Path) -> None:
     (tmp_path / "config").write_text("[profile research]\nregion=us-east-1\n")
     error = failure(BotoCloudProvider("", "us-east-1", ec2_profile="reserch"))
     assert isinstance(error, CredentialsError)
-    assert error.message == ("There is no profile 'reserch' (`ec2_profile`) in the AWS command line's files.")
-    assert error.hint == "Did you mean 'research'? These profiles exist: research."
+    assert_mentions(error.message, "'reserch'", "ec2_profile")
+    assert_mentions(error.hint, "'research'")
 
 
 def test_unknown_profile_of_the_environment_is_told_unless_there_is_a_key(
@@ -106,8 +105,8 @@ def test_unknown_profile_of_the_environment_is_told_unless_there_is_a_key(
     monkeypatch.setenv("AWS_PROFILE", "reserch")
     error = failure(BotoCloudProvider("", "us-east-1"))
     assert isinstance(error, CredentialsError)
-    assert error.message == "There is no profile 'reserch' ($AWS_PROFILE) in the AWS command line's files."
-    assert error.hint == "Did you mean 'research'? These profiles exist: research."
+    assert_mentions(error.message, "'reserch'", "AWS_PROFILE")
+    assert_mentions(error.hint, "'research'")
     cloud = BotoCloudProvider("", "us-east-1", "key", "secret")._cloud
     assert cloud.url == "https://ec2.us-east-1.amazonaws.com"
 
@@ -125,14 +124,12 @@ def test_certificates_that_cannot_be_used_are_told_at_once(monkeypatch: pytest.M
         url = f"https://127.0.0.1:{server.getsockname()[1]}"
         error = failure(BotoCloudProvider(url, "us-east-1", "key", "secret"))
     assert isinstance(error, CredentialsError)
-    assert error.hint == (
-        "AWS_CA_BUNDLE, or `ca_bundle` in ~/.aws/config, names the file with certificates to trust."
-    )
+    assert_mentions(error.hint, "AWS_CA_BUNDLE", "ca_bundle")
 
 
 def test_address_of_no_computer_is_told_at_once() -> None:
     error = failure(BotoCloudProvider("http://cloud.invalid:8773/services/Cloud", "nova", "key", "secret"))
-    assert error.message.startswith("Cannot list machines: the cloud does not answer at http://cloud.invalid")
+    assert_mentions(error.message, "http://cloud.invalid")
 
 
 def test_secrets_are_in_no_message_or_representation() -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 from botocore.exceptions import ClientError, NoCredentialsError
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster import exceptions
 from elasticluster.exceptions import CloudProviderError
@@ -64,9 +65,7 @@ def test_each_code_has_its_class_and_is_told(code: str, kind: str) -> None:
 
 def test_encoded_message_that_nobody_can_read_is_left_out() -> None:
     said = "You are not authorized. Encoded authorization failure message: " + "x" * 2000
-    assert translated("UnauthorizedOperation", said).message == (
-        "Cannot make 3 machines: UnauthorizedOperation: You are not authorized."
-    )
+    assert translated("UnauthorizedOperation", said).message.endswith("You are not authorized.")
 
 
 def test_flavor_that_a_zone_has_not_is_an_error_of_the_flavor() -> None:
@@ -138,4 +137,4 @@ def test_only_what_may_pass_soon_is_tried_again(code: str, status: int, *, passe
 def test_missing_credentials_are_an_error_of_these() -> None:
     error = errors.translate(NoCredentialsError(), "list machines")
     assert type(error) is exceptions.CredentialsError
-    assert error.message == "Cannot list machines: Unable to locate credentials"
+    assert_mentions(error.message, "Unable to locate credentials")

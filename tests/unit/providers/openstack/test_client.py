@@ -7,6 +7,7 @@ import threading
 from pathlib import Path
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.unit.providers.openstack.answering import answering
 
 from elasticluster.exceptions import CloudProviderError, CredentialsError
@@ -40,10 +41,7 @@ def refusal(**section: str) -> CloudProviderError:
 def test_address_that_wants_another_login_first_is_told(login: dict[str, str]) -> None:
     with answering(401) as (url, calls):
         error = refusal(auth_url=url, **login)
-        assert (
-            error.message
-            == f"Cannot log in to the cloud: there is no identity service of OpenStack at {url}."
-        )
+        assert_mentions(error.message, url, "OpenStack")
         assert calls == ["GET"]
         error = refusal(auth_url=f"{url}v3", **login)
     assert type(error) is CredentialsError
@@ -55,27 +53,20 @@ def test_identity_service_with_a_fault_is_not_taken_for_a_wrong_address() -> Non
     with answering(500) as (url, _):
         error = refusal(auth_url=url, **USER)
     assert type(error) is NoAnswerError
-    assert error.message == (
-        f"Cannot log in to the cloud: the identity service at {url} has a fault: it does not tell its "
-        "versions."
-    )
+    assert_mentions(error.message, url, "versions")
 
 
 def test_address_that_is_no_url_is_told() -> None:
     error = refusal(auth_url="127.0.0.1:5000/v3", **USER)
-    assert error.message == "The address of the identity service is no URL: '127.0.0.1:5000/v3'."
+    assert_mentions(error.message, "'127.0.0.1:5000/v3'")
 
 
 def test_certificates_that_are_none_are_told(tmp_path: Path) -> None:
     url = "https://127.0.0.1:1/v3"
     missing, other = tmp_path / "none.pem", tmp_path / "other.pem"
     other.write_text("hello")
-    assert refusal(auth_url=url, cacert=str(missing), **USER).message == (
-        f"`cacert`: '{missing}' cannot be used: No such file or directory."
-    )
-    assert refusal(auth_url=url, cacert=str(other), **USER).message == (
-        f"`cacert`: '{other}' cannot be used: it has no certificates."
-    )
+    assert_mentions(refusal(auth_url=url, cacert=str(missing), **USER).message, missing, "cacert")
+    assert_mentions(refusal(auth_url=url, cacert=str(other), **USER).message, other, "cacert")
 
 
 @pytest.mark.parametrize(

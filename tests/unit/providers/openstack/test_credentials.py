@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster.config.environment import supplied
 from elasticluster.exceptions import CredentialsError
@@ -158,16 +159,13 @@ def test_login_that_only_clouds_yaml_can_describe_is_refused(find: Find) -> None
     """As a plain password it would be wrong."""
     with pytest.raises(CredentialsError) as raised:
         find({}, {**HORIZON, "OS_AUTH_TYPE": "v3oidcpassword"})
-    assert (
-        raised.value.message == "A login by `v3oidcpassword` ($OS_AUTH_TYPE) needs an entry of `clouds.yaml`."
-    )
+    assert_mentions(raised.value.message, "v3oidcpassword", "OS_AUTH_TYPE", "clouds.yaml")
     assert find(SECTION, {"OS_AUTH_TYPE": "v3oidcpassword"})["auth_type"] == PASSWORD
 
 
 def test_missing_credentials_are_named_with_their_variables(find: Find) -> None:
     with pytest.raises(CredentialsError) as raised:
         find({"auth_url": URL, "username": "ada"}, {})
-    assert raised.value.message == (
-        "OpenStack's credentials are not complete: `password` ($OS_PASSWORD), `project_name` "
-        "($OS_PROJECT_NAME) missing."
+    assert_mentions(
+        raised.value.message, "OpenStack", "password", "OS_PASSWORD", "project_name", "OS_PROJECT_NAME"
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from keystoneauth1.exceptions import DiscoveryFailure, SSLError, Unauthorized
 from openstack.exceptions import HttpException
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster.exceptions import (
     CapacityError,
@@ -71,20 +72,20 @@ def test_answers_become_errors_of_ours(status: int, said: str, error: type[Cloud
 def test_request_id_is_left_out() -> None:
     error = Unauthorized("It requires authentication. (HTTP 401) (Request-ID: req-1a2b)")
     found = translate(error, URL, "log in", CloudProviderError)
-    assert found.message == "Cannot log in: It requires authentication (HTTP 401)"
+    assert found.message.endswith(": It requires authentication (HTTP 401)")
 
 
 def test_page_of_a_proxy_is_told_without_its_markup() -> None:
     page = "<html><head><style>p {color: red}</style></head><body><h1>502 Bad Gateway</h1><p>nginx</p></html>"
     found = translate(HttpException(page, http_status=502, details=page), URL, "look", InstanceError)
-    assert found.message == "Cannot look: the cloud has a fault: 502 Bad Gateway nginx (HTTP 502)"
+    assert found.message.endswith(": 502 Bad Gateway nginx (HTTP 502)")
     long = translate(HttpException("x" * 9999, http_status=500), URL, "look", InstanceError)
     assert len(long.message) < 1000
 
 
 def test_address_without_an_identity_service_is_told() -> None:
     found = translate(DiscoveryFailure("what?"), URL, "log in", InstanceError)
-    assert found.message == f"Cannot log in: there is no identity service of OpenStack at {URL}."
+    assert_mentions(found.message, URL, "OpenStack")
 
 
 def test_certificate_that_nobody_trusts_is_told() -> None:

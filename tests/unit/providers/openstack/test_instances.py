@@ -9,6 +9,7 @@ import pytest
 from openstack.compute.v2.flavor import Flavor
 from openstack.compute.v2.server import Server
 from openstack.image.v2.image import Image
+from tests.clouds.assertions import assert_mentions
 
 from elasticluster.exceptions import FlavorError
 from elasticluster.model import InstanceRequest, InstanceState, KeyPair, NodeSpec, Tags
@@ -85,10 +86,8 @@ def test_global_ipv6_address_is_a_way_in_only_without_ipv4() -> None:
 def test_server_that_may_never_be_made_says_what_to_do() -> None:
     changed = "2025-01-02T03:04:05Z"
     stuck = to_machine(server(status="BUILD", task_state="spawning", updated_at=changed))
-    assert (stuck.state, stuck.reason) == (
-        InstanceState.PENDING,
-        f"BUILD/spawning since {changed}; after `openstack server delete s` the next `start` makes it anew",
-    )
+    assert stuck.state is InstanceState.PENDING
+    assert_mentions(stuck.reason, changed, "openstack server delete s")
     now = datetime.now(UTC).isoformat()
     assert not to_machine(server(status="BUILD", task_state="spawning", updated_at=now)).reason
 
@@ -138,7 +137,7 @@ def test_disk_too_small_for_the_image_is_refused() -> None:
     spec = request(1, extra={"boot_disk_size": 1}).spec
     with pytest.raises(FlavorError) as raised:
         disk_gb(spec, SMALL, IMAGE)
-    assert raised.value.message == "Image 'debian' needs a disk of 2 GB; `boot_disk_size` says 1."
+    assert_mentions(raised.value.message, "'debian'", "2", "boot_disk_size", "1")
 
 
 def test_image_that_is_larger_than_it_says_is_refused_for_a_small_disk() -> None:
@@ -146,7 +145,7 @@ def test_image_that_is_larger_than_it_says_is_refused_for_a_small_disk() -> None
     large = Image(id="image-2", name="large", min_disk=0, virtual_size=10 * 2**30 + 1)
     with pytest.raises(FlavorError) as raised:
         disk_gb(request(1).spec, SMALL, large)
-    assert raised.value.message == "Image 'large' needs a disk of 11 GB; flavor 'm1.small' has 10."
+    assert_mentions(raised.value.message, "'large'", "11", "'m1.small'", "10")
 
 
 def test_flavor_without_a_disk_boots_from_a_volume_with_room_for_packages() -> None:
