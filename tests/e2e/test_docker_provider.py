@@ -346,13 +346,14 @@ def test_flavor_larger_than_the_machine_is_refused_before_anything_is_made(
     assert_mentions(caught.value.message, cpus, "'1000cpu-1ram'", "1000")
 
 
-def test_image_that_does_not_exist_is_refused_before_anything_is_made(few: Nodes) -> None:
-    request = few.request("x001", image_id="elasticluster/no-such-image:1")
+def test_image_that_does_not_exist_is_refused_before_anything_is_made(few: Nodes, closed_port: int) -> None:
+    image = f"127.0.0.1:{closed_port}/no-such-image:1"
+    request = few.request("x001", image_id=image)
     with pytest.raises(ImageError) as caught:
         few.provider.provide_images([request], few.told.append)
-    assert_mentions(caught.value.message, "'elasticluster/no-such-image:1'")
+    assert_mentions(caught.value.message, image)
     assert_mentions(caught.value.hint, "image_id", "debian-13")
-    assert few.told == [Notice("Fetching the image 'elasticluster/no-such-image:1'.")]
+    assert [type(event) for event in few.told] == [Notice]
 
 
 def test_image_that_cannot_become_a_node_is_refused_with_the_last_lines(

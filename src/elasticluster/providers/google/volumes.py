@@ -105,7 +105,7 @@ class GoogleVolumes(Volumes):
         self._cloud.complete(doing, "POST", path, disk)
 
     def set_tag(self, volume: Volume, key: str, value: str) -> None:
-        action = f"label the volume '{volume.name}'"
+        action = Action("label volume", f"label the volume '{volume.name}'")
         disk = self._cloud.find(action, volume.id) or {}
         labels = disk.get("labels", {})
         body = {

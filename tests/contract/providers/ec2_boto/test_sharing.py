@@ -209,7 +209,7 @@ def test_computer_is_let_in_by_its_address_on_the_way_to_machines_without_a_publ
     )
     ec2.skip(30)
     for _ in range(2):
-        listed = cluster.provider.list_instances(cluster.uuid)
+        cluster.provider.list_instances(cluster.uuid)
     (group,) = cluster.provider._shared.groups(cluster.uuid)
     assert {*sources(group.rules)} == {"127.0.0.1/32", f"{vpn}/32"}
     assert ec2.calls().count("AuthorizeSecurityGroupIngress") == 2, "one for the way to the cloud"

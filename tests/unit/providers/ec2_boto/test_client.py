@@ -13,6 +13,18 @@ from elasticluster.providers.ec2_boto import BotoCloudProvider
 
 
 @pytest.fixture(autouse=True)
+def no_dns(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make every host name unresolvable without querying DNS or a proxy."""
+    resolve = socket.getaddrinfo
+
+    def resolve_numeric(host: str, port: int, family: int = 0, kind: int = 0) -> object:
+        return resolve(host, port, family, kind, flags=socket.AI_NUMERICHOST)
+
+    monkeypatch.setattr(socket, "getaddrinfo", resolve_numeric)
+    monkeypatch.setenv("no_proxy", "*")
+
+
+@pytest.fixture(autouse=True)
 def nobody(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     """Nothing of the user's who runs the tests is found by the SDK."""
     for name in (
