@@ -7,6 +7,7 @@ import pytest
 from tests.fakes import FakeCloud
 
 from elasticluster.engine import orphans
+from elasticluster.engine.live import ADOPTED
 from elasticluster.exceptions import InstanceError, KeypairError
 from elasticluster.model import Instance, InstanceState, NodeState, Tags, Verdict
 from elasticluster.state.store import DiskStore
@@ -43,6 +44,7 @@ def test_forgotten_cluster_is_remembered_again_and_can_be_started_and_stopped(wo
         node.name: node.instance_id for node in before.nodes
     }
     assert record.kinds == SPECS
+    assert record.extra[ADOPTED]
     assert world.start(record).verdict is Verdict.READY
     assert len(world.cloud.machines) == 3
     world.stop(world.store.load("slurm"))

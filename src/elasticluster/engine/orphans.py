@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
+from elasticluster.engine.live import ADOPTED
 from elasticluster.engine.operation import seen
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.exceptions import CloudProviderError
@@ -111,6 +112,7 @@ def rebuild(orphan: Orphan, base: ClusterRecord, specs: Mapping[str, NodeSpec]) 
         kinds=tuple(kinds),
         nodes=tuple(nodes),
         ready=False,
+        extra={**base.extra, ADOPTED: True},
     ).without(())
 
 
