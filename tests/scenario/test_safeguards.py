@@ -223,6 +223,16 @@ def test_cluster_grows_after_a_failed_setup(lab, world):
     lab.ok("resize lab --add 1:compute")
 
 
+@pytest.mark.parametrize("line", ["remove-node lab compute002 -y", "resize lab -r 1:compute -y"])
+def test_removal_after_a_failed_setup_uses_the_corrected_variables(lab, world, line):
+    lab.add("global_var_common_packages=htpo")
+    world.setup.failing["frontend001"] = "No package matching 'htpo'"
+    assert lab.run("setup lab").status == 4
+    lab.edit("htpo", "htop")
+    lab.ok(line)
+    assert "htop" in str(world.setup.jobs[-1].cluster.setup.args)
+
+
 def test_hint_in_an_error_acts_on_the_same_storage(lab):
     lab.ok("pause lab --yes")
     lab.follow(lab.reject("resize lab --add 1:compute", 1), "resume")

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.cli import render
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.start import add_start_options, bring_up, check_locally, frontend_name, print_verdict
-from elasticluster.cli.template_edits import Scope, apply_template, report_template
+from elasticluster.cli.template_edits import Scope, apply_template, prepare_removal
 from elasticluster.exceptions import (
     CapacityError,
     ClusterError,
@@ -115,6 +115,7 @@ class RemoveNode(_Removal):
         for name in self.params.node:
             if cluster.record.node(name) is None:  # a program may have removed it, while its machine runs on
                 cluster.get_node_by_name(name)
+        prepare_removal(self, cluster)
         plan = cluster.preview_removal(self.params.node, self._options)
         asked = self.params.dry_run or not self.params.yes  # else nobody is shown the answer
         work = _query_jobs(cluster) if asked and plan.drain_from and not self.params.force else {}
@@ -174,7 +175,7 @@ class Resize(_Removal):
             cluster.check_growth()
             apply_template(self, cluster, Scope.NEW_NODES)
         else:
-            report_template(self, cluster.name)
+            prepare_removal(self, cluster)
         specs = self.creator.specs_to_grow(cluster, add, self.params.template)
         leaving = self._choose(cluster, fewer) if fewer else {}
         losses = self._check(cluster, specs, add, leaving)

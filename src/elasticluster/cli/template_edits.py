@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from enum import Enum, auto
 from typing import TYPE_CHECKING
 
 from elasticluster.cli.command import Command, add_options_to_hints, say
 from elasticluster.exceptions import ElastiClusterError
-from elasticluster.model import NodeSpec, NodeState, VolumeSpec
+from elasticluster.model import Layer, NodeSpec, NodeState, VolumeSpec
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
@@ -22,7 +22,7 @@ class Scope(Enum):
     CLUSTER = auto()  # start, resume
     SETUP = auto()  # setup: neither instances nor the firewall
     NEW_NODES = auto()  # resize --add
-    NOTHING = auto()  # resize --remove
+    NOTHING = auto()  # resize --remove, remove-node
 
 
 def apply_template(command: Command, cluster: Cluster, scope: Scope) -> Mapping[str, NodeSpec]:
@@ -50,10 +50,26 @@ def apply_template(command: Command, cluster: Cluster, scope: Scope) -> Mapping[
     return specs
 
 
-def report_template(command: Command, name: str) -> None:
-    """Report the edits and apply none. An invalid template must not prevent removing nodes."""
-    with contextlib.suppress(ElastiClusterError):
-        apply_template(command, command.load(name), Scope.NOTHING)
+def prepare_removal(command: Command, cluster: Cluster) -> None:
+    """Report the edits before nodes are removed. An invalid template must not prevent that.
+
+    Draining reconfigures the controllers, so after a failed setup the template's variables replace the stored
+    ones, which may have caused the failure. The stored groups stay: they tell where jobs and data are.
+    """
+    from elasticluster.engine.configure import PENDING_EDITS
+
+    try:
+        edited = command.load(cluster.name)
+        apply_template(command, edited, Scope.NOTHING)
+    except ElastiClusterError:
+        return
+    record, wanted = cluster.record, edited.record
+    failed = any(node.failure and node.failure.layer is Layer.SETUP for node in record.nodes)
+    if failed and record.setup != wanted.setup and record.setup.type == wanted.setup.type == "ansible":
+        args = {**record.setup.args, "environment_vars": wanted.setup.args.get("environment_vars", {})}
+        setup = replace(record.setup, args=args)
+        cluster.describe(cloud=record.cloud, setup=setup, login=record.login, access=cluster.cloud_access)
+        cluster.update_extra({PENDING_EDITS: wanted.extra.get(PENDING_EDITS, [])})
 
 
 class _EditReport:
