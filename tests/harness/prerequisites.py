@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-import contextlib
 import functools
 import os
 import shutil
+import subprocess
 import sys
 from collections.abc import Callable
 from pathlib import Path
-
-import docker
-from docker.errors import DockerException
 
 
 def _probe_programs(*names: str) -> Callable[[], bool]:
@@ -21,11 +18,11 @@ def _probe_programs(*names: str) -> Callable[[], bool]:
 
 
 def _probe_docker() -> bool:
-    try:
-        with contextlib.closing(docker.from_env(timeout=60)) as client:
-            return bool(client.ping() and shutil.which("docker"))
-    except (DockerException, OSError):
-        return False
+    # In a subprocess, because the SDK leaks its socket when the connection fails.
+    ping = [sys.executable, "-c", "import docker; docker.from_env().ping()"]
+    return (
+        bool(shutil.which("docker")) and not subprocess.run(ping, capture_output=True, check=False).returncode
+    )
 
 
 # The probe and the remedy for each prerequisite.

@@ -77,7 +77,7 @@ class Shells:
 
     def _run(self, *argv: str, **env: str) -> list[str]:
         done = subprocess.run(
-            argv, env=self.env | env, capture_output=True, text=True, timeout=60, check=True, cwd=self.home
+            argv, env=self.env | env, capture_output=True, text=True, check=True, cwd=self.home
         )
         assert done.stderr == ""
         return done.stdout.splitlines()

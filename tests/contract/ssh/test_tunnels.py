@@ -20,6 +20,8 @@ from elasticluster.setup.tunnels import tunnels
 GREETING = """
 - hosts: all
   gather_facts: false
+  vars:
+    ansible_ssh_use_tty: false  # an unprivileged sshd cannot always allocate one
   tasks:
     - name: Say who answers
       ansible.builtin.raw: echo "$SSH_CONNECTION"
