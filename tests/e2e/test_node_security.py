@@ -72,7 +72,7 @@ CONTROL = "Package: web-extra\nVersion: 1\nArchitecture: all\nMaintainer: test\n
 IPV6_HOST = """
 ip netns add six
 ip link add six type veth peer name eth0 netns six
-echo 0 >/proc/sys/net/ipv6/conf/six/disable_ipv6 || :
+unshare --mount-proc sh -c 'echo 0 >/proc/sys/net/ipv6/conf/six/disable_ipv6'
 ip address add fd00:7::1/64 dev six nodad
 ip link set six up
 ip -n six address add fd00:7::2/64 dev eth0 nodad
@@ -157,16 +157,31 @@ def test_ipv6_is_filtered(cluster: Any, engine: DockerClient) -> None:
     assert run_in(node, 'nsenter --net=/run/netns/six "$@"', *probe).split() == ["22"]
 
 
-@pytest.mark.parametrize("service", ["nftables", "firewalld"])
-def test_rules_survive_another_firewall(cluster: Any, engine: DockerClient, service: str) -> None:
-    node = container(engine, cluster, "frontend001")
+def test_rules_survive_other_firewalls(cluster: Any, engine: DockerClient) -> None:
+    node = container(engine, cluster, "compute001")
     before = run_in(node, LIST_RULES)
-    run_in(node, f"apt-get -qq install --no-install-recommends {service}")
-    for verb in ("start", "reload", "restart", "stop"):
-        run_in(
-            node, f"systemctl {verb} {service}; while systemctl list-jobs | grep firewall; do sleep 0.1; done"
-        )
-        assert run_in(node, LIST_RULES) == before, verb
+    run_in(node, "apt-get -qq update; apt-get -qq install --no-install-recommends firewalld")
+    try:
+        for service in ("firewalld", "nftables"):
+            for verb in ("start", "reload", "restart", "disable --now"):
+                run_in(node, f"systemctl {verb} {service}")
+                assert run_in(node, LIST_RULES) == before, (service, verb)
+    finally:
+        node.restart()  # nftables.service has flushed the rules for Docker's DNS
+        cluster.ok("start", "web")
+
+
+def test_cifs_password_is_readable_only_by_root(cluster: Any, engine: DockerClient) -> None:
+    """Nothing serves the share, so the mount itself may fail."""
+    variables = cluster.home / "mounts.yml"
+    variables.write_text('common_mounts: ["//127.0.0.1/a /a cifs user=me,password=hush-hush,nofail"]')
+    done = cluster.run("-vvv", "setup", "web", "--", "--extra-vars", f"@{variables}")
+    cluster.ok("start", "web")
+    node = container(engine, cluster, "compute001")
+    assert "hush-hush" not in done.stdout + done.stderr + run_in(node, "journalctl --all")
+    (path,) = run_in(node, "grep -rl hush-hush /etc").split()
+    assert run_in(node, f"stat -c %a%U {path}") == "600root\n"
+    assert f"credentials={path}" in run_in(node, "cat /etc/fstab")
 
 
 def test_other_workers_are_updated_only_for_a_new_subnet(cluster: Any, engine: DockerClient) -> None:

@@ -55,7 +55,7 @@ def main() -> None:
     """Run the module."""
     module = AnsibleModule({"address": {"type": "str", "required": True}}, supports_check_mode=True)
     ip = module.get_bin_path("ip", required=True)
-    routes = []
+    routes: list[dict[str, Any]] = []
     for family in ("-4", "-6"):  # IPv6 may be disabled
         status, output, _ = module.run_command([ip, "--json", family, "route"], check_rc=family == "-4")
         routes += [] if status else json.loads(output or "[]")
