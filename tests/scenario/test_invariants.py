@@ -17,22 +17,35 @@ from elasticluster.state.store import DiskStore
 SEED = int(os.environ.get("INVARIANTS_SEED", "1"))
 REJECTED = {os.EX_CANTCREAT, os.EX_CONFIG, os.EX_NOINPUT, 2}
 
-clusters = st.sampled_from("aab")
-crashes = st.sampled_from([None] * 60 + [*range(20)])
-removal_flags = st.sampled_from(
-    ["", "", "", "--force", "--no-setup", "--discard-data", "--no-setup --discard-data"]
-)
-edits = st.sampled_from(
-    [
-        {"volumes": "data:10:/data"},
-        {"volumes": "data:20:/data, more:10:/more"},
-        {"volumes": "more:10:/data"},
-        {"volumes": "theirs:10:/theirs"},
-        {"volumes": ""},
-        {"compute_nodes": 1},
-        {"compute_nodes": 3},
-    ]
-)
+# Repeated entries are drawn more often.
+REMOVALS = ["resize {name} --remove 1:compute --yes", "remove-node {name} {node} --yes"]
+COMMANDS = [
+    *["start {name}"] * 4,
+    *["setup {name}", "resume {name}", "resize {name} --add 1:compute --yes"] * 2,
+    *REMOVALS * 3,
+    *(f"{removal} {flag}" for removal in REMOVALS for flag in ("--force", "--no-setup", "--discard-data")),
+    *(f"bake {{name}} {flag}" for flag in ("", "", "--force", "--remove")),
+    *(f"volumes --remove {volume} --yes" for volume in ("data", "theirs")),
+    *["pause {name} --yes", "stop {name} --yes", "gc --yes", "gc --images --yes"],
+]
+WITH_DRY_RUN = ("start", "resize", "remove-node", "stop", "gc")
+EVENTS = [
+    *[""] * 5,
+    *["fail_setup", "pause", "edit_template"] * 3,
+    "lose_instance",
+    "lose_record",
+    "write_raw_data",
+]
+CRASHES = [*[None] * 60, *range(20)]
+EDITS = [
+    {"volumes": "data:10:/data"},
+    {"volumes": "data:20:/data, more:10:/more"},
+    {"volumes": "more:10:/data"},
+    {"volumes": "theirs:10:/theirs"},
+    {"volumes": ""},
+    {"compute_nodes": 1},
+    {"compute_nodes": 3},
+]
 
 
 class Commands(RuleBasedStateMachine):
@@ -46,8 +59,10 @@ class Commands(RuleBasedStateMachine):
         self.raw_disks = set()
         self.passed = False
 
-    @initialize(cold=st.sampled_from([False, False, True]))
-    def set_up_account(self, cold):
+    # Hypothesis favors repetitive values; a few dozen sequences cover more with uniform choices.
+    @initialize(random=st.randoms(use_true_random=True))
+    def set_up_account(self, random):
+        self.random = random
         template = self.world.config["cluster/a"]
         self.world.ok("bake a", computer="colleague")
         template |= {"volumes": "theirs:10:/theirs", "compute_nodes": 0}
@@ -55,16 +70,34 @@ class Commands(RuleBasedStateMachine):
         template |= {"volumes": "data:10:/data", "compute_nodes": 2}
         self.observe()
         self.foreign = self.state.ids
-        if not cold:
-            self.run("bake a")
-            self.start("a", None)
+        self.run_command("bake a")
+        self.run_command("start a")
+
+    @rule()
+    def run_command_after_event(self):
+        self.passed = False
+        name, event, command, crash = map(self.random.choice, ("aab", EVENTS, COMMANDS, CRASHES))
+        if name not in self.state.records and "{name}" in command:
+            command = "start {name}"
+        if event:
+            note(f"# {event} {name}")
+            getattr(self, event)(name)
+        node = self.choose_node(name)
+        self.run_command(command.format(name=name, node=node.name if node else "compute001"), crash)
+
+    def run_command(self, command, crash=None):
+        verb, name, *_ = command.split()
+        step = (self.run_after_dry_run if verb in WITH_DRY_RUN else self.run)(command, crash)
+        if verb in {"start", "setup", "resume"}:
+            self.use_if_ready(name, step)
+        elif verb == "stop" and step.result.code != KILLED:
+            assert name not in self.state.records, "stop must always work"
 
     def observe(self):
         self.world.settle()
         self.state = Snapshot.take(self.world)
 
     def run(self, command, crash=None):
-        self.passed = False
         before, result = self.state, self.world.run(command, kill_after=crash)
         note(f"$ elasticluster {command}\n{result.output}[exit {result.code}]")
         self.observe()
@@ -95,84 +128,46 @@ class Commands(RuleBasedStateMachine):
         workers = self.state.records[name].of_kind("compute")
         self.nodes.jobs |= {node.instance_id for node in workers if node.usable}
 
-    def choose_node(self, name, index):
+    def choose_node(self, name):
         nodes = self.state.records[name].nodes if name in self.state.records else ()
-        return nodes[-index % len(nodes)] if nodes else None
+        return self.random.choice(nodes) if nodes else None
 
-    @rule(name=clusters, crash=crashes)
-    def start(self, name, crash):
-        self.use_if_ready(name, self.run_after_dry_run(f"start {name}", crash))
-
-    @rule(name=clusters, command=st.sampled_from(["setup", "resume"]), crash=crashes)
-    def set_up_or_resume(self, name, command, crash):
-        self.use_if_ready(name, self.run(f"{command} {name}", crash))
-
-    @rule(name=clusters)
     def fail_setup(self, name):
         self.nodes.setup_fails = True
         self.run(f"setup {name}")
         self.nodes.setup_fails = False
 
-    @rule(name=clusters, crash=crashes)
-    def grow(self, name, crash):
-        self.run_after_dry_run(f"resize {name} --add 1:compute --yes", crash)
+    def pause(self, name):
+        self.run(f"pause {name} --yes")
 
-    @rule(name=clusters, flags=removal_flags, crash=crashes)
-    def shrink(self, name, flags, crash):
-        self.run_after_dry_run(f"resize {name} --remove 1:compute --yes {flags}", crash)
-
-    @rule(name=clusters, index=st.integers(1, 4), flags=removal_flags, crash=crashes)
-    def remove_node(self, name, index, flags, crash):
-        if node := self.choose_node(name, index):
-            self.run_after_dry_run(f"remove-node {name} {node.name} --yes {flags}", crash)
-
-    @rule(name=clusters, crash=crashes)
-    def pause(self, name, crash):
-        self.run(f"pause {name} --yes", crash)
-
-    @rule(name=clusters, flags=st.sampled_from(["", "--force", "--remove"]), crash=crashes)
-    def bake(self, name, flags, crash):
-        self.run(f"bake {name} {flags}", crash)
-
-    @rule(volume=st.sampled_from(["data", "more", "theirs"]), crash=crashes)
-    def remove_volume(self, volume, crash):
-        self.run(f"volumes --remove {volume} --yes", crash)
-
-    @rule(lose_record=st.booleans(), crash=crashes)
-    def collect_garbage(self, lose_record, crash):
-        if lose_record:
-            DiskStore(str(self.world.storage())).delete("b")
-            self.observe()
-        self.run_after_dry_run("gc --yes", crash)
-
-    @rule(name=st.sampled_from("bba"), crash=crashes)
-    def stop(self, name, crash):
-        result = self.run_after_dry_run(f"stop {name} --yes", crash).result
-        assert result.code == KILLED or name not in self.state.records, "stop must always work"
-
-    @rule(name=clusters, edit=edits)
-    def edit_template(self, name, edit):
+    def edit_template(self, name):
+        edit = self.random.choice(EDITS)
+        note(f"# {edit}")
         self.world.config[f"cluster/{name}"] |= edit
 
-    @rule(name=clusters, index=st.integers(1, 4))
-    def lose_instance(self, name, index):
-        node = self.choose_node(name, index)
+    def lose_instance(self, name):
+        node = self.choose_node(name)
         if node and node.instance_id in self.state.instances:
+            note(f"# {node.name}")
             assert not self.world.provider().stop_instances([node.instance_id])
             self.nodes.jobs.discard(node.instance_id)
             self.observe()
 
-    @rule()
-    def write_to_unformatted_volume(self):
+    def lose_record(self, name):
+        DiskStore(str(self.world.storage())).delete(name)
+        self.observe()
+        self.run_command("gc --yes", self.random.choice(CRASHES))
+
+    def write_raw_data(self, name):
         """A start fails before it can inspect a new volume, the user writes to the raw disk, and retries."""
-        self.edit_template("b", {"volumes": "raw:10:/raw"})
+        self.world.config[f"cluster/{name}"]["volumes"] = "raw:10:/raw"
         known, self.nodes.disks_hidden = {*self.state.volumes}, True
-        self.run("start b")
+        self.run(f"start {name}")
         self.nodes.disks_hidden = False
         for key in self.state.volumes.keys() - known:
             self.raw_disks.add(self.state.volumes[key].uuid)
             self.nodes.disks[self.state.volumes[key].uuid] = RAW_DATA
-        self.start("b", None)
+        self.run_command(f"start {name}")
 
     @invariant()
     def foreign_resources_and_raw_data_are_intact(self):
@@ -217,7 +212,7 @@ def test_invariants_hold_for_any_sequence(cloud, sequences, tmp_path_factory):
         seed(SEED)(lambda: Commands(cloud, tmp_path_factory.mktemp("sequence"))),
         settings=settings(
             max_examples=sequences,
-            stateful_step_count=15,
+            stateful_step_count=10,
             deadline=None,
             derandomize=False,
             database=None,

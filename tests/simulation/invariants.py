@@ -122,7 +122,7 @@ class Step:
 
     def _check_hints(self):
         for line in self.result.output.splitlines():
-            if re.search(r"elasticluster stop [ab]\b", line):
+            if re.search(r"elasticluster (stop [ab]\b|gc .*--owner)", line):
                 assert re.search("destroy|delet", line, re.IGNORECASE), (
                     "a hint deletes data without saying so"
                 )

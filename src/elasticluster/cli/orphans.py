@@ -49,6 +49,7 @@ class Gc(Command):
         selected = [found for found in survey.found if self._is_selected(found)]
         self._list(survey, selected)
         if not self.params.dry_run and selected:
+            say("Destroying a cluster ends its running jobs and deletes all its data outside volumes.")
             self.confirm(self._question(selected))
         left = {}
         if not self.params.dry_run:
@@ -118,8 +119,8 @@ class Gc(Command):
             lines.append("  left alone:     this program has not written these labels")
         elif not selected:
             whose = [] if found.ours else ["--owner", _owner(found)]
-            use = "" if found.ours else "may be in use from another storage folder; if it is not: "
-            lines.append(f"  left alone:     {use}{self.line('gc', *whose)}")
+            use = "" if found.ours else "may be in use from another storage folder; "
+            lines.append(f"  left alone:     {use}to destroy it and its data: {self.line('gc', *whose)}")
         return lines
 
     def how_to_go_on(self) -> str:
