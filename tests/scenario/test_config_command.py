@@ -221,36 +221,40 @@ def _open_key(tmp_path):
     path = tmp_path / "my key"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", path], check=True)
     path.chmod(0o644)
-    return _with_key(path, "user_key_private"), (
-        f"4: [login/local] user_key_private: The private key {path} is open to others (mode 0644); OpenSSH "
-        f"refuses it. Run `chmod 600 '{path}'`."
-    )
+    return _with_key(path, "user_key_private"), [
+        "4: [login/local] user_key_private",
+        "0644",
+        f"chmod 600 '{path}'",
+    ]
 
 
 def _public_for_private(tmp_path):
     path = tmp_path / "key"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", path], check=True)
-    return _with_key(f"{path}.pub", "user_key_private"), (
-        f"4: [login/local] user_key_private: {path}.pub is a public key and not a private one. "
-        "`user_key_private` usually is the file without `.pub` at its end."
-    )
+    return _with_key(f"{path}.pub", "user_key_private"), ["4: [login/local] user_key_private", f"{path}.pub"]
 
 
 def _no_master(tmp_path):
-    return FINE.replace("frontend_groups=slurm_master", "frontend_groups=slurm_worker"), (
-        "8: [setup/slurm] no kind of node is in group 'slurm_master', which slurm needs"
-    )
+    return FINE.replace("frontend_groups=slurm_master", "frontend_groups=slurm_worker"), [
+        "8: [setup/slurm]",
+        "slurm_master",
+    ]
 
 
 @pytest.mark.parametrize("make", [_open_key, _public_for_private, _no_master])
-def test_check_dry_run_and_start_say_the_same_before_any_machine(run, config, tmp_path, make):
-    text, problem = make(tmp_path)
+def test_check_dry_run_and_start_say_the_same_before_any_machine(
+    run, config, tmp_path, make, snapshot: Snapshot
+):
+    text, (location, *values) = make(tmp_path)
     path = config(text)
     check = run("-c", path, "config", "check", "broken")
-    assert (check.returncode, check.stdout) == (os.EX_CONFIG, f"{path}:{problem}\n")
+    assert (check.returncode, check.stdout) == (os.EX_CONFIG, snapshot(f"{path}:{location}", *values))
     for options in ([], ["--dry-run"]):
         start = run("-c", path, "start", "broken", *options)
-        assert (start.returncode, start.stderr.splitlines()[0]) == (os.EX_CONFIG, f"Error: {path}:{problem}")
+        assert (start.returncode, start.stderr.splitlines()[0]) == (
+            os.EX_CONFIG,
+            f"Error: {check.stdout.rstrip()}",
+        )
 
 
 def test_check_names_programs_that_are_missing(run, config, monkeypatch, tmp_path, snapshot: Snapshot):

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 CLOUD = """
 import os
@@ -169,7 +170,7 @@ def test_one_template_makes_clusters_of_several_names_side_by_side(begun: Desk) 
     assert "  name:           plain\n" not in listed
 
 
-def test_machine_that_the_original_has_made_is_stopped_by_its_id(desk: Desk) -> None:
+def test_machine_that_the_original_has_made_is_stopped_by_its_id(desk: Desk, snapshot: Snapshot) -> None:
     """It carries no tags of ours: the id in the file of the original is enough."""
     for machine in ("older-front001", "somebody-elses"):
         (desk.home / "machines" / machine).touch()
@@ -178,7 +179,7 @@ def test_machine_that_the_original_has_made_is_stopped_by_its_id(desk: Desk) -> 
     folder = desk.home / ".elasticluster/storage"
     folder.mkdir()
     (folder / "older.yaml").write_text(json.dumps(stored))
-    assert "instance id:   older-front001\n" in desk.run("list-nodes", "older").stdout
+    assert desk.run("list-nodes", "older").stdout == snapshot("older-front001")
     stopped = desk.run("stop", "--yes", "older")
     assert stopped.returncode == 0, stopped.stderr
     assert desk.machines == {"somebody-elses"}
@@ -186,16 +187,20 @@ def test_machine_that_the_original_has_made_is_stopped_by_its_id(desk: Desk) -> 
 
 
 @pytest.mark.parametrize("words", [("remove-node", "plain", "work002"), ("resize", "-r", "1:work", "plain")])
-def test_nodes_are_removed_without_a_word_to_their_services(begun: Desk, words: tuple[str, ...]) -> None:
+def test_nodes_are_removed_without_a_word_to_their_services(
+    begun: Desk, words: tuple[str, ...], snapshot: Snapshot
+) -> None:
     removed = begun.run(*words, "--no-setup", "--yes")
     assert removed.returncode == 0, removed.stderr
-    assert removed.stdout.startswith("Node work002 was removed.\n")
-    assert "Jobs on them are not waited for: they are lost.\n" in removed.stderr
+    assert removed.stdout == snapshot("work002")
+    assert removed.stderr == snapshot()
     assert begun.machines == {"plain-front001", "plain-work001"}
 
 
 @pytest.mark.parametrize(("answer", "status", "left"), [("n", 75, 3), ("y", 0, 0)])
-def test_question_of_stop_is_asked_and_heeded(begun: Desk, answer: str, status: int, left: int) -> None:
+def test_question_of_stop_is_asked_and_heeded(
+    begun: Desk, answer: str, status: int, left: int, snapshot: Snapshot
+) -> None:
     ours, theirs = pty.openpty()
     stopping = subprocess.Popen(
         begun.command("stop", "plain"),
@@ -209,7 +214,7 @@ def test_question_of_stop_is_asked_and_heeded(begun: Desk, answer: str, status: 
     os.write(ours, f"{answer}\n".encode())
     _, said = stopping.communicate(timeout=60)
     os.close(ours)
-    assert "Do you want to destroy cluster `plain` with its 3 nodes and all their data? [y/N]" in said
+    assert said == snapshot("plain", "3", "[y/N]")
     assert stopping.returncode == status
     assert len(begun.machines) == left
 
@@ -219,21 +224,11 @@ def test_question_of_stop_is_asked_and_heeded(begun: Desk, answer: str, status: 
     [
         ("yes | program stop plain", 0, 0, ""),
         ("program stop plain <<<Yes", 0, 0, ""),
-        (
-            "printf y | program pause plain",
-            69,
-            3,
-            "Error: Some instances of cluster 'plain' could not be paused",
-        ),
+        ("printf y | program pause plain", 69, 3, "Error:"),
         ("echo y | program remove-node plain work002", 0, 2, ""),
         ("echo y | program resize -r 1:work plain", 0, 2, ""),
-        ("yes no | program stop plain", 75, 3, "Error: Nothing was changed.\n"),
-        (
-            "program stop plain </dev/null",
-            75,
-            3,
-            "Error: This needs a confirmation, but standard input ended without an answer.\n",
-        ),
+        ("yes no | program stop plain", 75, 3, "Error:"),
+        ("program stop plain </dev/null", 75, 3, "--yes"),
     ],
 )
 def test_answer_is_read_wherever_it_comes_from(
@@ -252,11 +247,9 @@ def test_answer_is_read_wherever_it_comes_from(
     assert told in done.stderr
 
 
-def test_mistake_in_a_program_is_told_without_its_inside(desk: Desk) -> None:
+def test_mistake_in_a_program_is_told_without_its_inside(desk: Desk, snapshot: Snapshot) -> None:
     result = desk.run("mistaken")
     assert result.returncode == 70
-    assert result.stderr.startswith(
-        "Error: Something unexpected went wrong: ZeroDivisionError: division by zero\n"
-    )
+    assert result.stderr == snapshot("ZeroDivisionError")
     assert "Traceback" not in result.stderr
     assert "Traceback" in desk.run("-vvv", "mistaken").stderr

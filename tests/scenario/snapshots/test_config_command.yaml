@@ -3,6 +3,18 @@ test_check_and_show_of_an_unknown_template_fail_with_a_guess:
 - …There is no template 'fune' in …; did you mean 'fine'?…
 test_check_as_json_has_problems_and_warnings:
 - unknown key; did you mean 'image_sudo'?
+test_check_dry_run_and_start_say_the_same_before_any_machine[_no_master]:
+- '…:8: [setup/slurm] no kind of node is in group ''slurm_master'', which slurm needs
+
+  '
+test_check_dry_run_and_start_say_the_same_before_any_machine[_open_key]:
+- '…:4: [login/local] user_key_private: The private key … key is open to others (mode …); OpenSSH refuses it. Run `chmod 600 ''… key''`.
+
+  '
+test_check_dry_run_and_start_say_the_same_before_any_machine[_public_for_private]:
+- '…:4: [login/local] user_key_private: … is a public key and not a private one. `user_key_private` usually is the file without `.pub` at its end.
+
+  '
 test_check_names_everything_that_is_wrong_in_the_order_of_the_file:
 - '…:5: [login/local] image_sodu: unknown key; did you mean ''image_sudo''?'
 - '…:8: [login/unused] image_sudo: expected yes or no, not ''perhaps'''

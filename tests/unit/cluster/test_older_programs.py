@@ -287,11 +287,11 @@ def test_start_that_fails_keeps_or_destroys_what_it_made(start_failure, left, sn
     assert len(cloud.list_instances()) == left
 
 
-def test_start_failure_is_keep_or_stop():
+def test_start_failure_is_keep_or_stop(snapshot: Snapshot):
     assert Cluster("c").start_failure == "keep"
     with pytest.raises(ConfigurationError) as caught:
         Cluster("c", start_failure="destroy")
-    assert caught.value.message == "`start_failure` is 'destroy'; expected 'keep' or 'stop'."
+    assert caught.value.message == snapshot("start_failure", "destroy", "keep", "stop")
 
 
 @pytest.mark.parametrize(("requests", "most"), [(-1, 1), (1, 1), (2, 2), (0, 3)])

@@ -85,8 +85,8 @@ def test_cluster_that_nobody_could_stop_is_not_started(tmp_path, snapshot: Snaps
         pass
 
     for cloud, problem in [
-        (Local(), "its class is defined within a function"),
-        (Positional("a", "b"), "its constructor takes arguments without names (`*args`)"),
+        (Local(), "function"),
+        (Positional("a", "b"), "*args"),
     ]:
         cluster = Cluster("lost", cloud_provider=cloud, repository=JsonRepository(str(tmp_path)))
         node = cluster.add_node("compute", *KIND)
