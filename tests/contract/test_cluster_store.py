@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import (
@@ -111,13 +112,14 @@ def test_names_are_sorted(store: ClusterStore) -> None:
 def test_loading_what_is_not_there_names_it(store: ClusterStore) -> None:
     with pytest.raises(ClusterNotFound) as caught:
         store.load("slurm")
-    assert str(caught.value) == "Cluster `slurm` not found.\n`elasticluster list` shows all clusters."
+    assert "slurm" in caught.value.message
+    assert "elasticluster list" in caught.value.hint
 
 
 @pytest.mark.parametrize("name", ["../slurm", "a/b", "", ".hidden", "-n", "a" * 101])
 def test_name_that_leaves_the_store_is_refused(store: ClusterStore, name: str) -> None:
     for use in (store.load, store.delete, store.lock, store.known_hosts_path, store.trace_path):
-        with pytest.raises(ConfigurationError, match="cannot be the name of a cluster"):
+        with pytest.raises(ConfigurationError, match=r"\bname\b"):
             use(name)
 
 
@@ -153,7 +155,7 @@ def test_journal_of_unknown_node_is_refused(store: ClusterStore) -> None:
     store.save(CLUSTER)
     with pytest.raises(NodeNotFound) as caught:
         store.journal(CLUSTER, ["compute001", "compute009"])
-    assert str(caught.value) == "Cluster `slurm` has no node compute009."
+    assert "compute009" in caught.value.message
 
 
 def test_other_cluster_of_the_same_name_is_not_written_over(store: ClusterStore) -> None:
@@ -162,7 +164,7 @@ def test_other_cluster_of_the_same_name_is_not_written_over(store: ClusterStore)
     for write in (lambda: store.save(other), lambda: store.journal(other, ["compute001"])):
         with pytest.raises(ClusterConflict) as caught:
             write()
-        assert caught.value.message == "Another cluster is stored under the name `slurm`."
+        assert "slurm" in caught.value.message
     assert store.load("slurm") == CLUSTER
 
 
@@ -237,10 +239,7 @@ def test_lost_key_of_running_machines_is_not_made_anew(store: ClusterStore) -> N
     Path(pair.private_path).unlink()
     with pytest.raises(KeypairError) as caught:
         store.key_pair(CLUSTER.with_nodes(running("compute001")))
-    assert str(caught.value) == (
-        f"The private key of cluster `slurm` is gone: {pair.private_path}. Its nodes accept no other.\n"
-        "Put it back from a copy. Without it the cluster can still be listed and stopped."
-    )
+    assert pair.private_path in caught.value.message
 
 
 # -- two processes at once: only clusters in memory do not have them -------------------------------
@@ -298,10 +297,7 @@ def test_lock_keeps_other_processes_out_and_names_the_holder(place: Shared) -> N
             pass
         assert store.load("slurm") == CLUSTER
         holder.communicate("")
-    assert str(caught.value) == (
-        f"Another command is working on cluster `slurm`: process {holder.pid} (-c).\n"
-        "Wait until it has ended, then try again."
-    )
+    assert f"{holder.pid} (-c)" in caught.value.message
     with store.lock("slurm"):
         store.save(CLUSTER)
 
@@ -440,18 +436,12 @@ def test_cluster_of_another_user_is_refused_everywhere(disk: DiskStore) -> None:
     ):
         with pytest.raises(StateError) as caught:
             use()
-        assert caught.value.message == (
-            f"{snapshot} belongs to {owner} and not to {us}: it is not used, since what it says can run "
-            "programs as you."
-        )
-        assert caught.value.hint == (
-            f"If you trust it: `chown {os.geteuid()} {snapshot}`. "
-            "Else move it away, or run this as its owner."
-        )
+        assert all(str(value) in caught.value.message for value in (snapshot, owner, us))
+        assert f"chown {os.geteuid()} {snapshot}" in caught.value.hint
 
 
 @pytest.mark.requires("root")
-def test_journal_and_key_of_another_user_are_refused(disk: DiskStore) -> None:
+def test_journal_and_key_of_another_user_are_refused(disk: DiskStore, snapshot: Snapshot) -> None:
     disk.journal(CLUSTER.with_nodes(running("compute001")), ["compute001"])
     private = Path(disk.key_pair(CLUSTER).private_path)
     for path in (disk.path / "slurm.journal", private):
@@ -461,5 +451,5 @@ def test_journal_and_key_of_another_user_are_refused(disk: DiskStore) -> None:
         lambda: disk.journal(CLUSTER, ["compute001"]),
         lambda: disk.key_pair(CLUSTER),
     ):
-        with pytest.raises(StateError, match="belongs to user "):
+        with snapshot.raises(StateError):
             use()

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 from tests.fakes import FakeCloud
+from tests.snapshots import Snapshot
 
 from elasticluster.archives import export_cluster, import_cluster
 from elasticluster.conf import make_creator
@@ -14,8 +15,6 @@ from elasticluster.engine.status import read_status
 from elasticluster.engine.stop import destroy_nodes, read_stop_plan
 from elasticluster.exceptions import CredentialsError, QuotaError, ThrottledError
 from elasticluster.model import ComponentRef
-
-WRONG = "Cluster 'slurm' is in account 1234, and these credentials are of account 5678."
 
 
 @pytest.fixture
@@ -47,30 +46,32 @@ COMMANDS = {
 
 
 @pytest.mark.parametrize("command", COMMANDS)
-def test_another_account_is_refused_before_anything_is_asked_or_made_there(world, started, command):
+def test_another_account_is_refused_before_anything_is_asked_or_made_there(
+    world, started, command, snapshot: Snapshot
+):
     with pytest.raises(CredentialsError) as caught:
         COMMANDS[command](world, started)
-    assert caught.value.message == WRONG
+    assert caught.value.message == snapshot("slurm", "1234", "5678")
     assert not world.cloud.calls
     kept = world.store.load("slurm")
     assert [node.instance_id for node in kept.nodes] == [node.instance_id for node in started.nodes]
     assert len(world.elsewhere.machines) == 3
 
 
-def test_the_error_says_which_credentials_are_wanted(world, started):
+def test_the_error_says_which_credentials_are_wanted(world, started, snapshot: Snapshot):
     with pytest.raises(CredentialsError) as caught:
         world.stop(replace(started, cloud=ComponentRef(type="fake", section="lab")))
     assert caught.value.exit_code == 77
-    assert caught.value.hint == (
-        "Give credentials of that account: those of [cloud/lab], or the profile or the variables "
-        "(AWS_PROFILE, OS_CLOUD, DOCKER_HOST …) with which it was started. On OpenStack, an account is a "
-        "project; of containers, it is the id of their engine (`docker info`)."
+    assert caught.value.hint == snapshot(
+        "[cloud/lab]", "AWS_PROFILE", "OS_CLOUD", "DOCKER_HOST", "OpenStack", "docker"
     )
 
 
-def test_stop_by_force_destroys_nothing_in_another_account_and_says_what_is_left(world, started):
+def test_stop_by_force_destroys_nothing_in_another_account_and_says_what_is_left(
+    world, started, snapshot: Snapshot
+):
     report = world.stop(started, force=True)
-    assert report == {"machines": WRONG}
+    assert report == {"machines": snapshot("slurm", "1234", "5678")}
     assert not world.cloud.calls
     assert world.store.names() == []
 
@@ -94,10 +95,10 @@ def test_stop_by_force_names_each_machine_where_the_cloud_does_not_answer(world,
     assert world.store.names() == []
 
 
-def test_status_says_that_another_account_knows_nothing_of_the_cluster(world, started):
+def test_status_says_that_another_account_knows_nothing_of_the_cluster(world, started, snapshot: Snapshot):
     status = read_status(started, world.tools)
     assert status.silent is not None
-    assert (status.silent.message, status.silent.exit_code) == (WRONG, 77)
+    assert (status.silent.message, status.silent.exit_code) == (snapshot("slurm", "1234", "5678"), 77)
     assert not world.cloud.calls
 
 
@@ -131,14 +132,13 @@ def test_a_cloud_that_does_not_tell_is_used_as_ever(world, started):
 
 
 @pytest.mark.parametrize("command", ["start", "stop", "pause", "resize", "update"])
-def test_nothing_is_believed_gone_where_the_cloud_no_longer_tells_the_account(world, started, command):
+def test_nothing_is_believed_gone_where_the_cloud_no_longer_tells_the_account(
+    world, started, command, snapshot: Snapshot
+):
     world.cloud.owner = ""
     with pytest.raises(CredentialsError) as caught:
         COMMANDS[command](world, started)
-    assert caught.value.message == (
-        "None of the machines of cluster 'slurm' is seen, and the cloud does not tell whether these "
-        "credentials are of its account 1234."
-    )
+    assert caught.value.message == snapshot("slurm", "1234")
     assert world.cloud.machines == {}
     assert world.store.names() == ["slurm"]
 

@@ -7,6 +7,7 @@ import subprocess
 import sys
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
 from elasticluster.model import NodeState
@@ -62,10 +63,10 @@ PAGE = """
 """
 
 
-def test_first_command_writes_the_configuration_and_says_so(run, home):
+def test_first_command_writes_the_configuration_and_says_so(run, home, snapshot: Snapshot):
     result = run("list-templates")
     assert result.returncode == 0
-    assert result.stderr == f"Deploying default configuration file to {home}/.elasticluster/config\n"
+    assert result.stderr == snapshot(f"{home}/.elasticluster/config")
     assert "\n\nname:     slurm\ncloud:     local\n" in result.stdout
     assert run("list-templates").stderr == ""
 
@@ -87,10 +88,10 @@ def test_missing_configuration_file_is_named(run, tmp_path):
     assert str(tmp_path / "none") in result.stderr
 
 
-def test_unknown_template_is_an_error_with_a_guess(run):
+def test_unknown_template_is_an_error_with_a_guess(run, snapshot: Snapshot):
     result = run("start", "slrum")
     assert result.returncode == os.EX_NOINPUT
-    assert "There is no template 'slrum'" in result.stderr
+    assert result.stderr == snapshot("slrum")
     assert "'slurm'" in result.stderr
 
 
@@ -109,18 +110,18 @@ def test_unknown_template_is_an_error_with_a_guess(run):
         ["status", "x"],
     ],
 )
-def test_unknown_cluster_is_an_error_everywhere(run, stored, command):
+def test_unknown_cluster_is_an_error_everywhere(run, stored, command, snapshot: Snapshot):
     stored("slurm")
     result = run(*command)
     assert result.returncode == os.EX_NOINPUT
-    assert result.stderr.endswith("Error: There is no cluster 'x'.\nClusters: slurm.\n")
+    assert result.stderr == snapshot("x", "slurm")
 
 
-def test_cluster_of_another_template_is_not_touched(run, stored):
+def test_cluster_of_another_template_is_not_touched(run, stored, snapshot: Snapshot):
     stored("mine", template="other")
     result = run("start", "slurm", "--name", "mine")
     assert result.returncode == os.EX_CANTCREAT
-    assert "There is a cluster 'mine' already, of template 'other'." in result.stderr
+    assert result.stderr == snapshot("mine", "other")
 
 
 @pytest.mark.parametrize(
@@ -132,24 +133,26 @@ def test_wrong_node_counts_are_usage_errors(run, home, nodes):
     assert not (home / ".elasticluster/storage/slurm.json").exists()
 
 
-def test_words_after_two_hyphens_are_refused_where_they_mean_nothing(run, stored):
+def test_words_after_two_hyphens_are_refused_where_they_mean_nothing(run, stored, snapshot: Snapshot):
     stored()
     result = run("stop", "slurm", "--", "--yes")
     assert result.returncode == 2
-    assert "`stop` takes nothing after `--`, but got: --yes" in result.stderr
+    assert result.stderr == snapshot("stop", "--", "--yes")
 
 
 @pytest.mark.parametrize(
     ("given", "problem"),
     [
-        (["own.yml"], "there is no file 'own.yml'"),
-        (["-J"], "Ansible has no terminal to ask on (--ask-vault-pass): name a file that has the password"),
+        (["own.yml"], ["own.yml"]),
+        (["-J"], ["--ask-vault-pass"]),
     ],
 )
-def test_arguments_that_ansible_cannot_work_with_are_refused_before_machines_are_made(run, given, problem):
+def test_arguments_that_ansible_cannot_work_with_are_refused_before_machines_are_made(
+    run, given, problem, snapshot: Snapshot
+):
     result = run("start", "slurm", "--", *given)
     assert (result.returncode, result.stdout) == (2, "")
-    assert f"After `--`: {problem}.\n" in result.stderr
+    assert result.stderr == snapshot("--", *problem)
 
 
 def test_cluster_without_nodes_can_be_listed(run, home):
@@ -158,39 +161,37 @@ def test_cluster_without_nodes_can_be_listed(run, home):
     assert "Frontend node: None\n" in run("list-nodes", "empty").stdout
 
 
-def test_other_node_counts_of_an_existing_cluster_are_refused(run, stored):
+def test_other_node_counts_of_an_existing_cluster_are_refused(run, stored, snapshot: Snapshot):
     stored()
     result = run("start", "slurm", "--nodes", "5:compute")
     assert result.returncode == 2
-    assert "Cluster 'slurm' has 2 compute nodes; `start` does not change that." in result.stderr
+    assert result.stderr == snapshot("slurm", "2", "compute", "start")
 
 
-def test_resize_needs_something_to_do(run, stored):
+def test_resize_needs_something_to_do(run, stored, snapshot: Snapshot):
     stored()
     result = run("resize", "slurm")
     assert result.returncode == 2
-    assert result.stderr.endswith(
-        "Error: `resize` needs `--add` or `--remove`, or both.\nAs in: --add 2:compute\n"
-    )
+    assert result.stderr == snapshot("resize", "--add", "--remove", "2:compute")
 
 
-def test_resize_by_nothing_changes_nothing(run, stored):
+def test_resize_by_nothing_changes_nothing(run, stored, snapshot: Snapshot):
     stored()
     result = run("resize", "-a", "0:compute", "-r", "0:compute", "slurm")
     assert result.returncode == 0
-    assert result.stderr.endswith("There is nothing to add or remove.\n")
+    assert result.stderr == snapshot()
     assert "- compute nodes: 2\n" in result.stdout
 
 
-def test_resize_by_wrong_numbers_or_kinds_is_refused(run, stored):
+def test_resize_by_wrong_numbers_or_kinds_is_refused(run, stored, snapshot: Snapshot):
     stored()
     result = run("resize", "-r", "1:cmopute", "--yes", "slurm")
     assert result.returncode == 2
-    assert "--remove: there is no kind of node 'cmopute'; did you mean 'compute'?" in result.stderr
+    assert result.stderr == snapshot("--remove", "cmopute", "compute")
     assert run("resize", "-a", "compute", "slurm").returncode == 2
     result = run("resize", "-a", "1:gpu", "slurm")
     assert result.returncode == 2
-    assert "its template 'slurm' says nothing of such nodes" in result.stderr
+    assert result.stderr == snapshot("slurm")
 
 
 @pytest.mark.parametrize(
@@ -201,52 +202,52 @@ def test_resize_by_wrong_numbers_or_kinds_is_refused(run, stored):
         ["pause", "slurm"],
     ],
 )
-def test_removing_or_pausing_without_an_answer_is_refused(run, stored, command):
+def test_removing_or_pausing_without_an_answer_is_refused(run, stored, command, snapshot: Snapshot):
     stored()
     result = run(*command)
     assert result.returncode == os.EX_TEMPFAIL
-    assert "Add `--yes` if you are sure." in result.stderr
+    assert result.stderr == snapshot("--yes")
     assert "- compute nodes: 2\n" in run("list").stdout
 
 
-def test_cloud_that_cannot_pause_says_so(run, third_party):
+def test_cloud_that_cannot_pause_says_so(run, third_party, snapshot: Snapshot):
     third_party(PLAIN_CLOUD, "cloud", state=NodeState.READY)
     result = run("pause", "--yes", "slurm")
     assert result.returncode == os.EX_UNAVAILABLE, result.stderr
-    assert "Some instances of cluster 'slurm' could not be paused: m-frontend001: " in result.stderr
+    assert result.stderr == snapshot("slurm", "m-frontend001")
     assert "is paused" not in result.stdout
     assert "state: paused" not in run("list-nodes", "slurm").stdout
 
 
-def test_cluster_without_machines_cannot_be_paused(run, third_party):
+def test_cluster_without_machines_cannot_be_paused(run, third_party, snapshot: Snapshot):
     third_party(PLAIN_CLOUD, "cloud")
     result = run("pause", "--yes", "slurm")
     assert result.returncode == 1
-    assert "Cluster 'slurm' has no machines that could be paused." in result.stderr
+    assert result.stderr == snapshot("slurm")
 
 
-def test_nodes_to_be_removed_are_chosen_and_named_by_what_they_are_at_work_on(run, third_party):
+def test_nodes_to_be_removed_are_chosen_and_named_by_what_they_are_at_work_on(
+    run, third_party, snapshot: Snapshot
+):
     third_party(PLAIN_CLOUD, "cloud", "setup", state=NodeState.READY)
     plan = run("resize", "-r", "1:compute", "--dry-run", "slurm")
     assert "\n  - compute001 (instance m-compute001)\n" in plan.stdout, plan.stderr
     plan = run("resize", "-r", "2:compute", "--dry-run", "slurm")
-    assert "\n  - compute002 (instance m-compute002, at work on job 17)\n" in plan.stdout
+    assert plan.stdout == snapshot("compute002", "m-compute002", "17")
     plan = run("remove-node", "--dry-run", "slurm", "compute002")
-    assert "\n  - compute002 (instance m-compute002, at work on job 17)\n" in plan.stdout
+    assert plan.stdout == snapshot("compute002", "m-compute002", "17")
     unasked = run("remove-node", "--dry-run", "--force", "slurm", "compute002")
     assert "\n  - compute002 (instance m-compute002)\n" in unasked.stdout
     too_many = run("resize", "-r", "3:compute", "--yes", "slurm")
     assert too_many.returncode == 4
-    assert "Cluster 'slurm' has 2 compute nodes; 3 cannot be removed." in too_many.stderr
+    assert too_many.stderr == snapshot("slurm", "2", "compute", "3")
 
 
-def test_node_that_is_not_there_cannot_be_removed(run, stored):
+def test_node_that_is_not_there_cannot_be_removed(run, stored, snapshot: Snapshot):
     stored()
     result = run("remove-node", "--yes", "slurm", "compute001", "compute009")
     assert result.returncode == os.EX_NOINPUT
-    assert result.stderr.endswith(
-        "Error: Cluster 'slurm' has no node 'compute009'.\nIts nodes: frontend001, compute001, compute002.\n"
-    )
+    assert result.stderr == snapshot("slurm", "compute009", "frontend001", "compute001", "compute002")
 
 
 def test_growing_where_the_engine_is_not_there_adds_nothing(run, stored):
@@ -256,16 +257,16 @@ def test_growing_where_the_engine_is_not_there_adds_nothing(run, stored):
     assert "- compute nodes: 2\n" in run("list").stdout
 
 
-def test_clouds_that_cannot_be_asked_are_named(run, stored):
+def test_clouds_that_cannot_be_asked_are_named(run, stored, snapshot: Snapshot):
     stored()
     result = run("gc", "--yes")
     assert result.returncode == os.EX_UNAVAILABLE
-    assert result.stdout == "Nothing was found on the clouds that answered that no stored cluster owns.\n"
-    assert "WARNING: Cloud 'local' could not be asked: " in result.stderr
+    assert result.stdout == snapshot()
+    assert result.stderr == snapshot("WARNING", "local")
     assert "/nonexistent/docker.sock" in result.stderr
     result = run("adopt", "slurm")
     assert result.returncode == os.EX_NOINPUT
-    assert "No cloud has a cluster 'slurm' that is not remembered here." in result.stderr
+    assert result.stderr == snapshot("slurm")
     assert "/nonexistent/docker.sock" in result.stderr
 
 
@@ -275,28 +276,27 @@ def test_start_that_is_to_adopt_makes_nothing_where_the_cloud_cannot_be_asked(ru
     assert run("list").stdout == "No clusters found.\n"
 
 
-def test_unknown_cloud_is_refused(run):
+def test_unknown_cloud_is_refused(run, snapshot: Snapshot):
     result = run("gc", "--cloud", "loacl")
     assert result.returncode == os.EX_CONFIG
-    assert "There is no section [cloud/loacl]" in result.stderr
+    assert result.stderr == snapshot("[cloud/loacl]")
 
 
-def test_commands_that_are_named_as_the_next_step_work_on_the_same_storage(run, stored, tmp_path):
+def test_commands_that_are_named_as_the_next_step_work_on_the_same_storage(
+    run, stored, tmp_path, snapshot: Snapshot
+):
     stored()
     result = run("-s", str(tmp_path / "else where"), "start", "slurm", "--on-failure", "stop")
-    assert result.stderr.endswith("Nothing is left of the cluster.\n")
+    assert result.stderr == snapshot()
     result = run("start", "slurm")
-    assert result.stderr.endswith(
-        "To carry on: elasticluster start slurm\n"
-        "To destroy the cluster and its data: elasticluster stop slurm\n"
-    )
+    assert result.stderr == snapshot("elasticluster start slurm", "elasticluster stop slurm")
 
 
-def test_stop_without_an_answer_is_refused(run, stored):
+def test_stop_without_an_answer_is_refused(run, stored, snapshot: Snapshot):
     stored()
     result = run("stop", "slurm")
     assert result.returncode == os.EX_TEMPFAIL
-    assert "Add `--yes` if you are sure." in result.stderr
+    assert result.stderr == snapshot("--yes")
     assert "slurm" in run("list").stdout
 
 
@@ -359,13 +359,13 @@ def test_corrupt_state_stops_its_commands_but_not_the_list(run, stored, home):
         assert "bad.json" in result.stderr
 
 
-def test_state_of_a_newer_version_is_said_to_be_so(run, stored, home):
+def test_state_of_a_newer_version_is_said_to_be_so(run, stored, home, snapshot: Snapshot):
     stored()
     path = home / ".elasticluster/storage/slurm.json"
     path.write_text(json.dumps(json.loads(path.read_text()) | {"version": 999}))
     result = run("list-nodes", "slurm")
     assert result.returncode == os.EX_DATAERR
-    assert "newer version" in result.stderr
+    assert result.stderr == snapshot()
 
 
 def test_two_commands_at_once_are_kept_apart(run, stored, home):
@@ -409,24 +409,21 @@ def test_start_up_is_quick_enough_to_be_used_in_loops(run):
 
 
 @pytest.mark.parametrize("port", ["-1", "65536"])
-def test_page_at_a_port_that_no_computer_has_is_refused(run, port):
+def test_page_at_a_port_that_no_computer_has_is_refused(run, port, snapshot: Snapshot):
     result = run("open", "slurm", "jobs", f"--port={port}")
     assert result.returncode == 2
-    assert f"`--port` is {port}; expected a number from 1 to 65535." in result.stderr
+    assert result.stderr == snapshot("--port", port, "1", "65535")
 
 
-def test_page_of_a_node_that_does_not_exist_is_refused(run, stored):
+def test_page_of_a_node_that_does_not_exist_is_refused(run, stored, snapshot: Snapshot):
     stored()
     result = run("open", "slurm", "-n", "compte001")
     assert (result.returncode, result.stdout) == (os.EX_NOINPUT, "")
-    assert (
-        "Error: Cluster 'slurm' has no node 'compte001'.\nIts nodes: frontend001, compute001, "
-        in result.stderr
-    )
-    assert run("open", "slurm", "-n", "compute001").stdout == "This node has no web pages.\n"
+    assert result.stderr == snapshot("slurm", "compte001", "frontend001", "compute001")
+    assert run("open", "slurm", "-n", "compute001").stdout == snapshot()
 
 
-def test_page_of_a_paused_cluster_says_how_to_resume_it(run, third_party):
+def test_page_of_a_paused_cluster_says_how_to_resume_it(run, third_party, snapshot: Snapshot):
     """Where machines keep their addresses, nothing else tells why they do not answer."""
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
@@ -434,7 +431,4 @@ def test_page_of_a_paused_cluster_says_how_to_resume_it(run, third_party):
         third_party(PLAIN_CLOUD + PAGE + cloud, "cloud", "setup", state=NodeState.PAUSED)
         result = run("open", "slurm")
     assert (result.returncode, result.stdout) == (4, "")
-    assert result.stderr.endswith(
-        "Error: The node frontend001 of 'slurm', whose page this is, was paused.\n"
-        "Bring it up with: elasticluster resume slurm\n"
-    )
+    assert result.stderr == snapshot("frontend001", "slurm", "elasticluster resume slurm")

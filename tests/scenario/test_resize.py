@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 from tests.fakes import FakeCloud
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.ports import Created
 from elasticluster.engine.resize import choose_nodes
@@ -145,9 +146,9 @@ def test_nodes_are_found_where_they_are_now(world, cluster):
     assert world.setup.jobs[-1].cluster.node("frontend001").ssh_port == 4712
 
 
-def test_grow_of_a_paused_cluster_is_refused(world, cluster):
+def test_grow_of_a_paused_cluster_is_refused(world, cluster, snapshot: Snapshot):
     before = world.pause(world.start(cluster).cluster)
-    with pytest.raises(ClusterError, match=r"is paused .*; it cannot grow now") as caught:
+    with snapshot.raises(ClusterError, "slurm", "frontend001", "compute001") as caught:
         world.grow(with_new(before), NEW)
     assert "elasticluster resume slurm" in caught.value.hint
     assert world.store.load("slurm") == before
@@ -184,12 +185,12 @@ def test_shrink_without_setup_asks_no_service(world, cluster):
     assert len(world.cloud.machines) == 2
 
 
-def test_node_that_cannot_be_taken_out_is_kept(world, cluster):
+def test_node_that_cannot_be_taken_out_is_kept(world, cluster, snapshot: Snapshot):
     before = world.start(cluster).cluster
     world.setup.stubborn["compute001"] = "the controller does not answer"
     with pytest.raises(ClusterError) as caught:
         world.shrink(before, ["compute001", "compute002"])
-    assert "compute001 could not be taken out of the services: setup: the contr" in caught.value.message
+    assert caught.value.message == snapshot("compute001")
     assert "--force" in caught.value.hint
     assert names(world.store.load("slurm")) == ["frontend001", "compute001"]
     assert len(world.cloud.machines) == 2
@@ -197,11 +198,11 @@ def test_node_that_cannot_be_taken_out_is_kept(world, cluster):
     assert names(world.store.load("slurm")) == ["frontend001"]
 
 
-def test_machine_that_cannot_be_destroyed_is_destroyed_by_the_next_start(world, cluster):
+def test_machine_that_cannot_be_destroyed_is_destroyed_by_the_next_start(world, cluster, snapshot: Snapshot):
     world.cloud = Clinging(clock=world.cloud.clock)
     before = world.start(cluster).cluster
     world.cloud.cling = before.node("compute001").instance_id
-    with pytest.raises(ClusterError, match="compute001 could not be destroyed: It is locked"):
+    with snapshot.raises(ClusterError, "compute001"):
         world.shrink(before, ["compute001"])
     stored = world.store.load("slurm")
     assert stored.node("compute001").state is NodeState.LEAVING
@@ -229,8 +230,8 @@ def test_paused_cluster_has_got_rid_of_nodes_that_were_leaving(world, cluster):
     assert len(world.cloud.machines) == 2
 
 
-def test_node_that_is_not_there_cannot_be_removed(world, cluster):
-    with pytest.raises(NodeNotFound, match="has no node compute007"):
+def test_node_that_is_not_there_cannot_be_removed(world, cluster, snapshot: Snapshot):
+    with snapshot.raises(NodeNotFound, "compute007"):
         world.shrink(world.start(cluster).cluster, ["compute007"])
 
 
@@ -281,10 +282,10 @@ def test_quorum_is_never_more_than_what_is_left(world, cluster):
     assert world.configure(after).verdict is Verdict.READY
 
 
-def test_node_that_the_cluster_cannot_do_without_is_kept(world, cluster):
+def test_node_that_the_cluster_cannot_do_without_is_kept(world, cluster, snapshot: Snapshot):
     before = world.start(cluster).cluster
     world.setup.check = only_with("frontend001")
-    with pytest.raises(ClusterError, match=r"cannot do without frontend001\. The master is missing"):
+    with snapshot.raises(ClusterError, "frontend001"):
         world.shrink(before, ["frontend001"])
     assert world.store.load("slurm") == before
     assert len(world.cloud.machines) == 3
@@ -331,21 +332,21 @@ def test_nothing_is_chosen_where_nothing_is_to_go(world, cluster):
     assert choose_nodes(world.start(cluster).cluster, world.tools, {"compute": 0}) == {}
 
 
-def test_more_nodes_than_there_are_cannot_go(world, cluster):
+def test_more_nodes_than_there_are_cannot_go(world, cluster, snapshot: Snapshot):
     record = world.start(cluster).cluster
-    with pytest.raises(ClusterSizeError, match="has 2 compute nodes; 3 cannot be removed"):
+    with snapshot.raises(ClusterSizeError, "2", "compute", "3"):
         choose_nodes(record, world.tools, {"compute": 3})
 
 
 # -- start --on-failure=stop --------------------------------------------------------------------------
 
 
-def test_failed_start_of_a_new_cluster_leaves_nothing_if_so_asked(world, cluster):
+def test_failed_start_of_a_new_cluster_leaves_nothing_if_so_asked(world, cluster, snapshot: Snapshot):
     world.network.deaf["compute002"] = Failure(layer=Layer.LOGIN, message="denied")
     report = world.start(cluster, stop_on_failure=True)
     assert report.verdict is Verdict.NOT_READY
     assert report.undone == ("frontend001", "compute001", "compute002")
-    assert report.lost["compute002"].evidence == "console of i-0003"
+    assert report.lost["compute002"].evidence == snapshot("i-0003")
     assert world.cloud.machines == {}
     assert world.cloud.shared == set()
     assert world.store.names() == []

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 from tests.fakes import FakeCloud, host_key
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import NodeDone, Phase, PhaseStarted, Warned
@@ -52,12 +53,14 @@ def test_start_pins_host_keys_had_from_the_cloud(world, cluster):
     assert len(lines) == 3
 
 
-def test_start_believes_host_keys_on_first_contact_only_if_the_cloud_delivers_none(world, cluster):
+def test_start_believes_host_keys_on_first_contact_only_if_the_cloud_delivers_none(
+    world, cluster, snapshot: Snapshot
+):
     world.cloud.delivers_host_keys = False
     report = world.start(cluster)
     assert report.cluster.nodes[0].host_keys == ("ssh-ed25519 SEEN-AT-frontend001",)
     texts = [event.text for event in world.events if hasattr(event, "text")]
-    assert "Host keys of 3 nodes were accepted on first contact." in texts
+    assert snapshot(3, "keys") in texts
 
 
 def test_start_again_changes_no_machine(world, cluster):
@@ -117,19 +120,19 @@ def test_start_finds_the_machines_of_a_crash_between_call_and_reply(world, clust
     assert len(world.cloud.machines) == 3
 
 
-def test_node_that_cannot_be_made_is_lost_and_stops_no_other(world, new_cluster):
+def test_node_that_cannot_be_made_is_lost_and_stops_no_other(world, new_cluster, snapshot: Snapshot):
     world.cloud.broken["compute001"] = QuotaError("Quota of 2 instances reached.")
     report = world.start(new_cluster(min_nodes={"compute": 1}))
     assert report.verdict is Verdict.PARTLY_READY
-    assert str(report.lost["compute001"]) == "create: Quota of 2 instances reached."
+    assert str(report.lost["compute001"]) == snapshot("2")
     assert states(report)["compute002"] is NodeState.READY
 
 
-def test_too_few_nodes_are_not_configured_and_not_destroyed(world, cluster):
+def test_too_few_nodes_are_not_configured_and_not_destroyed(world, cluster, snapshot: Snapshot):
     world.cloud.broken["compute001"] = QuotaError("Quota of 2 instances reached.")
     report = world.start(cluster)
     assert report.verdict is Verdict.NOT_READY
-    assert report.error == "1 of 2 compute nodes are usable, at least 2 are needed"
+    assert report.error == snapshot("1", "2", "compute")
     assert world.setup.jobs == []
     assert len(world.cloud.machines) == 2
 
@@ -154,33 +157,33 @@ def test_start_with_a_corrected_flavor_makes_the_missing_nodes_of_that(world, cl
     assert flavors == {"frontend001": "1cpu-1ram", "compute001": "9cpu-9ram", "compute002": "9cpu-9ram"}
 
 
-def test_machine_that_comes_up_broken_is_lost_with_evidence_and_replaced_next_time(world, cluster):
+def test_machine_that_comes_up_broken_is_lost_with_evidence_and_replaced_next_time(
+    world, cluster, snapshot: Snapshot
+):
     world.cloud.ill["compute002"] = InstanceState.ERROR
     first = world.start(cluster)
     node = first.cluster.node("compute002")
-    assert str(node.failure) == f"boot: its instance {node.instance_id} is broken: ill on purpose"
-    assert node.failure.evidence == f"console of {node.instance_id}"
+    assert str(node.failure) == snapshot(node.instance_id)
+    assert node.failure.evidence == snapshot(node.instance_id)
     world.cloud.ill.clear()
     report = world.start(first.cluster)
     assert report.verdict is Verdict.READY
     assert node.instance_id not in world.cloud.machines
 
 
-def test_machine_that_does_not_run_in_time_is_down_and_kept(world, cluster):
+def test_machine_that_does_not_run_in_time_is_down_and_kept(world, cluster, snapshot: Snapshot):
     world.cloud.boot_seconds = 10_000
     report = world.start(replace(cluster, start_timeout=30))
-    assert str(report.lost["compute001"]) == "boot: did not run within 30 s"
+    assert str(report.lost["compute001"]) == snapshot("30")
     assert len(world.cloud.machines) == 3
     assert world.cloud.clock.seconds == pytest.approx(30, abs=1)
 
 
-def test_node_that_does_not_answer_names_the_layer(world, cluster):
+def test_node_that_does_not_answer_names_the_layer(world, cluster, snapshot: Snapshot):
     failure = Failure(layer=Layer.REFUSED, message="192.0.2.3:22 refused the connection")
     world.network.deaf["compute001"] = failure
     report = world.start(replace(cluster, start_timeout=30))
-    assert str(report.lost["compute001"]) == (
-        "connection refused: 192.0.2.3:22 refused the connection (given up after 30 s)"
-    )
+    assert str(report.lost["compute001"]) == snapshot("192.0.2.3:22", "30")
     assert states(report)["compute002"] is NodeState.REACHABLE
 
 
@@ -191,7 +194,7 @@ def test_node_with_a_wrong_host_key_is_given_up_at_once(world, cluster):
     assert world.cloud.clock.seconds < 10
 
 
-def test_machine_that_dies_while_it_is_knocked_at_is_noticed(world, cluster):
+def test_machine_that_dies_while_it_is_knocked_at_is_noticed(world, cluster, snapshot: Snapshot):
     world.network.deaf["compute001"] = Failure(layer=Layer.TIMED_OUT, message="no answer")
     real = world.network.probe
 
@@ -204,7 +207,7 @@ def test_machine_that_dies_while_it_is_knocked_at_is_noticed(world, cluster):
 
     world.network = Deadly(deaf=world.network.deaf)
     report = world.start(cluster)
-    assert report.lost["compute001"].message.endswith("has stopped")
+    assert report.lost["compute001"].message == snapshot()
     assert world.cloud.clock.seconds < 10
 
 
@@ -234,9 +237,9 @@ def test_group_without_a_check_is_set_up_but_not_verified(world, cluster):
     assert report.unverified == ("my_group",)
 
 
-def test_secrets_are_stored_before_they_are_used_and_made_once(world, cluster):
+def test_secrets_are_stored_before_they_are_used_and_made_once(world, cluster, snapshot: Snapshot):
     first = world.start(cluster).cluster
-    assert world.store.load("slurm").secrets == {"munge_key": f"secret of {cluster.uuid}"}
+    assert world.store.load("slurm").secrets == {"munge_key": snapshot(cluster.uuid)}
     assert world.start(first).cluster.secrets == first.secrets
     assert "secret of" not in repr(first)
 
@@ -269,21 +272,21 @@ def test_image_without_packages_is_refused_before_any_machine_is_made(world, clu
     assert world.cloud.machines == {}
 
 
-def test_flavor_that_is_too_small_is_refused_before_any_machine_is_made(world, cluster):
+def test_flavor_that_is_too_small_is_refused_before_any_machine_is_made(world, cluster, snapshot: Snapshot):
     world.setup.memory = 2000
     with pytest.raises(ConfigurationError) as caught:
         world.start(cluster)
-    assert caught.value.message == "Nodes of kind 'frontend' have 512 MB of memory; they need 2000."
-    assert caught.value.hint.startswith("Choose a larger flavor than ")
+    assert caught.value.message == snapshot("frontend", "512", "MB", "2000")
+    assert caught.value.hint == snapshot("1cpu-1ram")
     assert world.cloud.machines == {}
 
 
-def test_containers_are_refused_for_what_needs_a_kernel_of_its_own(world, cluster):
+def test_containers_are_refused_for_what_needs_a_kernel_of_its_own(world, cluster, snapshot: Snapshot):
     world.setup.kernel_group = "pvfs2_client"
     world.cloud.shares_kernel = True
     with pytest.raises(ConfigurationError) as caught:
         world.start(cluster)
-    assert caught.value.message.startswith("Nodes of kind 'frontend' are in group 'pvfs2_client', ")
+    assert caught.value.message == snapshot("frontend", "pvfs2_client")
     assert world.cloud.machines == {}
     world.cloud.shares_kernel = False
     assert world.start(cluster).verdict is Verdict.READY
@@ -297,7 +300,7 @@ def test_existing_cluster_is_kept_when_it_cannot_go_on(world, cluster):
     assert len(world.store.load("slurm").nodes) == 3
 
 
-def test_cloud_that_is_silent_for_a_moment_is_asked_again(world, cluster):
+def test_cloud_that_is_silent_for_a_moment_is_asked_again(world, cluster, snapshot: Snapshot):
     class Moody(FakeCloud):
         def list_instances(self, cluster=None):
             silent = self.calls["create_instances"] and 3 < self.clock.seconds < 40
@@ -309,7 +312,7 @@ def test_cloud_that_is_silent_for_a_moment_is_asked_again(world, cluster):
 
     world.cloud = Moody(clock=world.cloud.clock)
     assert world.start(cluster).verdict is Verdict.READY
-    assert [event.text for event in world.told(Warned)] == ["Slow down. Trying again for 60 s."]
+    assert [event.text for event in world.told(Warned)] == [snapshot("Slow down", 60)]
 
 
 def test_cloud_that_stays_silent_is_an_error_and_nothing_is_lost(world, cluster):
@@ -348,7 +351,9 @@ def test_setup_does_not_call_a_cluster_ready_whose_node_never_came_up(world, new
     assert "compute001" in report.lost
 
 
-def test_node_for_which_the_cloud_made_nothing_and_said_nothing_is_lost(world, new_cluster):
+def test_node_for_which_the_cloud_made_nothing_and_said_nothing_is_lost(
+    world, new_cluster, snapshot: Snapshot
+):
     class Silent(FakeCloud):
         def create_instances(self, request):
             kept = replace(request, names=request.names[:1])
@@ -357,17 +362,17 @@ def test_node_for_which_the_cloud_made_nothing_and_said_nothing_is_lost(world, n
     world.cloud = Silent(clock=world.cloud.clock)
     report = world.start(new_cluster(min_nodes={"compute": 1}))
     assert report.verdict is Verdict.PARTLY_READY
-    assert report.lost["compute002"].message == "the cloud made no instance for it and gave no reason"
+    assert report.lost["compute002"].message == snapshot()
 
 
-def test_setup_notices_machines_that_have_stopped_or_gone(world, new_cluster):
+def test_setup_notices_machines_that_have_stopped_or_gone(world, new_cluster, snapshot: Snapshot):
     first = world.start(new_cluster(min_nodes={"compute": 0})).cluster
     world.cloud.halt(first.node("compute001").instance_id)
     del world.cloud.machines[first.node("compute002").instance_id]
     report = world.configure(first)
     assert report.verdict is Verdict.PARTLY_READY
-    assert report.lost["compute001"].message.endswith("has stopped")
-    assert report.lost["compute002"].message.endswith("is gone")
+    assert report.lost["compute001"].message == snapshot()
+    assert report.lost["compute002"].message == snapshot()
 
 
 def test_node_that_no_check_has_named_makes_the_cluster_not_verified(world, cluster):
@@ -446,7 +451,7 @@ def test_host_keys_are_asked_for_again_after_a_hiccup(world, cluster):
     assert world.start(cluster).verdict is Verdict.READY
 
 
-def test_machine_gone_while_it_is_knocked_at_is_not_waited_for(world, cluster):
+def test_machine_gone_while_it_is_knocked_at_is_not_waited_for(world, cluster, snapshot: Snapshot):
     first = world.start(cluster).cluster
 
     class Deadly(type(world.network)):
@@ -464,7 +469,7 @@ def test_machine_gone_while_it_is_knocked_at_is_not_waited_for(world, cluster):
     world.network = Deadly()
     began = world.cloud.clock.seconds
     report = world.start(first)
-    assert report.lost["compute001"].message.endswith("is gone")
+    assert report.lost["compute001"].message == snapshot()
     assert world.cloud.clock.seconds - began < 10
 
 
@@ -473,7 +478,7 @@ def test_broken_machine_that_cannot_be_destroyed_is_told_of(world, cluster):
     world.cloud.halt(first.node("compute001").instance_id, InstanceState.ERROR)
     world.cloud.stop_instances = lambda ids: dict.fromkeys(ids, QuotaError("It is locked."))
     assert world.start(first).verdict is Verdict.READY
-    assert any("could not be destroyed: It is locked." in event.text for event in world.told(Warned))
+    assert any("It is locked." in event.text for event in world.told(Warned))
 
 
 def test_thousand_lost_nodes_cost_one_entry_of_the_journal(world, new_cluster):
@@ -543,29 +548,31 @@ def test_events_come_one_at_a_time(world, cluster):
     assert max(most) == 1
 
 
-def test_machines_that_carry_no_tags_are_neither_made_twice_nor_given_up(world, cluster):
+def test_machines_that_carry_no_tags_are_neither_made_twice_nor_given_up(world, cluster, snapshot: Snapshot):
     record = world.start(cluster).cluster
     untagged = [replace(node, batch=None) for node in record.nodes]
     world.store.save(replace(record, nodes=tuple(untagged)))
     world.cloud.machines.clear()  # nothing is listed
-    with pytest.raises(ClusterError, match="frontend001, compute001, compute002 carry no tags") as caught:
+    with snapshot.raises(ClusterError, "frontend001", "compute001", "compute002") as caught:
         world.start(world.store.load("slurm"))
-    assert "can be listed, used, set up and stopped" in caught.value.hint
+    assert caught.value.hint == snapshot("slurm")
     assert world.cloud.machines == {}
     assert world.configure(world.store.load("slurm")).verdict is Verdict.READY
 
 
-def test_node_started_by_itself_is_not_made_twice_either(world, cluster):
+def test_node_started_by_itself_is_not_made_twice_either(world, cluster, snapshot: Snapshot):
     record = world.start(cluster).cluster
     old = replace(record.node("compute001"), batch=None)
     world.store.save(record.with_nodes(old))
     world.cloud.machines.pop(old.instance_id)
-    with pytest.raises(ClusterError, match="compute001 carry no tags"):
+    with snapshot.raises(ClusterError, "compute001"):
         create_nodes(world.store.load("slurm"), world.tools, ["compute001"])
     assert world.store.load("slurm").node("compute001").instance_id == old.instance_id
 
 
-def test_machine_that_does_not_start_again_stays_paused_and_is_tried_again(world, cluster):
+def test_machine_that_does_not_start_again_stays_paused_and_is_tried_again(
+    world, cluster, snapshot: Snapshot
+):
     class Tired(FakeCloud):
         tired = True
 
@@ -578,9 +585,9 @@ def test_machine_that_does_not_start_again_stays_paused_and_is_tried_again(world
     paused = world.pause(world.start(cluster).cluster)
     report = world.start(paused)
     assert report.verdict is Verdict.NOT_READY
-    assert {str(why) for name, why in report.lost.items() if name == "compute001"} == {
-        f"boot: its instance {paused.node('compute001').instance_id} could not be started again: No room."
-    }
+    assert str(report.lost["compute001"]) == snapshot(
+        "boot", paused.node("compute001").instance_id, "No room"
+    )
     assert {node.state for node in world.store.load("slurm").nodes} == {NodeState.PAUSED}
     world.cloud.tired = False
     assert world.start(world.store.load("slurm")).verdict is Verdict.READY

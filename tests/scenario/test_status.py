@@ -6,6 +6,7 @@ import os
 from dataclasses import replace
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cli.data import status_data
 from elasticluster.cli.status import ShowStatus, text
@@ -59,16 +60,16 @@ def test_nothing_is_stored_and_a_lock_keeps_nobody_from_looking(world, running):
     assert world.network.known_hosts == known
 
 
-def test_machine_that_is_gone_stopped_or_broken_is_named(world, running):
+def test_machine_that_is_gone_stopped_or_broken_is_named(world, running, snapshot: Snapshot):
     ids = {node.name: node.instance_id for node in running.nodes}
     world.cloud.stop_instances([ids["frontend001"]])
     world.cloud.halt(ids["compute001"])
     world.cloud.halt(ids["compute002"], InstanceState.ERROR)
     status = read_status(running, world.tools)
     assert problems(status) == {
-        "frontend001": f"boot: its instance {ids['frontend001']} is gone",
-        "compute001": f"boot: its instance {ids['compute001']} has stopped",
-        "compute002": f"boot: its instance {ids['compute002']} is broken",
+        "frontend001": snapshot(ids["frontend001"]),
+        "compute001": snapshot(ids["compute001"]),
+        "compute002": snapshot(ids["compute002"]),
     }
     assert [one.reachable for one in status.nodes] == [None] * 3
 
@@ -101,17 +102,15 @@ def test_scheduler_that_does_not_answer_makes_a_cluster_ill(world, running):
     assert status.scheduler == SystemStatus(name="fake", error="node frontend001: workers: not found")
 
 
-def test_scheduler_is_not_asked_on_a_node_that_cannot_be_logged_in_to(world, running):
+def test_scheduler_is_not_asked_on_a_node_that_cannot_be_logged_in_to(world, running, snapshot: Snapshot):
     world.network.deaf["frontend001"] = Failure(layer=Layer.TIMED_OUT, message="silence")
-    assert read_status(running, world.tools).scheduler.error == "node frontend001 cannot be logged in to"
+    assert read_status(running, world.tools).scheduler.error == snapshot("frontend001")
 
 
-def test_node_that_failed_before_is_down_though_it_can_be_logged_in_to(world, cluster):
+def test_node_that_failed_before_is_down_though_it_can_be_logged_in_to(world, cluster, snapshot: Snapshot):
     world.setup.failing["compute002"] = "task 'x': no"
     started = world.start(cluster).cluster
-    assert problems(read_status(started, world.tools)) == {
-        "compute002": "when it was worked on last: setup: task 'x': no"
-    }
+    assert problems(read_status(started, world.tools)) == {"compute002": snapshot("task 'x': no")}
 
 
 def test_what_is_wrong_now_comes_before_what_was_wrong_then(world, cluster):
@@ -136,28 +135,30 @@ def test_cluster_that_was_not_configured_is_healthy_and_no_scheduler_is_asked(wo
     assert (status.healthy, status.scheduler) == (True, None)
 
 
-def test_node_that_was_not_configured_with_the_others_is_named(world, running):
+def test_node_that_was_not_configured_with_the_others_is_named(world, running, snapshot: Snapshot):
     late = replace(running.node("compute002"), state=NodeState.REACHABLE)
-    assert problems(read_status(running.with_nodes(late), world.tools)) == {"compute002": "not configured"}
+    assert problems(read_status(running.with_nodes(late), world.tools)) == {"compute002": snapshot()}
 
 
-def test_cluster_that_was_never_started_is_not_healthy_and_nobody_is_knocked_at(world, cluster):
+def test_cluster_that_was_never_started_is_not_healthy_and_nobody_is_knocked_at(
+    world, cluster, snapshot: Snapshot
+):
     status = read_status(cluster, world.tools)
     assert set(problems(status)) == {"frontend001", "compute001", "compute002"}
-    assert problems(status)["compute001"] == "boot: it has no instance"
+    assert problems(status)["compute001"] == snapshot()
     assert [one.reachable for one in status.nodes] == [None] * 3
 
 
-def test_paused_cluster_is_not_healthy(world, running):
+def test_paused_cluster_is_not_healthy(world, running, snapshot: Snapshot):
     paused = world.pause(running)
     status = read_status(paused, world.tools)
     assert set(problems(status).values()) == {"paused"}
-    assert status.scheduler.error == "node frontend001 is paused"
+    assert status.scheduler.error == snapshot("frontend001")
 
 
-def test_cluster_without_nodes_is_not_healthy(world, new_cluster):
+def test_cluster_without_nodes_is_not_healthy(world, new_cluster, snapshot: Snapshot):
     status = read_status(replace(new_cluster(), nodes=()), world.tools)
-    assert (status.healthy, status.problems) == (False, ("it has no nodes",))
+    assert (status.healthy, status.problems) == (False, (snapshot(),))
 
 
 def test_partition_that_starts_no_jobs_makes_a_cluster_ill(world, running):
@@ -198,7 +199,7 @@ def test_key_that_is_gone_is_the_reason_that_nobody_gets_in(world, running):
 # -- what is printed -------------------------------------------------------------------------------
 
 
-def test_printed_form(world, running):
+def test_printed_form(world, running, snapshot: Snapshot):
     world.network.outputs["frontend001"] = "compute001 idle\ncompute002 drained\n"
     status = read_status(running, world.tools)
     queues = (
@@ -209,8 +210,8 @@ def test_printed_form(world, running):
     assert text(shown).splitlines() == [
         "",
         "Cluster name:     slurm",
-        "Cluster template: slurm",
-        "Cluster cloud:    fake",
+        snapshot("slurm"),
+        snapshot("fake"),
         "",
         "node         state  instance  ssh  slurm",
         "frontend001  ready  running   yes  -",
@@ -221,13 +222,13 @@ def test_printed_form(world, running):
         "main       up     2        10",
         "big        down   0        0",
         "",
-        "Cluster `slurm` is not healthy:",
+        snapshot("slurm"),
         "  partition big: down",
         "  compute002: fake: drained",
     ]
 
 
-def test_printed_form_without_scheduler_and_cloud(world, cluster):
+def test_printed_form_without_scheduler_and_cloud(world, cluster, snapshot: Snapshot):
     started = world.start(cluster).cluster
     world.cloud.outage = CloudProviderError("the engine is away")
     assert text(read_status(started, world.tools)).splitlines()[5:] == [
@@ -236,10 +237,10 @@ def test_printed_form_without_scheduler_and_cloud(world, cluster):
         "compute001   ready  unknown   yes",
         "compute002   ready  unknown   yes",
         "",
-        "No scheduler was asked: the cluster has none that this program sets up.",
+        snapshot(),
         "",
-        "Cluster `slurm` is not healthy:",
-        "  it is not known what the cloud has of it",
+        snapshot("slurm"),
+        snapshot(),
     ]
 
 
@@ -282,13 +283,13 @@ def test_data_names_what_the_text_names(world, running):
 # -- the command line ------------------------------------------------------------------------------
 
 
-def test_cloud_that_is_away_is_named_and_what_is_stored_is_shown(run, stored):
+def test_cloud_that_is_away_is_named_and_what_is_stored_is_shown(run, stored, snapshot: Snapshot):
     cluster = stored()
     with cluster.repository.store.lock("slurm"):
         result = run("status", "slurm")
     assert result.returncode == os.EX_UNAVAILABLE
     assert "compute002   planned  unknown   -\n" in result.stdout
-    assert "WARNING: The cloud could not be asked: " in result.stderr
+    assert result.stderr == snapshot("WARNING")
     assert json.loads(run("status", "slurm", "--json").stdout)["cloud_error"]
 
 
@@ -309,17 +310,18 @@ class Cloud(AbstractCloudProvider):
 """
 
 
-def test_node_that_lets_nobody_in_ends_with_4(run, third_party, closed_port):
+def test_node_that_lets_nobody_in_ends_with_4(run, third_party, closed_port, snapshot: Snapshot):
     third_party(CLOUD.replace("PORT", str(closed_port)), "cloud", state=NodeState.REACHABLE)
     result = run("status", "slurm")
     assert result.returncode == 4, result.stderr
-    problem = f"frontend001: connection refused: 127.0.0.1:{closed_port} "
-    assert f"\nCluster `slurm` is not healthy:\n  {problem}" in result.stdout
-    assert result.stderr.endswith("To bring it up: elasticluster start slurm\n")
-    assert "private IP:  None" in run("list-nodes", "slurm").stdout  # the address was not stored
+    assert result.stdout == snapshot("slurm", "frontend001", f"127.0.0.1:{closed_port}")
+    assert result.stderr == snapshot("elasticluster start slurm")
+    assert run("list-nodes", "slurm").stdout == snapshot("IP")  # the address was not stored
 
 
-def test_setup_provider_of_a_third_party_need_not_know_of_schedulers(run, third_party, closed_port):
+def test_setup_provider_of_a_third_party_need_not_know_of_schedulers(
+    run, third_party, closed_port, snapshot: Snapshot
+):
     setup = (
         "\n\nfrom elasticluster.providers import AbstractSetupProvider\n\n"
         "class Setup(AbstractSetupProvider):\n    setup_cluster = cleanup = print\n"
@@ -327,5 +329,5 @@ def test_setup_provider_of_a_third_party_need_not_know_of_schedulers(run, third_
     third_party(CLOUD.replace("PORT", str(closed_port)) + setup, "cloud", "setup", state=NodeState.READY)
     result = run("status", "slurm", "--json")
     assert result.returncode == 4, result.stderr
-    assert "To bring it up: " in result.stderr
+    assert result.stderr == snapshot("elasticluster start slurm")
     assert json.loads(result.stdout)["scheduler"] is None

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 from tests.fakes import FakeCloud
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.stop import destroy_nodes, read_stop_plan
 from elasticluster.exceptions import InstanceError, SubnetError
@@ -111,7 +112,7 @@ def test_stop_that_waits_comes_back_when_no_machine_is_listed_any_more(world, cl
     assert (world.cloud.machines, world.store.names()) == ({}, [])
 
 
-def test_stop_that_waits_in_vain_keeps_the_cluster(world, cluster):
+def test_stop_that_waits_in_vain_keeps_the_cluster(world, cluster, snapshot: Snapshot):
     class Slow(FakeCloud):
         def stop_instances(self, ids):
             return {}
@@ -119,7 +120,7 @@ def test_stop_that_waits_in_vain_keeps_the_cluster(world, cluster):
     world.cloud = Slow(clock=world.cloud.clock)
     record = world.start(cluster).cluster
     report = world.stop(record, wait=True)
-    assert report["compute001"] == "still listed after 600 s"
+    assert report["compute001"] == snapshot("600")
     assert world.store.names() == ["slurm"]
 
 

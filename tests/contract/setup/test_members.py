@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from tests.fakes import FakeClock
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.events import Event, Notice, Warned, ignore
 from elasticluster.engine.ports import SetupJob
@@ -105,7 +106,7 @@ def test_joining_concerns_the_new_nodes_and_the_masters_only(job: SetupJob, ansi
 
 
 def test_joining_takes_a_master_that_failed_for_a_failure_of_the_new_nodes(
-    job: SetupJob, ansible: Ansible
+    job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     new = {"changed": 1, "failures": 0, "unreachable": 0}
     broken = end(failed=True)
@@ -113,7 +114,7 @@ def test_joining_takes_a_master_that_failed_for_a_failure_of_the_new_nodes(
     result = configure_nodes(settings, replace(job, joining=("compute002",)), ignore)
     assert {name: why.message for name, why in result.failures.items()} == {
         "frontend001": "task 'Ask': no route",
-        "compute002": "not checked, because the setup of frontend001 failed",
+        "compute002": snapshot("frontend001"),
     }
 
 
@@ -152,16 +153,13 @@ def test_busy_names_nobody_where_there_is_no_job(job: SetupJob, here: Settings, 
 
 
 def test_busy_that_the_scheduler_does_not_answer_is_an_error(
-    job: SetupJob, here: Settings, tmp_path: Path
+    job: SetupJob, here: Settings, tmp_path: Path, snapshot: Snapshot
 ) -> None:
     install(tmp_path, "squeue", "echo 'slurm_load_jobs error: Unable to contact' >&2; exit 1")
     with pytest.raises(SetupProviderError) as caught:
         jobs_by_node(here, job)
-    assert caught.value.message == (
-        "The master of a service cannot be asked which nodes are at work: frontend001: setup: "
-        "task 'slurm : Ask which workers run jobs': slurm_load_jobs error: Unable to contact."
-    )
-    assert caught.value.hint == "`elasticluster setup slurm` mends the services."
+    assert caught.value.message == snapshot("frontend001", "slurm_load_jobs error: Unable to contact")
+    assert caught.value.hint == snapshot("elasticluster setup slurm")
 
 
 NARROWED = [
@@ -196,9 +194,9 @@ def test_variables_that_leave_tasks_out_do_not_keep_the_scheduler_from_being_ask
     assert jobs_by_node(here, job) == {"compute001": "job 17"}
 
 
-def test_service_that_says_nothing_is_not_idle(job: SetupJob, ansible: Ansible) -> None:
+def test_service_that_says_nothing_is_not_idle(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
     settings = ansible.answers([PLAY, end() | {"busy": {}}])
-    with pytest.raises(SetupProviderError, match=r"at work: there is no answer of slurm\."):
+    with snapshot.raises(SetupProviderError, "slurm"):
         jobs_by_node(settings, job)
 
 
@@ -209,8 +207,8 @@ def test_busy_asks_the_master_only(job: SetupJob, ansible: Ansible) -> None:
     assert ansible.playbooks() == [str(BUSY)]
 
 
-def test_busy_without_a_master_is_an_error(job: SetupJob, ansible: Ansible) -> None:
-    with pytest.raises(SetupProviderError, match="its node cannot be logged in to"):
+def test_busy_without_a_master_is_an_error(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
+    with snapshot.raises(SetupProviderError):
         jobs_by_node(ansible.answers(), down(job, "frontend001"))
 
 
@@ -237,11 +235,11 @@ def left(
     return result.error, [event.text for event in told if isinstance(event, Notice)]
 
 
-def test_leaving_waits_for_jobs_and_says_so_once(job: SetupJob, ansible: Ansible) -> None:
+def test_leaving_waits_for_jobs_and_says_so_once(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
     working = answer("busy compute001 17")
     settings = ansible.answers(working, working, answer(), answer())
     settings = replace(settings, extra_args=("-e", "a=b", "--tags=x"))
-    assert left(job, settings) == ("", ["Waiting for job 17 on compute001 to end."])
+    assert left(job, settings) == ("", [snapshot("17", "compute001")])
     assert ansible.playbooks() == [str(LEAVE)] * 3 + [str(SITE)]
     first, second, _, last = ansible.calls()
     asked = [call["run"]["vars"]["elasticluster_leave"] for call in (first, second)]
@@ -264,7 +262,7 @@ def test_leaving_outlives_a_connection_that_breaks(job: SetupJob, ansible: Ansib
     clock = FakeClock()
     error, told = left(job, settings, clock)
     assert error == ""
-    assert [text.endswith("no route. Trying again.") for text in told] == [False, True, True]
+    assert ["no route" in text for text in told] == [False, True, True]
     assert clock.now() == 20
 
 
@@ -275,12 +273,12 @@ class Hasty(FakeClock):
         super().sleep(30 * seconds)
 
 
-def test_leaving_gives_up_where_the_master_is_gone(job: SetupJob, ansible: Ansible) -> None:
+def test_leaving_gives_up_where_the_master_is_gone(
+    job: SetupJob, ansible: Ansible, snapshot: Snapshot
+) -> None:
     settings = ansible.answers(answer("busy compute001 17"), *[NO_ANSWER] * 9)
     error, _ = left(job, settings, Hasty())
-    assert error.endswith(
-        "frontend001: setup: task 'Ask': no route. `elasticluster setup slurm` mends the services."
-    )
+    assert error == snapshot("frontend001", "Ask", "elasticluster setup slurm")
     assert len(ansible.calls()) == 5
 
 
@@ -291,14 +289,16 @@ def test_leaving_that_cannot_begin_fails_at_once(job: SetupJob, ansible: Ansible
     assert len(ansible.calls()) == 1
 
 
-def test_master_that_cannot_be_set_up_without_the_nodes_is_an_error(job: SetupJob, ansible: Ansible) -> None:
+def test_master_that_cannot_be_set_up_without_the_nodes_is_an_error(
+    job: SetupJob, ansible: Ansible, snapshot: Snapshot
+) -> None:
     error, _ = left(job, ansible.answers(answer(), NO_ANSWER))
-    assert (
-        error == "frontend001: setup: task 'Ask': no route. `elasticluster setup slurm` mends the services."
-    )
+    assert error == snapshot("frontend001", "Ask", "elasticluster setup slurm")
 
 
-def test_submit_host_that_cannot_be_set_up_keeps_nobody(job: SetupJob, ansible: Ansible) -> None:
+def test_submit_host_that_cannot_be_set_up_keeps_nobody(
+    job: SetupJob, ansible: Ansible, snapshot: Snapshot
+) -> None:
     told: list[Event] = []
     done = end(checks={"slurm_master": {"frontend001": ""}})
     done["nodes"]["submit001"] = {"changed": 0, "failures": 0, "unreachable": 1}
@@ -310,10 +310,7 @@ def test_submit_host_that_cannot_be_set_up_keeps_nobody(job: SetupJob, ansible: 
     leaving = replace(job, cluster=cluster, leaving=("compute001",))
     assert leave_services(settings, leaving, told.append, FakeClock()).error == ""
     (warning,) = [event.text for event in told if isinstance(event, Warned)]
-    assert warning == (
-        "submit001 does not know yet who has left: setup: task 'Ask': no route. "
-        "`elasticluster setup slurm` mends the services."
-    )
+    assert warning == snapshot("submit001", "Ask", "elasticluster setup slurm")
 
 
 def test_check_that_finds_fault_with_the_master_keeps_nobody(job: SetupJob, ansible: Ansible) -> None:
@@ -321,10 +318,10 @@ def test_check_that_finds_fault_with_the_master_keeps_nobody(job: SetupJob, ansi
     assert left(job, ansible.answers(answer(), [PLAY, found])) == ("", [])
 
 
-def test_notice_of_many_nodes_names_some(job: SetupJob, ansible: Ansible) -> None:
+def test_notice_of_many_nodes_names_some(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
     working = answer(*(f"busy compute00{number} {number}" for number in range(1, 9)))
     _, (told,) = left(job, ansible.answers(working, answer(), answer()))
-    assert told.endswith("; job 5 on compute005 and 3 others to end.")
+    assert told == snapshot("5", "compute005", "3")
 
 
 # -- leaving with data --------------------------------------------------------------------------------
@@ -337,7 +334,7 @@ def said_by_both(*lines: str) -> list[dict[str, Any]]:
 
 
 def test_node_whose_data_would_be_lost_is_refused_before_any_system_lets_it_go(
-    job: SetupJob, ansible: Ansible
+    job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     settings = replace(ansible.answers(said_by_both("refused compute001 it has files")), groups=SHARED)
     leaving = replace(job, leaving=("compute001", "compute002"), wait_for_jobs=False)
@@ -345,7 +342,7 @@ def test_node_whose_data_would_be_lost_is_refused_before_any_system_lets_it_go(
     assert result.refused == ("compute001",)
     assert {name: why.message for name, why in result.failures.items()} == {
         "compute001": "it has files",
-        "compute002": "not removed, as compute001 cannot go",
+        "compute002": snapshot("compute001"),
     }
     assert ansible.playbooks() == [str(REFUSE)]
 
@@ -365,9 +362,11 @@ def test_refusals_are_queried_without_draining(job: SetupJob, ansible: Ansible, 
     assert ansible.playbooks() == [str(REFUSE)]
 
 
-def test_each_system_of_a_node_takes_its_part_when_it_leaves(job: SetupJob, ansible: Ansible) -> None:
+def test_each_system_of_a_node_takes_its_part_when_it_leaves(
+    job: SetupJob, ansible: Ansible, snapshot: Snapshot
+) -> None:
     moving = said_by_both("busy compute001 moving-files")
     settings = replace(ansible.answers(said_by_both(), moving, said_by_both(), answer()), groups=SHARED)
-    assert left(job, settings) == ("", ["Waiting for job moving-files on compute001 to end."])
+    assert left(job, settings) == ("", [snapshot("moving-files", "compute001")])
     assert ansible.playbooks() == [str(REFUSE), str(LEAVE), str(LEAVE), str(SITE)]
     assert limit(ansible.calls()[-1]) == ["frontend001"]

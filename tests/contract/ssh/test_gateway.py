@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from tests.leftovers import nothing_left_over
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.children import child
 from elasticluster.model import Layer, ProbeResult, SshTarget
@@ -101,21 +102,22 @@ def test_gateway_and_those_behind_it_are_tried_in_one_round(inner: SshTarget, ga
 
 
 def test_gateway_that_refuses_bars_all_behind_it(
-    inner: SshTarget, gateway: SshTarget, closed_port: int
+    inner: SshTarget, gateway: SshTarget, closed_port: int, snapshot: Snapshot
 ) -> None:
     closed = replace(gateway, port=closed_port)
     targets = [replace(inner, name=f"compute{number:03d}", via=closed) for number in range(50)]
     found = ParamikoProber().probe(targets)
-    assert {(failure.layer, failure.message) for result in found.values() if (failure := result.failure)} == {
-        (Layer.GATEWAY, f"through frontend001: 127.0.0.1:{closed_port} refuses connections")
-    }
+    failures = {(failure.layer, failure.message) for result in found.values() if (failure := result.failure)}
+    assert list(failures) == [(Layer.GATEWAY, snapshot("frontend001", f"127.0.0.1:{closed_port}"))]
     assert not answers(targets[0])
 
 
-def test_gateway_is_never_believed_on_first_contact(inner: SshTarget, gateway: SshTarget) -> None:
+def test_gateway_is_never_believed_on_first_contact(
+    inner: SshTarget, gateway: SshTarget, snapshot: Snapshot
+) -> None:
     assert failure_of(replace(inner, via=replace(gateway, host_keys=()))) == (
         Layer.GATEWAY,
-        f"through frontend001: 127.0.0.1:{gateway.port} was not logged in to: its host key is not known",
+        snapshot("frontend001", f"127.0.0.1:{gateway.port}"),
     )
 
 
@@ -128,35 +130,38 @@ def test_another_machine_in_place_of_the_gateway_is_told(
     )
 
 
-def test_gateway_that_knows_no_such_user_is_told(inner: SshTarget, gateway: SshTarget) -> None:
+def test_gateway_that_knows_no_such_user_is_told(
+    inner: SshTarget, gateway: SshTarget, snapshot: Snapshot
+) -> None:
     layer, message = failure_of(replace(inner, via=replace(gateway, user="nobody-here")))
     assert layer is Layer.GATEWAY
-    assert message == (
-        f"through frontend001: 127.0.0.1:{gateway.port} does not let user nobody-here in with key "
-        f"{gateway.key_path}: no such user there, or one that does not accept it"
-    )
+    assert message == snapshot("frontend001", f"127.0.0.1:{gateway.port}", "nobody-here", gateway.key_path)
 
 
-def test_gateway_that_does_not_forward_is_told(start_server: Any, inner: SshTarget) -> None:
+def test_gateway_that_does_not_forward_is_told(
+    start_server: Any, inner: SshTarget, snapshot: Snapshot
+) -> None:
     strict = start_server("AllowTcpForwarding no")
     via = strict.target("frontend001", host_keys=(strict.host_key,))
     assert failure_of(replace(inner, via=via)) == (
         Layer.GATEWAY,
-        f"through frontend001: 127.0.0.1:{inner.port} sshd there does not forward to it (AllowTcpForwarding)",
+        snapshot("frontend001", f"127.0.0.1:{inner.port}", "AllowTcpForwarding"),
     )
 
 
-def test_node_that_the_gateway_does_not_reach_is_told(inner: SshTarget, closed_port: int) -> None:
+def test_node_that_the_gateway_does_not_reach_is_told(
+    inner: SshTarget, closed_port: int, snapshot: Snapshot
+) -> None:
     assert failure_of(replace(inner, port=closed_port)) == (
         Layer.TIMED_OUT,
-        f"through frontend001: 127.0.0.1:{closed_port} cannot be reached from there",
+        snapshot("frontend001", f"127.0.0.1:{closed_port}"),
     )
 
 
-def test_node_that_does_not_speak_is_timed_out(inner: SshTarget, silent: int) -> None:
+def test_node_that_does_not_speak_is_timed_out(inner: SshTarget, silent: int, snapshot: Snapshot) -> None:
     layer, message = failure_of(replace(inner, port=silent, timeout=1))
     assert layer is Layer.TIMED_OUT
-    assert message.startswith(f"through frontend001: 127.0.0.1:{silent} did not agree on keys within 1 s")
+    assert message == snapshot("frontend001", f"127.0.0.1:{silent}", "1")
 
 
 def test_another_machine_in_place_of_a_node_is_told(inner: SshTarget, server: Any) -> None:

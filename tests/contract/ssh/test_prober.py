@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 from tests.leftovers import nothing_left_over
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.children import child
 from elasticluster.model import Layer, ProbeResult, SshTarget
@@ -99,81 +100,69 @@ def test_silent_targets_do_not_fail_the_others(server: Any, silent: int) -> None
 # -- what fails --------------------------------------------------------------------------------------
 
 
-def test_wrong_host_key_names_both_fingerprints(server: Any) -> None:
+def test_wrong_host_key_names_both_fingerprints(server: Any, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(host_keys=(OTHER_KEY,)))
     assert layer is Layer.HOST_KEY
-    assert message == (
-        f"127.0.0.1:{server.port} shows host key {fingerprint(server.host_key)}, "
-        f"but {fingerprint(OTHER_KEY)} is pinned for compute001: another machine answers at this address"
+    assert message == snapshot(
+        f"127.0.0.1:{server.port}", fingerprint(server.host_key), fingerprint(OTHER_KEY), "compute001"
     )
 
 
-def test_wrong_key_names_user_and_key(server: Any, tmp_path: Path) -> None:
+def test_wrong_key_names_user_and_key(server: Any, tmp_path: Path, snapshot: Snapshot) -> None:
     key = tmp_path / "other"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
     layer, message = failure_of(server.target(key_path=str(key)))
     assert layer is Layer.LOGIN
-    assert message == (
-        f"127.0.0.1:{server.port} does not let user {server.user} in with key {key}: "
-        "no such user there, or one that does not accept it"
-    )
+    assert message == snapshot(f"127.0.0.1:{server.port}", server.user, key)
 
 
-def test_missing_user_names_user_and_key(server: Any) -> None:
+def test_missing_user_names_user_and_key(server: Any, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(user="nobody-here"))
     assert layer is Layer.LOGIN
-    assert message == (
-        f"127.0.0.1:{server.port} does not let user nobody-here in with key {server.key}: "
-        "no such user there, or one that does not accept it"
-    )
+    assert message == snapshot(f"127.0.0.1:{server.port}", "nobody-here", server.key)
 
 
 def test_connection_that_ends_during_the_login_is_told(
-    start_server: Any, tmp_path: Path, agent: None
+    start_server: Any, tmp_path: Path, agent: None, snapshot: Snapshot
 ) -> None:
     server = start_server("MaxAuthTries 2")
     layer, message = failure_of(server.target(key_path=""))
     assert layer is Layer.LOGIN
-    assert message.startswith(f"127.0.0.1:{server.port} broke off the login of user {server.user}: ")
+    assert message == snapshot(f"127.0.0.1:{server.port}", server.user)
 
 
-def test_user_who_may_run_nothing_is_told(start_server: Any) -> None:
+def test_user_who_may_run_nothing_is_told(start_server: Any, snapshot: Snapshot) -> None:
     server = start_server("ForceCommand echo 'This account is closed.' >&2; exit 3")
     layer, message = failure_of(server.target())
     assert layer is Layer.LOGIN
-    assert message == (
-        f"127.0.0.1:{server.port} lets user {server.user} in, but `true` ended with 3 there: "
-        "This account is closed."
-    )
+    assert message == snapshot(f"127.0.0.1:{server.port}", server.user, "true", "3")
 
 
-def test_command_that_hangs_is_timed_out(start_server: Any) -> None:
+def test_command_that_hangs_is_timed_out(start_server: Any, snapshot: Snapshot) -> None:
     server = start_server("ForceCommand sleep 3")
     layer, message = failure_of(server.target(timeout=1))
     assert layer is Layer.TIMED_OUT
-    assert message == (f"127.0.0.1:{server.port} lets user {server.user} in, but ran no command within 1 s")
+    assert message == snapshot(f"127.0.0.1:{server.port}", server.user, "1")
 
 
-def test_server_without_keys_is_told(start_server: Any) -> None:
+def test_server_without_keys_is_told(start_server: Any, snapshot: Snapshot) -> None:
     server = start_server("PubkeyAuthentication no\nKbdInteractiveAuthentication yes")
     layer, message = failure_of(server.target())
     assert layer is Layer.LOGIN
-    assert message == (
-        f"127.0.0.1:{server.port} takes no keys from {server.user}, only: keyboard-interactive"
-    )
+    assert message == snapshot(f"127.0.0.1:{server.port}", server.user, "keyboard-interactive")
 
 
-def test_missing_key_file_is_told(server: Any) -> None:
+def test_missing_key_file_is_told(server: Any, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(key_path="/nowhere/key"))
     assert layer is Layer.LOGIN
-    assert message == ("the private key /nowhere/key cannot be used: No such file or directory")
+    assert message == snapshot("No such file or directory", "/nowhere/key")
 
 
-def test_damaged_key_file_is_told(server: Any, tmp_path: Path) -> None:
+def test_damaged_key_file_is_told(server: Any, tmp_path: Path, snapshot: Snapshot) -> None:
     (tmp_path / "bad").write_text("nonsense")
     layer, message = failure_of(server.target(key_path=str(tmp_path / "bad")))
     assert layer is Layer.LOGIN
-    assert message.startswith(f"the private key {tmp_path / 'bad'} cannot be used: ")
+    assert message == snapshot(tmp_path / "bad")
 
 
 # -- agents ------------------------------------------------------------------------------------------
@@ -218,15 +207,12 @@ def test_public_half_of_a_protected_key_may_be_anywhere(server: Any, protected: 
 
 
 def test_protected_key_whose_public_half_is_missing_tries_no_key(
-    server: Any, protected: Path, agent: None
+    server: Any, protected: Path, agent: None, snapshot: Snapshot
 ) -> None:
     protected.with_name("protected.pub").unlink()
     layer, message = failure_of(server.target(key_path=str(protected)))
     assert layer is Layer.LOGIN
-    assert message == (
-        f"127.0.0.1:{server.port} was not tried: key {protected} is protected by a passphrase, "
-        "and no public half says which of the agent it is"
-    )
+    assert message == snapshot(f"127.0.0.1:{server.port}", protected)
 
 
 def test_client_logs_in_with_the_key_of_the_agent_that_is_meant(server: Any, agent: None) -> None:
@@ -257,31 +243,23 @@ def test_public_key_names_the_one_that_the_agent_is_to_use(server: Any, agent: N
     assert probe(server.target(key_path=str(public))).failure is None
 
 
-def test_agent_without_the_key_is_told(server: Any, tmp_path: Path, agent: None) -> None:
+def test_agent_without_the_key_is_told(server: Any, tmp_path: Path, agent: None, snapshot: Snapshot) -> None:
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(tmp_path / "new")], check=True)
     layer, message = failure_of(server.target(key_path=str(tmp_path / "new.pub")))
     assert layer is Layer.LOGIN
-    assert message == (
-        f"127.0.0.1:{server.port} was not tried: of key {tmp_path / 'new.pub'} there is no private half "
-        "here, and the SSH agent does not hold it; run `ssh-add PRIVATE_KEY`"
-    )
+    assert message == snapshot(f"127.0.0.1:{server.port}", tmp_path / "new.pub", "ssh-add PRIVATE_KEY")
 
 
-def test_protected_key_without_agent_is_told(server: Any, protected: Path) -> None:
+def test_protected_key_without_agent_is_told(server: Any, protected: Path, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(key_path=str(protected)))
     assert layer is Layer.LOGIN
-    assert message == (
-        f"127.0.0.1:{server.port} was not tried: key {protected} is protected by a passphrase, "
-        f"and no SSH agent holds a key; run `ssh-add {protected}`"
-    )
+    assert message == snapshot(f"127.0.0.1:{server.port}", protected, f"ssh-add {protected}")
 
 
-def test_no_key_and_no_agent_is_told(server: Any) -> None:
+def test_no_key_and_no_agent_is_told(server: Any, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(key_path=""))
     assert layer is Layer.LOGIN
-    assert message == (
-        f"127.0.0.1:{server.port} was not tried: no key file is given, and no SSH agent holds a key"
-    )
+    assert message == snapshot(f"127.0.0.1:{server.port}")
 
 
 # -- answers -----------------------------------------------------------------------------------------

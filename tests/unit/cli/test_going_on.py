@@ -5,6 +5,7 @@ from argparse import Namespace
 from dataclasses import replace
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cli.bake import Bake
 from elasticluster.cli.resize import RemoveNode, Resize
@@ -53,62 +54,56 @@ def going_on(storage):
     return going_on
 
 
-def test_start(going_on, cluster):
-    assert going_on(Start) == (
-        "To carry on: elasticluster start slurm --name mine\n"
-        "To destroy the cluster and its data: elasticluster stop mine"
-    )
+def test_start(going_on, cluster, snapshot: Snapshot):
+    assert going_on(Start) == snapshot("elasticluster start slurm --name mine", "elasticluster stop mine")
     cluster.repository.delete(cluster)
-    assert going_on(Start) == "Nothing was made."
+    assert going_on(Start) == snapshot()
 
 
-def test_stop(going_on, cluster):
-    assert going_on(Stop) == "Nothing was changed."
+def test_stop(going_on, cluster, snapshot: Snapshot):
+    assert going_on(Stop) == snapshot()
     assert going_on(Stop, _began=True).endswith("elasticluster stop mine")
     cluster.repository.delete(cluster)
-    assert going_on(Stop, _began=True) == "Nothing is left of cluster `mine`."
+    assert going_on(Stop, _began=True) == snapshot("mine")
 
 
 @pytest.mark.parametrize(
     ("given", "options"),
     [((), ""), (("force",), " --force"), (("list", "json"), " --list --json"), (("remove",), " --remove")],
 )
-def test_bake(storage, given, options):
+def test_bake(storage, given, options, snapshot: Snapshot):
     chosen = {name: name in given for name in ("force", "list", "remove", "json")}
     command = Bake(Namespace(cluster="slurm", config=None, storage=storage, **chosen))
-    assert command.how_to_go_on() == f"To try again: elasticluster -s '{storage}' bake slurm{options}"
+    assert command.how_to_go_on() == snapshot(f"elasticluster -s '{storage}' bake slurm{options}")
 
 
-def test_removal(going_on, cluster):
+def test_removal(going_on, cluster, snapshot: Snapshot):
     leaving = {"compute001": "", "compute002": ""}
-    assert going_on(RemoveNode) == "Nothing was changed."
-    assert going_on(RemoveNode, _leaving=leaving) == (
-        "To carry on: elasticluster remove-node mine compute001 compute002\n"
-        "To put those that have not left yet back into service: elasticluster start slurm --name mine"
+    assert going_on(RemoveNode) == snapshot()
+    assert going_on(RemoveNode, _leaving=leaving) == snapshot(
+        "elasticluster remove-node mine compute001 compute002", "elasticluster start slurm --name mine"
     )
     node = cluster.nodes["compute"][0]
     node.record = replace(node.record, state=NodeState.LEAVING)
     cluster.repository.save_or_update(cluster)
-    assert going_on(RemoveNode, _leaving={"compute001": ""}) == (
-        "To carry on: elasticluster remove-node mine compute001"
+    assert going_on(RemoveNode, _leaving={"compute001": ""}) == snapshot(
+        "elasticluster remove-node mine compute001"
     )
     assert going_on(RemoveNode, _leaving={"compute009": ""}) == "Removed: compute009."
 
 
-def test_resize(going_on, cluster):
-    assert going_on(Resize) == "Nothing was changed."
-    assert going_on(Resize, _growing=["compute002"]).startswith("To carry on: elasticluster start slurm")
-    assert going_on(Resize, _growing=["compute003"]) == ("No node was added; run the same command again.")
+def test_resize(going_on, cluster, snapshot: Snapshot):
+    assert going_on(Resize) == snapshot()
+    assert going_on(Resize, _growing=["compute002"]) == snapshot("elasticluster start slurm")
+    assert going_on(Resize, _growing=["compute003"]) == snapshot()
     both = going_on(Resize, _growing=["compute002"], _leaving={"compute001": ""})
-    assert "start slurm --name mine\n" in both
+    assert both == snapshot("slurm", "--name", "mine")
     assert "remove-node mine compute001\n" in both
     cluster.repository.delete(cluster)
-    assert going_on(Resize, _growing=["compute002"]) == "No node was added; run the same command again."
+    assert going_on(Resize, _growing=["compute002"]) == snapshot()
 
 
-def test_pause_and_resume(going_on, cluster):
-    assert going_on(Pause) == "Nothing was changed."
-    assert going_on(Pause, _began=True) == (
-        "To pause the rest: elasticluster pause mine\nTo start all again: elasticluster resume mine"
-    )
-    assert going_on(Resume) == "To carry on: elasticluster resume mine"
+def test_pause_and_resume(going_on, cluster, snapshot: Snapshot):
+    assert going_on(Pause) == snapshot()
+    assert going_on(Pause, _began=True) == snapshot("elasticluster pause mine", "elasticluster resume mine")
+    assert going_on(Resume) == snapshot("elasticluster resume mine")

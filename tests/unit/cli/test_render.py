@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+from tests.snapshots import Snapshot
+
 from elasticluster.cli import render
 from elasticluster.cli.data import cluster_data
 from elasticluster.config.templates import TemplateSummary
@@ -159,67 +161,58 @@ def test_evidence_is_shown_for_nodes_that_have_some():
     )
 
 
-def test_dry_run_of_start():
+def test_dry_run_of_start(snapshot: Snapshot):
     machine = Instance(
         id="i-1",
         state=InstanceState.RUNNING,
         tags=Tags(uuid="u", name="slurm", template="slurm", owner="", created=""),
     )
     plan = StartPlan(present={"frontend001": machine}, create=(Batch(spec=COMPUTE, names=("compute001",)),))
-    assert render.start_plan(CLUSTER, plan) == (
-        "Cluster `slurm` on local:\n"
-        "  + compute001 (debian-13, m1.small)\n"
-        "  = frontend001 (instance i-1)\n"
-        "Nothing was changed."
+    assert render.start_plan(CLUSTER, plan) == snapshot(
+        "slurm", "local", "compute001", "debian-13", "m1.small", "frontend001", "i-1"
     )
 
 
-def test_dry_run_of_stop():
-    assert render.stop_plan(CLUSTER, StopPlan(instances=("i-0000299f", "i-7"))) == (
-        "Cluster `slurm` on local:\n"
-        "  - frontend001 (instance i-0000299f)\n"
-        "  - no node (instance i-7)\n"
-        "  - the network, firewall rules and keys created for it\n"
-        "  - what is stored of it here\n"
-        "Nothing was changed."
+def test_dry_run_of_stop(snapshot: Snapshot):
+    assert render.stop_plan(CLUSTER, StopPlan(instances=("i-0000299f", "i-7"))) == snapshot(
+        "slurm", "local", "frontend001", "i-0000299f", "i-7"
     )
 
 
-def test_dry_run_of_resize():
+def test_dry_run_of_resize(snapshot: Snapshot):
     plan = render.resize_plan(
         CLUSTER, {"compute": COMPUTE}, {"compute": 1}, {"frontend001": "job 17", "compute002": ""}
     )
-    assert plan == (
-        "Cluster `slurm` on local:\n"
-        "  + 1 compute node (debian-13, m1.small)\n"
-        "  - frontend001 (instance i-0000299f, at work on job 17)\n"
-        "  - compute002 (no instance)\n"
-        "Nothing was changed."
+    assert plan == snapshot(
+        "slurm",
+        "local",
+        "1",
+        "compute",
+        "debian-13",
+        "m1.small",
+        "frontend001",
+        "i-0000299f",
+        "job",
+        "17",
+        "compute002",
     )
 
 
-def test_nodes_about_to_be_removed_are_named_with_their_work():
-    assert render.leaving(CLUSTER, {"compute002": "", "compute001": "job 17"}, waited_for=True) == (
-        "To be removed from cluster `slurm`, with all data on them:\n"
-        "  compute002\n"
-        "  compute001: at work on job 17\n"
-        "No new work is given to them, and what they are at work on is waited for.\n"
-        "No compute node is left then: this removes the last one."
+def test_nodes_about_to_be_removed_are_named_with_their_work(snapshot: Snapshot):
+    assert render.leaving(CLUSTER, {"compute002": "", "compute001": "job 17"}, waited_for=True) == snapshot(
+        "slurm", "compute002", "compute001", "17", "compute"
     )
-    assert render.leaving(CLUSTER, {"compute002": ""}, waited_for=False) == (
-        "To be removed from cluster `slurm`, with all data on them:\n"
-        "  compute002\n"
-        "Jobs on them are not waited for: they are lost."
-    )
+    assert render.leaving(CLUSTER, {"compute002": ""}, waited_for=False) == snapshot("slurm", "compute002")
 
 
-def test_what_is_left_after_a_failure():
+def test_what_is_left_after_a_failure(snapshot: Snapshot):
     kept = report(Verdict.NOT_READY)
-    assert render.what_is_left(kept, "To carry on: …") == "What there is was kept.\nTo carry on: …"
+    assert render.what_is_left(kept, "To carry on: …") == snapshot()
     undone = report(Verdict.NOT_READY, undone=("compute001",))
-    gone = "Destroyed again, as `--on-failure` or `start_failure` says: compute001.\n"
-    assert render.what_is_left(undone, "") == f"{gone}Nothing is left of the cluster."
-    assert render.what_is_left(undone, "To carry on: …") == f"{gone}Still there: frontend001.\nTo carry on: …"
+    assert render.what_is_left(undone, "") == snapshot("--on-failure", "start_failure", "compute001")
+    assert render.what_is_left(undone, "To carry on: …") == snapshot(
+        "--on-failure", "start_failure", "compute001", "frontend001"
+    )
 
 
 def test_json_of_a_cluster_holds_no_secret():

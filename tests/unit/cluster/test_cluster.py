@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster, Node, NodeNamingPolicy
 from elasticluster.exceptions import (
@@ -97,8 +98,8 @@ def test_cluster_without_the_default_key_files_gets_a_pair_of_its_own(tmp_path, 
     assert Cluster("c").record.login.user_key_private == str(tmp_path / ".ssh/id_rsa")
 
 
-def test_names_that_no_cluster_can_have_are_refused():
-    with pytest.raises(ConfigurationError, match="cannot be the name of a cluster"):
+def test_names_that_no_cluster_can_have_are_refused(snapshot: Snapshot):
+    with snapshot.raises(ConfigurationError, "../etc"):
         Cluster("../etc")
 
 
@@ -107,10 +108,10 @@ def test_nodes_are_named_by_kind_and_number(cluster):
     assert list(cluster.nodes) == ["frontend", "compute"]
 
 
-def test_add_node_refuses_bad_kinds_and_names_in_use(cluster):
-    with pytest.raises(ValueError, match="cannot be a kind of node"):
+def test_add_node_refuses_bad_kinds_and_names_in_use(cluster, snapshot: Snapshot):
+    with snapshot.raises(ValueError, "pvfs2"):
         cluster.add_node("pvfs2", *KIND)
-    with pytest.raises(ValueError, match="has a node called 'compute001' already"):
+    with snapshot.raises(ValueError, "compute001"):
         cluster.add_node("compute", *KIND, name="Compute001")
 
 
@@ -119,8 +120,8 @@ def test_removed_names_are_given_again(cluster):
     assert cluster.add_node("compute", *KIND).name == "compute001"
 
 
-def test_unknown_node_is_an_error_that_lists_the_others(cluster):
-    with pytest.raises(NodeNotFound, match="Its nodes: frontend001, compute001, compute002"):
+def test_unknown_node_is_an_error_that_lists_the_others(cluster, snapshot: Snapshot):
+    with snapshot.raises(NodeNotFound, "frontend001", "compute001", "compute002"):
         cluster.get_node_by_name("compute003")
 
 
@@ -180,21 +181,15 @@ def test_copies_of_further_values_cannot_be_changed_in_vain(cluster):
 @pytest.mark.parametrize(
     ("min_nodes", "problem"),
     [
-        (
-            {"compute": 3},
-            "`min_nodes` is 3 for kind 'compute'; expected a number from 0 to 2, as it has so many",
-        ),
-        (
-            {"compute": -1},
-            "`min_nodes` is -1 for kind 'compute'; expected a number from 0 to 2, as it has so many",
-        ),
-        ({"zz": 1}, "`min_nodes` names the kind 'zz', of which there are no nodes"),
+        ({"compute": 3}, ["min_nodes", "3", "compute", "0", "2"]),
+        ({"compute": -1}, ["min_nodes", "-1", "compute", "0", "2"]),
+        ({"zz": 1}, ["min_nodes", "zz"]),
     ],
 )
 def test_numbers_of_nodes_that_there_cannot_be_are_refused_before_anything_is_made(
-    cluster, min_nodes, problem
+    cluster, min_nodes, problem, snapshot: Snapshot
 ):
-    with pytest.raises(ConfigurationError, match=problem):
+    with snapshot.raises(ConfigurationError, *problem):
         cluster.start(min_nodes=min_nodes)
     assert (cluster.cloud_provider.running, cluster.record.min_nodes) == ({}, {})
 
@@ -205,17 +200,17 @@ def test_no_more_nodes_are_needed_than_are_left(cluster):
     assert cluster.record.min_nodes == {"compute": 1}
 
 
-def test_node_that_is_none_of_the_clusters_cannot_be_removed(cluster):
+def test_node_that_is_none_of_the_clusters_cannot_be_removed(cluster, snapshot: Snapshot):
     node = cluster.get_node_by_name("compute002")
     cluster.remove_node(node)
     other = Cluster("c").add_node("other", *KIND)
     for gone in (node, other):
-        with pytest.raises(NodeNotFound, match=f"{gone.name} is no node of cluster 'slurm'"):
+        with snapshot.raises(NodeNotFound, gone.name, "slurm"):
             cluster.remove_node(gone)
 
 
-def test_negative_number_of_nodes_cannot_be_added(cluster):
-    with pytest.raises(ValueError, match="expected a number of nodes to add, not -1"):
+def test_negative_number_of_nodes_cannot_be_added(cluster, snapshot: Snapshot):
+    with snapshot.raises(ValueError, "-1"):
         cluster.add_nodes("compute", -1, *KIND)
 
 
@@ -228,15 +223,15 @@ def test_update_config_takes_texts_for_numbers_and_nothing_for_none(cluster):
 @pytest.mark.parametrize(
     ("values", "problem"),
     [
-        ({"start_timeout": "long"}, "`start_timeout` is 'long'; expected more than 0 seconds."),
-        ({"ssh_probe_timeout": 0}, "`ssh_probe_timeout` is 0; expected more than 0 seconds."),
-        ({"start_failure": "explode"}, "`start_failure` is 'explode'; expected 'keep' or 'stop'."),
+        ({"start_timeout": "long"}, ["start_timeout", "long", "0"]),
+        ({"ssh_probe_timeout": 0}, ["ssh_probe_timeout", "0"]),
+        ({"start_failure": "explode"}, ["start_failure", "explode", "keep", "stop"]),
     ],
 )
-def test_update_config_refuses_what_cannot_be(cluster, values, problem):
+def test_update_config_refuses_what_cannot_be(cluster, values, problem, snapshot: Snapshot):
     with pytest.raises(ConfigurationError) as caught:
         cluster.update_config({"ssh_to": "compute", **values})
-    assert (caught.value.message, cluster.ssh_to) == (problem, "")
+    assert (caught.value.message, cluster.ssh_to) == (snapshot(*problem), "")
 
 
 def test_update_config_takes_over_only_what_is_safe(cluster):
@@ -245,11 +240,11 @@ def test_update_config_takes_over_only_what_is_safe(cluster):
     assert (cluster.template, cluster.name) == ("slurm", "slurm")
 
 
-def test_node_reads_like_a_dictionary_and_prints(cluster):
+def test_node_reads_like_a_dictionary_and_prints(cluster, snapshot: Snapshot):
     node = cluster.get_node_by_name("compute002")
     assert node["name"] == "compute002"
     assert dict(node)["kind"] == "compute"
-    assert "instance flavor: 1cpu-1ram" in node.pprint()
+    assert node.pprint() == snapshot("1cpu-1ram")
 
 
 def test_single_nodes_start_and_stop_with_the_documented_verbs_only(cluster):
@@ -274,16 +269,16 @@ def test_node_made_by_itself_works_too():
     node.stop()
 
 
-def test_cluster_without_providers_says_what_is_missing():
-    with pytest.raises(ConfigurationError, match="Cluster 'c' has no cloud provider"):
+def test_cluster_without_providers_says_what_is_missing(snapshot: Snapshot):
+    with snapshot.raises(ConfigurationError, "c"):
         Cluster("c").start()
-    with pytest.raises(ConfigurationError, match="Cluster 'c' has no setup provider"):
+    with snapshot.raises(ConfigurationError, "c"):
         assert Cluster("c").setup_provider
 
 
-def test_node_without_an_address_says_so(cluster):
+def test_node_without_an_address_says_so(cluster, snapshot: Snapshot):
     node = cluster.get_node_by_name("compute001")
-    with pytest.raises(ClusterError, match="has no known address"):
+    with snapshot.raises(ClusterError, "compute001"):
         node.connection_ip()
     assert node.connect() is None
 
@@ -327,21 +322,21 @@ def test_get_all_goes_on_after_a_corrupt_file_and_logs_it(tmp_path, caplog):
     assert "bad.json" in caplog.text
 
 
-def test_another_cluster_of_the_same_name_is_never_touched(tmp_path):
+def test_another_cluster_of_the_same_name_is_never_touched(tmp_path, snapshot: Snapshot):
     repository = stored(tmp_path)
     other = Cluster("slurm", cloud_provider=Cloud(), setup_provider=Setup(), repository=repository)
     other.add_node("compute", *KIND)
-    with pytest.raises(ClusterConflict, match="There is another cluster called 'slurm'"):
+    with snapshot.raises(ClusterConflict, "slurm"):
         other.get_node_by_name("compute001").start()
     assert other.cloud_provider.running == {}
 
 
-def test_object_that_is_out_of_date_changes_nothing(tmp_path):
+def test_object_that_is_out_of_date_changes_nothing(tmp_path, snapshot: Snapshot):
     repository = stored(tmp_path)
     first, second = repository.get("slurm"), repository.get("slurm")
     first.update_config({"ssh_to": "compute"})
     repository.save_or_update(first)
-    with pytest.raises(StateError, match="was changed by another command meanwhile"):
+    with snapshot.raises(StateError, "slurm"):
         second.launch(["compute001"])
 
 
@@ -374,17 +369,17 @@ def test_removed_node_is_stopped_and_the_cluster_can_be_worked_on(cluster):
     assert cluster.cloud_provider.running == {}
 
 
-def test_node_removed_by_an_object_that_is_out_of_date_loses_no_machine(tmp_path):
+def test_node_removed_by_an_object_that_is_out_of_date_loses_no_machine(tmp_path, snapshot: Snapshot):
     repository = stored(tmp_path)
     first, second = repository.get("slurm"), repository.get("slurm")
     first.add_node("compute", *KIND)
     repository.save_or_update(first)
-    with pytest.raises(StateError, match="was changed by another command meanwhile"):
+    with snapshot.raises(StateError, "slurm"):
         second.remove_node(second.get_node_by_name("compute001"))
     assert len(repository.get("slurm").get_all_nodes()) == 2
 
 
-def test_cluster_whose_setup_provider_is_gone_or_broken_can_be_stopped(cluster, caplog):
+def test_cluster_whose_setup_provider_is_gone_or_broken_can_be_stopped(cluster, caplog, snapshot: Snapshot):
     cluster.get_node_by_name("compute001").start()
     record = replace(cluster.record, setup=ComponentRef(type="uninstalled.module:Setup"))
     cluster.repository.store.save(record)
@@ -392,18 +387,18 @@ def test_cluster_whose_setup_provider_is_gone_or_broken_can_be_stopped(cluster, 
     again._cloud_provider = cluster.cloud_provider
     again.stop()
     assert cluster.cloud_provider.running == {}
-    assert "could not clean up" in caplog.text
+    assert caplog.text == snapshot("slurm", "uninstalled.module:Setup")
 
 
-def test_paused_nodes_ask_the_cloud_for_what_it_can(cluster):
+def test_paused_nodes_ask_the_cloud_for_what_it_can(cluster, snapshot: Snapshot):
     node = cluster.get_node_by_name("compute001")
     node.start()
-    with pytest.raises(CloudProviderError, match="could not be paused"):
+    with snapshot.raises(CloudProviderError, "slurm", "m-0"):
         node.pause()
 
 
-def test_add_node_refuses_names_that_no_host_can_have(cluster):
-    with pytest.raises(ValueError, match="cannot be the name of a node"):
+def test_add_node_refuses_names_that_no_host_can_have(cluster, snapshot: Snapshot):
+    with snapshot.raises(ValueError, "../x y"):
         cluster.add_node("compute", *KIND, name="../x y")
 
 
@@ -425,15 +420,13 @@ def test_older_order_without_keys_uses_the_default_names():
     assert cluster.record.login.user_key_name == "elasticluster-key"
 
 
-def test_clusters_in_memory_warn_when_they_are_forgotten(caplog):
+def test_clusters_in_memory_warn_when_they_are_forgotten(caplog, snapshot: Snapshot):
     cluster = Cluster("c", cloud_provider=Cloud(), setup_provider=Setup())
     cluster.add_node("compute", *KIND)
     cluster.launch(["compute001"])
     store = cluster.repository.store
     warn_of_machines(store)
-    assert (
-        "Cluster 'c' was only in memory and is forgotten now, but 1 instances go on running." in caplog.text
-    )
+    assert caplog.text == snapshot("c", "1")
 
 
 def test_ssh_to_a_kind_without_nodes_falls_back_to_the_rule(cluster):
@@ -492,12 +485,12 @@ class Owned(Cloud):
         return self.owner
 
 
-def test_stopped_cluster_may_begin_anew_in_another_account():
+def test_stopped_cluster_may_begin_anew_in_another_account(snapshot: Snapshot):
     cluster = Cluster("slurm", cloud_provider=Owned(), setup_provider=Setup())
     cluster.add_node("compute", *KIND)
     cluster.launch(["compute001"])
     cluster.cloud_provider.owner = "5678"
-    with pytest.raises(CredentialsError, match=r"'slurm' is in account 1234, .* are of account 5678"):
+    with snapshot.raises(CredentialsError, "slurm", "1234", "5678"):
         cluster.get_all_nodes()[0].is_alive()
     with pytest.raises(CredentialsError):
         cluster.stop()

@@ -3,6 +3,7 @@
 import copy
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
 from elasticluster.exceptions import CloudProviderError, InstanceError, NodeNotFound
@@ -157,10 +158,10 @@ def test_cluster_goes_on_without_the_node_whose_machine_runs_on(cluster, cloud):
     assert cluster.add_node("frontend", *KIND).name == "frontend001"
 
 
-def test_node_that_could_not_be_stopped_is_told_and_can_be_stopped_later(cluster, cloud):
+def test_node_that_could_not_be_stopped_is_told_and_can_be_stopped_later(cluster, cloud, snapshot: Snapshot):
     node = cluster.nodes["compute"].pop()
     cloud.stuck = True
-    with pytest.raises(CloudProviderError, match=r"could not be destroyed: c-compute003: try again later"):
+    with snapshot.raises(CloudProviderError, "c-compute003"):
         node.stop()
     cloud.stuck = False
     assert len(cluster.nodes["compute"]) == 2
@@ -177,14 +178,11 @@ def test_node_can_be_put_back(cluster, cloud):
 
 
 @pytest.mark.parametrize("verb", ["start", "pause"])
-def test_node_that_was_removed_can_only_be_stopped(cluster, verb):
+def test_node_that_was_removed_can_only_be_stopped(cluster, verb, snapshot: Snapshot):
     node = cluster.nodes["compute"].pop()
     with pytest.raises(NodeNotFound) as caught:
         getattr(node, verb)()
-    assert str(caught.value) == (
-        "compute003 is no node of cluster 'c' any more.\n"
-        "Put it back into `cluster.nodes`, or add another one."
-    )
+    assert str(caught.value) == snapshot("compute003", "c", "cluster.nodes")
 
 
 def test_node_that_was_stopped_does_not_stop_the_next_one_of_its_name(cluster, cloud):
@@ -195,8 +193,8 @@ def test_node_that_was_stopped_does_not_stop_the_next_one_of_its_name(cluster, c
     assert "c-compute003" in cloud.running
 
 
-def test_copy_of_a_node_does_not_claim_to_have_stopped_it(cluster):
-    with pytest.raises(NodeNotFound, match="compute001 is no node of cluster 'c' any more"):
+def test_copy_of_a_node_does_not_claim_to_have_stopped_it(cluster, snapshot: Snapshot):
+    with snapshot.raises(NodeNotFound, "compute001", "c"):
         copy.copy(cluster.nodes["compute"][0]).stop()
 
 

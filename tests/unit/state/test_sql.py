@@ -10,6 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ClusterNotFound, ConfigurationError, StateError
 from elasticluster.model import ClusterRecord, ComponentRef, NodeRecord, NodeSpec
@@ -142,7 +143,9 @@ def _row(file: Path) -> dict[str, object]:
     return found
 
 
-def test_cluster_of_a_newer_version_is_neither_read_nor_written_over(store: SqlStore, file: Path) -> None:
+def test_cluster_of_a_newer_version_is_neither_read_nor_written_over(
+    store: SqlStore, file: Path, snapshot: Snapshot
+) -> None:
     store.save(CLUSTER)
     change(file, "UPDATE elasticluster_clusters SET version = 99")
     for use in (
@@ -152,53 +155,50 @@ def test_cluster_of_a_newer_version_is_neither_read_nor_written_over(store: SqlS
     ):
         with pytest.raises(StateError) as caught:
             use()
-        assert caught.value.message.startswith(
-            f"Cluster `slurm` in sqlite:///{file} was written by a newer version of ElastiCluster"
-        )
+        assert caught.value.message == snapshot("slurm", f"sqlite:///{file}")
 
 
 @pytest.mark.parametrize(
     ("document", "problem"),
     [
-        ("{", "it is not JSON (Expecting property name enclosed in double quotes: line 1 column 2 (char 1))"),
-        ("[]", "it is not a table"),
+        ("{", ["JSON", "1", "2"]),
+        ("[]", []),
     ],
 )
-def test_damaged_cluster_is_named(store: SqlStore, file: Path, document: str, problem: str) -> None:
+def test_damaged_cluster_is_named(
+    store: SqlStore, file: Path, document: str, problem: list[str], snapshot: Snapshot
+) -> None:
     store.save(CLUSTER)
     change(file, "UPDATE elasticluster_clusters SET document = ?", document)
     with pytest.raises(StateError) as caught:
         store.load("slurm")
-    assert caught.value.message == f"Cluster `slurm` in sqlite:///{file} is damaged: {problem}."
+    assert caught.value.message == snapshot("slurm", f"sqlite:///{file}", *problem)
     assert store.names() == ["slurm"]
 
 
-def test_tables_of_a_newer_version_are_refused(store: SqlStore, file: Path) -> None:
+def test_tables_of_a_newer_version_are_refused(store: SqlStore, file: Path, snapshot: Snapshot) -> None:
     store.save(CLUSTER)
     change(file, "UPDATE elasticluster_schema SET version = ?", 2)
     with pytest.raises(StateError) as caught:
         SqlStore(f"sqlite:///{file}").names()
-    assert caught.value.message == (
-        f"The database sqlite:///{file} was set up by a newer version of ElastiCluster (schema version 2, "
-        "this one knows up to 1)."
-    )
+    assert caught.value.message == snapshot(f"sqlite:///{file}", "2", "1")
 
 
 @pytest.mark.requires("root")
-def test_database_of_another_user_is_refused(store: SqlStore, file: Path) -> None:
+def test_database_of_another_user_is_refused(store: SqlStore, file: Path, snapshot: Snapshot) -> None:
     store.save(CLUSTER)
     os.chown(file, 65534, -1)
     for use in (store.names, lambda: SqlStore(f"sqlite:///{file}").save(CLUSTER)):
-        with pytest.raises(StateError, match="belongs to user "):
+        with snapshot.raises(StateError, "user"):
             use()
 
 
-def test_file_that_is_no_database_is_named(file: Path) -> None:
+def test_file_that_is_no_database_is_named(file: Path, snapshot: Snapshot) -> None:
     file.parent.mkdir()
     file.write_text("something else")
     with pytest.raises(StateError) as caught:
         SqlStore(f"sqlite:///{file}").names()
-    assert caught.value.message == f"Cannot read the database sqlite:///{file}: file is not a database."
+    assert caught.value.message == snapshot(f"sqlite:///{file}")
 
 
 def test_password_is_in_no_error(tmp_path: Path, closed_port: int) -> None:
@@ -215,26 +215,17 @@ def test_password_is_in_no_error(tmp_path: Path, closed_port: int) -> None:
 @pytest.mark.parametrize(
     ("url", "message"),
     [
-        ("sqlite://", "The database URL 'sqlite://' names no file."),
-        ("sqlite:///:memory:", "The database URL 'sqlite:///%3Amemory%3A' names no file."),
-        ("sqlite:///x.db?mode=ro", "The database URL 'sqlite:///x.db?mode=ro' has options: mode."),
-        ("oracle://u:s3cret@h/x", "Clusters cannot be stored in a database of type 'oracle'."),
-        (
-            "postgresql+pg8000://u:s3cret@h/x",
-            "The database postgresql://u@h/x needs a driver that is not installed: No module named 'pg8000'.",
-        ),
-        (
-            "postgresql+odd://h/x",
-            (
-                "The database postgresql://h/x needs a driver that is not installed: "
-                "Can't load plugin: sqlalchemy.dialects:postgresql.odd."
-            ),
-        ),
-        ("postgresql://u:s3cret@h:port/x", "A database URL cannot be understood."),
-        ("://", "A database URL cannot be understood."),
+        ("sqlite://", ["URL", "sqlite://"]),
+        ("sqlite:///:memory:", ["URL", "sqlite:///%3Amemory%3A"]),
+        ("sqlite:///x.db?mode=ro", ["URL", "sqlite:///x.db?mode=ro", "mode"]),
+        ("oracle://u:s3cret@h/x", ["oracle"]),
+        ("postgresql+pg8000://u:s3cret@h/x", ["postgresql://u@h/x", "pg8000"]),
+        ("postgresql+odd://h/x", ["postgresql://h/x", "sqlalchemy.dialects:postgresql.odd"]),
+        ("postgresql://u:s3cret@h:port/x", ["URL"]),
+        ("://", ["URL"]),
     ],
 )
-def test_url_that_cannot_be_used_is_refused_at_once(url: str, message: str) -> None:
+def test_url_that_cannot_be_used_is_refused_at_once(url: str, message: list[str], snapshot: Snapshot) -> None:
     with pytest.raises(ConfigurationError) as caught:
         SqlStore(url)
-    assert caught.value.message == message
+    assert caught.value.message == snapshot(*message)
