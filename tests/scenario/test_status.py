@@ -244,26 +244,26 @@ def test_printed_form_without_scheduler_and_cloud(world, cluster, snapshot: Snap
     ]
 
 
-def test_printed_form_of_a_cluster_that_was_never_set_up(world, cluster):
+def test_printed_form_of_a_cluster_that_was_never_set_up(world, cluster, snapshot: Snapshot):
     lines = text(read_status(world.start(cluster, configure=False).cluster, world.tools)).splitlines()
-    assert "No scheduler was asked: the cluster was never set up." in lines
+    assert snapshot("scheduler") in lines
 
 
 @pytest.mark.parametrize(
     ("said", "failing", "remedy"),
     [
-        (IDLE, {"compute002": "no"}, "To set it up again: elasticluster setup slurm\n"),
-        ("", {}, "To set it up again: elasticluster setup slurm\n"),
+        (IDLE, {"compute002": "no"}, "elasticluster setup slurm"),
+        ("", {}, "elasticluster setup slurm"),
         ("compute001 drained\n", {}, ""),  # that is for the administrator of the scheduler
     ],
 )
-def test_command_that_may_mend_it_is_named(world, cluster, capsys, said, failing, remedy):
+def test_command_that_may_mend_it_is_named(world, cluster, capsys, said, failing, remedy, snapshot: Snapshot):
     world.setup.master, world.setup.failing = "frontend001", failing
     world.network.outputs |= {"frontend001": said} if said else {}
     status = read_status(world.start(cluster).cluster, world.tools)
     assert not status.healthy
     ShowStatus(argparse.Namespace(config=None, storage=None)).say_what_to_do(status)
-    assert capsys.readouterr().err == remedy
+    assert capsys.readouterr().err == (snapshot(remedy) if remedy else "")
 
 
 def test_healthy_cluster_is_said_to_be_so_in_the_last_line(world, running):

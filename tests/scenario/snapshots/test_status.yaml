@@ -4,6 +4,14 @@ test_cluster_that_was_never_started_is_not_healthy_and_nobody_is_knocked_at:
 - 'boot: it has no instance'
 test_cluster_without_nodes_is_not_healthy:
 - it has no nodes
+test_command_that_may_mend_it_is_named[-failing1-elasticluster setup slurm]:
+- 'To set it up again: elasticluster setup slurm
+
+  '
+test_command_that_may_mend_it_is_named[b81ff784]:
+- 'To set it up again: elasticluster setup slurm
+
+  '
 test_machine_that_is_gone_stopped_or_broken_is_named:
 - 'boot: its instance … is gone'
 - 'boot: its instance … has stopped'
@@ -24,6 +32,8 @@ test_printed_form:
 - 'Cluster template: slurm'
 - 'Cluster cloud:    fake'
 - 'Cluster `slurm` is not healthy:'
+test_printed_form_of_a_cluster_that_was_never_set_up:
+- 'No scheduler was asked: the cluster was never set up.'
 test_printed_form_without_scheduler_and_cloud:
 - 'No scheduler was asked: the cluster has none that this program sets up.'
 - 'Cluster `slurm` is not healthy:'

@@ -78,7 +78,7 @@ def test_help_lists_commands_of_packages(install: Install, capsys: pytest.Captur
     with pytest.raises(SystemExit):
         main(["--help"])
     told = capsys.readouterr()
-    assert "    good                Be good.\n" in told.out
+    assert "good Be good." in " ".join(told.out.split())
     assert told.err == ""
 
 

@@ -7,6 +7,7 @@ import json
 import os
 import shutil
 import stat
+import sys
 import warnings
 import zipfile
 from collections.abc import Callable
@@ -356,7 +357,7 @@ def test_key_that_is_none_is_refused(
 
 def test_record_that_is_nested_too_deeply_is_refused(file: Path, snapshot: Snapshot) -> None:
     deep: list[Any] = []
-    for _ in range(700):
+    for _ in range(700 if sys.version_info < (3, 12) else 1200):  # 3.12 inlines comprehensions
         deep = [deep]
     data = with_document(lambda d: d["cluster"].update(extra={"x": deep}))
     assert refusal(file, data) == snapshot("slurm.json")
