@@ -15,7 +15,6 @@ Above each fence stands a comment, invisible to readers, which says how the bloc
 | `python` | run by `shell`'s user, all blocks of the page as one program |
 | `python with a cluster` | run on real nodes, all blocks of the page as one program |
 | `messages` | each line is a message of the program: it stands in its source |
-| `test` | the test that is named does the same; its file has the names of the commands |
 | `needs a cloud` | not run; the argument says which account is needed |
 | `illustration` | not run; the argument says why there is nothing to run |
 
@@ -42,12 +41,11 @@ CLAIMS = {
     "python": {"python"},
     "python with a cluster": {"python"},
     "messages": {"text"},
-    "test": {"sh", "console", "text"},
     "needs a cloud": {"sh", "console", "ini", "python"},
     "illustration": {"sh", "console", "ini", "python", "yaml", "json", "text"},
 }
 """What a block may claim, and the languages that may."""
-NEEDS_ARGUMENT = {"file", "test", "needs a cloud", "illustration"}
+NEEDS_ARGUMENT = {"file", "needs a cloud", "illustration"}
 
 _FENCE = re.compile(
     r"^(?:<!-- block: (?P<claim>[a-z ]+)(?:: (?P<argument>[^>]*))? -->\n)?"
