@@ -18,6 +18,8 @@ def test_released_volume_and_image_are_found_and_deleted(
 ) -> None:
     name = type(cloud).__name__.lower()
     sample = json.loads((HERE / f"a8d6ee0/resources/{name}.json").read_text())
+    if name == "docker":  # no state tag: the release wrongly reported these as blank, even with data
+        del sample["volume"]["state"]
     with CREATE[name](cloud, *sample["stored"]):
         (volume,) = [found for found in provider.list_volumes() if found.owner == OWNER]
         assert select(asdict(volume), *sample["volume"]) == sample["volume"]

@@ -1,4 +1,4 @@
-"""Clusters on EC2 and OpenStack as a version stores them, with what they have on their cloud; see README.md.
+"""Clusters on each cloud as a version stores them, with what they have on their cloud; see README.md.
 
 ``python -m tests.released.on_clouds COMMIT`` makes the samples with the version that is imported.
 """
@@ -18,12 +18,32 @@ from typing import Any
 from tests.clouds.ec2.listing import everything
 from tests.clouds.ec2.server import DEBIAN, Ec2Server
 from tests.clouds.fixtures import ec2_with_stand_in
+from tests.clouds.google.programs import google_with_stand_in, section
+from tests.clouds.google.server import PROJECT, GoogleServer
 from tests.clouds.openstack import guests
 from tests.clouds.openstack.cloud import FLAVOR, IMAGE, REGION, Project
-from tests.clouds.template import quick, quick_on_openstack
+from tests.clouds.template import NO_SETUP, quick, quick_on_openstack
 from tests.released.record import HERE, Home
 
 NAME = "slurm"
+GOOGLE_TEMPLATE = f"""
+[login/mine]
+image_user=admin
+
+[setup/mine]
+{NO_SETUP}
+frontend_groups=front
+compute_groups=work
+
+[cluster/{NAME}]
+cloud=google
+login=mine
+setup=mine
+image_id=debian-13
+flavor=e2-small
+frontend_nodes=1
+compute_nodes=1
+"""
 
 
 class Account(ABC):
@@ -149,6 +169,43 @@ class OpenStack(Account):
         return {old: str(api.compute.wait_for_server(one, interval=0.2).id) for old, one in made.items()}
 
 
+class Google(Account):
+    """A project on Google Compute Engine."""
+
+    def __init__(self, server: GoogleServer) -> None:
+        self.server = server
+        self.template = section(server) + GOOGLE_TEMPLATE
+        self.place = {"gce_url": server.url}
+        self.name = PROJECT
+
+    def contents(self) -> Mapping[str, Any]:
+        return self.server.things()
+
+    def described(self) -> dict[str, Any]:
+        resources = {name: getattr(self.server, name) for name in ("instances", "disks", "firewalls")}
+        return json.loads(json.dumps(resources).replace(self.server.url, "$URL"))
+
+    def make(self, described: Mapping[str, Any], public_key: str) -> dict[str, str]:
+        resources = json.loads(json.dumps(described).replace("$URL", self.server.url))
+        used: set[str] = set()
+        for instance in resources["instances"].values():
+            private, public = self.server._free(0, used), self.server._free(1, used)
+            used |= {private, public}
+            (interface,) = instance["networkInterfaces"]
+            interface["networkIP"] = private
+            for access in interface.get("accessConfigs", ()):
+                access["natIP"] = public
+        for name, collection in resources.items():
+            getattr(self.server, name).update(collection)
+        return {name: name for name in resources["instances"]}
+
+
+@contextlib.contextmanager
+def google() -> Iterator[Google]:
+    with google_with_stand_in("ec-test-released") as server:
+        yield Google(server)
+
+
 @contextlib.contextmanager
 def ec2() -> Iterator[Ec2]:
     with ec2_with_stand_in("ec-test-released") as server:
@@ -161,7 +218,11 @@ def openstack() -> Iterator[OpenStack]:
         yield OpenStack(servers.new_project())
 
 
-CLOUDS: Mapping[str, Callable[[], AbstractContextManager[Account]]] = {"ec2": ec2, "openstack": openstack}
+CLOUDS: Mapping[str, Callable[[], AbstractContextManager[Account]]] = {
+    "ec2": ec2,
+    "google": google,
+    "openstack": openstack,
+}
 
 
 def configured(folder: Path, account: Account) -> Home:
@@ -175,6 +236,8 @@ def record(samples: Path, folder: Path) -> None:
     """Start a cluster on each cloud, and write down what is stored of it and what there is on the cloud."""
     samples.mkdir(exist_ok=True)
     for name, cloud in CLOUDS.items():
+        if (samples / f"{name}.json").exists():
+            continue
         (folder / name).mkdir()
         with cloud() as account:
             home = configured(folder / name, account)

@@ -1,4 +1,4 @@
-"""Clusters on EC2 and OpenStack that releases stored, and machines like theirs; see README.md."""
+"""Clusters on each cloud that releases stored, and machines like theirs; see README.md."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.released.record import HERE, Home
 pytestmark = pytest.mark.e2e
 
 
-def remembered(home: Home, account: Account, sample: Path) -> None:
+def remembered(home: Home, account: Account, sample: Path, closed_port: int) -> None:
     """Let a cluster be stored, and have its machines; these, and the key that they let in, are new."""
     storage = home.path / ".elasticluster/storage"
     storage.mkdir(mode=0o700)
@@ -26,19 +26,26 @@ def remembered(home: Home, account: Account, sample: Path) -> None:
     cluster["extra"] |= {"cloud_account": account.name} if account.name else {}
     for node in cluster["nodes"]:
         node["instance_id"] = ids[node["instance_id"]]
+        node["public_ip"] = node["private_ip"] = "127.0.0.1"  # the recorded network no longer exists
+        node["ssh_port"] = closed_port
     (storage / f"{NAME}.json").write_text(json.dumps(then["stored"]))
 
 
-@pytest.mark.parametrize("release", [pytest.param("3b65a5c", marks=pytest.mark.full), "a8d6ee0"])
-@pytest.mark.parametrize("cloud", CLOUDS)
+@pytest.mark.parametrize(
+    ("release", "cloud"),
+    [
+        *(pytest.param("3b65a5c", cloud, marks=pytest.mark.full) for cloud in ("ec2", "openstack")),
+        *(("a8d6ee0", cloud) for cloud in CLOUDS),
+    ],
+)
 def test_stored_cluster_is_listed_resized_and_stopped(
-    release: str, cloud: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    release: str, cloud: str, closed_port: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("PYTHONPATH", f"{HERE.parents[1] / 'src'}:{HERE.parents[1]}")
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
     with CLOUDS[cloud]() as account:
         home = configured(tmp_path, account)
-        remembered(home, account, HERE / release / f"clouds/{cloud}.json")
+        remembered(home, account, HERE / release / f"clouds/{cloud}.json", closed_port)
 
         def run(command: str) -> str:
             done = home.run(f"elasticluster {command}")
