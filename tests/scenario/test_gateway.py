@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 from tests.fakes import FakeNetwork
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.status import read_status
@@ -69,22 +70,18 @@ def test_nodes_behind_wait_for_a_gateway_that_is_late(world, cluster):
     assert all(names == {"frontend001": ""} for names in world.network.rounds[:-1])
 
 
-def test_nodes_behind_say_that_the_gateway_did_not_answer_in_time(world, cluster):
+def test_nodes_behind_say_that_the_gateway_did_not_answer_in_time(world, cluster, snapshot: Snapshot):
     world.network.deaf["frontend001"] = DEAF
     report = world.start(cluster)
     assert lost(report) == {
-        "frontend001": "connection refused: 192.0.2.1:22 refuses connections (given up after 600 s)",
-        "compute001": (
-            "gateway: through frontend001: 192.0.2.1:22 refuses connections (given up after 600 s)"
-        ),
-        "compute002": (
-            "gateway: through frontend001: 192.0.2.1:22 refuses connections (given up after 600 s)"
-        ),
+        "frontend001": snapshot("192.0.2.1:22", "600"),
+        "compute001": snapshot("frontend001", "192.0.2.1:22", "600"),
+        "compute002": snapshot("frontend001", "192.0.2.1:22", "600"),
     }
     assert world.cloud.clock.now() < 620
 
 
-def test_nodes_behind_are_given_up_with_a_gateway_that_dies(world, cluster):
+def test_nodes_behind_are_given_up_with_a_gateway_that_dies(world, cluster, snapshot: Snapshot):
     world.network.deaf["frontend001"] = DEAF
     tried = world.network.probe
 
@@ -96,9 +93,9 @@ def test_nodes_behind_are_given_up_with_a_gateway_that_dies(world, cluster):
     world.network.probe = dying
     report = world.start(cluster)
     assert lost(report) == {
-        "frontend001": "boot: its instance i-0001 is broken",
-        "compute001": "gateway: through frontend001: it is deaf",
-        "compute002": "gateway: through frontend001: it is deaf",
+        "frontend001": snapshot("i-0001"),
+        "compute001": snapshot("frontend001"),
+        "compute002": snapshot("frontend001"),
     }
     assert world.cloud.clock.now() < 60
 
@@ -124,14 +121,14 @@ def test_resumed_nodes_are_reached_through_the_gateway_at_its_new_address(world,
     assert report.cluster.nodes[0].ssh_port != started.nodes[0].ssh_port
 
 
-def test_status_names_the_gateway_that_bars_the_way(world, cluster):
+def test_status_names_the_gateway_that_bars_the_way(world, cluster, snapshot: Snapshot):
     started = world.start(cluster).cluster
     world.network.deaf["frontend001"] = DEAF
     status = read_status(started, world.tools)
     assert {one.node.name: one.problem for one in status.nodes} == {
-        "frontend001": "connection refused: 192.0.2.1:22 refuses connections",
-        "compute001": "gateway: through frontend001: it is deaf",
-        "compute002": "gateway: through frontend001: it is deaf",
+        "frontend001": snapshot("192.0.2.1:22"),
+        "compute001": snapshot("frontend001"),
+        "compute002": snapshot("frontend001"),
     }
 
 
@@ -170,7 +167,9 @@ def test_console_that_lags_is_asked_once_more(telling, cluster):
     assert 15 < telling.cloud.clock.now() < 25
 
 
-def test_node_that_shows_another_key_than_its_console_is_given_up(telling, cluster, monkeypatch):
+def test_node_that_shows_another_key_than_its_console_is_given_up(
+    telling, cluster, monkeypatch, snapshot: Snapshot
+):
     telling.cloud.consoles["compute001"] = ("ssh-ed25519 ANOTHER",)
     tried = telling.network.probe
     wrong = Failure(layer=Layer.HOST_KEY, message="shows another host key")
@@ -182,7 +181,7 @@ def test_node_that_shows_another_key_than_its_console_is_given_up(telling, clust
 
     telling.network.probe = strict
     report = telling.start(cluster)
-    assert lost(report) == {"compute001": "host key: shows another host key"}
+    assert lost(report) == {"compute001": snapshot()}
 
 
 def test_cloud_that_may_not_be_asked_for_consoles_stops_nobody(telling, cluster):

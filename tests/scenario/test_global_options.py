@@ -5,6 +5,7 @@ import os
 import shlex
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cli.app import build_parser
 from elasticluster.cli.start import _options
@@ -87,10 +88,8 @@ def test_node_can_be_named_before_and_after_the_cluster(program, line):
 
 
 @pytest.mark.parametrize("program", ["ssh", "sftp"])
-def test_node_that_is_not_there_is_an_error(run, stored, program):
+def test_node_that_is_not_there_is_an_error(run, stored, program, snapshot: Snapshot):
     stored()
     result = run(program, "slurm", "-n", "compute009", "--", "hostname")
     assert result.returncode == os.EX_NOINPUT
-    assert result.stderr.endswith(
-        "Error: Cluster 'slurm' has no node 'compute009'.\nIts nodes: frontend001, compute001, compute002.\n"
-    )
+    assert result.stderr == snapshot("slurm", "compute009", "frontend001", "compute001", "compute002")

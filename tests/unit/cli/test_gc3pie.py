@@ -9,6 +9,7 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cli.gc3pie import append
 from elasticluster.cli.gc3pie_facts import ASK, Facts, Worker, ini, read_facts, sections
@@ -123,7 +124,7 @@ def test_question_to_the_frontend_is_a_shell_script_that_ends_well_without_a_sch
     assert read_facts(done.stdout).architecture
 
 
-def test_sections_are_appended_once(tmp_path: Path) -> None:
+def test_sections_are_appended_once(tmp_path: Path, snapshot: Snapshot) -> None:
     path = tmp_path / "gc3pie.conf"
     append(path, "[auth/a]\ntype = ssh\n")
     append(path, "[auth/b]\ntype = ssh\n")
@@ -131,11 +132,11 @@ def test_sections_are_appended_once(tmp_path: Path) -> None:
     assert before == "[auth/a]\ntype = ssh\n\n[auth/b]\ntype = ssh\n"
     with pytest.raises(UsageError) as caught:
         append(path, "[auth/a]\ntype = ssh\n")
-    assert caught.value.message == f"{path} has a section [auth/a] already."
+    assert caught.value.message == snapshot(path, "[auth/a]")
     assert path.read_text() == before
     with pytest.raises(UsageError) as caught:
         append(tmp_path, "[auth/a]\n")
-    assert caught.value.message == f"Cannot write {tmp_path}: Is a directory."
+    assert caught.value.message == snapshot("Is a directory", tmp_path)
 
 
 @pytest.mark.parametrize("before", ["[auth/a] ; old\n", "[resource/a]\n"])

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cli.app import COMMANDS, build_parser, main
 from elasticluster.exceptions import UsageError
@@ -128,7 +129,7 @@ BROKEN = {
 
 @pytest.mark.parametrize("name", sorted(BROKEN))
 def test_broken_command_is_left_out_with_a_warning_that_names_its_package(
-    name: str, install: Install, capsys: pytest.CaptureFixture[str]
+    name: str, install: Install, capsys: pytest.CaptureFixture[str], snapshot: Snapshot
 ) -> None:
     source, value, problem = BROKEN[name]
     install(GOOD, "good_commands", **{name: value, "good": "good_commands:Good"})
@@ -136,7 +137,7 @@ def test_broken_command_is_left_out_with_a_warning_that_names_its_package(
     assert main(["good", "0"]) == 0
     told = capsys.readouterr()
     assert told.out == "good 0 None\n"
-    assert told.err == f"Warning: the command '{name}' of the package odd 2.5 is left out: {problem}.\n"
+    assert told.err == snapshot(name, "odd", "2.5", problem)
     parser, commands = build_parser(argparse.Namespace())
     assert {type(command) for command in commands.values()} >= set(COMMANDS)
     assert name not in commands

@@ -7,6 +7,7 @@ import threading
 import time
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cli.app import main
 from elasticluster.cli.signals import Interruptions
@@ -34,13 +35,15 @@ def heeding_interrupts():
 
 
 @pytest.mark.parametrize(("number", "status"), [*zip(ALL, (130, 143, 129), strict=True)])
-def test_first_signal_is_a_keyboard_interrupt_and_gives_the_exit_status(number, status, capfd):
+def test_first_signal_is_a_keyboard_interrupt_and_gives_the_exit_status(
+    number, status, capfd, snapshot: Snapshot
+):
     before = handlers()
     with pytest.raises(KeyboardInterrupt), Interruptions() as interruptions:
         os.kill(os.getpid(), number)
     assert interruptions.status == status
     assert handlers() == before
-    assert "press Ctrl-C again to end at once" in capfd.readouterr().err
+    assert capfd.readouterr().err == snapshot("Ctrl-C")
 
 
 def test_signal_that_comes_while_a_destructor_runs_interrupts_all_the_same():

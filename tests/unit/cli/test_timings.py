@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cli import timings
 from elasticluster.engine.timeline import Arrival, Call, HostTask, PhaseSpan, Step, Trace
@@ -91,19 +92,19 @@ def test_waterfall_on_a_tiny_terminal_still_has_bars(small):
     assert [line for line in lines_of(small, 10) if line.startswith("cre") and "#" in line]
 
 
-def test_killed_run_says_so_and_shows_what_it_was_at(small):
+def test_killed_run_says_so_and_shows_what_it_was_at(small, snapshot: Snapshot):
     killed = replace(small, complete=False, cpu_seconds=None, seconds=38.0)
     killed.phases[-1] = replace(killed.phases[-1], end=None)
     killed.steps[-1].hosts.clear()
     lines = lines_of(killed)
-    assert lines[0].endswith(": 38.0 s so far; still running, or killed")
+    assert lines[0] == snapshot("38.0")
     assert "  4.0" in next(line for line in lines if line.startswith("  Start"))
     assert " 18.0" in next(line for line in lines if line.startswith("setup"))
-    assert lines[-1] == "total: 38.0 s; 3 calls; 2 task steps, 2 host-tasks"
+    assert lines[-1] == snapshot("38.0", "3", "2", "host-tasks")
 
 
-def test_run_broken_off_by_an_error_names_it(small):
-    assert lines_of(replace(small, error="ImageError"))[0].endswith(": 40.0 s, broken off by ImageError")
+def test_run_broken_off_by_an_error_names_it(small, snapshot: Snapshot):
+    assert lines_of(replace(small, error="ImageError"))[0] == snapshot("40.0", "ImageError")
 
 
 def test_node_that_failed_in_a_phase_says_so(small):

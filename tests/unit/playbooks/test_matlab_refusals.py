@@ -6,6 +6,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.setup.schema import SetupSchema
 from elasticluster.setup.settings import PLAYBOOKS, Settings
@@ -35,6 +36,6 @@ def test_image_without_what_is_needed_is_refused(
     assert done.stdout.strip() == ("" if why else str(folder))
 
 
-def test_setting_that_needs_a_password_is_refused() -> None:
+def test_setting_that_needs_a_password_is_refused(snapshot: Snapshot) -> None:
     problem = SetupSchema(Settings(groups={})).variable_problem("matlab_conf", "{SECURITY_LEVEL: 2}")
-    assert problem == "SECURITY_LEVEL cannot be changed: the job manager would ask for a password"
+    assert problem == snapshot("SECURITY_LEVEL")

@@ -11,6 +11,7 @@ import urllib.request
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.setup.settings import PLAYBOOKS
 
@@ -44,9 +45,8 @@ def test_prometheus_that_still_reads_its_log_is_waited_for(check: Any) -> None:
     }
 
 
-def test_prometheus_that_never_answers_is_named(check: Any) -> None:
-    silent = "Prometheus does not answer on port 9090"
+def test_prometheus_that_never_answers_is_named(check: Any, snapshot: Snapshot) -> None:
     assert check("0", 9) == {
-        "prometheus_server": {os.uname().nodename: silent},
-        "prometheus_node": {"compute001": silent},
+        "prometheus_server": {os.uname().nodename: snapshot("9090")},
+        "prometheus_node": {"compute001": snapshot("9090")},
     }

@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.playbooks.programs import install, on, told
 
 from elasticluster.setup.settings import PLAYBOOKS
@@ -58,17 +59,17 @@ def test_worker_whose_job_ends_is_waited_for(node: Path) -> None:
     assert check(node) == {"here": "", "compute001": ""}
 
 
-def test_worker_whose_job_does_not_end_is_not_ready(node: Path) -> None:
+def test_worker_whose_job_does_not_end_is_not_ready(node: Path, snapshot: Snapshot) -> None:
     install(node, "srun", SRUN_FAILS)
     install(node, "sinfo", "echo compute001 completing up main*")
-    assert check(node, seconds=0)["compute001"] == "srun: no (Slurm calls the node 'completing')"
+    assert check(node, seconds=0)["compute001"] == snapshot("srun", "completing")
 
 
-def test_idle_worker_has_to_run_a_job(node: Path) -> None:
+def test_idle_worker_has_to_run_a_job(node: Path, snapshot: Snapshot) -> None:
     install(node, "sinfo", "echo compute001 idle up main*")
     assert check(node) == {"here": "", "compute001": ""}
     install(node, "srun", SRUN_FAILS)
-    assert check(node)["compute001"] == "srun: no (Slurm calls the node 'idle')"
+    assert check(node)["compute001"] == snapshot("srun", "idle")
 
 
 @pytest.mark.parametrize(
@@ -90,9 +91,11 @@ def test_job_goes_to_a_partition_that_the_worker_is_in(node: Path, partitions: s
 
 
 @pytest.mark.parametrize("group", ["slurm_master", "slurm_submit"])
-def test_home_that_cannot_be_written_to_is_the_fault_of_the_node(node: Path, group: str) -> None:
+def test_home_that_cannot_be_written_to_is_the_fault_of_the_node(
+    node: Path, group: str, snapshot: Snapshot
+) -> None:
     install(node, "sinfo", "echo compute001 idle up main*")
-    assert check(node, group, "volume")["here"] == f"{HOME} cannot be written to: No such file or directory"
+    assert check(node, group, "volume")["here"] == snapshot("No such file or directory", HOME)
     assert check(node, group, "none")["here"] == ""
 
 
@@ -138,17 +141,17 @@ def test_node_that_is_both_reports_both(node: Path) -> None:
 CONFIG_WITH_ACCOUNTING = "AccountingStorageType = accounting_storage/slurmdbd\nClusterName   = mine\n"
 
 
-def test_controller_that_slurmdbd_does_not_know_is_not_ready(node: Path) -> None:
+def test_controller_that_slurmdbd_does_not_know_is_not_ready(node: Path, snapshot: Snapshot) -> None:
     (node / "config").write_text(CONFIG_WITH_ACCOUNTING)
     install(node, "sinfo", "echo compute001 idle up main*")
     install(node, "scontrol", "test $1 != show || cat config")
     install(node, "sacctmgr", 'test "$4" = mine && cat host')
     (node / "host").write_text("\n")
-    assert check(node, seconds=0)["here"] == "slurmdbd does not know the controller: it has not registered"
+    assert check(node, seconds=0)["here"] == snapshot()
     (node / "host").write_text("10.0.0.1\n")
     assert check(node)["here"] == ""
     install(node, "sacctmgr", "echo 'sacctmgr: error: refused' >&2; exit 1")
-    assert check(node, seconds=0)["here"] == "slurmdbd does not know the controller: sacctmgr: error: refused"
+    assert check(node, seconds=0)["here"] == snapshot("sacctmgr")
     (node / "config").write_text("AccountingStorageType = (null)\nClusterName = mine\n")
     assert check(node, seconds=0)["here"] == ""
 

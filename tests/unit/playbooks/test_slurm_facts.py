@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.playbooks.modules import run_module
 from tests.unit.playbooks.programs import install
 
@@ -28,9 +29,8 @@ def test_release_is_that_of_the_daemon_which_is_there(
     assert facts(tmp_path)["version"] == version
 
 
-def test_node_without_slurm_is_an_error(tmp_path: Path) -> None:
-    said = "Slurm does not say its version: neither slurmctld nor slurmd nor sinfo can be run"
-    assert facts(tmp_path)["msg"] == said
+def test_node_without_slurm_is_an_error(tmp_path: Path, snapshot: Snapshot) -> None:
+    assert facts(tmp_path)["msg"] == snapshot()
 
 
 def test_library_that_slurm_itself_looks_for_comes_first(tmp_path: Path) -> None:

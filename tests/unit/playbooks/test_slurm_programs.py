@@ -6,6 +6,7 @@ import os
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.playbooks.programs import install, on, told
 
 from elasticluster.setup.settings import PLAYBOOKS
@@ -53,11 +54,8 @@ def test_configuration_that_keeps_the_name_and_the_partitions_of_jobs_is_let_thr
     assert guard(controller, "mine", "short", "main") == ""
 
 
-def test_name_of_a_cluster_stays_as_it_was_at_its_first_start(controller: Path) -> None:
-    assert guard(controller, "other", "short", "main") == (
-        "the cluster is called 'mine' in Slurm since its first start: set slurm_cluster_name back to that, "
-        "it cannot become 'other'"
-    )
+def test_name_of_a_cluster_stays_as_it_was_at_its_first_start(controller: Path, snapshot: Snapshot) -> None:
+    assert guard(controller, "other", "short", "main") == snapshot("mine", "slurm_cluster_name", "other")
     (controller / "clustername").unlink()
     assert guard(controller, "other", "other") == ""
 
@@ -65,19 +63,19 @@ def test_name_of_a_cluster_stays_as_it_was_at_its_first_start(controller: Path) 
 @pytest.mark.parametrize(
     ("partitions", "lost"),
     [
-        (["main"], "partition short with job 4_[1-3]"),
-        (["short", "mainly"], "partition main with jobs 3, 4_[1-3]"),
+        (["main"], ["short", "4_[1-3]"]),
+        (["short", "mainly"], ["main", "3", "4_[1-3]"]),
     ],
 )
-def test_partition_that_has_jobs_stays(controller: Path, partitions: list[str], lost: str) -> None:
-    assert guard(controller, "mine", *partitions) == (
-        f"jobs would be lost with their partition: {lost}; keep it, or let them end or cancel them first"
-    )
+def test_partition_that_has_jobs_stays(
+    controller: Path, partitions: list[str], lost: list[str], snapshot: Snapshot
+) -> None:
+    assert guard(controller, "mine", *partitions) == snapshot("jobs", "end", *lost)
 
 
-def test_only_some_of_many_jobs_are_named(controller: Path) -> None:
+def test_only_some_of_many_jobs_are_named(controller: Path, snapshot: Snapshot) -> None:
     (controller / "jobs").write_text("".join(f"main {number} PENDING\n" for number in range(1, 9)))
-    assert "partition main with jobs 1, 2, 3, 4, 5 and 3 more;" in guard(controller, "mine", "new")
+    assert guard(controller, "mine", "new") == snapshot("main", "1", "2", "3", "4", "5")
 
 
 def test_job_that_has_ended_does_not_keep_its_partition(controller: Path) -> None:

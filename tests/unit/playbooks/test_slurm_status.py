@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.playbooks.programs import install, on
 
 from elasticluster.setup.settings import PLAYBOOKS
@@ -43,12 +44,12 @@ def ask(node: Path, nodes: str = NODES, jobs: str = show(JOBS)) -> Any:
     return on(node, sys.executable, str(PROGRAM))
 
 
-def test_workers_are_described(tmp_path: Path) -> None:
+def test_workers_are_described(tmp_path: Path, snapshot: Snapshot) -> None:
     assert json.loads(ask(tmp_path).stdout)["workers"] == {
         "compute001": {"state": "idle", "usable": True, "reason": ""},
         "compute002": {"state": "drained", "usable": False, "reason": "disk is full | see /var"},
         "compute003": {"state": "down", "usable": False, "reason": "Not responding"},
-        "compute004": {"state": "idle", "usable": False, "reason": "does not answer the controller"},
+        "compute004": {"state": "idle", "usable": False, "reason": snapshot()},
         "compute005": {"state": "mixed", "usable": True, "reason": ""},
     }
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import CredentialsError, InstanceError, InstanceNotFoundError, QuotaError
 from elasticluster.model import (
@@ -112,20 +113,20 @@ def test_create_gives_no_argument_that_a_method_does_not_name() -> None:
     assert provider.machines == {"id-mine-w1": {"flavor": "big", "username": "joe"}}
 
 
-def test_create_refuses_an_answer_without_an_id() -> None:
+def test_create_refuses_an_answer_without_an_id(snapshot: Snapshot) -> None:
     class Silent(Shelf):
         def start_instance(self, *args: Any, **kwargs: Any) -> Any:
             return None
 
     error = Silent([]).create_instances(request("w1")).failures["w1"]
     assert isinstance(error, InstanceError)
-    assert error.message == (
-        "Silent.start_instance returned None for node 'w1', not the id of an instance as text."
-    )
+    assert error.message == snapshot("Silent.start_instance", "w1")
 
 
 @pytest.mark.parametrize("answer", [3, {"instance_id": 3}])
-def test_machine_whose_id_is_no_text_does_not_run_on_unknown_to_anybody(answer: Any) -> None:
+def test_machine_whose_id_is_no_text_does_not_run_on_unknown_to_anybody(
+    answer: Any, snapshot: Snapshot
+) -> None:
     class Numbers(Shelf):
         def start_instance(self, *args: Any, **kwargs: Any) -> Any:
             self.machines[3] = {}  # type: ignore[index]
@@ -133,12 +134,10 @@ def test_machine_whose_id_is_no_text_does_not_run_on_unknown_to_anybody(answer: 
 
     provider = Numbers([])
     error = provider.create_instances(request("w1")).failures["w1"]
-    said = "Numbers.start_instance returned 3 for node 'w1', not the id of an instance as text"
-    assert (error.message, provider.machines) == (f"{said}; its machine was destroyed again.", {})
+    assert (error.message, provider.machines) == (snapshot("Numbers.start_instance", "3", "w1"), {})
     provider.stop_instance = lambda instance_id: 1 / 0  # type: ignore[assignment, method-assign, return-value]
-    assert provider.create_instances(request("w1")).failures["w1"].message == (
-        f"{said}; its machine may run, and nobody else knows of it: "
-        "stop_instance failed: ZeroDivisionError: division by zero."
+    assert provider.create_instances(request("w1")).failures["w1"].message == snapshot(
+        "Numbers.start_instance", "3", "w1", "stop_instance", "ZeroDivisionError"
     )
 
 
@@ -209,16 +208,18 @@ def flaky(trouble: Exception) -> Flaky:
 @pytest.mark.parametrize(
     ("trouble", "reason"),
     [
-        (OSError("network is down"), "is_instance_running failed: OSError: network is down"),
-        (KeyError("id-w2"), "is_instance_running failed: KeyError: 'id-w2'"),
-        (QuotaError("Slow down."), "Slow down."),
+        (OSError("network is down"), ["is_instance_running", "OSError"]),
+        (KeyError("id-w2"), ["is_instance_running", "KeyError", "id-w2"]),
+        (QuotaError("Slow down."), []),
     ],
 )
-def test_list_keeps_an_instance_that_cannot_be_looked_at(trouble: Exception, reason: str) -> None:
+def test_list_keeps_an_instance_that_cannot_be_looked_at(
+    trouble: Exception, reason: list[str], snapshot: Snapshot
+) -> None:
     found = {one.id: (one.state, one.reason) for one in flaky(trouble).list_instances()}
     assert found == {
         "id-w1": (InstanceState.RUNNING, ""),
-        "id-w2": (InstanceState.PENDING, reason),
+        "id-w2": (InstanceState.PENDING, snapshot(*reason)),
         "id-w3": (InstanceState.RUNNING, ""),
     }
 
@@ -248,7 +249,7 @@ def test_machine_without_any_answer_about_its_addresses_has_none() -> None:
     assert (instance.state, instance.public_ip, instance.reason) == (InstanceState.RUNNING, None, "")
 
 
-def test_what_a_provider_says_is_told_without_the_secrets_that_it_was_made_with() -> None:
+def test_what_a_provider_says_is_told_without_the_secrets_that_it_was_made_with(snapshot: Snapshot) -> None:
     class Chatty(Shelf):
         def is_instance_running(self, instance_id: str) -> bool:
             raise OSError(f"no login for {self.init_arguments['config_password']}")
@@ -256,7 +257,7 @@ def test_what_a_provider_says_is_told_without_the_secrets_that_it_was_made_with(
     provider = Chatty(["10.0.0.1"], config_password="pw1")  # noqa: S106
     provider.create_instances(request("w1"))
     [instance] = provider.list_instances()
-    assert instance.reason == "is_instance_running failed: OSError: no login for ********"
+    assert instance.reason == snapshot("is_instance_running", "OSError")
 
 
 def test_list_leaves_out_an_instance_that_is_gone() -> None:
@@ -282,14 +283,12 @@ def test_stop_counts_a_missing_instance_as_stopped() -> None:
     assert not provider.list_instances()
 
 
-def test_pause_and_resume_are_not_among_the_four_verbs() -> None:
+def test_pause_and_resume_are_not_among_the_four_verbs(snapshot: Snapshot) -> None:
     provider = Shelf([])
     assert {id_: str(error) for id_, error in provider.pause_instances(["x", "y"]).items()} == dict.fromkeys(
         ("x", "y"), "Shelf cannot stop an instance and keep its disk: it has no `pause_instance`."
     )
-    assert str(provider.resume_instances(["x"])["x"]) == (
-        "Shelf cannot start a stopped instance again: it has no `resume_instance`."
-    )
+    assert str(provider.resume_instances(["x"])["x"]) == snapshot("resume_instance")
 
 
 class Pausable(Shelf):

@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ComponentRef
@@ -84,45 +85,37 @@ def test_registry_describes_a_shipped_provider_by_its_name() -> None:
     assert ref == ComponentRef(type="docker", args={"docker_host": "unix:///x"})
 
 
-def test_registry_suggests_the_name_that_was_meant() -> None:
+def test_registry_suggests_the_name_that_was_meant(snapshot: Snapshot) -> None:
     error = refused(ComponentRef(type="dcoker"))
-    assert error.message == "There is no cloud provider called 'dcoker'."
-    assert error.hint == (
-        "Did you mean 'docker'? These cloud providers exist: docker, ec2_boto, google, openstack. "
-        "A class of your own is given as 'package.module:Class'."
-    )
+    assert error.message == snapshot("dcoker")
+    assert error.hint == snapshot("docker", "ec2_boto", "google", "openstack", "package.module:Class")
 
 
-def test_registry_names_what_is_missing_of_an_incomplete_class(third_party: str) -> None:
+def test_registry_names_what_is_missing_of_an_incomplete_class(third_party: str, snapshot: Snapshot) -> None:
     error = refused(ComponentRef(type=f"{third_party}:Half"))
-    assert error.message == (
-        "The cloud provider 'third_party_clouds:Half' is not complete: "
-        "it lacks get_ips, is_instance_running, stop_instance."
+    assert error.message == snapshot(
+        "third_party_clouds:Half", "get_ips", "is_instance_running", "stop_instance"
     )
 
 
 @pytest.mark.parametrize(
     ("path", "why"),
     [
-        ("no_such_module_x:C", "cannot be imported: No module named 'no_such_module_x'"),
-        (
-            "third_party_clouds:None_",
-            "cannot be imported: module 'third_party_clouds' has no attribute 'None_'",
-        ),
-        ("third_party_clouds:number", "is no subclass of elasticluster.providers.AbstractCloudProvider."),
-        ("subprocess:Popen", "is no subclass of elasticluster.providers.AbstractCloudProvider."),
+        ("no_such_module_x:C", ["no_such_module_x"]),
+        ("third_party_clouds:None_", ["module", "third_party_clouds", "None_"]),
+        ("third_party_clouds:number", ["elasticluster.providers.AbstractCloudProvider"]),
+        ("subprocess:Popen", ["elasticluster.providers.AbstractCloudProvider"]),
     ],
 )
-def test_registry_tells_why_an_import_path_does_not_work(third_party: str, path: str, why: str) -> None:
-    assert refused(ComponentRef(type=path)).message == f"The cloud provider '{path}' {why}"
+def test_registry_tells_why_an_import_path_does_not_work(
+    third_party: str, path: str, why: list[str], snapshot: Snapshot
+) -> None:
+    assert refused(ComponentRef(type=path)).message == snapshot(path, *why)
 
 
-def test_registry_tells_of_arguments_that_do_not_fit(third_party: str) -> None:
+def test_registry_tells_of_arguments_that_do_not_fit(third_party: str, snapshot: Snapshot) -> None:
     error = refused(ComponentRef(type=f"{third_party}:Positional", args={"uri": "x"}))
-    assert error.message == (
-        "The cloud provider 'third_party_clouds:Positional' cannot be made with its arguments: "
-        "missing a required argument: 'url'."
-    )
+    assert error.message == snapshot("third_party_clouds:Positional", "url")
 
 
 def test_registry_has_the_keys_of_docker() -> None:
@@ -179,37 +172,34 @@ def test_setup_provider_is_given_what_it_takes_of_every_section(third_party_setu
     assert vars(whatever)["options"] == args
 
 
-def test_setup_provider_is_not_spared_keys_that_it_does_not_know(third_party_setups: str) -> None:
+def test_setup_provider_is_not_spared_keys_that_it_does_not_know(
+    third_party_setups: str, snapshot: Snapshot
+) -> None:
     args = {**OF_SECTION, "script": "x.sh", "scirpt": "y.sh"}
     with pytest.raises(ConfigurationError) as caught:
         registry.make_setup_provider(ComponentRef(type=f"{third_party_setups}:Script", args=args))
-    assert caught.value.message == (
-        "The setup provider 'third_party_setups:Script' cannot be made with its arguments: "
-        "got an unexpected keyword argument 'scirpt'."
-    )
+    assert caught.value.message == snapshot("third_party_setups:Script", "scirpt")
 
 
-def test_registry_tells_what_a_constructor_raised(third_party_setups: str) -> None:
+def test_registry_tells_what_a_constructor_raised(third_party_setups: str, snapshot: Snapshot) -> None:
     with pytest.raises(ConfigurationError) as caught:
         registry.make_setup_provider(
             ComponentRef(type=f"{third_party_setups}:Picky", args={"script": "x.sh"})
         )
-    assert caught.value.message == (
-        "The setup provider 'third_party_setups:Picky' cannot be made: LookupError: no x.sh here"
-    )
+    assert caught.value.message == snapshot("third_party_setups:Picky", "LookupError", "x.sh")
 
 
-def test_registry_does_not_tell_a_secret_that_a_constructor_raised(third_party_setups: str) -> None:
+def test_registry_does_not_tell_a_secret_that_a_constructor_raised(
+    third_party_setups: str, snapshot: Snapshot
+) -> None:
     with pytest.raises(ConfigurationError) as caught:
         registry.make_setup_provider(ComponentRef(type=f"{third_party_setups}:Shy", args={"password": "pw1"}))
-    assert caught.value.message == (
-        "The setup provider 'third_party_setups:Shy' cannot be made: LookupError: not with ********"
-    )
+    assert caught.value.message == snapshot("third_party_setups:Shy", "LookupError")
 
 
-def test_registry_tells_what_an_import_raised(third_party_setups: str) -> None:
-    assert refused(ComponentRef(type="third_party_broken:Any")).message == (
-        "The cloud provider 'third_party_broken:Any' cannot be imported: ZeroDivisionError: division by zero"
+def test_registry_tells_what_an_import_raised(third_party_setups: str, snapshot: Snapshot) -> None:
+    assert refused(ComponentRef(type="third_party_broken:Any")).message == snapshot(
+        "third_party_broken:Any", "ZeroDivisionError"
     )
 
 
@@ -219,12 +209,11 @@ def test_provider_without_tables_has_no_keys_to_check(third_party: str, third_pa
     assert registry.setup_keys(f"{third_party_setups}:Script") is None
 
 
-def test_record_with_two_places_is_refused_as_in_a_file() -> None:
+def test_record_with_two_places_is_refused_as_in_a_file(snapshot: Snapshot) -> None:
     """The password of one would be sent to the other."""
     args = {"os_cloud": "mine", "auth_url": "https://elsewhere.example/v3"}
-    assert refused(ComponentRef(type="openstack", args=args)).message == (
-        "The cloud provider 'openstack' cannot be made: os_cloud: `clouds.yaml` says that already: "
-        "remove auth_url."
+    assert refused(ComponentRef(type="openstack", args=args)).message == snapshot(
+        "openstack", "os_cloud", "clouds.yaml", "auth_url"
     )
 
 

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, NodeState
@@ -41,51 +42,41 @@ def test_older_group_names_are_right_too(cluster: ClusterRecord, alias: str) -> 
     check_setup(with_groups(frontend=["slurm_master"], compute=[alias]), cluster)
 
 
-def test_group_of_the_manuals_that_is_not_shipped_is_refused(cluster: ClusterRecord) -> None:
+def test_group_of_the_manuals_that_is_not_shipped_is_refused(
+    cluster: ClusterRecord, snapshot: Snapshot
+) -> None:
     settings = with_groups(frontend=["slurm_master", "kubernetes_master"], compute=["slurm_worker"])
-    assert problem(settings, cluster) == (
-        "[setup/slurm]: group 'kubernetes_master' is not part of this version: "
-        "install its packages by common_packages, or set it up by a playbook of your own."
-    )
+    assert problem(settings, cluster) == snapshot("[setup/slurm]", "kubernetes_master", "common_packages")
 
 
-def test_unknown_group_is_refused_with_the_nearest(cluster: ClusterRecord) -> None:
+def test_unknown_group_is_refused_with_the_nearest(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["slurm_master"], compute=["slurm_client_s"])
-    assert problem(settings, cluster) == (
-        "[setup/slurm]: there is no group 'slurm_client_s'; did you mean 'slurm_clients'?"
-    )
+    assert problem(settings, cluster) == snapshot("[setup/slurm]", "slurm_client_s", "slurm_clients")
 
 
-def test_every_problem_is_named(cluster: ClusterRecord) -> None:
+def test_every_problem_is_named(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_variables(with_groups(frontend=["abc"]), slurm_mip="1")
-    assert problem(settings, cluster) == (
-        "[setup/slurm] has 3 problems:\n"
-        "- kind 'compute' has no groups\n"
-        f"- there is no group 'abc'; there are {SHIPPED}\n"
-        "- variable 'slurm_mip' (kind frontend, compute): no role knows it; did you mean 'slurm_mpi'?"
+    assert problem(settings, cluster) == snapshot(
+        "[setup/slurm]", "3", "compute", "abc", SHIPPED, "slurm_mip", "frontend", "slurm_mpi"
     )
 
 
-def test_workers_without_a_master_are_refused(cluster: ClusterRecord) -> None:
+def test_workers_without_a_master_are_refused(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["slurm_worker"], compute=["slurm_worker"])
-    assert problem(settings, cluster) == (
-        "[setup/slurm]: no kind of node is in group 'slurm_master', which slurm needs."
-    )
+    assert problem(settings, cluster) == snapshot("[setup/slurm]", "slurm_master", "slurm")
 
 
-def test_two_masters_are_refused(cluster: ClusterRecord) -> None:
+def test_two_masters_are_refused(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["slurm_worker"], compute=["slurm_master"])
-    assert problem(settings, cluster) == (
-        "[setup/slurm]: group 'slurm_master' must have exactly one node, not 2 (of kind compute)."
-    )
+    assert problem(settings, cluster) == snapshot("[setup/slurm]", "slurm_master", "2", "compute")
 
 
 @pytest.mark.parametrize("others", [("compute001", "compute002"), ()])
 def test_cluster_cannot_do_without_its_master(
-    settings: Settings, cluster: ClusterRecord, others: tuple[str, ...]
+    settings: Settings, cluster: ClusterRecord, others: tuple[str, ...], snapshot: Snapshot
 ) -> None:
-    assert problem(settings, cluster.without({"frontend001", *others})) == (
-        "[setup/slurm]: group 'slurm_master' must have exactly one node, not 0 (of kind frontend)."
+    assert problem(settings, cluster.without({"frontend001", *others})) == snapshot(
+        "[setup/slurm]", "slurm_master", "0", "frontend"
     )
 
 
@@ -98,31 +89,33 @@ def test_cluster_can_do_without_workers(settings: Settings, cluster: ClusterReco
     check_setup(settings, cluster.without({"compute001", "compute002"}))
 
 
-def test_kind_without_nodes_needs_no_groups(settings: Settings, cluster: ClusterRecord) -> None:
+def test_kind_without_nodes_needs_no_groups(
+    settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
+) -> None:
     settings = replace(settings, groups={"frontend": ("slurm_master",)})
     check_setup(settings, cluster.without({"compute001", "compute002"}))
-    assert "kind 'compute' has no groups" in problem(settings, cluster.without({"compute001"}))
+    assert problem(settings, cluster.without({"compute001"})) == snapshot("compute")
 
 
 def test_cluster_without_any_nodes_is_checked_by_its_kinds(
-    settings: Settings, cluster: ClusterRecord
+    settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     settings = replace(settings, groups={"frontend": ("slurm_master",)})
     empty = cluster.without({node.name for node in cluster.nodes})
-    assert "kind 'compute' has no groups" in problem(settings, empty)
+    assert problem(settings, empty) == snapshot("compute")
 
 
-def test_misspelt_variable_is_refused_with_the_nearest(settings: Settings, cluster: ClusterRecord) -> None:
-    assert problem(with_variables(settings, slurm_partitoin="x"), cluster) == (
-        "[setup/slurm]: variable 'slurm_partitoin' (kind frontend, compute): no role knows it; "
-        "did you mean 'slurm_partition'?"
+def test_misspelt_variable_is_refused_with_the_nearest(
+    settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
+) -> None:
+    assert problem(with_variables(settings, slurm_partitoin="x"), cluster) == snapshot(
+        "[setup/slurm]", "slurm_partitoin", "frontend", "compute", "slurm_partition"
     )
 
 
-def test_wrong_value_is_refused(settings: Settings, cluster: ClusterRecord) -> None:
-    assert problem(with_variables(settings, slurm_maxjobcount="many"), cluster) == (
-        "[setup/slurm]: variable 'slurm_maxjobcount' (kind frontend, compute): "
-        "expected a whole number, not 'many'."
+def test_wrong_value_is_refused(settings: Settings, cluster: ClusterRecord, snapshot: Snapshot) -> None:
+    assert problem(with_variables(settings, slurm_maxjobcount="many"), cluster) == snapshot(
+        "[setup/slurm]", "slurm_maxjobcount", "frontend", "compute", "many"
     )
 
 
@@ -147,16 +140,16 @@ def test_own_playbook_beside_ours_does_not_make_up_for_a_master(
 
 
 def test_misspelt_variable_is_refused_beside_own_playbooks_too(
-    settings: Settings, cluster: ClusterRecord, tmp_path: Path
+    settings: Settings, cluster: ClusterRecord, tmp_path: Path, snapshot: Snapshot
 ) -> None:
     (tmp_path / "after.yml").write_text(PLAYBOOK)
     settings = replace(with_variables(settings, slurm_partitoin="x"), after=str(tmp_path / "after.yml"))
-    assert "did you mean 'slurm_partition'?" in problem(settings, cluster)
+    assert problem(settings, cluster) == snapshot("slurm_partition")
 
 
-def test_missing_playbook_is_refused(settings: Settings, cluster: ClusterRecord) -> None:
-    assert problem(replace(settings, before="/no/such.yml"), cluster) == (
-        "[setup/slurm]: playbook '/no/such.yml' does not exist."
+def test_missing_playbook_is_refused(settings: Settings, cluster: ClusterRecord, snapshot: Snapshot) -> None:
+    assert problem(replace(settings, before="/no/such.yml"), cluster) == snapshot(
+        "[setup/slurm]", "/no/such.yml"
     )
 
 
@@ -164,20 +157,26 @@ def test_missing_playbook_is_refused(settings: Settings, cluster: ClusterRecord)
 @pytest.mark.parametrize(
     ("text", "wrong"),
     [
-        ("- hosts: all\n  tasks: [\n", "cannot be read: line 3: expected the node content, but found "),
-        ("hosts: all\n", "is no list of plays"),
-        ("", "is no list of plays"),
-        ("- hosts: all\n- debug:\n", "is no list of plays: line 2: there is no 'hosts'"),
-        ("- hosts: \0\n", "cannot be read: unacceptable character #x0000"),
+        ("- hosts: all\n  tasks: [\n", ["3"]),
+        ("hosts: all\n", []),
+        ("", []),
+        ("- hosts: all\n- debug:\n", ["2", "hosts"]),
+        ("- hosts: \0\n", ["#x0000"]),
     ],
 )
 def test_playbook_that_ansible_would_refuse_is_refused(
-    settings: Settings, cluster: ClusterRecord, tmp_path: Path, which: str, text: str, wrong: str
+    settings: Settings,
+    cluster: ClusterRecord,
+    tmp_path: Path,
+    which: str,
+    text: str,
+    wrong: list[str],
+    snapshot: Snapshot,
 ) -> None:
     path = tmp_path / "mine.yml"
     path.write_text(text)
     message = problem(replace(settings, **{which: str(path)}), cluster)
-    assert message.startswith(f"[setup/slurm]: playbook '{path}' {wrong}")
+    assert message == snapshot("[setup/slurm]", path, *wrong)
 
 
 def test_playbook_that_is_no_text_is_refused(
@@ -204,22 +203,26 @@ def test_playbook_that_only_ansible_understands_is_let_through(
     check_setup(replace(settings, after=str(path)), cluster)
 
 
-def test_setup_made_in_python_has_no_section(settings: Settings, cluster: ClusterRecord) -> None:
+def test_setup_made_in_python_has_no_section(
+    settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
+) -> None:
     cluster = replace(cluster, setup=replace(cluster.setup, section=""))
     message = problem(replace(settings, library="/no/such"), cluster)
-    assert message == "The setup provider: ansible_module_dir '/no/such' is no folder."
+    assert message == snapshot("ansible_module_dir", "/no/such")
 
 
-def test_more_replicas_than_workers_are_refused(cluster: ClusterRecord) -> None:
+def test_more_replicas_than_workers_are_refused(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["hadoop_master"], compute=["hadoop_worker"])
     said = problem(with_variables(settings, hadoop_replication="5"), cluster)
-    assert "hadoop_replication=5 is more than the 2 nodes in group 'hadoop_datanode'" in said
+    assert said == snapshot("hadoop_replication=5", "2", "hadoop_datanode")
 
 
-def test_archive_that_is_missing_is_told_though_it_has_a_checksum(cluster: ClusterRecord) -> None:
+def test_archive_that_is_missing_is_told_though_it_has_a_checksum(
+    cluster: ClusterRecord, snapshot: Snapshot
+) -> None:
     settings = with_groups(frontend=["hadoop_master"], compute=["hadoop_worker"])
     wrong = with_variables(settings, hadoop_archive="/nowhere", hadoop_checksum=f"sha256:{0:064}")
-    assert "there is no file '/nowhere'" in problem(wrong, cluster)
+    assert problem(wrong, cluster) == snapshot("/nowhere")
 
 
 ORANGEFS = {
@@ -234,20 +237,19 @@ def test_orangefs_goes_with_slurm(cluster: ClusterRecord) -> None:
 
 
 @pytest.mark.parametrize("missing", ["pvfs2_meta", "pvfs2_data"])
-def test_orangefs_needs_both_kinds_of_servers(cluster: ClusterRecord, missing: str) -> None:
+def test_orangefs_needs_both_kinds_of_servers(
+    cluster: ClusterRecord, missing: str, snapshot: Snapshot
+) -> None:
     groups = {kind: [name for name in names if name != missing] for kind, names in ORANGEFS.items()}
-    assert problem(with_groups(**groups), cluster) == (
-        f"[setup/slurm]: no kind of node is in group '{missing}', which orangefs needs."
-    )
+    assert problem(with_groups(**groups), cluster) == snapshot("[setup/slurm]", missing)
 
 
-def test_server_that_orangefs_cannot_get_later_is_refused_before_it_is_made(cluster: ClusterRecord) -> None:
+def test_server_that_orangefs_cannot_get_later_is_refused_before_it_is_made(
+    cluster: ClusterRecord, snapshot: Snapshot
+) -> None:
     ready = [replace(node, state=NodeState.READY) for node in cluster.nodes]
     grown = cluster.with_nodes(*ready[:2], replace(ready[2], state=NodeState.PLANNED))
-    assert problem(with_groups(**ORANGEFS), grown) == (
-        "[setup/slurm]: orangefs keeps the nodes that it was set up with, so compute002 cannot be added: "
-        "a cluster with more has to be a new one."
-    )
+    assert problem(with_groups(**ORANGEFS), grown) == snapshot("[setup/slurm]", "compute002")
     check_setup(with_groups(frontend=["slurm_master", "pvfs2"], compute=["pvfs2_client"]), grown)
 
 
@@ -258,45 +260,31 @@ def test_glusterfs_needs_no_variable(cluster: ClusterRecord) -> None:
     check_setup(with_groups(**GLUSTERFS), cluster)
 
 
-def test_glusterfs_clients_without_a_server_are_refused(cluster: ClusterRecord) -> None:
+def test_glusterfs_clients_without_a_server_are_refused(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["glusterfs_client"], compute=["glusterfs_client"])
-    assert problem(settings, cluster) == (
-        "[setup/slurm]: no kind of node is in group 'glusterfs_server', which glusterfs needs."
-    )
+    assert problem(settings, cluster) == snapshot("[setup/slurm]", "glusterfs_server", "glusterfs")
 
 
 @pytest.mark.parametrize(
     ("variables", "wrong"),
     [
-        (
-            {"glusterfs_replicas": "3"},
-            "each file is kept on 3 servers, so group 'glusterfs_server' must have 3, 6, 9 … nodes, not 2",
-        ),
-        (
-            {"glusterfs_redundancy": "1"},
-            "each file is kept on 3 servers, so group 'glusterfs_server' must have 3, 6, 9 … nodes, not 2",
-        ),
+        ({"glusterfs_replicas": "3"}, ["3", "glusterfs_server", "6", "9", "2"]),
+        ({"glusterfs_redundancy": "1"}, ["3", "glusterfs_server", "6", "9", "2"]),
         (
             {"glusterfs_redundancy": "2", "glusterfs_disperse": "4"},
-            "glusterfs_redundancy=2 needs glusterfs_disperse=5 or more, not 4",
+            ["glusterfs_redundancy=2", "glusterfs_disperse=5", "4"],
         ),
-        (
-            {"glusterfs_disperse": "4"},
-            "glusterfs_disperse needs glusterfs_redundancy: how many servers of a set may be lost",
-        ),
-        ({"glusterfs_arbiter": "yes"}, "glusterfs_arbiter goes with glusterfs_replicas=2, not 1"),
+        ({"glusterfs_disperse": "4"}, ["glusterfs_disperse", "glusterfs_redundancy"]),
+        ({"glusterfs_arbiter": "yes"}, ["glusterfs_arbiter", "glusterfs_replicas=2", "1"]),
         (
             {"glusterfs_redundancy": "1", "glusterfs_replicas": "2"},
-            "glusterfs_redundancy is in place of glusterfs_replicas and glusterfs_arbiter: choose one way",
+            ["glusterfs_redundancy", "glusterfs_replicas", "glusterfs_arbiter"],
         ),
-        (
-            {"glusterfs_replicas": "0"},
-            "variable 'glusterfs_replicas' (kind frontend, compute): expected 1 or more, not 0",
-        ),
+        ({"glusterfs_replicas": "0"}, ["glusterfs_replicas", "frontend", "compute", "1", "0"]),
     ],
 )
 def test_servers_that_do_not_fit_the_replicas_are_refused(
-    cluster: ClusterRecord, variables: dict[str, str], wrong: str
+    cluster: ClusterRecord, variables: dict[str, str], wrong: list[str], snapshot: Snapshot
 ) -> None:
     settings = with_variables(with_groups(**GLUSTERFS), **variables)
-    assert problem(settings, cluster) == f"[setup/slurm]: {wrong}."
+    assert problem(settings, cluster) == snapshot("[setup/slurm]", *wrong)

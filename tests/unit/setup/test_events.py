@@ -6,6 +6,7 @@ import json
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.events import Event, Listener, TaskDone, TaskStarted, TaskStatus, Warned, ignore
 from elasticluster.model import Failure, Json, Layer
@@ -15,7 +16,6 @@ from elasticluster.setup.settings import Settings
 GROUPS = {"slurm_master": ["frontend001"], "slurm_clients": ["compute001", "compute002"]}
 SETTINGS = Settings(groups={"frontend": ("slurm_master",), "compute": ("slurm_clients",)})
 GOOD = {"slurm_master": {"frontend001": ""}, "slurm_worker": {"compute001": "", "compute002": ""}}
-SHAPE = '{node: ""} or {node: "what is wrong"}'
 PLAY = {"event": "play", "play": "Slurm"}
 
 
@@ -60,11 +60,11 @@ def test_nodes_whose_checks_passed_are_checked() -> None:
     assert result.changed == {"frontend001": 0, "compute001": 3, "compute002": 0}
 
 
-def test_failed_check_is_the_failure_of_its_node_only() -> None:
+def test_failed_check_is_the_failure_of_its_node_only(snapshot: Snapshot) -> None:
     checks = GOOD | {"slurm_worker": {"compute001": "no answer in 60 seconds", "compute002": ""}}
     result = read(PLAY, end(checks)).result(GROUPS, SETTINGS)
     assert result.failures == {
-        "compute001": Failure(layer=Layer.CHECK, message="slurm_worker: no answer in 60 seconds")
+        "compute001": Failure(layer=Layer.CHECK, message=snapshot("slurm_worker", "60"))
     }
     assert result.checked == {"frontend001", "compute002"}
 
@@ -109,17 +109,19 @@ def test_node_that_took_no_part_is_not_dragged_down() -> None:
 @pytest.mark.parametrize(
     ("checks", "error"),
     [
-        ({"slurm_master": "fine"}, f"the check of group 'slurm_master': expected {SHAPE}, not \"fine\""),
+        ({"slurm_master": "fine"}, ["slurm_master", "{node", 'wrong"}']),
         (
             {"slurm_worker": {"compute001": False}},
-            f"the check of group 'slurm_worker': expected {SHAPE}, not {{\"compute001\": false}}",
+            ["slurm_worker", "{node", 'wrong"}', '{"compute001', "false}"],
         ),
-        (["my_group"], f'elasticluster_checks: expected {{group: {SHAPE}}}, not ["my_group"]'),
+        (["my_group"], ["elasticluster_checks", "{group", "{node", 'wrong"}}', '["my_group"]']),
     ],
 )
-def test_check_that_makes_no_sense_is_an_error_that_names_it(checks: Json, error: str) -> None:
+def test_check_that_makes_no_sense_is_an_error_that_names_it(
+    checks: Json, error: list[str], snapshot: Snapshot
+) -> None:
     result = read(PLAY, end(checks)).result(GROUPS, SETTINGS)
-    assert result.error == error
+    assert result.error == snapshot(*error)
     assert not result.checked
 
 
@@ -128,7 +130,7 @@ def test_check_that_says_nothing_of_a_node_passes_it() -> None:
     assert read(PLAY, end(checks)).result(GROUPS, SETTINGS).checked == {"compute001", "compute002"}
 
 
-def test_failed_task_is_the_failure_of_its_node_with_evidence() -> None:
+def test_failed_task_is_the_failure_of_its_node_with_evidence(snapshot: Snapshot) -> None:
     said: dict[str, Any] = {"msg": "non-zero return code", "stderr": "first\nE: no space left\n", "rc": 1}
     checks = GOOD | {"slurm_worker": {"compute002": ""}}
     run = read(PLAY, done("compute001", "failed", **said), end(checks, compute001={"failures": 1}))
@@ -136,7 +138,7 @@ def test_failed_task_is_the_failure_of_its_node_with_evidence() -> None:
     assert result.failures == {
         "compute001": Failure(
             layer=Layer.SETUP,
-            message="task 'Work': E: no space left",
+            message=snapshot("Work", "E"),
             evidence="non-zero return code\nfirst\nE: no space left",
         )
     }
@@ -148,20 +150,18 @@ def test_failure_that_a_playbook_rescued_does_not_count() -> None:
     assert run.result(GROUPS, SETTINGS).failures == {}
 
 
-def test_nodes_left_unchecked_by_the_failure_of_another_say_so() -> None:
+def test_nodes_left_unchecked_by_the_failure_of_another_say_so(snapshot: Snapshot) -> None:
     run = read(PLAY, done("frontend001", "failed", msg="broken"), end({}, frontend001={"failures": 1}))
     result = run.result(GROUPS, SETTINGS)
     assert result.failures["frontend001"].message == "task 'Work': broken"
-    assert result.failures["compute001"].message == "not checked, because the setup of frontend001 failed"
+    assert result.failures["compute001"].message == snapshot("frontend001")
     assert result.unverified == ()
 
 
-def test_plays_that_were_left_out_leave_no_node_configured() -> None:
+def test_plays_that_were_left_out_leave_no_node_configured(snapshot: Snapshot) -> None:
     cut = end({}, compute001={"failures": 1}) | {"left": ["Set up Slurm", "Check Slurm"]}
     result = read(PLAY, done("compute001", "failed", msg="broken"), cut).result(GROUPS, SETTINGS)
-    assert result.error == (
-        "not run, because a play before failed on all its nodes: Set up Slurm, Check Slurm"
-    )
+    assert result.error == snapshot("Slurm", "Check")
     assert result.failures.keys() == {"frontend001", "compute001", "compute002"}
 
 
@@ -199,12 +199,12 @@ def test_message_is_the_line_that_says_why(said: dict[str, Any], message: str) -
     assert told == [TaskDone("compute001", "Work", TaskStatus.FAILED, message)]
 
 
-def test_failed_task_whose_result_is_hidden_says_so_until_a_rescue_says_more() -> None:
+def test_failed_task_whose_result_is_hidden_says_so_until_a_rescue_says_more(snapshot: Snapshot) -> None:
     told: list[Event] = []
     hidden = done("compute001", "failed", "Write", censored="the output has been hidden due to ...", rc=1)
     run = read(PLAY, hidden, tell=told.append)
     why = "what it says is not shown, as it may hold a secret (no_log)"
     assert told == [TaskDone("compute001", "Write", TaskStatus.FAILED, why)]
-    assert run.failures["compute001"].message == f"task 'Write': {why}"
+    assert run.failures["compute001"].message == snapshot("Write", "no_log")
     run.read(json.dumps(done("compute001", "failed", "Say why", msg="the disk is full")), ignore)
-    assert run.failures["compute001"].message == "task 'Say why': the disk is full"
+    assert run.failures["compute001"].message == snapshot("Say why")

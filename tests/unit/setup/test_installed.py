@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import AnsibleError
 from elasticluster.model import ClusterRecord
@@ -32,11 +33,11 @@ def test_ansible_that_comes_along_is_found_whatever_else_there_is(
 
 
 def test_missing_ansible_is_said_before_any_machine_is_made(
-    monkeypatch: pytest.MonkeyPatch, cluster: ClusterRecord
+    monkeypatch: pytest.MonkeyPatch, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     monkeypatch.setattr(sys, "path", [path for path in sys.path if "site-packages" not in path])
     with pytest.raises(AnsibleError) as caught:
         AnsibleSetupProvider({"frontend": ["slurm_master"], "compute": ["slurm_worker"]}).check(cluster)
-    assert caught.value.message == (f"Ansible, which configures the nodes, is not installed in {sys.prefix}.")
+    assert caught.value.message == snapshot(sys.prefix)
     program = f"{sys.prefix}/bin/python{sys.version_info.major}.{sys.version_info.minor}"
     assert caught.value.hint == f"Run `{program} -m pip install ansible-core`."

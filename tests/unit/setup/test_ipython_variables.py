@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.model import Json
 from elasticluster.setup.schema import SetupSchema
@@ -35,7 +36,7 @@ def test_what_would_not_work_is_refused_before_machines_are_made(
     assert SetupSchema(Settings(groups={})).variable_problem(name, value) == problem
 
 
-def test_home_directories_have_to_be_shared() -> None:
+def test_home_directories_have_to_be_shared(snapshot: Snapshot) -> None:
     system = catalog().groups["ipython_controller"]
     assert system.cluster_problem({}, {"common_shared_home": "nfs"}) == ""
-    assert system.cluster_problem({}, {"common_shared_home": "none"}).startswith("IPython needs home")
+    assert system.cluster_problem({}, {"common_shared_home": "none"}) == snapshot("IPython")

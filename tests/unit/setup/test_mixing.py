@@ -8,6 +8,7 @@ from itertools import combinations
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.setup.conftest import node
 
 from elasticluster.engine.ports import SetupJob
@@ -43,11 +44,11 @@ def facts(settings: Settings, job: SetupJob) -> dict[str, Any]:
 
 @pytest.mark.parametrize("pair", PAIRS, ids=lambda pair: f"{pair[0].name}-{pair[1].name}")
 def test_two_systems_share_nodes_unless_both_are_batch_systems(
-    job: SetupJob, pair: tuple[System, System]
+    job: SetupJob, pair: tuple[System, System], snapshot: Snapshot
 ) -> None:
     settings, job = mixed(job, groups_by_kind(*pair))
     if {system.kind for system in pair} == {"batch"}:
-        with pytest.raises(ConfigurationError, match="is in groups of 2 batch systems"):
+        with snapshot.raises(ConfigurationError, "2"):
             check_setup(settings, job.cluster)
         return
     check_setup(settings, job.cluster)

@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import ConfigurationError
@@ -76,8 +77,10 @@ def test_present_name_wins_over_the_older_one(job: SetupJob, settings: Settings)
     assert [host["common_reboot"], host["allow_reboot"]] == [False, True]
 
 
-def test_value_of_an_older_name_is_checked(settings: Settings, cluster: ClusterRecord) -> None:
-    with pytest.raises(ConfigurationError, match=r"'upgrade_packages' .*: expected yes or no, not 'maybe'"):
+def test_value_of_an_older_name_is_checked(
+    settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
+) -> None:
+    with snapshot.raises(ConfigurationError, "upgrade_packages", "maybe"):
         check_setup(with_variables(settings, upgrade_packages="maybe"), cluster)
 
 
@@ -85,13 +88,12 @@ def test_value_of_an_older_name_is_checked(settings: Settings, cluster: ClusterR
     "url", ["proxy:3128", "http://me:secret@proxy:3128", 'http://proxy"; x', "ftp://proxy"]
 )
 def test_url_that_nodes_could_not_use_or_must_not_show_is_refused(
-    settings: Settings, cluster: ClusterRecord, url: str
+    settings: Settings, cluster: ClusterRecord, url: str, snapshot: Snapshot
 ) -> None:
     with pytest.raises(ConfigurationError) as caught:
         check_setup(with_variables(settings, proxy_url=url), cluster)
-    assert caught.value.message == (
-        "[setup/slurm]: variable 'proxy_url' (kind frontend, compute): "
-        "expected http://HOST:PORT or the like, without user and password."
+    assert caught.value.message == snapshot(
+        "[setup/slurm]", "proxy_url", "frontend", "compute", "http://HOST:PORT"
     )
 
 
@@ -103,13 +105,12 @@ def test_url_that_nodes_can_use_is_accepted(settings: Settings, cluster: Cluster
 
 
 def test_variable_without_effect_is_accepted_and_told_once(
-    settings: Settings, cluster: ClusterRecord
+    settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     settings = with_variables(settings, slurm_version="18.08", upgrade_packages="no", slurm_maxjobcount="7")
     check_setup(settings, cluster)
     (told,) = without_effect(settings)
-    why = "Slurm comes from the distribution, in the version that it has."
-    assert told == f"The variable 'slurm_version' has no effect: {why}"
+    assert told == snapshot("slurm_version")
 
 
 def test_variable_that_only_an_own_playbook_can_know_is_not_told(settings: Settings) -> None:
@@ -142,16 +143,15 @@ def test_older_name_is_understood_by_our_roles_in_a_playbook_that_runs_instead(
     assert host["common_proxy_url"] == host["proxy_url"] == "http://squid:3128"
 
 
-def test_misspelt_older_name_is_refused_with_the_nearest(settings: Settings, cluster: ClusterRecord) -> None:
-    with pytest.raises(ConfigurationError, match=r"did you mean 'upgrade_packages'\?"):
+def test_misspelt_older_name_is_refused_with_the_nearest(
+    settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
+) -> None:
+    with snapshot.raises(ConfigurationError, "upgrade_packages"):
         check_setup(with_variables(settings, upgrade_package="yes"), cluster)
 
 
-def test_value_that_has_died_is_replaced_with_a_warning(settings: Settings) -> None:
+def test_value_that_has_died_is_replaced_with_a_warning(settings: Settings, snapshot: Snapshot) -> None:
     older = with_variables(settings, slurm_selecttype="select/cons_res")
     [warning] = without_effect(older)
-    assert warning == (
-        "The variable 'slurm_selecttype' says 'select/cons_res', which does not exist any more: "
-        "'select/cons_tres' is taken."
-    )
+    assert warning == snapshot("slurm_selecttype", "select/cons_res", "select/cons_tres")
     assert set_for_roles({"slurm_selecttype": "select/cons_res"}) == {"slurm_selecttype": "select/cons_tres"}

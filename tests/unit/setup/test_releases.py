@@ -1,6 +1,7 @@
 """Which images have packages for what is to be installed."""
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.setup.releases import check_releases
@@ -57,13 +58,24 @@ def test_image_with_packages_is_fine(settings, image):
         ({"ID": "alpine", "VERSION_ID": "3.20"}, "alpine 3.20"),
     ],
 )
-def test_image_without_packages_is_refused(settings, image, name):
+def test_image_without_packages_is_refused(settings, image, name, snapshot: Snapshot):
     with pytest.raises(ConfigurationError) as error:
         check_releases(settings(), {"compute": image})
-    assert str(error.value) == (
-        f"Nodes of kind 'compute': there are no packages of cache for {name}. Choose an image of "
-        "debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or name packages of "
-        "your own in the variable cache_packages. The groups store_server and store_client do much the same."
+    assert str(error.value) == snapshot(
+        "compute",
+        "cache",
+        name,
+        "debian",
+        "12",
+        "ubuntu",
+        "22.04",
+        "9",
+        "fedora",
+        "40",
+        "41",
+        "cache_packages",
+        "store_server",
+        "store_client",
     )
 
 
@@ -71,12 +83,21 @@ def test_packages_of_the_user_s_own_are_enough(settings):
     check_releases(settings(cache_packages="cached"), {"compute": DEBIAN | {"VERSION_ID": "11"}})
 
 
-def test_image_without_ganglia_is_refused_with_what_to_take_instead():
+def test_image_without_ganglia_is_refused_with_what_to_take_instead(snapshot: Snapshot):
     ganglia = Settings(groups={"compute": ("ganglia_monitor",)})
     with pytest.raises(ConfigurationError) as error:
         check_releases(ganglia, {"compute": DEBIAN | {"VERSION_ID": "13"}})
-    assert str(error.value) == (
-        "Nodes of kind 'compute': there are no packages of ganglia for debian 13. Choose an image of "
-        "debian 12, ubuntu 22.04 to 24.04, rhel 9, or name packages of your own in the variable "
-        "ganglia_packages. The groups prometheus_server and prometheus_node do much the same."
+    assert str(error.value) == snapshot(
+        "compute",
+        "ganglia",
+        "debian",
+        "13",
+        "12",
+        "ubuntu",
+        "22.04",
+        "24.04",
+        "9",
+        "ganglia_packages",
+        "prometheus_server",
+        "prometheus_node",
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord
@@ -105,10 +106,12 @@ def test_what_slurm_would_not_start_with_is_refused(
 
 
 @pytest.mark.parametrize("kind", ["default", "All"])
-def test_kind_of_workers_cannot_have_a_name_that_slurm_uses(cluster: ClusterRecord, kind: str) -> None:
+def test_kind_of_workers_cannot_have_a_name_that_slurm_uses(
+    cluster: ClusterRecord, kind: str, snapshot: Snapshot
+) -> None:
     settings = Settings(groups={"frontend": ("slurm_master",), kind: ("slurm_workers",)})
     empty = replace(cluster, nodes=(), kinds=("frontend", kind))
-    assert f"kind '{kind}': Slurm means something else by this name" in problem(settings, empty)
+    assert problem(settings, empty) == snapshot(kind)
 
 
 def test_playbook_instead_of_ours_may_mean_something_else(

@@ -5,6 +5,8 @@ from __future__ import annotations
 import json
 from dataclasses import replace
 
+from tests.snapshots import Snapshot
+
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.systems import Partition, SystemStatus, Worker
 from elasticluster.exceptions import ReadinessError
@@ -56,10 +58,12 @@ def test_another_server_is_asked_where_the_first_is_lost(job: SetupJob) -> None:
     assert (found.problems, found.error) == (("asked compute002",), "")
 
 
-def test_answer_that_makes_no_sense_is_an_error_that_names_the_program(job: SetupJob) -> None:
+def test_answer_that_makes_no_sense_is_an_error_that_names_the_program(
+    job: SetupJob, snapshot: Snapshot
+) -> None:
     for said in ("", "[]", '{"workers": {"compute001": "idle"}}'):
         (found,) = ask_systems(SETTINGS, job.cluster, lambda _node, _command, said=said: said)
-        assert "roles/slurm/files/status.py printed something else than its status in JSON: " in found.error
+        assert found.error == snapshot("roles/slurm/files/status.py", "JSON")
 
 
 def test_node_that_leaves_is_not_missed(job: SetupJob) -> None:
