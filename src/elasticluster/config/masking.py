@@ -17,7 +17,7 @@ MASK = "********"
 _NAME_RE = re.compile(
     r"""passw | passphrase | passcode | pwd | secret | token | bearer | credential | cookie | authorization
     | (?<!com)(?<!by)pass(?![a-z])
-    | (?<![a-z])(?:pw|sig|sas)(?![a-z]) | (?<![a-z])auth$
+    | (?<![a-z])(?:pw|sig|signature|sas)(?![a-z]) | (?<![a-z])auth$
     | (?:access|api|auth|encryption|munge|private|secret|signing)[\W_]?key
     | key$""",
     re.VERBOSE,
@@ -44,6 +44,12 @@ _REST_RE = {quote: re.compile(rf"[^{quote}\n]+") for quote in "\"'"}
 _NO_SECRETS = frozenset({"yes", "no", "true", "false", "none", "null", "on", "off", "0", "1"})
 _LOCATIONS = ("--ask", "--private-key")  # options of Ansible that say where a secret is, and not what
 _USER_RE = re.compile(r"(?<!\S)((?:-u|--user)[\s=]*+[^\s:]++:)\S+")
+_EMBEDDED_RE = re.compile(
+    r"""(https?://)[^\s:/@]++(?=@)  # a token in place of a user name
+    | (\buser(?:name)?=[^\s,%=]*+%)[^\s,"']++  # CIFS: user=NAME%PASSWORD
+    | (\.(?:account\.key|sas)\.[\w.-]{1,200}+["']?\s*+[=:]\s*+)[^\s,}]++  # Hadoop's Azure settings""",
+    re.VERBOSE,
+)
 _SHORT_RE = re.compile(r"(?<!\S)(-p\s*+)(?!\d+(?!\S))\S+")
 _TAKES_SHORT_RE = re.compile(r"sshpass|mysql|mariadb")  # `-p` is their option for a password
 
@@ -114,6 +120,7 @@ def presentable(name: str, text: str, secrets: Collection[str] = ()) -> str:
     text = without(text, [secret for secret in secrets if len(secret) >= _MIN_LENGTH])
     if "://" in text:
         text = _WORD_RE.sub(_without_login, text)
+    text = _EMBEDDED_RE.sub(rf"\1\2\3{MASK}", text)
     if _NAME_RE.search(text.lower()):
         text = _without_given(text)
     if _TAKES_SHORT_RE.search(text):

@@ -17,7 +17,8 @@ def archive_problem(archive: str) -> str:
     if not archive or re.match("https?://", archive):
         return ""
     if not Path(archive).is_absolute():
-        return f"expected a URL, or the absolute path of a file, not '{archive}'"
+        shown = re.sub("://.*", "://…", archive)  # it may hold credentials
+        return f"expected an http(s) URL, or the absolute path of a file, not '{shown}'"
     return "" if Path(archive).is_file() else f"there is no file '{archive}'"
 
 

@@ -53,6 +53,8 @@ class PlaybookEvents:
                 tell(TaskStarted(event["play"], event["task"], event.get("step", ""), event.get("at")))
             case "done":
                 self._done(event, tell)
+            case "warning":
+                tell(Warned(printable(f"{event['node']}: {event['text']}")))
             case "end":
                 self.ended, self.left = True, event["left"]
                 self.nodes, self.checks = event["nodes"], event["checks"]

@@ -21,7 +21,7 @@ from elasticluster.setup.manuals import INSTEAD, is_manual_variable
 from elasticluster.setup.older import CHANGED, OLD, SUCCESSORS
 from elasticluster.setup.own_playbooks import NamedGroups, named_groups, playbook_problem, words_in
 from elasticluster.setup.settings import Settings
-from elasticluster.setup.variables import known_variables, typed
+from elasticluster.setup.variables import known_variables, typed, validate_contents
 
 _ANSIBLE_PREFIX = "ansible_"  # variables of Ansible's own
 _NEAR = 0.8  # how alike two names are of which one may be the other, misspelt
@@ -103,6 +103,8 @@ class SetupSchema:
         if present in known_variables(self._settings.role_folders):
             try:
                 expected = typed(name, value, folders=own.role_folders)
+                if not own.playbook:
+                    validate_contents(present, expected)
             except ValueError as exc:
                 return str(exc)
             if own.playbook:
@@ -141,6 +143,8 @@ def _describe_risk(name: str, text: str) -> str:
     plain_urls = re.findall(r"http://[^\s,]+", text) if name.endswith("_packages") else []
     if any(not re.search("#sha(256|512)=", url) for url in plain_urls):
         return "has an http:// URL that cannot be verified: use https://, or append #sha256=CHECKSUM"
+    if name == "common_trusted_networks" and re.search(r"/[0-6]\b", text):
+        return "opens unauthenticated ports to a large part of the internet: check the prefix length"
     if name == "common_mounts" and re.search(r"[\s,]secret=", text):
         return "puts a secret into /etc/fstab, which every user can read: use secretfile= instead of secret="
     return ""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import math
 import re
 from collections.abc import Callable, Mapping
 from functools import cache
@@ -21,6 +22,8 @@ if TYPE_CHECKING:
 
 _URL_RE = re.compile(r"https?://(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+)(:[0-9]+)?(/[A-Za-z0-9._~/+-]*)?")
 _URLS = frozenset({"common_proxy_url", "common_package_mirror", "common_security_mirror"})
+_BAD_CHECKSUM_RE = re.compile(r"https?://[^#]*#(?!(sha256=[0-9a-fA-F]{64}|sha512=[0-9a-fA-F]{128})$)")
+_MOUNT_FIELDS = 4
 _DECIMAL_RE = re.compile(r"(0|-?[1-9][0-9]*)$")
 _TRUTH_RE = re.compile(r"(true|True|TRUE|false|False|FALSE)$")
 _LOOKS_LIKE_JSON = re.compile(r"-?[1-9][0-9]*|0|true|false|\[.*\]|\{.*\}", re.DOTALL)
@@ -60,13 +63,38 @@ def typed(name: str, value: Json, *, older: bool = True, folders: tuple[str, ...
         return _parse_unknown(value)
     if name in _URLS and value and not _URL_RE.fullmatch(value):
         raise ValueError("expected http://HOST:PORT or the like, without user and password")
-    converted = _CONVERTERS[spec.get("type", "str")](SUCCESSORS.get(name, {}).get(value, value))
+    converted = _CONVERTERS.get(spec.get("type", "str"), str)(SUCCESSORS.get(name, {}).get(value, value))
     choices = spec.get("choices")
     if choices and converted not in choices:
         raise ValueError(f"expected {', '.join(map(str, choices))}, not '{value}'")
     if name == "common_trusted_networks":
         _validate_networks(_list(value))
     return converted
+
+
+def validate_contents(name: str, value: Json) -> None:
+    """Check the strings in a typed value. The errors do not quote them, since they may hold secrets."""
+    if isinstance(value, (dict, list)):
+        for item in value.values() if isinstance(value, dict) else value:
+            validate_contents(name, item)
+    elif re.search(r"\{[{%#]", text := str(value)):
+        _validate_jinja(text)
+    elif name == "common_mounts" and len(text.split()) < _MOUNT_FIELDS:
+        raise ValueError('expected a list of fstab entries: ["SOURCE /MOUNT/POINT TYPE OPTION,OPTION"]')
+    elif name == "common_packages" and "://" in text:
+        raise ValueError("expected package names, not URLs")
+    elif name.endswith("_packages") and name != "ipython_packages" and _BAD_CHECKSUM_RE.match(text):
+        raise ValueError("expected #sha256= and 64 hexadecimal digits, or #sha512= and 128, after the URL")
+
+
+def _validate_jinja(text: str) -> None:
+    import jinja2
+
+    try:
+        # Ansible accepts backslash sequences that plain Jinja rejects.
+        jinja2.Environment(autoescape=True).parse(re.sub(r"\\.", "_", text))
+    except jinja2.TemplateSyntaxError:
+        raise ValueError("invalid Jinja; enclose literal text in {% raw %} and {% endraw %}") from None
 
 
 def _validate_networks(networks: list[Json]) -> None:
@@ -110,8 +138,8 @@ def _parse_yaml(text: str) -> Json:
 
     try:
         return _loader()(text).get_single_data()
-    except yaml.YAMLError as exc:
-        raise ValueError(f"cannot be read: '{text}'") from exc
+    except yaml.YAMLError:
+        raise ValueError("invalid YAML; check its quotes and brackets") from None  # it may hold a secret
 
 
 @cache
@@ -143,6 +171,13 @@ def _integer(text: str) -> int:
     return int(text)
 
 
+def _parse_float(text: str) -> float:
+    with contextlib.suppress(ValueError):
+        if math.isfinite(number := float(text)):
+            return number
+    raise ValueError(f"expected a number, not '{text}'")
+
+
 def _boolean(text: str) -> bool:
     if text.lower() not in TRUTH:
         raise ValueError(f"expected yes or no, not '{text}'")
@@ -161,13 +196,15 @@ def _dictionary(text: str) -> dict[str, Json]:
     value: Json = _parse_yaml(text)
     if isinstance(value, dict):
         return value
-    raise ValueError(f"expected {{name: value, …}}, not '{text}'")
+    raise ValueError("expected {name: value, …}")
 
 
 _CONVERTERS: Mapping[str, Callable[[str], Json]] = {
-    "str": str,
+    "raw": _parse_unknown,
+    "float": _parse_float,
     "int": _integer,
     "bool": _boolean,
     "list": _list,
     "dict": _dictionary,
 }
+"""Converters by Ansible argument type. Other types, such as ``path``, stay strings."""

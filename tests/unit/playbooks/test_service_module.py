@@ -100,3 +100,15 @@ def test_service_that_ends_instead_of_answering_says_why(node: Path) -> None:
 def test_command_that_cannot_read_its_configuration_is_not_tried_again(node: Path) -> None:
     said = start(node, "sh -c 'echo error: key Foo; echo fatal: unable to read; exit 1'")
     assert said["msg"] == "slurmd cannot be asked: error: key Foo; fatal: unable to read"
+
+
+@pytest.mark.parametrize("jobs", ['["app-1"]', "[]", None], ids=["busy", "idle", "down"])
+def test_restart_is_deferred_only_while_jobs_are_running(node, jobs):
+    os.utime(node / "conf", (STARTED + 1, STARTED + 1))
+    if jobs:
+        (node / "jobs").write_text(f'{{"apps": {jobs}}}')
+    options = {"files": [str(node / "conf")], "jobs_url": (node / "jobs").as_uri(), "jobs_key": "apps"}
+    result = run_module(PLAYBOOKS / "library/elasticluster_service.py", node, name="spark", **options)
+    busy = jobs == '["app-1"]'
+    assert ("elasticluster_warning" in result) == busy
+    assert ("restart spark" in told(node)) != busy

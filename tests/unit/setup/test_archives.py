@@ -21,7 +21,7 @@ from elasticluster.setup.systems import catalog
         (
             "hadoop_archive",
             "hadoop.tar.gz",
-            "expected a URL, or the absolute path of a file, not 'hadoop.tar.gz'",
+            "expected an http(s) URL, or the absolute path of a file, not 'hadoop.tar.gz'",
         ),
         ("spark_archive", "/nowhere/spark.tgz", "there is no file '/nowhere/spark.tgz'"),
         (

@@ -61,7 +61,7 @@ def test_known_variable_becomes_what_its_role_expects(name: str, text: str, valu
     [
         ("slurm_maxjobcount", "many", "expected a whole number, not 'many'"),
         ("slurm_returntoservice", "9", "expected 0, 1, 2, not '9'"),
-        ("slurm_conf", "fast", "expected {name: value, …}, not 'fast'"),
+        ("slurm_conf", "fast", "expected {name: value, …}"),
         ("common_shared_home", "nsf", "expected volume, nfs, none, not 'nsf'"),
     ],
 )
@@ -81,3 +81,14 @@ def test_truth_values_are_read_as_the_configuration_has_them(tmp_path: Path) -> 
     spec = "argument_specs: {main: {options: {a_switch: {type: bool}}}}"
     (folder / "argument_specs.yml").write_text(spec)
     assert known_variables((str(tmp_path),))["a_switch"] == {"type": "bool"}
+
+
+@pytest.mark.parametrize(
+    ("kind", "text", "value"),
+    [("float", "0.5", 0.5), ("path", "~/x", "~/x"), ("raw", "[1]", [1]), ("bytes", "1M", "1M")],
+)
+def test_custom_roles_can_use_every_ansible_argument_type(tmp_path, kind, text, value):
+    specs = tmp_path / "mine/meta/argument_specs.yml"
+    specs.parent.mkdir(parents=True)
+    specs.write_text(f"argument_specs:\n  main:\n    options:\n      mine_option: {{type: {kind}}}\n")
+    assert typed("mine_option", text, folders=(str(tmp_path),)) == value

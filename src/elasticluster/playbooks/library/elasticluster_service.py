@@ -7,6 +7,8 @@ So the next run makes good what an interrupted one left between writing and rest
 Options:
     name: of the service.
     files: what it reads at its start.
+    jobs_url, jobs_key: a JSON document, and its entry that lists running jobs. While there are any, a restart
+        is deferred to a later run.
     ready: command that succeeds once the service answers; by default it is enough to have started.
     timeout: seconds until it has to answer; by default 60.
     log: file to which it writes its errors, if not to the journal alone.
@@ -14,8 +16,11 @@ Options:
 
 from __future__ import annotations
 
+import json
 import re
+import socket
 import time
+import urllib.request
 from datetime import datetime, timezone
 from pathlib import Path
 
@@ -74,6 +79,24 @@ def is_older(state: dict[str, str], files: list[str]) -> bool:
     return any(Path(file).stat().st_mtime > started.timestamp() for file in files)
 
 
+def has_running_jobs(url: str, key: str) -> bool:
+    """Query a scheduler. One that is down runs no jobs, but one that is slow might."""
+    try:
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=30) as response:
+            return bool(json.load(response).get(key))
+    except (OSError, ValueError) as error:
+        return isinstance(error, socket.timeout)
+
+
+def must_defer_restart(service: Service) -> bool:
+    params = service.module.params
+    if not params["jobs_url"]:
+        return False
+    state = service.state()
+    is_outdated = state["ActiveState"] == "active" and is_older(state, params["files"])
+    return is_outdated and has_running_jobs(params["jobs_url"], params["jobs_key"])
+
+
 def run(service: Service, files: list[str]) -> bool:
     """Enable and start the service, or restart it; return whether there was something to do."""
     state = service.state()
@@ -111,12 +134,17 @@ def main() -> None:
     options = {
         "name": {"type": "str", "required": True},
         "files": {"type": "list", "elements": "path", "default": []},
+        "jobs_url": {"type": "str"},
+        "jobs_key": {"type": "str", "no_log": False},
         "ready": {"type": "str"},
         "timeout": {"type": "int", "default": 60},
         "log": {"type": "path"},
     }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
     service = Service(module)
+    if must_defer_restart(service):
+        warning = f"{service.name} keeps its old settings because jobs are running. Rerun `setup` afterwards."
+        module.exit_json(changed=False, elasticluster_warning=warning)
     changed = run(service, module.params["files"])
     if module.params["ready"] and not module.check_mode:
         wait(service, module.params["ready"])

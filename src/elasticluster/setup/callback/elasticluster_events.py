@@ -86,6 +86,10 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
 
     def v2_runner_on_ok(self, result: Any) -> None:
         self._done(result, "changed" if result.is_changed() else "ok")
+        items = result.result.get("results")
+        for item in items if isinstance(items, list) else [result.result]:
+            if isinstance(item, dict) and (text := item.get("elasticluster_warning")):
+                self._write(event="warning", node=result.host.get_name(), text=text)
 
     def v2_runner_on_skipped(self, result: Any) -> None:
         self._done(result, "skipped")

@@ -16,7 +16,7 @@
 - name: Warn that the installed release came from another archive
   ansible.builtin.set_stats:
     data:
-      elasticluster_warnings: "{{ {inventory_hostname: common_warning} }}"
+      elasticluster_warnings: "{{ {inventory_hostname ~ ': ' ~ common_archive.name: common_warning} }}"
   vars:
     common_warning: >-
       {{ common_release }} was installed from another archive and was not replaced. To replace it, delete that directory on

@@ -68,6 +68,8 @@
       - /etc/hadoop/mapred-site.xml
       - /etc/hadoop/hadoop-env.sh
       - /etc/systemd/system/hadoop-{{ daemon.name }}.service
+    jobs_url: "{{ hadoop_resourcemanager and 'http://' ~ hadoop_resourcemanager ~ ':8088/ws/v1/cluster/apps?states=RUNNING' }}"
+    jobs_key: apps
   loop: "{{ hadoop_daemons }}"
   loop_control: {loop_var: daemon, label: "{{ daemon.name }}"}
 

@@ -27,7 +27,7 @@
 - name: Report that the Python environment was replaced
   ansible.builtin.set_stats:
     data:
-      elasticluster_warnings: "{{ {inventory_hostname: ipython_warning} }}"
+      elasticluster_warnings: "{{ {inventory_hostname ~ ': ipython': ipython_warning} }}"
   vars:
     ipython_warning: >-
       {{ ipython_environment }} no longer worked and was recreated. The old one is in {{ ipython_environment }}.old-*.

@@ -25,6 +25,8 @@
       - /etc/spark/spark-defaults.conf
       - /etc/spark/spark-env.sh
       - /etc/systemd/system/spark-{{ daemon.name }}.service
+    jobs_url: http://{{ spark_master }}:8080/json/
+    jobs_key: activeapps
     ready: bash -c '</dev/tcp/127.0.0.1/{{ daemon.port }}'
     timeout: 300 # Java starts slowly on a busy computer
   loop: "{{ spark_daemons }}"
