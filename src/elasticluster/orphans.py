@@ -69,7 +69,7 @@ class FoundImage:
     Attributes:
         cloud: the cloud section through which it was found.
         ours: whether it was baked with this storage directory.
-        managed: whether it is a complete image of ours for a template that is still configured.
+        managed: whether it is a complete image of ours.
     """
 
     cloud: str
@@ -106,12 +106,12 @@ def find_images(
     creator: Creator, clouds: Collection[str] = ()
 ) -> tuple[list[FoundImage], Mapping[str, ElastiClusterError]]:
     """Return the baked images of all owners, and the errors by cloud; `clouds` is as for :func:`survey`."""
-    owner, templates = creator.create_repository().owner, creator.configuration.template_names()
+    owner = creator.create_repository().owner
     found: dict[str, FoundImage] = {}
     results, errors = _scan_clouds(creator, clouds, list_all_images)
     for name, _, provider, image in results:
         ours = image.tags.owner == owner
-        managed = ours and bool(image.key) and image.tags.template in templates
+        managed = ours and bool(image.key)  # any template with the same setup can boot it
         found.setdefault(image.id, FoundImage(name, ours, managed, image, provider))
     return [*found.values()], errors
 

@@ -183,7 +183,7 @@ def format_stop_impact(
     if impact.volumes or impact.images:
         lines.append("Kept, and still billed on a cloud:")
     for volume in impact.volumes:
-        delete = command("volumes", "--remove", volume.name)
+        delete = command("volumes", "--remove", volume.id)
         lines.append(printable(f"  volume {volume.name}; to delete it and its data: {delete}"))
     if impact.images:
         delete = command("bake", cluster.template, "--remove")
@@ -227,7 +227,7 @@ def leaving(cluster: ClusterRecord, nodes: Mapping[str, str], *, waited_for: boo
     for kind in cluster.kinds:
         names = {node.name for node in cluster.of_kind(kind) if node.staying}
         if names and names <= nodes.keys():
-            lines.append(f"No {kind} node is left then: this removes the last one.")
+            lines.append(f"This removes the last existing {kind} node.")
     return "\n".join(lines)
 
 

@@ -213,9 +213,9 @@ class Resize(_Removal):
             trial.nodes[node.kind].remove(node)
         rest = [node.name for node in trial.get_all_nodes() if node.name in leaving]
         names = [name for kind, spec in specs.items() for name in trial.add_specified(spec, add[kind])]
+        check_locally(self, trial)
         # Whether the data fits on the remaining nodes is only known once the new ones have joined.
         last = trial.preview_removal(rest, self._options, defer_refusals=True)
-        check_locally(self, trial)
         if self.params.dry_run or down:  # otherwise the first step begins with this same preflight
             self._preflight(trial, names, freed=sum(bool(node.instance_id) for node in down))
         return {**first.losses, **last.losses}

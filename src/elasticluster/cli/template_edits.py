@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from enum import Enum, auto
 from typing import TYPE_CHECKING
@@ -31,7 +31,7 @@ def apply_template(command: Command, cluster: Cluster, scope: Scope) -> Mapping[
     Returns:
         the template's node specifications by kind; empty if the template no longer exists.
     """
-    from elasticluster.config.differences import settled
+    from elasticluster.config.differences import Fate, settled
     from elasticluster.engine.rollback import begun
 
     creator = command.creator
@@ -43,7 +43,7 @@ def apply_template(command: Command, cluster: Cluster, scope: Scope) -> Mapping[
         found = settled(found, specs)
     elif any(edit.made_of for edit in found) and any(map(begun, cluster.record.nodes)):
         found = settled(found, cluster.preview_start(specs).kinds_there)
-    report = _EditReport(command, cluster, scope)
+    report = _EditReport(command, cluster, scope, {edit.made_of for edit in found if edit.fate is Fate.KEPT})
     for edit in found:
         report.add(edit)
     report.finish()
@@ -75,7 +75,10 @@ def prepare_removal(command: Command, cluster: Cluster) -> None:
 class _EditReport:
     """Sorts edits into those that are applied and those that are not, the latter grouped by remedy."""
 
-    def __init__(self, command: Command, cluster: Cluster, scope: Scope) -> None:
+    def __init__(
+        self, command: Command, cluster: Cluster, scope: Scope, outdated_kinds: Collection[str]
+    ) -> None:
+        self._outdated_kinds = outdated_kinds
         self._command = command
         self._cluster = cluster
         self._scope = scope
@@ -94,8 +97,7 @@ class _EditReport:
             self._merge_volumes()
         elif edit.remedy:
             if not self._resizing:  # its purpose is to depart from the template's node counts
-                effect = ", destroying nodes and their local files" if "--remove" in edit.remedy else ""
-                self._skip(line, f"To apply{effect}: {self._command.line(*edit.remedy, self._cluster.name)}")
+                self._skip(line, self._suggest_resize(edit.remedy))
         elif edit.fate is Fate.KEPT:
             self._skip(line, self._suggest_replacement(edit.made_of))
         elif edit.fate is Fate.SET_UP:
@@ -149,13 +151,21 @@ class _EditReport:
             if not self._resizing:  # the existing workers would not mount them
                 cluster.update_extra({VOLUMES: [str(spec) for spec in merged]})
 
+    def _suggest_resize(self, arguments: Sequence[str]) -> str:
+        kind = arguments[-1].partition(":")[2]
+        if kind in self._outdated_kinds:  # one command applies both edits
+            return self._suggest_replacement(kind)
+        effect = ", destroying nodes and their local files" if "--remove" in arguments else ""
+        return f"To apply{effect}: {self._command.line(*arguments, self._cluster.name)}"
+
     def _suggest_replacement(self, kind: str) -> str:
         """Suggest replacing the nodes of a kind if the cluster can spare them, else the whole cluster."""
         cluster, line = self._cluster, self._command.line
         names = [node.name for node in cluster.record.of_kind(kind) if node.staying]
         if names and cluster.can_replace(names):
-            count = f"{len(names)}:{kind}"
-            resize = line("resize", "-t", cluster.template, "--add", count, "--remove", count, cluster.name)
+            wanted = self._command.creator.configuration.template(cluster.template).kinds[kind].count
+            counts = ("--add", f"{wanted}:{kind}", "--remove", f"{len(names)}:{kind}")
+            resize = line("resize", "-t", cluster.template, *counts, cluster.name)
             return f"To apply, replacing these nodes and deleting their local files: {resize}"
         recreate = f"{line('stop', cluster.name)} && {line('start', cluster.template, '-n', cluster.name)}"
         return f"To apply, destroying the cluster and all data that is not on a volume: {recreate}"

@@ -49,6 +49,7 @@ class Volumes(Command):
         entries = [(found, found in survey.found) for found in (*survey.found, *survey.foreign)]
         if self.params.remove:
             found = volumes.named(survey, self.params.remove)
+            say(printable(f"Volume {found.volume.name} has the ID {found.volume.id} on cloud {found.cloud}."))
             self.confirm(f"Do you want to remove volume {found.volume.name} with all data on it?")
             found.provider.remove_volume(found.volume)
             print(f"Volume `{found.volume.name}` was removed.", flush=True)

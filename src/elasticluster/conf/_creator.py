@@ -383,6 +383,7 @@ class Creator:
             ClusterConflict: the template is for another cloud now, and the cluster has machines on the old.
         """
         from elasticluster.config.differences import differences, least_numbers
+        from elasticluster.engine.losses import FORMER_GROUPS, find_former_groups
 
         if cluster.template not in self.configuration.template_names():
             return ()
@@ -391,6 +392,9 @@ class Creator:
         secrets = {*secret_names(template.cloud), *self.configuration.secret_names(template.name)}
         found = differences(cluster.record, template, secrets)
         min_nodes = least_numbers(cluster.record, template)
+        former = find_former_groups(cluster.record, template.setup.args.get("groups", {}))
+        if former or FORMER_GROUPS in cluster.record.extra:
+            cluster.update_extra({FORMER_GROUPS: former})
         stored, login = stored_form(template.cloud), cluster.record.login
         cluster.describe(cloud=stored, setup=template.setup, login=login, access=template.cloud)
         cluster.update_config(

@@ -2,15 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
+from elasticluster.engine.filesystems import FORMATTED
 from elasticluster.engine.live import may_have_services
 from elasticluster.engine.operation import Context
 from elasticluster.engine.systems import HOME, StoredData
 from elasticluster.engine.volumes import volumes_of
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, PreparedImage, Volume
+
+FORMER_GROUPS = "former_groups"
+"""Key in ``ClusterRecord.extra``: the groups that template edits took from each instance, by its ID.
+
+Setup uninstalls nothing, so their data and jobs may still be there.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -30,12 +37,25 @@ class StopImpact:
     errors: tuple[str, ...] = ()
 
 
+def find_former_groups(cluster: ClusterRecord, wanted: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
+    """Return :data:`FORMER_GROUPS` for a cluster whose kinds are about to get the `wanted` groups."""
+    stored, earlier = cluster.setup.args.get("groups", {}), cluster.extra.get(FORMER_GROUPS, {})
+    former = {}
+    for node in cluster.nodes if may_have_services(cluster) else ():
+        groups = {*earlier.get(node.instance_id, ()), *stored.get(node.kind, ())} - {
+            *wanted.get(node.kind, ())
+        }
+        if groups and node.instance_id:
+            former[node.instance_id] = sorted(groups)
+    return former
+
+
 def find_data(cluster: ClusterRecord, context: Context) -> list[StoredData]:
     """Return the data that is on the nodes' own disks, not on a volume."""
     if not may_have_services(cluster):
         return []
-    mounts = {spec.mount for spec in volumes_of(cluster)}
-    return [data for data in context.setup.list_data(cluster) if data.description not in mounts]
+    home_is_kept = _has_home_volume(cluster, context)
+    return [data for data in context.setup.list_data(cluster) if data.description != HOME or not home_is_kept]
 
 
 def describe_data(found: Collection[StoredData], name: str) -> str:
@@ -53,23 +73,33 @@ def read_stop_impact(cluster: ClusterRecord, context: Context) -> StopImpact:
     volumes: list[Volume] = []
     images: list[PreparedImage] = []
     errors = []
+    home_is_kept = False
     try:
         lost = [data.description for data in find_data(cluster, context) if data.description != HOME]
     except ElastiClusterError as error:
         errors.append(error.message)
     try:
         volumes = _list_volumes(cluster, context)
+        home_is_kept = _has_home_volume(cluster, context)
         images = context.provider.list_images() if context.provider.captures_instances else []
     except ElastiClusterError as error:
         errors.append(error.message)
-    kept = {volume.name for volume in volumes}
-    home_is_kept = any(spec.mount == HOME and spec.name in kept for spec in volumes_of(cluster))
     ours = (cluster.owner, cluster.template)
     return StopImpact(
         lost=tuple(lost) if home_is_kept else (HOME, *lost),
         volumes=tuple(volumes),
         images=tuple(image for image in images if (image.tags.owner, image.tags.template) == ours),
         errors=tuple(errors),
+    )
+
+
+def _has_home_volume(cluster: ClusterRecord, context: Context) -> bool:
+    """Return whether ``/home`` is on a volume. On a cloud, that takes a setup that got past formatting."""
+    name = next((spec.name for spec in volumes_of(cluster) if spec.mount == HOME), None)
+    if name is None or context.provider.shares_kernel:
+        return name is not None
+    return may_have_services(cluster) and any(
+        volume.name == name and volume.state == FORMATTED for volume in _list_volumes(cluster, context)
     )
 
 

@@ -91,8 +91,20 @@ def plan_removal(
         refusals = _query_refusals(live, context, held, names)
         losses = {name: why for name, why in refusals.items() if drain or name in live.existing}
     if losses:
+        losses = add_undrained(losses, held, [name for name in names if name in live.existing])
         check_data_loss(cluster, context, names, options, losses)
     return RemovalPlan(drain_from=live.cluster if drain and not losses else None, losses=losses)
+
+
+def add_undrained(
+    losses: Mapping[str, str], held: Collection[StoredData], names: Collection[str]
+) -> dict[str, str]:
+    """Add the other leaving nodes that hold data: a removal that loses data drains no node."""
+    return {
+        name: f"{data} is moved only if this node is removed without {format_names(losses)}"
+        for name in names
+        if (data := describe_data(held, name))
+    } | {**losses}
 
 
 def check_data_loss(

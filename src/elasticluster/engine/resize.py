@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from elasticluster.engine.account import list_cluster_instances
-from elasticluster.engine.configure import StartOptions, configure, make_setup_job
+from elasticluster.engine.configure import HOME_SERVER, StartOptions, configure, make_setup_job
 from elasticluster.engine.connect import write_known_hosts
 from elasticluster.engine.events import Phase
 from elasticluster.engine.live import read_live_state
@@ -16,6 +16,7 @@ from elasticluster.engine.plan import plan_start
 from elasticluster.engine.removal import (
     FORCE_HINT,
     ShrinkOptions,
+    add_undrained,
     check_data_loss,
     find_busy_nodes,
     format_names,
@@ -24,6 +25,7 @@ from elasticluster.engine.removal import (
 from elasticluster.engine.rollback import begun, rollback_instances
 from elasticluster.engine.start import bring_up_nodes, refresh_addresses
 from elasticluster.engine.stop import delete_nodes
+from elasticluster.engine.volumes import flush_volumes
 from elasticluster.exceptions import (
     ClusterError,
     ClusterSizeError,
@@ -94,6 +96,9 @@ def remove_nodes(
     if not leaving:
         _raise_failures(cluster, failures, {})
     instances = list_cluster_instances(cluster, context.provider, strict=True)
+    server = str(cluster.extra.get(HOME_SERVER) or cluster.nodes[0].name) if leaving else ""
+    if any(node.name == server for node in leaving):
+        flush_volumes(operation, server)
     operation.update(replace(node, state=NodeState.LEAVING, failure=None) for node in leaving)
     if losses:  # the next node that is added needs a full setup
         operation.cluster = replace(operation.cluster, ready=False)
@@ -168,6 +173,7 @@ def _drain(
         refused = tuple(name for name in names if describe_data(data, name))
     if refused:
         losses = {name: failures.get(name, "its data cannot be moved") for name in refused}
+        losses = add_undrained(losses, find_data(live, context), names)
         check_data_loss(operation.cluster, context, names, options, losses)
         return {}, losses
     if not options.force:

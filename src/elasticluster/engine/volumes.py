@@ -13,6 +13,7 @@ from elasticluster.engine.events import Warned
 from elasticluster.engine.filesystems import FORMATTED, VolumeServer
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider, SetupJob
+from elasticluster.engine.systems import HOME
 from elasticluster.exceptions import (
     CloudProviderError,
     ClusterConflict,
@@ -37,8 +38,6 @@ VOLUMES = "volumes"
 
 VOLUME_ZONE = "volume_zone"
 """Key in a requested node's ``extra``: the zone of the cluster's volumes."""
-
-_HOME = "/home"
 
 
 def volumes_of(cluster: ClusterRecord) -> list[VolumeSpec]:
@@ -66,20 +65,23 @@ def merge_volumes(
     if stored == [*wanted] or not instances:
         return [*wanted], []
     attached = [volume for volume in provider.list_volumes() if volume.instance in instances]
-    mounted = {volume.name for volume in attached if volume.state == FORMATTED}
+    mounted = {volume.name: volume for volume in attached if volume.state == FORMATTED}
     edited = {spec.name: spec for spec in wanted}
     merged: list[VolumeSpec] = []
     reasons = []
+    mismatches: list[str] = []
     for old in (spec for spec in stored if spec.name in mounted or provider.shares_kernel):
         new = edited.pop(old.name, None)
-        merged.append(replace(new or old, mount=old.mount))
+        unchangeable = [*_describe_mismatches(new, mounted[old.name])] if new and old.name in mounted else []
+        mismatches += unchangeable
+        merged.append(replace(new, mount=old.mount) if new and not unchangeable else old)
         if new is None or new.mount != old.mount:
             reasons.append(f"Volume '{old.name}' stays mounted at {old.mount}.")
     for new in edited.values():
         if provider.shares_kernel:
             reasons.append(f"Volume '{new.name}' cannot be added to existing containers.")
         elif any(spec.mount == new.mount for spec in merged) or (
-            new.mount == _HOME and all(spec.mount != _HOME for spec in stored)
+            new.mount == HOME and all(spec.mount != HOME for spec in stored)
         ):
             reasons.append(f"Volume '{new.name}' cannot be added: {new.mount} is in use.")
         else:
@@ -89,7 +91,7 @@ def merge_volumes(
         f"To apply the edit, save your files (`elasticluster sftp {name}`), run `elasticluster stop {name}`, "
         f"which deletes all data that is not on a volume, then `elasticluster start {template} -n {name}`."
     )
-    return merged, [f"{reason} {remedy}" for reason in reasons]
+    return merged, [*mismatches, *(f"{reason} {remedy}" for reason in reasons)]
 
 
 def check_volumes(
@@ -140,13 +142,13 @@ def attach_volumes(operation: Operation, server: str) -> dict[str, str]:
             operation.note(f"Creating empty volume '{spec.name}' ({spec.size} GB) for {spec.mount}.")
         volume = provider.ensure_volume(spec, cluster.owner, node.instance_id or "")
         if not volume.devices:  # the provider has mounted it
-            if spec.mount != _HOME:
+            if spec.mount != HOME:
                 host.make_writable(spec.mount)
             continue
         host.format(volume, just_created=before is None)
         if spec.size > volume.size:
             _enlarge(host, volume, spec.size)
-        if spec.mount != _HOME and host.has_local_files(spec.mount):
+        if spec.mount != HOME and host.has_local_files(spec.mount):
             operation.warn(
                 f"Volume '{spec.name}' hides existing files in {spec.mount} on {node.name}. "
                 "They stay on the node's boot disk and are deleted with it."
@@ -243,7 +245,7 @@ def _find_zone(volumes: Sequence[Volume]) -> str:
     return next(filter(None, (volume.zone or volume.preferred_zone for volume in volumes)), "")
 
 
-def _describe_mismatches(spec: VolumeSpec, volume: Volume, listed: Sequence[Volume]) -> Iterable[str]:
+def _describe_mismatches(spec: VolumeSpec, volume: Volume, listed: Sequence[Volume] = ()) -> Iterable[str]:
     remedy = "To change that, add a new volume to `volumes` and copy the files to it."
     if spec.size < volume.size:
         yield f"Volume '{spec.name}' keeps its size of {volume.size} GB instead of {spec.size} GB. {remedy}"

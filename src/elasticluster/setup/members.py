@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.events import Listener, Notice, Warned, ignore
+from elasticluster.engine.losses import FORMER_GROUPS
 from elasticluster.engine.ports import Clock, SetupJob
 from elasticluster.engine.systems import BATCH, HOME, StoredData
 from elasticluster.exceptions import SetupProviderError
@@ -44,7 +45,21 @@ def list_stored_data(settings: Settings, cluster: ClusterRecord) -> list[StoredD
             state = "file system metadata" if system.holds_data else state
             controller = tuple(members[system.answers])
             found.append(StoredData(description=f"the {system.name} {state}", nodes=controller))
-    return [data for data in found if data.nodes]
+    return [data for data in (*found, *_list_abandoned_data(settings, cluster)) if data.nodes]
+
+
+def _list_abandoned_data(settings: Settings, cluster: ClusterRecord) -> Iterator[StoredData]:
+    """Yield what nodes may still hold for groups they have left, which can be neither queried nor drained."""
+    former, normalize = cluster.extra.get(FORMER_GROUPS, {}), settings.catalog.present_names
+    left = {
+        node.name: {*normalize(former[node.instance_id])} - {*normalize(settings.groups.get(node.kind, ()))}
+        for node in cluster.nodes
+        if node.staying and node.instance_id in former
+    }
+    for system in settings.catalog.systems:
+        for group in system.groups if system.kind in (BATCH, "data") else system.holds_data:
+            nodes = tuple(name for name, groups in left.items() if group in groups)
+            yield StoredData(description=f"any data and jobs of the former group {group}", nodes=nodes)
 
 
 def query_refusals(settings: Settings, job: SetupJob) -> Mapping[str, str]:

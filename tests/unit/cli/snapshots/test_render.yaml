@@ -5,7 +5,7 @@ test_dry_run_of_start:
 test_dry_run_of_stop:
 - "Cluster `slurm` on local:\n  - frontend001 (instance i-0000299f)\n  - no node (instance i-7)\n  - the network, firewall rules and keys created for it\n  - what is stored of it here\nNothing was changed."
 test_nodes_about_to_be_removed_are_named_with_their_work:
-- "To be removed from cluster `slurm`, with all data on them:\n  compute002\n  compute001: at work on job 17\nNo new work is given to them, and what they are at work on is waited for.\nNo compute node is left then: this removes the last one."
+- "To be removed from cluster `slurm`, with all data on them:\n  compute002\n  compute001: at work on job 17\nNo new work is given to them, and what they are at work on is waited for.\nThis removes the last existing compute node."
 - "To be removed from cluster `slurm`, with all data on them:\n  compute002\nJobs on them are not waited for: they are lost."
 test_what_is_left_after_a_failure:
 - 'What there is was kept.
