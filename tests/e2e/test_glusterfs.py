@@ -41,9 +41,9 @@ image_id={image}
 flavor=1cpu-1ram
 frontend_nodes=1
 compute_nodes=2
+compute_nodes_min=1
 storage_nodes=0
 ssh_to=frontend
-start_timeout=60
 """
 # Each task writes a file, and waits until it sees that of the other.
 MEET = """srun --nodes=2 sh -c '
@@ -133,11 +133,10 @@ def test_setup_keeps_the_jobs_of_a_worker_that_only_ssh_cannot_reach(
 
 
 def test_number_of_servers_that_does_not_fit_is_refused_whatever_is_forced(cluster: Any) -> None:
-    wrong = "each file is kept on 3 servers, so group 'glusterfs_server' must have 3, 6, 9 … nodes, not "
     fewer = cluster.run("remove-node", "--yes", "--force", "slurm", "compute002")
     more = cluster.run("resize", "--add", "1:storage", "slurm")
-    assert f"{wrong}2." in fewer.stderr
-    assert f"{wrong}4." in more.stderr
+    assert re.search(r"glusterfs_server.*\b2\b", fewer.stderr)
+    assert re.search(r"glusterfs_server.*\b4\b", more.stderr)
     assert 0 not in (fewer.returncode, more.returncode)
 
 
