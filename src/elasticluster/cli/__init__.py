@@ -1,4 +1,4 @@
-"""The command line: the only part that prints, asks and exits; :mod:`.app` has the list of commands."""
+"""The command-line interface. Only this package prints, prompts or exits; :mod:`.app` lists the commands."""
 
 from elasticluster.cli.command import AbstractCommand
 

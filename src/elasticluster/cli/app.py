@@ -1,4 +1,4 @@
-"""The program: parses the command line, runs a command, and turns errors into exit codes."""
+"""Entry point: parse the command line, run the command and map errors to exit codes."""
 
 from __future__ import annotations
 
@@ -61,22 +61,22 @@ COMMANDS: tuple[type[AbstractCommand], ...] = (
     PrintCompletion,
 )
 
-_LOG_LEVELS = (logging.WARNING, logging.INFO, logging.DEBUG)  # by the number of `-v`
-_TRACEBACK = 3  # that many `-v` show where an error came from
+_LOG_LEVELS = (logging.WARNING, logging.INFO, logging.DEBUG)  # indexed by verbosity
+_TRACEBACK_VERBOSITY = 3  # -vvv
 _EXIT_CODES = "\n".join(f"  {code:3}  {meaning}" for code, meaning in EXIT_CODES.items())
 _EPILOG = f"""\
 exit codes:
 {_EXIT_CODES}
 
-Verbosity: -v also shows Ansible's output and each task, -vv debugging messages, -vvv tracebacks of
-errors, -vvvv starts nodes one after another.
+Verbosity: -v shows each task and Ansible's output, -vv adds debug messages, -vvv adds tracebacks,
+and -vvvv also starts nodes one at a time.
 
-New here? Run `elasticluster start slurm`: the configuration file that it writes describes a Slurm cluster
-of three containers on this computer."""
+To get started, run `elasticluster start slurm`. It writes a default configuration file and starts
+a Slurm cluster in three local containers."""
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run a command line, that of this process if none is given; return the exit status."""
+    """Run the command in `argv` (default: ``sys.argv``) and return its exit code."""
     streams.prepare()
     params = argparse.Namespace(verbose=0, config=None, storage=None)
     with Interruptions() as interruptions:
@@ -86,25 +86,25 @@ def main(argv: Sequence[str] | None = None) -> int:
             return _run(command)
         except KeyboardInterrupt:
             return interruptions.status
-        except Exception as error:  # noqa: BLE001 - users are shown a message, not the inside of the program
-            return _report(error, params)
+        except Exception as error:  # noqa: BLE001 - show a message instead of a traceback
+            return _report_error(error, params)
 
 
 def _parse(argv: list[str], params: argparse.Namespace) -> AbstractCommand:
-    """Read a command line into `params`; return the command that it names."""
+    """Parse `argv` into `params` and return the selected command."""
     end = argv.index("--") if "--" in argv else len(argv)
     parser, commands = build_parser(params, argv[:end])
     try:
         parser.parse_args(argv[:end], namespace=params)
     finally:
-        sys.stdout.flush()  # what `--help` has printed
+        sys.stdout.flush()  # `--help` exits with its output still buffered
     params.verbose += getattr(params, "verbose_after", 0)
     params.rest = argv[end + 1 :]
     logging.basicConfig(format="%(levelname)s: %(message)s", stream=sys.stderr)
     logging.getLogger("elasticluster").setLevel(_LOG_LEVELS[min(params.verbose, len(_LOG_LEVELS) - 1)])
     command = commands[params.command]
     if params.rest and not command.takes_rest:
-        parser.error(f"`{params.command}` takes nothing after `--`, but got: {' '.join(params.rest)}")
+        parser.error(f"`{params.command}` takes no arguments after `--`, but got: {' '.join(params.rest)}")
     return command
 
 
@@ -119,18 +119,18 @@ def _run(command: AbstractCommand) -> int:
     return int(status)
 
 
-def _report(error: Exception, params: argparse.Namespace) -> int:
-    """Tell the user what went wrong; return the exit status."""
+def _report_error(error: Exception, params: argparse.Namespace) -> int:
+    """Print an error and return its exit code."""
     if isinstance(error, BrokenPipeError):  # the reader has closed the pipe
-        streams.give_up()
+        streams.discard_stdout()
         return 1
-    if isinstance(error, OSError) and streams.is_full(error):
-        streams.give_up()
-        error = ElastiClusterError(f"The results cannot be written: {error.strerror}.")
+    if isinstance(error, OSError) and streams.is_write_error(error):
+        streams.discard_stdout()
+        error = ElastiClusterError(f"Cannot write the output: {error.strerror}.")
     elif not isinstance(error, ElastiClusterError):
-        error = _internal(error)
+        error = _wrap_unexpected_error(error)
     with contextlib.suppress(OSError):  # standard error cannot be written either
-        if params.verbose >= _TRACEBACK:
+        if params.verbose >= _TRACEBACK_VERBOSITY:
             import traceback
 
             traceback.print_exception(error)
@@ -142,10 +142,10 @@ def _report(error: Exception, params: argparse.Namespace) -> int:
     return error.exit_code
 
 
-def _internal(error: Exception) -> ElastiClusterError:
+def _wrap_unexpected_error(error: Exception) -> ElastiClusterError:
     wrapped = ElastiClusterError(
-        f"Something unexpected went wrong: {type(error).__name__}: {error}",
-        hint="What exists is recorded. With -vvv you see where it happened; please report that.",
+        f"Unexpected error: {type(error).__name__}: {error}",
+        hint="Any resources created so far are recorded. Please rerun with -vvv and report the traceback.",
     )
     wrapped.__cause__ = error
     wrapped.exit_code = os.EX_SOFTWARE
@@ -155,11 +155,11 @@ def _internal(error: Exception) -> ElastiClusterError:
 def build_parser(
     params: argparse.Namespace, argv: Sequence[str] = ()
 ) -> tuple[argparse.ArgumentParser, dict[str, AbstractCommand]]:
-    """Return the parser and, by name, the commands, all of which share `params`.
+    """Return the parser and a mapping of names to commands, which all share `params`.
 
-    Commands of installed packages are added unless `argv` names one of this package.
+    Plugin commands are loaded only if `argv` does not select a built-in command.
     """
-    formatter = _formatter()
+    formatter = _get_help_formatter()
     parser = _Parser(
         prog="elasticluster",
         description="Start, use and stop compute clusters on clouds or on your own computer.",
@@ -178,18 +178,18 @@ def build_parser(
         for name in subparsers.choices.keys() - commands.keys():
             commands[name] = command
             subparsers.choices[name].formatter_class = formatter
-            with contextlib.suppress(argparse.ArgumentError):  # a third party's command has such an option
+            with contextlib.suppress(argparse.ArgumentError):  # a plugin may define the same option
                 _add_global_options(subparsers.choices[name], after_command=True)
 
-    for kind in COMMANDS:
-        add(kind(params))
-    if _command_in(argv) not in commands:
-        plugins.mount(subparsers, params, add, say)
+    for command_class in COMMANDS:
+        add(command_class(params))
+    if _find_command_name(argv) not in commands:
+        plugins.register_commands(subparsers, params, add, say)
     return parser, commands
 
 
-def _command_in(argv: Sequence[str]) -> str:
-    """Return the name of the command in a command line; empty if there is none."""
+def _find_command_name(argv: Sequence[str]) -> str:
+    """Return the command name in `argv`, or an empty string."""
     options = argparse.ArgumentParser(add_help=False, exit_on_error=False)
     _add_global_options(options)
     options.add_argument("command", nargs="?", default="")
@@ -200,8 +200,8 @@ def _command_in(argv: Sequence[str]) -> str:
         return ""
 
 
-def _formatter() -> Any:
-    """Return a help formatter, with colours on a terminal."""
+def _get_help_formatter() -> Any:
+    """Return a help formatter class that uses color if stdout is a terminal."""
     if not sys.stdout.isatty():
         return argparse.RawDescriptionHelpFormatter
     from rich_argparse import RawDescriptionRichHelpFormatter
@@ -210,7 +210,7 @@ def _formatter() -> Any:
 
 
 class _Parser(StableAbbreviationParser):
-    """Raises an error if its help cannot be written; argparse ignores that."""
+    """A parser that propagates errors from writing the help text, which argparse ignores."""
 
     def _print_message(self, message: str, file: Any = None) -> None:
         if message and file is sys.stdout:
@@ -220,7 +220,7 @@ class _Parser(StableAbbreviationParser):
 
 
 class _CommandParser(_Parser):
-    """Accepts options before an optional argument, as argparse does from Python 3.13 on."""
+    """A parser that allows options before an optional positional argument, as Python 3.13 does."""
 
     _parsing = False
 
@@ -229,13 +229,13 @@ class _CommandParser(_Parser):
             return super().parse_known_args(args, namespace)
         self._parsing = True
         try:
-            return self.parse_known_intermixed_args(args, namespace)  # which calls this method again
+            return self.parse_known_intermixed_args(args, namespace)  # calls this method recursively
         finally:
             self._parsing = False
 
 
 class _Version(argparse.Action):
-    """Print the version; it is looked up only when asked for."""
+    """Like argparse's version action, but looks up the version lazily."""
 
     def __call__(self, parser: argparse.ArgumentParser, *_unused: Any) -> None:
         from importlib.metadata import version
@@ -245,9 +245,9 @@ class _Version(argparse.Action):
 
 
 def _add_global_options(parser: argparse.ArgumentParser, *, after_command: bool = False) -> None:
-    """Add the options that are understood before and after the name of a command.
+    """Add the options that are accepted both before and after the command name.
 
-    Those after it replace those before it; only ``-v`` is counted in both places.
+    Options after the name take precedence, except for ``-v``, which accumulates.
     """
     group = parser.add_argument_group("global options")
     default = argparse.SUPPRESS if after_command else None
@@ -257,14 +257,14 @@ def _add_global_options(parser: argparse.ArgumentParser, *, after_command: bool 
         action="count",
         default=0,
         dest="verbose_after" if after_command else "verbose",
-        help="Say more; repeatable.",
+        help="Increase verbosity; can be repeated.",
     )
     group.add_argument(
         "-s",
         "--storage",
         metavar="PATH",
         default=default,
-        help="Folder or database in which clusters are remembered (default: ~/.elasticluster/storage).",
+        help="Directory or database that stores cluster state (default: ~/.elasticluster/storage).",
     )
     group.add_argument(
         "-c",

@@ -1,4 +1,4 @@
-"""``elasticluster export`` and ``elasticluster import``: use a cluster elsewhere."""
+"""The ``export`` and ``import`` commands."""
 
 from __future__ import annotations
 
@@ -16,29 +16,29 @@ if TYPE_CHECKING:
 
 class ExportCluster(Command):
     name = "export"
-    help = "Write a cluster into a file, to be used elsewhere."
+    help = "Export a cluster to a ZIP archive."
     description = (
-        "Write all that is needed to use a cluster elsewhere into a ZIP file, but keys and passwords only if "
-        "you ask for them. The cluster goes on as it is."
+        "Export a cluster to a ZIP archive so that it can be managed from another host. Keys and passwords "
+        "are included only with --save-keys. The cluster is not modified."
     )
     example = "elasticluster export slurm -o /media/stick/slurm"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a started cluster.")
+        parser.add_argument("cluster", help="Name of the cluster.")
         parser.add_argument("--overwrite", action="store_true", help="Replace the file if it exists.")
         parser.add_argument(
             "--save-keys",
             action="store_true",
-            help="Also write the private key that opens the nodes, and all passwords. Asks first.",
+            help="Include the SSH private key and all passwords. Asks for confirmation.",
         )
         parser.add_argument(
             "-o",
             "--output-file",
             metavar="FILE",
             default="",
-            help="File to write, `.zip` is added; or folder (default: the cluster's name, in this folder).",
+            help="Output file or directory; `.zip` is appended to a file name (default: ./CLUSTER.zip).",
         )
-        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
+        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
 
     def execute(self) -> int:
         from elasticluster import archives
@@ -46,10 +46,10 @@ class ExportCluster(Command):
         name = self.params.cluster
         if self.params.save_keys:
             key = self.load(name).record.login.user_key_private
-            named = f" Its key is {printable(key)}." if key else ""
+            key_note = f" The private key is {printable(key)}." if key else ""
             self.confirm(
-                f"Whoever gets the file will be able to log in to all nodes of cluster `{name}`, and to use "
-                f"what else is secret of it.{named} Do you want to write keys and passwords into it?"
+                f"Anyone with this archive will be able to log in to every node of cluster `{name}` and read "
+                f"its secrets.{key_note} Do you want to include keys and passwords?"
             )
         file, archive = archives.export_cluster(
             self.creator,
@@ -60,84 +60,84 @@ class ExportCluster(Command):
         )
         print(f"Cluster `{name}` was exported to {file}")
         if archive.left_out:
-            say(f"Not in the file: {', '.join(archive.left_out)}.")
+            say(f"Not included in the archive: {', '.join(archive.left_out)}.")
         if "key" in archive.left_out:
-            say("Elsewhere the cluster can be listed; to log in to it, give its private key to `import`.")
+            say("To log in to the imported cluster, pass its private key to `import` with `--key`.")
         if any(name.startswith("secrets.") for name in archive.left_out):
-            say("New secrets are made by the first `setup` there; run that before you resize it.")
+            say("After importing, run `setup` to generate new secrets before you resize the cluster.")
         return 0
 
     def how_to_go_on(self) -> str:
-        return "The cluster was left alone. A file is written as a whole or not at all."
+        return "The cluster was not modified, and no partial archive was written."
 
 
 class ImportCluster(Command):
     name = "import"
-    help = "Store a cluster that was exported elsewhere."
+    help = "Import a cluster from a ZIP archive."
     description = (
-        "Store a cluster from a ZIP file that `export` has written, also that of the original ElastiCluster. "
-        "Nothing of the cluster is changed. Import only what you trust: what is in the file may say which "
-        "programs are run when the cluster is used. Then you are asked first."
+        "Import a cluster from a ZIP archive written by `export`, including that of ElastiCluster 1.x. The "
+        "nodes are not modified. Import only archives you trust: some settings can run local programs. You "
+        "are asked to confirm such settings."
     )
     example = "elasticluster import slurm.zip --key ~/.ssh/slurm"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("file", help="File that `elasticluster export` has written.")
+        parser.add_argument("file", help="Archive written by `elasticluster export`.")
         parser.add_argument(
-            "--rename", metavar="NAME", default="", help="What to call the cluster here (default: as before)."
+            "--rename", metavar="NAME", default="", help="Import the cluster under a different name."
         )
         parser.add_argument(
             "--key",
             metavar="FILE",
             default="",
-            help="Private key that opens the nodes, with FILE.pub beside it. It stays where it is "
-            "(default: the one in the file, if it was exported with --save-keys).",
+            help="SSH private key for the nodes; FILE.pub must also exist. The key is not copied (default: "
+            "the key in the archive, if exported with --save-keys).",
         )
-        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
+        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
 
     def execute(self) -> int:
         from elasticluster import archives
 
         imported = archives.import_cluster(
-            self.creator, self.params.file, self.params.rename, self.params.key, self._agree
+            self.creator, self.params.file, self.params.rename, self.params.key, self._confirm_trust
         )
         cluster = imported.cluster
-        print(render.summary(cluster.record, frontend_name(cluster)))
-        print(render.node_list(cluster.record))
-        for warning in self._warnings(imported):
+        print(render.format_summary(cluster.record, frontend_name(cluster)))
+        print(render.format_node_list(cluster.record))
+        for warning in self._collect_warnings(imported):
             say(f"WARNING: {printable(warning)}")
         print(f"Cluster `{cluster.name}` was imported.")
         return 0
 
     def how_to_go_on(self) -> str:
-        return f"To see whether the cluster is there: {self.line('list')}"
+        return f"To check whether the cluster was imported: {self.line('list')}"
 
-    def _agree(self, settings: Sequence[str]) -> None:
-        say("By these settings of the file, programs of this computer may be run, or files of it used:")
+    def _confirm_trust(self, settings: Sequence[str]) -> None:
+        say("These settings in the archive can run local programs or access local files:")
         for setting in settings:
             say(f"  {printable(setting)}")
-        self.confirm("Whoever wrote the file can do by them what you can do. Do you trust it?")
+        self.confirm("They let the archive's author act with your privileges. Do you trust it?")
 
-    def _warnings(self, imported: Imported) -> Iterator[str]:
-        cluster, left_out = imported.cluster, imported.left_out
-        if "key" in left_out:
+    def _collect_warnings(self, imported: Imported) -> Iterator[str]:
+        cluster, omitted = imported.cluster, imported.left_out
+        if "key" in omitted:
             yield (
-                "The private key that opens the nodes is not here: the cluster can be listed and stopped, "
-                f"but not logged in to or set up. Put it into place: {imported.key_place}"
+                "The SSH private key is missing. You can list and stop the cluster, but not log in or run "
+                f"`setup`. Copy the key to: {imported.key_place}"
             )
-        others = [name for name in left_out if name != "key"]
+        others = [name for name in omitted if name != "key"]
         if others:
-            yield f"Not in the file: {', '.join(others)}."
+            yield f"Not included in the archive: {', '.join(others)}."
         if any(name.startswith("cloud.") for name in others) and cluster.record.cloud.section:
             yield (
-                f"Secrets of its cloud are taken from [cloud/{cluster.record.cloud.section}] as soon as that "
-                "is in the configuration, for the same provider and place."
+                f"Cloud credentials will be read from [cloud/{cluster.record.cloud.section}] once your "
+                "configuration has that section with the same provider and location."
             )
         if any(name.startswith("secrets.") for name in others):
-            yield f"Before you resize the cluster, make new secrets: {self.line('setup', cluster.name)}"
+            yield f"Before you resize the cluster, generate new secrets: {self.line('setup', cluster.name)}"
         if not cluster.record.cloud.type:
-            yield f"Its cloud is not known: template `{cluster.template}` is not in the configuration."
+            yield f"The cloud is unknown: template `{cluster.template}` is not in the configuration."
         if imported.passed_over:
-            yield f"Keys of single nodes were left out: {', '.join(imported.passed_over)}."
+            yield f"Per-node keys were not imported: {', '.join(imported.passed_over)}."
         if imported.missing:
-            yield f"`setup` needs files that are not here: {', '.join(imported.missing)}."
+            yield f"Files required by `setup` are missing: {', '.join(imported.missing)}."

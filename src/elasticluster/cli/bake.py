@@ -1,4 +1,4 @@
-"""``elasticluster bake``: make images for the nodes of a template, list them, remove them."""
+"""The ``bake`` command: build, list and delete a template's node images."""
 
 from __future__ import annotations
 
@@ -18,25 +18,24 @@ _MEGABYTE = 1_000_000
 
 class Bake(Command):
     name = "bake"
-    help = "Make images for the nodes of a template, so that they start faster."
+    help = "Build node images for a template so that clusters start faster."
     description = (
-        "For each kind of node of a template, install on a machine what such nodes need, and make an image "
-        "of it. From then on `start` and `resize` make nodes of these images. Images that are up to date are "
-        "left as they are; older ones are removed."
+        "Build an image with preinstalled software for each node kind in a template. `start` and `resize` "
+        "then create nodes from these images. Up-to-date images are kept; outdated ones are deleted."
     )
     example = "elasticluster bake slurm"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a [cluster/NAME] section of the configuration file.")
-        either = parser.add_mutually_exclusive_group()
-        either.add_argument("--force", action="store_true", help="Also make images that are up to date.")
-        either.add_argument("--list", action="store_true", help="Only list the images of the template.")
-        either.add_argument("--remove", action="store_true", help="Remove the images of the template.")
+        parser.add_argument("cluster", help="Template name: a [cluster/NAME] section in the configuration.")
+        mode = parser.add_mutually_exclusive_group()
+        mode.add_argument("--force", action="store_true", help="Rebuild images even if they are up to date.")
+        mode.add_argument("--list", action="store_true", help="List the template's images.")
+        mode.add_argument("--remove", action="store_true", help="Delete the template's images.")
         parser.add_argument("--json", action="store_true", help="With --list: print JSON.")
 
     def pre_run(self) -> None:
         if self.params.json and not self.params.list:
-            raise UsageError("`--json` goes with `--list`.")
+            raise UsageError("`--json` requires `--list`.")
 
     def execute(self) -> int:
         if self.params.list:
@@ -47,13 +46,13 @@ class Bake(Command):
         from elasticluster.images import bake_name
 
         name = bake_name(self.params.cluster)
-        left = f"\nTo remove its machines: {self.line('stop', name)}" if self.carry_on(name) else ""
-        return f"{self._again}{left}"
+        cleanup = f"\nTo destroy the build nodes: {self.line('stop', name)}" if self.carry_on(name) else ""
+        return f"{self._retry_hint}{cleanup}"
 
     @property
-    def _again(self) -> str:
-        given = [f"--{name}" for name in ("force", "list", "remove", "json") if getattr(self.params, name)]
-        return f"To try again: {self.line('bake', self.params.cluster, *given)}"
+    def _retry_hint(self) -> str:
+        flags = [f"--{name}" for name in ("force", "list", "remove", "json") if getattr(self.params, name)]
+        return f"To try again: {self.line('bake', self.params.cluster, *flags)}"
 
     def _bake(self) -> int:
         from elasticluster import images
@@ -61,9 +60,9 @@ class Bake(Command):
 
         with show_progress(self.params.verbose) as listener:
             baked = images.bake(self.creator, self.params.cluster, listener, force=self.params.force)
-        print("\n".join(map(_line, baked)), flush=True)
+        print("\n".join(map(_format_result, baked)), flush=True)
         if any(result.error for result in baked):
-            say(f"Nodes without an image are set up from the beginning.\n{self._again}")
+            say(f"Nodes without a baked image will be set up from scratch.\n{self._retry_hint}")
             return SetupProviderError.exit_code
         if not any(result.seconds for result in baked):
             say("The images are up to date.")
@@ -72,11 +71,11 @@ class Bake(Command):
     def _list(self) -> int:
         from elasticluster import images
 
-        found = images.survey(self.creator, self.params.cluster)
+        entries = images.survey(self.creator, self.params.cluster)
         if self.params.json:
-            print_json([_data(image) for image in found])
-        elif found:
-            print("\n".join(f"{_kinds(result)}: {_described(result.image)}" for result in found))
+            print_json([_data(image) for image in entries])
+        elif entries:
+            print("\n".join(f"{_format_kinds(result)}: {_format_image(result.image)}" for result in entries))
         else:
             print(f"There are no images for template `{self.params.cluster}`.")
         return 0
@@ -84,38 +83,38 @@ class Bake(Command):
     def _remove(self) -> int:
         from elasticluster import images
 
-        left = images.remove(self.creator, self.params.cluster)
-        for image, error in left.items():
+        errors = images.remove(self.creator, self.params.cluster)
+        for image, error in errors.items():
             if error:
                 say(f"WARNING: {error}")
             else:
                 print(f"Image {image} was removed.")
-        if not left:
+        if not errors:
             print(f"There are no images for template `{self.params.cluster}`.")
-        return CloudProviderError.exit_code if any(left.values()) else 0
+        return CloudProviderError.exit_code if any(errors.values()) else 0
 
 
-def _line(baked: Baked) -> str:
+def _format_result(baked: Baked) -> str:
     time = f"{baked.seconds:.0f} s" if baked.seconds else "up to date"
-    outcome = f"{_described(baked.image)}, {time}" if baked.image else f"no image: {baked.error}"
+    outcome = f"{_format_image(baked.image)}, {time}" if baked.image else f"no image: {baked.error}"
     return f"{', '.join(baked.kinds)}: {outcome}"
 
 
-def _described(image: PreparedImage) -> str:
+def _format_image(image: PreparedImage) -> str:
     return f"{image.id}, {image.size / _MEGABYTE:.0f} MB" if image.size else image.id
 
 
-def _kinds(kept: Kept) -> str:
-    state = "out of date" if kept.image.key else "incomplete"
-    return ", ".join(kept.kinds) or f"{state} ({kept.image.tags.kind})"
+def _format_kinds(entry: Kept) -> str:
+    state = "out of date" if entry.image.key else "incomplete"
+    return ", ".join(entry.kinds) or f"{state} ({entry.image.tags.kind})"
 
 
-def _data(kept: Kept) -> dict[str, str | int | Sequence[str]]:
-    """Return an image as JSON-able data; an image of no kinds is out of date."""
-    image = kept.image
+def _data(entry: Kept) -> dict[str, str | int | Sequence[str]]:
+    """Return an image as JSON data. An empty ``kinds`` list means that the image is outdated."""
+    image = entry.image
     return {
         "id": image.id,
-        "kinds": kept.kinds,
+        "kinds": entry.kinds,
         "size": image.size,
         "template": image.tags.template,
         "created": image.tags.created,

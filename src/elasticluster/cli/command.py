@@ -1,4 +1,4 @@
-"""What every command is: a parser, a check before it runs, and the run itself."""
+"""Base classes and shared helpers for commands."""
 
 from __future__ import annotations
 
@@ -24,17 +24,17 @@ if TYPE_CHECKING:
 
 
 class AbstractCommand(ABC):
-    """The contract of a subcommand, for our own and for a third party's.
+    """Base class for built-in and plugin commands.
 
-    The smallest `setup` is::
+    A minimal `setup` looks like this::
 
         parser = subparsers.add_parser("start")
         parser.set_defaults(func=self.execute)
 
     Attributes:
-        params: the parsed arguments, from :meth:`pre_run` on.
+        params: the parsed arguments, available by the time :meth:`pre_run` is called.
         takes_rest: whether the command accepts arguments after ``--``, in ``params.rest``.
-        records: whether what an interrupted command leaves is to be recorded, which the user is told.
+        records: whether Ctrl-C prints a notice that state is being saved.
     """
 
     takes_rest = False
@@ -45,43 +45,44 @@ class AbstractCommand(ABC):
 
     @abstractmethod
     def setup(self, subparsers: Any) -> None:
-        """Add a parser of its own to `subparsers`, with ``func=self.execute`` as default."""
+        """Add this command's parser to `subparsers` and set the default ``func=self.execute``."""
 
     def pre_run(self) -> None:  # noqa: B027 - most commands have nothing to check
-        """Check what the parser cannot check; raise an error to stop the command."""
+        """Validate arguments beyond the parser's checks; raise an error to abort the command."""
 
     @abstractmethod
     def execute(self) -> int | None:
-        """Do the work; return the exit status (None means 0)."""
+        """Run the command and return its exit code (None means 0)."""
 
     def how_to_go_on(self) -> str:
-        """Return what to tell a user who has interrupted the command; it must not fail."""
-        return "Run the same command again to carry on."
+        """Return the recovery hint to show after an interruption. Must not raise."""
+        return "Run the same command again to continue."
 
-    # -- for our own commands ----------------------------------------------------------------------
+    # Helpers for built-in commands
 
     @cached_property
     def creator(self) -> Creator:
-        """Reads configuration and storage as the global options say, on first use."""
+        """The `Creator` for the ``--config`` and ``--storage`` options, created on first use."""
         from elasticluster.conf import open_creator
 
         return open_creator(self.params.config, self.params.storage, say)
 
     def load(self, name: str) -> Cluster:
-        """Return the stored cluster of that name; its file of known hosts is written anew if that is gone."""
+        """Load a stored cluster and recreate its known_hosts file if that is missing."""
         from elasticluster.ssh.hostkeys import known_hosts, write_known_hosts
 
         cluster = self.creator.load_cluster(name)
         path = cluster.known_hosts_file
         if known_hosts(cluster.record) and not Path(path).exists():
             with contextlib.suppress(StateError), cluster.repository.store.lock(name):
-                write_known_hosts(cluster.record, path)  # else another command does, or nobody may write here
+                write_known_hosts(cluster.record, path)  # skipped if the storage is locked or read-only
         return cluster
 
     def entrance(self, cluster: Cluster, wanted: str | None) -> Node:
-        """Return the node to log in to: the one that is wanted, or the frontend.
+        """Return the node to log in to, by default the frontend.
 
-        The cloud is only asked for addresses if the stored one does not answer with the pinned host key.
+        Addresses are refreshed from the cloud only if the stored address does not respond with the pinned
+        host key.
         """
         from elasticluster.ssh.probe import answers
 
@@ -97,27 +98,27 @@ class AbstractCommand(ABC):
         return node
 
     def confirm(self, question: str) -> None:
-        """Ask, unless ``--yes`` was given; raise ConfirmationRefused unless the answer is yes."""
-        if getattr(self.params, "yes", False):  # a third party's command may have no such option
+        """Prompt unless ``--yes`` was given; raise ConfirmationRefused if the user declines."""
+        if getattr(self.params, "yes", False):  # plugin commands may not define --yes
             return
         sys.stderr.write(f"{question} [y/N] ")
         sys.stderr.flush()
         answer = sys.stdin.readline()
         if not answer.endswith("\n") or not sys.stdin.isatty():
-            say("")  # on a terminal, the answer ends the line
+            say("")  # the terminal did not echo a newline
         if not answer:
             raise ConfirmationRefused(
-                "This needs a confirmation, but standard input ended without an answer.",
+                "Confirmation required, but standard input ended without an answer.",
                 hint="Add `--yes` if you are sure.",
             )
         if answer.strip().lower() not in ("y", "yes"):
             raise ConfirmationRefused("Nothing was changed.")
 
-    def require_terminal(self) -> None:  # noqa: B027 - it has nothing to do any more
-        """Do nothing: :meth:`confirm` can ask whatever standard input is. Older commands call this."""
+    def require_terminal(self) -> None:  # noqa: B027 - intentionally empty
+        """Do nothing. Kept for older plugins; :meth:`confirm` no longer needs a terminal."""
 
     def line(self, *words: str) -> str:
-        """Return a command line that works on the same clusters as this one; passwords in it are masked."""
+        """Format a command line with this command's ``-c`` and ``-s`` options, masking passwords."""
         return format_command(self.params, *words)
 
     @contextlib.contextmanager
@@ -137,19 +138,19 @@ class AbstractCommand(ABC):
             yield listen
 
     def stored(self, name: str) -> ClusterRecord | None:
-        """Return what is stored of a cluster; None if that is nothing, or cannot be read."""
+        """Return a cluster's record, or None if it is missing or unreadable."""
         try:
             return self.creator.create_repository().store.load(name)
         except ElastiClusterError:
             return None
 
     def carry_on(self, name: str) -> str:
-        """Return the commands that carry on with a cluster, or remove it; empty if it is not stored."""
+        """Return hints for resuming or destroying a cluster, or an empty string if it is not stored."""
         record = self.stored(name)
         if record is None:
             return ""
         destroy = self.line("stop", name)
-        return f"To carry on: {self.bring_up(record)}\nTo destroy the cluster and its data: {destroy}"
+        return f"To continue: {self.bring_up(record)}\nTo destroy the cluster and its data: {destroy}"
 
     def suggest_firewall_update(self, record: ClusterRecord) -> None:
         """Name the usual cause of SSH timeouts on the clouds whose firewall we manage."""
@@ -161,17 +162,17 @@ class AbstractCommand(ABC):
             )
 
     def bring_up(self, record: ClusterRecord) -> str:
-        """Return the command that brings up what is there of a cluster, and makes what is missing."""
+        """Return the ``start`` or ``resume`` command line that brings all nodes up."""
         from elasticluster.model import NodeState
 
         if any(node.state is NodeState.PAUSED for node in record.nodes):
             return self.line("resume", record.name)
-        naming = [] if record.template == record.name else ["--name", record.name]
-        return self.line("start", record.template, *naming)
+        name_option = [] if record.template == record.name else ["--name", record.name]
+        return self.line("start", record.template, *name_option)
 
 
 class Command(AbstractCommand):
-    """A command of this package: its parser is made from these attributes and :meth:`add_arguments`."""
+    """A built-in command, whose parser is built from class attributes and :meth:`add_arguments`."""
 
     name: str
     help: str
@@ -195,12 +196,12 @@ def format_command(params: argparse.Namespace, *words: str) -> str:
 
     storage = presentable("", params.storage or "")
     options = [("-c", params.config), ("-s", storage)]
-    given = [word for option, value in options if value for word in (option, value)]
-    return shlex.join(["elasticluster", *given, *words])
+    flags = [word for option, value in options if value for word in (option, value)]
+    return shlex.join(["elasticluster", *flags, *words])
 
 
 def add_options_to_hints(text: str, params: argparse.Namespace) -> str:
-    """Add ``-c`` and ``-s`` to suggested commands, which could otherwise act on a namesake cluster."""
+    """Add ``-c`` and ``-s`` to suggested commands so that they act on the same cluster."""
     return re.sub(r"(?:(?<=`)|(?<=: ))elasticluster(?= [a-z])", lambda _: format_command(params), text)
 
 
@@ -210,10 +211,10 @@ def add_cloud_option(parser: Any) -> None:
         action="append",
         default=[],
         metavar="NAME",
-        help="Ask only the cloud of the section [cloud/NAME]; repeatable (default: all of them).",
+        help="Query only [cloud/NAME]; can be repeated (default: all configured clouds).",
     )
 
 
 def say(text: str) -> None:
-    """Tell the user something that is not a result."""
+    """Print a diagnostic message to stderr."""
     print(text, file=sys.stderr, flush=True)

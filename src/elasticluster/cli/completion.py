@@ -1,7 +1,7 @@
-"""``elasticluster completion``: scripts by which shells complete commands, options and names.
+"""The ``completion`` command: generate shell completion scripts.
 
-The scripts are made by shtab from the parsers. For names of clusters, nodes and the like they ask this
-command again, with its hidden option ``--values``.
+shtab generates the scripts from the parsers. To complete dynamic values such as cluster and node names, the
+scripts call this command with the hidden ``--values`` option.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ SHELLS = ("bash", "zsh", "fish")
 
 _VALUES = ("clusters", "templates", "nodes", "targets", "counts", "clouds")
 
-_BY_NAME: Mapping[str, str] = {
+_COMPLETION_BY_DEST: Mapping[str, str] = {
     "add": "counts",
     "append": "file",
     "cloud": "clouds",
@@ -42,10 +42,10 @@ _BY_NAME: Mapping[str, str] = {
     "storage": "directory",
     "template": "templates",
 }
-"""What is completed for an argument, by the name of its value, whatever the command …"""
+"""Completion type for each argparse ``dest``."""
 
-_BY_COMMAND: Mapping[tuple[str, str], str] = {
-    ("adopt", "cluster"): "",  # those that are known here are the only ones that it does not want
+_COMPLETION_OVERRIDES: Mapping[tuple[str, str], str] = {
+    ("adopt", "cluster"): "",  # stored clusters cannot be adopted
     ("bake", "cluster"): "templates",
     ("config", "cluster"): "templates",
     ("list-templates", "clusters"): "templates",
@@ -53,7 +53,7 @@ _BY_COMMAND: Mapping[tuple[str, str], str] = {
     ("start", "cluster"): "templates",
     ("start", "nodes"): "counts",
 }
-"""… and where a command means something else by it."""
+"""Per-command exceptions, keyed by command name and ``dest``."""
 
 _BASH = """
 _elasticluster_values() {
@@ -62,8 +62,8 @@ _elasticluster_values() {
 """
 _BASH_WORDS = r"""
 
-# bash cuts words at colons: `--nodes 2:compute` has to be put together again, and its first part left out
-# of the answers. It also cuts at the sign in `--node=x`, which is `--node x` then.
+# bash splits words at ":" and "=". Rejoin `2:compute` and strip the prefix from the completions;
+# treat `--node=x` as `--node x`.
 _elasticluster() {
   local whole=() current=0 number glue=
   for ((number = 0; number < ${#COMP_WORDS[@]}; number++)); do
@@ -101,7 +101,7 @@ function _elasticluster_values
   elasticluster completion --values $argv[1] -- (commandline -opc) "$word" 2>/dev/null
 end
 """
-_ONE_EACH = {
+_WRAPPER_TEMPLATES = {
     "bash": "_elasticluster_{0}() {{ _elasticluster_values {0}; }}\n",
     "zsh": "_elasticluster_{0}() {{ _elasticluster_values {0} }}\n",
 }
@@ -109,18 +109,18 @@ _ONE_EACH = {
 
 class PrintCompletion(Command):
     name = "completion"
-    help = "Print a script by which a shell completes commands, options and names."
+    help = "Print a shell completion script."
     description = (
-        "Print a script for your shell. It completes commands and options, and names of "
-        "clusters, templates, nodes and kinds of nodes.\n\n"
-        'For this session: eval "$(elasticluster completion bash)" (or zsh), or in fish: '
+        "Print a shell script that completes commands, options and the names of "
+        "clusters, templates, nodes and node kinds.\n\n"
+        'To enable it in the current shell: eval "$(elasticluster completion bash)" (or zsh), or in fish: '
         "elasticluster completion fish | source"
     )
     example = "elasticluster completion bash > ~/.local/share/bash-completion/completions/elasticluster"
     takes_rest = True
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("shell", nargs="?", choices=SHELLS, help="Which shell it is for.")
+        parser.add_argument("shell", nargs="?", choices=SHELLS, help="Shell to generate the script for.")
         parser.add_argument("--values", choices=_VALUES, help=argparse.SUPPRESS)
 
     def pre_run(self) -> None:
@@ -149,42 +149,42 @@ def script(shell: str) -> str:
 
     parser, _ = build_parser(argparse.Namespace())
     _annotate(parser, "")
-    ours = {"bash": _BASH, "zsh": _ZSH, "fish": _FISH}[shell]
-    ours += "".join(_ONE_EACH.get(shell, "").format(kind) for kind in _VALUES)
-    made: str = shtab.complete(parser, shell=shell, preamble=ours)
-    if shell == "zsh":  # complete more than the first of several values, and values after `--option=`
-        made = made.replace('"(*)::', '"*:').replace('"(*):', '"*:')
-        made = _ZSH_OPTION.sub(lambda found: f"{found[0].replace(',', '+,')}=", made)
-    return made + _BASH_WORDS if shell == "bash" else made
+    preamble = {"bash": _BASH, "zsh": _ZSH, "fish": _FISH}[shell]
+    preamble += "".join(_WRAPPER_TEMPLATES.get(shell, "").format(kind) for kind in _VALUES)
+    source: str = shtab.complete(parser, shell=shell, preamble=preamble)
+    if shell == "zsh":  # also complete repeated arguments and values after `--option=`
+        source = source.replace('"(*)::', '"*:').replace('"(*):', '"*:')
+        source = _ZSH_OPTION.sub(lambda match: f"{match[0].replace(',', '+,')}=", source)
+    return source + _BASH_WORDS if shell == "bash" else source
 
 
 _ZSH_OPTION = re.compile(r"""^  (?:\{-\w,|"\*?)--[\w-]+(?=(?:\}")?\[.*\]:\w+:)""", re.MULTILINE)
-"""The names of an option that takes a value, in what shtab makes for zsh."""
+"""Matches an option that takes a value in shtab's zsh output."""
 
 
 def _annotate(parser: argparse.ArgumentParser, command: str) -> None:
-    """Tell shtab what is completed for the arguments of a parser and of those below it."""
-    parser.formatter_class = argparse.HelpFormatter  # no colours, on a terminal either
-    for action in parser._actions:  # noqa: SLF001 - as shtab itself does; argparse offers nothing else
+    """Attach shtab completers to the arguments of a parser and its subparsers."""
+    parser.formatter_class = argparse.HelpFormatter  # no color, even on a terminal
+    for action in parser._actions:  # noqa: SLF001 - argparse has no public API for this
         if isinstance(action, argparse._SubParsersAction):  # noqa: SLF001 - same
             for choice in action._choices_actions:  # noqa: SLF001 - same
                 action.choices[choice.dest].description = choice.help  # one line for each command
             for name, child in action.choices.items():
                 _annotate(child, name)
             continue
-        action.metavar = None  # some hold signs that mean something to shells
+        action.metavar = None  # may contain shell metacharacters
         kind = completed(command, action.dest)
         if kind and action.nargs != 0 and not action.choices:
-            anything: Any = action
-            anything.complete = _complete(kind)
+            untyped_action: Any = action
+            untyped_action.complete = _get_completers(kind)
 
 
 def completed(command: str, dest: str) -> str:
-    """Return what is completed for the argument of a command whose value has that name; empty for nothing."""
-    return _BY_COMMAND.get((command, dest), _BY_NAME.get(dest, ""))
+    """Return the completion type of a command's argument, or an empty string if it has none."""
+    return _COMPLETION_OVERRIDES.get((command, dest), _COMPLETION_BY_DEST.get(dest, ""))
 
 
-def _complete(kind: str) -> Mapping[str, Any]:
+def _get_completers(kind: str) -> Mapping[str, Any]:
     import shtab
 
     if kind in {"file", "directory"}:
@@ -197,25 +197,25 @@ def _complete(kind: str) -> Mapping[str, Any]:
 
 
 class Names:
-    """Names that complete a command line, of which `words` are written; what cannot be read is left out."""
+    """Completion candidates for a partial command line. Unreadable clusters and templates are skipped."""
 
     def __init__(self, words: Sequence[str]) -> None:
-        self._words = [_as_meant(word) for word in words[:-1]]
+        self._words = [_unquote(word) for word in words[:-1]]
 
     def values(self, kind: str, current: str) -> Iterable[str]:
-        """Return candidates for the present word, of which `current` is written already.
+        """Return candidates for the partially typed word `current`.
 
-        Nodes that the line names already are left out. ``targets`` are nodes and kinds; ``counts`` are as
-        ``2:compute``.
+        ``nodes`` omits nodes already on the command line, ``targets`` includes nodes and node kinds, and
+        ``counts`` have the form ``2:compute``.
         """
         if kind == "clusters":
             return self._clusters
         if kind == "templates":
             return self._templates
         if kind == "clouds":
-            return _found(lambda: list(self._creator.configuration.usable_cloud_names()))
+            return _load_or_empty(lambda: list(self._creator.configuration.usable_cloud_names()))
         if kind == "counts":
-            return self._counts(current)
+            return self._complete_counts(current)
         nodes = dict.fromkeys(node.name for record in self._records for node in record.nodes)
         if kind == "nodes":
             return [name for name in nodes if name not in self._words]
@@ -230,24 +230,24 @@ class Names:
         for names in (("-c", "--config"), ("-s", "--storage")):
             parser.add_argument(*names)
         try:
-            given, _ = parser.parse_known_args(self._words)
-        except argparse.ArgumentError:  # its value is still to be written
-            given = argparse.Namespace(config=None, storage=None)
-        return make_creator(given.config or DEFAULT_PATH, given.storage)
+            options, _ = parser.parse_known_args(self._words)
+        except argparse.ArgumentError:  # the option's value has not been typed yet
+            options = argparse.Namespace(config=None, storage=None)
+        return make_creator(options.config or DEFAULT_PATH, options.storage)
 
     @cached_property
     def _clusters(self) -> list[str]:
-        return _found(lambda: self._creator.create_repository().names())
+        return _load_or_empty(lambda: self._creator.create_repository().names())
 
     @cached_property
     def _templates(self) -> list[str]:
-        return _found(lambda: list(self._creator.configuration.template_names()))
+        return _load_or_empty(lambda: list(self._creator.configuration.template_names()))
 
-    def _counts(self, current: str) -> list[str]:
-        """Return ``N:KIND`` with the number, and those before it, that are written already."""
+    def _complete_counts(self, current: str) -> list[str]:
+        """Return ``N:KIND`` candidates that keep the prefix typed so far."""
         kinds = dict.fromkeys(self._kinds)
-        named = [name for name in self._templates if name in self._words] or self._templates
-        for summary in _found(lambda: self._creator.list_templates(named) if named else []):
+        selected = [name for name in self._templates if name in self._words] or self._templates
+        for summary in _load_or_empty(lambda: self._creator.list_templates(selected) if selected else []):
             kinds |= dict.fromkeys(summary.counts)
         head, colon, _ = current.rpartition(":")
         number = head if colon else current or "1"
@@ -259,25 +259,25 @@ class Names:
 
     @cached_property
     def _records(self) -> list[ClusterRecord]:
-        """The clusters that are named on the command line; all of them if none is."""
-        named = [name for name in self._clusters if name in self._words]
+        """The clusters named on the command line, or all clusters by default."""
+        selected = [name for name in self._clusters if name in self._words]
         records = []
-        for name in named or self._clusters:
+        for name in selected or self._clusters:
             with contextlib.suppress(ElastiClusterError):
                 records.append(self._creator.create_repository().store.load(name))
         return records
 
 
-def _as_meant(word: str) -> str:
-    """Return a word as a shell would hand it over; bash tells it as it was written, with its quotes."""
+def _unquote(word: str) -> str:
+    """Expand variables and remove quotes, since bash passes words exactly as typed."""
     try:
         return "".join(shlex.split(os.path.expandvars(word)))
-    except ValueError:  # the end of a quotation is still to be written
+    except ValueError:  # unterminated quote
         return word
 
 
-def _found(look: Callable[[], list[Any]]) -> list[Any]:
+def _load_or_empty(load: Callable[[], list[Any]]) -> list[Any]:
     try:
-        return look()
+        return load()
     except ElastiClusterError:
         return []

@@ -15,12 +15,12 @@ if TYPE_CHECKING:
     from elasticluster.config.problems import Problem
     from elasticluster.config.show import Origin, Part
 
-_WIDEST = 50  # columns to which values are aligned; longer ones stand out
+_MAX_COLUMN_WIDTH = 50  # longer settings are not aligned
 _ACTIONS = """\
-check      everything that is wrong in the configuration, or in what TEMPLATE needs; ends with 78 if
-           anything is
-show       all settings of TEMPLATE, and where each value comes from; secrets are not shown
-playbooks  the folder of the playbooks that come with the program"""
+check      report all errors in the configuration, or only those that affect TEMPLATE;
+           exits with 78 if there are any
+show       print each setting of TEMPLATE and its source, with secrets masked
+playbooks  print the directory of the bundled playbooks"""
 
 
 class ShowConfiguration(Command):
@@ -40,10 +40,10 @@ class ShowConfiguration(Command):
         action, name = self.params.action, self.params.cluster
         if action == "show" and name is None:
             raise UsageError(
-                "`config show` needs the name of a template.", hint="`list-templates` shows those there are."
+                "`config show` needs the name of a template.", hint="Run `list-templates` to list them."
             )
         if action == "playbooks" and name is not None:
-            raise UsageError("`config playbooks` takes no name: the folder is the same for all templates.")
+            raise UsageError("`config playbooks` does not accept a template name.")
 
     def execute(self) -> int:
         actions = {"check": self._check, "show": self._show, "playbooks": self._playbooks}
@@ -56,21 +56,23 @@ class ShowConfiguration(Command):
         configuration, name = self.creator.configuration, self.params.cluster
         problems, warnings = self.creator.problems(name), configuration.warnings(name)
         names = configuration.template_names() if name is None else [name]
-        later = self._later(names)
+        unsupported = self._find_unsupported(names)
         if self.params.json:
-            data = {"problems": _problems_data(problems), "warnings": _problems_data(warnings)}
-            print_json({"templates": [*names], **data, "later": later})
+            data = {"problems": _problems_to_json(problems), "warnings": _problems_to_json(warnings)}
+            print_json({"templates": [*names], **data, "later": unsupported})
         else:
             for warning in warnings:
                 say(f"WARNING: {warning}")
-            print("\n".join(map(str, problems)) or _no_problems(names, configuration.paths, later))
+            print("\n".join(map(str, problems)) or _format_success(names, configuration.paths, unsupported))
         return os.EX_CONFIG if problems else os.EX_OK
 
-    def _later(self, names: Sequence[str]) -> list[str]:
-        """Return those of the templates that this version cannot start, as it has not their cloud yet."""
+    def _find_unsupported(self, names: Sequence[str]) -> list[str]:
+        """Return the templates whose cloud provider this version does not support."""
         configuration = self.creator.configuration
-        later = set(configuration.cloud_names()) - set(configuration.usable_cloud_names())
-        return [name for name in names if configuration.section(f"cluster/{name}").get("cloud") in later]
+        unsupported = set(configuration.cloud_names()) - set(configuration.usable_cloud_names())
+        return [
+            name for name in names if configuration.section(f"cluster/{name}").get("cloud") in unsupported
+        ]
 
     def _show(self) -> int:
         configuration, name = self.creator.configuration, self.params.cluster
@@ -78,40 +80,40 @@ class ShowConfiguration(Command):
         for warning in configuration.warnings(name):
             say(f"WARNING: {warning}")
         if self.params.json:
-            print_json({"template": name, "sections": [_part_data(part) for part in parts]})
+            print_json({"template": name, "sections": [_section_to_json(part) for part in parts]})
         else:
-            print("\n\n".join(map(_part_text, parts)))
+            print("\n\n".join(map(_format_section, parts)))
         return os.EX_OK
 
     def _playbooks(self) -> int:
-        folder = str(Path(__file__).parent.parent / "playbooks")
+        directory = str(Path(__file__).parent.parent / "playbooks")
         if self.params.json:
-            print_json({"playbooks": folder})
+            print_json({"playbooks": directory})
         else:
-            print(folder)
+            print(directory)
         return os.EX_OK
 
 
-def _no_problems(names: Sequence[str], paths: Sequence[str], later: Sequence[str]) -> str:
+def _format_success(names: Sequence[str], paths: Sequence[str], unsupported: Sequence[str]) -> str:
     if not names:
-        return f"Nothing is wrong, but there is no template: no [cluster/NAME] in {', '.join(paths)}."
-    are = "1 template is fine" if len(names) == 1 else f"{len(names)} templates are fine"
-    but = f" This version cannot start {', '.join(later)} yet." if later else ""
-    return f"{are}: {', '.join(names)}.{but}"
+        return f"No errors, but no templates either: no [cluster/NAME] section in {', '.join(paths)}."
+    summary = "1 template is valid" if len(names) == 1 else f"{len(names)} templates are valid"
+    caveat = f" This version cannot start {', '.join(unsupported)} yet." if unsupported else ""
+    return f"{summary}: {', '.join(names)}.{caveat}"
 
 
-def _part_text(part: Part) -> str:
-    """Return a section with its values, and where each comes from."""
+def _format_section(part: Part) -> str:
+    """Format a section, with the source of each value as a comment."""
     from elasticluster.config.masking import as_written
 
     lines = [f"{setting.key}={' '.join(as_written(setting.value).split())}" for setting in part.settings]
-    width = min(max(map(len, lines), default=0), _WIDEST)
+    width = min(max(map(len, lines), default=0), _MAX_COLUMN_WIDTH)
     origins = [setting.origin for setting in part.settings]
     commented = [f"{line:{width}}  # {origin}" for line, origin in zip(lines, origins, strict=True)]
     return "\n".join([f"[{part.name}]", *commented])
 
 
-def _problems_data(problems: Sequence[Problem]) -> list[dict[str, Any]]:
+def _problems_to_json(problems: Sequence[Problem]) -> list[dict[str, Any]]:
     return [
         {
             "file": problem.at.path,
@@ -124,15 +126,15 @@ def _problems_data(problems: Sequence[Problem]) -> list[dict[str, Any]]:
     ]
 
 
-def _part_data(part: Part) -> dict[str, Any]:
+def _section_to_json(part: Part) -> dict[str, Any]:
     settings = [
-        {"key": item.key, "value": item.value, "secret": item.secret, "origin": _origin_data(item.origin)}
+        {"key": item.key, "value": item.value, "secret": item.secret, "origin": _origin_to_json(item.origin)}
         for item in part.settings
     ]
     return {"section": part.name, "settings": settings}
 
 
-def _origin_data(origin: Origin) -> dict[str, Any]:
+def _origin_to_json(origin: Origin) -> dict[str, Any]:
     return {
         "file": origin.at.path if origin.at else None,
         "line": origin.at.line if origin.at else None,

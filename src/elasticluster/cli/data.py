@@ -1,7 +1,7 @@
-"""What ``--json`` prints: pure functions from records to JSON-able data.
+"""Convert records to ``--json`` output.
 
-The schemas in this package's folder ``schemas`` describe it. Programs read it: keys are added, and none is
-renamed or removed.
+The ``schemas`` directory describes the format. Scripts depend on it, so keys may be added but never renamed
+or removed.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ def print_json(data: object) -> None:
 
 
 def cluster_data(cluster: ClusterRecord) -> dict[str, Any]:
-    return _identity(cluster) | {
+    return _identity_to_json(cluster) | {
         "ready": cluster.ready,
         "nodes": {kind: len(cluster.of_kind(kind)) for kind in cluster.kinds},
     }
@@ -49,24 +49,24 @@ def template_data(template: TemplateSummary) -> dict[str, Any]:
 
 
 def status_data(status: Status) -> dict[str, Any]:
-    return _identity(status.cluster) | {
+    return _identity_to_json(status.cluster) | {
         "healthy": status.healthy,
         "cloud_error": status.silent.message if status.silent else None,
-        "nodes": [_node_status(node, known=status.silent is None) for node in status.nodes],
-        "scheduler": _queues(status.scheduler) if status.scheduler else None,
+        "nodes": [_node_status_to_json(node, known=status.silent is None) for node in status.nodes],
+        "scheduler": _queues_to_json(status.scheduler) if status.scheduler else None,
         "systems": [
             {
                 "class": system.kind,
                 "problems": list(system.problems),
                 "notes": list(system.notes),
-                **_queues(system),
+                **_queues_to_json(system),
             }
             for system in status.systems
         ],
     }
 
 
-def _identity(cluster: ClusterRecord) -> dict[str, Any]:
+def _identity_to_json(cluster: ClusterRecord) -> dict[str, Any]:
     return {
         "name": cluster.name,
         "uuid": cluster.uuid,
@@ -75,7 +75,7 @@ def _identity(cluster: ClusterRecord) -> dict[str, Any]:
     }
 
 
-def _node_status(node: NodeStatus, *, known: bool) -> dict[str, Any]:
+def _node_status_to_json(node: NodeStatus, *, known: bool) -> dict[str, Any]:
     worker = node.worker
     return node_data(node.node) | {
         "instance_state": instance_state(node, known=known),
@@ -86,11 +86,11 @@ def _node_status(node: NodeStatus, *, known: bool) -> dict[str, Any]:
 
 
 def instance_state(node: NodeStatus, *, known: bool) -> str:
-    """Return the state of a node's instance; `known` tells whether the cloud could be asked."""
+    """Return the state of a node's instance; `known` is False if the cloud query failed."""
     return str(node.instance_state or ("none" if known else "unknown"))
 
 
-def _queues(system: SystemStatus) -> dict[str, Any]:
+def _queues_to_json(system: SystemStatus) -> dict[str, Any]:
     return {
         "name": system.name,
         "error": system.error or None,

@@ -1,26 +1,26 @@
-"""The exit codes of the command line, and what each means."""
+"""Exit codes and their descriptions."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
 EXIT_CODES: Mapping[int, str] = {
-    0: "done",
-    1: "something went wrong that no other code describes",
-    2: "the command line is wrong",
-    3: "ready, without some nodes: they are named",
-    4: "nodes are not usable, or configuring them failed: they are named",
-    5: "set up, but a group brought no check, and `--require-check` was given",
-    65: "a stored cluster cannot be read, or a newer version wrote it",
+    0: "success",
+    1: "general error",
+    2: "invalid command line",
+    3: "the cluster is ready, but some nodes failed",
+    4: "nodes are unusable, or setup failed",
+    5: "`--require-check` was given, but a group has no readiness check",
+    65: "a stored cluster is unreadable or was written by a newer version",
     66: "no such cluster, node or template",
-    69: "the cloud or the container engine said no",
-    70: "a mistake in the program; with `-vvv` it shows where",
-    73: "a cluster of that name exists and is another one",
-    75: "nobody could be asked, or the answer was no; or another command works on the cluster",
-    77: "credentials are missing, wrong or not sufficient",
-    78: "the configuration is wrong: file, line and section are named",
-    129: "ended by SIGHUP",
-    130: "ended by Ctrl-C",
-    143: "ended by SIGTERM",
+    69: "the cloud or container engine reported an error",
+    70: "internal error; rerun with `-vvv` for a traceback",
+    73: "a different cluster with that name already exists",
+    75: "confirmation was not given, or another command has locked the cluster",
+    77: "credentials are missing or invalid, or lack permissions",
+    78: "invalid configuration",
+    129: "terminated by SIGHUP",
+    130: "interrupted by Ctrl-C",
+    143: "terminated by SIGTERM",
 }
-"""`ssh` and `sftp` end with the code of the command that they run, and with 255 if OpenSSH cannot connect."""
+"""`ssh` and `sftp` return the remote command's exit code, or 255 if OpenSSH cannot connect."""

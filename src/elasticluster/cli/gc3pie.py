@@ -1,4 +1,4 @@
-"""``elasticluster gc3pie-config``: sections for the configuration file of GC3Pie."""
+"""The ``gc3pie-config`` command."""
 
 from __future__ import annotations
 
@@ -13,22 +13,22 @@ if TYPE_CHECKING:
     from elasticluster.cli.gc3pie_facts import Facts
     from elasticluster.cluster import Cluster, Node
 
-_SECTION = r"^\[(.+)\]"  # as Python's configparser finds them, so GC3Pie
-_TIMEOUT = 60  # seconds that the frontend's scheduler may take to answer
+_SECTION = r"^\[(.+)\]"  # same pattern as configparser, which GC3Pie uses
+_TIMEOUT = 60  # seconds to wait for the scheduler
 
 
 class GC3PieConfig(Command):
     name = "gc3pie-config"
-    help = "Print sections for the configuration file of GC3Pie."
+    help = "Print a GC3Pie configuration for a cluster."
     description = (
-        "Ask the frontend for its scheduler and nodes, and print the sections [auth/…] and [resource/…] by "
-        "which GC3Pie runs jobs on the cluster."
+        "Query the cluster's scheduler and print the [auth/…] and [resource/…] sections that GC3Pie needs "
+        "to submit jobs to it."
     )
     example = "elasticluster gc3pie-config slurm --append ~/.gc3/gc3pie.conf"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a started cluster.")
-        parser.add_argument("-a", "--append", metavar="FILE", help="Append them to a file instead.")
+        parser.add_argument("cluster", help="Name of the cluster.")
+        parser.add_argument("-a", "--append", metavar="FILE", help="Append to FILE instead of printing.")
 
     def execute(self) -> int:
         cluster = self.load(self.params.cluster)
@@ -44,76 +44,78 @@ class GC3PieConfig(Command):
         return 0
 
 
-def untold(cluster: Cluster, to_write: str) -> str:
-    """Return what the sections cannot say of the way to the frontend; empty if it is reached directly.
+def untold(cluster: Cluster, ssh_config_command: str) -> str:
+    """Return a warning if the frontend is behind a proxy or gateway, otherwise an empty string.
 
-    `to_write` is a command line that prints a configuration of OpenSSH.
+    The generated sections can describe only a direct connection.
     """
     if cluster.record.login.proxy_command:
         return (
-            "GC3Pie is not told the cluster's proxy command. If the frontend is reached only by "
-            "that, let `ssh_config` in the section [auth/…] name a file with that ProxyCommand."
+            "The GC3Pie configuration omits the cluster's proxy command. If the frontend requires it, set "
+            "`ssh_config` in [auth/…] to a file that contains the ProxyCommand."
         )
     target = cluster.get_ssh_to_node().ssh_target()
     if target.via is None:
         return ""
     return (
-        f"GC3Pie is not told that {target.name} is reached through {target.via.name}. Let `ssh_config` "
-        f"in the section [auth/…] name a file that holds what `{to_write}` prints."
+        f"{target.name} is reached through {target.via.name}, which the GC3Pie configuration omits. Save the "
+        f"output of `{ssh_config_command}` to a file and set `ssh_config` in [auth/…] to its path."
     )
 
 
 def snippet(cluster: Cluster) -> str:
-    """Return GC3Pie's sections for a cluster; ask its frontend for scheduler and nodes."""
-    from elasticluster.cli.gc3pie_facts import ini, sections
+    """Query the frontend and return the cluster's GC3Pie configuration."""
+    from elasticluster.cli.gc3pie_facts import build_sections, format_ini
 
     node = cluster.get_ssh_to_node()
-    facts = _ask(cluster, node)
+    facts = _gather_facts(cluster, node)
     if not facts.scheduler:
         raise UnsupportedError(
-            f"There is neither Slurm nor Grid Engine on {node.name} of cluster `{cluster.name}`.",
-            hint="`ssh_to` in the template says which node is asked.",
+            f"Neither Slurm nor Grid Engine was found on {node.name} of cluster `{cluster.name}`.",
+            hint="Set `ssh_to` in the template to query a different node.",
         )
     if not facts.workers:
-        raise ReadinessError(f"No node of cluster `{cluster.name}` executes jobs now.")
-    return ini(sections(cluster.name, facts, node.ssh_target()))
+        raise ReadinessError(f"Cluster `{cluster.name}` has no nodes available to run jobs.")
+    return format_ini(build_sections(cluster.name, facts, node.ssh_target()))
 
 
-def _ask(cluster: Cluster, node: Node) -> Facts:
-    from elasticluster.cli.gc3pie_facts import ASK, read_facts
+def _gather_facts(cluster: Cluster, node: Node) -> Facts:
+    from elasticluster.cli.gc3pie_facts import FACTS_SCRIPT, read_facts
 
     client = node.connect()
     if client is None:
         raise ReadinessError(
             f"Cannot log in to {node.name} of cluster `{cluster.name}`.",
-            hint=f"`elasticluster ssh {cluster.name}` says why.",
+            hint=f"Run `elasticluster ssh {cluster.name}` to see the SSH error.",
         )
     with client:
-        _, output, errors = client.exec_command(ASK, timeout=_TIMEOUT)
+        _, output, errors = client.exec_command(FACTS_SCRIPT, timeout=_TIMEOUT)
         try:
-            told, status = output.read().decode("utf-8", "replace"), output.channel.recv_exit_status()
-        except OSError as exc:  # the time is up, or the connection is lost
-            raise ReadinessError(f"{node.name} of cluster `{cluster.name}` does not answer.") from exc
+            text, status = output.read().decode("utf-8", "replace"), output.channel.recv_exit_status()
+        except OSError as exc:  # timeout or lost connection
+            raise ReadinessError(f"{node.name} of cluster `{cluster.name}` is not responding.") from exc
         if status:
             reason = errors.read().decode("utf-8", "replace").strip()
-            raise ReadinessError(f"{node.name} of cluster `{cluster.name}` cannot tell its nodes: {reason}")
-    return read_facts(told)
+            raise ReadinessError(
+                f"Scheduler query failed on {node.name} of cluster `{cluster.name}`: {reason}"
+            )
+    return read_facts(text)
 
 
 def append(path: Path, text: str) -> None:
-    """Append sections to a file, unless it has one of them."""
+    """Append INI sections to a file; raise UsageError if any of them already exists."""
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
         with path.open("a+", encoding="utf-8", errors="surrogateescape") as file:
             file.seek(0)
-            before = file.read()
-            present = re.findall(_SECTION, before, re.MULTILINE)
+            content = file.read()
+            existing = re.findall(_SECTION, content, re.MULTILINE)
             for name in re.findall(_SECTION, text, re.MULTILINE):
-                if name in present:
+                if name in existing:
                     raise UsageError(
-                        f"{path} has a section [{name}] already.",
-                        hint="Remove what it says of this cluster first.",
+                        f"Section [{name}] already exists in {path}.",
+                        hint="Remove this cluster's sections from the file first.",
                     )
-            file.write(f"\n{text}" if before else text)
+            file.write(f"\n{text}" if content else text)
     except OSError as exc:
         raise UsageError(f"Cannot write {path}: {exc.strerror}.") from exc

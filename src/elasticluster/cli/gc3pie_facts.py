@@ -1,4 +1,4 @@
-"""Make sections of GC3Pie's configuration from what a cluster's frontend prints."""
+"""Build a GC3Pie configuration from scheduler output."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from elasticluster.model import SshTarget
 
-ASK = """\
+FACTS_SCRIPT = """\
 echo "machine $(uname -m)"
 if command -v sinfo >/dev/null 2>&1; then
     sinfo --noheader --Node --format='slurm %N %c %m %l'
@@ -17,16 +17,16 @@ elif command -v qhost >/dev/null 2>&1; then
     qconf -spl 2>/dev/null | sed 's/^/pe /'
 fi
 """
-"""Shell commands to be run on the frontend; :func:`read_facts` understands what they print."""
+"""Shell script to run on the frontend; :func:`read_facts` parses its output."""
 
-_FOREVER = 672  # hours, four weeks: GC3Pie wants a number also where there is no limit
+_UNLIMITED_HOURS = 672  # four weeks; GC3Pie requires a finite limit
 _TIME_RE = re.compile(r"(?:(?:(\d+)-)?(\d+):)?(\d+):(\d+)")
 _UNITS = {"K": 1 / 1024, "M": 1, "G": 1024, "T": 1024 * 1024}  # MiB
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Worker:
-    """A node that executes jobs: its cores, memory in MiB, and for how many hours a job may run on it."""
+    """A compute node's core count, memory (MiB) and job time limit (hours)."""
 
     cores: int
     memory: int
@@ -35,13 +35,13 @@ class Worker:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Facts:
-    """What a frontend has told.
+    """Cluster properties reported by the frontend.
 
     Attributes:
-        scheduler: ``slurm``, ``sge``; empty for none that is known.
-        architecture: of the frontend's processor, e.g. ``x86_64``.
-        workers: nodes that execute jobs, by name.
-        parallel_environment: the first one of Grid Engine; empty for none.
+        scheduler: ``slurm``, ``sge``, or empty if neither was found.
+        architecture: the frontend's CPU architecture, e.g. ``x86_64``.
+        workers: compute nodes by name.
+        parallel_environment: the first Grid Engine parallel environment, if any.
     """
 
     scheduler: str
@@ -51,26 +51,26 @@ class Facts:
 
 
 def read_facts(output: str) -> Facts:
-    """Return what the commands in :data:`ASK` have printed; lines of another form are passed over."""
+    """Parse the output of :data:`FACTS_SCRIPT`, ignoring unrecognized lines."""
     rows = [line.split() for line in output.splitlines() if line.strip()]
     workers: dict[str, Worker] = {}
     for scheduler, name, *columns in (row for row in rows if len(row) > 1):
-        worker = _WORKERS[scheduler](columns) if scheduler in _WORKERS else None
-        if worker and (name not in workers or worker.hours > workers[name].hours):  # one row a partition
+        worker = _WORKER_PARSERS[scheduler](columns) if scheduler in _WORKER_PARSERS else None
+        if worker and (name not in workers or worker.hours > workers[name].hours):  # one row per partition
             workers[name] = worker
     first = {row[0]: row[1] if len(row) > 1 else "" for row in reversed(rows)}
     return Facts(
-        scheduler=next((name for name in _WORKERS if name in first), ""),
+        scheduler=next((name for name in _WORKER_PARSERS if name in first), ""),
         architecture=first.get("machine", ""),
         workers=workers,
         parallel_environment=first.get("pe", ""),
     )
 
 
-def sections(name: str, facts: Facts, frontend: SshTarget) -> dict[str, dict[str, str]]:
-    """Return the sections of GC3Pie's configuration for a cluster that has workers, by their names."""
+def build_sections(name: str, facts: Facts, frontend: SshTarget) -> dict[str, dict[str, str]]:
+    """Return GC3Pie configuration sections by name. The cluster must have at least one worker."""
     workers = facts.workers.values()
-    label = _label(name)
+    label = _make_resource_name(name)
     auth = {"type": "ssh", "username": frontend.user, "port": str(frontend.port)}
     resource = {
         "enabled": "yes",
@@ -91,53 +91,53 @@ def sections(name: str, facts: Facts, frontend: SshTarget) -> dict[str, dict[str
     return {f"auth/{label}": auth, f"resource/{label}": resource}
 
 
-def _label(name: str) -> str:
-    """Return what GC3Pie is to call a cluster: it takes letters, digits and ``_``, and no name twice."""
+def _make_resource_name(name: str) -> str:
+    """Derive a unique GC3Pie resource name, which may contain only letters, digits and ``_``."""
     import hashlib
 
-    plain = re.sub(r"[^A-Za-z0-9_]", "_", name)
-    tail = "" if plain == name else "_" + hashlib.sha256(name.encode()).hexdigest()[:4]
-    return f"elasticluster_{plain}{tail}"
+    sanitized = re.sub(r"[^A-Za-z0-9_]", "_", name)
+    suffix = "" if sanitized == name else "_" + hashlib.sha256(name.encode()).hexdigest()[:4]
+    return f"elasticluster_{sanitized}{suffix}"
 
 
-def ini(found: Mapping[str, Mapping[str, str]]) -> str:
+def format_ini(config: Mapping[str, Mapping[str, str]]) -> str:
     lines = []
-    for section, values in found.items():
+    for section, values in config.items():
         lines.append(f"[{section}]")
         lines += [f"{key} = {value.replace('%', '%%')}" for key, value in values.items()]
         lines.append("")
     return "\n".join(lines)
 
 
-def _slurm_worker(columns: list[str]) -> Worker | None:
-    """Read ``CPUS MEMORY TIMELIMIT``, the memory in MB."""
+def _parse_slurm_worker(columns: list[str]) -> Worker | None:
+    """Parse ``CPUS MEMORY TIMELIMIT``; memory is in MB."""
     match columns:
         case [cores, memory, limit] if cores.isdecimal() and memory.rstrip("+").isdecimal() and int(cores):
-            return Worker(cores=int(cores), memory=int(memory.rstrip("+")), hours=_hours(limit))
+            return Worker(cores=int(cores), memory=int(memory.rstrip("+")), hours=_parse_hours(limit))
     return None
 
 
-def _hours(limit: str) -> int:
-    """Return a limit as Slurm writes it (``DAYS-HH:MM:SS``, ``infinite``) in whole hours, at least one."""
+def _parse_hours(limit: str) -> int:
+    """Convert a Slurm time limit (``DAYS-HH:MM:SS`` or ``infinite``) to whole hours, at least 1."""
     match = _TIME_RE.fullmatch(limit)
     if not match:
-        return _FOREVER
+        return _UNLIMITED_HOURS
     days, hours, minutes, _ = (int(part or 0) for part in match.groups())
     return max(1, 24 * days + hours + minutes // 60)
 
 
-def _sge_worker(columns: list[str]) -> Worker | None:
-    """Read the columns of ``qhost`` after the name: ``ARCH NCPU … MEMTOT MEMUSE SWAPTO SWAPUS``."""
-    memory = _mib(columns[-4]) if len(columns) > 5 else 0  # noqa: PLR2004 - with the two at the beginning
+def _parse_sge_worker(columns: list[str]) -> Worker | None:
+    """Parse the columns of ``qhost`` after the name: ``ARCH NCPU … MEMTOT MEMUSE SWAPTO SWAPUS``."""
+    memory = _parse_mib(columns[-4]) if len(columns) > 5 else 0  # noqa: PLR2004 - ARCH, NCPU, 4 memory columns
     if memory and columns[1].isdecimal() and int(columns[1]):
-        return Worker(cores=int(columns[1]), memory=memory, hours=_FOREVER)
+        return Worker(cores=int(columns[1]), memory=memory, hours=_UNLIMITED_HOURS)
     return None
 
 
-def _mib(text: str) -> int:
-    """Return an amount of memory like ``3.9G`` in MiB; 0 if it is none."""
+def _parse_mib(text: str) -> int:
+    """Convert a size such as ``3.9G`` to MiB; return 0 if it is invalid."""
     match = re.fullmatch(r"(\d+(?:\.\d+)?)([KMGT])", text)
     return int(float(match[1]) * _UNITS[match[2]]) if match else 0
 
 
-_WORKERS = {"slurm": _slurm_worker, "sge": _sge_worker}
+_WORKER_PARSERS = {"slurm": _parse_slurm_worker, "sge": _parse_sge_worker}

@@ -19,49 +19,48 @@ if TYPE_CHECKING:
 class ListClusters(Command):
     name = "list"
     help = "List all clusters that have been started."
-    description = "List all clusters that have been started. No cloud is asked."
+    description = "List all clusters that have been started, without querying any cloud."
     example = "elasticluster list --json"
 
     def add_arguments(self, parser: Any) -> None:
         parser.add_argument("--json", action="store_true", help="Print JSON.")
 
     def execute(self) -> int:
-        clusters = self._readable()
+        clusters = self._load_readable()
         if self.params.json:
             print_json([cluster_data(cluster) for cluster in clusters])
         else:
-            print(render.cluster_list(clusters))
+            print(render.format_cluster_list(clusters))
         return 0
 
-    def _readable(self) -> list[ClusterRecord]:
+    def _load_readable(self) -> list[ClusterRecord]:
         store = self.creator.create_repository().store
-        found = []
+        records = []
         for name in store.names():
             try:
-                found.append(store.load(name))
+                records.append(store.load(name))
             except StateError as error:
                 say(f"WARNING: {error}")
             except ClusterNotFound:
                 continue  # stopped by another command since it was listed
-        return found
+        return records
 
 
 class ListNodes(Command):
     name = "list-nodes"
     help = "Show information about the nodes of a started cluster."
-    description = "Show the nodes of a started cluster as they were last seen."
+    description = "Show the last known state of a cluster's nodes."
     example = "elasticluster list-nodes slurm"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a started cluster.")
+        parser.add_argument("cluster", help="Name of the cluster.")
         parser.add_argument(
-            "-u", "--update", action="store_true", help="Ask the cloud for the present addresses."
+            "-u", "--update", action="store_true", help="Refresh node addresses from the cloud."
         )
         parser.add_argument(
             "--timings",
             action="store_true",
-            help="Show instead what took how long when the cluster was last started, set up, resized or "
-            "paused.",
+            help="Show the timings of the last start, setup, resize or pause instead.",
         )
         parser.add_argument("--json", "--pretty-json", action="store_true", help="Print JSON.")
 
@@ -70,15 +69,15 @@ class ListNodes(Command):
         if self.params.update:
             cluster.update()
         if self.params.json:
-            print_json(self._data(cluster))
+            print_json(self._to_json(cluster))
         elif self.params.timings:
-            print(_timings(cluster))
+            print(_format_timings(cluster))
         else:
-            print(render.summary(cluster.record, frontend_name(cluster)))
-            print(render.node_list(cluster.record))
+            print(render.format_summary(cluster.record, frontend_name(cluster)))
+            print(render.format_node_list(cluster.record))
         return 0
 
-    def _data(self, cluster: Cluster) -> dict[str, Any]:
+    def _to_json(self, cluster: Cluster) -> dict[str, Any]:
         record = cluster.record
         data = cluster_data(record) | {"nodes": [node_data(node) for node in record.nodes]}
         if self.params.timings:
@@ -89,39 +88,37 @@ class ListNodes(Command):
         return data
 
 
-def _timings(cluster: Cluster) -> str:
+def _format_timings(cluster: Cluster) -> str:
     from elasticluster.cli import timings
 
     if trace := cluster.last_trace:
         return timings.text(trace, shutil.get_terminal_size((80, 24)).columns)
-    return f"No timings of cluster `{cluster.name}` are recorded: no command has worked on its nodes yet."
+    return f"No timings have been recorded for cluster `{cluster.name}` yet."
 
 
 class ListTemplates(Command):
     name = "list-templates"
     help = "Show the available cluster templates."
     description = (
-        "Show the cluster templates of the configuration file. With patterns, those whose name matches at "
-        "least one of them."
+        "List the cluster templates in the configuration file, optionally only those that match any of the "
+        "given patterns."
     )
     example = "elasticluster list-templates '*slurm*'"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument(
-            "clusters", nargs="*", metavar="pattern", help="Pattern of names, like `*slurm*`."
-        )
+        parser.add_argument("clusters", nargs="*", metavar="pattern", help="Glob pattern, such as `*slurm*`.")
         parser.add_argument("--json", action="store_true", help="Print JSON.")
 
     def execute(self) -> int:
         patterns = self.params.clusters
-        found = self.creator.list_templates(patterns)
+        templates = self.creator.list_templates(patterns)
         for problem in self.creator.configuration.general_problems:
             say(f"WARNING: {problem}")
-        for summary in found:
+        for summary in templates:
             for problem in summary.problems:
                 say(f"WARNING: {problem}")
         if self.params.json:
-            print_json([template_data(summary) for summary in found])
+            print_json([template_data(summary) for summary in templates])
         else:
-            print(render.template_list(found, patterns))
+            print(render.format_template_list(templates, patterns))
         return 0

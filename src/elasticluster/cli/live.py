@@ -1,4 +1,4 @@
-"""The progress display on a terminal. It needs rich, so it is imported only when it is shown."""
+"""Live progress display for terminals. Imported lazily because it depends on rich."""
 
 from __future__ import annotations
 
@@ -26,10 +26,10 @@ from elasticluster.engine.events import (
     TaskStarted,
 )
 
-_AS_A_WHOLE = (Phase.PREFLIGHT, Phase.RELEASE)  # phases that tell of no single node
+_CLUSTER_WIDE_PHASES = (Phase.PREFLIGHT, Phase.RELEASE)  # these emit no per-node events
 
 
-class _Mark(SpinnerColumn):
+class _StatusColumn(SpinnerColumn):
     def render(self, task: Task) -> Text:
         if not task.fields["ended"]:
             return Text.from_ansi(str(super().render(task)))
@@ -37,11 +37,11 @@ class _Mark(SpinnerColumn):
 
 
 class Live:
-    """A line for each phase: a bar of the nodes that are done, and the present task."""
+    """Shows one progress bar per phase, with the current task beside it."""
 
     def __init__(self) -> None:
         self.progress = Progress(
-            _Mark(),
+            _StatusColumn(),
             TextColumn("{task.description}"),
             BarColumn(bar_width=24),
             MofNCompleteColumn(),
@@ -51,7 +51,7 @@ class Live:
         )
         self._phase: TaskID | None = None
         self._done: set[str] = set()
-        self._did_task: set[str] = set()
+        self._task_done: set[str] = set()
 
     def show(self, event: Event) -> None:
         if isinstance(event, PhaseStarted) and event.total:
@@ -68,13 +68,13 @@ class Live:
                 self._done.add(node)
                 self.progress.update(line, completed=len(self._done))
             case TaskStarted(_, task):
-                self._did_task = set()
+                self._task_done = set()
                 self.progress.update(line, now=task)
             case TaskDone(node, task, _, _):
-                self._did_task.add(node)
-                self.progress.update(line, now=f"{task} ({len(self._did_task)})")
+                self._task_done.add(node)
+                self.progress.update(line, now=f"{task} ({len(self._task_done)})")
             case PhaseEnded(phase, _):
                 total = self.progress.tasks[line].total
-                completed = total if phase in _AS_A_WHOLE else len(self._done)
+                completed = total if phase in _CLUSTER_WIDE_PHASES else len(self._done)
                 self.progress.update(line, completed=completed, now="", ended=True)
                 self._phase = None

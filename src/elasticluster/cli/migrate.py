@@ -1,4 +1,4 @@
-"""``elasticluster migrate``: bring stored clusters to the present version and to one format."""
+"""The ``migrate`` command."""
 
 from __future__ import annotations
 
@@ -13,22 +13,24 @@ if TYPE_CHECKING:
 
 class MigrateClusters(Command):
     name = "migrate"
-    help = "Bring stored clusters to the present version and to one format."
+    help = "Upgrade stored clusters or convert them to another format."
     description = (
-        "Write the files of clusters, of older versions and of the original ElastiCluster too, in the "
-        "present version and in one format. The machines are left alone."
+        "Rewrite cluster state files, including those from ElastiCluster 1.x, in the current record version "
+        "and the chosen format. Instances are not affected."
     )
     example = "elasticluster migrate --dry-run"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("clusters", metavar="CLUSTER", nargs="*", help="Name (default: all clusters).")
+        parser.add_argument(
+            "clusters", metavar="CLUSTER", nargs="*", help="Clusters to migrate (default: all)."
+        )
         parser.add_argument(
             "--to",
             choices=("json", "yaml", "pickle"),
-            help="Format (default: `storage_type` of the configuration, else json).",
+            help="Target format (default: the configured `storage_type`, or json).",
         )
         parser.add_argument(
-            "-n", "--dry-run", action="store_true", help="Say what would be done, and do nothing."
+            "-n", "--dry-run", action="store_true", help="Show the plan without changing anything."
         )
 
     def execute(self) -> int:
@@ -36,20 +38,22 @@ class MigrateClusters(Command):
         status = 0
         for name in self.params.clusters or repository.names():
             try:
-                done = repository.migrate_cluster(name, self.params.to, dry_run=self.params.dry_run)
+                conversion = repository.migrate_cluster(name, self.params.to, dry_run=self.params.dry_run)
             except (StateError, ClusterNotFound) as error:
                 say(f"Error: {error}")
                 status = status or error.exit_code
             else:
-                print(_described(done, dry_run=self.params.dry_run))
+                print(_format_conversion(conversion, dry_run=self.params.dry_run))
         return status
 
 
-def _described(work: Conversion, *, dry_run: bool) -> str:
-    written = f"{work.target.name}, version {work.current}"
-    if not work.needed:
-        return f"Cluster `{work.name}` is up to date: {written}."
-    before = f"version {work.version}" if not work.kept else "of the original ElastiCluster"
+def _format_conversion(result: Conversion, *, dry_run: bool) -> str:
+    after = f"{result.target.name}, version {result.current}"
+    if not result.needed:
+        return f"Cluster `{result.name}` is up to date: {after}."
+    before = f"version {result.version}" if not result.kept else "ElastiCluster 1.x format"
     verb = "would be" if dry_run else "was"
-    kept = f" The old file {'would be' if dry_run else 'is'} kept as {work.kept.name}." if work.kept else ""
-    return f"Cluster `{work.name}` {verb} converted: {work.source.name}, {before} -> {written}.{kept}"
+    kept = (
+        f" The old file {'would be' if dry_run else 'is'} kept as {result.kept.name}." if result.kept else ""
+    )
+    return f"Cluster `{result.name}` {verb} converted: {result.source.name}, {before} -> {after}.{kept}"

@@ -1,4 +1,4 @@
-"""``elasticluster gc`` and ``elasticluster adopt``: clusters on a cloud that are not stored here."""
+"""The ``gc`` and ``adopt`` commands, for clusters that exist on a cloud but have no stored record."""
 
 from __future__ import annotations
 
@@ -22,22 +22,22 @@ _UNITS = ((86400, "day"), (3600, "hour"), (60, "minute"), (1, "second"))
 
 class Gc(Command):
     name = "gc"
-    help = "Remove instances and other resources of clusters that are not stored here."
+    help = "Delete cloud resources that belong to no stored cluster."
     description = (
-        "Ask clouds for everything that carries this program's labels and belongs to no stored cluster, list "
-        "it, and remove it. What was started by somebody else, or with another storage folder, is listed and "
-        "left alone. Baked images are listed only with `--images`, and persistent volumes by `volumes`."
+        "List and delete resources that have ElastiCluster tags but belong to no stored cluster. Resources "
+        "created by another user or from another storage directory are listed but kept. Use `--images` for "
+        "baked images and the `volumes` command for persistent volumes."
     )
     example = "elasticluster gc --dry-run"
 
     def add_arguments(self, parser: Any) -> None:
         add_cloud_option(parser)
-        parser.add_argument("--owner", help="Remove what belongs to this owner, instead of what is ours.")
+        parser.add_argument("--owner", help="Delete this owner's resources instead of your own.")
         parser.add_argument(
             "--images", action="store_true", help="Collect baked images and snapshots instead of clusters."
         )
-        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
-        parser.add_argument("--dry-run", action="store_true", help="Only list.")
+        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
+        parser.add_argument("--dry-run", action="store_true", help="List resources without deleting them.")
         parser.add_argument("--json", action="store_true", help="Print JSON.")
 
     def execute(self) -> int:
@@ -50,58 +50,60 @@ class Gc(Command):
         self._list(survey, selected)
         if not self.params.dry_run and selected:
             say("Destroying a cluster ends its running jobs and deletes all its data outside volumes.")
-            self.confirm(self._question(selected))
-        left = {}
+            self.confirm(self._format_prompt(selected))
+        errors = {}
         if not self.params.dry_run:
-            left = {found.orphan.tags.uuid: self._remove(found) for found in selected}
+            errors = {found.orphan.tags.uuid: self._remove(found) for found in selected}
         if self.params.json:
-            print_json([_data(found, left.get(found.orphan.tags.uuid)) for found in survey.found])
-        return CloudProviderError.exit_code if survey.silent or any(left.values()) else 0
+            print_json([_data(found, errors.get(found.orphan.tags.uuid)) for found in survey.found])
+        return CloudProviderError.exit_code if survey.silent or any(errors.values()) else 0
 
     def _is_selected(self, found: Found) -> bool:
-        """Whether something is to be removed; tags that this program has not written are never trusted."""
+        """Return whether to delete an orphan. Orphans with forged tags are never selected."""
         if found.orphan.forged:
             return False
-        return _owner(found) == self.params.owner if self.params.owner is not None else found.ours
+        return _format_owner(found) == self.params.owner if self.params.owner is not None else found.ours
 
     def _list(self, survey: Survey, selected: Collection[Found]) -> None:
-        """Print what was found; with ``--json`` only to show what the question is about."""
+        """Print the orphans. With ``--json``, print them to stderr, and only before deleting."""
         text = "\n".join(
-            line for found in survey.found for line in [*self._lines(found, selected=found in selected), ""]
+            line
+            for found in survey.found
+            for line in [*self._format_orphan(found, selected=found in selected), ""]
         )
         if not self.params.json:
-            where = " on the clouds that answered" if survey.silent else ""
-            print(text or f"Nothing was found{where} that no stored cluster owns.", flush=True)
+            where = " on the clouds that responded" if survey.silent else ""
+            print(text or f"No orphaned resources found{where}.", flush=True)
             if text and not selected and self.params.owner is not None:
-                say(f"Nothing of it belongs to '{self.params.owner}'.")
+                say(f"None of these resources belong to '{self.params.owner}'.")
         elif selected and not self.params.dry_run:
             say(text)
         for cloud, error in survey.silent.items():
-            say(f"WARNING: Cloud '{cloud}' could not be asked: {error}")
+            say(f"WARNING: Could not query cloud '{cloud}': {error}")
 
-    def _question(self, selected: Sequence[Found]) -> str:
+    def _format_prompt(self, selected: Sequence[Found]) -> str:
         names = ", ".join(printable(found.orphan.tags.name) for found in selected)
-        owner = f", which belongs to {self.params.owner}" if self.params.owner else ""
-        return f"Do you want to destroy what there is of {names}{owner}, with all data?"
+        owner = f", owned by {self.params.owner}" if self.params.owner else ""
+        return f"Do you want to destroy {names}{owner}, including all data?"
 
     def _remove(self, found: Found) -> str:
-        """Remove something and say so; return why something of it may be left, if so."""
+        """Delete an orphan and print the result. Return the error message, or an empty string."""
         from elasticluster import orphans
 
         tags = found.orphan.tags
-        what = f"cluster `{printable(tags.name)}` ({tags.uuid})"
+        label = f"cluster `{printable(tags.name)}` ({tags.uuid})"
         try:
             failures = orphans.remove(self.creator, found)
-            left = "; ".join(f"{part}: {reason}" for part, reason in failures.items())
+            problem = "; ".join(f"{part}: {reason}" for part, reason in failures.items())
         except ElastiClusterError as error:
-            left = str(error)
-        if left:
-            say(f"WARNING: What there is of {what} could not be removed completely: {left}")
+            problem = str(error)
+        if problem:
+            say(f"WARNING: Could not delete all resources of {label}: {problem}")
         elif not self.params.json:
-            print(f"What there was of {what} was removed.", flush=True)
-        return left
+            print(f"Deleted the resources of {label}.", flush=True)
+        return problem
 
-    def _lines(self, found: Found, *, selected: bool) -> list[str]:
+    def _format_orphan(self, found: Found, *, selected: bool) -> list[str]:
         tags = found.orphan.tags
         name = printable(tags.name)
         resources = Counter(resource.type for resource in found.orphan.resources)
@@ -111,38 +113,40 @@ class Gc(Command):
             "-" * len(name),
             f"  UUID:           {printable(tags.uuid)}",
             f"  cloud:          {found.cloud}",
-            f"  owner:          {_owner(found)}{' (this storage)' if found.ours else ''}",
-            f"  age:            {_age(found.age)}",
-            f"  what:           {', '.join(_count(number, type_) for type_, number in counts if number)}",
+            f"  owner:          {_format_owner(found)}{' (this storage)' if found.ours else ''}",
+            f"  age:            {_format_age(found.age)}",
+            f"  resources:      {', '.join(_pluralize(number, type_) for type_, number in counts if number)}",
         ]
         if found.orphan.forged:
-            lines.append("  left alone:     this program has not written these labels")
+            lines.append("  kept:           its tags were not written by ElastiCluster")
         elif not selected:
-            whose = [] if found.ours else ["--owner", _owner(found)]
-            use = "" if found.ours else "may be in use from another storage folder; "
-            lines.append(f"  left alone:     {use}to destroy it and its data: {self.line('gc', *whose)}")
+            owner_option = [] if found.ours else ["--owner", _format_owner(found)]
+            caution = "" if found.ours else "may be in use from another storage directory; "
+            lines.append(
+                f"  kept:           {caution}to destroy it and its data: {self.line('gc', *owner_option)}"
+            )
         return lines
 
     def how_to_go_on(self) -> str:
-        return "What is left is found by the same command."
+        return "Run the same command again to find the remaining resources."
 
 
 class Adopt(Command):
     name = "adopt"
-    help = "Store a cluster again whose record is lost."
+    help = "Recover a cluster whose record was lost."
     description = (
-        "Find a cluster on the clouds of the configuration by its labels, and store it again. Nothing of it "
-        "is changed."
+        "Find a cluster on the configured clouds by its tags and rebuild its record. The cluster itself is "
+        "not modified."
     )
     example = "elasticluster adopt slurm"
 
     def add_arguments(self, parser: Any) -> None:
         parser.add_argument("cluster", metavar="NAME|UUID", help="Name or UUID of the cluster; see `gc`.")
         parser.add_argument(
-            "-t", "--template", metavar="NAME", help="Template that it is of (default: as its labels say)."
+            "-t", "--template", metavar="NAME", help="The cluster's template (default: from its tags)."
         )
-        parser.add_argument("-n", "--name", help="What to call it from now on (default: as its labels say).")
-        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
+        parser.add_argument("-n", "--name", help="New name for the cluster (default: from its tags).")
+        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
 
     def execute(self) -> int:
         from elasticluster import orphans
@@ -152,45 +156,45 @@ class Adopt(Command):
         if not found.ours:
             self.confirm(
                 f"Cluster `{printable(tags.name)}` ({tags.uuid}) belongs to "
-                f"{printable(tags.owner) or 'nobody known'}. Do you want to take it over?"
+                f"{printable(tags.owner) or 'an unknown owner'}. Do you want to take it over?"
             )
         try:
             cluster = orphans.adopt(self.creator, found, self.params.template or "", self.params.name or "")
         except TemplateNotFound as error:
-            error.add_note("Name the template that the cluster is of with `--template`.")
+            error.add_note("Specify the cluster's template with `--template`.")
             raise
-        print(render.summary(cluster.record, frontend_name(cluster)))
-        print(render.node_list(cluster.record))
-        known = f"Cluster `{cluster.name}` is known here again."
+        print(render.format_summary(cluster.record, frontend_name(cluster)))
+        print(render.format_node_list(cluster.record))
+        message = f"Cluster `{cluster.name}` was adopted."
         if problem := orphans.key_problem(cluster):
             say(f"WARNING: {problem}")
-            print(f"{known} It can be listed and stopped; its nodes accept no other key.")
+            print(f"{message} You can list and stop it, but logging in requires its original key.")
         else:
-            print(f"{known}\n{self.carry_on(cluster.name)}")
+            print(f"{message}\n{self.carry_on(cluster.name)}")
         return 0
 
     def how_to_go_on(self) -> str:
-        return f"Nothing was changed on any cloud. To carry on: {self.line('adopt', self.params.cluster)}"
+        return f"Nothing was changed on any cloud. To continue: {self.line('adopt', self.params.cluster)}"
 
 
-def _owner(found: Found) -> str:
-    """Return whose something is, as it is shown and as ``--owner`` takes it."""
+def _format_owner(found: Found) -> str:
+    """Return the owner in the form that ``--owner`` accepts."""
     return printable(found.orphan.tags.owner) or "unknown"
 
 
-def _count(number: int, unit: str) -> str:
+def _pluralize(number: int, unit: str) -> str:
     return f"{number} {unit}{'' if number == 1 else 's'}"
 
 
-def _age(seconds: float | None) -> str:
+def _format_age(seconds: float | None) -> str:
     if seconds is None:
-        return "not known"
+        return "unknown"
     size, unit = next((unit for unit in _UNITS if seconds >= unit[0]), _UNITS[-1])
-    return _count(int(seconds // size), unit)
+    return _pluralize(int(seconds // size), unit)
 
 
-def _data(found: Found, left: str | None) -> dict[str, Any]:
-    """Return something found as JSON-able data; `left` is None where nobody tried to remove it."""
+def _data(found: Found, problem: str | None) -> dict[str, Any]:
+    """Return an orphan as JSON data; `problem` is None if no deletion was attempted."""
     orphan = found.orphan
     return {
         "name": orphan.tags.name,
@@ -200,8 +204,8 @@ def _data(found: Found, left: str | None) -> dict[str, Any]:
         "owner": orphan.tags.owner,
         "ours": found.ours,
         "age": None if found.age is None else int(found.age),
-        "instances": [machine.id for machine in orphan.instances],
+        "instances": [instance.id for instance in orphan.instances],
         "resources": [{"type": resource.type, "id": resource.id} for resource in orphan.resources],
-        "removed": left == "",
-        "error": left or None,
+        "removed": problem == "",
+        "error": problem or None,
     }

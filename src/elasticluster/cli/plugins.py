@@ -1,7 +1,7 @@
-"""Commands of installed packages, offered under entry points of the group ``elasticluster.commands``.
+"""Load plugin commands from the ``elasticluster.commands`` entry point group.
 
-One that does not work is left out with a warning that names its package, whatever is wrong with it. Packages
-are only looked at when none of our own commands was asked for: those stay quick, and cannot be broken.
+A broken plugin is skipped with a warning that names its package. Plugins are not loaded when a built-in
+command runs, so they cannot slow it down or break it.
 """
 
 from __future__ import annotations
@@ -18,42 +18,45 @@ from elasticluster.packages import offered
 if TYPE_CHECKING:
     from importlib.metadata import EntryPoint
 
-_TAKEN_RE = re.compile(r"conflicting subparser(?: alias)?: ")
+_NAME_CONFLICT_RE = re.compile(r"conflicting subparser(?: alias)?: ")
 
 
-def mount(
+def register_commands(
     subparsers: Any,
     params: argparse.Namespace,
     add: Callable[[AbstractCommand], None],
     warn: Callable[[str], None],
 ) -> None:
-    """Add the commands of installed packages by `add`; tell `warn` of each that is left out, and why."""
-    for point in offered(COMMAND_GROUP):
-        before = dict(subparsers.choices), list(subparsers._choices_actions)  # noqa: SLF001 - no public way back
+    """Register each plugin command with `add`, and call `warn` for those that fail to load."""
+    for entry in offered(COMMAND_GROUP):
+        saved = dict(subparsers.choices), list(subparsers._choices_actions)  # noqa: SLF001 - needed for rollback
         try:
-            command = _load(point)(params)
+            command = _load(entry)(params)
             add(command)
-        except (Exception, SystemExit) as error:  # noqa: BLE001 - a third party's code may raise anything
+        except (Exception, SystemExit) as error:  # noqa: BLE001 - plugins may raise anything
             subparsers.choices.clear()
-            subparsers.choices.update(before[0])
-            subparsers._choices_actions[:] = before[1]  # noqa: SLF001 - as above
-            warn(f"Warning: the command '{point.name}' of {_package(point)} is left out: {_reason(error)}.")
+            subparsers.choices.update(saved[0])
+            subparsers._choices_actions[:] = saved[1]  # noqa: SLF001 - as above
+            warn(
+                f"Warning: skipping command '{entry.name}' from {_format_package(entry)}: "
+                f"{_format_error(error)}."
+            )
 
 
-def _load(point: EntryPoint) -> type[AbstractCommand]:
-    found = point.load()
-    if not isinstance(found, type) or not issubclass(found, AbstractCommand):
-        raise TypeError(f"{point.value} is no subclass of elasticluster.subcommands.AbstractCommand")
-    return found
+def _load(entry: EntryPoint) -> type[AbstractCommand]:
+    loaded = entry.load()
+    if not isinstance(loaded, type) or not issubclass(loaded, AbstractCommand):
+        raise TypeError(f"{entry.value} is not a subclass of elasticluster.subcommands.AbstractCommand")
+    return loaded
 
 
-def _package(point: EntryPoint) -> str:
-    package = point.dist
-    return f"the package {package.name} {package.version}" if package else "an installed package"
+def _format_package(entry: EntryPoint) -> str:
+    package = entry.dist
+    return f"package {package.name} {package.version}" if package else "an installed package"
 
 
-def _reason(error: BaseException) -> str:
+def _format_error(error: BaseException) -> str:
     if isinstance(error, argparse.ArgumentError):
-        return _TAKEN_RE.sub("there is already a command ", error.message)
+        return _NAME_CONFLICT_RE.sub("duplicate command name ", error.message)
     text = str(error).strip().partition("\n")[0].rstrip(".")
     return text if isinstance(error, TypeError) and text else f"{type(error).__name__}: {text}"

@@ -1,4 +1,4 @@
-"""Show what happens meanwhile: live on a terminal, line by line elsewhere. All of it on standard error."""
+"""Progress output on stderr: a live display on terminals, plain lines otherwise."""
 
 from __future__ import annotations
 
@@ -23,23 +23,23 @@ from elasticluster.engine.events import (
 )
 
 _TITLES = {
-    Phase.PREFLIGHT: "Checking",
+    Phase.PREFLIGHT: "Running preflight checks",
     Phase.CREATE: "Creating {total} nodes",
-    Phase.BOOT: "Waiting for {total} nodes to run",
+    Phase.BOOT: "Waiting for {total} nodes to boot",
     Phase.CONNECT: "Connecting to {total} nodes",
     Phase.SETUP: "Configuring {total} nodes",
-    Phase.CAPTURE: "Making images of {total} nodes",
-    Phase.LEAVE: "Taking {total} nodes out of service",
+    Phase.CAPTURE: "Creating images of {total} nodes",
+    Phase.LEAVE: "Draining {total} nodes",
     Phase.PAUSE: "Stopping {total} nodes",
     Phase.STOP: "Destroying {total} nodes",
-    Phase.RELEASE: "Removing what they shared",
+    Phase.RELEASE: "Deleting shared resources",
 }
-BAD = (TaskStatus.FAILED, TaskStatus.UNREACHABLE)
+_FAILURE_STATUSES = (TaskStatus.FAILED, TaskStatus.UNREACHABLE)
 
 
 @contextlib.contextmanager
 def show_progress(verbosity: int) -> Iterator[Listener]:
-    """Yield a listener that shows events; from verbosity 1 on in lines, since Ansible prints some too."""
+    """Yield a listener that displays events. Verbose mode uses plain lines, since Ansible also prints."""
     if sys.stderr.isatty() and not verbosity:
         from elasticluster.cli.live import Live
 
@@ -56,7 +56,7 @@ def title(event: PhaseStarted) -> str:
 
 
 def message(event: Event) -> str:
-    """Return what a user must see of an event in any case; empty for other events."""
+    """Return the text to show for an event at any verbosity, or an empty string."""
     match event:
         case Notice(text):
             return text
@@ -64,7 +64,7 @@ def message(event: Event) -> str:
             return f"WARNING: {text}"
         case NodeDone(_, node, problem) if problem:
             return f"  {node}: {problem}"
-        case TaskDone(node, task, status, problem) if status in BAD:
+        case TaskDone(node, task, status, problem) if status in _FAILURE_STATUSES:
             return f"  {node}: {task}: {problem or status}"
         case _:
             return ""

@@ -1,6 +1,6 @@
-"""What commands print: pure functions from clusters and reports to text.
+"""Format clusters, plans and reports as text.
 
-People's scripts read these layouts; change nothing about them lightly.
+Users' scripts parse this output, so keep the layouts stable.
 """
 
 from __future__ import annotations
@@ -17,10 +17,10 @@ if TYPE_CHECKING:
     from elasticluster.engine.losses import StopImpact
     from elasticluster.engine.plan import StartPlan, StopPlan
 
-_SSH = 22
+_SSH_PORT = 22
 
 
-def cluster_list(clusters: Sequence[ClusterRecord]) -> str:
+def format_cluster_list(clusters: Sequence[ClusterRecord]) -> str:
     if not clusters:
         return "No clusters found."
     lines = [
@@ -36,14 +36,14 @@ def cluster_list(clusters: Sequence[ClusterRecord]) -> str:
             f"  name:           {cluster.name}",
             f"  template:       {cluster.template}",
             f"  cloud:          {cluster.cloud.section or cluster.cloud.type}",
-            *(f"  {line}" for line in _counts(cluster)),
+            *(f"  {line}" for line in _format_counts(cluster)),
             "",
         ]
     return "\n".join(lines)
 
 
-def summary(cluster: ClusterRecord, frontend: str) -> str:
-    counts = "".join(f"{line}\n" for line in _counts(cluster))
+def format_summary(cluster: ClusterRecord, frontend: str) -> str:
+    counts = "".join(f"{line}\n" for line in _format_counts(cluster))
     return f"""
 Cluster name:     {cluster.name}
 Cluster template: {cluster.template}
@@ -59,22 +59,22 @@ To upload or download files to the cluster, use the command:
 """
 
 
-def _counts(cluster: ClusterRecord) -> list[str]:
+def _format_counts(cluster: ClusterRecord) -> list[str]:
     return [f"- {kind} nodes: {len(cluster.of_kind(kind))}" for kind in cluster.kinds]
 
 
-def node_list(cluster: ClusterRecord) -> str:
+def format_node_list(cluster: ClusterRecord) -> str:
     lines = []
     for kind in cluster.kinds:
         if nodes := cluster.of_kind(kind):
-            lines += [f"{kind} nodes:", "", *(line for node in nodes for line in _node(node))]
+            lines += [f"{kind} nodes:", "", *(line for node in nodes for line in _format_node(node))]
     return "\n".join(lines)
 
 
-def _node(node: NodeRecord) -> list[str]:
+def _format_node(node: NodeRecord) -> list[str]:
     lines = [
         f"  - {node.name}",
-        f"    public IP:   {_public(node)}",
+        f"    public IP:   {_format_public_address(node)}",
         f"    private IP:  {node.private_ip or 'None'}",
         f"    instance id:   {node.instance_id or 'None'}",
         f"    instance flavor: {node.spec.flavor}",
@@ -86,13 +86,13 @@ def _node(node: NodeRecord) -> list[str]:
     return [*lines, ""]
 
 
-def _public(node: NodeRecord) -> str:
+def _format_public_address(node: NodeRecord) -> str:
     if node.public_ip is None:
         return "None"
-    return node.public_ip if node.ssh_port == _SSH else f"{node.public_ip}:{node.ssh_port}"
+    return node.public_ip if node.ssh_port == _SSH_PORT else f"{node.public_ip}:{node.ssh_port}"
 
 
-def template_list(templates: Sequence[TemplateSummary], patterns: Sequence[str]) -> str:
+def format_template_list(templates: Sequence[TemplateSummary], patterns: Sequence[str]) -> str:
     matching = f" matching pattern(s) '{', '.join(patterns)}'" if patterns else ""
     lines = [f"{len(templates)} cluster templates found{matching}.", ""]
     for template in templates:
@@ -102,7 +102,7 @@ def template_list(templates: Sequence[TemplateSummary], patterns: Sequence[str])
     return "\n".join(lines)
 
 
-def verdict(report: Report) -> str:
+def format_verdict(report: Report) -> str:
     outcome = {
         Verdict.READY: "ready!",
         Verdict.PARTLY_READY: "ready, without:",
@@ -115,8 +115,8 @@ def verdict(report: Report) -> str:
     return "\n".join([*lines, f"  {report.error}"] if report.error else lines)
 
 
-def evidence(report: Report) -> str:
-    """Return what explains the failures of nodes, as the end of their consoles; empty if there is nothing."""
+def format_evidence(report: Report) -> str:
+    """Format diagnostics for failed nodes, such as the tail of the console log."""
     return "\n".join(
         f"{node}, {failure.layer}:\n{indent(failure.evidence.strip(), '    ')}"
         for node, failure in report.lost.items()
@@ -124,35 +124,35 @@ def evidence(report: Report) -> str:
     )
 
 
-def what_is_left(report: Report, commands: str) -> str:
-    """Return what is left after a start without enough nodes; `commands` is empty if nothing is stored."""
+def format_leftovers(report: Report, commands: str) -> str:
+    """Describe the resources left after a failed start; `commands` is empty if there is no record."""
     if not report.undone:
-        return f"What there is was kept.\n{commands}"
-    gone = f"Destroyed again, as `--on-failure` or `start_failure` says: {', '.join(report.undone)}."
+        return f"Existing resources were kept.\n{commands}"
+    destroyed = f"Destroyed as requested by `--on-failure` or `start_failure`: {', '.join(report.undone)}."
     if not commands:
-        return f"{gone}\nNothing is left of the cluster."
-    there = ", ".join(node.name for node in report.cluster.nodes if node.instance_id) or "no node"
-    return f"{gone}\nStill there: {there}.\n{commands}"
+        return f"{destroyed}\nNothing is left of the cluster."
+    remaining = ", ".join(node.name for node in report.cluster.nodes if node.instance_id) or "none"
+    return f"{destroyed}\nRemaining nodes: {remaining}.\n{commands}"
 
 
-def start_plan(cluster: ClusterRecord, plan: StartPlan) -> str:
+def format_start_plan(cluster: ClusterRecord, plan: StartPlan) -> str:
     from elasticluster.engine.volumes import volumes_of
 
     lines = []
     for batch in plan.create:
-        what = f"{batch.spec.image_id}, {batch.spec.flavor}"
-        lines += [f"  + {name} ({what})" for name in batch.names]
+        details = f"{batch.spec.image_id}, {batch.spec.flavor}"
+        lines += [f"  + {name} ({details})" for name in batch.names]
     lines += [f"  = {name} (instance {machine.id})" for name, machine in plan.present.items()]
-    lines += [f"  > {name} would be started again" for name in plan.resume]
-    lines += [f"  - instance {instance_id}, broken, would be replaced" for instance_id in plan.discard]
+    lines += [f"  > {name} would be restarted" for name in plan.resume]
+    lines += [f"  - instance {instance_id} is broken and would be replaced" for instance_id in plan.discard]
     lines += [f"  ? instance {instance.id} belongs to no node" for instance in plan.unmatched]
-    lines += [f"  ! {name} would be replaced; lost with it: {lost}" for name, lost in plan.replaced.items()]
+    lines += [f"  ! {name} would be replaced, losing: {lost}" for name, lost in plan.replaced.items()]
     lines += _format_pending_removals(cluster)
     lines += [
         f"  * volume {spec.name} ({spec.size} GB at {spec.mount}), created if it does not exist"
         for spec in volumes_of(cluster)
     ]
-    return _dry_run(cluster, lines)
+    return _format_dry_run(cluster, lines)
 
 
 def _format_pending_removals(cluster: ClusterRecord) -> list[str]:
@@ -163,12 +163,12 @@ def _format_pending_removals(cluster: ClusterRecord) -> list[str]:
     ]
 
 
-def stop_plan(cluster: ClusterRecord, plan: StopPlan, impact: Sequence[str] = ()) -> str:
+def format_stop_plan(cluster: ClusterRecord, plan: StopPlan, impact: Sequence[str] = ()) -> str:
     names = {node.instance_id: node.name for node in cluster.nodes}
     lines = [f"  - {names.get(i, 'no node')} (instance {i})" for i in plan.instances]
     lines.append("  - the network, firewall rules and keys created for it")
-    lines.append("  - what is stored of it here")
-    return _dry_run(cluster, [*lines, *impact])
+    lines.append("  - its stored record")
+    return _format_dry_run(cluster, [*lines, *impact])
 
 
 def format_stop_impact(
@@ -198,7 +198,7 @@ def format_losses(losses: Mapping[str, str]) -> list[str]:
     return [f"  ! the data on {name} will be permanently deleted: {why}" for name, why in losses.items()]
 
 
-def resize_plan(
+def format_resize_plan(
     cluster: ClusterRecord,
     specs: Mapping[str, NodeSpec],
     counts: Mapping[str, int],
@@ -210,20 +210,20 @@ def resize_plan(
         spec = specs[kind]
         nodes = "node" if count == 1 else "nodes"
         lines.append(f"  + {count} {kind} {nodes} ({spec.image_id}, {spec.flavor})")
-    for name, work in leaving.items():
+    for name, jobs in leaving.items():
         node = cluster.node(name)
-        machine = f"instance {node.instance_id}" if node and node.instance_id else "no instance"
-        lines.append(f"  - {name} ({machine}{f', at work on {work}' if work else ''})")
-    return _dry_run(cluster, [*lines, *format_losses(losses or {})])
+        location = f"instance {node.instance_id}" if node and node.instance_id else "no instance"
+        lines.append(f"  - {name} ({location}{f', running {jobs}' if jobs else ''})")
+    return _format_dry_run(cluster, [*lines, *format_losses(losses or {})])
 
 
-def leaving(cluster: ClusterRecord, nodes: Mapping[str, str], *, waited_for: bool) -> str:
-    lines = [f"To be removed from cluster `{cluster.name}`, with all data on them:"]
-    lines += [f"  {name}{f': at work on {work}' if work else ''}" for name, work in nodes.items()]
+def format_removal(cluster: ClusterRecord, nodes: Mapping[str, str], *, waited_for: bool) -> str:
+    lines = [f"These nodes of cluster `{cluster.name}` will be destroyed, with all data on them:"]
+    lines += [f"  {name}{f': running {jobs}' if jobs else ''}" for name, jobs in nodes.items()]
     if any(nodes.values()) and waited_for:
-        lines.append("No new work is given to them, and what they are at work on is waited for.")
+        lines.append("They will accept no new jobs, and running jobs will be allowed to finish.")
     if not waited_for:
-        lines.append("Jobs on them are not waited for: they are lost.")
+        lines.append("Jobs running on them will be lost.")
     for kind in cluster.kinds:
         names = {node.name for node in cluster.of_kind(kind) if node.staying}
         if names and names <= nodes.keys():
@@ -231,18 +231,18 @@ def leaving(cluster: ClusterRecord, nodes: Mapping[str, str], *, waited_for: boo
     return "\n".join(lines)
 
 
-def pause_plan(cluster: ClusterRecord) -> str:
+def format_pause_plan(cluster: ClusterRecord) -> str:
     lines = [f"  . {node.name} (instance {node.instance_id})" for node in cluster.nodes if node.instance_id]
-    return _dry_run(cluster, [*lines, *_format_pending_removals(cluster)])
+    return _format_dry_run(cluster, [*lines, *_format_pending_removals(cluster)])
 
 
-def _dry_run(cluster: ClusterRecord, lines: Sequence[str]) -> str:
+def _format_dry_run(cluster: ClusterRecord, lines: Sequence[str]) -> str:
     cloud = cluster.cloud.section or cluster.cloud.type
     return "\n".join([f"Cluster `{cluster.name}` on {cloud}:", *lines, "Nothing was changed."])
 
 
-def table(rows: Sequence[Sequence[str]], align: Callable[[str, int], str] = str.ljust) -> str:
-    """Return rows as aligned columns; the first one is always aligned to the left."""
+def format_table(rows: Sequence[Sequence[str]], align: Callable[[str, int], str] = str.ljust) -> str:
+    """Format rows as a table. The first column is always left-aligned."""
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     return "\n".join(
         "  ".join([row[0].ljust(widths[0]), *map(align, row[1:], widths[1:])]).rstrip() for row in rows

@@ -27,24 +27,23 @@ if TYPE_CHECKING:
 _COUNTS = "N1:KIND1[,N2:KIND2,…]"
 
 
-class _Removal(Command):
+class _RemovalCommand(Command):
     _leaving: Mapping[str, str] = {}
-    """The nodes that are being removed, with what each is at work on."""
+    """Maps each node being removed to its running jobs."""
 
     def add_arguments(self, parser: Any) -> None:
         parser.add_argument(
             "--force",
             action="store_true",
-            help="Do not wait for the jobs of the nodes that are removed, and remove a node even if it could "
-            "not be taken out of the cluster's services.",
+            help="Remove nodes without waiting for their jobs, even if draining fails.",
         )
         parser.add_argument(
             "--discard-data",
             action="store_true",
             help="Remove nodes even if they may hold the last copy of data, which is permanently deleted.",
         )
-        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
-        parser.add_argument("--dry-run", action="store_true", help="Say what would be done, and do nothing.")
+        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
+        parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     @property
     def _options(self) -> ShrinkOptions:
@@ -60,14 +59,14 @@ class _Removal(Command):
 
     def _confirm(self, cluster: Cluster, nodes: Mapping[str, str], losses: Mapping[str, str]) -> None:
         waited_for = not (self.params.force or self.params.no_setup)
-        say(render.leaving(cluster.record, nodes, waited_for=waited_for))
+        say(render.format_removal(cluster.record, nodes, waited_for=waited_for))
         for line in render.format_losses(losses):
             say(line)
         self.confirm("Do you want to remove them?")
         self._leaving = nodes
 
     def _remove(self, cluster: Cluster, names: Collection[str]) -> None:
-        """Remove nodes; print a line for each that is gone, also if others cannot be removed."""
+        """Remove nodes and report each one that was removed, even if others fail."""
         try:
             with self.show_progress() as cluster.listener:
                 cluster.shrink(list(names), self._options)
@@ -80,31 +79,29 @@ class _Removal(Command):
         name = self.params.cluster
         record = self.stored(name)
         if record is None:
-            return f"Nothing is stored of cluster `{name}`."
+            return f"Cluster `{name}` has no stored record."
         if not self._leaving:
             return "Nothing was changed."
-        left = [node for node in record.nodes if node.name in self._leaving]
-        if not left:
+        pending = [node for node in record.nodes if node.name in self._leaving]
+        if not pending:
             return f"Removed: {', '.join(self._leaving)}."
-        given = [key for key in ("no_setup", "force", "discard_data") if getattr(self.params, key, False)]
-        flags = [f"--{key.replace('_', '-')}" for key in given]
-        again = f"To carry on: {self.line('remove-node', *flags, name, *(node.name for node in left))}"
-        if not any(node.staying for node in left):
-            return again
-        return f"{again}\nTo put those that have not left yet back into service: {self.bring_up(record)}"
+        enabled = [key for key in ("no_setup", "force", "discard_data") if getattr(self.params, key, False)]
+        flags = [f"--{key.replace('_', '-')}" for key in enabled]
+        hint = f"To continue: {self.line('remove-node', *flags, name, *(node.name for node in pending))}"
+        if not any(node.staying for node in pending):
+            return hint
+        return f"{hint}\nTo return the remaining nodes to service: {self.bring_up(record)}"
 
 
-class RemoveNode(_Removal):
+class RemoveNode(_RemovalCommand):
     name = "remove-node"
     help = "Remove nodes from a cluster."
-    description = (
-        "Take nodes out of the cluster's services, wait until their jobs have ended, and destroy them."
-    )
+    description = "Drain nodes, wait for their jobs to finish, and destroy them."
     example = "elasticluster remove-node slurm compute002"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a started cluster.")
-        parser.add_argument("node", nargs="+", help="Name of a node of the cluster.")
+        parser.add_argument("cluster", help="Name of the cluster.")
+        parser.add_argument("node", nargs="+", help="Nodes to remove.")
         parser.add_argument(
             "--no-setup", action="store_true", help="Do not drain the nodes first: their jobs are lost."
         )
@@ -113,15 +110,15 @@ class RemoveNode(_Removal):
     def execute(self) -> int:
         cluster = self.load(self.params.cluster)
         for name in self.params.node:
-            if cluster.record.node(name) is None:  # a program may have removed it, while its machine runs on
+            if cluster.record.node(name) is None:  # a node removed through the API may still be recorded
                 cluster.get_node_by_name(name)
         prepare_removal(self, cluster)
         plan = cluster.preview_removal(self.params.node, self._options)
-        asked = self.params.dry_run or not self.params.yes  # else nobody is shown the answer
-        work = _query_jobs(cluster) if asked and plan.drain_from and not self.params.force else {}
-        leaving = {name: work.get(name, "") for name in self.params.node}
+        shows_jobs = self.params.dry_run or not self.params.yes
+        jobs = _query_jobs(cluster) if shows_jobs and plan.drain_from and not self.params.force else {}
+        leaving = {name: jobs.get(name, "") for name in self.params.node}
         if self.params.dry_run:
-            print(render.resize_plan(cluster.record, {}, {}, leaving, plan.losses))
+            print(render.format_resize_plan(cluster.record, {}, {}, leaving, plan.losses))
             return 0
         self._confirm(cluster, leaving, plan.losses)
         self._remove(cluster, leaving)
@@ -130,69 +127,71 @@ class RemoveNode(_Removal):
 
 def _query_jobs(cluster: Cluster) -> Mapping[str, str]:
     """Map each busy node to its jobs; fail with the exit code that the drain would fail with."""
-    say("Asking what the nodes are at work on …")
+    say("Checking for running jobs …")
     try:
         return cluster.at_work()
     except SetupProviderError as error:
         raise ClusterError(error.message, hint=error.hint) from error
 
 
-class Resize(_Removal):
+class Resize(_RemovalCommand):
     name = "resize"
-    help = "Add or remove nodes of a cluster."
+    help = "Add nodes to a cluster or remove them."
     description = (
-        "Add nodes to a cluster, or remove some, while it is in use. New nodes are made like the newest of "
-        "their kind. Those to be removed are chosen: nodes that are not usable, then idle ones, then busy "
-        "ones, whose jobs are waited for; the newest first."
+        "Add or remove nodes while a cluster is in use. New nodes copy the settings of the newest node of "
+        "the same kind. Unusable nodes are removed first, then idle nodes, then busy nodes once their jobs "
+        "finish. Within each category, the newest are removed first."
     )
     example = "elasticluster resize --add 2:compute slurm"
     takes_rest = True
-    _growing: Collection[str] = ()
+    _new_nodes: Collection[str] = ()
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a started cluster.")
+        parser.add_argument("cluster", help="Name of the cluster.")
         parser.add_argument("-a", "--add", metavar=_COUNTS, help="How many nodes to add, by kind.")
         parser.add_argument("-r", "--remove", metavar=_COUNTS, help="How many nodes to remove, by kind.")
         parser.add_argument(
-            "-t", "--template", metavar="NAME", help="Template that says what the new nodes are made of."
+            "-t", "--template", metavar="NAME", help="Template to take the new nodes' settings from."
         )
         add_start_options(parser)
         super().add_arguments(parser)
 
     def pre_run(self) -> None:
         if self.params.add is None and self.params.remove is None:
-            raise UsageError("`resize` needs `--add` or `--remove`, or both.", hint="As in: --add 2:compute")
+            raise UsageError(
+                "`resize` needs `--add` or `--remove`, or both.", hint="Example: --add 2:compute"
+            )
 
     def execute(self) -> int:
-        """Choose and ask; then add; then remove; then report.
+        """Confirm the removals, add the new nodes, then remove the old ones.
 
-        Nodes that are down go first: with them there might never be enough usable ones.
+        Nodes that are down are removed before adding, or the minimum node count might never be reached.
         """
         cluster = self.load(self.params.cluster)
-        add = self._counts("add")
-        fewer = self._counts("remove", cluster.nodes)
+        add = self._parse_counts("add")
+        remove = self._parse_counts("remove", cluster.nodes)
         if add:
             cluster.check_growth()
             apply_template(self, cluster, Scope.NEW_NODES)
         else:
             prepare_removal(self, cluster)
         specs = self.creator.specs_to_grow(cluster, add, self.params.template)
-        leaving = self._choose(cluster, fewer) if fewer else {}
+        leaving = self._select_nodes(cluster, remove) if remove else {}
         losses = self._check(cluster, specs, add, leaving)
         if self.params.dry_run:
-            print(render.resize_plan(cluster.record, specs, add, leaving, losses))
+            print(render.format_resize_plan(cluster.record, specs, add, leaving, losses))
             return 0
         if leaving:
             self._confirm(cluster, leaving, losses)
-        if not add and not fewer:
+        if not add and not remove:
             say("There is nothing to add or remove.")
         report = None
         if add:
-            self._remove_down(cluster)
-            self._growing = [
+            self._remove_down_nodes(cluster)
+            self._new_nodes = [
                 n for kind, spec in specs.items() for n in cluster.add_specified(spec, add[kind])
             ]
-            report = bring_up(self, cluster, lambda options: cluster.grow(self._growing, options))
+            report = bring_up(self, cluster, lambda options: cluster.grow(self._new_nodes, options))
         return self._finish(cluster, report)
 
     def _check(
@@ -228,34 +227,34 @@ class Resize(_Removal):
             if freed < len(names):  # otherwise the instances that are destroyed first make room
                 raise
 
-    def _counts(self, option: str, kinds: Collection[str] | None = None) -> dict[str, int]:
+    def _parse_counts(self, option: str, kinds: Collection[str] | None = None) -> dict[str, int]:
         from elasticluster.config.counts import parse_node_counts
 
         text = getattr(self.params, option)
         counts = {} if text is None else parse_node_counts(text, kinds, option=f"--{option}")
         return {kind: count for kind, count in counts.items() if count}
 
-    def _choose(self, cluster: Cluster, counts: Mapping[str, int]) -> Mapping[str, str]:
+    def _select_nodes(self, cluster: Cluster, counts: Mapping[str, int]) -> Mapping[str, str]:
         if self.params.no_setup:
             return cluster.choose(counts, ask=False)
-        say("Asking what the nodes are at work on …")
+        say("Checking for running jobs …")
         try:
             return cluster.choose(counts)
         except SetupProviderError as error:
             if not self.params.force:
                 raise
-            say(f"WARNING: {error.message} All nodes are taken to be idle.")
+            say(f"WARNING: {error.message} Assuming that all nodes are idle.")
             return cluster.choose(counts, ask=False)
 
-    def _remove_down(self, cluster: Cluster) -> None:
+    def _remove_down_nodes(self, cluster: Cluster) -> None:
         states = {node.name: node.state for node in cluster.record.nodes}
         down = [name for name in self._leaving if states[name] is NodeState.DOWN]
         if down:
             self._remove(cluster, down)
-            self._leaving = {name: work for name, work in self._leaving.items() if name not in down}
+            self._leaving = {name: jobs for name, jobs in self._leaving.items() if name not in down}
 
     def _finish(self, cluster: Cluster, report: Report | None) -> int:
-        """Remove what was chosen, unless adding failed, and report both."""
+        """Remove the selected nodes unless adding failed, then print the outcome."""
         failed = report is not None and report.verdict is Verdict.NOT_READY
         problem = None
         if self._leaving and not failed:
@@ -263,13 +262,13 @@ class Resize(_Removal):
                 self._remove(cluster, self._leaving)
             except ElastiClusterError as error:
                 problem = error
-        print(render.summary(cluster.record, frontend_name(cluster)), flush=True)
+        print(render.format_summary(cluster.record, frontend_name(cluster)), flush=True)
         if self._leaving and failed:
             say(f"Not removed, since adding nodes failed: {', '.join(self._leaving)}.")
-        gone = [name for name in self._leaving if cluster.record.node(name) is None]
-        status = print_verdict(self, _without(report, gone)) if report else 0
+        removed = [name for name in self._leaving if cluster.record.node(name) is None]
+        status = print_verdict(self, _omit_nodes(report, removed)) if report else 0
         broken = [
-            name for name in self._growing if report and name in report.lost and cluster.record.node(name)
+            name for name in self._new_nodes if report and name in report.lost and cluster.record.node(name)
         ]
         if broken:
             remove = self.line("remove-node", cluster.name, *broken)
@@ -280,16 +279,16 @@ class Resize(_Removal):
 
     def how_to_go_on(self) -> str:
         record = self.stored(self.params.cluster)
-        grown = self._growing and record and all(record.node(name) for name in self._growing)
+        grown = self._new_nodes and record and all(record.node(name) for name in self._new_nodes)
         lines = [self.carry_on(self.params.cluster)] if grown else []
         if self._leaving:
             lines.append(super().how_to_go_on())
-        if self._growing and not grown:
+        if self._new_nodes and not grown:
             lines.append("No node was added; run the same command again.")
         return "\n".join(lines) or "Nothing was changed."
 
 
-def _without(report: Report, names: Collection[str]) -> Report:
+def _omit_nodes(report: Report, names: Collection[str]) -> Report:
     lost = {name: failure for name, failure in report.lost.items() if name not in names}
     ready = report.verdict is Verdict.PARTLY_READY and not lost
     return replace(report, lost=lost, verdict=Verdict.READY if ready else report.verdict)

@@ -1,7 +1,8 @@
-"""Signals that interrupt a command; the Python API handles none.
+"""Signal handling for the CLI. The Python API installs no handlers.
 
-The first signal lets running calls finish, so that what they created is recorded. The second ends the program
-at once. That loses nothing either: creations are announced on disk before, and child processes end with us.
+The first signal lets in-flight calls finish so that the resources they create are recorded. A second signal
+exits immediately. That is safe too: each create request is recorded before it is sent, and child processes
+exit with their parent.
 """
 
 from __future__ import annotations
@@ -14,10 +15,10 @@ import threading
 from types import FrameType
 from typing import NoReturn, Self
 
-_HANDLED = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
-_STATUS = 128  # plus the number of the signal, as in shells
-_FIRST = "\nInterrupted: what is under way is being recorded; press Ctrl-C again to end at once.\n"
-_AGAIN = 0.01  # seconds until a destructor has ended, most likely
+_HANDLED_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+_EXIT_CODE_BASE = 128  # shells report 128 + the signal number
+_INTERRUPT_NOTICE = "\nInterrupted: saving state. Press Ctrl-C again to exit immediately.\n"
+_RETRY_DELAY = 0.01  # seconds; usually enough for a destructor to finish
 _SHOW_CURSOR = "\x1b[?25h"
 _STDOUT, _STDERR = 1, 2
 
@@ -25,53 +26,53 @@ _STDOUT, _STDERR = 1, 2
 class Interruptions:
     """Turns signals into :class:`KeyboardInterrupt` within a ``with`` block.
 
-    Signals that were ignored before (as with ``nohup``) stay ignored; only the main thread can handle any.
+    Ignored signals (e.g. under ``nohup``) stay ignored. Has no effect outside the main thread.
 
     Attributes:
-        records: whether something may be under way that has to be recorded, which the first signal tells.
+        records: whether the first signal prints a notice that state is being saved.
     """
 
     def __init__(self) -> None:
         self.records = True
-        self._first = 0
-        self._before: dict[int, object] = {}
-        self._unraisable = sys.unraisablehook
+        self._first_signal = 0
+        self._previous_handlers: dict[int, object] = {}
+        self._previous_hook = sys.unraisablehook
 
     def __enter__(self) -> Self:
         if threading.current_thread() is threading.main_thread():
-            for number in _HANDLED:
-                if signal.getsignal(number) not in (signal.SIG_IGN, None):
-                    self._before[number] = signal.signal(number, self._handle)
-            self._before[signal.SIGALRM] = signal.signal(signal.SIGALRM, _interrupt)
-            sys.unraisablehook = self._ignored
+            for signum in _HANDLED_SIGNALS:
+                if signal.getsignal(signum) not in (signal.SIG_IGN, None):
+                    self._previous_handlers[signum] = signal.signal(signum, self._handle)
+            self._previous_handlers[signal.SIGALRM] = signal.signal(signal.SIGALRM, _interrupt)
+            sys.unraisablehook = self._handle_unraisable
         return self
 
     def __exit__(self, *_exc: object) -> None:
-        if self._before:
+        if self._previous_handlers:
             signal.setitimer(signal.ITIMER_REAL, 0)
-            sys.unraisablehook = self._unraisable
-        for number, handler in self._before.items():
-            signal.signal(number, handler)  # type: ignore[arg-type]
+            sys.unraisablehook = self._previous_hook
+        for signum, handler in self._previous_handlers.items():
+            signal.signal(signum, handler)  # type: ignore[arg-type]
 
     @property
     def status(self) -> int:
-        return _STATUS + (self._first or signal.SIGINT)
+        return _EXIT_CODE_BASE + (self._first_signal or signal.SIGINT)
 
-    def _handle(self, number: int, _frame: FrameType | None) -> None:
-        if not self._first:
-            self._first = number
-            _write(_FIRST if self.records else "\n")
+    def _handle(self, signum: int, _frame: FrameType | None) -> None:
+        if not self._first_signal:
+            self._first_signal = signum
+            _write(_INTERRUPT_NOTICE if self.records else "\n")
             raise KeyboardInterrupt
-        if number != signal.SIGHUP:  # a terminal that is closed sends several
+        if signum != signal.SIGHUP:  # closing a terminal sends SIGHUP more than once
             _write(_SHOW_CURSOR if os.isatty(_STDERR) else "")
-            os._exit(_STATUS + number)
+            os._exit(_EXIT_CODE_BASE + signum)
 
-    def _ignored(self, ignored: sys.UnraisableHookArgs) -> None:
+    def _handle_unraisable(self, unraisable: sys.UnraisableHookArgs) -> None:
         """Interrupt again if a destructor was running: Python ignores exceptions there."""
-        if ignored.exc_type is KeyboardInterrupt:
-            signal.setitimer(signal.ITIMER_REAL, _AGAIN)
+        if unraisable.exc_type is KeyboardInterrupt:
+            signal.setitimer(signal.ITIMER_REAL, _RETRY_DELAY)
         else:
-            self._unraisable(ignored)
+            self._previous_hook(unraisable)
 
 
 def _interrupt(_number: int, _frame: FrameType | None) -> NoReturn:
@@ -79,11 +80,11 @@ def _interrupt(_number: int, _frame: FrameType | None) -> NoReturn:
 
 
 def _write(text: str) -> None:
-    """Write to standard error without a buffer; if the terminal is closed, discard all output from now on."""
+    """Write to stderr unbuffered. If the terminal is closed, discard all further output."""
     try:
         os.write(_STDERR, text.encode())
     except OSError:
         with contextlib.suppress(OSError):
-            nowhere = os.open(os.devnull, os.O_WRONLY)
-            os.dup2(nowhere, _STDERR)
-            os.dup2(nowhere, _STDOUT)
+            devnull = os.open(os.devnull, os.O_WRONLY)
+            os.dup2(devnull, _STDERR)
+            os.dup2(devnull, _STDOUT)

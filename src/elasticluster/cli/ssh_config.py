@@ -17,10 +17,10 @@ if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
     from elasticluster.model import SshTarget
 
-_MARK = "# Written by `elasticluster ssh-config`: the whole file is replaced the next time."
-"""First line, by which a file is known that may be replaced."""
+_HEADER = "# Written by `elasticluster ssh-config`: the whole file is replaced the next time."
+"""Marks a file as safe to overwrite. Existing files start with this exact text, so do not change it."""
 
-_ADVICE = "# `Include` it at the beginning of ~/.ssh/config: OpenSSH takes the first value that it finds."
+_ADVICE = "# `Include` this file at the top of ~/.ssh/config: OpenSSH uses the first value it finds."
 
 
 @dataclass(frozen=True)
@@ -34,25 +34,26 @@ class PrintSshConfig(Command):
     name = "ssh-config"
     help = "Print an OpenSSH configuration for the nodes of a cluster."
     description = (
-        "Print what editors, rsync, scp and others that read OpenSSH's configuration need to get into the "
-        "nodes. The frontend is called like the cluster, each node CLUSTER-NODE. `Include` the file in "
-        "~/.ssh/config, or name it with `ssh -F`. Write it anew when nodes are added, or when addresses "
-        "change."
+        "Print an OpenSSH configuration that lets scp, rsync and editors connect to the nodes. Each node "
+        "gets the alias CLUSTER-NODE, and the frontend also CLUSTER. `Include` the file in ~/.ssh/config or "
+        "pass it to `ssh -F`. Regenerate it when nodes are added or addresses change."
     )
     example = "elasticluster ssh-config slurm --output ~/.ssh/slurm.conf"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("clusters", nargs="*", metavar="cluster", help="Names of started clusters.")
-        parser.add_argument("-a", "--all", action="store_true", help="All clusters that have been started.")
+        parser.add_argument("clusters", nargs="*", metavar="cluster", help="Cluster names.")
+        parser.add_argument("-a", "--all", action="store_true", help="Include all clusters.")
         parser.add_argument(
-            "-u", "--update", action="store_true", help="Ask the cloud for the present addresses first."
+            "-u", "--update", action="store_true", help="Refresh node addresses from the cloud first."
         )
         parser.add_argument(
-            "--bare", action="store_true", help="Let each node be called by its name alone, too."
+            "--bare", action="store_true", help="Also add aliases without the cluster prefix."
         )
-        parser.add_argument("-o", "--output", metavar="FILE", help="Write it to this file.")
         parser.add_argument(
-            "--overwrite", action="store_true", help="Replace the file, whatever has written it."
+            "-o", "--output", metavar="FILE", help="Write to FILE instead of standard output."
+        )
+        parser.add_argument(
+            "--overwrite", action="store_true", help="Overwrite FILE even if `ssh-config` did not create it."
         )
 
     def pre_run(self) -> None:
@@ -60,16 +61,16 @@ class PrintSshConfig(Command):
             raise UsageError("`ssh-config` needs the name of a cluster, or `--all`.")
 
     def execute(self) -> int:
-        hosts = [host for cluster in self._clusters() for host in self._hosts(cluster)]
-        found = "\n".join([f"{_MARK}\n{_ADVICE}\n", *_blocks(hosts)])
+        hosts = [host for cluster in self._load_clusters() for host in self._collect_hosts(cluster)]
+        config = "\n".join([f"{_HEADER}\n{_ADVICE}\n", *_format_host_blocks(hosts)])
         if self.params.output in (None, "-"):
-            print(found, end="", flush=True)
+            print(config, end="", flush=True)
         else:
-            _write(Path(self.params.output).expanduser(), found, overwrite=self.params.overwrite)
+            _write(Path(self.params.output).expanduser(), config, overwrite=self.params.overwrite)
         return 0
 
-    def _clusters(self) -> Iterator[Cluster]:
-        """Load the clusters; with ``--all``, warn of those that cannot be read."""
+    def _load_clusters(self) -> Iterator[Cluster]:
+        """Load the selected clusters. With ``--all``, skip unreadable ones with a warning."""
         if not self.params.all:
             yield from map(self.load, dict.fromkeys(self.params.clusters))
             return
@@ -79,11 +80,11 @@ class PrintSshConfig(Command):
             except ElastiClusterError as error:
                 say(f"WARNING: {error}")
 
-    def _hosts(self, cluster: Cluster) -> list[_Host]:
+    def _collect_hosts(self, cluster: Cluster) -> list[_Host]:
         if self.params.update:
             cluster.update()
         try:
-            hosts = self._reachable(cluster)
+            hosts = self._build_hosts(cluster)
         except KeypairError as error:
             if not self.params.all:
                 raise
@@ -92,15 +93,15 @@ class PrintSshConfig(Command):
         missing = [node.name for node in cluster.get_all_nodes() if not node.preferred_ip]
         if not hosts and not self.params.all:
             raise ReadinessError(
-                f"Cluster '{cluster.name}' has no node whose address is known.",
+                f"No node in cluster '{cluster.name}' has a known address.",
                 hint=f"Bring it up with: {self.bring_up(cluster.record)}",
             )
         if missing:
-            say(f"WARNING: Cluster '{cluster.name}': no address is known of {', '.join(missing)}.")
+            say(f"WARNING: Cluster '{cluster.name}': no known address for {', '.join(missing)}.")
         return hosts
 
-    def _reachable(self, cluster: Cluster) -> list[_Host]:
-        """Return the nodes whose address is known; the key pair is looked at once for all of them."""
+    def _build_hosts(self, cluster: Cluster) -> list[_Host]:
+        """Return a host entry for each node that has an address, loading the key pair only once."""
         from elasticluster.engine.reach import targets_of
 
         nodes = [node for node in cluster.record.nodes if node.address]
@@ -114,24 +115,24 @@ class PrintSshConfig(Command):
             names.append(f"{cluster.name}-{target.name}")
             if self.params.bare and target.name not in names:
                 names.append(target.name)
-            hosts.append(_Host(_absolute(target), known_hosts, names))
+            hosts.append(_Host(_with_absolute_paths(target), known_hosts, names))
         return hosts
 
 
-def _absolute(target: SshTarget) -> SshTarget:
-    """Return a target, and its gateway, with absolute paths of the keys."""
+def _with_absolute_paths(target: SshTarget) -> SshTarget:
+    """Return a copy of `target` with absolute key paths, including its gateway's."""
     key_path = str(Path(target.key_path).absolute()) if target.key_path else ""
-    return replace(target, key_path=key_path, via=target.via and _absolute(target.via))
+    return replace(target, key_path=key_path, via=target.via and _with_absolute_paths(target.via))
 
 
-def _blocks(hosts: Sequence[_Host]) -> Iterator[str]:
-    """Return the blocks, without names that several nodes would have."""
+def _format_host_blocks(hosts: Sequence[_Host]) -> Iterator[str]:
+    """Yield ``Host`` blocks, omitting aliases that match more than one node."""
     from elasticluster.ssh.client import config_block
 
     counts = Counter(name for host in hosts for name in host.names)
-    several = sorted(name for name, count in counts.items() if count > 1)
-    if several:
-        say(f"WARNING: These would be names of several nodes, and are left out: {', '.join(several)}.")
+    ambiguous = sorted(name for name, count in counts.items() if count > 1)
+    if ambiguous:
+        say(f"WARNING: Omitting aliases that match more than one node: {', '.join(ambiguous)}.")
     for host in hosts:
         names = [name for name in host.names if counts[name] == 1]
         if names:
@@ -139,27 +140,27 @@ def _blocks(hosts: Sequence[_Host]) -> Iterator[str]:
 
 
 def _write(path: Path, text: str, *, overwrite: bool) -> None:
-    """Replace a file atomically, if it is one of ours; write to a pipe or device."""
+    """Atomically replace a previously generated file. Pipes and devices are written directly."""
     from elasticluster.engine.files import file_errors, write_private
 
-    path = Path(os.path.realpath(path))  # a symbolic link stays one
+    path = Path(os.path.realpath(path))  # preserve symlinks
     try:
         with file_errors("write", path):
             if path.exists() and not path.is_file():
                 path.write_text(text, encoding="utf-8")
                 return
-            if not (overwrite or _is_ours(path)):
+            if not (overwrite or _is_replaceable(path)):
                 raise UsageError(
-                    f"{path} exists, and was not written by `ssh-config`.",
-                    hint="Name another file with `--output`, or replace this one with `--overwrite`.",
+                    f"{path} already exists and was not written by `ssh-config`.",
+                    hint="Choose another file with `--output`, or replace this one with `--overwrite`.",
                 )
         write_private(path, text.encode())
     except StateError as error:
-        raise StateError(error.message, hint="Name another file with `--output`.") from error
+        raise StateError(error.message, hint="Choose another file with `--output`.") from error
 
 
-def _is_ours(path: Path) -> bool:
+def _is_replaceable(path: Path) -> bool:
     if not path.exists():
         return True
     with path.open("rb") as file:
-        return file.read(len(_MARK)) in (b"", os.fsencode(_MARK))
+        return file.read(len(_HEADER)) in (b"", os.fsencode(_HEADER))

@@ -1,4 +1,4 @@
-"""``elasticluster start`` and ``elasticluster setup``: make and configure a cluster."""
+"""The ``start`` and ``setup`` commands."""
 
 from __future__ import annotations
 
@@ -33,62 +33,64 @@ EXIT_CODES = {
     Verdict.NOT_READY: 4,
 }
 EXIT_NOT_VERIFIED = 5
-_SEQUENTIAL = 4  # that many `-v` also start one node after another
+_SEQUENTIAL_VERBOSITY = 4  # -vvvv also starts nodes one at a time
 
 
 class Start(Command):
     name = "start"
     help = "Create a cluster using one of the configured cluster templates."
     description = (
-        "Create a cluster of a template: start its nodes, configure them, and check that every one of them "
-        "works. Run it again to carry on after a failure."
+        "Create a cluster from a template: start the nodes, configure them and verify that each one works. "
+        "After a failure, run the command again to continue."
     )
     example = "elasticluster start slurm --nodes 4:compute"
     takes_rest = True
     _specs: Mapping[str, NodeSpec] = {}
-    """What nodes of kinds without any machine are made of; empty: as recorded."""
+    """Specs for node kinds that have no instances yet. If empty, the stored specs are used."""
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a [cluster/NAME] section of the configuration file.")
+        parser.add_argument("cluster", help="Template name: a [cluster/NAME] section in the configuration.")
         parser.add_argument(
-            "-n", "--name", dest="cluster_name", help="Name of the cluster (default: the template's)."
+            "-n", "--name", dest="cluster_name", help="Name of the cluster (default: the template name)."
         )
         parser.add_argument(
             "--nodes",
             metavar="N1:GROUP[,N2:GROUP2,…]",
-            help="Number of nodes of some kinds, instead of the template's.",
+            help="Override the template's node counts.",
         )
         add_start_options(parser)
-        either = parser.add_mutually_exclusive_group()
-        either.add_argument(
+        mode = parser.add_mutually_exclusive_group()
+        mode.add_argument(
             "--adopt",
             action="store_true",
-            help="If no such cluster is known here, look whether the cloud has one that was started from "
-            "here, and carry on with that.",
+            help="If the cluster has no stored record, look for it on the cloud and adopt it, provided that "
+            "it was started from this storage.",
         )
-        either.add_argument("--dry-run", action="store_true", help="Say what would be done, and do nothing.")
+        mode.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
-        cluster = self._cluster()
+        cluster = self._load_or_create()
         check_locally(self, cluster)
         if self.params.dry_run:
             with self.show_progress() as cluster.listener:
                 plan = cluster.dry_run(self._specs)
-            print(render.start_plan(cluster.record, plan))
+            print(render.format_start_plan(cluster.record, plan))
             return 0
-        report = bring_up(self, cluster, lambda how: cluster.bring_up(replace(how, specs=self._specs)))
-        print(render.summary(report.cluster, frontend_name(cluster)))
+        report = bring_up(
+            self, cluster, lambda options: cluster.bring_up(replace(options, specs=self._specs))
+        )
+        print(render.format_summary(report.cluster, frontend_name(cluster)))
         return print_verdict(self, report)
 
     def how_to_go_on(self) -> str:
-        return self.carry_on(self._name) or "Nothing was made."
+        return self.carry_on(self._name) or "Nothing was created."
 
     @property
     def _name(self) -> str:
         return str(self.params.cluster_name or self.params.cluster)
 
-    def _cluster(self) -> Cluster:
-        """Return the stored cluster, if there is one and it is of this template, else a new one."""
+    def _load_or_create(self) -> Cluster:
+        """Load the stored cluster, which must use the requested template, or create a new one."""
         from elasticluster.config.counts import parse_node_counts
 
         template, name = self.params.cluster, self._name
@@ -96,18 +98,18 @@ class Start(Command):
         try:
             cluster = self.creator.load_cluster(name)
         except ClusterNotFound:
-            adopted = self._adopted() if self.params.adopt else None
+            adopted = self._adopt_orphan() if self.params.adopt else None
             if adopted is None:
                 return self.creator.create_cluster(template, name, counts=counts)
             cluster = adopted
         if cluster.template != template:
-            raise _other_template(name, template, cluster.template)
-        _refuse_other_counts(cluster, counts)
+            raise _template_conflict_error(name, template, cluster.template)
+        _check_counts_unchanged(cluster, counts)
         self._specs = apply_template(self, cluster, Scope.CLUSTER)
         return cluster
 
-    def _adopted(self) -> Cluster | None:
-        """Store a cluster of that name again that was started from here on the template's cloud, if any."""
+    def _adopt_orphan(self) -> Cluster | None:
+        """Adopt our own orphaned cluster with this name, if the template's cloud has one."""
         from elasticluster import orphans
 
         cloud = self.creator.configuration.template(self.params.cluster).cloud.section
@@ -118,40 +120,42 @@ class Start(Command):
         if found is None:
             return None
         if found.orphan.tags.template != self.params.cluster:
-            raise _other_template(self._name, self.params.cluster, printable(found.orphan.tags.template))
+            raise _template_conflict_error(
+                self._name, self.params.cluster, printable(found.orphan.tags.template)
+            )
         cluster = orphans.adopt(self.creator, found)
-        say(f"Cluster `{self._name}` was found on cloud {cloud} and is known here again.")
+        say(f"Cluster `{self._name}` was found on cloud {cloud} and adopted.")
         return cluster
 
 
 class SetupCluster(Command):
     name = "setup"
-    help = "Configure the cluster once more."
+    help = "Reconfigure a cluster."
     description = (
-        "Run Ansible on the nodes of a started cluster once more, and check that every one of them works. "
-        "Whatever follows `--` is handed to ansible-playbook."
+        "Rerun Ansible on a cluster and verify that each node works. Arguments after `--` are passed to "
+        "ansible-playbook."
     )
     example = "elasticluster setup slurm -- --tags slurm"
     takes_rest = True
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a started cluster.")
+        parser.add_argument("cluster", help="Name of the cluster.")
         add_check_option(parser)
 
     def execute(self) -> int:
         cluster = self.load(self.params.cluster)
         apply_template(self, cluster, Scope.SETUP)
         check_locally(self, cluster)
-        report = bring_up(self, cluster, cluster.configure, made=False)
+        report = bring_up(self, cluster, cluster.configure, creates_nodes=False)
         return print_verdict(self, report)
 
     def how_to_go_on(self) -> str:
-        return f"To carry on: {self.line('setup', self.params.cluster)}"
+        return f"To continue: {self.line('setup', self.params.cluster)}"
 
 
-def _other_template(name: str, template: str, present: str) -> ClusterConflict:
+def _template_conflict_error(name: str, template: str, existing: str) -> ClusterConflict:
     return ClusterConflict(
-        f"There is a cluster '{name}' already, of template '{present}'.",
+        f"Cluster '{name}' already exists and uses template '{existing}'.",
         hint=f"Choose another name: elasticluster start {template} --name NAME",
     )
 
@@ -166,13 +170,13 @@ def add_start_options(parser: Any) -> None:
         type=int,
         default=0,
         metavar="N",
-        help="Create calls at the same time; 0: four for each processor, 1: one node after another.",
+        help="Maximum number of concurrent create requests (default: 0, which means four per CPU).",
     )
     parser.add_argument(
         "--on-failure",
         choices=("keep", "stop"),
-        help="What becomes of the nodes that this command makes if too few are usable in the end "
-        "(default: the template's `start_failure`, else keep).",
+        help="Whether to keep or destroy the new nodes if too few are usable (default: the template's "
+        "`start_failure`, or keep).",
     )
     add_check_option(parser)
 
@@ -181,22 +185,24 @@ def add_check_option(parser: Any) -> None:
     parser.add_argument(
         "--require-check",
         action="store_true",
-        help=f"Exit with {EXIT_NOT_VERIFIED} if some group brings no check that it works.",
+        help=f"Exit with {EXIT_NOT_VERIFIED} if any group has no readiness check.",
     )
 
 
-def _refuse_other_counts(cluster: Cluster, counts: Mapping[str, int]) -> None:
-    now = {kind: len(nodes) for kind, nodes in cluster.nodes.items()}
-    other = [f"{now.get(kind, 0)} {kind}" for kind, count in counts.items() if now.get(kind) != count]
-    if other:
+def _check_counts_unchanged(cluster: Cluster, counts: Mapping[str, int]) -> None:
+    current = {kind: len(nodes) for kind, nodes in cluster.nodes.items()}
+    differing = [
+        f"{current.get(kind, 0)} {kind}" for kind, count in counts.items() if current.get(kind) != count
+    ]
+    if differing:
         raise UsageError(
-            f"Cluster '{cluster.name}' has {', '.join(other)} nodes; `start` does not change that.",
-            hint="Leave out `--nodes`, and add or remove nodes with `elasticluster resize`.",
+            f"Cluster '{cluster.name}' has {', '.join(differing)} nodes; `start` cannot resize it.",
+            hint="Omit `--nodes`, and use `elasticluster resize` to add or remove nodes.",
         )
 
 
 def frontend_name(cluster: Cluster) -> str:
-    """Return the name of the node that `ssh` goes to; ``None`` in words if there is no node at all."""
+    """Return the name of the default SSH node, or the string ``"None"`` if there are no nodes."""
     try:
         return cluster.get_ssh_to_node().name
     except NodeNotFound:
@@ -204,19 +210,23 @@ def frontend_name(cluster: Cluster) -> str:
 
 
 def bring_up(
-    command: Command, cluster: Cluster, work: Callable[[StartOptions], Report], *, made: bool = True
+    command: Command,
+    cluster: Cluster,
+    action: Callable[[StartOptions], Report],
+    *,
+    creates_nodes: bool = True,
 ) -> Report:
-    """Call `work` with the options of a command, and show its progress.
+    """Call `action` with the command's options while showing progress.
 
-    If it makes nodes (`made`), an error ends with what is left of them.
+    If `creates_nodes` is set, errors get a note about the resources that remain.
     """
     options = _options(command.params, cluster)
     try:
         with command.show_progress() as cluster.listener:
-            return work(options)
+            return action(options)
     except (CloudProviderError, SetupProviderError) as error:
-        lost_key = isinstance(error, KeypairError)  # its hint says all that can be done
-        note = _after_error(command, cluster, options) if made and not lost_key else ""
+        lost_key = isinstance(error, KeypairError)  # already has a complete hint
+        note = _describe_leftovers(command, cluster, options) if creates_nodes and not lost_key else ""
         if note:
             error.add_note(note)
         raise
@@ -228,7 +238,7 @@ def check_locally(command: Command, cluster: Cluster) -> None:
 
     command.creator.check(cluster, configure=not getattr(command.params, "no_setup", False))
     if cluster.record.setup.type == "ansible" and (problem := arguments_problem(command.params.rest)):
-        raise UsageError(f"After `--`: {problem}.")
+        raise UsageError(f"Invalid arguments after `--`: {problem}.")
 
 
 def _options(params: Any, cluster: Cluster) -> StartOptions:
@@ -238,31 +248,33 @@ def _options(params: Any, cluster: Cluster) -> StartOptions:
     return StartOptions(
         configure=not getattr(params, "no_setup", False),
         stop_on_failure=on_failure == "stop",
-        max_parallel=1 if params.verbose >= _SEQUENTIAL else getattr(params, "max_concurrent_requests", 0),
+        max_parallel=1
+        if params.verbose >= _SEQUENTIAL_VERBOSITY
+        else getattr(params, "max_concurrent_requests", 0),
         extra_args=tuple(params.rest),
         verbosity=params.verbose,
     )
 
 
-def _after_error(command: Command, cluster: Cluster, options: StartOptions) -> str:
-    kept = command.carry_on(cluster.name)
-    if not kept:
-        return "Nothing is left of the cluster." if options.stop_on_failure else "Nothing was made."
+def _describe_leftovers(command: Command, cluster: Cluster, options: StartOptions) -> str:
+    hints = command.carry_on(cluster.name)
+    if not hints:
+        return "Nothing is left of the cluster." if options.stop_on_failure else "Nothing was created."
     if cluster.record.ready:
-        return ""  # as it was before
-    made = "What this command made was destroyed again, unless a warning says otherwise. "
-    return f"{made if options.stop_on_failure else ''}What there is was kept.\n{kept}"
+        return ""  # the cluster is unchanged
+    rollback = "Newly created resources were destroyed, except as noted in warnings. "
+    return f"{rollback if options.stop_on_failure else ''}Existing resources were kept.\n{hints}"
 
 
 def print_verdict(command: Command, report: Report) -> int:
-    """Print the last lines of a command that configures nodes; return the exit status that goes with them."""
-    if details := render.evidence(report):
+    """Print the outcome of a setup and return the matching exit code."""
+    if details := render.format_evidence(report):
         say(details)
-    print(render.verdict(report), flush=True)
+    print(render.format_verdict(report), flush=True)
     if any(failure.layer is Layer.TIMED_OUT for failure in report.lost.values()):
         command.suggest_firewall_update(report.cluster)
     if report.verdict is Verdict.NOT_READY:
-        say("\n" + render.what_is_left(report, command.carry_on(report.cluster.name)))
+        say("\n" + render.format_leftovers(report, command.carry_on(report.cluster.name)))
     if report.verdict is Verdict.NOT_VERIFIED and command.params.require_check:
         return EXIT_NOT_VERIFIED
     return max(EXIT_CODES[report.verdict], EXIT_CODES[Verdict.PARTLY_READY] if report.lost else 0)

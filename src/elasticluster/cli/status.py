@@ -1,4 +1,4 @@
-"""``elasticluster status``: how a cluster is at this moment."""
+"""The ``status`` command."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.data import instance_state, print_json, status_data
-from elasticluster.cli.render import table
+from elasticluster.cli.render import format_table
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import SET_UP
 
@@ -16,16 +16,16 @@ if TYPE_CHECKING:
 
 class ShowStatus(Command):
     name = "status"
-    help = "Show how a cluster is now: machines, SSH, scheduler, queues."
+    help = "Check a cluster's instances, SSH access, scheduler and queues."
     description = (
-        "Ask the cloud for the machines of a cluster, log in to each node, and ask the "
-        "scheduler for its nodes and queues. Nothing is changed. The exit code is 0 if nothing is "
-        f"wrong, and {ReadinessError.exit_code} if anything is."
+        "Query the cloud for instance states, log in to each node, and query the scheduler for node and "
+        "queue states. Nothing is changed. Exits with 0 if the cluster is healthy and "
+        f"{ReadinessError.exit_code} if it is not."
     )
     example = "elasticluster status slurm"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a started cluster.")
+        parser.add_argument("cluster", help="Name of the cluster.")
         parser.add_argument("--json", action="store_true", help="Print JSON.")
 
     def execute(self) -> int:
@@ -36,7 +36,7 @@ class ShowStatus(Command):
         else:
             print(text(status), flush=True)
         if status.silent:
-            say(f"WARNING: The cloud could not be asked: {status.silent}")
+            say(f"WARNING: Could not query the cloud: {status.silent}")
             return status.silent.exit_code
         if status.healthy:
             return 0
@@ -44,7 +44,7 @@ class ShowStatus(Command):
         return ReadinessError.exit_code
 
     def say_what_to_do(self, status: Status) -> None:
-        """Name the command that may mend it; none does what an administrator of the scheduler has to do."""
+        """Suggest a command that may fix the problem, unless it needs a scheduler administrator."""
         faulty = [node for node in status.nodes if node.problem]
         if any(node.reachable is False for node in faulty) and not any(n.reachable for n in status.nodes):
             self.suggest_firewall_update(status.cluster)
@@ -73,17 +73,17 @@ def text(status: Status) -> str:
         f"Cluster template: {cluster.template}",
         f"Cluster cloud:    {cluster.cloud.section or cluster.cloud.type}",
         "",
-        table(nodes),
+        format_table(nodes),
         "",
     ]
     partitions = [
         [p.name, p.state, str(p.running), str(p.pending)] for s in status.systems for p in s.partitions
     ]
     if partitions:
-        lines += [table([["partition", "state", "running", "pending"], *partitions]), ""]
+        lines += [format_table([["partition", "state", "running", "pending"], *partitions]), ""]
     elif not status.systems:
-        why = "has none that this program sets up" if was_set_up(cluster) else "was never set up"
-        lines += [f"No scheduler was asked: the cluster {why}.", ""]
+        why = "has no scheduler managed by ElastiCluster" if was_set_up(cluster) else "was never set up"
+        lines += [f"No scheduler status: the cluster {why}.", ""]
     notes = [note for system in status.systems for note in system.notes]
     lines += [*notes, ""] if notes else []
     lines.append(f"Cluster `{cluster.name}` is {'healthy.' if status.healthy else 'not healthy:'}")

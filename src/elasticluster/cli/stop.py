@@ -1,4 +1,4 @@
-"""``elasticluster stop``, ``pause`` and ``resume``: stop a cluster for good, or for a while."""
+"""The ``stop``, ``pause`` and ``resume`` commands."""
 
 from __future__ import annotations
 
@@ -21,37 +21,35 @@ class Stop(Command):
     name = "stop"
     help = "Destroy a cluster and the data on its nodes."
     description = (
-        "Destroy all instances of a cluster and what they share, and delete its record. Running jobs end and "
+        "Destroy a cluster's instances and shared resources, and delete its record. Running jobs end and "
         "all data that is not on a volume is deleted, including /home. To keep the disks, use `pause`."
     )
     example = "elasticluster stop --yes slurm"
-    _began = False
+    _started = False
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a started cluster.")
+        parser.add_argument("cluster", help="Name of the cluster.")
         parser.add_argument(
             "--force",
             action="store_true",
             help="Delete the cluster's record even if some instances could not be destroyed.",
         )
-        parser.add_argument(
-            "--wait", action="store_true", help="Wait until the cloud lists none of them any more."
-        )
-        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
-        parser.add_argument("--dry-run", action="store_true", help="Say what would be done, and do nothing.")
+        parser.add_argument("--wait", action="store_true", help="Wait until all instances have terminated.")
+        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
+        parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
         cluster = self.load(self.params.cluster)
         if self.params.dry_run:
             plan = cluster.preview_stop()
-            print(render.stop_plan(cluster.record, plan, self._describe_impact(cluster)))
+            print(render.format_stop_plan(cluster.record, plan, self._describe_impact(cluster)))
             return 0
         say("\n".join(self._describe_impact(cluster)))
         count = len(cluster.get_all_nodes())
         self.confirm(
             f"Do you want to destroy cluster `{cluster.name}` with its {count} nodes and all their data?"
         )
-        self._began = True
+        self._started = True
         with self.show_progress() as cluster.listener:
             cluster.stop(force=self.params.force, wait=self.params.wait)
         print(f"Cluster `{cluster.name}` was destroyed.")
@@ -62,7 +60,7 @@ class Stop(Command):
         return render.format_stop_impact(cluster.record, cluster.preview_losses(), jobs, self.line)
 
     def how_to_go_on(self) -> str:
-        if not self._began:
+        if not self._started:
             return "Nothing was changed."
         name = self.params.cluster
         if self.stored(name) is None:
@@ -72,18 +70,18 @@ class Stop(Command):
 
 class Pause(Command):
     name = "pause"
-    help = "Stop the machines of a cluster and keep their disks."
+    help = "Shut down a cluster's instances and keep their disks."
     description = (
-        "Stop all machines of a cluster and keep their disks, so that `resume` can start them again. Running "
-        "jobs end."
+        "Shut down all instances in a cluster and keep their disks, so that `resume` can restart them. "
+        "Running jobs are terminated."
     )
     example = "elasticluster pause --yes slurm"
-    _began = False
+    _started = False
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a started cluster.")
-        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
-        parser.add_argument("--dry-run", action="store_true", help="Say what would be done, and do nothing.")
+        parser.add_argument("cluster", help="Name of the cluster.")
+        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
+        parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
         from elasticluster.engine.operation import refuse_bake
@@ -93,50 +91,50 @@ class Pause(Command):
         refuse_bake(cluster.record)
         if self.params.dry_run:
             if not any(begun(node) for node in cluster.record.nodes):
-                raise self._nothing_to_pause(cluster)
-            print(render.pause_plan(cluster.record))
+                raise self._no_instances_error(cluster)
+            print(render.format_pause_plan(cluster.record))
             return 0
         if any(node.state is not NodeState.PAUSED for node in cluster.record.nodes):
             self._confirm(cluster)
-        self._began = True
+        self._started = True
         with self.show_progress() as cluster.listener:
             cluster.pause()
         if not any(node.state is NodeState.PAUSED for node in cluster.record.nodes):
-            raise self._nothing_to_pause(cluster)
-        print(f"Cluster `{cluster.name}` is paused.\n{self._to_resume(cluster)}")
+            raise self._no_instances_error(cluster)
+        print(f"Cluster `{cluster.name}` is paused.\n{self._format_resume_hint(cluster)}")
         return 0
 
-    def _nothing_to_pause(self, cluster: Cluster) -> ClusterError:
+    def _no_instances_error(self, cluster: Cluster) -> ClusterError:
         return ClusterError(
-            f"Cluster '{cluster.name}' has no machines that could be paused.", hint=self._to_resume(cluster)
+            f"Cluster '{cluster.name}' has no instances to pause.", hint=self._format_resume_hint(cluster)
         )
 
     def _confirm(self, cluster: Cluster) -> None:
-        say(f"All nodes of cluster `{cluster.name}` are going to be stopped; their disks are kept.")
-        say("Jobs that are running end.")
-        work = {} if self.params.yes else _find_jobs(cluster) or {}
-        for name, jobs in work.items():
-            say(f"  {name} is at work on {jobs}.")
+        say(f"All nodes of cluster `{cluster.name}` will be shut down; their disks are kept.")
+        say("Running jobs will be terminated.")
+        busy = {} if self.params.yes else _find_jobs(cluster) or {}
+        for name, jobs in busy.items():
+            say(f"  {name} is running {jobs}.")
         self.confirm("Do you want to pause it?")
 
-    def _to_resume(self, cluster: Cluster) -> str:
+    def _format_resume_hint(self, cluster: Cluster) -> str:
         return f"To start it again: {self.line('resume', cluster.name)}"
 
     def how_to_go_on(self) -> str:
         name = self.params.cluster
-        if not self._began:
+        if not self._started:
             return "Nothing was changed."
         return (
-            f"To pause the rest: {self.line('pause', name)}\nTo start all again: {self.line('resume', name)}"
+            f"To pause the rest: {self.line('pause', name)}\nTo resume instead: {self.line('resume', name)}"
         )
 
 
 class Resume(Command):
     name = "resume"
-    help = "Start the machines of a paused cluster again."
+    help = "Restart a paused cluster."
     description = (
-        "Start the machines of a paused cluster again, configure them, and check that every one of them "
-        "works. Whatever follows `--` is handed to ansible-playbook."
+        "Restart the instances of a paused cluster, configure them and verify that each node works. "
+        "Arguments after `--` are passed to ansible-playbook."
     )
     example = "elasticluster resume slurm"
     takes_rest = True
@@ -150,11 +148,11 @@ class Resume(Command):
         specs = apply_template(self, cluster, Scope.CLUSTER)
         check_locally(self, cluster)
         report = bring_up(self, cluster, lambda options: cluster.bring_up(replace(options, specs=specs)))
-        print(render.summary(report.cluster, frontend_name(cluster)))
+        print(render.format_summary(report.cluster, frontend_name(cluster)))
         return print_verdict(self, report)
 
     def how_to_go_on(self) -> str:
-        return f"To carry on: {self.line('resume', self.params.cluster)}"
+        return f"To continue: {self.line('resume', self.params.cluster)}"
 
 
 def _find_jobs(cluster: Cluster) -> Mapping[str, str] | None:

@@ -1,4 +1,4 @@
-"""Standard streams that are closed, full, a broken pipe, or cannot encode every character."""
+"""Handle closed or full standard streams, broken pipes and encoding errors."""
 
 from __future__ import annotations
 
@@ -7,33 +7,33 @@ import io
 import os
 import sys
 
-_FULL = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO})
+_WRITE_ERRNOS = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO})
 
 
 def prepare() -> None:
     """Open closed streams (``>&-``), and replace characters that cannot be encoded."""
-    for number, name in enumerate(("stdin", "stdout", "stderr")):
+    for fd, name in enumerate(("stdin", "stdout", "stderr")):
         if getattr(sys, name) is None:
-            setattr(sys, name, _nowhere(number))
+            setattr(sys, name, _open_devnull(fd))
     for stream in (sys.stdin, sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper) and (stream.errors == "strict" or stream.encoding == "ascii"):
             stream.reconfigure(errors="replace")
 
 
-def is_full(error: OSError) -> bool:
+def is_write_error(error: OSError) -> bool:
     """Return whether an error means that a standard stream, not a named file, cannot be written."""
-    return error.filename is None and error.errno in _FULL
+    return error.filename is None and error.errno in _WRITE_ERRNOS
 
 
-def give_up() -> None:
-    """Discard what is left in the buffer of standard output, which Python would write at exit."""
+def discard_stdout() -> None:
+    """Discard buffered stdout so that Python does not try to flush it at exit."""
     os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
 
 
-def _nowhere(number: int) -> io.TextIOWrapper:
-    """Open the null device under a standard stream's number, so that no other file gets that."""
-    found = os.open(os.devnull, os.O_RDWR)
-    if found != number:
-        os.dup2(found, number)
-        os.close(found)
-    return open(number, "r" if number == 0 else "w", encoding="utf-8", closefd=False)
+def _open_devnull(fd: int) -> io.TextIOWrapper:
+    """Open the null device on descriptor `fd` so that no other file is assigned to it."""
+    devnull = os.open(os.devnull, os.O_RDWR)
+    if devnull != fd:
+        os.dup2(devnull, fd)
+        os.close(devnull)
+    return open(fd, "r" if fd == 0 else "w", encoding="utf-8", closefd=False)

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 class Scope(Enum):
-    """What a command works on, which decides the edits that it can apply."""
+    """The part of a cluster that a command affects, which determines the edits it can apply."""
 
     CLUSTER = auto()  # start, resume
     SETUP = auto()  # setup: neither instances nor the firewall
@@ -37,14 +37,14 @@ def apply_template(command: Command, cluster: Cluster, scope: Scope) -> Mapping[
     creator = command.creator
     if cluster.template not in creator.configuration.template_names():
         return {}
-    found = creator.update(cluster)
+    edits = creator.update(cluster)
     specs = creator.node_specs(cluster.template)
     if scope is not Scope.CLUSTER:
-        found = settled(found, specs)
-    elif any(edit.made_of for edit in found) and any(map(begun, cluster.record.nodes)):
-        found = settled(found, cluster.preview_start(specs).kinds_there)
-    report = _EditReport(command, cluster, scope, {edit.made_of for edit in found if edit.fate is Fate.KEPT})
-    for edit in found:
+        edits = settled(edits, specs)
+    elif any(edit.made_of for edit in edits) and any(map(begun, cluster.record.nodes)):
+        edits = settled(edits, cluster.preview_start(specs).kinds_there)
+    report = _EditReport(command, cluster, scope, {edit.made_of for edit in edits if edit.fate is Fate.KEPT})
+    for edit in edits:
         report.add(edit)
     report.finish()
     return specs
@@ -54,7 +54,7 @@ def prepare_removal(command: Command, cluster: Cluster) -> None:
     """Report the edits before nodes are removed. An invalid template must not prevent that.
 
     Draining reconfigures the controllers, so after a failed setup the template's variables replace the stored
-    ones, which may have caused the failure. The stored groups stay: they tell where jobs and data are.
+    ones, which may have caused the failure. The stored groups are kept because they locate jobs and data.
     """
     from elasticluster.engine.configure import PENDING_EDITS
 
@@ -73,7 +73,7 @@ def prepare_removal(command: Command, cluster: Cluster) -> None:
 
 
 class _EditReport:
-    """Sorts edits into those that are applied and those that are not, the latter grouped by remedy."""
+    """Collects applied and skipped edits, grouping the skipped ones by remedy."""
 
     def __init__(
         self, command: Command, cluster: Cluster, scope: Scope, outdated_kinds: Collection[str]
@@ -96,7 +96,7 @@ class _EditReport:
         if edit.subject == VOLUMES:
             self._merge_volumes()
         elif edit.remedy:
-            if not self._resizing:  # its purpose is to depart from the template's node counts
+            if not self._resizing:  # a resize is expected to differ from the template's node counts
                 self._skip(line, self._suggest_resize(edit.remedy))
         elif edit.fate is Fate.KEPT:
             self._skip(line, self._suggest_replacement(edit.made_of))
@@ -172,7 +172,7 @@ class _EditReport:
 
 
 def _format_edit(subject: str, stored: str, wanted: str) -> str:
-    """Masked secrets and shortened scripts look the same before and after."""
+    """Format an edit, omitting values that look identical after masking or truncation."""
     return f"{subject}: changed" if stored == wanted else f"{subject}: {stored} -> {wanted}"
 
 

@@ -1,4 +1,4 @@
-"""What `list-nodes --timings` prints: pure functions from a trace to text or data."""
+"""Format a trace as text or JSON for ``list-nodes --timings``."""
 
 from __future__ import annotations
 
@@ -7,23 +7,23 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any, TypeAlias
 
-from elasticluster.cli.render import table
+from elasticluster.cli.render import format_table
 from elasticluster.engine.events import Phase
 from elasticluster.engine.timeline import Step, Trace
 from elasticluster.naming import printable
 
-_MOST_NODES = 20
-"""Nodes that get a line of their own: with a thousand, those that took longest are the ones to look at."""
+_MAX_NODES = 20
+"""Maximum number of rows in the node table. Larger clusters show only their slowest nodes."""
 
-_LEAST_BAR = 10
-_AT_ONCE = 0.1  # seconds between the first node and the last in which none is slower than the others
+_MIN_BAR_WIDTH = 10
+_TIE_SECONDS = 0.1  # no slowest node is shown if all finish within this interval
 
 _TITLES: Mapping[str, str] = {
     Phase.CREATE: "created",
     Phase.BOOT: "booted",
     Phase.CONNECT: "reachable",
     Phase.SETUP: "set up",
-    Phase.LEAVE: "out of service",
+    Phase.LEAVE: "drained",
     Phase.PAUSE: "paused",
     Phase.STOP: "destroyed",
 }
@@ -40,37 +40,43 @@ class _Bar:
 
 
 def text(trace: Trace, width: int) -> str:
-    blocks = (_head(trace), *_nodes(trace), _waterfall(trace, width), *_calls(trace), _totals(trace))
+    blocks = (
+        _format_header(trace),
+        *_format_nodes(trace),
+        _format_waterfall(trace, width),
+        *_format_calls(trace),
+        _format_totals(trace),
+    )
     return "\n\n".join(blocks)
 
 
 def data(trace: Trace) -> dict[str, Any]:
     return asdict(trace) | {
-        "nodes": _phase_ends(trace),
+        "nodes": _get_phase_end_times(trace),
         "calls_by_verb": {
             verb: {"count": count, "failed": failed, "seconds": round(seconds, 3)}
-            for verb, count, failed, seconds in _by_verb(trace)
+            for verb, count, failed, seconds in _summarize_calls(trace)
         },
         "task_steps": len(trace.steps),
-        "host_tasks": _host_tasks(trace),
+        "host_tasks": _count_host_tasks(trace),
     }
 
 
-def _head(trace: Trace) -> str:
+def _format_header(trace: Trace) -> str:
     when = datetime.fromtimestamp(trace.started).astimezone().isoformat(" ", "seconds")
-    head = f"{trace.action} of {when}: {trace.seconds:.1f} s"
+    head = f"{trace.action} at {when}: {trace.seconds:.1f} s"
     if not trace.complete:
         return f"{head} so far; still running, or killed"
-    return f"{head}, broken off by {trace.error}" if trace.error else head
+    return f"{head}, aborted by {trace.error}" if trace.error else head
 
 
 # -- nodes -----------------------------------------------------------------------------------------
 
 
-def _phase_ends(trace: Trace) -> Arrivals:
-    """Return when each node ended each phase, in seconds; None for a phase that it failed in.
+def _get_phase_end_times(trace: Trace) -> Arrivals:
+    """Return the time at which each node finished each phase, in seconds, or None if it failed.
 
-    Setup as a whole ends for all nodes at once. What tells them apart is the end of their last task.
+    The setup phase ends for all nodes at once, so the end of each node's last task is used instead.
     """
     nodes: Arrivals = {}
     for arrival in trace.arrivals:
@@ -82,22 +88,22 @@ def _phase_ends(trace: Trace) -> Arrivals:
     return nodes
 
 
-def _nodes(trace: Trace) -> Iterator[str]:
-    nodes = _phase_ends(trace)
+def _format_nodes(trace: Trace) -> Iterator[str]:
+    nodes = _get_phase_end_times(trace)
     phases = [phase for phase in _TITLES if any(phase in ends for ends in nodes.values())]
     if not phases:
         return
     last = {  # failed nodes count as the slowest
         name: max(float("inf") if at is None else at for at in ends.values()) for name, ends in nodes.items()
     }
-    slowest = sorted(nodes, key=last.__getitem__, reverse=True)[:_MOST_NODES]
-    rows = [[name, *(_cell(nodes[name], phase) for phase in phases)] for name in sorted(slowest)]
-    yield table([["seconds until", *(_TITLES[phase] for phase in phases)], *rows], str.rjust)
-    if len(nodes) > _MOST_NODES:
-        yield f"These are the {_MOST_NODES} slowest of {len(nodes)} nodes; `--json` has all."
+    slowest = sorted(nodes, key=last.__getitem__, reverse=True)[:_MAX_NODES]
+    rows = [[name, *(_format_cell(nodes[name], phase) for phase in phases)] for name in sorted(slowest)]
+    yield format_table([["seconds until", *(_TITLES[phase] for phase in phases)], *rows], str.rjust)
+    if len(nodes) > _MAX_NODES:
+        yield f"Showing the {_MAX_NODES} slowest of {len(nodes)} nodes; use `--json` to see all."
 
 
-def _cell(ends: Mapping[str, float | None], phase: str) -> str:
+def _format_cell(ends: Mapping[str, float | None], phase: str) -> str:
     if phase not in ends:
         return "-"
     at = ends[phase]
@@ -107,34 +113,34 @@ def _cell(ends: Mapping[str, float | None], phase: str) -> str:
 # -- waterfall -------------------------------------------------------------------------------------
 
 
-def _waterfall(trace: Trace, width: int) -> str:
-    bars = sorted([*_phases(trace), *_steps(trace)], key=lambda bar: bar.start)
+def _format_waterfall(trace: Trace, width: int) -> str:
+    bars = sorted([*_build_phase_bars(trace), *_build_step_bars(trace)], key=lambda bar: bar.start)
     slowest = max((len(bar.slowest) for bar in bars), default=0)
     longest = max((len(bar.name) for bar in bars), default=0)
-    room = width - slowest - len("seconds") - 3 * len("  ")
-    name = min(longest, max(room - _LEAST_BAR, _LEAST_BAR), width * 2 // 5)
-    length = max(room - name, _LEAST_BAR)
+    available = width - slowest - len("seconds") - 3 * len("  ")
+    name = min(longest, max(available - _MIN_BAR_WIDTH, _MIN_BAR_WIDTH), width * 2 // 5)
+    length = max(available - name, _MIN_BAR_WIDTH)
     scale = "0" + f"{trace.seconds:.1f} s".rjust(length - 1)
     rows = [["", scale, "seconds", "slowest" if slowest else ""]]
     for bar in bars:
-        shown = bar.name if len(bar.name) <= name else f"{bar.name[: name - 1]}…"
+        label = bar.name if len(bar.name) <= name else f"{bar.name[: name - 1]}…"
         seconds = f"{bar.end - bar.start:7.1f}"
-        rows.append([shown, _drawn(bar, trace.seconds, length), seconds, bar.slowest])
-    return table(rows)
+        rows.append([label, _draw_bar(bar, trace.seconds, length), seconds, bar.slowest])
+    return format_table(rows)
 
 
-def _phases(trace: Trace) -> Iterator[_Bar]:
+def _build_phase_bars(trace: Trace) -> Iterator[_Bar]:
     for phase in trace.phases:
         done = [arrival for arrival in trace.arrivals if arrival.phase == phase.name and not arrival.failed]
-        at_once = not done or done[-1].at - done[0].at < _AT_ONCE
-        slowest = "" if at_once else done[-1].node
+        tied = not done or done[-1].at - done[0].at < _TIE_SECONDS
+        slowest = "" if tied else done[-1].node
         yield _Bar(phase.name, phase.start, trace.seconds if phase.end is None else phase.end, slowest)
 
 
-def _steps(trace: Trace) -> Iterator[_Bar]:
-    broken_off = any(phase.end is None for phase in trace.phases)
+def _build_step_bars(trace: Trace) -> Iterator[_Bar]:
+    aborted = any(phase.end is None for phase in trace.phases)
     for step in trace.steps:
-        hung = broken_off and step is trace.steps[-1] and not step.hosts
+        hung = aborted and step is trace.steps[-1] and not step.hosts
         end = trace.seconds if hung else step.end
         yield _Bar(f"  {printable(step.task)}", step.start, end, _slowest_host(step))
 
@@ -146,7 +152,7 @@ def _slowest_host(step: Step) -> str:
     return f"{slowest.host} {slowest.seconds:.1f}"
 
 
-def _drawn(bar: _Bar, seconds: float, length: int) -> str:
+def _draw_bar(bar: _Bar, seconds: float, length: int) -> str:
     scale = length / seconds if seconds else 0.0
     left = min(round(bar.start * scale), length - 1)
     right = min(max(round(bar.end * scale), left + 1), length)
@@ -156,8 +162,8 @@ def _drawn(bar: _Bar, seconds: float, length: int) -> str:
 # -- sums ------------------------------------------------------------------------------------------
 
 
-def _by_verb(trace: Trace) -> list[tuple[str, int, int, float]]:
-    """Return for each verb how often it was called, how often in vain, and for how long in all."""
+def _summarize_calls(trace: Trace) -> list[tuple[str, int, int, float]]:
+    """Return ``(verb, calls, failures, total seconds)`` rows, slowest first."""
     sums: dict[str, tuple[int, int, float]] = {}
     for call in trace.calls:
         count, failed, seconds = sums.get(call.verb, (0, 0, 0.0))
@@ -165,20 +171,20 @@ def _by_verb(trace: Trace) -> list[tuple[str, int, int, float]]:
     return sorted(((verb, *rest) for verb, rest in sums.items()), key=lambda row: row[3], reverse=True)
 
 
-def _calls(trace: Trace) -> Iterator[str]:
+def _format_calls(trace: Trace) -> Iterator[str]:
     if trace.calls:
         rows = [
             [printable(verb), str(count), str(failed), f"{seconds:.1f}"]
-            for verb, count, failed, seconds in _by_verb(trace)
+            for verb, count, failed, seconds in _summarize_calls(trace)
         ]
-        yield table([["calls of the cloud", "count", "failed", "seconds"], *rows], str.rjust)
+        yield format_table([["cloud API calls", "count", "failed", "seconds"], *rows], str.rjust)
 
 
-def _totals(trace: Trace) -> str:
-    cpu = "" if trace.cpu_seconds is None else f"; {trace.cpu_seconds:.1f} s of CPU here"
-    steps = f"{len(trace.steps)} task steps, {_host_tasks(trace)} host-tasks"
+def _format_totals(trace: Trace) -> str:
+    cpu = "" if trace.cpu_seconds is None else f"; {trace.cpu_seconds:.1f} s of local CPU time"
+    steps = f"{len(trace.steps)} task steps, {_count_host_tasks(trace)} host-tasks"
     return f"total: {trace.seconds:.1f} s; {len(trace.calls)} calls; {steps}{cpu}"
 
 
-def _host_tasks(trace: Trace) -> int:
+def _count_host_tasks(trace: Trace) -> int:
     return sum(len(step.hosts) for step in trace.steps)

@@ -35,7 +35,7 @@ class Volumes(Command):
             help="With --adopt: transfer the volume to this cluster's owner, such as an imported cluster's.",
         )
         add_cloud_option(parser)
-        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask.")
+        parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
         parser.add_argument("--json", action="store_true", help="Print JSON.")
 
     def execute(self) -> int:

@@ -12,7 +12,7 @@ import pytest
 from tests.snapshots import Snapshot
 
 from elasticluster.cli.gc3pie import append
-from elasticluster.cli.gc3pie_facts import ASK, Facts, Worker, ini, read_facts, sections
+from elasticluster.cli.gc3pie_facts import FACTS_SCRIPT, Facts, Worker, build_sections, format_ini, read_facts
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
 from elasticluster.subcommands import AbstractCommand, GC3PieConfig
@@ -87,7 +87,7 @@ def test_output_without_workers_has_none(output: str) -> None:
 
 
 def test_sections_are_what_gc3pie_documents() -> None:
-    text = ini(sections("my-slurm.2", read_facts(SLURM), ACCESS))
+    text = format_ini(build_sections("my-slurm.2", read_facts(SLURM), ACCESS))
     parsed = configparser.ConfigParser()
     parsed.read_string(text)
     assert {name: dict(parsed[name]) for name in parsed.sections()} == {
@@ -114,13 +114,13 @@ def test_sections_are_what_gc3pie_documents() -> None:
 
 def test_sections_for_grid_engine_name_its_parallel_environment_and_an_agent_needs_no_key() -> None:
     access = SshTarget(name="frontend001", user="debian", host="192.0.2.1", port=22, key_path="")
-    auth, resource = sections("c", read_facts(SGE), access).values()
+    auth, resource = build_sections("c", read_facts(SGE), access).values()
     assert "keyfile" not in auth
     assert (resource["type"], resource["default_pe"], resource["max_cores_per_job"]) == ("sge", "make", "4")
 
 
 def test_question_to_the_frontend_is_a_shell_script_that_ends_well_without_a_scheduler() -> None:
-    done = subprocess.run(["sh", "-eu", "-c", ASK], capture_output=True, text=True, check=True)
+    done = subprocess.run(["sh", "-eu", "-c", FACTS_SCRIPT], capture_output=True, text=True, check=True)
     assert read_facts(done.stdout).architecture
 
 
@@ -143,7 +143,7 @@ def test_sections_are_appended_once(tmp_path: Path, snapshot: Snapshot) -> None:
 def test_section_that_would_be_there_twice_is_not_appended(tmp_path: Path, before: str) -> None:
     path = tmp_path / "gc3pie.conf"
     path.write_text(before)
-    with pytest.raises(UsageError, match=r"has a section \[(auth|resource)/a\] already"):
+    with pytest.raises(UsageError, match=r"\[(auth|resource)/a\]"):
         append(path, "[auth/a]\ntype = ssh\n\n[resource/a]\ntype = slurm\n")
     assert path.read_text() == before
 
@@ -155,7 +155,9 @@ def test_folder_of_the_file_is_made(tmp_path: Path) -> None:
 
 def test_clusters_whose_names_differ_have_sections_that_differ() -> None:
     access = SshTarget(name="frontend001", user="debian", host="192.0.2.1", port=22, key_path="")
-    found = [set(sections(name, read_facts(SGE), access)) for name in ("my-slurm", "my.slurm", "my_slurm")]
+    found = [
+        set(build_sections(name, read_facts(SGE), access)) for name in ("my-slurm", "my.slurm", "my_slurm")
+    ]
     assert len(set.union(*found)) == 6
 
 

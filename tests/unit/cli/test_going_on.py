@@ -44,27 +44,29 @@ def test_command_without_an_option_yes_asks(monkeypatch):
 
 
 @pytest.fixture
-def going_on(storage):
-    def going_on(kind, **attributes):
+def recovery_hint(storage):
+    def recovery_hint(kind, **attributes):
         command = kind(Namespace(cluster="mine", cluster_name=None, config=None, storage=storage))
         for name, value in attributes.items():
             setattr(command, name, value)
         return command.how_to_go_on().replace(f"-s '{storage}' ", "")
 
-    return going_on
+    return recovery_hint
 
 
-def test_start(going_on, cluster, snapshot: Snapshot):
-    assert going_on(Start) == snapshot("elasticluster start slurm --name mine", "elasticluster stop mine")
+def test_start(recovery_hint, cluster, snapshot: Snapshot):
+    assert recovery_hint(Start) == snapshot(
+        "elasticluster start slurm --name mine", "elasticluster stop mine"
+    )
     cluster.repository.delete(cluster)
-    assert going_on(Start) == snapshot()
+    assert recovery_hint(Start) == snapshot()
 
 
-def test_stop(going_on, cluster, snapshot: Snapshot):
-    assert going_on(Stop) == snapshot()
-    assert going_on(Stop, _began=True).endswith("elasticluster stop mine")
+def test_stop(recovery_hint, cluster, snapshot: Snapshot):
+    assert recovery_hint(Stop) == snapshot()
+    assert recovery_hint(Stop, _started=True).endswith("elasticluster stop mine")
     cluster.repository.delete(cluster)
-    assert going_on(Stop, _began=True) == snapshot("mine")
+    assert recovery_hint(Stop, _started=True) == snapshot("mine")
 
 
 @pytest.mark.parametrize(
@@ -77,33 +79,35 @@ def test_bake(storage, given, options, snapshot: Snapshot):
     assert command.how_to_go_on() == snapshot(f"elasticluster -s '{storage}' bake slurm{options}")
 
 
-def test_removal(going_on, cluster, snapshot: Snapshot):
+def test_removal(recovery_hint, cluster, snapshot: Snapshot):
     leaving = {"compute001": "", "compute002": ""}
-    assert going_on(RemoveNode) == snapshot()
-    assert going_on(RemoveNode, _leaving=leaving) == snapshot(
+    assert recovery_hint(RemoveNode) == snapshot()
+    assert recovery_hint(RemoveNode, _leaving=leaving) == snapshot(
         "elasticluster remove-node mine compute001 compute002", "elasticluster start slurm --name mine"
     )
     node = cluster.nodes["compute"][0]
     node.record = replace(node.record, state=NodeState.LEAVING)
     cluster.repository.save_or_update(cluster)
-    assert going_on(RemoveNode, _leaving={"compute001": ""}) == snapshot(
+    assert recovery_hint(RemoveNode, _leaving={"compute001": ""}) == snapshot(
         "elasticluster remove-node mine compute001"
     )
-    assert going_on(RemoveNode, _leaving={"compute009": ""}) == "Removed: compute009."
+    assert recovery_hint(RemoveNode, _leaving={"compute009": ""}) == "Removed: compute009."
 
 
-def test_resize(going_on, cluster, snapshot: Snapshot):
-    assert going_on(Resize) == snapshot()
-    assert going_on(Resize, _growing=["compute002"]) == snapshot("elasticluster start slurm")
-    assert going_on(Resize, _growing=["compute003"]) == snapshot()
-    both = going_on(Resize, _growing=["compute002"], _leaving={"compute001": ""})
+def test_resize(recovery_hint, cluster, snapshot: Snapshot):
+    assert recovery_hint(Resize) == snapshot()
+    assert recovery_hint(Resize, _new_nodes=["compute002"]) == snapshot("elasticluster start slurm")
+    assert recovery_hint(Resize, _new_nodes=["compute003"]) == snapshot()
+    both = recovery_hint(Resize, _new_nodes=["compute002"], _leaving={"compute001": ""})
     assert both == snapshot("slurm", "--name", "mine")
     assert "remove-node mine compute001\n" in both
     cluster.repository.delete(cluster)
-    assert going_on(Resize, _growing=["compute002"]) == snapshot()
+    assert recovery_hint(Resize, _new_nodes=["compute002"]) == snapshot()
 
 
-def test_pause_and_resume(going_on, cluster, snapshot: Snapshot):
-    assert going_on(Pause) == snapshot()
-    assert going_on(Pause, _began=True) == snapshot("elasticluster pause mine", "elasticluster resume mine")
-    assert going_on(Resume) == snapshot("elasticluster resume mine")
+def test_pause_and_resume(recovery_hint, cluster, snapshot: Snapshot):
+    assert recovery_hint(Pause) == snapshot()
+    assert recovery_hint(Pause, _started=True) == snapshot(
+        "elasticluster pause mine", "elasticluster resume mine"
+    )
+    assert recovery_hint(Resume) == snapshot("elasticluster resume mine")

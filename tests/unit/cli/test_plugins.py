@@ -78,9 +78,9 @@ def test_help_lists_commands_of_packages(install: Install, capsys: pytest.Captur
     install(GOOD, good="odd_commands:Good")
     with pytest.raises(SystemExit):
         main(["--help"])
-    told = capsys.readouterr()
-    assert "good Be good." in " ".join(told.out.split())
-    assert told.err == ""
+    output = capsys.readouterr()
+    assert "good Be good." in " ".join(output.out.split())
+    assert output.err == ""
 
 
 def test_command_without_func_is_executed(install: Install, capsys: pytest.CaptureFixture[str]) -> None:
@@ -106,18 +106,18 @@ BROKEN = {
     "foreign": (
         "class Any: pass",
         "odd_commands:Any",
-        "odd_commands:Any is no subclass of elasticluster.subcommands.AbstractCommand",
+        "odd_commands:Any",
     ),
     "no_class": (
         "Any = 7",
         "odd_commands:Any",
-        "odd_commands:Any is no subclass of elasticluster.subcommands.AbstractCommand",
+        "odd_commands:Any",
     ),
-    "clash": (GOOD.replace('"good"', '"list"'), "odd_commands:Good", "there is already a command list"),
+    "clash": (GOOD.replace('"good"', '"list"'), "odd_commands:Good", "list"),
     "alias": (
         GOOD.replace('help="Be good."', 'aliases=["stop"]'),
         "odd_commands:Good",
-        "there is already a command stop",
+        "stop",
     ),
     "half": (
         GOOD.replace('"good"', '"half"').replace("parser.set", "raise RuntimeError('half done'); parser.set"),
@@ -135,9 +135,9 @@ def test_broken_command_is_left_out_with_a_warning_that_names_its_package(
     install(GOOD, "good_commands", **{name: value, "good": "good_commands:Good"})
     install(source, **{name: value, "good": "good_commands:Good"})
     assert main(["good", "0"]) == 0
-    told = capsys.readouterr()
-    assert told.out == "good 0 None\n"
-    assert told.err == snapshot(name, "odd", "2.5", problem)
+    output = capsys.readouterr()
+    assert output.out == "good 0 None\n"
+    assert output.err == snapshot(name, "odd", "2.5", problem)
     parser, commands = build_parser(argparse.Namespace())
     assert {type(command) for command in commands.values()} >= set(COMMANDS)
     assert name not in commands

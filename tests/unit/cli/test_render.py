@@ -47,7 +47,7 @@ CLUSTER = ClusterRecord(
 
 
 def test_list():
-    assert render.cluster_list([CLUSTER]) == (
+    assert render.format_cluster_list([CLUSTER]) == (
         "\n"
         "The following clusters have been started.\n"
         "Please note that there's no guarantee that they are fully configured:\n"
@@ -63,7 +63,7 @@ def test_list():
 
 
 def test_summary():
-    assert render.summary(CLUSTER, "frontend001") == (
+    assert render.format_summary(CLUSTER, "frontend001") == (
         "\n"
         "Cluster name:     slurm\n"
         "Cluster template: slurm\n"
@@ -82,7 +82,7 @@ def test_summary():
 
 
 def test_list_nodes():
-    assert render.node_list(CLUSTER) == (
+    assert render.format_node_list(CLUSTER) == (
         "frontend nodes:\n"
         "\n"
         "  - frontend001\n"
@@ -110,26 +110,26 @@ def test_list_nodes():
 def test_list_nodes_marks_nodes_that_are_not_in_use():
     for state in (NodeState.PAUSED, NodeState.LEAVING):
         cluster = CLUSTER.with_nodes(replace(CLUSTER.nodes[0], state=state))
-        assert f"    instance flavor: m1.small\n    state: {state}\n\n" in render.node_list(cluster)
+        assert f"    instance flavor: m1.small\n    state: {state}\n\n" in render.format_node_list(cluster)
 
 
 def test_list_nodes_is_read_by_the_manuals_shell_idiom():
-    lines = [line for line in render.node_list(CLUSTER).splitlines() if "  -" in line]
+    lines = [line for line in render.format_node_list(CLUSTER).splitlines() if "  -" in line]
     assert [line.split("-")[1].strip() for line in lines] == ["frontend001", "compute001", "compute002"]
 
 
 def test_list_nodes_leaves_kinds_without_nodes_out():
-    assert "gpu" not in render.node_list(replace(CLUSTER, kinds=(*CLUSTER.kinds, "gpu")))
+    assert "gpu" not in render.format_node_list(replace(CLUSTER, kinds=(*CLUSTER.kinds, "gpu")))
 
 
 def test_list_templates():
     found = [TemplateSummary(name="slurm", cloud="local", counts={"frontend": 1, "compute": 2})]
-    assert render.template_list(found, []) == (
+    assert render.format_template_list(found, []) == (
         "1 cluster templates found.\n\n"
         "name:     slurm\ncloud:     local\nfrontend nodes: 1\ncompute nodes: 2\n"
     )
     head = "1 cluster templates found matching pattern(s) '*s*, x'.\n"
-    assert render.template_list(found, ["*s*", "x"]).startswith(head)
+    assert render.format_template_list(found, ["*s*", "x"]).startswith(head)
 
 
 def report(verdict, **fields):
@@ -138,15 +138,15 @@ def report(verdict, **fields):
 
 def test_last_lines():
     lost = {"compute002": Failure(layer=Layer.REFUSED, message="10.0.0.2:22 refused")}
-    assert render.verdict(report(Verdict.READY)) == "Your cluster `slurm` is ready!"
-    assert render.verdict(report(Verdict.PARTLY_READY, lost=lost)) == (
+    assert render.format_verdict(report(Verdict.READY)) == "Your cluster `slurm` is ready!"
+    assert render.format_verdict(report(Verdict.PARTLY_READY, lost=lost)) == (
         "Your cluster `slurm` is ready, without:\n  compute002: connection refused: 10.0.0.2:22 refused"
     )
-    assert render.verdict(report(Verdict.NOT_VERIFIED, unverified=("a", "b"))) == (
+    assert render.format_verdict(report(Verdict.NOT_VERIFIED, unverified=("a", "b"))) == (
         "Your cluster `slurm` is set up, not verified: a, b"
     )
-    assert render.verdict(report(Verdict.NOT_CONFIGURED)) == "Your cluster `slurm` is not configured."
-    assert render.verdict(report(Verdict.NOT_READY, lost=lost, error="too few")) == (
+    assert render.format_verdict(report(Verdict.NOT_CONFIGURED)) == "Your cluster `slurm` is not configured."
+    assert render.format_verdict(report(Verdict.NOT_READY, lost=lost, error="too few")) == (
         "Your cluster `slurm` is not ready:\n  compute002: connection refused: 10.0.0.2:22 refused\n  too few"
     )
 
@@ -156,7 +156,7 @@ def test_evidence_is_shown_for_nodes_that_have_some():
         "compute001": Failure(layer=Layer.BOOT, message="died", evidence="kernel panic\nbye\n"),
         "compute002": Failure(layer=Layer.LOGIN, message="no"),
     }
-    assert render.evidence(report(Verdict.NOT_READY, lost=lost)) == (
+    assert render.format_evidence(report(Verdict.NOT_READY, lost=lost)) == (
         "compute001, boot:\n    kernel panic\n    bye"
     )
 
@@ -168,19 +168,19 @@ def test_dry_run_of_start(snapshot: Snapshot):
         tags=Tags(uuid="u", name="slurm", template="slurm", owner="", created=""),
     )
     plan = StartPlan(present={"frontend001": machine}, create=(Batch(spec=COMPUTE, names=("compute001",)),))
-    assert render.start_plan(CLUSTER, plan) == snapshot(
+    assert render.format_start_plan(CLUSTER, plan) == snapshot(
         "slurm", "local", "compute001", "debian-13", "m1.small", "frontend001", "i-1"
     )
 
 
 def test_dry_run_of_stop(snapshot: Snapshot):
-    assert render.stop_plan(CLUSTER, StopPlan(instances=("i-0000299f", "i-7"))) == snapshot(
+    assert render.format_stop_plan(CLUSTER, StopPlan(instances=("i-0000299f", "i-7"))) == snapshot(
         "slurm", "local", "frontend001", "i-0000299f", "i-7"
     )
 
 
 def test_dry_run_of_resize(snapshot: Snapshot):
-    plan = render.resize_plan(
+    plan = render.format_resize_plan(
         CLUSTER, {"compute": COMPUTE}, {"compute": 1}, {"frontend001": "job 17", "compute002": ""}
     )
     assert plan == snapshot(
@@ -199,18 +199,20 @@ def test_dry_run_of_resize(snapshot: Snapshot):
 
 
 def test_nodes_about_to_be_removed_are_named_with_their_work(snapshot: Snapshot):
-    assert render.leaving(CLUSTER, {"compute002": "", "compute001": "job 17"}, waited_for=True) == snapshot(
-        "slurm", "compute002", "compute001", "17", "compute"
+    assert render.format_removal(
+        CLUSTER, {"compute002": "", "compute001": "job 17"}, waited_for=True
+    ) == snapshot("slurm", "compute002", "compute001", "17", "compute")
+    assert render.format_removal(CLUSTER, {"compute002": ""}, waited_for=False) == snapshot(
+        "slurm", "compute002"
     )
-    assert render.leaving(CLUSTER, {"compute002": ""}, waited_for=False) == snapshot("slurm", "compute002")
 
 
 def test_what_is_left_after_a_failure(snapshot: Snapshot):
     kept = report(Verdict.NOT_READY)
-    assert render.what_is_left(kept, "To carry on: …") == snapshot()
+    assert render.format_leftovers(kept, "To carry on: …") == snapshot()
     undone = report(Verdict.NOT_READY, undone=("compute001",))
-    assert render.what_is_left(undone, "") == snapshot("--on-failure", "start_failure", "compute001")
-    assert render.what_is_left(undone, "To carry on: …") == snapshot(
+    assert render.format_leftovers(undone, "") == snapshot("--on-failure", "start_failure", "compute001")
+    assert render.format_leftovers(undone, "To carry on: …") == snapshot(
         "--on-failure", "start_failure", "compute001", "frontend001"
     )
 

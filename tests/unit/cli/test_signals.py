@@ -27,7 +27,7 @@ def ignoring_hangups():
 
 
 @pytest.fixture(autouse=True)
-def heeding_interrupts():
+def default_sigint():
     """Be like a program in the foreground, also where the tests run in the background."""
     before = signal.signal(signal.SIGINT, signal.default_int_handler)
     yield

@@ -51,7 +51,7 @@ def small():
     )
 
 
-def lines_of(trace, width=80):
+def format_lines(trace, width=80):
     return timings.text(trace, width).splitlines()
 
 
@@ -59,7 +59,7 @@ def test_text(small):
     when = datetime.fromtimestamp(1700000000).astimezone().isoformat(" ")
     assert timings.text(small, 80) == "\n".join(
         [
-            f"start of {when}: 40.0 s",
+            f"start at {when}: 40.0 s",
             "",
             "seconds until  created  reachable  set up",
             "compute001        10.0       20.0    25.0",
@@ -73,30 +73,30 @@ def test_text(small):
             "  slurm : Install what the sche…            ######        14.0  frontend001 14.0",
             "  Start                                           ###      6.0  frontend001 6.0",
             "",
-            "calls of the cloud  count  failed  seconds",
+            "cloud API calls  count  failed  seconds",
             "make container          2       1     14.0",
             "list containers         1       0      0.2",
             "",
-            "total: 40.0 s; 3 calls; 2 task steps, 3 host-tasks; 4.2 s of CPU here",
+            "total: 40.0 s; 3 calls; 2 task steps, 3 host-tasks; 4.2 s of local CPU time",
         ]
     )
 
 
 @pytest.mark.parametrize("width", [80, 100, 200])
 def test_waterfall_fits_the_width(small, width):
-    longest = max(map(len, lines_of(replace(small, calls=[]), width)[6:-2]))
+    longest = max(map(len, format_lines(replace(small, calls=[]), width)[6:-2]))
     assert longest == width
 
 
 def test_waterfall_on_a_tiny_terminal_still_has_bars(small):
-    assert [line for line in lines_of(small, 10) if line.startswith("cre") and "#" in line]
+    assert [line for line in format_lines(small, 10) if line.startswith("cre") and "#" in line]
 
 
 def test_killed_run_says_so_and_shows_what_it_was_at(small, snapshot: Snapshot):
     killed = replace(small, complete=False, cpu_seconds=None, seconds=38.0)
     killed.phases[-1] = replace(killed.phases[-1], end=None)
     killed.steps[-1].hosts.clear()
-    lines = lines_of(killed)
+    lines = format_lines(killed)
     assert lines[0] == snapshot("38.0")
     assert "  4.0" in next(line for line in lines if line.startswith("  Start"))
     assert " 18.0" in next(line for line in lines if line.startswith("setup"))
@@ -104,13 +104,13 @@ def test_killed_run_says_so_and_shows_what_it_was_at(small, snapshot: Snapshot):
 
 
 def test_run_broken_off_by_an_error_names_it(small, snapshot: Snapshot):
-    assert lines_of(replace(small, error="ImageError"))[0] == snapshot("40.0", "ImageError")
+    assert format_lines(replace(small, error="ImageError"))[0] == snapshot("40.0", "ImageError")
 
 
 def test_node_that_failed_in_a_phase_says_so(small):
     small.arrivals[1] = replace(small.arrivals[1], failed=True)
     small.arrivals[3:] = []
-    assert lines_of(small)[2:5] == [
+    assert format_lines(small)[2:5] == [
         "seconds until  created  reachable",
         "compute001      failed          -",
         "frontend001        5.0       20.0",
@@ -119,7 +119,7 @@ def test_node_that_failed_in_a_phase_says_so(small):
 
 def test_run_without_nodes_and_calls_has_no_tables_of_them(small):
     bare = replace(small, arrivals=[], calls=[], steps=[], phases=small.phases[:1])
-    assert len(lines_of(bare)) == 6
+    assert len(format_lines(bare)) == 6
 
 
 def test_names_of_others_cannot_confuse_a_terminal(small):
@@ -139,12 +139,12 @@ def large(small):
     return replace(small, arrivals=arrivals, steps=steps, calls=1000 * small.calls)
 
 
-def test_large_cluster_gets_a_page_with_its_failed_and_slowest_nodes(large):
-    lines = lines_of(large)
+def test_large_cluster_gets_a_page_with_its_failed_and_slowest_nodes(large, snapshot):
+    lines = format_lines(large)
     assert len(lines) < 70
     shown = [line.split()[0] for line in lines if line.startswith("compute")]
     assert shown == ["compute0007", *(f"compute{number:04d}" for number in range(981, 1000))]
-    assert "These are the 20 slowest of 1000 nodes; `--json` has all." in lines
+    assert next(line for line in lines if "--json" in line) == snapshot("20", "1000")
     assert "make container       2000    1000  14000.0" in lines
 
 

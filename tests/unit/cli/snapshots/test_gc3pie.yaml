@@ -1,3 +1,3 @@
 test_sections_are_appended_once:
-- … has a section [auth/a] already.
+- Section [auth/a] already exists in ….
 - 'Cannot write …: Is a directory.'

@@ -10,27 +10,29 @@ test_pause_and_resume:
 - Nothing was changed.
 - 'To pause the rest: elasticluster pause mine
 
-  To start all again: elasticluster resume mine'
-- 'To carry on: elasticluster resume mine'
+  To resume instead: elasticluster resume mine'
+- 'To continue: elasticluster resume mine'
 test_removal:
 - Nothing was changed.
-- 'To carry on: elasticluster remove-node mine compute001 compute002
+- 'To continue: elasticluster remove-node mine compute001 compute002
 
-  To put those that have not left yet back into service: elasticluster start slurm --name mine'
-- 'To carry on: elasticluster remove-node mine compute001'
+  To return the remaining nodes to service: elasticluster start slurm --name mine'
+- 'To continue: elasticluster remove-node mine compute001'
 test_resize:
 - Nothing was changed.
-- 'To carry on: elasticluster start slurm…'
+- 'To continue: elasticluster start slurm --name mine
+
+  To destroy the cluster and its data: elasticluster stop mine'
 - No node was added; run the same command again.
 - '…start slurm --name mine
 
   …'
 - No node was added; run the same command again.
 test_start:
-- 'To carry on: elasticluster start slurm --name mine
+- 'To continue: elasticluster start slurm --name mine
 
   To destroy the cluster and its data: elasticluster stop mine'
-- Nothing was made.
+- Nothing was created.
 test_stop:
 - Nothing was changed.
 - Nothing is left of cluster `mine`.

@@ -3,7 +3,7 @@ test_broken_command_is_left_out_with_a_warning_that_names_its_package[alias]:
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[attribute]:
-- 'Warning: the command ''…'' of the package odd 2.5 is left out: ….
+- 'Warning: skipping command ''attribute'' from package odd 2.5: AttributeError: module ''odd_commands'' has no attribute ''Any''.
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[clash]:
@@ -11,7 +11,7 @@ test_broken_command_is_left_out_with_a_warning_that_names_its_package[clash]:
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[exiting]:
-- 'Warning: the command ''…'' of the package odd 2.5 is left out: ….
+- 'Warning: skipping command ''exiting'' from package odd 2.5: SystemExit: 3.
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[foreign]:
@@ -19,11 +19,11 @@ test_broken_command_is_left_out_with_a_warning_that_names_its_package[foreign]:
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[half]:
-- 'Warning: the command ''…'' of the package odd 2.5 is left out: ….
+- 'Warning: skipping command ''half'' from package odd 2.5: RuntimeError: half done.
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[missing]:
-- 'Warning: the command ''…'' of the package odd 2.5 is left out: ….
+- 'Warning: skipping command ''missing'' from package odd 2.5: ModuleNotFoundError: No module named ''no_such_module''.
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[no_class]:
@@ -31,6 +31,6 @@ test_broken_command_is_left_out_with_a_warning_that_names_its_package[no_class]:
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[raising]:
-- 'Warning: the command ''…'' of the package odd 2.5 is left out: ….
+- 'Warning: skipping command ''raising'' from package odd 2.5: ZeroDivisionError: division by zero.
 
   '
