@@ -1,4 +1,4 @@
-"""Clusters and their nodes: the heart of the Python API.
+"""Clusters and their nodes: the core of the Python API.
 
 ::
 

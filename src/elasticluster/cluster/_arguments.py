@@ -1,4 +1,4 @@
-"""What the documented ways of making clusters and nodes have in common, and where they differ."""
+"""Argument validation and legacy signatures for the Cluster and Node constructors."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Init = TypeVar("Init", bound=Callable[..., None])
 DEFAULT_KEY_NAME = "elasticluster-key"
 DEFAULT_KEYS = ("~/.ssh/id_rsa.pub", "~/.ssh/id_rsa")
 
-_OLDER_ORDER = (
+_LEGACY_ORDER = (
     "cloud_provider",
     "setup_provider",
     "user_key_name",
@@ -24,80 +24,80 @@ _OLDER_ORDER = (
     "user_key_private",
     "repository",
 )
-"""Arguments of a cluster after its name, as they stood in 2016."""
+"""The positional arguments that follow `name` in the legacy (2016) Cluster signature."""
 
 
-def in_either_order(init: Init) -> Init:
-    """Let a cluster's constructor also take its arguments in the order of 2016.
+def accept_legacy_order(init: Init) -> Init:
+    """Make the Cluster constructor also accept the legacy argument order.
 
-    The two are told by the argument after the name: it is a text (the key's name) in the present order.
+    The argument after `name` distinguishes the two: in the current order it is a string, the key pair name.
     """
 
     @functools.wraps(init)
-    def taking_both(self: Any, *args: Any, **named: Any) -> None:
+    def wrapper(self: Any, *args: Any, **kwargs: Any) -> None:
         if len(args) > 1 and not isinstance(args[1], str):
-            named = _named(args[1:], named)
+            kwargs = _bind_legacy_args(args[1:], kwargs)
             args = args[:1]
-        init(self, *args, **named)
+        init(self, *args, **kwargs)
 
-    return cast("Init", taking_both)
-
-
-def _named(args: Sequence[Any], named: Mapping[str, Any]) -> dict[str, Any]:
-    if len(args) > len(_OLDER_ORDER):
-        most = len(_OLDER_ORDER) + 1
-        raise TypeError(f"Cluster() takes at most {most} arguments in the older order, not {len(args) + 1}")
-    given = dict(zip(_OLDER_ORDER, args, strict=False))
-    if twice := given.keys() & named.keys():
-        raise TypeError(f"Cluster() got multiple values for argument '{min(twice)}'")
-    return {**given, **named}
+    return cast("Init", wrapper)
 
 
-def with_older_names(**names: str) -> Callable[[Init], Init]:
+def _bind_legacy_args(args: Sequence[Any], kwargs: Mapping[str, Any]) -> dict[str, Any]:
+    if len(args) > len(_LEGACY_ORDER):
+        limit = len(_LEGACY_ORDER) + 1
+        raise TypeError(f"Cluster() takes at most {limit} arguments in the legacy order, not {len(args) + 1}")
+    bound = dict(zip(_LEGACY_ORDER, args, strict=False))
+    if duplicates := bound.keys() & kwargs.keys():
+        raise TypeError(f"Cluster() got multiple values for argument '{min(duplicates)}'")
+    return {**bound, **kwargs}
+
+
+def accept_keyword_aliases(**names: str) -> Callable[[Init], Init]:
     def decorate(function: Init) -> Init:
         @functools.wraps(function)
-        def taking_both(*args: Any, **named: Any) -> None:
-            function(*args, **{names.get(name, name): value for name, value in named.items()})
+        def wrapper(*args: Any, **kwargs: Any) -> None:
+            function(*args, **{names.get(name, name): value for name, value in kwargs.items()})
 
-        return cast("Init", taking_both)
+        return cast("Init", wrapper)
 
     return decorate
 
 
-def existing_keys(public: str, private: str) -> tuple[str, str]:
-    """Return the paths of the key files; empty if the default ones were meant and do not exist."""
+def resolve_key_paths(public: str, private: str) -> tuple[str, str]:
+    """Return the expanded key paths, or empty strings if they are the defaults and do not exist."""
     if (public, private) == DEFAULT_KEYS and not Path(private).expanduser().exists():
         return "", ""
     return os.path.expanduser(public), os.path.expanduser(private)  # noqa: PTH111 - plain strings are stored
 
 
-def start_failure_of(text: str) -> str:
+def check_start_failure(text: str) -> str:
     if text not in ("keep", "stop"):
-        raise ConfigurationError(f"`start_failure` is '{text}'; expected 'keep' or 'stop'.")
+        raise ConfigurationError(f"Invalid `start_failure` '{text}'; expected 'keep' or 'stop'.")
     return text
 
 
-def seconds_of(name: str, value: float | str) -> float:
-    """Return a number of seconds; a text is understood, too, as dictionaries of configurations once had."""
+def parse_timeout(name: str, value: float | str) -> float:
+    """Validate a timeout in seconds. Strings are accepted because legacy configurations used them."""
     try:
         seconds = value if isinstance(value, (int, float)) else float(value)
     except (TypeError, ValueError):
         seconds = 0
     if not 0 < seconds < math.inf:
-        raise ConfigurationError(f"`{name}` is {value!r}; expected more than 0 seconds.")
+        raise ConfigurationError(f"`{name}` must be a number of seconds greater than 0, not {value!r}.")
     return seconds
 
 
-def least_numbers_of(wanted: Mapping[str, Any], counts: Mapping[str, int]) -> dict[str, int]:
-    for kind, least in wanted.items():
+def check_min_nodes(min_nodes: Mapping[str, Any], counts: Mapping[str, int]) -> dict[str, int]:
+    for kind, minimum in min_nodes.items():
         if kind not in counts:
             known = ", ".join(counts) or "none"
             raise ConfigurationError(
-                f"`min_nodes` names the kind '{kind}', of which there are no nodes.", hint=f"Kinds: {known}."
+                f"Unknown node kind '{kind}' in `min_nodes`.", hint=f"Available node kinds: {known}."
             )
-        if not isinstance(least, int) or not 0 <= least <= counts[kind]:
+        if not isinstance(minimum, int) or not 0 <= minimum <= counts[kind]:
             raise ConfigurationError(
-                f"`min_nodes` is {least!r} for kind '{kind}'; expected a number from 0 to {counts[kind]}, "
-                "as it has so many nodes."
+                f"Invalid `min_nodes` value {minimum!r} for kind '{kind}'; "
+                f"expected an integer from 0 to the node count, {counts[kind]}."
             )
-    return dict(wanted)
+    return dict(min_nodes)

@@ -1,4 +1,4 @@
-"""A cluster, as users of the Python API see it."""
+"""The public :class:`Cluster` class."""
 
 from __future__ import annotations
 
@@ -13,16 +13,16 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.cluster._arguments import (
     DEFAULT_KEY_NAME,
     DEFAULT_KEYS,
-    existing_keys,
-    in_either_order,
-    least_numbers_of,
-    seconds_of,
-    start_failure_of,
+    accept_legacy_order,
+    check_min_nodes,
+    check_start_failure,
+    parse_timeout,
+    resolve_key_paths,
 )
 from elasticluster.cluster._instance_cache import InstanceCache
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._setup import SetupPort, clean_up
-from elasticluster.cluster._view import ClusterView, component
+from elasticluster.cluster._view import ClusterView, describe_provider
 from elasticluster.engine import trace
 from elasticluster.engine.account import without_account
 from elasticluster.engine.bake import Baked, Kept, bake_images, list_baked
@@ -87,45 +87,44 @@ if TYPE_CHECKING:
 
 _DEFAULT_INTERVAL = 10
 _thread_locks: defaultdict[tuple[str, str], threading.RLock] = defaultdict(threading.RLock)
-"""Held by the thread that works on a cluster, by place and name."""
+"""Per-cluster thread locks, keyed by storage location and cluster name."""
 
 
 class Cluster(ClusterView):
-    """A cluster: add nodes, start them, configure them, use them, stop them.
+    """A set of nodes that are started, configured and stopped together.
 
-    Two orders of arguments are understood: the one below, and that of 2016, ``Cluster(name,
-    cloud_provider, setup_provider, user_key_name, user_key_public, user_key_private, repository=None)``.
-    Either may be mixed with keywords. They are told by the second argument: a text, or not.
+    The legacy signature ``Cluster(name, cloud_provider, setup_provider, user_key_name, user_key_public,
+    user_key_private, repository=None)`` is used if the second positional argument is not a string. Both
+    signatures accept keyword arguments.
 
     Args:
-        name: unique name of the cluster.
-        user_key_name: name of the SSH key pair on the cloud.
-        user_key_public: path of the public key. Where the default files do not exist, a key pair is
-            made for the cluster.
-        user_key_private: path of the private key.
-        cloud_provider: access to the cloud.
+        name: unique cluster name.
+        user_key_name: name of the SSH key pair in the cloud.
+        user_key_public: path to the public key. If the default key files do not exist, a key pair is
+            generated.
+        user_key_private: path to the private key.
+        cloud_provider: manages the instances.
         setup_provider: configures the nodes.
-        availability_zone: where in the cloud; empty: the cloud decides.
-        repository: where the cluster is remembered; in memory if None.
-        start_timeout: seconds that all instances may take to run, and again to answer SSH. Nodes that
-            take longer are marked as down; see also `start_failure`.
-        ssh_probe_timeout: seconds that one SSH attempt may take.
+        availability_zone: if empty, the cloud chooses a zone.
+        repository: where the cluster is stored; in memory by default.
+        start_timeout: seconds to wait for instances to boot, and again for SSH. Slower nodes are marked as
+            down.
+        ssh_probe_timeout: timeout per SSH attempt, in seconds.
         ssh_proxy_command: ``ssh -o ProxyCommand``.
-        thread_pool_max_size: kept for old programs, without effect; see :meth:`start`.
-        **extra: kept with the cluster. ``template``, ``ssh_to`` and ``start_failure`` (``keep`` or ``stop``:
-            what becomes of instances made by a :meth:`start` that fails) have a meaning.
+        thread_pool_max_size: ignored; see :meth:`start`.
+        **extra: metadata to store with the cluster. Recognized keys are ``template``, ``ssh_to`` and
+            ``start_failure`` (whether to ``keep`` or ``stop`` new instances if :meth:`start` fails).
 
     Attributes:
-        nodes: for each kind, the list of its nodes.
-        report: how the last :meth:`start` or :meth:`setup` of this object ended; None before.
-        listener: called with what happens meanwhile (:mod:`elasticluster.engine.events`).
+        nodes: lists of nodes, by kind.
+        report: the result of this object's last :meth:`start` or :meth:`setup`, if any.
+        listener: receives progress events (:mod:`elasticluster.engine.events`).
 
     Raises:
-        ConfigurationError: no cluster can be called that, `start_failure` is neither, or a number of seconds
-            is none.
+        ConfigurationError: the name, `start_failure` or a timeout is invalid.
     """
 
-    @in_either_order
+    @accept_legacy_order
     def __init__(
         self,
         name: str,
@@ -142,24 +141,24 @@ class Cluster(ClusterView):
         thread_pool_max_size: int = 10,
         **extra: Any,
     ) -> None:
-        public, private = existing_keys(user_key_public, user_key_private)
+        public, private = resolve_key_paths(user_key_public, user_key_private)
         record = ClusterRecord(
             uuid=new_uuid(),
             name=check_cluster_name(name),
             template=extra.pop("template", name),
             created=time.time(),
-            cloud=component(cloud_provider),
-            setup=component(setup_provider),
+            cloud=describe_provider(cloud_provider),
+            setup=describe_provider(setup_provider),
             login=Login(
                 user_key_name=user_key_name,
                 user_key_public=public,
                 user_key_private=private,
                 proxy_command=ssh_proxy_command,
-                probe_timeout=seconds_of("ssh_probe_timeout", ssh_probe_timeout),
+                probe_timeout=parse_timeout("ssh_probe_timeout", ssh_probe_timeout),
             ),
             ssh_to=extra.pop("ssh_to", None) or "",
-            start_timeout=seconds_of("start_timeout", self._chosen_timeout(start_timeout)),
-            start_failure=start_failure_of(extra.pop("start_failure", "keep")),
+            start_timeout=parse_timeout("start_timeout", self._resolve_timeout(start_timeout)),
+            start_failure=check_start_failure(extra.pop("start_failure", "keep")),
             extra={
                 **extra,
                 "availability_zone": availability_zone,
@@ -204,23 +203,23 @@ class Cluster(ClusterView):
         name: str | None = None,
         **extra: Any,
     ) -> Node:
-        """Add a node; nothing is started.
+        """Add a node without starting it.
 
         Args:
             kind: kind of node: letters, digits and hyphens, not ending in a digit.
             image_id: image to boot.
             image_user: user to log in as.
-            flavor: size.
-            security_group: firewall rules.
+            flavor: instance type.
+            security_group: security group name.
             image_userdata: shell script run once as root after boot.
-            name: name of the node; the next free one of its kind if None.
-            **extra: further provider-specific keys.
+            name: node name; defaults to the next free name for the kind.
+            **extra: provider-specific settings.
 
         Returns:
             the new node.
 
         Raises:
-            ValueError: `kind` or `name` cannot be (part of) a host name, or a node is called that already.
+            ValueError: `kind` or `name` is not valid in a host name, or the name is already in use.
         """
         spec = NodeSpec(
             kind=check_kind(kind),
@@ -231,7 +230,7 @@ class Cluster(ClusterView):
             image_userdata=image_userdata,
             extra=extra,
         )
-        self._add(spec, name or self._naming(kind).new(kind))
+        self._add(spec, name or self._naming_policy(kind).new(kind))
         return self.nodes[kind][-1]
 
     def add_nodes(
@@ -259,17 +258,17 @@ class Cluster(ClusterView):
 
     def _add(self, spec: NodeSpec, *names: str) -> None:
         taken = {node.name for node in self.record.nodes}
-        for name in map(str.lower, names):  # host names do not tell upper from lower case
+        for name in map(str.lower, names):  # host names are case-insensitive
             if name in taken:
-                raise ValueError(f"cluster '{self.name}' has a node called '{name}' already")
+                raise ValueError(f"cluster '{self.name}' already has a node named '{name}'")
             check_node_name(name)
             self.nodes.setdefault(spec.kind, []).append(Node.of(self, NodeRecord(name=name, spec=spec)))
 
     def add_specified(self, spec: NodeSpec, count: int, min_count: int | None = None) -> list[str]:
-        """Add `count` nodes made of `spec`, of which `min_count` are enough; return their names."""
+        """Add `count` nodes from `spec` and return their names. `min_count` sets the kind's minimum."""
         if count < 0:
-            raise ValueError(f"expected a number of nodes to add, not {count}")
-        naming = self._naming(spec.kind)
+            raise ValueError(f"expected 0 or more nodes to add, not {count}")
+        naming = self._naming_policy(spec.kind)
         names = [naming.new(spec.kind).lower() for _ in range(count)]
         self._add(spec, *names)
         if min_count is not None:
@@ -279,42 +278,42 @@ class Cluster(ClusterView):
     def describe(
         self, *, cloud: ComponentRef, setup: ComponentRef, login: Login, access: ComponentRef | None = None
     ) -> None:
-        """Say which providers and login this cluster uses, as read from a configuration."""
+        """Set the provider and login settings. `access` is `cloud` with its secrets, and is not stored."""
         self._base = replace(self._base, cloud=cloud, setup=setup, login=login)
         self._cloud_access = access
 
-    def _naming(self, kind: str) -> NodeNamingPolicy:
+    def _naming_policy(self, kind: str) -> NodeNamingPolicy:
         naming = NodeNamingPolicy()
-        for node in self.record.nodes:  # a node of another kind may have been given such a name
+        for node in self.record.nodes:  # check all kinds, since any node can have a custom name
             with contextlib.suppress(ValueError):
                 if naming.parse(node.name)["kind"] == kind.lower():
                     naming.use(kind, node.name)
         return naming
 
     def remove_node(self, node: Node, stop: bool = False) -> None:  # noqa: FBT001, FBT002 - documented
-        """Remove a node from the cluster; its instance goes on running unless `stop`.
+        """Remove a node from the cluster, leaving its instance running unless `stop` is set.
 
-        Then :meth:`Node.stop` destroys the instance, and so does :meth:`stop` of the cluster. The name is
-        free again after that. The cluster's services are not told; :meth:`shrink` does that first.
+        A remaining instance is destroyed by :meth:`Node.stop` or :meth:`stop`, which frees the node's name.
+        The cluster's services are not reconfigured; use :meth:`shrink` for that.
 
         Raises:
-            NodeNotFound: it is none of this cluster's nodes (any more).
+            NodeNotFound: the node is not in this cluster.
         """
         if node not in self.nodes.get(node.kind, []):
-            raise NodeNotFound(f"{node.name} is no node of cluster '{self.name}'.")
+            raise NodeNotFound(f"Node '{node.name}' not found in cluster '{self.name}'.")
         with self._locked():
             if stop and begun(node.record):
                 self.shrink([node.name], ShrinkOptions(configure=False, discard_data=True))
             else:
-                self.nodes[node.kind] = [one for one in self.nodes[node.kind] if one is not node]
+                self.nodes[node.kind] = [other for other in self.nodes[node.kind] if other is not node]
                 self._adopt(self.record.without(()))
                 if self._stored:
                     self.repository.save_or_update(self)
 
-    # -- life ------------------------------------------------------------------------------------
+    # -- lifecycle -------------------------------------------------------------------------------
 
     polling_interval: float = _DEFAULT_INTERVAL
-    """How often to ask a cloud for the state of nodes, in seconds; a provider may know better."""
+    """Seconds between instance state polls. Unless this is changed, the provider's interval is used."""
 
     repository: AbstractClusterRepository
     listener: Listener
@@ -323,24 +322,23 @@ class Cluster(ClusterView):
     _instances: InstanceCache
 
     def start(self, min_nodes: Mapping[str, int] | None = None, max_concurrent_requests: int = 0) -> None:
-        """Make all instances and wait until SSH login works on each.
+        """Create all instances and wait until they accept SSH logins.
 
-        Nodes that do not come up in time are marked as down. Nothing is destroyed, unless the cluster was
-        made with ``start_failure="stop"``: if there are not enough nodes in the end, what this call made is
-        destroyed again.
+        Nodes that time out are marked as down. If too few nodes start and the cluster has
+        ``start_failure="stop"``, the instances created by this call are destroyed. Otherwise they are kept.
 
         Args:
-            min_nodes: for each kind, the number of nodes to be content with; all of them if missing.
-            max_concurrent_requests: create calls at the same time; 0: four for each processor, 1 or
-                less: one instance after another.
+            min_nodes: minimum node count by kind. By default, all nodes are required.
+            max_concurrent_requests: limit on parallel create requests. 0 means four per CPU; 1 or a negative
+                value creates instances sequentially.
 
         Raises:
-            ClusterSizeError: fewer nodes than `min_nodes` came up.
-            ConfigurationError: `min_nodes` asks for more nodes than there are.
-            ElastiClusterError: nothing could be begun.
+            ClusterSizeError: fewer than `min_nodes` nodes started.
+            ConfigurationError: `min_nodes` exceeds the node count.
+            ElastiClusterError: the start failed before creating any instance.
         """
         if min_nodes is not None:
-            self._base = replace(self._base, min_nodes=least_numbers_of(min_nodes, self._counts))
+            self._base = replace(self._base, min_nodes=check_min_nodes(min_nodes, self._counts))
         options = StartOptions(
             configure=False,
             stop_on_failure=self.start_failure == "stop",
@@ -349,12 +347,12 @@ class Cluster(ClusterView):
         report = self.bring_up(options)
         if report.verdict is Verdict.NOT_READY:
             raise ClusterSizeError(
-                f"Cluster '{self.name}' is not ready: {report.error}.", hint=_reasons(report)
+                f"Cluster '{self.name}' is not ready: {report.error}.", hint=_format_failures(report)
             )
 
     def bring_up(self, options: StartOptions) -> Report:
-        """Start and, unless `options` say otherwise, configure; return one outcome a node."""
-        self._require_lasting_provider()
+        """Start the nodes, configure them if `options` requests it, and report each node's outcome."""
+        self._require_restorable_provider()
         paused = any(node.state is NodeState.PAUSED for node in self.record.nodes)
         with self._traced("resume" if paused else "start"):
             return self._adopt_report(start_cluster(self.record, self._context(), options))
@@ -363,22 +361,22 @@ class Cluster(ClusterView):
         """Configure the nodes and check that they work. Safe to repeat.
 
         Args:
-            extra_args: further arguments for the configuration tool.
+            extra_args: additional arguments for the configuration tool.
 
         Returns:
-            whether enough nodes are usable now; :attr:`report` says more.
+            whether enough nodes are usable. See :attr:`report` for details.
         """
         report = self.configure(StartOptions(extra_args=tuple(extra_args)))
         return report.verdict is not Verdict.NOT_READY
 
     def configure(self, options: StartOptions) -> Report:
-        """Configure the nodes and check that they work; return one outcome a node."""
+        """Configure and verify the nodes, and report each node's outcome."""
         with self._traced("setup"):
             return self._adopt_report(setup_cluster(self.record, self._context(), options))
 
     def grow(self, names: Collection[str], options: StartOptions) -> Report:
-        """Make nodes that were added, and take them into the cluster's services; the others go on."""
-        self._require_lasting_provider()
+        """Start newly added nodes and join them to the running cluster."""
+        self._require_restorable_provider()
         with self._traced("resize"):
             try:
                 return self._adopt_report(add_nodes(self.record, self._context(), names, options))
@@ -387,13 +385,13 @@ class Cluster(ClusterView):
                 raise
 
     def shrink(self, names: Collection[str], options: ShrinkOptions | None = None) -> None:
-        """Take nodes out of the cluster's services, destroy their instances, and forget them."""
+        """Remove nodes from the cluster's services, then delete their instances and records."""
         with self._traced("remove"):
-            after = remove_nodes(self.record, self._context(), names, options or ShrinkOptions())
-            self._adopt(after)
+            updated = remove_nodes(self.record, self._context(), names, options or ShrinkOptions())
+            self._adopt(updated)
 
     def choose(self, counts: Mapping[str, int], *, ask: bool = True) -> dict[str, str]:
-        """Choose which nodes to remove, as :func:`elasticluster.engine.resize.choose` does."""
+        """Select the nodes to remove, given a count for each kind."""
         with self._locked():
             return choose_nodes(self.record, self._context(), counts, ask=ask)
 
@@ -402,7 +400,7 @@ class Cluster(ClusterView):
         refuse_paused(self.record)
 
     def check_removal(self, names: Collection[str]) -> None:
-        """Raise :class:`ClusterError` if the cluster cannot do without some nodes."""
+        """Raise :class:`ClusterError` if any of the named nodes is essential to the cluster."""
         refuse_essential(self.record, self._context(), names)
 
     def can_replace(self, names: Collection[str]) -> bool:
@@ -412,24 +410,24 @@ class Cluster(ClusterView):
     def preview_removal(
         self, names: Collection[str], options: ShrinkOptions, *, defer_refusals: bool = False
     ) -> RemovalPlan:
-        """Run the checks that :meth:`shrink` begins with; changes nothing."""
+        """Run the preflight checks for :meth:`shrink` without changing anything."""
         with self._locked():
             return plan_removal(self.record, self._context(), names, options, defer_refusals=defer_refusals)
 
     def at_work(self) -> Mapping[str, str]:
-        """Return what nodes are at work on (``"job 17"``), by name; idle ones are left out."""
+        """Map each busy node's name to its current work, such as ``"job 17"``."""
         with self._locked():
             return find_busy_nodes(self.record, self._context())
 
     def stop(self, force: bool = False, wait: bool = False) -> None:  # noqa: FBT001, FBT002 - documented
-        """Destroy all instances and what they shared, and forget the cluster.
+        """Destroy all instances and shared resources, and delete the cluster's record.
 
         Args:
-            force: forget it even if some instances could not be destroyed.
-            wait: return only when the cloud does not list them any more.
+            force: delete the record even if some instances could not be destroyed.
+            wait: block until the cloud no longer lists the instances.
 
         Raises:
-            ClusterError: something may still exist; the cluster is kept unless `force`.
+            ClusterError: some resources may remain. The record is kept unless `force` is set.
         """
         with self._locked():
             failures = stop_cluster(self.record, self._context(), force=force, wait=wait)
@@ -438,16 +436,16 @@ class Cluster(ClusterView):
                 self._adopt(without_account(replace(self.record, nodes=tuple(nodes), ready=False)))
                 clean_up(self)
         if failures:
-            kept = "It was forgotten all the same." if force else "The cluster is kept; try `stop` again."
+            hint = "Its record was deleted anyway." if force else "Its record was kept; run `stop` again."
             lines = "\n".join(f"  {name}: {reason}" for name, reason in failures.items())
-            raise ClusterError(f"Cluster '{self.name}' could not be stopped completely:\n{lines}", hint=kept)
+            raise ClusterError(f"Cluster '{self.name}' could not be stopped completely:\n{lines}", hint=hint)
 
     def pause(self) -> None:
         """Stop all instances and keep their disks, so that :meth:`resume` can start them again."""
         self.pause_nodes([node.name for node in self.get_all_nodes()])
 
     def pause_nodes(self, names: Collection[str]) -> None:
-        """Stop the instances of some nodes and keep their disks."""
+        """Stop the named nodes' instances, keeping their disks."""
         with self._traced("pause"):
             self._adopt(pause_cluster_nodes(self.record, self._context(), names))
 
@@ -456,7 +454,7 @@ class Cluster(ClusterView):
         self.start()
 
     def bake(self, specs: Mapping[str, NodeSpec], *, force: bool = False) -> tuple[Baked, ...]:
-        """Make images for the nodes of this cluster's template; see :func:`elasticluster.images.bake`."""
+        """Build node images with the template's software preinstalled."""
         with self._locked():
             try:
                 return bake_images(self.record, self._context(), specs, force=force)
@@ -464,64 +462,64 @@ class Cluster(ClusterView):
                 clean_up(self)
 
     def images(self, specs: Mapping[str, NodeSpec]) -> tuple[Kept, ...]:
-        """Return the images for the nodes of this cluster's template; takes no lock."""
+        """List the baked images for this cluster's template, without locking the cluster."""
         record = replace(self.record, owner=self.repository.owner)
         return list_baked(record, self._context(), specs)
 
     def status(self) -> Status:
-        """Return how the cluster is at this moment: its instances, SSH, its scheduler and queues.
+        """Query the live status of the instances, SSH, the scheduler and its queues.
 
-        Changes and stores nothing, and takes no lock.
+        This is read-only and does not lock the cluster.
         """
         return read_status(self.record, self._context())
 
     def pages(self) -> Sequence[Page]:
-        """Return the web pages of the cluster's systems."""
+        """Return the web interfaces that the cluster serves."""
         return self._context().setup.pages(self.record)
 
     def update(self) -> None:
-        """Read the addresses of all nodes again, with one call."""
+        """Refresh all node addresses with a single cloud query."""
         with self._locked():
             self._adopt(refresh_cluster(self.record, self._context()))
 
     def launch(self, names: Collection[str]) -> None:
-        """Make the instances of some nodes and do not wait for them."""
-        self._require_lasting_provider()
+        """Create instances for the named nodes without waiting for them to boot."""
+        self._require_restorable_provider()
         with self._locked():
             self._adopt(create_nodes(self.record, self._context(), names))
 
     def destroy(self, names: Collection[str], *, wait: bool = False) -> None:
-        """Destroy the instances of some nodes; the nodes stay in the cluster, unless they were removed."""
+        """Destroy the named nodes' instances without removing the nodes from the cluster."""
         with self._locked():
             self._adopt(destroy_nodes(self.record, self._context(), names, wait=wait))
 
     @property
     def seconds_between_looks(self) -> float:
-        """Seconds between looks at instances: :attr:`polling_interval` if set, else as the provider likes."""
-        chosen = self._chosen_interval
-        return self.cloud_provider.polling_interval if chosen is None else chosen
+        """The effective polling interval: :attr:`polling_interval` if set, otherwise the provider's."""
+        override = self._interval_override
+        return self.cloud_provider.polling_interval if override is None else override
 
     @property
-    def _chosen_interval(self) -> float | None:
-        chosen = "polling_interval" in vars(self) or self.polling_interval != _DEFAULT_INTERVAL
-        return self.polling_interval if chosen else None
+    def _interval_override(self) -> float | None:
+        override = "polling_interval" in vars(self) or self.polling_interval != _DEFAULT_INTERVAL
+        return self.polling_interval if override else None
 
     def running_instances(self) -> frozenset[str]:
-        """Return the ids of the running instances, as of at most one polling interval ago."""
+        """Return the IDs of running instances, cached for one polling interval."""
         return self._instances.running()
 
     def preview_start(self, specs: Mapping[str, NodeSpec] | None = None) -> StartPlan:
-        """Return what :meth:`bring_up` would do now with such `specs` in its options; changes nothing."""
+        """Return the plan that :meth:`bring_up` would follow for `specs`, without changing anything."""
         return read_start_plan(self.record, self._context(), specs)
 
     def dry_run(
         self, specs: Mapping[str, NodeSpec] | None = None, *, only: Collection[str] | None = None
     ) -> StartPlan:
-        """Run the checks of :meth:`bring_up`, or of :meth:`grow` for the nodes `only`; return the plan."""
+        """Run the checks for :meth:`bring_up` (or :meth:`grow`, if `only` is set) and return the plan."""
         from elasticluster.state.memory import MemoryStore
 
-        begun = any(node.instance_id for node in self.record.nodes)
-        store = self._store if begun else MemoryStore()  # a new key pair is not kept
+        has_instances = any(node.instance_id for node in self.record.nodes)
+        store = self._store if has_instances else MemoryStore()  # do not persist a generated key pair
         record = replace(self.record, owner=self.record.owner or self.repository.owner)
         return check_start(record, self._context(), store.key_pair(record), specs, only)
 
@@ -533,47 +531,47 @@ class Cluster(ClusterView):
         """Return what :meth:`stop` would destroy now; changes nothing."""
         return read_stop_plan(self.record, self._context())
 
-    # names of the first release
+    # Aliases for backward compatibility.
     look_ahead = preview_start
     plan_to_stop = preview_stop
     running_machines = running_instances
 
     def key_pair(self) -> KeyPair:
-        """Return the key pair to log in with: the one named, or the cluster's own."""
+        """Return the SSH key pair: the configured one, or the one generated for this cluster."""
         return self._store.key_pair(self.record)
 
     def setup_job(self, extra_args: Sequence[str] = ()) -> SetupJob:
-        """Return what a setup provider works on: the cluster with its keys, files and sizes."""
+        """Return the setup provider's input: the cluster record, SSH keys, file paths and node sizes."""
         options = StartOptions(extra_args=tuple(extra_args))
         return make_setup_job(self.record, self._context(), options)
 
     def update_config(self, cluster_config: Mapping[str, Any]) -> None:
-        """Take over those configuration values that are safe to change on a running cluster.
+        """Apply the configuration values that are safe to change on a running cluster.
 
         They are ``ssh_to``, ``start_timeout``, ``start_failure``, ``min_nodes``, ``ssh_probe_timeout`` and
-        ``ssh_proxy_command``. Numbers may be texts, and None is as good as an empty text.
+        ``ssh_proxy_command``. Numbers may be strings, and None is treated as an empty string.
 
         Raises:
-            ConfigurationError: a value cannot be that; nothing is taken over then.
+            ConfigurationError: a value is invalid. No changes are applied.
         """
-        base, value_of = self._base, cluster_config.get
+        base, get = self._base, cluster_config.get
         self._base = replace(
             base,
-            ssh_to=value_of("ssh_to", base.ssh_to) or "",
-            start_timeout=seconds_of("start_timeout", value_of("start_timeout", base.start_timeout)),
-            start_failure=start_failure_of(value_of("start_failure", base.start_failure)),
-            min_nodes=least_numbers_of(value_of("min_nodes", base.min_nodes), self._counts),
+            ssh_to=get("ssh_to", base.ssh_to) or "",
+            start_timeout=parse_timeout("start_timeout", get("start_timeout", base.start_timeout)),
+            start_failure=check_start_failure(get("start_failure", base.start_failure)),
+            min_nodes=check_min_nodes(get("min_nodes", base.min_nodes), self._counts),
             login=replace(
                 base.login,
-                probe_timeout=seconds_of(
-                    "ssh_probe_timeout", value_of("ssh_probe_timeout", base.login.probe_timeout)
+                probe_timeout=parse_timeout(
+                    "ssh_probe_timeout", get("ssh_probe_timeout", base.login.probe_timeout)
                 ),
-                proxy_command=value_of("ssh_proxy_command", base.login.proxy_command) or "",
+                proxy_command=get("ssh_proxy_command", base.login.proxy_command) or "",
             ),
         )
 
     def update_extra(self, values: Mapping[str, Any]) -> None:
-        """Set entries of the record's ``extra``; the next operation that is accepted stores them."""
+        """Update the record's ``extra``. The next operation that passes its checks saves the change."""
         self._base = replace(self._base, extra={**self._base.extra, **values})
 
     @property
@@ -583,17 +581,17 @@ class Cluster(ClusterView):
 
     @property
     def storage_file(self) -> str | None:
-        """Path of the file that the cluster is remembered in; None if it is not in a file (yet)."""
+        """Path to the cluster's state file, or None if it is not stored in a file."""
         return self.repository.storage_file(self.name)
 
     @property
     def last_trace(self) -> Trace | None:
-        """What took how long when the cluster was last started, set up, resized or paused; None: unknown."""
+        """Timings for the last start, setup, resize or pause, or None if none were recorded."""
         from elasticluster.engine.timeline import read
 
         return read(self._store.trace_path(self.name))
 
-    # -- inside ----------------------------------------------------------------------------------
+    # -- internals -------------------------------------------------------------------------------
 
     @property
     def _counts(self) -> dict[str, int]:
@@ -613,24 +611,24 @@ class Cluster(ClusterView):
             setup=SetupPort(self),
             store=self._store,
             tell=trace.heard(self.listener),
-            interval=self._chosen_interval,
+            interval=self._interval_override,
         )
 
     @contextlib.contextmanager
     def _traced(self, action: str) -> Iterator[None]:
-        """Keep others off the cluster, and record what takes how long."""
+        """Lock the cluster and record a timing trace for `action`."""
         with self._locked(), trace.recording(self._store.trace_path(self.name), action):
             yield
 
     @contextlib.contextmanager
     def _locked(self) -> Iterator[None]:
-        """Keep others off the cluster, and make sure that none has changed it since it was read.
+        """Lock the cluster and verify that its stored record has not changed since it was loaded.
 
-        The store's lock keeps processes apart; threads of this one wait for each other.
+        The store's lock excludes other processes; the thread lock serializes threads within this process.
         """
         with _thread_locks[self.repository.place, self.name], self._store.lock(self.name):
             before = self._load()
-            self._refuse_if_changed(before)
+            self._require_unchanged(before)
             if not self._base.owner:
                 self._base = replace(self._base, owner=self.repository.owner)
             if self._base.extra.get("volumes"):
@@ -638,15 +636,15 @@ class Cluster(ClusterView):
             try:
                 yield
             except BaseException:
-                with contextlib.suppress(StateError):  # it would take the place of the error itself
+                with contextlib.suppress(StateError):  # do not mask the original error
                     self._stored = self._load()
                     if self._stored != before:  # otherwise the caller's unsaved edits are kept
                         self._adopt(self._stored or self.record)
                 raise
             self._stored = self._load()
 
-    def _require_lasting_provider(self) -> None:
-        """Refuse a cloud provider that another process could not create again to stop the cluster."""
+    def _require_restorable_provider(self) -> None:
+        """Reject a cloud provider that another process could not recreate in order to stop the cluster."""
         from elasticluster.providers.registry import check_lasting
         from elasticluster.repository import MemRepository
 
@@ -659,17 +657,17 @@ class Cluster(ClusterView):
         except ClusterNotFound:
             return None
 
-    def _refuse_if_changed(self, now: ClusterRecord | None) -> None:
-        if now is not None and now.uuid != self.uuid:
+    def _require_unchanged(self, current: ClusterRecord | None) -> None:
+        if current is not None and current.uuid != self.uuid:
             raise ClusterConflict(
-                f"There is another cluster called '{self.name}', started by {now.owner or 'somebody'}.",
+                f"A cluster named '{self.name}' already exists (owner: {current.owner or 'unknown'}).",
                 hint="Choose another name, or load that cluster.",
             )
-        if self._stored and now is None:
-            raise ClusterNotFound(f"Cluster '{self.name}' was stopped by another command meanwhile.")
-        if self._stored and now not in (self._stored, self.record):
+        if self._stored and current is None:
+            raise ClusterNotFound(f"Cluster '{self.name}' has been stopped by another command.")
+        if self._stored and current not in (self._stored, self.record):
             raise StateError(
-                f"Cluster '{self.name}' was changed by another command meanwhile.", hint="Load it again."
+                f"Cluster '{self.name}' has been modified by another command.", hint="Reload the cluster."
             )
 
     def _adopt_report(self, report: Report) -> Report:
@@ -678,33 +676,33 @@ class Cluster(ClusterView):
         return report
 
     def saved(self) -> None:
-        """Note that this object has just been stored as it is; called by its repository."""
+        """Mark the cluster as saved. Called by the repository after storing it."""
         self._stored = self._load()
 
     def _adopt(self, record: ClusterRecord) -> None:
-        """Make this object show `record`, keeping the objects that users may hold.
+        """Update this object from `record`, reusing the Node objects that callers may hold.
 
-        A removed node keeps its state there, so that it can be put back into :attr:`nodes`.
+        A removed Node keeps its previous state, so that it can be added back to :attr:`nodes`.
         """
         known = self._known | {node.name: node for node in self.get_all_nodes()}
         self._base = record
-        self._instances.forget()
-        self._known = {each.name: known.get(each.name) or Node.of(self, each) for each in record.nodes}
+        self._instances.invalidate()
+        self._known = {entry.name: known.get(entry.name) or Node.of(self, entry) for entry in record.nodes}
         for name in known.keys() - self._known.keys():
             known[name].record = _without_instance(known[name].record)
         nodes: dict[str, list[Node]] = {kind: [] for kind in record.kinds}
-        for each in record.nodes:
-            if each.state is not NodeState.REMOVED:
-                self._known[each.name].record = each
-                nodes.setdefault(each.kind, []).append(self._known[each.name])
-        for kind, now in nodes.items():
-            if self.nodes.get(kind) != now:
-                self.nodes[kind] = now
+        for entry in record.nodes:
+            if entry.state is not NodeState.REMOVED:
+                self._known[entry.name].record = entry
+                nodes.setdefault(entry.kind, []).append(self._known[entry.name])
+        for kind, members in nodes.items():
+            if self.nodes.get(kind) != members:
+                self.nodes[kind] = members
 
 
 def _without_instance(node: NodeRecord) -> NodeRecord:
     return NodeRecord(name=node.name, spec=node.spec)
 
 
-def _reasons(report: Report) -> str:
+def _format_failures(report: Report) -> str:
     return "\n".join(f"  {name}: {failure}" for name, failure in report.lost.items())

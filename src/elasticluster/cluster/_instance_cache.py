@@ -1,4 +1,4 @@
-"""Which instances of a cluster run, asked of its cloud no more often than it likes."""
+"""Cache instance states to limit cloud API calls."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ log = logging.getLogger("elasticluster")
 
 
 class InstanceCache:
-    """What the cloud has said of a cluster's instances; asked again after each polling interval."""
+    """The IDs of a cluster's running instances, refreshed at most once per polling interval."""
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
         self._listing: tuple[float, frozenset[str]] | None = None
 
-    def forget(self) -> None:
+    def invalidate(self) -> None:
         self._listing = None
 
     def running(self) -> frozenset[str]:
@@ -41,26 +41,30 @@ class InstanceCache:
         provider.adopt(record)
         listed = {instance.id: instance for instance in list_cluster_instances(record, provider)}
         _warn_unreadable(listed.values())
-        if any(_moved(node, listed.get(node.instance_id or "")) for node in record.nodes if node.staying):
-            with contextlib.suppress(ClusterLocked):  # the other command updates the addresses
+        if any(
+            _has_new_address(node, listed.get(node.instance_id or ""))
+            for node in record.nodes
+            if node.staying
+        ):
+            with contextlib.suppress(ClusterLocked):  # the lock holder will update the addresses
                 self._cluster.update()
-        tagged = {one.id for one in listed.values() if one.state is InstanceState.RUNNING}
-        return frozenset(tagged | self._untagged(record.nodes, listed))
+        tagged = {instance.id for instance in listed.values() if instance.state is InstanceState.RUNNING}
+        return frozenset(tagged | self._find_untagged(record.nodes, listed))
 
-    def _untagged(self, nodes: Collection[NodeRecord], listed: Container[str]) -> set[str]:
-        """Return the ids of running instances that no listing shows, as they carry no tags."""
+    def _find_untagged(self, nodes: Collection[NodeRecord], listed: Container[str]) -> set[str]:
+        """Return the IDs of running instances that the listing misses because they are untagged."""
         ids = {node.instance_id for node in nodes if node.untagged and node.instance_id}
-        ask = self._cluster.cloud_provider.is_instance_running
-        return {one for one in ids if one not in listed and ask(one)}
+        is_running = self._cluster.cloud_provider.is_instance_running
+        return {instance_id for instance_id in ids if instance_id not in listed and is_running(instance_id)}
 
 
 def _warn_unreadable(instances: Collection[Instance]) -> None:
     for instance in instances:
         if instance.state is InstanceState.PENDING and instance.reason:
-            log.warning("Instance %s cannot be looked at: %s", instance.id, instance.reason)
+            log.warning("Could not query instance %s: %s", instance.id, instance.reason)
 
 
-def _moved(node: NodeRecord, instance: Instance | None) -> bool:
+def _has_new_address(node: NodeRecord, instance: Instance | None) -> bool:
     if instance is None or instance.state is not InstanceState.RUNNING:
         return False
     return with_address(node, instance) != node

@@ -1,4 +1,4 @@
-"""One node of a cluster, as users of the Python API see it."""
+"""The public :class:`Node` class."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from dataclasses import replace
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
-from elasticluster.cluster._arguments import with_older_names
-from elasticluster.cluster._dictionary import DictionaryStyle
-from elasticluster.config.masking import public
+from elasticluster.cluster._arguments import accept_keyword_aliases
+from elasticluster.cluster._dictionary import DictAccessMixin
+from elasticluster.config.masking import drop_secrets
 from elasticluster.engine.reach import target_of
 from elasticluster.engine.rollback import begun
 from elasticluster.exceptions import ClusterError, InstanceError, NodeNotFound
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from elasticluster.cluster._cluster import Cluster
     from elasticluster.providers import AbstractCloudProvider
 
-_SHOWN = (
+_DICT_KEYS = (
     "name",
     "cluster_name",
     "kind",
@@ -44,36 +44,36 @@ _SHOWN = (
 _CONNECT_TIMEOUT = 5
 
 
-class Node(DictionaryStyle):
-    """A node of a cluster: an instance on a cloud, and how to get to it.
+class Node(DictAccessMixin):
+    """A cluster node: a cloud instance and its connection details.
 
-    Usually made by :meth:`Cluster.add_node`. One that is made by itself belongs to a cluster of that
-    name in memory.
+    Nodes are normally created with :meth:`Cluster.add_node`. A node that is constructed directly belongs to
+    a new in-memory cluster named `cluster_name`.
 
     Args:
-        name: name in the cluster, and host name.
+        name: node name, also used as the host name.
         cluster_name: name of the cluster.
-        kind: kind of node; decides which groups it is configured as.
-        cloud_provider: where its instance is.
-        user_key_public: path of the public key.
-        user_key_private: path of the private key.
-        user_key_name: name of the key pair on the cloud.
+        kind: node kind, which determines its setup groups.
+        cloud_provider: manages the instance.
+        user_key_public: path to the public key.
+        user_key_private: path to the private key.
+        user_key_name: name of the key pair in the cloud.
         image_user: user to log in as.
-        security_group: firewall rules.
-        image_id: image to boot (the older keyword ``image`` is understood too).
-        flavor: size.
+        security_group: security group name.
+        image_id: image to boot. The legacy keyword ``image`` is also accepted.
+        flavor: instance type.
         image_userdata: shell script run once as root after boot.
         ssh_proxy_command: ``ssh -o ProxyCommand``.
-        **extra: further provider-specific keys.
+        **extra: provider-specific settings.
 
     Attributes:
-        record: everything known of the node, as an immutable value.
+        record: an immutable snapshot of the node's state.
     """
 
     connection_timeout: float = _CONNECT_TIMEOUT
-    """Seconds that :meth:`connect` waits if it is not told otherwise; may be set, also for the class."""
+    """Default timeout for :meth:`connect`, in seconds. Can be set on an instance or on the class."""
 
-    @with_older_names(image="image_id")
+    @accept_keyword_aliases(image="image_id")
     def __init__(
         self,
         name: str,
@@ -115,17 +115,17 @@ class Node(DictionaryStyle):
 
     @classmethod
     def of(cls, cluster: Cluster, record: NodeRecord) -> Node:
-        """Return a node of `cluster` for a record; it is not added to the cluster's nodes."""
+        """Wrap `record` in a Node without adding it to ``cluster.nodes``."""
         node = cls.__new__(cls)
         node._cluster = cluster
         node.record = record
         return node
 
-    # -- what it is ------------------------------------------------------------------------------
+    # -- properties ------------------------------------------------------------------------------
 
     @property
     def name(self) -> str:
-        """Name in the cluster, and host name."""
+        """Node name, also used as the host name."""
         return self.record.name
 
     @property
@@ -135,12 +135,12 @@ class Node(DictionaryStyle):
 
     @property
     def kind(self) -> str:
-        """Kind of node."""
+        """Node kind, such as ``compute``."""
         return self.record.kind
 
     @property
     def image_id(self) -> str:
-        """Image it boots."""
+        """Image to boot."""
         return self.record.spec.image_id
 
     @property
@@ -155,50 +155,50 @@ class Node(DictionaryStyle):
 
     @property
     def flavor(self) -> str:
-        """Size, as the provider names it."""
+        """Provider-specific instance type."""
         return self.record.spec.flavor
 
     @property
     def security_group(self) -> str:
-        """Firewall rules, as the provider names them."""
+        """Security group name."""
         return self.record.spec.security_group
 
     @property
     def extra(self) -> Mapping[str, Any]:
-        """Further provider-specific keys; cannot be changed."""
+        """Provider-specific settings (read-only)."""
         return MappingProxyType(dict(self.record.spec.extra))
 
     @property
     def instance_id(self) -> str | None:
-        """The cloud's name for its instance; None before there is one."""
+        """Cloud instance ID, or None if the node has no instance."""
         return self.record.instance_id
 
     @property
     def ips(self) -> list[str]:
-        """The public and the private address, as far as known; the first is connected to.
+        """The node's known IP addresses, public first.
 
-        Ports are in :attr:`ssh_port`.
+        Connections use the first address and :attr:`ssh_port`.
         """
         return [ip for ip in (self.record.public_ip, self.record.private_ip) if ip]
 
     @property
     def preferred_ip(self) -> str | None:
-        """Address used to connect; None before it is known."""
+        """The address to connect to, or None if it is not known yet."""
         return self.record.address
 
     @property
     def ssh_port(self) -> int:
-        """TCP port of SSH at :attr:`preferred_ip`: 22, but for local containers."""
+        """SSH port at :attr:`preferred_ip`. This is 22 except for local containers."""
         return self.record.ssh_port
 
     @property
     def cloud_provider(self) -> AbstractCloudProvider:
-        """Where its instance is."""
+        """The provider that manages the node's instance."""
         return self._cluster.cloud_provider
 
     @property
     def ssh_proxy_command(self) -> str:
-        """``ssh -o ProxyCommand``; empty for none."""
+        """SSH ``ProxyCommand``, or an empty string."""
         return self._cluster.record.login.proxy_command
 
     @property
@@ -208,75 +208,74 @@ class Node(DictionaryStyle):
 
     @property
     def user_key_public(self) -> str:
-        """Path of the public key; empty if the cluster has a key pair of its own."""
+        """Path to the public key; empty if the cluster uses a generated key pair."""
         return self._cluster.record.login.user_key_public
 
     @property
     def user_key_private(self) -> str:
-        """Path of the private key; empty if the cluster has a key pair of its own."""
+        """Path to the private key; empty if the cluster uses a generated key pair."""
         return self._cluster.record.login.user_key_private
 
-    # -- what it does ----------------------------------------------------------------------------
+    # -- operations ------------------------------------------------------------------------------
 
     def start(self) -> None:
-        """Make its instance, unless there is one; return as soon as the cloud has accepted.
+        """Create the node's instance if it has none, without waiting for it to boot.
 
-        The instance is announced on disk and tagged just as with :meth:`Cluster.start`.
+        As with :meth:`Cluster.start`, the request is recorded in storage first and the instance is tagged.
 
         Raises:
-            InstanceError: the cloud did not make it.
-            NodeNotFound: it was removed from its cluster.
+            InstanceError: the instance could not be created.
+            NodeNotFound: the node was removed from its cluster.
         """
-        self._refuse_if_removed()
+        self._require_membership()
         self._cluster.launch([self.name])
         if self.record.failure:
             raise InstanceError(f"Node {self.name} could not be started: {self.record.failure.message}")
 
     def stop(self, wait: bool = False) -> None:  # noqa: FBT001, FBT002 - documented signature
-        """Destroy its instance; with `wait`, return only when the cloud does not list it any more.
+        """Destroy the node's instance. With `wait`, block until the cloud no longer lists it.
 
-        The node may have been removed from its cluster before.
+        This also works after :meth:`Cluster.remove_node`.
 
         Raises:
-            CloudProviderError: the cloud could not destroy it.
-            NodeNotFound: its cluster does not know it.
+            CloudProviderError: the instance could not be destroyed.
+            NodeNotFound: the cluster has no record of this node.
         """
         if self._cluster.knows(self):
             self._cluster.destroy([self.name], wait=wait)
         elif begun(self.record):
-            self._refuse_if_removed()
+            self._require_membership()
 
     def pause(self) -> dict[str, str | None]:
-        """Stop its instance and keep the disk; :meth:`Cluster.resume` starts it again.
+        """Stop the node's instance, keeping its disk; :meth:`Cluster.resume` starts it again.
 
         Returns:
-            the info needed to start it again: its ``instance_id``.
+            a dictionary with the ``instance_id`` needed to resume it.
         """
-        self._refuse_if_removed()
+        self._require_membership()
         self._cluster.pause_nodes([self.name])
         return {"instance_id": self.instance_id}
 
-    def _refuse_if_removed(self) -> None:
+    def _require_membership(self) -> None:
         if self not in self._cluster.get_all_nodes():
             raise NodeNotFound(
-                f"{self.name} is no node of cluster '{self.cluster_name}' any more.",
-                hint="Put it back into `cluster.nodes`, or add another one.",
+                f"Node '{self.name}' is no longer in cluster '{self.cluster_name}'.",
+                hint="Add it back to `cluster.nodes`, or add a new node.",
             )
 
     def is_alive(self) -> bool:
-        """Return whether its instance runs, as the cloud says; SSH may not answer yet.
+        """Return whether the cloud reports the instance as running. SSH may not be ready yet.
 
-        The cloud is asked at most once per polling interval, for all nodes of the cluster at a time, so that
-        this may be called in a loop.
+        Safe to call in a loop: the whole cluster is queried at most once per polling interval.
         """
         return self.instance_id is not None and self.instance_id in self._cluster.running_instances()
 
     def update_ips(self) -> None:
-        """Read its addresses from the cloud; does not wait for them."""
+        """Refresh the node's addresses from the cloud, without waiting for them to be assigned."""
         self._cluster.update()
 
     def connection_ip(self) -> str:
-        """Return the address to connect to: the public one, else the private one."""
+        """Return the public address if there is one, otherwise the private address."""
         if not self.preferred_ip:
             raise ClusterError(f"Node {self.name} has no known address.", hint="Try update_ips() later.")
         return self.preferred_ip
@@ -284,14 +283,14 @@ class Node(DictionaryStyle):
     def connect(
         self, keyfile: str | None = None, timeout: float = _CONNECT_TIMEOUT
     ) -> paramiko.SSHClient | None:
-        """Log in by SSH.
+        """Open an SSH connection to the node.
 
         Args:
-            keyfile: path of a file with known host keys, to be used beside the pinned ones.
-            timeout: seconds to wait for the connection; :attr:`connection_timeout` if left out.
+            keyfile: a known_hosts file to trust in addition to the pinned host keys.
+            timeout: seconds to wait; defaults to :attr:`connection_timeout`.
 
         Returns:
-            a connected client, which the caller closes; None if it did not work.
+            a connected client that the caller must close, or None if the connection failed.
         """
         from elasticluster.ssh.client import paramiko_client
 
@@ -302,32 +301,32 @@ class Node(DictionaryStyle):
         return paramiko_client(self.ssh_target(timeout), keyfile)
 
     def ssh_target(self, timeout: float | None = None) -> SshTarget:
-        """Return where and how to log in; `timeout` in seconds, the cluster's by default."""
-        self.connection_ip()  # there has to be one
+        """Return the SSH connection parameters. `timeout` overrides the cluster's, in seconds."""
+        self.connection_ip()  # raises if the node has no address
         target = target_of(self._cluster.record, self.record, self._cluster.key_pair())
         if not timeout:
             return target
         return replace(target, timeout=timeout, via=target.via and replace(target.via, timeout=timeout))
 
-    # -- reading it like a dictionary --------------------------------------------------------------
+    # -- dictionary access -----------------------------------------------------------------------
 
     def keys(self) -> list[str]:
-        """Return the names of what :meth:`to_dict` shows."""
-        return [*_SHOWN, *public(self.extra)]
+        """Return the keys included in :meth:`to_dict`."""
+        return [*_DICT_KEYS, *drop_secrets(self.extra)]
 
     def __getitem__(self, key: str) -> Any:
         if key == "extra":
-            return public(self.extra)
-        return getattr(self, key) if key in _SHOWN else self.extra[key]
+            return drop_secrets(self.extra)
+        return getattr(self, key) if key in _DICT_KEYS else self.extra[key]
 
     def to_vars_dict(self) -> dict[str, Any]:
-        """Return what playbooks are told about the node."""
+        """Return the node's playbook variables."""
         return self.to_dict(omit=("cluster_name", "user_key_public", "user_key_private"))
 
     def pprint(self) -> str:
-        """Return a description for people, in several lines."""
+        """Return a human-readable, multi-line description."""
         public, private = self.record.public_ip, self.record.private_ip
-        if public and self.ssh_port != _SSH:
+        if public and self.ssh_port != _DEFAULT_SSH_PORT:
             public = f"{public}:{self.ssh_port}"
         lines = [
             self.name,
@@ -342,4 +341,4 @@ class Node(DictionaryStyle):
         return f"<Node {self.name} of cluster {self.cluster_name}: {self.record.state}>"
 
 
-_SSH = 22
+_DEFAULT_SSH_PORT = 22

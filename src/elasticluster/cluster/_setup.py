@@ -1,4 +1,4 @@
-"""Adapt any setup provider, also a third party's, to the engine."""
+"""Adapt built-in and third-party setup providers to the engine's interface."""
 
 from __future__ import annotations
 
@@ -26,12 +26,13 @@ _ENGINE_METHODS = ("check", "make_secrets", "setup", "busy", "leave")
 
 
 class SetupPort:
-    """A cluster's setup provider as the engine wants it; made when it is first used.
+    """Adapts a cluster's setup provider to the engine's interface.
 
-    So a cluster whose provider is not installed any more can still be listed, used and stopped.
+    The provider is created lazily, so a cluster can still be listed, used and stopped after its provider has
+    been uninstalled.
 
-    A third party's provider may have the documented methods only: it configures a whole cluster and says yes
-    or no. Which node failed and whether a node works is not known then: its groups are "not verified".
+    A third-party provider may implement only the public interface, which configures the whole cluster and
+    returns a boolean. Without per-node results, its groups are reported as "not verified".
     """
 
     def __init__(self, cluster: Cluster) -> None:
@@ -39,7 +40,7 @@ class SetupPort:
 
     @cached_property
     def _provider(self) -> SetupProvider | None:
-        """The setup provider; None if it has the documented methods only."""
+        """The setup provider, or None if it implements only the public interface."""
         provider: Any = self._cluster.setup_provider
         return provider if all(hasattr(provider, name) for name in _ENGINE_METHODS) else None
 
@@ -95,7 +96,7 @@ class SetupPort:
 
 
 def _setup_whole_cluster(cluster: Cluster, job: SetupJob) -> SetupResult:
-    cluster._adopt(job.cluster)  # the provider asks this object where the nodes are
+    cluster._adopt(job.cluster)  # the provider reads node addresses from the Cluster object
     provider = cluster.setup_provider
     name = type(provider).__name__
     takes_arguments = len(inspect.signature(provider.setup_cluster).parameters) > 1
@@ -104,21 +105,21 @@ def _setup_whole_cluster(cluster: Cluster, job: SetupJob) -> SetupResult:
         configured = provider.setup_cluster(cluster, *arguments)
     except ElastiClusterError:
         raise
-    except Exception as error:  # a third party's code may raise anything
+    except Exception as error:  # third-party code may raise anything
         from elasticluster.providers.base import told
 
-        log.debug("%s has failed", name, exc_info=True)
-        return SetupResult(error=f"{name} has failed: {told(error, provider)}")
+        log.debug("%s failed", name, exc_info=True)
+        return SetupResult(error=f"{name} failed: {told(error, provider)}")
     if configured:
         return SetupResult(unverified=(name,))
     return SetupResult(error=f"{name} reported a failure")
 
 
 def clean_up(cluster: Cluster) -> None:
-    """Let the setup provider remove what it kept for a cluster that is gone.
+    """Ask the setup provider to delete its data for a stopped cluster.
 
-    Both documented signatures are understood. A provider that fails or is not installed any more must not
-    keep a cluster from being stopped: that is only logged.
+    Supports both ``cleanup()`` and ``cleanup(cluster)``. Errors are only logged, because a broken or
+    uninstalled provider must not prevent a cluster from stopping.
     """
     if not cluster.can_be_set_up:
         return
@@ -126,8 +127,8 @@ def clean_up(cluster: Cluster) -> None:
         cleanup = cluster.setup_provider.cleanup
         takes_cluster = bool(inspect.signature(cleanup).parameters)
         cleanup(cluster) if takes_cluster else cleanup()
-    except Exception as error:  # noqa: BLE001 - a third party's code; the cluster is gone already
+    except Exception as error:  # noqa: BLE001 - third-party code; the cluster is already stopped
         from elasticluster.providers.base import told
 
-        said = told(error, cluster._setup_provider)
-        log.warning("The setup provider of cluster '%s' could not clean up: %s", cluster.name, said)
+        reason = told(error, cluster._setup_provider)
+        log.warning("Setup provider cleanup failed for cluster '%s': %s", cluster.name, reason)

@@ -1,4 +1,4 @@
-"""What a cluster is and how it is read; what it does is in :mod:`._cluster`."""
+"""Cluster properties and node lookup. Lifecycle operations are in :mod:`._cluster`."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from dataclasses import replace
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
-from elasticluster.cluster._arguments import seconds_of
-from elasticluster.cluster._dictionary import DictionaryStyle
+from elasticluster.cluster._arguments import parse_timeout
+from elasticluster.cluster._dictionary import DictAccessMixin
 from elasticluster.cluster._node import Node
-from elasticluster.config.masking import public
+from elasticluster.config.masking import drop_secrets
 from elasticluster.engine.account import ACCOUNT
 from elasticluster.engine.reach import login_node
 from elasticluster.engine.rollback import begun
@@ -20,7 +20,7 @@ from elasticluster.model import ClusterRecord, ComponentRef, NodeState
 if TYPE_CHECKING:
     from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
 
-_SHOWN = (
+_DICT_KEYS = (
     "name",
     "template",
     "ssh_to",
@@ -37,12 +37,12 @@ _SHOWN = (
 )
 
 _DEFAULT_TIMEOUT = 600
-_OWN_EXTRA = {"availability_zone": "", "thread_pool_max_size": 10}
-"""Attributes that are kept with what is further known of a cluster, and their defaults."""
+_EXTRA_DEFAULTS = {"availability_zone": "", "thread_pool_max_size": 10}
+"""Defaults for the attributes that are stored in the record's ``extra``."""
 
 
 class _StartupTimeout:
-    """``startup_timeout`` of 2016: of a cluster its ``start_timeout``, of the class the usual one."""
+    """Descriptor that aliases ``start_timeout`` on an instance and returns the default on the class."""
 
     def __get__(self, cluster: ClusterView | None, owner: type[ClusterView]) -> float:
         return _DEFAULT_TIMEOUT if cluster is None else cluster.start_timeout
@@ -51,31 +51,31 @@ class _StartupTimeout:
         cluster.start_timeout = seconds
 
 
-class ClusterView(DictionaryStyle):
-    """Everything that can be read from a cluster without changing or asking anything.
+class ClusterView(DictAccessMixin):
+    """Cluster properties and lookups that need no access to the cloud.
 
     Attributes:
-        nodes: for each kind, the list of its nodes.
+        nodes: lists of nodes, by kind.
     """
 
     startup_timeout = _StartupTimeout()
-    """The name of :attr:`start_timeout` in 2016. A subclass may set it for all of its clusters."""
+    """Legacy alias for :attr:`start_timeout`. Set it in a subclass to change the default."""
 
     nodes: dict[str, list[Node]]
     _base: ClusterRecord
     _known: dict[str, Node]
-    """Nodes by name that there were when the record last changed, also those removed with an instance."""
+    """Nodes by name as of the last record update, including removed nodes that still have an instance."""
     _cloud_access: ComponentRef | None = None
     _cloud_provider: AbstractCloudProvider | None = None
     _setup_provider: AbstractSetupProvider | None = None
 
-    # -- what it is ------------------------------------------------------------------------------
+    # -- properties ------------------------------------------------------------------------------
 
     @property
     def record(self) -> ClusterRecord:
-        """Everything known of the cluster, as an immutable value.
+        """An immutable snapshot of the cluster's state.
 
-        A node that a program has taken out of :attr:`nodes` is in it as long as it may have an instance.
+        Nodes removed from :attr:`nodes` are included as long as they may have an instance.
         """
         nodes = [node.record for node in self.get_all_nodes()]
         names = {node.name for node in nodes}
@@ -85,22 +85,22 @@ class ClusterView(DictionaryStyle):
 
     @property
     def name(self) -> str:
-        """Unique name."""
+        """Unique cluster name."""
         return self._base.name
 
     @property
     def uuid(self) -> str:
-        """Identity, in every tag and label of what is made for the cluster."""
+        """Unique ID used to tag all of the cluster's cloud resources."""
         return self._base.uuid
 
     @property
     def template(self) -> str:
-        """Name of the configuration section it was made from; its own name if there is none."""
+        """Name of the cluster's template, or the cluster name if it has no template."""
         return self._base.template
 
     @property
     def ssh_to(self) -> str:
-        """Kind or name of the node to log in to; empty: found by rule."""
+        """Name or kind of the login node. If empty, :meth:`get_ssh_to_node` chooses one."""
         return self._base.ssh_to
 
     @ssh_to.setter
@@ -109,31 +109,31 @@ class ClusterView(DictionaryStyle):
 
     @property
     def start_timeout(self) -> float:
-        """Seconds that all instances may take to run, and again to answer SSH."""
+        """Seconds to wait for instances to boot, and again for SSH."""
         return self._base.start_timeout
 
     @start_timeout.setter
     def start_timeout(self, seconds: float) -> None:
-        self._base = replace(self._base, start_timeout=seconds_of("start_timeout", seconds))
+        self._base = replace(self._base, start_timeout=parse_timeout("start_timeout", seconds))
 
     @property
     def start_failure(self) -> str:
-        """What becomes of instances made by a start that fails: ``keep`` or ``stop``."""
+        """Whether to ``keep`` or ``stop`` new instances if a start fails."""
         return self._base.start_failure
 
     @property
     def ssh_probe_timeout(self) -> float:
-        """Seconds that one SSH attempt may take."""
+        """Timeout per SSH attempt, in seconds."""
         return self._base.login.probe_timeout
 
     @ssh_probe_timeout.setter
     def ssh_probe_timeout(self, seconds: float) -> None:
-        seconds = seconds_of("ssh_probe_timeout", seconds)
+        seconds = parse_timeout("ssh_probe_timeout", seconds)
         self._base = replace(self._base, login=replace(self._base.login, probe_timeout=seconds))
 
     @property
     def ssh_proxy_command(self) -> str:
-        """``ssh -o ProxyCommand``; empty for none."""
+        """SSH ``ProxyCommand``, or an empty string."""
         return self._base.login.proxy_command
 
     @ssh_proxy_command.setter
@@ -142,13 +142,13 @@ class ClusterView(DictionaryStyle):
 
     @property
     def thread_pool_max_size(self) -> int:
-        """Kept for old programs, without effect."""
-        return int(self._own_extra("thread_pool_max_size"))
+        """Ignored; kept for backward compatibility."""
+        return int(self._get_extra("thread_pool_max_size"))
 
     @property
     def availability_zone(self) -> str:
-        """Where in the cloud; empty: the cloud decides."""
-        return str(self._own_extra("availability_zone"))
+        """Availability zone. If empty, the cloud chooses one."""
+        return str(self._get_extra("availability_zone"))
 
     @property
     def user_key_name(self) -> str:
@@ -157,36 +157,36 @@ class ClusterView(DictionaryStyle):
 
     @property
     def user_key_public(self) -> str:
-        """Path of the public key; empty if the cluster has a key pair of its own."""
+        """Path to the public key; empty if the cluster uses a generated key pair."""
         return self._base.login.user_key_public
 
     @property
     def user_key_private(self) -> str:
-        """Path of the private key; empty if the cluster has a key pair of its own, or an SSH agent has it."""
+        """Path to the private key; empty if the cluster uses a generated key pair or an SSH agent."""
         return self._base.login.user_key_private
 
     @property
     def extra(self) -> Mapping[str, Any]:
-        """What was given beyond the documented arguments; cannot be changed."""
-        own = {*_OWN_EXTRA, ACCOUNT}
-        return MappingProxyType({k: value for k, value in self._base.extra.items() if k not in own})
+        """Additional keyword arguments passed to the constructor (read-only)."""
+        reserved = {*_EXTRA_DEFAULTS, ACCOUNT}
+        return MappingProxyType({k: value for k, value in self._base.extra.items() if k not in reserved})
 
     @property
     def paused_nodes(self) -> dict[str, dict[str, str | None]]:
-        """For each paused node, by name, the info needed to start it again."""
+        """The data needed to resume each paused node, by node name."""
         paused = (node for node in self.get_all_nodes() if node.record.state is NodeState.PAUSED)
         return {node.name: {"instance_id": node.instance_id} for node in paused}
 
     @property
     def cloud_provider(self) -> AbstractCloudProvider:
-        """Access to the cloud; made from the stored description on first use.
+        """The cloud provider, created from the stored settings on first use.
 
         Raises:
-            ConfigurationError: there is none, or it cannot be made.
+            ConfigurationError: the cluster has no cloud provider, or it cannot be created.
             CredentialsError: a secret that is not stored with the cluster is missing.
         """
         if self._cloud_provider is None:
-            self._require(self._base.cloud, "cloud provider")
+            self._require_provider(self._base.cloud, "cloud provider")
             from elasticluster.providers.registry import make_cloud_provider
 
             self._cloud_provider = make_cloud_provider(self.cloud_access)
@@ -194,20 +194,20 @@ class ClusterView(DictionaryStyle):
 
     @cloud_provider.setter
     def cloud_provider(self, provider: AbstractCloudProvider) -> None:
-        self._base = replace(self._base, cloud=component(provider))
+        self._base = replace(self._base, cloud=describe_provider(provider))
         self._cloud_access = None
         self._cloud_provider = provider
 
     @property
     def cloud_access(self) -> ComponentRef:
-        """How to make the cloud provider, with the secrets that are not stored, as far as they are known."""
+        """The cloud provider's settings, including any secrets loaded from the configuration."""
         return self._cloud_access or self._base.cloud
 
     @property
     def setup_provider(self) -> AbstractSetupProvider:
-        """Configures the nodes; made from the stored description on first use."""
+        """The setup provider, created from the stored settings on first use."""
         if self._setup_provider is None:
-            self._require(self._base.setup, "setup provider")
+            self._require_provider(self._base.setup, "setup provider")
             from elasticluster.providers.registry import make_setup_provider
 
             self._setup_provider = make_setup_provider(self._base.setup)
@@ -215,7 +215,7 @@ class ClusterView(DictionaryStyle):
 
     @setup_provider.setter
     def setup_provider(self, provider: AbstractSetupProvider) -> None:
-        self._base = replace(self._base, setup=component(provider))
+        self._base = replace(self._base, setup=describe_provider(provider))
         self._setup_provider = provider
 
     @property
@@ -224,84 +224,85 @@ class ClusterView(DictionaryStyle):
         return self._setup_provider is not None or bool(self._base.setup.type)
 
     @classmethod
-    def _chosen_timeout(cls, start_timeout: float) -> float:
-        """Return the seconds asked for: by argument, else by the attribute of the class."""
+    def _resolve_timeout(cls, start_timeout: float) -> float:
+        """Return `start_timeout`, or the class's `startup_timeout` if the argument has its default value."""
         return cls.startup_timeout if start_timeout == _DEFAULT_TIMEOUT else start_timeout
 
-    def _own_extra(self, key: str) -> Any:
-        return self._base.extra.get(key, _OWN_EXTRA[key])
+    def _get_extra(self, key: str) -> Any:
+        return self._base.extra.get(key, _EXTRA_DEFAULTS[key])
 
-    def _require(self, wanted: ComponentRef, what: str) -> None:
-        if not wanted.type:
-            argument = what.replace(" ", "_")
+    def _require_provider(self, provider: ComponentRef, label: str) -> None:
+        if not provider.type:
+            argument = label.replace(" ", "_")
             raise ConfigurationError(
-                f"Cluster '{self.name}' has no {what}.",
-                hint=f"Give one as `{argument}` when you make the cluster, or write its template "
-                f"`[cluster/{self.template}]` into the configuration.",
+                f"Cluster '{self.name}' has no {label}.",
+                hint=f"Pass `{argument}` when creating the cluster, or add the template "
+                f"`[cluster/{self.template}]` to the configuration.",
             )
 
     def get_all_nodes(self) -> list[Node]:
-        """Return all nodes, of whatever kind."""
+        """Return all nodes as a flat list."""
         return [node for nodes in self.nodes.values() for node in nodes]
 
     def knows(self, node: Node) -> bool:
-        """Return whether the cluster has a node, also one that was taken out and still runs."""
+        """Return whether `node` is in the cluster, or was removed but still has an instance."""
         return node in self.get_all_nodes() or self._known.get(node.name) is node
 
     def get_node_by_name(self, nodename: str) -> Node:
-        """Return the node of that name."""
+        """Return the named node, or raise :class:`NodeNotFound`."""
         for node in self.get_all_nodes():
             if node.name == nodename:
                 return node
         names = ", ".join(node.name for node in self.get_all_nodes()) or "none"
-        raise NodeNotFound(f"Cluster '{self.name}' has no node '{nodename}'.", hint=f"Its nodes: {names}.")
+        raise NodeNotFound(
+            f"Node '{nodename}' not found in cluster '{self.name}'.", hint=f"Available nodes: {names}."
+        )
 
     def get_ssh_to_node(self, ssh_to: str | None = None) -> Node:
         """Return the node to log in to.
 
-        It is the node, or the first node of the kind, that `ssh_to` names, else the cluster's own
-        ``ssh_to``; else the first node of the first kind among ssh, login, frontend and master that has
-        one; else the first node of the first kind in alphabetical order.
+        `ssh_to` is a node name or kind, and defaults to the cluster's ``ssh_to``. If neither is set, the
+        kinds ssh, login, frontend and master are tried in that order, then the rest alphabetically.
 
-        A kind of which there are no nodes at the moment is passed over.
+        A kind selects its first node. Kinds without nodes are skipped.
 
         Raises:
             NodeNotFound: there is no such node.
         """
-        wanted = ssh_to or self.ssh_to
-        if wanted and wanted not in self.nodes:
-            return self.get_node_by_name(wanted)
-        found = login_node(self.record, wanted)
-        if found is None:
+        target = ssh_to or self.ssh_to
+        if target and target not in self.nodes:
+            return self.get_node_by_name(target)
+        node = login_node(self.record, target)
+        if node is None:
             raise NodeNotFound(f"Cluster '{self.name}' has no nodes to log in to.")
-        return self.get_node_by_name(found.name)
+        return self.get_node_by_name(node.name)
 
     get_frontend_node = get_ssh_to_node
 
-    # -- reading it like a dictionary --------------------------------------------------------------
+    # -- dictionary access -----------------------------------------------------------------------
 
     def keys(self) -> list[str]:
-        return list(_SHOWN)
+        return list(_DICT_KEYS)
 
     def __getitem__(self, key: str) -> Any:
         if key == "nodes":
             return {kind: [node.to_dict() for node in nodes] for kind, nodes in self.nodes.items()}
         if key == "extra":
-            return public(self.extra)
-        return getattr(self, key) if key in _SHOWN else self.extra[key]
+            return drop_secrets(self.extra)
+        return getattr(self, key) if key in _DICT_KEYS else self.extra[key]
 
     def to_vars_dict(self) -> dict[str, Any]:
-        """Return what playbooks are told about the cluster."""
-        shown = self.to_dict(omit=("nodes", "user_key_public", "user_key_private"))
-        return shown | {"nodes": {node.name: node.to_vars_dict() for node in self.get_all_nodes()}}
+        """Return the cluster's playbook variables."""
+        variables = self.to_dict(omit=("nodes", "user_key_public", "user_key_private"))
+        return variables | {"nodes": {node.name: node.to_vars_dict() for node in self.get_all_nodes()}}
 
     def __repr__(self) -> str:
         counts = ", ".join(f"{len(nodes)} {kind}" for kind, nodes in self.nodes.items())
         return f"<Cluster {self.name}: {counts or 'no nodes'}>"
 
 
-def component(provider: AbstractCloudProvider | AbstractSetupProvider | None) -> ComponentRef:
-    """Describe a provider so that it can be made again in another process; none has an empty type."""
+def describe_provider(provider: AbstractCloudProvider | AbstractSetupProvider | None) -> ComponentRef:
+    """Return a reference from which another process can recreate `provider`; empty for None."""
     from elasticluster.providers.registry import ref_of
 
     return ComponentRef(type="") if provider is None else ref_of(provider)

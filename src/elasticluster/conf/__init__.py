@@ -1,4 +1,4 @@
-"""From configuration files to clusters and providers."""
+"""Create clusters and providers from configuration files."""
 
 from elasticluster.conf._creator import (
     DEFAULT_STORAGE_PATH,

@@ -1,7 +1,7 @@
-"""The checks of `config check`, a dry run and `start` before any machine is made.
+"""Preflight checks for `config check`, dry runs and `start`.
 
-Problems have the file and line that they come from. The engine checks keys, groups and playbooks again, for
-clusters without a template, or with another one by now.
+Errors found here include the file and line. The engine checks keys, groups and playbooks again, to cover
+clusters whose template is missing or has changed.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ import shutil
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from elasticluster.config.problems import Problem, in_order
+from elasticluster.config.problems import Problem, sort_problems
 from elasticluster.exceptions import AnsibleError, ConfigurationError, ElastiClusterError, KeyFileError
 from elasticluster.model import ClusterRecord, Login, NodeRecord
 
@@ -20,27 +20,27 @@ if TYPE_CHECKING:
 
 
 def problems(configuration: Configuration, name: str | None = None) -> list[Problem]:
-    """Return all problems of a template, or of the whole configuration, and of the files that it names."""
-    found = configuration.problems(name)
-    known = {warning.message for warning in configuration.warnings(name)}  # as of groups to come
+    """Return the errors in one template or the whole configuration, including referenced files."""
+    errors = configuration.problems(name)
+    warnings = {warning.message for warning in configuration.warnings(name)}  # e.g. unimplemented groups
     for template_name in configuration.template_names() if name is None else [name]:
-        with contextlib.suppress(ConfigurationError):  # its problems are in the list already
+        with contextlib.suppress(ConfigurationError):  # already in `errors`
             template = configuration.template(template_name)
-            of_template = of_start(configuration, template, _record(template))
-            found += [problem for problem in of_template if problem.message not in known]
-    return in_order(found)
+            start_errors = find_start_problems(configuration, template, _build_record(template))
+            errors += [problem for problem in start_errors if problem.message not in warnings]
+    return sort_problems(errors)
 
 
-def of_start(
+def find_start_problems(
     configuration: Configuration, template: Template, cluster: ClusterRecord, *, configure: bool = True
 ) -> Iterator[Problem]:
     """Yield the reasons why a cluster with a valid template cannot start.
 
     Args:
-        configuration: where the template is.
-        template: the cluster's template, as it is now.
-        cluster: the cluster, which may have other numbers of nodes.
-        configure: whether its nodes will be set up.
+        configuration: the configuration that defines the template.
+        template: the current version of the cluster's template.
+        cluster: the cluster, whose node counts may differ from the template's.
+        configure: whether setup will run.
     """
     from elasticluster.providers.registry import check_installed
     from elasticluster.state.keys import check_login
@@ -49,22 +49,22 @@ def of_start(
     try:
         check_installed(template.cloud)
     except ConfigurationError as error:
-        yield configuration.problem(f"cloud/{sections['cloud']}", "provider", _line(error))
+        yield configuration.problem(f"cloud/{sections['cloud']}", "provider", _format_inline(error))
     try:
-        if cluster.login.names_key and _keys(cluster.login) == _keys(template.login):
+        if cluster.login.names_key and _key_paths(cluster.login) == _key_paths(template.login):
             check_login(cluster.login)
     except KeyFileError as error:
-        yield configuration.problem(f"login/{sections['login']}", error.key, _line(error))
-    for text in _of_setup(cluster):
-        yield configuration.problem(f"setup/{sections['setup']}", "", text)
+        yield configuration.problem(f"login/{sections['login']}", error.key, _format_inline(error))
+    for message in _check_setup(cluster):
+        yield configuration.problem(f"setup/{sections['setup']}", "", message)
     for program in ("ssh", "sftp") if configure else ():
         if not shutil.which(program):
-            text = f"there is no program '{program}' here: install the client of OpenSSH"
-            yield configuration.problem(f"cluster/{template.name}", "", text)
+            message = f"command '{program}' not found: install the OpenSSH client"
+            yield configuration.problem(f"cluster/{template.name}", "", message)
 
 
-def _of_setup(cluster: ClusterRecord) -> list[str]:
-    """Return the problems that our setup provider finds; others have no such method."""
+def _check_setup(cluster: ClusterRecord) -> list[str]:
+    """Return the Ansible provider's validation errors. Other setup providers are not checked."""
     from elasticluster.providers.ansible_provider import AnsibleSetupProvider
     from elasticluster.providers.registry import make_setup_provider, setup_class
 
@@ -75,18 +75,17 @@ def _of_setup(cluster: ClusterRecord) -> list[str]:
         try:
             provider.check(cluster)
         except AnsibleError as error:  # Ansible itself cannot be run
-            return [_line(error)]
+            return [_format_inline(error)]
         except ConfigurationError:
             return provider.problems(cluster)
     return []
 
 
-def _keys(login: Login) -> tuple[str, str]:
+def _key_paths(login: Login) -> tuple[str, str]:
     return login.user_key_public, login.user_key_private
 
 
-def _record(template: Template) -> ClusterRecord:
-    """Return the record that a new cluster of a template would have."""
+def _build_record(template: Template) -> ClusterRecord:
     records = (
         NodeRecord(name=f"{kind}{number}", spec=nodes.spec)
         for kind, nodes in template.kinds.items()
@@ -104,5 +103,5 @@ def _record(template: Template) -> ClusterRecord:
     )
 
 
-def _line(error: ElastiClusterError) -> str:
+def _format_inline(error: ElastiClusterError) -> str:
     return f"{error.message} {error.hint}".strip()

@@ -1,4 +1,4 @@
-"""Makes clusters, providers and repositories as a configuration says."""
+"""Create clusters, providers and repositories from a configuration."""
 
 from __future__ import annotations
 
@@ -37,38 +37,38 @@ DEFAULT_STORAGE_TYPE = "json"
 
 
 def make_creator(configfiles: ConfigFiles, storage_path: str | None = None) -> Creator:
-    """Return a creator for one or several configuration files.
+    """Return a :class:`Creator` for one or more configuration files.
 
-    Later files win. With each ``PATH``, the files ``PATH.d/*.conf`` are read.
+    For each ``PATH``, ``PATH.d/*.conf`` is also read. Later files take precedence.
 
     Args:
-        configfiles: one path or several.
-        storage_path: None: the path in the configuration, or the default.
+        configfiles: a path or an iterable of paths.
+        storage_path: overrides the configured storage location.
     """
     paths = [configfiles] if isinstance(configfiles, (str, PathLike)) else list(configfiles)
-    return Creator(lambda: _read([fspath(path) for path in paths]), storage_path)
+    return Creator(lambda: _read_configuration([fspath(path) for path in paths]), storage_path)
 
 
 def open_creator(config: str | None, storage_path: str | None, say: Callable[[str], None]) -> Creator:
-    """Return a creator for the command line; a new user gets the default configuration file."""
+    """Return a :class:`Creator` for the CLI, installing the default configuration on first use."""
     if config is None and deploy_default():
         say(f"Deploying default configuration file to {Path(DEFAULT_PATH).expanduser()}")
-    return Creator(lambda: _read([config or DEFAULT_PATH]), storage_path)
+    return Creator(lambda: _read_configuration([config or DEFAULT_PATH]), storage_path)
 
 
-def _read(paths: Sequence[str]) -> Configuration:
+def _read_configuration(paths: Sequence[str]) -> Configuration:
     from elasticluster.config.templates import Configuration
 
     return Configuration.read(*paths, **schema())
 
 
 def schema() -> dict[str, Any]:
-    """Return the keyword arguments that tell a configuration about providers.
+    """Return the provider key definitions as keyword arguments for :class:`Configuration`.
 
-    Providers are imported on use: `list` needs none.
+    Providers are imported lazily, because commands such as `list` do not need them.
     """
-    clouds = _Tables(lambda: _registry().cloud_names(), lambda name: _registry().cloud_tables(name))
-    return {"providers": clouds, "setups": _Tables(lambda: _registry().setup_names(), _setup_table)}
+    clouds = _LazyTables(lambda: _registry().cloud_names(), lambda name: _registry().cloud_tables(name))
+    return {"providers": clouds, "setups": _LazyTables(lambda: _registry().setup_names(), _setup_table)}
 
 
 def _registry() -> ModuleType:
@@ -87,14 +87,14 @@ def _setup_table(name: str) -> SetupTable | None:
         return SetupTable(keys)
     from elasticluster.setup.arguments import located
 
-    return SetupTable(keys, _setup_schema, located, _roles_beside)
+    return SetupTable(keys, _setup_schema, located, _find_custom_roles)
 
 
-def _roles_beside(folder: Path) -> Mapping[str, str]:
-    """Return the setting that finds the user's own roles in the folder `roles` beside the configuration."""
+def _find_custom_roles(directory: Path) -> Mapping[str, str]:
+    """Return the role path setting if there is a `roles` directory next to the configuration file."""
     from elasticluster.setup.settings import ROLE_FOLDERS
 
-    roles = folder.absolute() / "roles"
+    roles = directory.absolute() / "roles"
     return {ROLE_FOLDERS: str(roles)} if roles.is_dir() else {}
 
 
@@ -109,12 +109,12 @@ def _setup_schema(values: Mapping[str, Any]) -> SetupSchema:
     return SetupSchema(Settings(groups={}, playbook=playbook, before=before, after=after, ansible=roles))
 
 
-class _Tables(Mapping[str, _T]):
-    """Tables of keys by provider; a provider's module is imported when its table is looked up.
+class _LazyTables(Mapping[str, _T]):
+    """Key definitions by provider, importing each provider on first lookup.
 
     Args:
-        list_names: returns the installed providers; called once, as it searches all packages.
-        load: returns the table of one of them, or of a class ``package.module:Class``.
+        list_names: lists the installed providers. Called only once, because it scans all packages.
+        load: returns the definitions for a provider name or ``package.module:Class``.
     """
 
     def __init__(self, list_names: Callable[[], list[str]], load: Callable[[str], _T]) -> None:
@@ -138,16 +138,16 @@ class _Tables(Mapping[str, _T]):
 
 
 class Creator:
-    """Makes clusters, providers and repositories as a configuration says.
+    """Creates clusters, providers and repositories from a configuration.
 
-    Its methods raise :class:`ConfigurationError` if a configuration file, or the template that they need,
-    is missing or wrong.
+    Methods raise :class:`ConfigurationError` if a configuration file or a required template is missing or
+    invalid.
 
     Args:
-        conf: a dictionary as :func:`load_config_files` returns it, or a function that reads the
-            configuration; it is called on first use.
-        storage_path: folder or database of clusters; None: the one in the configuration, or the default.
-        storage_type: format of new clusters: ``json``, ``yaml`` or ``pickle``; None: same.
+        conf: a dictionary from :func:`load_config_files`, or a function that loads the configuration on first
+            use.
+        storage_path: overrides the configured storage directory or database URL.
+        storage_type: overrides the configured format for new clusters: ``json``, ``yaml`` or ``pickle``.
     """
 
     DEFAULT_STORAGE_PATH = DEFAULT_STORAGE_PATH
@@ -174,29 +174,29 @@ class Creator:
 
     @cached_property
     def cluster_conf(self) -> dict[str, Any]:
-        """All valid templates as a dictionary, with values by their types.
+        """All valid templates as a dictionary of typed values.
 
         ``{TEMPLATE: {"setup": {…}, "cloud": {…}, "login": {…}, "cluster": {…}, "nodes": {KIND: {…}}}}``
 
-        A warning is logged for each of the others. If none is valid, this raises an error with all problems.
+        Invalid templates are skipped with a warning. If all are invalid, an error lists their problems.
         """
         from elasticluster.conf._dictionary import to_dictionary
-        from elasticluster.config.problems import failure, in_order
+        from elasticluster.config.problems import build_error, sort_problems
 
         names = self.configuration.template_names()
         problems = {name: self.configuration.problems(name) for name in names}
         valid = [name for name in names if not problems[name]]
         if names and not valid:
-            raise failure(in_order(problem for found in problems.values() for problem in found))
+            raise build_error(sort_problems(problem for errors in problems.values() for problem in errors))
         for name in filter(problems.get, names):
-            log.warning("Template '%s' is left out:\n%s", name, "\n".join(map(str, problems[name])))
+            log.warning("Skipping invalid template '%s':\n%s", name, "\n".join(map(str, problems[name])))
         for problem in self.configuration.unmatched:
             self._warn(problem)
         return to_dictionary(self.configuration, valid)
 
     @property
     def storage_path(self) -> str:
-        """Folder, or URL of the database, in which clusters are stored."""
+        """The directory or database URL where clusters are stored."""
         if self._storage_path:
             return self._storage_path
         storage = self.configuration.storage()
@@ -212,7 +212,7 @@ class Creator:
         try:
             in_database = is_database(self.storage_path)
         except ValueError as exc:
-            raise ConfigurationError(f"Clusters cannot be stored there: {exc}.") from exc
+            raise ConfigurationError(f"Invalid storage location: {exc}.") from exc
         if in_database:
             return SqlRepository(self.storage_path)
         return MultiDiskRepository(
@@ -221,7 +221,7 @@ class Creator:
         )
 
     def list_templates(self, patterns: Collection[str] = ()) -> list[TemplateSummary]:
-        """Return the templates whose name matches any of the patterns; all if there are none."""
+        """Return the templates that match any of the glob patterns, or all templates by default."""
         return [
             summary
             for summary in self.configuration.summaries()
@@ -232,25 +232,25 @@ class Creator:
         """Return the cloud provider of a template."""
         from elasticluster.providers.registry import make_cloud_provider
 
-        return make_cloud_provider(self._usable(cluster_template).cloud)
+        return make_cloud_provider(self._load_template(cluster_template).cloud)
 
     def cloud_providers(self) -> list[AbstractCloudProvider]:
-        """Return the providers of all usable cloud sections; a warning is logged for a wrong section."""
+        """Return a provider for each supported cloud section, skipping invalid sections with a warning."""
         from elasticluster.providers.registry import make_cloud_provider
 
-        found = []
+        providers = []
         for name in self.configuration.usable_cloud_names():
             try:
-                found.append(make_cloud_provider(self.configuration.cloud(name)))
+                providers.append(make_cloud_provider(self.configuration.cloud(name)))
             except ConfigurationError as error:
                 log.warning("%s", error)
-        return found
+        return providers
 
     def create_setup_provider(self, cluster_template: str, name: str | None = None) -> AbstractSetupProvider:
-        """Return the setup provider of a template; `name` has no effect."""
+        """Return the setup provider of a template; `name` is ignored."""
         from elasticluster.providers.registry import make_setup_provider
 
-        return make_setup_provider(self._usable(cluster_template).setup)
+        return make_setup_provider(self._load_template(cluster_template).setup)
 
     def create_cluster(
         self,
@@ -265,29 +265,29 @@ class Creator:
 
         Args:
             template: name of a ``[cluster/NAME]`` section.
-            name: name of the cluster; default: that of the template.
-            cloud: used instead of the template's cloud provider.
-            setup: used instead of the template's setup provider.
-            counts: numbers of nodes by kind, instead of the template's.
+            name: the cluster name; defaults to the template name.
+            cloud: overrides the template's cloud provider.
+            setup: overrides the template's setup provider.
+            counts: overrides the template's node counts, by kind.
 
         Raises:
-            UsageError: the template has no such kind of nodes.
+            UsageError: `counts` contains a kind that the template does not define.
         """
         from elasticluster.cluster import Cluster
 
-        wanted = self._usable(template).with_counts(counts or {})
+        resolved = self._load_template(template).with_counts(counts or {})
         cluster = Cluster(
             name or template,
             repository=self.create_repository(),
-            start_timeout=wanted.start_timeout,
+            start_timeout=resolved.start_timeout,
             template=template,
-            ssh_to=wanted.ssh_to,
-            **wanted.extra,
+            ssh_to=resolved.ssh_to,
+            **resolved.extra,
         )
-        stored = stored_form(wanted.cloud)
-        cluster.describe(cloud=stored, setup=wanted.setup, login=wanted.login, access=wanted.cloud)
-        cluster.update_config({"start_failure": wanted.start_failure})
-        for kind, nodes in wanted.kinds.items():
+        stored = stored_form(resolved.cloud)
+        cluster.describe(cloud=stored, setup=resolved.setup, login=resolved.login, access=resolved.cloud)
+        cluster.update_config({"start_failure": resolved.start_failure})
+        for kind, nodes in resolved.kinds.items():
             cluster.nodes[kind] = []
             cluster.add_specified(nodes.spec, nodes.count, nodes.min_count)
         if cloud is not None:
@@ -297,101 +297,102 @@ class Creator:
         return cluster
 
     def node_specs(self, template: str) -> dict[str, NodeSpec]:
-        """Return the nodes of each kind as a template describes them, also of kinds with 0 nodes."""
-        return {kind: nodes.spec for kind, nodes in self._usable(template).kinds.items()}
+        """Return the template's node spec for each kind, including kinds with 0 nodes."""
+        return {kind: nodes.spec for kind, nodes in self._load_template(template).kinds.items()}
 
     def specs_to_grow(
         self, cluster: Cluster, kinds: Collection[str], template: str | None = None
     ) -> dict[str, NodeSpec]:
-        """Return the specification of new nodes by kind.
+        """Return the spec to use for new nodes of each kind.
 
         Args:
             cluster: the cluster to grow.
-            kinds: kinds of the new nodes.
-            template: where the new nodes are described; None: they are like the newest node of their kind,
-                or, if there is none, as the cluster's own template says.
+            kinds: the node kinds to add.
+            template: the template to take specs from. By default, new nodes copy the newest node of their
+                kind, falling back to the cluster's own template.
 
         Raises:
-            ClusterConflict: `template` is for another cloud.
-            UsageError: a template has no such kind of nodes.
+            ClusterConflict: `template` uses a different cloud.
+            UsageError: the template does not define one of the kinds.
         """
         if template:
-            wanted = self._usable(template)
-            _refuse_foreign(cluster, wanted)
-            return _specs_of(wanted, kinds)
+            resolved = self._load_template(template)
+            _require_same_cloud(cluster, resolved)
+            return _select_specs(resolved, kinds)
         newest = {kind: nodes[-1].record.spec for kind, nodes in cluster.nodes.items() if nodes}
         copied = {kind: newest[kind] for kind in kinds if kind in newest and newest[kind].image_id}
-        others = [kind for kind in kinds if kind not in copied]
-        return copied | (self._own_specs(cluster, others) if others else {})
+        missing = [kind for kind in kinds if kind not in copied]
+        return copied | (self._specs_from_template(cluster, missing) if missing else {})
 
-    def _own_specs(self, cluster: Cluster, kinds: Collection[str]) -> dict[str, NodeSpec]:
+    def _specs_from_template(self, cluster: Cluster, kinds: Collection[str]) -> dict[str, NodeSpec]:
         name = cluster.template
-        own = self._usable(name) if name in self.configuration.template_names() else None
-        if own is None or not own.kinds.keys() >= set(kinds):
-            says = "says nothing of such nodes" if own else "is not in the configuration"
+        template = self._load_template(name) if name in self.configuration.template_names() else None
+        if template is None or not template.kinds.keys() >= set(kinds):
+            reason = "does not define that kind" if template else "is not in the configuration"
             raise UsageError(
-                f"Cluster '{cluster.name}' has no node of kind {', '.join(map(repr, kinds))} to make others "
-                f"like, and its template '{name}' {says}.",
-                hint="Name a template that describes them with `--template`.",
+                f"Cluster '{cluster.name}' has no node of kind {', '.join(map(repr, kinds))} to copy, "
+                f"and its template '{name}' {reason}.",
+                hint="Use `--template` to select a template that defines the new nodes.",
             )
-        return _specs_of(own, kinds)
+        return _select_specs(template, kinds)
 
     def load_cluster(self, cluster_name: str) -> Cluster:
-        """Return a stored cluster; one without providers gets those of its template.
+        """Load a stored cluster.
 
-        Secrets of its cloud that are not stored with it are taken from the cloud's section.
+        Cloud secrets that are not stored are read from the cloud section. A cluster that was stored without
+        providers gets them from its template.
 
         Raises:
-            ClusterNotFound: the hint lists the clusters there are.
-            StateError: what is stored cannot be read.
+            ClusterNotFound: there is no such cluster. The hint lists the existing ones.
+            StateError: the stored record is unreadable.
         """
         repository = self.create_repository()
         try:
             cluster = repository.get(cluster_name)
         except ClusterNotFound as error:
             names = repository.names()
-            hint = f"Clusters: {', '.join(names)}." if names else "No clusters were started yet."
-            raise ClusterNotFound(f"There is no cluster '{cluster_name}'.", hint=hint) from error
+            hint = f"Clusters: {', '.join(names)}." if names else "No clusters have been started yet."
+            raise ClusterNotFound(f"Cluster '{cluster_name}' not found.", hint=hint) from error
         record = cluster.record
         if not record.cloud.type:
             self._add_providers(cluster)
         elif record.cloud.section:
-            with contextlib.suppress(ConfigurationError):  # without secrets it can still be looked at
+            with contextlib.suppress(ConfigurationError):  # the cluster can be inspected without secrets
                 access = with_secrets(record.cloud, self.configuration)
                 cluster.describe(cloud=record.cloud, setup=record.setup, login=record.login, access=access)
         return cluster
 
     def _add_providers(self, cluster: Cluster) -> None:
-        """Complete a cluster that the original ElastiCluster stored, without providers, from its template.
+        """Fill in the providers of a version 1.x cluster from its template.
 
-        Its host keys were stored by address only; OpenSSH looks for names.
+        Also adds node names to its known_hosts file: 1.x stored host keys by address, but they are now looked
+        up by name.
         """
-        _name_hosts(cluster)
+        _add_known_host_names(cluster)
         try:
             self.update(cluster)
         except ConfigurationError as error:
             log.warning("Cluster '%s' has no cloud provider: %s", cluster.name, error)
 
     def update(self, cluster: Cluster) -> tuple[Difference, ...]:
-        """Copy those values of its template to a stored cluster that may change while it exists.
+        """Apply the template settings that are safe to change on an existing cluster.
 
         Returns:
-            where the cluster differed from its template, and where it still does; empty if the template is
-            gone.
+            all differences from the template, applied or not. Empty if the template no longer exists.
 
         Raises:
-            ClusterConflict: the template is for another cloud now, and the cluster has machines on the old.
+            ClusterConflict: the template now uses a different cloud, but the cluster still has instances.
         """
-        from elasticluster.config.differences import differences, least_numbers
+        from elasticluster.config.differences import cap_min_nodes, differences
         from elasticluster.engine.losses import FORMER_GROUPS, find_former_groups
 
         if cluster.template not in self.configuration.template_names():
             return ()
-        template = self._usable(cluster.template)
-        _refuse_another_cloud(cluster, template.cloud)
+        template = self._load_template(cluster.template)
+        _reject_cloud_change(cluster, template.cloud)
         secrets = {*secret_names(template.cloud), *self.configuration.secret_names(template.name)}
-        found = differences(cluster.record, template, secrets)
-        min_nodes = least_numbers(cluster.record, template)
+        changes = differences(cluster.record, template, secrets)
+        min_nodes = cap_min_nodes(cluster.record, template)
         former = find_former_groups(cluster.record, template.setup.args.get("groups", {}))
         if former or FORMER_GROUPS in cluster.record.extra:
             cluster.update_extra({FORMER_GROUPS: former})
@@ -407,43 +408,42 @@ class Creator:
                 "min_nodes": min_nodes,
             }
         )
-        return found
+        return changes
 
     def problems(self, template: str | None = None) -> list[Problem]:
-        """Return all problems of a template, or of the whole configuration.
+        """Return the errors in one template or in the whole configuration.
 
-        This includes the files and programs that it needs.
+        Required files and programs are also checked.
         """
         from elasticluster.conf._checks import problems
 
         return problems(self.configuration, template)
 
     def check(self, cluster: Cluster, *, configure: bool = True) -> None:
-        """Check everything that can be checked before a start; a cluster without a template passes.
+        """Run the preflight checks for starting a cluster. Does nothing if it has no template.
 
         Args:
             cluster: the cluster to start.
-            configure: whether its nodes will be set up.
+            configure: whether setup will run.
 
         Raises:
-            ConfigurationError: it names all problems.
+            ConfigurationError: a check failed. The message lists every error.
         """
-        from elasticluster.conf._checks import of_start
-        from elasticluster.config.problems import failure, in_order
+        from elasticluster.conf._checks import find_start_problems
+        from elasticluster.config.problems import build_error, sort_problems
 
         if cluster.template not in self.configuration.template_names():
             return
         template = self.configuration.template(cluster.template)
-        found = of_start(self.configuration, template, cluster.record, configure=configure)
-        if problems := in_order(found):
-            raise failure(problems)
+        errors = find_start_problems(self.configuration, template, cluster.record, configure=configure)
+        if problems := sort_problems(errors):
+            raise build_error(problems)
 
-    def _usable(self, name: str) -> Template:
+    def _load_template(self, name: str) -> Template:
         template = self.configuration.template(name)
         if not template.cloud_available:
             raise ConfigurationError(
-                f"Template '{name}' is for the cloud provider '{template.cloud.type}', "
-                "which this version does not have yet.",
+                f"Template '{name}' uses cloud provider '{template.cloud.type}', which is not supported yet.",
                 hint=f"Set `provider` in the cloud section to one of: {', '.join(_registry().CLOUDS)}.",
             )
         for warning in template.warnings:
@@ -451,29 +451,29 @@ class Creator:
         return template
 
     def _warn(self, warning: Problem) -> None:
-        """Log a warning once; those about variables without effect come from the setup provider."""
+        """Log a warning once. Skip unused-variable warnings, which the setup provider logs itself."""
         if warning not in self._warned and warning.code != "ineffective-variable":
             self._warned.add(warning)
             log.warning("%s", warning)
 
 
-def _specs_of(template: Template, kinds: Collection[str]) -> dict[str, NodeSpec]:
-    counted = template.with_counts(dict.fromkeys(kinds, 0))  # refuses unknown kinds
-    return {kind: counted.kinds[kind].spec for kind in kinds}
+def _select_specs(template: Template, kinds: Collection[str]) -> dict[str, NodeSpec]:
+    validated = template.with_counts(dict.fromkeys(kinds, 0))  # rejects unknown kinds
+    return {kind: validated.kinds[kind].spec for kind in kinds}
 
 
-def _refuse_foreign(cluster: Cluster, template: Template) -> None:
-    """Images and flavors of one cloud mean nothing on another."""
+def _require_same_cloud(cluster: Cluster, template: Template) -> None:
+    """Reject a template for a different cloud, because images and flavors are cloud-specific."""
     if place_of(cluster.record.cloud) != place_of(template.cloud):
         raise ClusterConflict(
             f"Cluster '{cluster.name}' is on cloud '{cluster.record.cloud.section}', "
-            f"but template '{template.name}' is for another one: '{template.cloud.section}'.",
-            hint="Name a template for the same cloud.",
+            f"but template '{template.name}' uses a different cloud: '{template.cloud.section}'.",
+            hint="Choose a template for the same cloud.",
         )
 
 
-def _name_hosts(cluster: Cluster) -> None:
-    """Write the known hosts file again if a node's name is missing in it."""
+def _add_known_host_names(cluster: Cluster) -> None:
+    """Rewrite the known_hosts file if any node name is missing from it."""
     from elasticluster.ssh.hostkeys import read_known_hosts, write_known_hosts
 
     pinned = {node.name for node in cluster.record.nodes if node.host_keys}
@@ -483,24 +483,24 @@ def _name_hosts(cluster: Cluster) -> None:
         write_known_hosts(cluster.record, path)
 
 
-def _refuse_another_cloud(cluster: Cluster, cloud: ComponentRef) -> None:
-    """Machines on the old cloud would be lost, and cost money."""
+def _reject_cloud_change(cluster: Cluster, cloud: ComponentRef) -> None:
+    """Reject a change of cloud that would orphan billable instances."""
     record = cluster.record
     if not record.cloud.type or not any(node.instance_id or node.batch for node in record.nodes):
         return
-    there, here = place_of(record.cloud), place_of(cloud)
-    if there != here:
-        changed = [name for name in {**there, **here} if there.get(name) != here.get(name)]
+    old, new = place_of(record.cloud), place_of(cloud)
+    if old != new:
+        changed = [name for name in {**old, **new} if old.get(name) != new.get(name)]
         raise ClusterConflict(
-            f"Cluster '{cluster.name}' has machines on cloud '{record.cloud.section}' "
-            f"({_place(there, changed)}), but its template '{cluster.template}' is for another one now: "
-            f"'{cloud.section}' ({_place(here, changed)}).",
+            f"Cluster '{cluster.name}' has instances on cloud '{record.cloud.section}' "
+            f"({_format_location(old, changed)}), but its template '{cluster.template}' now uses "
+            f"cloud '{cloud.section}' ({_format_location(new, changed)}).",
             hint="Restore the previous cloud in the template to keep using this cluster, "
             "or start a second cluster with `--name`.",
         )
 
 
-def _place(place: Mapping[str, object], names: Iterable[str]) -> str:
+def _format_location(location: Mapping[str, object], names: Iterable[str]) -> str:
     from elasticluster.config.masking import presentable
 
-    return ", ".join(f"{name}={presentable(name, str(place.get(name) or ''))}" for name in names)
+    return ", ".join(f"{name}={presentable(name, str(location.get(name) or ''))}" for name in names)

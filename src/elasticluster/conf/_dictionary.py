@@ -1,4 +1,4 @@
-"""Converts a configuration to a dictionary, the form that earlier releases used, and back.
+"""Convert a configuration to and from the version 1.x dictionary format.
 
 ::
 
@@ -24,32 +24,32 @@ from elasticluster.config.tables import CLUSTER_KEYS, LOGIN_KEYS, PROVIDER, SETU
 from elasticluster.config.templates import Configuration, Template
 from elasticluster.model import NodeSpec
 
-_HERE = Position("cluster_conf")
+_POSITION = Position("cluster_conf")
 _LOGIN_NAMES = frozenset(key.name for key in LOGIN_KEYS)
-_CLUSTER_NAMES = frozenset(key.name for key in CLUSTER_KEYS)  # those of nodes are in `nodes`
+_CLUSTER_NAMES = frozenset(key.name for key in CLUSTER_KEYS)  # node keys go in `nodes`
 _SETUP_RE = re.compile(r".+_groups|.+_var_.+|ansible_.+")
 
 
 def _is_setup_key(key: str) -> bool:
     from elasticluster.providers.ansible_provider import SETUP_KEYS
 
-    return key in {own.name for own in (SETUP_PROVIDER, *SETUP_KEYS)} or bool(_SETUP_RE.fullmatch(key))
+    return key in {known.name for known in (SETUP_PROVIDER, *SETUP_KEYS)} or bool(_SETUP_RE.fullmatch(key))
 
 
 _TAKES_DEFAULT: Mapping[str, Callable[[str], bool]] = {
-    "cloud": lambda key: key == PROVIDER.name,  # the template has the provider's keys, with their types
+    "cloud": lambda key: key == PROVIDER.name,  # other keys come from the template, already typed
     "login": lambda key: key in _LOGIN_NAMES,
     "setup": _is_setup_key,
 }
-"""By type of section: whether a key of ``[DEFAULT]`` belongs to it."""
+"""For each section type, a predicate that selects the keys to inherit from ``[DEFAULT]``."""
 
 
 def to_dictionary(configuration: Configuration, names: Iterable[str]) -> dict[str, Any]:
-    """Return templates by name, with values by their types."""
-    return {name: _template(configuration, name) for name in names}
+    """Return the named templates as dictionaries of typed values."""
+    return {name: _template_to_dict(configuration, name) for name in names}
 
 
-def _template(configuration: Configuration, name: str) -> dict[str, Any]:
+def _template_to_dict(configuration: Configuration, name: str) -> dict[str, Any]:
     template = configuration.template(name)
     cluster = configuration.section(f"cluster/{name}", lambda key: key in _CLUSTER_NAMES)
     parts = {
@@ -62,12 +62,12 @@ def _template(configuration: Configuration, name: str) -> dict[str, Any]:
         "cloud": {**parts["cloud"], **template.cloud.args},
         "login": {**parts["login"], **login},
         "cluster": {**cluster, **_cluster_values(cluster, template)},
-        "nodes": {kind: _node(nodes.spec, parts["login"]) for kind, nodes in template.kinds.items()},
+        "nodes": {kind: _spec_to_dict(nodes.spec, parts["login"]) for kind, nodes in template.kinds.items()},
     }
 
 
-def _cluster_values(texts: Mapping[str, str], template: Template) -> dict[str, Any]:
-    """Return the numbers of a ``[cluster/NAME]`` section, under the present names of their keys."""
+def _cluster_values(raw: Mapping[str, str], template: Template) -> dict[str, Any]:
+    """Return the numeric ``[cluster/NAME]`` settings under their canonical keys."""
     values: dict[str, Any] = {f"{kind}_nodes": nodes.count for kind, nodes in template.kinds.items()}
     for kind, nodes in template.kinds.items():
         if nodes.min_count is not None:
@@ -77,11 +77,11 @@ def _cluster_values(texts: Mapping[str, str], template: Template) -> dict[str, A
         "ssh_probe_timeout": template.login.probe_timeout,
         **template.extra,
     }
-    return values | {key: value for key, value in numbers.items() if key in texts}
+    return values | {key: value for key, value in numbers.items() if key in raw}
 
 
-def _node(spec: NodeSpec, login: Mapping[str, str]) -> dict[str, Any]:
-    """Return the keys of a kind of nodes, without those from `login`, which programs may change there."""
+def _spec_to_dict(spec: NodeSpec, login: Mapping[str, str]) -> dict[str, Any]:
+    """Return a kind's settings, omitting values inherited from `login` so that edits to `login` apply."""
     user = {"image_user": spec.image_user, "image_userdata": spec.image_userdata}
     return {
         "image_id": spec.image_id,
@@ -93,65 +93,65 @@ def _node(spec: NodeSpec, login: Mapping[str, str]) -> dict[str, Any]:
 
 
 def from_dictionary(conf: object, **schema: Any) -> Configuration:
-    """Return the configuration in a dictionary; like that of files, it is checked on use.
+    """Build a lazily validated configuration from a dictionary.
 
     Args:
-        conf: as :func:`to_dictionary` returns it; values may be texts. Numbers of nodes are in
+        conf: a dictionary in :func:`to_dictionary` format. Values may be strings. Node counts go in
             ``cluster``, as ``KIND_nodes``.
-        **schema: keyword arguments of :class:`Configuration`.
+        **schema: keyword arguments for :class:`Configuration`.
     """
-    document = Document(paths=(str(_HERE),), literal=True)
+    document = Document(paths=(str(_POSITION),), literal=True)
     if isinstance(conf, Mapping):
         for name, parts in conf.items():
             _add_template(document, str(name), parts)
     else:
-        document.problems.append(Problem(_HERE, f"expected a dictionary, not {type(conf).__name__}"))
+        document.problems.append(Problem(_POSITION, f"expected a dictionary, not {type(conf).__name__}"))
     return Configuration(document, **schema)
 
 
 def _add_template(document: Document, name: str, parts: object) -> None:
-    """Add the sections of a template; those that it refers to get other names if theirs are taken."""
-    cluster = _add_section(document, f"cluster/{name}", _part(parts, "cluster"))
+    """Add a template's sections, renaming referenced sections if their names are taken."""
+    cluster = _add_section(document, f"cluster/{name}", _get_part(parts, "cluster"))
     for old, new in (("setup_provider", "setup"), *((kind, kind) for kind in _TAKES_DEFAULT)):
         if isinstance(parts, Mapping) and new in parts:
             section_name = _add_shared(document, new, cluster.text(old) or name, name, parts[new])
             cluster.entries.pop(old, None)
-            cluster.entries[new] = Entry(cluster.name, new, section_name, _HERE)
-    for kind, node in _pairs(_part(parts, "nodes")):
+            cluster.entries[new] = Entry(cluster.name, new, section_name, _POSITION)
+    for kind, node in _iter_items(_get_part(parts, "nodes")):
         _add_section(document, f"cluster/{name}/{kind}", node)
 
 
-def _add_shared(document: Document, kind: str, wanted: str, template: str, values: object) -> str:
-    """Add a section that a template refers to, unless there is an equal one; return its name."""
-    texts = {key: as_written(value) for key, value in _pairs(values)}
+def _add_shared(document: Document, kind: str, preferred: str, template: str, values: object) -> str:
+    """Add a cloud, login or setup section, or reuse an identical one; return its name."""
+    raw = {key: as_written(value) for key, value in _iter_items(values)}
     numbered = (f"{template}-{number}" for number in itertools.count(2))
-    for name in itertools.chain((wanted, template), numbered):
-        there = document.sections.get(f"{kind}/{name}")
-        if there is None:
+    for name in itertools.chain((preferred, template), numbered):
+        existing = document.sections.get(f"{kind}/{name}")
+        if existing is None:
             _add_section(document, f"{kind}/{name}", values)
             return name
-        if {key: entry.text for key, entry in there.entries.items()} == texts:
+        if {key: entry.text for key, entry in existing.entries.items()} == raw:
             return name
-    raise AssertionError("there is always another number")
+    raise AssertionError("unreachable: the candidate names never run out")
 
 
 def _add_section(document: Document, name: str, values: object) -> Section:
-    section = document.sections.setdefault(name, Section(name, _HERE))
+    section = document.sections.setdefault(name, Section(name, _POSITION))
     if not isinstance(values, Mapping):
         section.problems.append(section.problem(f"expected a dictionary, not {type(values).__name__}"))
-    for key, value in _pairs(values):
-        entry = Entry(name, key, as_written(value), _HERE)
+    for key, value in _iter_items(values):
+        entry = Entry(name, key, as_written(value), _POSITION)
         section.entries[key] = entry
         if isinstance(value, Mapping):
-            section.problems.append(entry.problem("expected a text, a number or a list"))
+            section.problems.append(entry.problem("expected a string, a number or a list"))
     return section
 
 
-def _part(parts: object, name: str) -> object:
+def _get_part(parts: object, name: str) -> object:
     return parts.get(name, {}) if isinstance(parts, Mapping) else parts
 
 
-def _pairs(values: object) -> Iterator[tuple[str, Any]]:
+def _iter_items(values: object) -> Iterator[tuple[str, Any]]:
     for key, value in values.items() if isinstance(values, Mapping) else ():
         if value is not None:
             yield str(key), value

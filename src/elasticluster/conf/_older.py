@@ -1,6 +1,6 @@
-"""The configuration API of earlier releases.
+"""The legacy configuration API.
 
-Errors name all problems. They are :class:`voluptuous.MultipleInvalid` as well as
+Validation errors list every problem and inherit from both :class:`voluptuous.MultipleInvalid` and
 :class:`~elasticluster.exceptions.ConfigurationError`.
 """
 
@@ -25,12 +25,12 @@ if TYPE_CHECKING:
 def get_configurator(
     configfile: str | PathLike[str] | None = None, storage: str | None = None
 ) -> Configurator:
-    """Return a configurator for a file; None: the default one."""
+    """Return a :class:`Configurator` for `configfile`, or for the default configuration file."""
     return Configurator.fromConfig(configfile or DEFAULT_PATH, storage)
 
 
 def load_config_files(paths: ConfigFiles) -> dict[str, Any]:
-    """Return the valid templates of configuration files; see :attr:`Creator.cluster_conf`."""
+    """Return the valid templates in the configuration files; see :attr:`Creator.cluster_conf`."""
     return make_creator(paths).cluster_conf
 
 
@@ -42,30 +42,30 @@ class ConfigReader:
 
     def read_config(self) -> dict[str, Any]:
         """Return all templates as a dictionary, in the form of :attr:`Creator.cluster_conf`."""
-        return _all_templates(make_creator(self.configfile).configuration)
+        return _validate_templates(make_creator(self.configfile).configuration)
 
 
 class ConfigValidator:
-    """Checks a dictionary as :class:`ConfigReader` returns it."""
+    """Validates a dictionary returned by :class:`ConfigReader`."""
 
     def __init__(self, config: dict[str, Any]) -> None:
         self.config = config
 
     def validate(self) -> None:
-        """Check everything, and convert texts in :attr:`config` to values of their types."""
+        """Validate :attr:`config` and convert its strings to typed values in place."""
         from elasticluster.conf._dictionary import from_dictionary
 
-        checked = _all_templates(from_dictionary(self.config, **schema()))
-        self.config.update(checked)
+        validated = _validate_templates(from_dictionary(self.config, **schema()))
+        self.config.update(validated)
 
 
 class Configurator(Creator):
-    """A creator that checks its configuration when it is made.
+    """A :class:`Creator` that validates its configuration on construction.
 
     Args:
-        cluster_conf: a dictionary as :class:`ConfigReader` returns it; its texts are converted to values of
-            their types.
-        storage_path: folder or database of clusters; None: the default one.
+        cluster_conf: a dictionary returned by :class:`ConfigReader`. Its strings are converted to typed
+            values in place.
+        storage_path: overrides the default storage location; a directory or database URL.
     """
 
     def __init__(self, cluster_conf: dict[str, Any], storage_path: str | None = None) -> None:
@@ -75,31 +75,31 @@ class Configurator(Creator):
 
     @classmethod
     def fromConfig(cls, configfile: str | PathLike[str], storage_path: str | None = None) -> Self:  # noqa: N802 - documented
-        """Return a configurator for a file; a warning is logged for each wrong template.
+        """Create a configurator from a file, skipping invalid templates with a warning.
 
-        If no template is valid, this raises an error with all problems.
+        If no template is valid, an error lists all problems.
         """
         configuration = make_creator(configfile).configuration
-        made = cls.__new__(cls)
-        Creator.__init__(made, lambda: configuration, storage_path)
-        if not made.cluster_conf:
-            _refuse_empty(configuration)
-        return made
+        configurator = cls.__new__(cls)
+        Creator.__init__(configurator, lambda: configuration, storage_path)
+        if not configurator.cluster_conf:
+            _require_templates(configuration)
+        return configurator
 
 
-def _all_templates(configuration: Configuration) -> dict[str, Any]:
+def _validate_templates(configuration: Configuration) -> dict[str, Any]:
     from elasticluster.conf._dictionary import to_dictionary
-    from elasticluster.config.problems import failure
+    from elasticluster.config.problems import build_error
 
     if problems := configuration.problems():
-        raise failure(problems)
-    _refuse_empty(configuration)
+        raise build_error(problems)
+    _require_templates(configuration)
     return to_dictionary(configuration, configuration.template_names())
 
 
-def _refuse_empty(configuration: Configuration) -> None:
-    from elasticluster.config.problems import Position, Problem, failure
+def _require_templates(configuration: Configuration) -> None:
+    from elasticluster.config.problems import Position, Problem, build_error
 
     if not configuration.template_names():
-        where = Position(configuration.paths[0])
-        raise failure([Problem(where, "there is no section [cluster/NAME], so there is nothing to start")])
+        position = Position(configuration.paths[0])
+        raise build_error([Problem(position, "no templates defined: add a [cluster/NAME] section")])

@@ -1,4 +1,4 @@
-"""Compares the clouds of stored clusters with the configuration."""
+"""Match a stored cluster's cloud to the current configuration."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ if TYPE_CHECKING:
 
 
 def place_of(cloud: ComponentRef) -> dict[str, object]:
-    """Return what identifies a cloud; the name of its section only if no key says where it is."""
-    places = _places(cloud)
-    found = {name: cloud.args.get(name, default) for name, default in places.items()}
-    return {"type": cloud.type, **(found if places else {"section": cloud.section})}
+    """Return the settings that identify a cloud, or its section name if the provider declares none."""
+    location_keys = _location_keys(cloud)
+    location = {name: cloud.args.get(name, default) for name, default in location_keys.items()}
+    return {"type": cloud.type, **(location if location_keys else {"section": cloud.section})}
 
 
 def secret_names(cloud: ComponentRef) -> set[str]:
@@ -28,15 +28,15 @@ def secret_names(cloud: ComponentRef) -> set[str]:
 
 
 def account_of(cloud: ComponentRef) -> dict[str, object]:
-    """Return what identifies a cloud and the user there: two with the same account need one listing."""
-    names = _login_names(cloud) if _places(cloud) else cloud.args.keys()
+    """Return a cloud's location and credentials, so that callers can query each account only once."""
+    names = _credential_keys(cloud) if _location_keys(cloud) else cloud.args.keys()
     return {**place_of(cloud), "login": {n: value for n, value in cloud.args.items() if n in names}}
 
 
 def stored_form(cloud: ComponentRef) -> ComponentRef:
-    """Return a cloud as it is stored: None for each secret that the section or the environment has.
+    """Prepare a cloud for storage by replacing secrets from the configuration or environment with None.
 
-    Secrets given to a constructor in Python exist nowhere else, so they are stored.
+    Secrets passed to a constructor in Python are kept, because they cannot be recovered from anywhere else.
     """
     secrets = secret_names(cloud) if cloud.section else set()
     args = {name: None if name in secrets and value else value for name, value in cloud.args.items()}
@@ -44,18 +44,18 @@ def stored_form(cloud: ComponentRef) -> ComponentRef:
 
 
 def with_secrets(cloud: ComponentRef, configuration: Configuration) -> ComponentRef:
-    """Return a stored cloud with the login from its section, if it lacks secrets.
+    """Fill in a stored cloud's missing credentials from its configuration section.
 
-    A record may come from anybody, and secrets are sent to the cloud that it names. So the section has to be
-    for the same place. The whole login is replaced: with a new password may come a new user.
+    Records are untrusted and determine where secrets are sent, so the section must point to the same
+    location. All credentials are replaced together, because a new password may belong to a different user.
     """
-    here = _section_of(cloud, configuration)
-    if here is None or place_of(cloud) != place_of(here):
+    current = _find_section(cloud, configuration)
+    if current is None or place_of(cloud) != place_of(current):
         return cloud
-    login, secrets = _login_names(cloud), secret_names(cloud)
-    known = {name: value for name, value in here.args.items() if name in login}
+    login, secrets = _credential_keys(cloud), secret_names(cloud)
+    known = {name: value for name, value in current.args.items() if name in login}
     lacks_secrets = any(
-        here.args.get(name) or name in cloud.args for name in secrets if not cloud.args.get(name)
+        current.args.get(name) or name in cloud.args for name in secrets if not cloud.args.get(name)
     )
     if not lacks_secrets or not (known.keys() & secrets or known.keys() - cloud.args):
         return cloud
@@ -63,37 +63,37 @@ def with_secrets(cloud: ComponentRef, configuration: Configuration) -> Component
 
 
 def with_place(cloud: ComponentRef, configuration: Configuration, left_out: Collection[str]) -> ComponentRef:
-    """Return the cloud of an archive with the arguments that the archive left out, in their stored form.
+    """Restore the cloud arguments that an archive omitted, with None in place of secrets.
 
-    They come from its section, if that is for the same place as far as the archive tells.
+    Values come from the cloud's section, provided that it matches the location settings in the archive.
     """
-    here = _section_of(cloud, configuration)
+    current = _find_section(cloud, configuration)
     args = {**cloud.args, **dict.fromkeys(secret_names(cloud).intersection(left_out))}
-    if here is not None:
-        places = set(left_out) & _places(cloud).keys() & here.args.keys()
-        whole = replace(cloud, args={**args, **{name: here.args[name] for name in places}})
-        if place_of(whole) == place_of(here):
-            return whole
+    if current is not None:
+        location_keys = set(left_out) & _location_keys(cloud).keys() & current.args.keys()
+        restored = replace(cloud, args={**args, **{name: current.args[name] for name in location_keys}})
+        if place_of(restored) == place_of(current):
+            return restored
     return replace(cloud, args=args)
 
 
-def _section_of(cloud: ComponentRef, configuration: Configuration) -> ComponentRef | None:
-    """Return the present section of a cloud; None if it is gone or for another provider."""
+def _find_section(cloud: ComponentRef, configuration: Configuration) -> ComponentRef | None:
+    """Return the cloud's current configuration, or None if it is missing or uses another provider."""
     if cloud.section:
         with contextlib.suppress(ConfigurationError):
-            here = configuration.cloud(cloud.section)
-            return here if here.type == cloud.type else None
+            current = configuration.cloud(cloud.section)
+            return current if current.type == cloud.type else None
     return None
 
 
-def _places(cloud: ComponentRef) -> dict[str, object]:
-    """Return the keys that say where a cloud is, with their defaults."""
+def _location_keys(cloud: ComponentRef) -> dict[str, object]:
+    """Return the keys that identify a cloud's location, with their defaults."""
     from elasticluster.providers.registry import cloud_keys
 
     return {key.name: key.default for key in cloud_keys(cloud.type)[0] if key.place}
 
 
-def _login_names(cloud: ComponentRef) -> set[str]:
+def _credential_keys(cloud: ComponentRef) -> set[str]:
     from elasticluster.providers.registry import cloud_keys
 
     return {key.name for key in cloud_keys(cloud.type)[0] if key.identifies}

@@ -1,5 +1,5 @@
-"""The configuration: reads INI files and returns checked templates, or all problems with file and line.
+"""Parse and validate INI configuration files, reporting every error with its file and line.
 
-`reader` parses the files, `expand` inserts variables and defaults, `resolve` combines the sections of a
-template, and `templates` has the :class:`~.templates.Configuration` that others use.
+`reader` parses the files, `expand` applies interpolation and defaults, and `resolve` combines sections into a
+template. The entry point is :class:`~.templates.Configuration`.
 """

@@ -1,4 +1,4 @@
-"""Checks the keys of a section against a table."""
+"""Validate a section's entries against key definitions."""
 
 from __future__ import annotations
 
@@ -9,35 +9,35 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any, TypeAlias
 
-from elasticluster.config.environment import variables_for
+from elasticluster.config.environment import find_fallbacks
 from elasticluster.config.keys import Key
-from elasticluster.config.problems import Problem, Report, did_you_mean, is_misspelt, shown
+from elasticluster.config.problems import Problem, Report, did_you_mean, is_typo, quote
 from elasticluster.config.reader import DEFAULT, Entry, Section
-from elasticluster.config.tables import PLACES, WITHOUT_EFFECT
-from elasticluster.config.values import absolute, convert
+from elasticluster.config.tables import SECTION_BY_KEY, WITHOUT_EFFECT
+from elasticluster.config.values import absolute_path, convert
 from elasticluster.config.variables import nearest_variable
 from elasticluster.exceptions import ConfigurationError
 
-OF_LOGIN = ("image_user", "image_userdata")
-"""Keys of nodes whose defaults are in ``[login/NAME]``."""
+LOGIN_NODE_KEYS = ("image_user", "image_userdata")
+"""Node keys that take their defaults from ``[login/NAME]``."""
 
 Values: TypeAlias = dict[str, Any]
 
 
-def section_values(keys: Iterable[Key], section: Section, problems: list[Problem]) -> Values:
-    """Return the values of a section by key, in the order of the table; missing keys are problems too.
+def parse_section(keys: Iterable[Key], section: Section, problems: list[Problem]) -> Values:
+    """Return a section's parsed values in the order of `keys`, and report invalid or missing ones.
 
-    A key without a value has its default; if that is None, it is left out.
+    An unset key gets its default, or is omitted if the default is None.
     """
-    values, missing = entry_values(keys, section.entries, problems)
-    problems += [section.problem(f"is missing: {key.help}", key.name) for key in missing]
+    values, missing = parse_entries(keys, section.entries, problems)
+    problems += [section.problem(f"missing required key ({key.help})", key.name) for key in missing]
     return values
 
 
-def entry_values(
+def parse_entries(
     keys: Iterable[Key], entries: Mapping[str, Entry], problems: list[Problem]
 ) -> tuple[Values, list[Key]]:
-    """Return the same, and the required keys that are missing."""
+    """Parse `entries`; return the values and any required keys that are missing."""
     values: Values = {}
     missing = []
     for key in keys:
@@ -55,14 +55,14 @@ def entry_values(
 
 
 def with_environment(keys: Iterable[Key], section: Section) -> Section:
-    """Return a section with the values that environment variables have for missing keys."""
+    """Return a copy of `section` with unset keys filled in from environment variables."""
     table = {key.name: key for key in keys}
     given = {name for name, entry in section.entries.items() if entry.text}
     entries = dict(section.entries)
-    for name, variable in variables_for(table.values(), given).items():
+    for name, variable in find_fallbacks(table.values(), given).items():
         text = os.environ[variable]
         if table[name].type == "path":
-            text = absolute(text, Path.cwd())  # and not relative to the configuration file
+            text = absolute_path(text, Path.cwd())  # not relative to the configuration file
         entries[name] = Entry(section.name, f"${variable}", text, section.at)
     return replace(section, entries=entries)
 
@@ -74,61 +74,57 @@ def check_values(
     problems: list[Problem],
     others: Mapping[str, Any] = MappingProxyType({}),
 ) -> None:
-    """Run the checks that a provider has for its keys (:attr:`Key.check`).
+    """Run each key's :attr:`Key.check` validator and append the errors to `problems`.
 
-    Args:
-        keys: the table.
-        section: where the keys are.
-        values: their values.
-        problems: the result.
-        others: values of other tables, for the checks.
+    Validators also receive `others`, the values from related sections.
     """
     for key in keys:
         entry = section.entries.get(key.name)
-        written = entry is not None and bool(entry.text)
-        if not key.check or (key.name not in values and (written or key.required)):
-            continue  # a wrong or missing value was reported before
+        is_set = entry is not None and bool(entry.text)
+        if not key.check or (key.name not in values and (is_set or key.required)):
+            continue  # already reported as invalid or missing
         message = key.check(values.get(key.name), {**others, **values})
-        found = entry.problem(message) if entry and written else section.problem(message, key.name)
-        reported = written and any(other.at == found.at for other in problems)
+        problem = entry.problem(message) if entry and is_set else section.problem(message, key.name)
+        reported = is_set and any(other.at == problem.at for other in problems)
         if message and not reported:
-            problems.append(found)
+            problems.append(problem)
 
 
 def provider_name(
     key: Key, section: Section, tables: Mapping[str, object], report: Report, others: Collection[str] = ()
 ) -> str:
-    """Return the provider that a section names; empty if it is neither in `tables` nor in `others`."""
-    name: str = section_values((key,), section, report.problems).get(key.name, "")
+    """Return the section's provider name, or an empty string if it is not in `tables` or `others`."""
+    name: str = parse_section((key,), section, report.problems).get(key.name, "")
     try:
         if not name or name in others or name in tables:
             return name
         known = sorted({*tables, *others})
-        message = f"expected one of {', '.join(known)}, not {shown(name)}{did_you_mean(name, known)}"
-    except ConfigurationError as error:  # it exists, but cannot be imported
+        message = f"expected one of {', '.join(known)}, not {quote(name)}{did_you_mean(name, known)}"
+    except ConfigurationError as error:  # installed, but failed to import
         message = error.message
     report.problems.append(section.entries[key.name].problem(message))
     return ""
 
 
 def unknown_entries(section: Section, known: Iterable[str]) -> list[Entry]:
-    """Return the entries that are neither known nor used as ``%(NAME)s``."""
+    """Return the entries that are neither in `known` nor referenced as ``%(NAME)s``."""
     names = {*known, *section.named}
     return [entry for name, entry in own_entries(section).items() if name not in names]
 
 
 def own_entries(section: Section) -> dict[str, Entry]:
-    """Return the entries of a section without those of ``[DEFAULT]``."""
+    """Return a section's entries, excluding those inherited from ``[DEFAULT]``."""
     return {name: entry for name, entry in section.entries.items() if entry.section != DEFAULT}
 
 
-def for_nodes(cluster: Section) -> dict[str, Entry]:
+def node_entries(cluster: Section) -> dict[str, Entry]:
     """Return the entries of a ``[cluster/NAME]`` section that apply to its nodes.
 
-    Users and scripts in ``[DEFAULT]`` apply to the login section, which may override them.
+    ``image_user`` and ``image_userdata`` from ``[DEFAULT]`` are excluded, so that the login section can
+    override them.
     """
     entries = cluster.entries.items()
-    return {name: entry for name, entry in entries if entry.section != DEFAULT or name not in OF_LOGIN}
+    return {name: entry for name, entry in entries if entry.section != DEFAULT or name not in LOGIN_NODE_KEYS}
 
 
 def report_unknown_entries(
@@ -138,43 +134,39 @@ def report_unknown_entries(
     guesses: Iterable[str] | None = None,
     kind: str = "",
 ) -> None:
-    """Report the unknown entries of a section.
+    """Report every entry whose key is not in `known`.
 
-    Args:
-        section: where to look.
-        known: names of known keys.
-        report: the result.
-        guesses: names to suggest instead; None: `known`.
-        kind: see :func:`without_effect`.
+    Spelling suggestions come from `guesses`, which defaults to `known`. `kind` is passed to
+    :func:`warn_if_obsolete`.
     """
     names = set(known)
-    meant = sorted(names if guesses is None else guesses)
+    candidates = sorted(names if guesses is None else guesses)
     for entry in unknown_entries(section, names):
-        if not without_effect(entry, report, kind):
-            report_unknown(entry, meant, report)
+        if not warn_if_obsolete(entry, report, kind):
+            report_unknown(entry, candidates, report)
 
 
 def report_unknown(entry: Entry, guesses: Iterable[str], report: Report) -> None:
-    """Report an unknown key: a problem if it is a misspelt one, else a warning."""
-    if place := PLACES.get(entry.key):
-        report.warnings.append(entry.problem(f"has no effect: it belongs to [{place}/NAME]"))
+    """Report an unknown key as an error if it looks like a typo, otherwise as a warning."""
+    if section_type := SECTION_BY_KEY.get(entry.key):
+        report.warnings.append(entry.problem(f"ignored: this key belongs in [{section_type}/NAME]"))
         return
     variable = nearest_variable(entry.key)
-    near = variable or report.nearest(entry.key, guesses)
-    guess = f"; did you mean '{near}'?" if near else ""
-    if variable or (near and is_misspelt(entry.key, near)):
+    suggestion = variable or report.nearest(entry.key, guesses)
+    guess = f"; did you mean '{suggestion}'?" if suggestion else ""
+    if variable or (suggestion and is_typo(entry.key, suggestion)):
         report.problems.append(entry.problem(f"unknown key{guess}"))
     else:
-        guess = guess if entry.key in near else ""
-        report.warnings.append(entry.problem(f"has no effect: unknown key{guess}"))
+        guess = guess if entry.key in suggestion else ""
+        report.warnings.append(entry.problem(f"ignored: unknown key{guess}"))
 
 
-def without_effect(entry: Entry, report: Report, kind: str = "") -> bool:
-    """Return whether a key of an older release has no effect any more, and warn if so.
+def warn_if_obsolete(entry: Entry, report: Report, kind: str = "") -> bool:
+    """Warn and return True if the entry's key is obsolete.
 
-    `kind` is the type of its section, or the cloud provider; default: as the section's name says.
+    `kind` is a section type or a cloud provider name. It defaults to the type of the entry's section.
     """
     reason = WITHOUT_EFFECT.get(kind or entry.section.partition("/")[0], {}).get(entry.key)
     if reason:
-        report.warnings.append(entry.problem(f"has no effect: {reason}"))
+        report.warnings.append(entry.problem(f"ignored: {reason}"))
     return bool(reason)

@@ -1,4 +1,4 @@
-"""Numbers of nodes: the keys of ``[cluster/NAME]``, and options such as ``--nodes``."""
+"""Parse node counts from ``[cluster/NAME]`` and from options such as ``--nodes``."""
 
 from __future__ import annotations
 
@@ -6,15 +6,15 @@ import re
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from elasticluster.config.problems import Problem, did_you_mean, shown
+from elasticluster.config.problems import Problem, did_you_mean, quote
 from elasticluster.config.reader import Entry, Section
 from elasticluster.config.tables import CLUSTER_KEYS, NODE_KEYS
-from elasticluster.config.values import whole_number
+from elasticluster.config.values import parse_int
 from elasticluster.config.variables import GLOBAL, is_variable
 from elasticluster.exceptions import UsageError
 from elasticluster.naming import check_kind
 
-_MAX_NODES = 100_000  # of a kind; a larger number is probably a mistake
+_MAX_NODES = 100_000  # per kind; anything larger is probably a typo
 
 _KEYS = frozenset(key.name for key in (*CLUSTER_KEYS, *NODE_KEYS))
 _COUNT_RE = re.compile(r"(.+)_(nodes|nodes_min)", re.DOTALL)
@@ -22,26 +22,26 @@ _COUNT_RE = re.compile(r"(.+)_(nodes|nodes_min)", re.DOTALL)
 
 @dataclass(frozen=True, slots=True)
 class KindCount:
-    """Number of nodes of a kind, and the least number to go on with; None: all.
+    """The requested and minimum node count for one kind.
 
-    `entry` is the key of the first.
+    `entry` is the line that sets `number`. If `minimum` is None, all nodes are required.
     """
 
     entry: Entry
     number: int
-    least: int | None = None
+    minimum: int | None = None
 
 
 class Counts:
-    """The numbers of nodes in a ``[cluster/NAME]`` section.
+    """The node counts in a ``[cluster/NAME]`` section.
 
-    They are written ``KIND_nodes=N`` and ``KIND_nodes_min=N``, or ``KIND=N`` if the setup section has groups
-    for that kind and it is not a key, such as ``login``.
+    Counts are set with ``KIND_nodes=N`` and ``KIND_nodes_min=N``. The short form ``KIND=N`` is accepted if
+    the setup section defines groups for KIND and KIND is not a regular key such as ``login``.
 
     Attributes:
-        kinds: in the order of the section; a wrong number counts as 0.
-        used: names of the keys of numbers.
-        problems: what is wrong with them.
+        kinds: counts by kind, in file order. An invalid count is treated as 0.
+        used: the keys that were recognized as counts.
+        problems: validation errors.
     """
 
     def __init__(self, cluster: Section, kinds_with_groups: Collection[str]) -> None:
@@ -57,12 +57,12 @@ class Counts:
                 self._add(key, key, entry)
         for key, entry in entries.items():
             if key.endswith("_nodes_min"):
-                self._add_least(key.removesuffix("_nodes_min"), key, entry)
+                self._add_minimum(key.removesuffix("_nodes_min"), key, entry)
         self._check_host_names()
 
     def _add(self, kind: str, key: str, entry: Entry) -> None:
         self.used.add(key)
-        number = self._number(entry) or 0
+        number = self._parse_count(entry) or 0
         other = self.kinds.get(kind)
         if other and other.entry.weight == entry.weight and other.number != number:
             self.problems.append(entry.conflict(other.entry))
@@ -73,33 +73,35 @@ class Counts:
         except ValueError as exc:
             self.problems.append(entry.problem(str(exc)))
         if kind == GLOBAL:
-            message = f"'{GLOBAL}' cannot be a kind of node: {GLOBAL}_var_NAME is a variable of all kinds"
+            message = f"node kind '{GLOBAL}' is reserved: {GLOBAL}_var_NAME sets a variable on all nodes"
             self.problems.append(entry.problem(message))
 
-    def _add_least(self, kind: str, key: str, entry: Entry) -> None:
+    def _add_minimum(self, kind: str, key: str, entry: Entry) -> None:
         self.used.add(key)
-        least = self._number(entry)
-        known = self.kinds.get(kind)
-        if known is None:
+        minimum = self._parse_count(entry)
+        count = self.kinds.get(kind)
+        if count is None:
             guess = did_you_mean(kind, self.kinds)
-            self.problems.append(entry.problem(f"there is no {kind}_nodes in this section{guess}"))
-        elif least is not None and least > known.number:
-            message = f"{least} is more than {known.entry.key}={known.number} ({known.entry.at})"
+            self.problems.append(entry.problem(f"{kind}_nodes is not set in this section{guess}"))
+        elif minimum is not None and minimum > count.number:
+            message = f"{minimum} exceeds {count.entry.key}={count.number} ({count.entry.at})"
             self.problems.append(entry.problem(message))
         else:
-            self.kinds[kind] = KindCount(known.entry, known.number, least)
+            self.kinds[kind] = KindCount(count.entry, count.number, minimum)
 
     def _check_host_names(self) -> None:
-        """Report kinds that differ only in upper and lower case: their host names would be the same."""
+        """Report kinds that differ only in case, because their host names would collide."""
         seen: dict[str, str] = {}
         for kind, count in self.kinds.items():
             other = seen.setdefault(kind.lower(), kind)
             if other != kind:
-                self.problems.append(count.entry.problem(f"'{kind}' and '{other}' give the same host names"))
+                self.problems.append(
+                    count.entry.problem(f"'{kind}' and '{other}' would have the same host names")
+                )
 
-    def _number(self, entry: Entry) -> int | None:
+    def _parse_count(self, entry: Entry) -> int | None:
         try:
-            return _node_count(entry.text)
+            return _parse_node_count(entry.text)
         except ValueError as exc:
             self.problems.append(entry.problem(str(exc)))
             return None
@@ -108,15 +110,15 @@ class Counts:
 def parse_node_counts(
     text: str, kinds: Collection[str] | None = None, *, option: str = "--nodes"
 ) -> dict[str, int]:
-    """Parse numbers of nodes by kind: ``N1:KIND1[,N2:KIND2…]``.
+    """Parse node counts of the form ``N1:KIND1[,N2:KIND2…]``.
 
     Args:
-        text: the numbers.
-        kinds: the existing kinds; None: any legal name is accepted.
-        option: the command's option that the text was given to, for messages.
+        text: the option's value.
+        kinds: the allowed node kinds, or None to accept any valid name.
+        option: the option name to use in error messages.
 
     Raises:
-        UsageError: it names all problems.
+        UsageError: `text` is invalid. The message lists every error.
 
     >>> parse_node_counts("2:compute,10:hadoop-data")
     {'compute': 2, 'hadoop-data': 10}
@@ -125,36 +127,36 @@ def parse_node_counts(
     problems = []
     for item in text.split(","):
         try:
-            kind, number = _count_item(item.strip(), kinds)
+            kind, number = _parse_item(item.strip(), kinds)
             if kind in counts:
-                raise ValueError(f"kind '{kind}' comes twice")  # noqa: TRY301 - collected with the others
+                raise ValueError(f"duplicate node kind '{kind}'")  # noqa: TRY301 - collected below
             counts[kind] = number
         except ValueError as exc:
             problems.append(f"{option}: {exc}")
     if problems:
-        known = f"\nKinds of nodes here: {', '.join(kinds)}." if kinds else ""
-        raise UsageError("\n".join(problems), hint=f"Write for example {option} 2:compute,1:frontend.{known}")
+        known = f"\nAvailable node kinds: {', '.join(kinds)}." if kinds else ""
+        raise UsageError("\n".join(problems), hint=f"Example: {option} 2:compute,1:frontend.{known}")
     return counts
 
 
-def _count_item(item: str, kinds: Collection[str] | None) -> tuple[str, int]:
+def _parse_item(item: str, kinds: Collection[str] | None) -> tuple[str, int]:
     number, colon, kind = (part.strip() for part in item.partition(":"))
     if not (number and colon and kind):
-        raise ValueError(f"expected NUMBER:KIND, not {shown(item)}")
+        raise ValueError(f"expected NUMBER:KIND, not {quote(item)}")
     if kinds is None:
         check_kind(kind)
     elif kind not in kinds:
-        raise ValueError(f"there is no kind of node {shown(kind)}{did_you_mean(kind, kinds)}")
+        raise ValueError(f"unknown node kind {quote(kind)}{did_you_mean(kind, kinds)}")
     try:
-        return kind, _node_count(number)
+        return kind, _parse_node_count(number)
     except ValueError as exc:
-        raise ValueError(f"{shown(item)}: {exc}") from exc
+        raise ValueError(f"{quote(item)}: {exc}") from exc
 
 
-def _node_count(text: str) -> int:
-    number = whole_number(text)
+def _parse_node_count(text: str) -> int:
+    number = parse_int(text)
     if number < 0:
         raise ValueError(f"expected 0 or more nodes, not {number}")
     if number > _MAX_NODES:
-        raise ValueError(f"expected {_MAX_NODES} nodes at most, not {number}")
+        raise ValueError(f"expected at most {_MAX_NODES} nodes, not {number}")
     return number

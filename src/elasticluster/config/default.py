@@ -1,4 +1,4 @@
-"""The configuration file that a new user gets."""
+"""Install the default configuration file on first use."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import contextlib
 import os
 from pathlib import Path
 
-from elasticluster.config.problems import Position, Problem, failure
+from elasticluster.config.problems import Position, Problem, build_error
 from elasticluster.config.reader import config_files
 
 DEFAULT_PATH = "~/.elasticluster/config"
@@ -15,25 +15,25 @@ _TEMPLATE = Path(__file__).with_name("default.conf")
 
 
 def deploy_default(path: str | Path = DEFAULT_PATH) -> bool:
-    """Write the default configuration, unless there is one already; return whether it was written.
+    """Write the default configuration if none exists, and return whether it was written.
 
-    It is written atomically, and only its owner can read it.
+    The file is created atomically with mode 0600.
     """
     file = config_files(path)[0]
     if os.path.exists(file):  # noqa: PTH110 - Path.exists() may raise PermissionError
         return False
     try:
         file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        return _write_new(file, _TEMPLATE.read_bytes())
+        return _create_exclusively(file, _TEMPLATE.read_bytes())
     except OSError as exc:
-        where = f": '{exc.filename}'" if exc.filename else ""
-        message = f"the default configuration cannot be written: {exc.strerror}{where}"
-        hint = "Make the folder writable, or name another file with -c."
-        raise failure([Problem(Position(str(file)), message)], hint=hint) from exc
+        location = f": '{exc.filename}'" if exc.filename else ""
+        message = f"cannot write the default configuration: {exc.strerror}{location}"
+        hint = "Make the directory writable, or specify another file with -c."
+        raise build_error([Problem(Position(str(file)), message)], hint=hint) from exc
 
 
-def _write_new(file: Path, content: bytes) -> bool:
-    """Write a file atomically; return False if it exists by now."""
+def _create_exclusively(file: Path, content: bytes) -> bool:
+    """Create `file` atomically; return False if it already exists."""
     import tempfile
 
     handle, name = tempfile.mkstemp(prefix=f".{file.name}.", dir=file.parent)  # mode 0600
@@ -43,8 +43,8 @@ def _write_new(file: Path, content: bytes) -> bool:
             stream.flush()
             os.fsync(handle)
         with contextlib.suppress(FileExistsError):
-            os.link(name, file)  # unlike a rename, it fails if there is a file
+            os.link(name, file)  # unlike rename(), link() never overwrites
             return True
         return False
     finally:
-        os.unlink(name)  # noqa: PTH108 - `name` is a text
+        os.unlink(name)  # noqa: PTH108 - `name` is a str

@@ -1,7 +1,7 @@
-"""Reads environment variables for keys that are missing in the configuration.
+"""Fall back to environment variables for keys that the configuration does not set.
 
-The configuration has precedence: it is the same in every terminal, so a command that stops a cluster a week
-later uses the same cloud. Keys that identify the cloud are stored with the cluster; secrets are read again.
+The configuration takes precedence because it is the same in every shell: stopping a cluster a week later must
+reach the same cloud. Keys that identify the cloud are stored with the cluster; secrets are reread each time.
 """
 
 from __future__ import annotations
@@ -14,60 +14,60 @@ from typing import Any
 
 from elasticluster.config.keys import Key
 
-_closed: ContextVar[bool] = ContextVar("closed", default=False)
+_hidden: ContextVar[bool] = ContextVar("closed", default=False)
 
 
 @contextmanager
 def closed() -> Iterator[None]:
-    """Hide the environment while a provider is made from a record.
+    """Hide environment variables while a provider is created from a stored record.
 
-    A record may come from anybody, and the provider would send passwords to the cloud that it names.
+    Records are untrusted: one could point to any endpoint, and the provider would send credentials there.
     """
-    token = _closed.set(True)
+    token = _hidden.set(True)
     try:
         yield
     finally:
-        _closed.reset(token)
+        _hidden.reset(token)
 
 
 def here() -> Mapping[str, str]:
-    """Return the environment variables; within :func:`closed`, none."""
-    return {} if _closed.get() else os.environ
+    """Return ``os.environ``, or an empty mapping while the environment is hidden."""
+    return {} if _hidden.get() else os.environ
 
 
-def variables_for(keys: Iterable[Key], given: Collection[str]) -> dict[str, str]:
-    """Return the environment variables to use, by key.
+def find_fallbacks(keys: Iterable[Key], given: Collection[str]) -> dict[str, str]:
+    """Map each unset key to the environment variable that supplies its value.
 
-    Keys that another one replaces (:attr:`Key.instead_of`) are left out, for example the user's name and
-    password if there is an application credential.
+    Superseded keys (:attr:`Key.instead_of`) are skipped. For example, an application credential supersedes
+    the user name and password.
 
     Args:
-        keys: a provider's table; of two keys that replace each other, the first is used.
-        given: names of the keys that have a value already.
+        keys: the provider's key definitions. If two keys supersede each other, the first is used.
+        given: the keys that are already set.
     """
     table, environ = [*keys], here()
-    needless = {name for key in table if key.name in given for name in key.instead_of}
-    found: dict[str, str] = {}
+    superseded = {name for key in table if key.name in given for name in key.instead_of}
+    variables: dict[str, str] = {}
     for key in table:
         variable = next((name for name in key.environment if environ.get(name)), "")
-        if variable and key.name not in given and key.name not in needless:
-            found[key.name] = variable
-            needless |= {*key.instead_of}
-    return found
+        if variable and key.name not in given and key.name not in superseded:
+            variables[key.name] = variable
+            superseded |= {*key.instead_of}
+    return variables
 
 
 def supplied(keys: Iterable[Key], given: Mapping[str, Any]) -> dict[str, str]:
-    """Return the texts of these variables by key; empty values in `given` count as missing."""
+    """Return values from the environment for the keys that are missing or empty in `given`."""
     present = {name for name, value in given.items() if value not in (None, "")}
-    return {name: os.environ[variable] for name, variable in variables_for(keys, present).items()}
+    return {name: os.environ[variable] for name, variable in find_fallbacks(keys, present).items()}
 
 
-def differing(keys: Iterable[Key], texts: Mapping[str, str]) -> dict[str, str]:
-    """Return the environment variables that differ from the configuration, by key."""
-    found = {}
+def find_overridden(keys: Iterable[Key], texts: Mapping[str, str]) -> dict[str, str]:
+    """Map each configured key to its environment variable, if the two values differ."""
+    variables = {}
     for key in keys:
         variable = next((name for name in key.environment if os.environ.get(name)), "")
-        written = texts.get(key.name)
-        if variable and written and os.environ[variable] != written:
-            found[key.name] = variable
-    return found
+        configured = texts.get(key.name)
+        if variable and configured and os.environ[variable] != configured:
+            variables[key.name] = variable
+    return variables

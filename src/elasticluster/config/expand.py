@@ -1,19 +1,19 @@
-"""Expands the values of sections, and renames old keys.
+"""Interpolate section values and translate legacy key names.
 
-In this order, for each value:
+Each value is processed in this order:
 
-1. Quotes around it and a comment after it are removed (:func:`~elasticluster.config.lint.lint_value`).
-2. ``%(NAME)s`` becomes the value of that key in the same section, else in ``[DEFAULT]``. ``%%`` becomes
-   ``%``. Any other ``%`` stays, so that ``%h`` in a proxy command and passwords need no escape. (The
-   original demanded ``%%`` for each; such files mean the same here.)
-3. ``$NAME`` and ``${NAME}`` become the environment variable of that name; unknown ones stay as they are.
+1. Surrounding quotes and a trailing comment are removed (:func:`~elasticluster.config.lint.lint_value`).
+2. ``%(NAME)s`` expands to the value of NAME in the same section or in ``[DEFAULT]``, and ``%%`` to ``%``.
+   Any other ``%`` is literal, so passwords and ``%h`` in a proxy command need no escaping. Files written
+   for version 1.x, which required ``%%``, keep their meaning.
+3. ``$NAME`` and ``${NAME}`` expand to the environment variable, or are left unchanged if it is not set.
 
-In ``image_userdata``, variables and unknown ``%(NAME)s`` stay: in a shell script they belong to the node.
+``image_userdata`` is a script that runs on the node, so its ``$NAME`` and unknown ``%(NAME)s`` are preserved.
 
-``elasticluster_playbooks`` (formerly ``ansible_pb_dir``) works in both forms: the folder of the playbooks
-that come with the program.
+``elasticluster_playbooks`` (formerly ``ansible_pb_dir``) expands to the bundled playbook directory in
+either syntax.
 
-The keys of ``[DEFAULT]`` apply to all sections but ``[cluster/NAME/KIND]``, where they would override
+``[DEFAULT]`` keys apply to every section except ``[cluster/NAME/KIND]``, where they would override
 ``[cluster/NAME]``.
 """
 
@@ -29,11 +29,11 @@ from functools import cached_property
 from pathlib import Path
 
 from elasticluster.config.lint import lint_value
-from elasticluster.config.masking import SCRIPTS, is_secret
+from elasticluster.config.masking import SCRIPT_KEYS, is_secret
 from elasticluster.config.problems import Problem, did_you_mean
 from elasticluster.config.reader import DEFAULT, Document, Entry, Section
 from elasticluster.config.tables import INVERTED, RENAMED, RENAMED_SUFFIX
-from elasticluster.config.values import truth
+from elasticluster.config.values import parse_bool
 from elasticluster.config.variables import is_variable
 
 _PLAYBOOKS = str(Path(__file__).resolve().parent.parent / "playbooks")
@@ -42,8 +42,8 @@ _BUILT_IN = {"elasticluster_playbooks": _PLAYBOOKS, "ansible_pb_dir": _PLAYBOOKS
 _NAME_RE = re.compile(r"%%|%\(([^()]*)\)s")
 _VARIABLE_RE = re.compile(r"\$(?:\{([A-Za-z_][A-Za-z0-9_]*)\}|([A-Za-z_][A-Za-z0-9_]*))")
 _WHOLE_OR_PATH_RE = re.compile(r"\$([A-Za-z_][A-Za-z0-9_]*)(?:/.*)?", re.DOTALL)
-_MAX_DEPTH = 10  # of nested names; as in configparser
-_MAX_LENGTH = 1_000_000  # characters of a value after expansion
+_MAX_DEPTH = 10  # nesting limit, as in configparser
+_MAX_LENGTH = 1_000_000  # characters per expanded value
 
 
 class Sections:
@@ -65,61 +65,64 @@ class Sections:
         return self[name] if name in self._raw else None
 
     def names(self) -> list[str]:
-        """Return the names of all sections, in the order of the files."""
+        """Return all section names in file order."""
         return list(self._raw)
 
     def below(self, prefix: str) -> Mapping[str, Section]:
-        """Return the sections ``[PREFIX/NAME]`` by NAME."""
+        """Return the ``[PREFIX/NAME]`` sections, keyed by NAME."""
         return self._by_prefix.get(prefix, {})
 
     @cached_property
     def _by_prefix(self) -> Mapping[str, Mapping[str, Section]]:
-        found: dict[str, dict[str, Section]] = defaultdict(dict)
+        index: dict[str, dict[str, Section]] = defaultdict(dict)
         for full_name in self._raw:
             prefix, _, name = full_name.rpartition("/")
             if name:
-                found[prefix][name] = self[full_name]
-        return found
+                index[prefix][name] = self[full_name]
+        return index
 
     def environment_of(self, entry: Entry) -> tuple[str, ...]:
-        """Return the environment variables that are used in the value of an entry."""
-        if self._literal or entry.key in SCRIPTS:
+        """Return the environment variables that an entry references."""
+        if self._literal or entry.key in SCRIPT_KEYS:
             return ()
         known = self._raw[entry.section].entries
-        text = _Names({**self._defaults, **known}).expand(known[entry.key].text)
+        text = _Interpolator({**self._defaults, **known}).expand(known[entry.key].text)
         names = (match[1] or match[2] for match in _VARIABLE_RE.finditer(text))
         return tuple(dict.fromkeys(name for name in names if name not in _BUILT_IN and name in os.environ))
 
     def secrets_in(self, entry: Entry) -> set[str]:
-        """Return the values of secret keys and variables that are used in the value of an entry."""
+        """Return the values of the secret keys and environment variables that an entry references."""
         if self._literal:
             return set()
         known = {**self._defaults, **self._raw[entry.section].entries}
-        names = _Names(known)
-        used = [known[name] for name in names.used_in(known[entry.key].text) if is_secret(name)]
+        interpolator = _Interpolator(known)
+        used = [known[name] for name in interpolator.used_in(known[entry.key].text) if is_secret(name)]
         variables = [name for name in self.environment_of(entry) if is_secret(name)]
-        return {*(_expand_text(secret, names) for secret in used), *(os.environ[name] for name in variables)}
+        return {
+            *(_expand_text(secret, interpolator) for secret in used),
+            *(os.environ[name] for name in variables),
+        }
 
 
 def _expand(raw: Section, defaults: Mapping[str, Entry], *, literal: bool) -> Section:
-    """Return a section with its defaults, its values expanded unless `literal`, and old keys renamed."""
+    """Apply defaults, interpolate values (unless `literal` is set) and translate legacy keys."""
     section = Section(raw.name, raw.at, problems=list(raw.problems), warnings=list(raw.warnings))
     kind, *rest = raw.name.split("/")
     known = {**defaults, **raw.entries}
-    own = known if len(rest) < 2 else raw.entries  # noqa: PLR2004 - see above: [cluster/NAME/KIND]
+    applicable = known if len(rest) < 2 else raw.entries  # noqa: PLR2004 - [cluster/NAME/KIND] has no defaults
     if not literal:
         known = {key: _lint(entry, section) for key, entry in known.items()}
-    names = _Names(known)
-    for entry in map(known.__getitem__, own):
+    interpolator = _Interpolator(known)
+    for entry in map(known.__getitem__, applicable):
         section.named.update(_NAME_RE.findall(entry.text))
         expanded = entry
         if not literal:
             try:
-                expanded = replace(entry, text=_expand_text(entry, names))
-                section.warnings.extend(_unset_variables(entry, names))
+                expanded = replace(entry, text=_expand_text(entry, interpolator))
+                section.warnings.extend(_check_unset_variables(entry, interpolator))
             except ValueError as exc:
                 section.problems.append(entry.problem(str(exc)))
-        _add(section, kind, expanded)
+        _add_entry(section, kind, expanded)
     return section
 
 
@@ -129,68 +132,66 @@ def _lint(entry: Entry, section: Section) -> Entry:
     return entry if text == entry.text else replace(entry, text=text)
 
 
-def _unset_variables(entry: Entry, names: _Names) -> Iterator[Problem]:
-    """Yield a warning for each environment variable that is certainly meant, and not set.
+def _check_unset_variables(entry: Entry, interpolator: _Interpolator) -> Iterator[Problem]:
+    """Yield a warning for each unambiguous reference to an unset environment variable.
 
-    A ``$`` in a password need not mean one; ``${NAME}`` does, and so does ``$NAME`` as the whole value or at
-    the beginning of a path.
+    A password may contain a literal ``$``, so ``$NAME`` is only reported if it is the whole value or starts a
+    path. ``${NAME}`` is always reported.
     """
-    text = "" if entry.key in SCRIPTS else names.expand(entry.text)
-    found = [match[1] for match in _VARIABLE_RE.finditer(text) if match[1]]
+    text = "" if entry.key in SCRIPT_KEYS else interpolator.expand(entry.text)
+    referenced = [match[1] for match in _VARIABLE_RE.finditer(text) if match[1]]
     if match := _WHOLE_OR_PATH_RE.fullmatch(text):
-        found.append(match[1])
-    for name in dict.fromkeys(found):
+        referenced.append(match[1])
+    for name in dict.fromkeys(referenced):
         if name not in _BUILT_IN and name not in os.environ:
-            yield entry.problem(
-                f"the environment variable '{name}' is not set, so this stays as it is written"
-            )
+            yield entry.problem(f"environment variable '{name}' is not set and was not expanded")
 
 
-def _expand_text(entry: Entry, names: _Names) -> str:
-    if entry.key in SCRIPTS:
-        return names.expand(entry.text, strict=False)
-    return _VARIABLE_RE.sub(_variable, names.expand(entry.text))
+def _expand_text(entry: Entry, interpolator: _Interpolator) -> str:
+    if entry.key in SCRIPT_KEYS:
+        return interpolator.expand(entry.text, strict=False)
+    return _VARIABLE_RE.sub(_substitute_variable, interpolator.expand(entry.text))
 
 
-def _variable(match: re.Match[str]) -> str:
+def _substitute_variable(match: re.Match[str]) -> str:
     name = match[1] or match[2]
     return _BUILT_IN.get(name) or os.environ.get(name, match[0])
 
 
-class _Names:
-    """Replaces ``%(NAME)s`` by the values of entries."""
+class _Interpolator:
+    """Expands ``%(NAME)s`` references."""
 
     def __init__(self, entries: Mapping[str, Entry]) -> None:
         self._entries = entries
-        self._values: dict[str, str] = {}  # each is expanded once, as nested names may repeat it many times
+        self._values: dict[str, str] = {}  # cache: nested references can repeat a key many times
 
     def expand(self, text: str, depth: int = _MAX_DEPTH, *, strict: bool = True) -> str:
-        """Return `text` with all names replaced; unknown ones stay unless `strict`.
+        """Expand the references in `text`. Unknown names are left unchanged unless `strict` is set.
 
         Raises:
             ValueError: a name is unknown or refers to itself, or the result is too long.
         """
         if not depth:
-            raise ValueError("names within %(…)s go round in a circle, or too deep")
+            raise ValueError("%(…)s references are circular or nested too deeply")
         parts, length, end = [], 0, 0
         for match in _NAME_RE.finditer(text):
-            stays = not (strict or match[1] in {None, *self._entries, *_BUILT_IN})
-            parts += [text[end : match.start()], match[0] if stays else self._value(match[1], depth)]
+            keep_literal = not (strict or match[1] in {None, *self._entries, *_BUILT_IN})
+            parts += [text[end : match.start()], match[0] if keep_literal else self._value(match[1], depth)]
             length += len(parts[-1])
             if length > _MAX_LENGTH:
-                raise ValueError(f"names within %(…)s make it longer than {_MAX_LENGTH} characters")
+                raise ValueError(f"value exceeds {_MAX_LENGTH} characters after %(…)s expansion")
             end = match.end()
         return "".join([*parts, text[end:]])
 
     def used_in(self, text: str) -> set[str]:
-        """Return the keys whose values :meth:`expand` uses, also nested ones."""
-        found: set[str] = set()
-        waiting = [text]
-        while waiting:
-            new = {name for name in _NAME_RE.findall(waiting.pop()) if name in self._entries} - found
-            waiting += [self._entries[name].text for name in new]
-            found |= new
-        return found
+        """Return the keys that `text` references, directly or indirectly."""
+        referenced: set[str] = set()
+        pending = [text]
+        while pending:
+            new = {name for name in _NAME_RE.findall(pending.pop()) if name in self._entries} - referenced
+            pending += [self._entries[name].text for name in new]
+            referenced |= new
+        return referenced
 
     def _value(self, name: str | None, depth: int) -> str:
         if name is None:
@@ -202,33 +203,37 @@ class _Names:
                 self._values[name] = _BUILT_IN[name]
             else:
                 guess = did_you_mean(name, {**self._entries, **_BUILT_IN})
-                raise ValueError(f"%({name})s names no key of this section or of [{DEFAULT}]{guess}")
+                raise ValueError(f"%({name})s is not defined in this section or in [{DEFAULT}]{guess}")
         return self._values[name]
 
 
-def _add(section: Section, kind: str, entry: Entry) -> None:
-    """Add an entry under its present name; if old and new name are both there, their values must agree."""
-    name = _present_name(kind, entry.key)
+def _add_entry(section: Section, kind: str, entry: Entry) -> None:
+    """Add an entry under its current key name, and report any conflict with a legacy alias."""
+    name = _canonical_key(kind, entry.key)
     inverted = INVERTED.get(kind, {})
     if entry.key in inverted:
-        with contextlib.suppress(ValueError):  # a value that is neither yes nor no is reported later
-            entry = replace(entry, text="no" if truth(entry.text) else "yes")
+        with contextlib.suppress(ValueError):  # an invalid boolean is reported later
+            entry = replace(entry, text="no" if parse_bool(entry.text) else "yes")
     other = section.entries.get(name)
-    if other and other.weight == entry.weight and _meaning(other.text) != _meaning(entry.text):
+    if (
+        other
+        and other.weight == entry.weight
+        and _normalize_boolean(other.text) != _normalize_boolean(entry.text)
+    ):
         opposite = (entry.key in inverted) != (other.key in inverted)
         section.problems.append(entry.conflict(other, opposite=opposite))
     if not other or other.weight <= entry.weight:
         section.entries[name] = entry
 
 
-def _meaning(text: str) -> str | bool:
+def _normalize_boolean(text: str) -> str | bool:
     try:
-        return truth(text)
+        return parse_bool(text)
     except ValueError:
         return text
 
 
-def _present_name(kind: str, key: str) -> str:
+def _canonical_key(kind: str, key: str) -> str:
     if is_variable(key):
         return key
     for old, new in RENAMED_SUFFIX.get(kind, {}).items():

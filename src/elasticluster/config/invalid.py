@@ -1,4 +1,4 @@
-"""The error for problems in a configuration; imported on use, because voluptuous is slow to import."""
+"""The configuration validation error. Import it lazily, because voluptuous is slow to load."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from elasticluster.exceptions import ConfigurationError
 class InvalidConfigurationError(ConfigurationError, MultipleInvalid):
     """One or more problems in the configuration.
 
-    For users of voluptuous they are also in `errors`, with ``[section, key]`` as path.
+    For compatibility with voluptuous, `errors` lists each problem with the path ``[section, key]``.
     """
 
     def __init__(self, problems: Sequence[Problem], *, hint: str = "") -> None:

@@ -1,4 +1,4 @@
-"""The type of the tables of configuration keys."""
+"""The definition of a configuration key."""
 
 from __future__ import annotations
 
@@ -7,27 +7,31 @@ from dataclasses import dataclass
 from typing import Any, Literal, TypeAlias
 
 KeyType: TypeAlias = Literal["str", "int", "float", "bool", "path", "folder", "url", "list"]
-"""What the text after ``=`` becomes; ``path`` is a file that must exist, ``folder`` may be made
-later or be the URL of a database, ``list`` is comma-separated."""
+"""The type of a key's value.
+
+A ``path`` is an existing file. A ``folder`` is a database URL or a directory, which need not exist yet. A
+``list`` is comma-separated.
+"""
 
 
 @dataclass(frozen=True)
 class Key:
-    """One key of a configuration section.
+    """The definition of one configuration key.
 
     Attributes:
-        default: value if it is missing; None: none.
-        help: a short description, for messages and the manual.
-        choices: the allowed texts; empty: any.
-        place: whether it identifies the cloud, so that it cannot change while a cluster has machines there.
-        secret: whether its value is masked wherever it is shown.
-        minimum: the least allowed number.
-        environment: environment variables that replace a missing key; the first that is set counts.
-        instead_of: keys of ``[cloud/NAME]`` that this one replaces: if it is given, their environment
+        default: the value to use if the key is unset, or None for no default.
+        help: a short description for error messages and the manual.
+        choices: the allowed values. If empty, any value is allowed.
+        place: whether the key identifies the cloud. Such keys cannot change while a cluster has instances.
+        secret: whether the value is masked in all output.
+        minimum: the smallest allowed number.
+        environment: fallback environment variables, in order of precedence.
+        instead_of: the ``[cloud/NAME]`` keys that this key supersedes. If it is set, their environment
             variables are ignored.
-        check: returns what is wrong with the value, or an empty text. It gets the value, None if missing, and
-            the values of ``[cloud/NAME]``, for a key of ``[cluster/NAME]`` updated with those of a node. A
-            provider may have ``image_id`` or ``flavor`` in its table of nodes' keys to check these.
+        check: a validator that returns an error message, or an empty string if the value is valid. It
+            receives the value (None if unset) and the ``[cloud/NAME]`` values, merged with the node's values
+            for a ``[cluster/NAME]`` key. To validate ``image_id`` or ``flavor``, a provider can list them
+            among its node keys.
     """
 
     name: str
@@ -45,8 +49,8 @@ class Key:
 
     @property
     def identifies(self) -> bool:
-        """Whether it is part of the login to a cloud: a secret, or what belongs to one.
+        """Whether this key is part of the cloud credentials, such as a password or user name.
 
-        All of these are taken from the same source, as a password is useless with another user's name.
+        All credential keys are read from the same source, because a password only works with its user name.
         """
         return self.secret or (bool(self.environment or self.instead_of) and not self.place)

@@ -1,41 +1,42 @@
-"""Corrects quotes and comments in values."""
+"""Detect stray quotes and inline comments in values."""
 
 from __future__ import annotations
 
 import re
 
-from elasticluster.config.masking import SCRIPTS, is_secret
+from elasticluster.config.masking import SCRIPT_KEYS, is_secret
 
-_SHELL = SCRIPTS | {"ansible_command", "ansible_extra_args", "ssh_proxy_command"}
+_SHELL_KEYS = SCRIPT_KEYS | {"ansible_command", "ansible_extra_args", "ssh_proxy_command"}
 _COMMENT_RE = re.compile(r"\s([#;])")
 _QUOTES = {'"': '"', "'": "'", "`": "`", "\u201c": "\u201d", "\u201e": "\u201c", "\u2018": "\u2019"}
-_ENDS = {**_QUOTES, "[": "]", "{": "}"}
+_CLOSING_DELIMITERS = {**_QUOTES, "[": "]", "{": "}"}
 
 
 def lint_value(key: str, text: str) -> tuple[str, list[str]]:
-    """Return a value without quotes and comments, and warnings, which never contain the value.
+    """Strip surrounding quotes and an inline comment; return the value and any warnings.
 
-    Quotes around the whole value are removed. So is a comment after `` ;``, as with Python 2, but only after
-    a word or a list of words: a longer text may be a command. Secrets and shell code stay as they are.
+    As in Python 2, `` ;`` starts a comment, but only after a single word or a comma-separated list, because
+    anything longer may be a command. Secrets and shell code are never changed. Warnings never include the
+    value.
     """
-    if text == '""':  # how an empty value was written for Python 2
+    if text == '""':  # Python 2 syntax for an empty value
         return "", []
-    if key in _SHELL or "\n" in text:
+    if key in _SHELL_KEYS or "\n" in text:
         return text, []
     warnings = []
     if (match := _COMMENT_RE.search(text)) and not _in_quotes(text):
         before = text[: match.start()].rstrip()
         if match[1] == ";" and _is_list(before) and not is_secret(key):
             text = before
-            warnings.append("';' and what follows are left out: a comment needs a line of its own")
+            warnings.append("text after ';' is ignored: put comments on their own line")
         else:
             warnings.append(
-                f"'{match[1]}' and what follows belong to the value: a comment needs a line of its own"
+                f"'{match[1]}' and the text after it are part of the value: put comments on their own line"
             )
     if _in_quotes(text):
         secret = is_secret(key)
         text = text if secret else text[1:-1].strip()
-        warnings.append(f"the quotes {'belong to the value' if secret else 'are left out'}: write it without")
+        warnings.append(f"the quotes are {'part of the value' if secret else 'ignored'}: remove them")
     return text, warnings
 
 
@@ -45,6 +46,6 @@ def _in_quotes(text: str) -> bool:
 
 
 def _is_list(text: str) -> bool:
-    """Return whether a text is a word, or words with commas between them."""
-    whole = text.endswith(_ENDS.get(text[:1], ""))
-    return whole and ";" not in text and all(len(item.split()) < 2 for item in text.split(","))  # noqa: PLR2004
+    """Return whether `text` is a single word or a comma-separated list of words."""
+    balanced = text.endswith(_CLOSING_DELIMITERS.get(text[:1], ""))
+    return balanced and ";" not in text and all(len(item.split()) < 2 for item in text.split(","))  # noqa: PLR2004

@@ -1,7 +1,7 @@
-"""Finds secrets and masks them in what is shown.
+"""Detect secrets and mask them in output.
 
-A value is secret because of its name, its key's table, or its text; in doubt it is masked. All work is linear
-in the length of a text, as a value may be a whole file.
+Secrets are recognized by key name, key definition or content, erring on the side of masking. Everything runs
+in linear time, because a value may be an entire file.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from elasticluster.model import Json
 
 MASK = "********"
 
-_NAME_RE = re.compile(
+_SECRET_NAME_RE = re.compile(
     r"""passw | passphrase | passcode | pwd | secret | token | bearer | credential | cookie | authorization
     | (?<!com)(?<!by)pass(?![a-z])
     | (?<![a-z])(?:pw|sig|signature|sas)(?![a-z]) | (?<![a-z])auth$
@@ -22,18 +22,18 @@ _NAME_RE = re.compile(
     | key$""",
     re.VERBOSE,
 )
-_OTHERS_RE = re.compile(
+_NON_SECRET_NAME_RE = re.compile(
     r"(?:file|path|dir|folder)$|pub(?:lic)?[\W_]?key$|(?<![a-z])(?:mon|tur|don|hoc|joc)key$"
 )
-_TEXTS = frozenset({"str", "list", "url"})  # types of keys whose values can be secrets
-_MIN_LENGTH = 8  # of a secret that is searched for in other values: shorter ones are part of common words
+_STRING_TYPES = frozenset({"str", "list", "url"})  # key types that can hold a secret
+_MIN_LENGTH = 8  # shorter secrets are not searched for, as they may occur in ordinary words
 _KEY_MATERIAL = "-----BEGIN "
-SCRIPTS = frozenset({"image_userdata"})
+SCRIPT_KEYS = frozenset({"image_userdata"})
 """Keys whose values are shell scripts."""
 
 _WORD_RE = re.compile(r"\S+")
 _LOGIN_RE = re.compile(r"://[^\s:/@]*+:")
-_GIVEN_RE = re.compile(  # NAME=, NAME:, "NAME": and --NAME with a blank
+_ASSIGNMENT_RE = re.compile(  # NAME=, NAME:, "NAME": or --NAME followed by a space
     r"""(?<![\w-])(?: (["']?)([\w-]++)(["']?)\s*+[=:](\s*+) | (--[\w-]++|bearer)[ \t]++(?!-) )""",
     re.VERBOSE | re.IGNORECASE,
 )
@@ -41,8 +41,8 @@ _QUOTED = r""""(?:[^"\\]|\\.)*+"?|'(?:[^'\\]|\\.)*+'?"""
 _VALUE_RE = re.compile(rf"""{_QUOTED}|\[[^\]]*\]?|\{{[^}}]*\}}?|[^\s&]+""", re.DOTALL)
 _LINE_RE = re.compile(rf"""{_QUOTED}|\[[^\]]*\]?|\{{[^}}]*\}}?|[^\n"'}}]+""", re.DOTALL)
 _REST_RE = {quote: re.compile(rf"[^{quote}\n]+") for quote in "\"'"}
-_NO_SECRETS = frozenset({"yes", "no", "true", "false", "none", "null", "on", "off", "0", "1"})
-_LOCATIONS = ("--ask", "--private-key")  # options of Ansible that say where a secret is, and not what
+_NON_SECRET_VALUES = frozenset({"yes", "no", "true", "false", "none", "null", "on", "off", "0", "1"})
+_NON_SECRET_OPTIONS = ("--ask", "--private-key")  # Ansible options that never take a literal secret
 _USER_RE = re.compile(r"(?<!\S)((?:-u|--user)[\s=]*+[^\s:]++:)\S+")
 _EMBEDDED_RE = re.compile(
     r"""(https?://)[^\s:/@]++(?=@)  # a token in place of a user name
@@ -50,106 +50,106 @@ _EMBEDDED_RE = re.compile(
     | (\.(?:account\.key|sas)\.[\w.-]{1,200}+["']?\s*+[=:]\s*+)[^\s,}]++  # Hadoop's Azure settings""",
     re.VERBOSE,
 )
-_SHORT_RE = re.compile(r"(?<!\S)(-p\s*+)(?!\d+(?!\S))\S+")
-_TAKES_SHORT_RE = re.compile(r"sshpass|mysql|mariadb")  # `-p` is their option for a password
+_P_OPTION_RE = re.compile(r"(?<!\S)(-p\s*+)(?!\d+(?!\S))\S+")
+_P_OPTION_PROGRAM_RE = re.compile(r"sshpass|mysql|mariadb")  # these take a password with `-p`
 
 
 def as_written(value: Json) -> str:
-    """Return a value as it is written in a configuration file."""
+    """Format a value in configuration file syntax."""
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, (list, tuple, set, frozenset)):
         return ", ".join(map(as_written, value))
-    whole = isinstance(value, float) and value.is_integer()
-    return str(int(value) if whole else value)
+    is_integral = isinstance(value, float) and value.is_integer()
+    return str(int(value) if is_integral else value)
 
 
 def is_secret(name: str, key: Key | None = None) -> bool:
     """Return whether the value of a key or variable is secret.
 
-    Paths, numbers and truth values are not, whatever their names are: a table has the types.
+    A `key` defined as a path, number or boolean is secret only if it is explicitly marked as such.
     """
-    if key and (key.secret or key.type not in _TEXTS):
+    if key and (key.secret or key.type not in _STRING_TYPES):
         return key.secret
     lower = name.lower()
-    return bool(_NAME_RE.search(lower)) and not _OTHERS_RE.search(lower)
+    return bool(_SECRET_NAME_RE.search(lower)) and not _NON_SECRET_NAME_RE.search(lower)
 
 
 def secret_texts(*tables: Mapping[str, Json], names: Collection[str] = ()) -> set[str]:
-    """Return the secret texts in tables, also nested ones; `names` are secret besides those that say so."""
-    return {text for table in tables for text in _secret_texts(table, names, everything=False)}
+    """Recursively collect the secret values in `tables`. `names` lists additional secret keys."""
+    return {text for table in tables for text in _iter_secrets(table, names, all_secret=False)}
 
 
-def _secret_texts(table: Mapping[str, Json], names: Collection[str], *, everything: bool) -> Iterator[str]:
+def _iter_secrets(table: Mapping[str, Json], names: Collection[str], *, all_secret: bool) -> Iterator[str]:
     for name, value in table.items():
-        secret = everything or name in names or is_secret(name)
+        secret = all_secret or name in names or is_secret(name)
         if isinstance(value, Mapping):
-            yield from _secret_texts(value, names, everything=secret)
+            yield from _iter_secrets(value, names, all_secret=secret)
         elif secret and value:
             yield from map(as_written, value if isinstance(value, (list, tuple)) else [value])
 
 
-def public(table: Mapping[str, Json]) -> dict[str, Json]:
-    """Return a table without secrets, also in nested tables."""
+def drop_secrets(table: Mapping[str, Json]) -> dict[str, Json]:
+    """Return a copy of `table` with secret keys removed recursively."""
     return {
-        name: public(value) if isinstance(value, Mapping) else value
+        name: drop_secrets(value) if isinstance(value, Mapping) else value
         for name, value in table.items()
         if not is_secret(name)
     }
 
 
 def without(text: str, secrets: Collection[str]) -> str:
-    """Return a text with known secrets masked."""
+    """Mask every occurrence of `secrets` in `text`."""
     for secret in sorted(filter(None, secrets), key=len, reverse=True):
         text = text.replace(secret, MASK)
     return text
 
 
 def presentable(name: str, text: str, secrets: Collection[str] = ()) -> str:
-    """Return the text of a value as it may be shown; for a script, its length.
+    """Redact a value for display. A script is replaced by its line count.
 
-    This masks key material, passwords in URLs, what follows names such as ``db_password=`` or
-    ``--become-password``, and `secrets` that the text may contain. Short ones are not searched for: a mask in
-    a common word would reveal them. :func:`is_secret` tells whether the whole value is secret.
+    Masks key material, passwords in URLs, values after names such as ``db_password=`` or
+    ``--become-password``, and occurrences of `secrets`. Short secrets are skipped, because masking part of an
+    ordinary word would reveal them. Use :func:`is_secret` to decide whether to mask the entire value.
     """
     if _KEY_MATERIAL in text:
         return MASK
-    if name in SCRIPTS:
+    if name in SCRIPT_KEYS:
         lines = len(text.strip().splitlines())
         return f"(script of {lines} {'line' if lines == 1 else 'lines'})"
     text = without(text, [secret for secret in secrets if len(secret) >= _MIN_LENGTH])
     if "://" in text:
-        text = _WORD_RE.sub(_without_login, text)
+        text = _WORD_RE.sub(_mask_url_password, text)
     text = _EMBEDDED_RE.sub(rf"\1\2\3{MASK}", text)
-    if _NAME_RE.search(text.lower()):
-        text = _without_given(text)
-    if _TAKES_SHORT_RE.search(text):
-        text = _SHORT_RE.sub(rf"\1{MASK}", text)
+    if _SECRET_NAME_RE.search(text.lower()):
+        text = _mask_assignments(text)
+    if _P_OPTION_PROGRAM_RE.search(text):
+        text = _P_OPTION_RE.sub(rf"\1{MASK}", text)
     return _USER_RE.sub(rf"\1{MASK}", text)
 
 
-def _without_login(word: re.Match[str]) -> str:
-    """Mask the password of a URL; it may contain ``@``."""
+def _mask_url_password(word: re.Match[str]) -> str:
+    """Mask the password in a URL, even if it contains ``@``."""
     login, at = _LOGIN_RE.search(word[0]), word[0].rfind("@")
     return f"{word[0][: login.end()]}{MASK}{word[0][at:]}" if login and login.end() < at else word[0]
 
 
-def _without_given(text: str) -> str:
-    """Mask the values of secret names."""
+def _mask_assignments(text: str) -> str:
+    """Mask the value in assignments such as ``password=VALUE``."""
     parts, end = [], 0
-    for match in _GIVEN_RE.finditer(text):
-        value = _given(match) if match.start() >= end else None
-        if value and value[0].lower() not in _NO_SECRETS:
+    for match in _ASSIGNMENT_RE.finditer(text):
+        value = _match_secret_value(match) if match.start() >= end else None
+        if value and value[0].lower() not in _NON_SECRET_VALUES:
             parts += [text[end : match.end()], MASK]
             end = value.end()
     return "".join([*parts, text[end:]])
 
 
-def _given(match: re.Match[str]) -> re.Match[str] | None:
-    """Return the value after a name; None if there is none or the name is not secret."""
-    before, name, after, blank, option = match.groups()
-    if not is_secret(name or option) or (option or "").startswith(_LOCATIONS):
+def _match_secret_value(match: re.Match[str]) -> re.Match[str] | None:
+    """Match the value assigned to a secret name; return None if there is no such value."""
+    open_quote, name, close_quote, space, option = match.groups()
+    if not is_secret(name or option) or (option or "").startswith(_NON_SECRET_OPTIONS):
         return None
-    if before and not after:
-        return _REST_RE[before].match(match.string, match.end())
-    return (_LINE_RE if blank and ":" in match[0] else _VALUE_RE).match(match.string, match.end())
+    if open_quote and not close_quote:
+        return _REST_RE[open_quote].match(match.string, match.end())
+    return (_LINE_RE if space and ":" in match[0] else _VALUE_RE).match(match.string, match.end())

@@ -1,4 +1,4 @@
-"""Problems in a configuration, with file and line."""
+"""Configuration errors and warnings, with their file positions."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ from typing import Literal
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.naming import printable
 
-_MAX_SHOWN = 60  # characters of a value in a message
-_MAX_COMPARED = 500  # names that are compared with a misspelt one; comparing is slow
-_MAX_SUGGESTIONS = 100  # problems of a report that suggest another name
-_MISSPELT_RATIO = 0.8  # similarity of a name and its misspelt form
+_MAX_SHOWN = 60  # longer values are truncated in messages
+_MAX_COMPARED = 500  # candidates per spelling suggestion; fuzzy matching is slow
+_MAX_SUGGESTIONS = 100  # spelling suggestions per report
+_TYPO_RATIO = 0.8  # minimum similarity for a name to be treated as a typo
 
 
 @dataclass(frozen=True, slots=True)
 class Position:
-    """A line of a file; line 0 is the file as a whole."""
+    """A position in a file. Line 0 refers to the whole file."""
 
     path: str
     line: int = 0
@@ -29,7 +29,7 @@ class Position:
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """A problem or warning: ``file:line: [section] key: message``.
+    """An error or warning, formatted as ``file:line: [section] key: message``.
 
     Attributes:
         code: identifies the problems that callers treat specially.
@@ -42,63 +42,65 @@ class Problem:
     code: Literal["", "misspelled-section", "ineffective-variable"] = ""
 
     def __str__(self) -> str:
-        section = f" [{shortened(self.section)}]" if self.section else ""
-        key = f" {shortened(self.key)}:" if self.key else ""
+        section = f" [{truncate(self.section)}]" if self.section else ""
+        key = f" {truncate(self.key)}:" if self.key else ""
         text = f"{self.at}:{section}{key} {self.message}"
         return text if text.isprintable() else printable(text)
 
 
 @dataclass(slots=True)
 class Report:
-    """Problems, and warnings: probable mistakes, and what has no effect in this version."""
+    """Validation results: errors, and warnings about likely mistakes or ignored settings."""
 
     problems: list[Problem] = field(default_factory=list)
     warnings: list[Problem] = field(default_factory=list)
 
     def nearest(self, word: str, known: Iterable[str]) -> str:
-        """Return the same as :func:`nearest`, or nothing if the report is long already."""
+        """Like :func:`nearest`, but return an empty string once the report is long."""
         return nearest(word, known) if len(self.problems) + len(self.warnings) < _MAX_SUGGESTIONS else ""
 
     def sorted(self) -> Report:
-        """Return the same without duplicates, in the order of files and lines.
+        """Return a deduplicated copy, sorted by file and line.
 
-        Warnings about a wrong key are added to its problem, as they may be the cause.
+        Warnings about an invalid key are appended to its error, because they may explain it.
         """
-        wrong = {(problem.at, problem.key) for problem in self.problems if problem.key}
+        invalid_keys = {(problem.at, problem.key) for problem in self.problems if problem.key}
         causes: dict[tuple[Position, str], list[str]] = defaultdict(list)
         warnings = []
-        for warning in in_order(self.warnings):
-            if (warning.at, warning.key) in wrong:
+        for warning in sort_problems(self.warnings):
+            if (warning.at, warning.key) in invalid_keys:
                 causes[warning.at, warning.key].append(warning.message)
             else:
                 warnings.append(warning)
         problems = []
-        for problem in in_order(self.problems):
-            more = "; ".join(text for text in causes[problem.at, problem.key] if text != problem.message)
-            problems.append(replace(problem, message=f"{problem.message} ({more})") if more else problem)
+        for problem in sort_problems(self.problems):
+            details = "; ".join(text for text in causes[problem.at, problem.key] if text != problem.message)
+            problems.append(
+                replace(problem, message=f"{problem.message} ({details})") if details else problem
+            )
         return Report(problems, warnings)
 
 
-def in_order(problems: Iterable[Problem]) -> list[Problem]:
-    """Return `problems` without duplicates, in the order of files and lines."""
+def sort_problems(problems: Iterable[Problem]) -> list[Problem]:
+    """Deduplicate `problems` and sort them by file and line."""
     return sorted(set(problems), key=lambda p: (p.at.path, p.at.line, p.message, p.section, p.key))
 
 
-def failure(problems: Sequence[Problem], *, hint: str = "") -> ConfigurationError:
-    """Return an error with a line for each problem; it is a :class:`voluptuous.MultipleInvalid` too."""
+def build_error(problems: Sequence[Problem], *, hint: str = "") -> ConfigurationError:
+    """Build an exception that lists one problem per line and is a :class:`voluptuous.MultipleInvalid`."""
     from elasticluster.config.invalid import InvalidConfigurationError
 
     return InvalidConfigurationError(problems, hint=hint)
 
 
 def did_you_mean(word: str, known: Iterable[str]) -> str:
-    """Return ``; did you mean 'X'?`` with the :func:`nearest` name, or nothing."""
-    near = nearest(word, known)
-    return f"; did you mean '{near}'?" if near else ""
+    """Return ``; did you mean 'X'?`` with the :func:`nearest` name, or an empty string."""
+    suggestion = nearest(word, known)
+    return f"; did you mean '{suggestion}'?" if suggestion else ""
 
 
 def nearest(word: str, known: Iterable[str]) -> str:
-    """Return the name in `known` that is most similar to `word`, but not equal; empty if none is."""
+    """Return the closest inexact match for `word` in `known`, or an empty string."""
     from difflib import get_close_matches
     from itertools import islice
 
@@ -109,19 +111,18 @@ def nearest(word: str, known: Iterable[str]) -> str:
     return folded[match[0]] if match else ""
 
 
-def is_misspelt(word: str, meant: str) -> bool:
-    """Return whether `word` is certainly a misspelt form of `meant`."""
+def is_typo(word: str, intended: str) -> bool:
     from difflib import SequenceMatcher
 
-    return SequenceMatcher(None, word.casefold(), meant.casefold()).ratio() >= _MISSPELT_RATIO
+    return SequenceMatcher(None, word.casefold(), intended.casefold()).ratio() >= _TYPO_RATIO
 
 
-def shown(text: str) -> str:
-    """Return `text` in quotes, shortened."""
-    return f"'{shortened(text)}'"
+def quote(text: str) -> str:
+    """Truncate and quote `text` for use in a message."""
+    return f"'{truncate(text)}'"
 
 
-def shortened(text: str) -> str:
-    """Return `text` on one line, with at most 60 characters."""
+def truncate(text: str) -> str:
+    """Collapse whitespace and truncate `text` to 60 characters."""
     line = " ".join(text.split())
     return line if len(line) <= _MAX_SHOWN else f"{line[:_MAX_SHOWN]}…"

@@ -1,18 +1,18 @@
-"""Reads INI files, with the file and line of every section and key.
+"""Parse INI files, recording the file and line of every section and key.
 
-The standard library's :mod:`configparser` does not keep positions, so lines are parsed here, by its rules (as
-the original configured it: ``strict=False``, case-sensitive keys):
+:mod:`configparser` does not track positions, so this module reimplements its rules as version 1.x
+configured them (``strict=False``, case-sensitive keys):
 
 - ``[section]``, ``key = value`` or ``key: value``; lines that begin with ``#`` or ``;`` are comments;
-- a line indented deeper than its key continues the key's value, also after blank lines;
-- repeated sections are merged; of a repeated key the last value wins, at the first one's place in the order.
+- a line indented deeper than its key continues the key's value, even after blank lines;
+- repeated sections are merged; a repeated key keeps its first position and its last value.
 
-One rule is added: an indented line ``#!…`` or ``#cloud-config`` continues a value, so that a script can
+In addition, an indented ``#!…`` or ``#cloud-config`` line continues a value, so that a script can
 begin on its own line.
 
-Any other line is a problem of its section; templates that do not need that section still work.
+Any other line is an error in its section. Templates that do not use that section still work.
 
-Reading takes linear time, whatever is in the files.
+Parsing takes linear time on any input.
 """
 
 from __future__ import annotations
@@ -25,17 +25,17 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from elasticluster.config.problems import Position, Problem, failure, shown
+from elasticluster.config.problems import Position, Problem, build_error, quote
 
 DEFAULT = "DEFAULT"
-"""Name of the section whose keys apply to the others too."""
+"""The section whose keys other sections inherit."""
 
 _HEADER_RE = re.compile(r"\[([^\[\]]+)\]\s*(?:[#;].*)?")
 _SEPARATOR_RE = re.compile(r"[=:]")
-_MAX_BYTES = 100_000_000  # of a file; a larger or endless one is no configuration
-_MAX_PROBLEMS = 100  # lines that are reported for a section, or outside of all
+_MAX_BYTES = 100_000_000  # per file; guards against huge files and endless streams
+_MAX_PROBLEMS = 100  # syntax errors reported per section, and outside sections
 _SCRIPT_STARTS = ("#!", "#cloud-config")
-_UTF16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)  # Windows' PowerShell writes such files
+_UTF16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)  # written by Windows PowerShell
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,11 +43,11 @@ class Entry:
     """A key and its value.
 
     Attributes:
-        section: name of its section.
-        key: as written.
-        text: the value, stripped; lines of a continued value are joined by newlines.
-        at: line of the key.
-        file: index of its file, in the order in which they are read.
+        section: the name of the containing section.
+        key: the key as written in the file.
+        text: the stripped value, with continuation lines joined by newlines.
+        at: the position of the key.
+        file: the index of the file, in reading order.
     """
 
     section: str
@@ -58,21 +58,21 @@ class Entry:
 
     @property
     def weight(self) -> tuple[bool, int]:
-        """Precedence among keys that mean the same: defaults have the lowest, later files a higher one."""
+        """Precedence among aliases: ``[DEFAULT]`` is lowest, and later files override earlier ones."""
         return self.section != DEFAULT, self.file
 
     def problem(self, message: str) -> Problem:
-        """Return a problem with this key.
+        """Create a problem located at this entry.
 
-        A key with blanks may be a line without ``=`` that contains a secret: only its first word is shown.
+        Only the key's first word is shown: if the line is missing its ``=``, the rest may be a secret.
         """
-        word, *more = self.key.split(maxsplit=1)
-        return Problem(self.at, message, self.section, f"{word} …" if more else self.key)
+        word, *rest = self.key.split(maxsplit=1)
+        return Problem(self.at, message, self.section, f"{word} …" if rest else self.key)
 
     def conflict(self, other: Entry, *, opposite: bool = False) -> Problem:
-        """Return the problem that `other` means the same, or the opposite, but has another value."""
-        relation = "opposite of" if opposite else "same as"
-        return self.problem(f"means the {relation} '{other.key}' ({other.at}); remove one")
+        """Create the error for a conflict with `other`, an alias or inverse of this key."""
+        relation = "inverse" if opposite else "alias"
+        return self.problem(f"conflicts with its {relation} '{other.key}' ({other.at}); remove one")
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,11 +81,11 @@ class Section:
 
     Attributes:
         name: the text between the brackets.
-        at: its first header.
-        entries: by key.
-        problems: lines that cannot be parsed.
-        warnings: what is probably a mistake.
-        named: keys that ``%(NAME)s`` in the section refers to; filled by its expansion.
+        at: the position of the section's first header.
+        entries: the entries, by key.
+        problems: syntax errors.
+        warnings: likely mistakes.
+        named: the keys referenced as ``%(NAME)s``; populated during interpolation.
     """
 
     name: str
@@ -96,24 +96,24 @@ class Section:
     named: set[str] = field(default_factory=set)
 
     def problem(self, message: str, key: str = "") -> Problem:
-        """Return a problem with this section, or with a missing `key`."""
+        """Create a problem located at the section header, optionally about a missing `key`."""
         return Problem(self.at, message, self.name, key)
 
     def text(self, key: str) -> str:
-        """Return the value of `key`; empty if it is missing."""
+        """Return the value of `key`, or an empty string if it is unset."""
         entry = self.entries.get(key)
         return entry.text if entry else ""
 
 
 @dataclass(frozen=True, slots=True)
 class Document:
-    """All sections of all files.
+    """The merged contents of all configuration files.
 
     Attributes:
-        paths: the files, in the order in which they were read.
-        sections: by name, in the order of the files.
-        problems: those outside of sections.
-        literal: whether values are used as they are, without expansion.
+        paths: the files, in reading order.
+        sections: the sections by name, in file order.
+        problems: errors outside any section.
+        literal: whether interpolation is disabled.
     """
 
     paths: tuple[str, ...]
@@ -123,64 +123,65 @@ class Document:
 
 
 def config_files(path: str | Path) -> list[Path]:
-    """Return the files of a configuration: `path` and, sorted, ``path.d/*.conf``.
+    """Return `path` followed by the sorted drop-in files ``path.d/*.conf``.
 
-    `path` itself is left out if it does not exist but the folder has files.
+    A missing `path` is omitted if there are drop-in files.
     """
     main = Path(os.path.expanduser(path))  # noqa: PTH111 - Path.expanduser() raises for unknown users
-    folder = f"{main}.d"
+    directory = f"{main}.d"
     try:
-        names = os.listdir(folder)  # noqa: PTH208 - a glob ignores a folder that cannot be read
+        names = os.listdir(directory)  # noqa: PTH208 - glob() would ignore an unreadable directory
     except (FileNotFoundError, NotADirectoryError, ValueError):
         names = []
     except OSError as exc:
-        raise failure([Problem(Position(folder), f"cannot be read: {exc.strerror}")]) from exc
-    more = [Path(folder, name) for name in sorted(names) if name.endswith(".conf")]
-    return [main, *more] if os.path.lexists(main) or not more else more  # a dangling link is reported later
+        raise build_error([Problem(Position(directory), f"cannot read directory: {exc.strerror}")]) from exc
+    drop_ins = [Path(directory, name) for name in sorted(names) if name.endswith(".conf")]
+    # A dangling symlink is kept so that reading it reports an error.
+    return [main, *drop_ins] if os.path.lexists(main) or not drop_ins else drop_ins
 
 
 def read_files(paths: Iterable[Path]) -> Document:
-    """Read configuration files; later ones win."""
+    """Read configuration files; later files take precedence."""
     files = list(paths)
     document = Document(tuple(map(str, files)))
     for index, path in enumerate(files):
         parser = _Parser(str(path), document, index)
-        for number, line in enumerate(io.StringIO(_text(path), newline=None), start=1):
+        for number, line in enumerate(io.StringIO(_read_text(path), newline=None), start=1):
             parser.feed(number, line)
         parser.finish()
     return document
 
 
-def _text(path: Path) -> str:
+def _read_text(path: Path) -> str:
     """Return the content of a file; bytes that are not UTF-8 become surrogates."""
     try:
         with path.open("rb") as stream:
             content = stream.read(_MAX_BYTES + 1)
     except FileNotFoundError as exc:
-        raise failure([Problem(Position(str(path)), "there is no such file")]) from exc
+        raise build_error([Problem(Position(str(path)), "file not found")]) from exc
     except (OSError, ValueError) as exc:
         reason = getattr(exc, "strerror", None) or exc
-        raise failure([Problem(Position(str(path)), f"cannot be read: {reason}")]) from exc
+        raise build_error([Problem(Position(str(path)), f"cannot read file: {reason}")]) from exc
     if len(content) > _MAX_BYTES:
-        message = f"is larger than {_MAX_BYTES // 1_000_000} MB: it cannot be a configuration"
-        raise failure([Problem(Position(str(path)), message)])
+        message = f"configuration file exceeds the {_MAX_BYTES // 1_000_000} MB limit"
+        raise build_error([Problem(Position(str(path)), message)])
     if content.startswith(_UTF16):
         try:
             return content.decode("utf-16")
         except UnicodeDecodeError as exc:
-            message = "is not UTF-8 text but UTF-16: save it as UTF-8"
-            raise failure([Problem(Position(str(path), 1), message)]) from exc
+            message = "file contains invalid UTF-16: save it as UTF-8"
+            raise build_error([Problem(Position(str(path), 1), message)]) from exc
     return content.decode("utf-8-sig", "surrogateescape")
 
 
-def _text_problem(line: str) -> str:
-    """Return why a line is not text; empty if it is."""
+def _check_encoding(line: str) -> str:
+    """Return an error message if `line` is not valid text, otherwise an empty string."""
     if "\0" in line:
-        return "has a NUL byte: expected text"
+        return "line contains a NUL byte"
     try:
         line.encode()
     except UnicodeEncodeError:
-        return "is not UTF-8 text"
+        return "line is not valid UTF-8"
     return ""
 
 
@@ -191,13 +192,13 @@ class _Parser:
         self._path = path
         self._file = file
         self._document = document
-        self._section: Section | None = None  # None again after a broken header: its keys are ignored
+        self._section: Section | None = None  # None after an invalid header, so its keys are skipped
         self._broken_header = False
         self._key = ""  # the key that the next line may continue
         self._value: list[str] = []
         self._at = Position(path)
         self._indent = 0
-        self._blanks = 0  # blank lines since; they are part of the value if it continues
+        self._blanks = 0  # pending blank lines, kept only if the value continues
 
     def feed(self, number: int, line: str) -> None:
         text = line.strip()
@@ -208,7 +209,7 @@ class _Parser:
             self._blanks += 1
         elif text[0] in "#;" and not (continues and text.startswith(_SCRIPT_STARTS)):
             return
-        elif problem := _text_problem(text):
+        elif problem := _check_encoding(text):
             if text.startswith("["):
                 self.finish()
                 self._section, self._broken_header = None, True
@@ -219,20 +220,20 @@ class _Parser:
         else:
             self.finish()
             self._indent = indent
-            self._start(text, at)
+            self._parse_line(text, at)
 
     def finish(self) -> None:
-        """Add the key whose value is complete."""
+        """Store the pending entry, if any."""
         section, key = self._section, self._key
         if section and key:
             entry = Entry(section.name, key, "\n".join(self._value), self._at, self._file)
             old = section.entries.get(key)
             if old and old.text != entry.text and old.at.path == self._path:
-                section.warnings.append(entry.problem(f"takes the place of line {old.at.line}"))
+                section.warnings.append(entry.problem(f"duplicate key; overrides line {old.at.line}"))
             section.entries[key] = entry
         self._key, self._value, self._blanks = "", [], 0
 
-    def _start(self, text: str, at: Position) -> None:
+    def _parse_line(self, text: str, at: Position) -> None:
         """Parse a line that is not a continuation."""
         separator = _SEPARATOR_RE.search(text)
         if text.startswith("["):
@@ -244,7 +245,7 @@ class _Parser:
             if self._section:
                 self._key, self._value, self._at = key, [text[separator.end() :].lstrip()], at
             elif not self._broken_header:
-                self._report(at, f"key {shown(key)} comes before the first [SECTION]")
+                self._report(at, f"key {quote(key)} comes before the first [SECTION]")
 
     def _start_section(self, text: str, at: Position) -> None:
         match = _HEADER_RE.fullmatch(text)
@@ -257,8 +258,8 @@ class _Parser:
             self._report(at, "expected a section such as [cluster/NAME]")
 
     def _report(self, at: Position, message: str) -> None:
-        found = self._section.problems if self._section else self._document.problems
-        if len(found) == _MAX_PROBLEMS:
-            message = "this line and others cannot be understood either: is this a configuration file?"
-        if len(found) <= _MAX_PROBLEMS:
-            found.append(Problem(at, message, self._section.name if self._section else ""))
+        problems = self._section.problems if self._section else self._document.problems
+        if len(problems) == _MAX_PROBLEMS:
+            message = "too many syntax errors: is this a configuration file?"
+        if len(problems) <= _MAX_PROBLEMS:
+            problems.append(Problem(at, message, self._section.name if self._section else ""))

@@ -1,4 +1,4 @@
-"""Combines the sections that a template needs, and collects all problems in them."""
+"""Resolve a cluster section and the sections it references into a template, collecting all errors."""
 
 from __future__ import annotations
 
@@ -11,26 +11,26 @@ from itertools import islice
 from typing import NamedTuple
 
 from elasticluster.config.check import (
-    OF_LOGIN,
+    LOGIN_NODE_KEYS,
     Values,
     check_values,
-    entry_values,
-    for_nodes,
+    node_entries,
     own_entries,
+    parse_entries,
+    parse_section,
     provider_name,
     report_unknown,
     report_unknown_entries,
-    section_values,
     unknown_entries,
+    warn_if_obsolete,
     with_environment,
-    without_effect,
 )
 from elasticluster.config.counts import Counts, KindCount
 from elasticluster.config.documented import DOCUMENTED, OPEN
-from elasticluster.config.environment import differing
+from elasticluster.config.environment import find_overridden
 from elasticluster.config.expand import Sections
 from elasticluster.config.keys import Key
-from elasticluster.config.problems import Problem, Report, did_you_mean, nearest, shown
+from elasticluster.config.problems import Problem, Report, did_you_mean, nearest, quote
 from elasticluster.config.reader import Entry, Section
 from elasticluster.config.setup_section import SetupSection, groups_for
 from elasticluster.config.tables import (
@@ -48,24 +48,24 @@ from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ComponentRef, Login, NodeSpec, VolumeSpec
 from elasticluster.naming import NodeNamingPolicy
 
-_MISSPELT_COUNT_RE = re.compile(r"(.+)[-. ]nodes?|(.+)_node")
-_PLAIN_RE = re.compile(r"[\w./+@:,=-]+")  # a word without special characters of a shell
-_BEFORE_PROGRAM_RE = re.compile(r"exec|command|[A-Za-z_]\w*=[\w./+@:,-]*")
+_COUNT_TYPO_RE = re.compile(r"(.+)[-. ]nodes?|(.+)_node")
+_PLAIN_RE = re.compile(r"[\w./+@:,=-]+")  # a word without shell metacharacters
+_COMMAND_PREFIX_RE = re.compile(r"exec|command|[A-Za-z_]\w*=[\w./+@:,-]*")
 _SHELL_BUILTINS = frozenset(
     (".", ":", "cd", "eval", "export", "for", "if", "set", "test", "umask", "until", "while")
 )
 _CLUSTER_NAMES = frozenset(key.name for key in CLUSTER_KEYS)
 _NODE_NAMES = frozenset(key.name for key in NODE_KEYS)
-_MAX_LISTED = 10  # sections in a message
+_MAX_LISTED = 10  # section names listed per message
 
 
 class Cloud(NamedTuple):
-    """A checked ``[cloud/NAME]`` section.
+    """A validated ``[cloud/NAME]`` section.
 
     Attributes:
         ref: the provider with its arguments.
-        node_keys: the provider's own keys in ``[cluster/NAME]``; None if they cannot be checked.
-        available: whether this version has the provider.
+        node_keys: provider-specific ``[cluster/NAME]`` keys, or None if the provider declares none.
+        available: whether the provider is implemented.
     """
 
     ref: ComponentRef
@@ -74,13 +74,13 @@ class Cloud(NamedTuple):
 
 
 def is_available(provider: str, providers: ProviderTables) -> bool:
-    """Return whether a provider can be used; an unknown one is reported elsewhere."""
+    """Return False if `provider` is not implemented yet. Unknown providers are reported elsewhere."""
     name = RENAMED_PROVIDER.get(provider, provider)
     return name not in DOCUMENTED or name in providers
 
 
 def check_cloud(section: Section, providers: ProviderTables, report: Report) -> Cloud | None:
-    """Check a ``[cloud/NAME]`` section; None if its provider is unknown."""
+    """Validate a ``[cloud/NAME]`` section; return None if its provider is unknown."""
     report.problems.extend(section.problems)
     report.warnings.extend(section.warnings)
     name = RENAMED_PROVIDER.get(section.text(PROVIDER.name), "")
@@ -89,46 +89,48 @@ def check_cloud(section: Section, providers: ProviderTables, report: Report) -> 
         return None
     available = name in providers
     if not available:
-        message = f"this version cannot start clusters on '{name}' yet"
+        message = f"cloud provider '{name}' is not supported yet"
         report.warnings.append(section.entries[PROVIDER.name].problem(message))
     tables = providers[name] if available else DOCUMENTED[name]
     values = {key: entry.text for key, entry in own_entries(section).items() if key != PROVIDER.name}
     if tables:
         others = values if name in OPEN and not available else {}
-        whole = with_environment(tables[0], section)
-        values = {**others, **section_values(tables[0], whole, report.problems)}
-        check_values(tables[0], whole, values, report.problems)
+        merged = with_environment(tables[0], section)
+        values = {**others, **parse_section(tables[0], merged, report.problems)}
+        check_values(tables[0], merged, values, report.problems)
         known = (PROVIDER.name, *(key.name for key in tables[0]), *others)
         report_unknown_entries(section, known, report, kind=name)
     ref = ComponentRef(type=name, args=values, section=section.name.partition("/")[2])
     return Cloud(ref, tables[1] if tables else None, available)
 
 
-def overruled(section: Section, providers: ProviderTables) -> list[Problem]:
-    """Return the keys of a ``[cloud/NAME]`` section that differ from the environment.
+def check_overrides(section: Section, providers: ProviderTables) -> list[Problem]:
+    """Return a warning for each ``[cloud/NAME]`` key that overrides an environment variable.
 
-    For OpenStack the environment once had precedence over the file.
+    This can surprise OpenStack users, because the environment used to take precedence.
     """
     name = section.text(PROVIDER.name)
     try:
         tables = providers[RENAMED_PROVIDER.get(name, name)]
-    except (KeyError, ConfigurationError):  # reported as a problem of the section
+    except (KeyError, ConfigurationError):  # reported when the section is validated
         return []
     texts = {key: entry.text for key, entry in section.entries.items()}
     return [
-        section.entries[key].problem(f"counts, although ${variable} says something else")
-        for key, variable in differing(tables[0] if tables else (), texts).items()
+        section.entries[key].problem(f"overrides ${variable}, which has a different value")
+        for key, variable in find_overridden(tables[0] if tables else (), texts).items()
     ]
 
 
 def check_login(section: Section, report: Report) -> Values:
-    """Check a ``[login/NAME]`` section and return its values."""
+    """Validate a ``[login/NAME]`` section and return its values."""
     report.problems.extend(section.problems)
     report.warnings.extend(section.warnings)
     report_unknown_entries(section, (key.name for key in LOGIN_KEYS), report)
     problems: list[Problem] = []
-    values = section_values(LOGIN_KEYS, section, problems)
-    advice = "; leave it out: the private key is enough" if section.text("user_key_private") else ""
+    values = parse_section(LOGIN_KEYS, section, problems)
+    advice = (
+        "; remove this setting: the private key is sufficient" if section.text("user_key_private") else ""
+    )
     report.problems += [
         replace(problem, message=problem.message + advice) if problem.key == "user_key_public" else problem
         for problem in problems
@@ -137,10 +139,10 @@ def check_login(section: Section, report: Report) -> Values:
 
 
 class TemplateResolver:
-    """Makes a template of a ``[cluster/NAME]`` section and those that it refers to.
+    """Builds a template from a ``[cluster/NAME]`` section and the sections it references.
 
     Attributes:
-        report: filled by :meth:`resolve`; if there are problems, the template cannot be used.
+        report: populated by :meth:`resolve`. The template is unusable if this contains errors.
     """
 
     def __init__(
@@ -155,154 +157,156 @@ class TemplateResolver:
         self._setups = setups
 
     def resolve(self) -> Template:
-        values = section_values(CLUSTER_KEYS, self._cluster, self.report.problems)
+        values = parse_section(CLUSTER_KEYS, self._cluster, self.report.problems)
         proxy_command = values.get("ssh_proxy_command", "")
         if proxy_command.lower() == "none":  # as in OpenSSH's configuration
             proxy_command = ""
-        self._check_seconds(values)
+        self._check_timeouts(values)
         self._check_proxy_command(proxy_command)
         self._check_volumes(values)
-        cloud_section, login_section, setup_section = map(self._refer, ("cloud", "login", "setup"))
+        cloud_section, login_section, setup_section = map(
+            self._resolve_reference, ("cloud", "login", "setup")
+        )
         cloud = check_cloud(cloud_section, self._providers, self.report) if cloud_section else None
         cloud = cloud or Cloud(ComponentRef(type=""), None, available=False)
         login_values = check_login(login_section, self.report) if login_section else {}
         login = Login(
-            **{name: value for name, value in login_values.items() if name not in OF_LOGIN},
+            **{name: value for name, value in login_values.items() if name not in LOGIN_NODE_KEYS},
             proxy_command=proxy_command,
             probe_timeout=values.get("ssh_probe_timeout", 0),
         )
-        counts = self._counts(setup_section)
+        counts = self._resolve_counts(setup_section)
         return Template(
             name=self._cluster.name.partition("/")[2],
             cloud=cloud.ref,
             cloud_available=cloud.available,
-            setup=self._setup(setup_section, list(counts.kinds), login),
+            setup=self._resolve_setup(setup_section, list(counts.kinds), login),
             login=login,
-            kinds=self._kinds(counts, cloud, login_values),
-            ssh_to=self._ssh_to(counts.kinds),
+            kinds=self._resolve_kinds(counts, cloud, login_values),
+            ssh_to=self._resolve_ssh_to(counts.kinds),
             start_timeout=values.get("start_timeout", 0),
             start_failure=values.get("start_failure", ""),
             extra={key: values[key] for key in ("thread_pool_max_size", "volumes") if key in values},
         )
 
-    def _refer(self, kind: str) -> Section | None:
-        """Return the section that the key `kind` names, if there is one."""
+    def _resolve_reference(self, kind: str) -> Section | None:
+        """Return the cloud, login or setup section that the cluster references, if it exists."""
         entry, sections = self._cluster.entries.get(kind), self._sections.below(kind)
         if not entry or not entry.text:
-            return None  # a missing key is reported already
+            return None  # already reported as missing
         if entry.text not in sections:
             guess = did_you_mean(entry.text, sections)
             names = ", ".join(islice(sections, _MAX_LISTED)) + (", …" if len(sections) > _MAX_LISTED else "")
-            there = f" (there are: {names})" if sections and not guess else ""
-            message = f"there is no section [{kind}/{entry.text}]{there}{guess}"
+            available = f" (available: {names})" if sections and not guess else ""
+            message = f"section [{kind}/{entry.text}] not found{available}{guess}"
             self.report.problems.append(entry.problem(message))
         return sections.get(entry.text)
 
-    def _setup(self, section: Section | None, kinds: Sequence[str], login: Login) -> ComponentRef:
+    def _resolve_setup(self, section: Section | None, kinds: Sequence[str], login: Login) -> ComponentRef:
         if not section:
             return ComponentRef(type="")
         return SetupSection(section, self._cluster, kinds, self._setups, self.report).component(login)
 
-    def _check_seconds(self, values: Values) -> None:
+    def _check_timeouts(self, values: Values) -> None:
         for name in ("ssh_probe_timeout", "start_timeout"):
             if values.get(name, 1) <= 0:
-                problem = self._cluster.entries[name].problem("expected more than 0 seconds")
+                problem = self._cluster.entries[name].problem("timeout must be greater than 0 seconds")
                 self.report.problems.append(problem)
 
     def _check_volumes(self, values: Values) -> None:
         try:
-            found = [VolumeSpec.parse(one) for one in values.get("volumes", ())]
-            for named in ([one.name for one in found], [one.mount for one in found]):
-                twice = next((one for one in named if named.count(one) > 1), "")
-                if twice:
-                    raise ValueError(f"'{twice}' stands there twice")  # noqa: TRY301 - told like the others
+            volumes = [VolumeSpec.parse(volume) for volume in values.get("volumes", ())]
+            for identifiers in ([volume.name for volume in volumes], [volume.mount for volume in volumes]):
+                duplicate = next((value for value in identifiers if identifiers.count(value) > 1), "")
+                if duplicate:
+                    raise ValueError(f"duplicate volume name or mount point '{duplicate}'")  # noqa: TRY301 - reported below
         except ValueError as exc:
             self.report.problems.append(self._cluster.entries["volumes"].problem(str(exc)))
 
     def _check_proxy_command(self, command: str) -> None:
-        """Report a missing program before all machines have been made."""
-        words = (word for word in command.split() if not _BEFORE_PROGRAM_RE.fullmatch(word))
-        program = os.path.expanduser(next(words, ""))  # noqa: PTH111 - may be no path
+        """Report a missing proxy program before any instance is created."""
+        words = (word for word in command.split() if not _COMMAND_PREFIX_RE.fullmatch(word))
+        program = os.path.expanduser(next(words, ""))  # noqa: PTH111 - not necessarily a path
         if not _PLAIN_RE.fullmatch(program) or program in _SHELL_BUILTINS or shutil.which(program):
             return
-        message = f"there is no program {shown(program)}"
+        message = f"command {quote(program)} not found"
         self.report.problems.append(self._cluster.entries["ssh_proxy_command"].problem(message))
 
-    def _counts(self, setup: Section | None) -> Counts:
-        """Return the numbers of nodes; each kind needs groups."""
+    def _resolve_counts(self, setup: Section | None) -> Counts:
+        """Parse the node counts and check that every kind has groups."""
         groups = self._groups
         counts = Counts(self._cluster, groups)
         self.report.problems += counts.problems
         if not counts.kinds:
-            problem = self._cluster.problem("no nodes: set KIND_nodes, as in compute_nodes=2")
+            problem = self._cluster.problem("no nodes defined: set KIND_nodes, for example compute_nodes=2")
             self.report.problems.append(problem)
         for kind, count in counts.kinds.items():
             if setup and f"{kind}_groups" not in setup.entries:
-                has = f"groups for {', '.join(groups)}" if groups else "no groups at all"
-                message = f"[{setup.name}] ({setup.at}) has no {kind}_groups; it has {has}"
+                defined = f"groups for {', '.join(groups)}" if groups else "no groups"
+                message = f"[{setup.name}] ({setup.at}) is missing {kind}_groups; it defines {defined}"
                 self.report.problems.append(count.entry.problem(message + did_you_mean(kind, groups)))
         return counts
 
-    def _ssh_to(self, kinds: Mapping[str, KindCount]) -> str:
+    def _resolve_ssh_to(self, kinds: Mapping[str, KindCount]) -> str:
         entry = self._cluster.entries.get("ssh_to")
         if not entry or not entry.text:
             return ""
         if entry.text not in kinds and not _is_node(entry.text, kinds):
-            message = f"there is no kind or node {shown(entry.text)} in this template"
+            message = f"node or node kind {quote(entry.text)} not found in this template"
             self.report.problems.append(entry.problem(message + did_you_mean(entry.text, kinds)))
         return entry.text
 
-    def _kinds(self, counts: Counts, cloud: Cloud, login: Values) -> dict[str, KindTemplate]:
-        """Return the kinds of nodes; a kind's own section overrides the cluster's."""
-        table = self._node_table(counts, cloud)
+    def _resolve_kinds(self, counts: Counts, cloud: Cloud, login: Values) -> dict[str, KindTemplate]:
+        """Build each node kind; ``[cluster/NAME/KIND]`` overrides ``[cluster/NAME]``."""
+        table = self._collect_node_keys(counts, cloud)
         self._check_kind_sections(counts.kinds, table)
-        shared = {name: entry for name, entry in for_nodes(self._cluster).items() if name in table}
+        shared = {name: entry for name, entry in node_entries(self._cluster).items() if name in table}
         needed_by: dict[str, list[str]] = {}
         kinds = {}
         for kind, count in counts.kinds.items():
-            own = self._kind_sections.get(kind)
-            entries = {**shared, **(own.entries if own else {})}
-            values, missing = entry_values(table.values(), entries, self.report.problems)
+            overrides = self._kind_sections.get(kind)
+            entries = {**shared, **(overrides.entries if overrides else {})}
+            values, missing = parse_entries(table.values(), entries, self.report.problems)
             section = replace(self._cluster, entries=entries)
             check_values(table.values(), section, values, self.report.problems, cloud.ref.args)
             for key in missing:
                 needed_by.setdefault(key.name, []).append(kind)
             if "image_userdata" not in entries:
                 values["image_userdata"] = login.get("image_userdata", "")
-            spec = _spec(kind, {"image_user": login.get("image_user", ""), **values})
-            kinds[kind] = KindTemplate(count=count.number, min_count=count.least, spec=spec)
-        for name, lacking in needed_by.items():
-            message = f"is missing; nodes of kind {', '.join(lacking)} need it"
+            spec = _build_spec(kind, {"image_user": login.get("image_user", ""), **values})
+            kinds[kind] = KindTemplate(count=count.number, min_count=count.minimum, spec=spec)
+        for name, affected in needed_by.items():
+            message = f"missing required key (node kinds: {', '.join(affected)})"
             self.report.problems.append(self._cluster.problem(message, name))
         return kinds
 
-    def _node_table(self, counts: Counts, cloud: Cloud) -> dict[str, Key]:
-        """Return the keys of nodes by name, and report unknown ones.
+    def _collect_node_keys(self, counts: Counts, cloud: Cloud) -> dict[str, Key]:
+        """Return the node key definitions by name, and report unknown keys.
 
-        If the provider has no table of such keys, all others are taken for its own.
+        If the provider declares no node keys, all unrecognized keys are passed through to it.
         """
         table = {key.name: key for key in (*NODE_KEYS, *(cloud.node_keys or ()))}
-        found = {*counts.used, *(variable.key for variable in variables(self._cluster))}
-        unknown = unknown_entries(self._cluster, {*_CLUSTER_NAMES, *table, *found})
-        counts_of = (f"{kind}_nodes{least}" for kind in self._groups for least in ("", "_min"))
-        guesses = {*_CLUSTER_NAMES, *table, *counts_of}
+        recognized = {*counts.used, *(variable.key for variable in variables(self._cluster))}
+        unknown = unknown_entries(self._cluster, {*_CLUSTER_NAMES, *table, *recognized})
+        count_keys = (f"{kind}_nodes{suffix}" for kind in self._groups for suffix in ("", "_min"))
+        guesses = {*_CLUSTER_NAMES, *table, *count_keys}
         for entry in unknown:
-            if not without_effect(entry, self.report):
-                self._report_unknown(entry, guesses, closed=cloud.node_keys is not None)
+            if not warn_if_obsolete(entry, self.report):
+                self._report_unknown(entry, guesses, strict=cloud.node_keys is not None)
         if cloud.node_keys is None:
-            of_kinds = {name for section in self._kind_sections.values() for name in section.entries}
-            rest = {*(entry.key for entry in unknown), *of_kinds} - _CLUSTER_NAMES - table.keys()
+            override_keys = {name for section in self._kind_sections.values() for name in section.entries}
+            rest = {*(entry.key for entry in unknown), *override_keys} - _CLUSTER_NAMES - table.keys()
             table |= {name: Key(name, "str") for name in sorted(rest)}
         return table
 
-    def _report_unknown(self, entry: Entry, guesses: Collection[str], *, closed: bool) -> None:
-        """Report an unknown key; unless `closed`, the provider may know it."""
-        if match := _MISSPELT_COUNT_RE.fullmatch(entry.key):
+    def _report_unknown(self, entry: Entry, guesses: Collection[str], *, strict: bool) -> None:
+        """Report an unknown key. Unless `strict` is set, only misspelled node counts are reported."""
+        if match := _COUNT_TYPO_RE.fullmatch(entry.key):
             kind = match[1] or match[2]
             kind = kind if kind in self._groups else nearest(entry.key, self._groups) or kind
-            message = f"unknown key; the number of nodes of kind '{kind}' is written '{kind}_nodes'"
+            message = f"unknown key; use '{kind}_nodes' to set the number of '{kind}' nodes"
             self.report.problems.append(entry.problem(message))
-        elif closed and (self._groups or not entry.text.isdecimal()):  # without groups, it may be KIND=N
+        elif strict and (self._groups or not entry.text.isdecimal()):  # without groups, it may be KIND=N
             report_unknown(entry, guesses, self.report)
 
     def _check_kind_sections(self, kinds: Mapping[str, KindCount], table: Mapping[str, Key]) -> None:
@@ -311,19 +315,19 @@ class TemplateResolver:
             self.report.warnings += section.warnings
             if kind not in kinds:
                 guess = did_you_mean(kind, kinds)
-                message = f"there are no nodes of kind '{kind}' in [{self._cluster.name}]{guess}"
-                found = self.report.problems if guess else self.report.warnings
-                found.append(section.problem(message))
+                message = f"node kind '{kind}' is not defined in [{self._cluster.name}]{guess}"
+                issues = self.report.problems if guess else self.report.warnings
+                issues.append(section.problem(message))
             report_unknown_entries(section, {*table, *_CLUSTER_NAMES}, self.report, table)
             for name in _CLUSTER_NAMES & section.entries.keys():
-                message = f"has no effect: it belongs to [{self._cluster.name}], for all kinds"
+                message = f"ignored: this key applies to all node kinds and belongs in [{self._cluster.name}]"
                 self.report.warnings.append(section.entries[name].problem(message))
 
 
-def _spec(kind: str, values: Values) -> NodeSpec:
-    own = {name: values[name] for name in _NODE_NAMES if name in values}
-    extra = {name: value for name, value in values.items() if name not in own}
-    return NodeSpec(**{"image_id": "", "flavor": "", **own}, kind=kind, extra=extra)
+def _build_spec(kind: str, values: Values) -> NodeSpec:
+    fields = {name: values[name] for name in _NODE_NAMES if name in values}
+    extra = {name: value for name, value in values.items() if name not in fields}
+    return NodeSpec(**{"image_id": "", "flavor": "", **fields}, kind=kind, extra=extra)
 
 
 def _is_node(name: str, kinds: Mapping[str, KindCount]) -> bool:

@@ -1,11 +1,11 @@
-"""Lists all values of a template, and where each comes from."""
+"""List a template's effective settings and their origins, for `config show`."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from elasticluster.config.check import OF_LOGIN, entry_values, for_nodes, with_environment
+from elasticluster.config.check import LOGIN_NODE_KEYS, node_entries, parse_entries, with_environment
 from elasticluster.config.documented import DOCUMENTED, OPEN
 from elasticluster.config.expand import Sections
 from elasticluster.config.keys import Key
@@ -23,10 +23,10 @@ from elasticluster.config.tables import (
     SetupTables,
 )
 from elasticluster.config.template import Template
-from elasticluster.config.variables import effective, variables
+from elasticluster.config.variables import merge_variables, variables
 from elasticluster.model import Json
 
-_ENVIRONMENT = Position("")  # of entries that no file has
+_ENVIRONMENT = Position("")  # marks entries that come from environment variables
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -34,10 +34,10 @@ class Origin:
     """Where a value comes from; all fields are empty for a default.
 
     Attributes:
-        at: where it is written; None if it comes from the environment.
-        section: its section, if that is not the one where it is shown.
-        key: the key as written, if that is not the name by which it is shown.
-        environment: the environment variables that are used in it.
+        at: the file position, or None if the value comes from the environment.
+        section: the defining section, if the value is inherited.
+        key: the key as written, if it is an alias.
+        environment: the environment variables that the value references.
     """
 
     at: Position | None = None
@@ -54,7 +54,7 @@ class Origin:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Setting:
-    """A key, by its present name, with its value; if that is `secret`, it is masked."""
+    """A key's canonical name and effective value. The value is masked if `secret` is set."""
 
     key: str
     value: Json
@@ -66,7 +66,7 @@ class Setting:
 class Part:
     """The settings of a section.
 
-    Those of a kind of nodes are in ``cluster/NAME/KIND``, even if there is no such section.
+    Per-kind settings are listed under ``cluster/NAME/KIND``, even if that section does not exist.
     """
 
     name: str
@@ -82,22 +82,22 @@ def explain(
     tables = providers if template.cloud_available else DOCUMENTED
     cloud_keys, node_keys = tables[template.cloud.type] or (None, None)
     parts = [
-        explainer.of_cloud_provider(cloud_keys or ()),
-        explainer.of_section(explainer.login, LOGIN_KEYS),
-        explainer.of_setup(table.keys if table else ()),
-        explainer.of_section(explainer.cluster, CLUSTER_KEYS),
-        *(explainer.of_kind(kind, node_keys) for kind in template.kinds),
+        explainer.explain_cloud(cloud_keys or ()),
+        explainer.explain_section(explainer.login, LOGIN_KEYS),
+        explainer.explain_setup(table.keys if table else ()),
+        explainer.explain_section(explainer.cluster, CLUSTER_KEYS),
+        *(explainer.explain_kind(kind, node_keys) for kind in template.kinds),
     ]
-    return tuple(_without_secrets(parts, explainer.named_secrets()))
+    return tuple(_mask_parts(parts, explainer.named_secrets()))
 
 
 def named_secrets(template: Template, sections: Sections) -> set[str]:
-    """Return the values of keys whose names say that they are secret, also of those in ``[DEFAULT]``."""
+    """Return the values of all keys whose names suggest a secret, including keys in ``[DEFAULT]``."""
     return _Explainer(template, sections).named_secrets()
 
 
 def masked_names(parts: Iterable[Part]) -> set[str]:
-    """Return the keys in whose values :func:`explain` has masked something."""
+    """Return the keys whose values :func:`explain` fully or partly masked."""
     return {setting.key for part in parts for setting in part.settings if MASK in as_written(setting.value)}
 
 
@@ -115,67 +115,68 @@ class _Explainer:
         entries = [item for section in sections for item in section.entries.items()]
         return {entry.text for name, entry in entries if is_secret(name)}
 
-    def of_section(self, section: Section, keys: Iterable[Key]) -> Part:
-        return self._part(section.name, keys, section.entries)
+    def explain_section(self, section: Section, keys: Iterable[Key]) -> Part:
+        return self._build_part(section.name, keys, section.entries)
 
-    def of_cloud_provider(self, keys: Collection[Key]) -> Part:
-        """Return ``[cloud/NAME]``; a key that is passed on to one of many drivers may be a secret."""
+    def explain_cloud(self, keys: Collection[Key]) -> Part:
+        """Return the ``[cloud/NAME]`` settings, treating keys passed through to a driver as secret."""
         cloud, known = self._template.cloud, [PROVIDER, *keys]
-        others = _unknown(self.cloud.entries, known, cloud.args, secret=cloud.type in OPEN)
-        return self.of_section(self.cloud, [*known, *others])
+        others = _passthrough_keys(self.cloud.entries, known, cloud.args, secret=cloud.type in OPEN)
+        return self.explain_section(self.cloud, [*known, *others])
 
-    def of_setup(self, keys: Collection[Key]) -> Part:
+    def explain_setup(self, keys: Collection[Key]) -> Part:
         """Return ``[setup/NAME]`` without groups and variables, which are shown with their kinds."""
-        of_kinds = {f"{kind}_groups" for kind in group_entries(self.setup)}
-        of_kinds |= {variable.key for variable in variables(self.setup)}
-        entries = {key: entry for key, entry in self.setup.entries.items() if key not in of_kinds}
+        per_kind = {f"{kind}_groups" for kind in group_entries(self.setup)}
+        per_kind |= {variable.key for variable in variables(self.setup)}
+        entries = {key: entry for key, entry in self.setup.entries.items() if key not in per_kind}
         known = [SETUP_PROVIDER, *keys]
-        others = _unknown(entries, known, self._template.setup.args)
-        return self._part(self.setup.name, [*known, *others], entries)
+        others = _passthrough_keys(entries, known, self._template.setup.args)
+        return self._build_part(self.setup.name, [*known, *others], entries)
 
-    def of_kind(self, kind: str, node_keys: Collection[Key] | None) -> Part:
-        """Return what applies to the nodes of a kind, from all sections."""
+    def explain_kind(self, kind: str, node_keys: Collection[Key] | None) -> Part:
+        """Return the effective settings for a node kind, merged from all sections."""
         if node_keys is None:
             node_keys = [Key(name, "str") for name in self._template.kinds[kind].spec.extra]
-        own = self._sections.get(f"{self.cluster.name}/{kind}")
-        cluster = for_nodes(self.cluster)
-        set_up = {
-            f"{kind}_var_{name}": entry for name, entry in effective(self.setup, self.cluster, kind).items()
+        overrides = self._sections.get(f"{self.cluster.name}/{kind}")
+        cluster = node_entries(self.cluster)
+        variable_entries = {
+            f"{kind}_var_{name}": entry
+            for name, entry in merge_variables(self.setup, self.cluster, kind).items()
         }
         entries = {
             **({f"{kind}_nodes": cluster[kind]} if kind in cluster else {}),
-            **{key: self.login.entries[key] for key in OF_LOGIN if key in self.login.entries},
+            **{key: self.login.entries[key] for key in LOGIN_NODE_KEYS if key in self.login.entries},
             **cluster,
-            **(own.entries if own else {}),
+            **(overrides.entries if overrides else {}),
             f"{kind}_groups": group_entries(self.setup)[kind],
-            **set_up,
+            **variable_entries,
         }
         keys = [Key(f"{kind}_nodes", "int"), Key(f"{kind}_nodes_min", "int"), Key(f"{kind}_groups", "list")]
-        known = [*keys, *NODE_KEYS, *node_keys, *(Key(name, "str") for name in set_up)]
-        return self._part(f"{self.cluster.name}/{kind}", known, entries)
+        known = [*keys, *NODE_KEYS, *node_keys, *(Key(name, "str") for name in variable_entries)]
+        return self._build_part(f"{self.cluster.name}/{kind}", known, entries)
 
-    def _part(self, name: str, keys: Iterable[Key], entries: Mapping[str, Entry]) -> Part:
+    def _build_part(self, name: str, keys: Iterable[Key], entries: Mapping[str, Entry]) -> Part:
         known = {key.name: key for key in keys}
-        found = with_environment(known.values(), Section(name, _ENVIRONMENT, dict(entries))).entries
-        values, _ = entry_values(known.values(), found, [])
+        merged = with_environment(known.values(), Section(name, _ENVIRONMENT, dict(entries))).entries
+        values, _ = parse_entries(known.values(), merged, [])
         settings = []
         for key in known.values():
-            entry = found.get(key.name)
+            entry = merged.get(key.name)
             if entry and entry.text:
-                settings.append(self._setting(name, key, entry, values.get(key.name, entry.text)))
+                settings.append(self._build_setting(name, key, entry, values.get(key.name, entry.text)))
             elif values.get(key.name) not in (None, "", [], ()):
                 secret = is_secret(key.name, key)
                 settings.append(Setting(key=key.name, value=values[key.name], origin=Origin(), secret=secret))
         return Part(name=name, settings=tuple(settings))
 
-    def _setting(self, part: str, key: Key, entry: Entry, value: Json) -> Setting:
+    def _build_setting(self, part: str, key: Key, entry: Entry, value: Json) -> Setting:
         secret = is_secret(key.name, key)
         if entry.at == _ENVIRONMENT:
             variable = entry.key.removeprefix("$")
             origin = Origin(environment=(variable,))
             return Setting(key=key.name, value=value, origin=origin, secret=secret or is_secret(variable))
         if not secret:
-            value = _map_texts(value, lambda text: without(text, self._sections.secrets_in(entry)))
+            value = _map_strings(value, lambda text: without(text, self._sections.secrets_in(entry)))
         origin = Origin(
             at=entry.at,
             section="" if entry.section == part else entry.section,
@@ -185,10 +186,10 @@ class _Explainer:
         return Setting(key=key.name, value=value, origin=origin, secret=secret)
 
 
-def _unknown(
+def _passthrough_keys(
     entries: Mapping[str, Entry], known: Iterable[Key], args: Collection[str], *, secret: bool = False
 ) -> list[Key]:
-    """Return keys for those entries that are in no table, but among a provider's arguments."""
+    """Create definitions for undeclared keys that are passed through to the provider."""
     names = {key.name for key in known}
     return [
         Key(name, "str", secret=secret)
@@ -197,23 +198,23 @@ def _unknown(
     ]
 
 
-def _without_secrets(parts: Collection[Part], secrets: Collection[str]) -> Iterator[Part]:
-    """Yield parts with secrets masked, also where other values contain them."""
+def _mask_parts(parts: Collection[Part], secrets: Collection[str]) -> Iterator[Part]:
+    """Mask the secrets in `parts`, including secrets embedded in other values."""
     settings = [setting for part in parts for setting in part.settings]
-    hidden = {*secrets, *(as_written(setting.value) for setting in settings if setting.secret)}
+    all_secrets = {*secrets, *(as_written(setting.value) for setting in settings if setting.secret)}
     for part in parts:
-        yield replace(part, settings=tuple(_masked(setting, hidden) for setting in part.settings))
+        yield replace(part, settings=tuple(_mask_setting(setting, all_secrets) for setting in part.settings))
 
 
-def _masked(setting: Setting, secrets: Collection[str]) -> Setting:
-    def shown(text: str) -> str:
+def _mask_setting(setting: Setting, secrets: Collection[str]) -> Setting:
+    def mask_string(text: str) -> str:
         return presentable(setting.key, text, secrets)
 
-    return replace(setting, value=MASK if setting.secret else _map_texts(setting.value, shown))
+    return replace(setting, value=MASK if setting.secret else _map_strings(setting.value, mask_string))
 
 
-def _map_texts(value: Json, change: Callable[[str], str]) -> Json:
-    """Return a text, or each text of a list, changed."""
+def _map_strings(value: Json, transform: Callable[[str], str]) -> Json:
+    """Apply `transform` to a string, or to each string in a list."""
     if isinstance(value, list):
-        return [_map_texts(item, change) for item in value]
-    return change(value) if isinstance(value, str) else value
+        return [_map_strings(item, transform) for item in value]
+    return transform(value) if isinstance(value, str) else value

@@ -1,4 +1,4 @@
-"""The keys that all providers have in common, and older names of keys."""
+"""Provider-independent key definitions and legacy key names."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from elasticluster.config.keys import Key
 from elasticluster.model import Json
 
 ProviderTables: TypeAlias = Mapping[str, tuple[Collection[Key], Collection[Key]] | None]
-"""By cloud provider: its keys in ``[cloud/NAME]``, and its own keys in ``[cluster/NAME]``.
+"""Maps each cloud provider to its ``[cloud/NAME]`` keys and its ``[cluster/NAME]`` keys.
 
-None: the provider has no tables, and gets all keys as text.
+A provider mapped to None declares no keys and receives all values as strings.
 """
 
 
 class SetupSchema(Protocol):
-    """Checks the keys, groups and variables of a setup section; an empty text means that all is well."""
+    """Validates a setup section. Each method returns a message, or an empty string if there is none."""
 
     def key_problem(self, key: str, value: Json) -> str: ...
     def key_warning(self, key: str) -> str: ...
@@ -29,14 +29,14 @@ class SetupSchema(Protocol):
 
 
 class SetupTable(NamedTuple):
-    """The table of a setup provider.
+    """A setup provider's key definitions and validation hooks.
 
     Attributes:
-        keys: its keys, besides groups, variables and ``ansible_…``.
-        schema: returns the schema for the values of these keys; None: all groups and variables are allowed.
-        located: returns the value of a key with absolute paths; it gets the key, its text, and the folder of
-            the configuration file.
-        beside: returns values that depend on files in the folder of the configuration file.
+        keys: the provider's keys, excluding groups, variables and ``ansible_…``.
+        schema: builds a schema from the values of `keys`. If None, any group or variable is accepted.
+        located: makes the paths in a value absolute, given the key, the value and the configuration
+            directory.
+        beside: returns settings discovered from files in the configuration directory.
     """
 
     keys: Collection[Key]
@@ -46,84 +46,95 @@ class SetupTable(NamedTuple):
 
 
 SetupTables: TypeAlias = Mapping[str, SetupTable | None]
-"""By setup provider; None: it has no table, and gets all keys as text."""
+"""Key definitions by setup provider. A provider mapped to None receives all values as strings."""
 
-PROVIDER = Key("provider", "str", required=True, help="which cloud provider to use")
-SETUP_PROVIDER = Key("provider", "str", default="ansible", help="which setup provider to use")
+PROVIDER = Key("provider", "str", required=True, help="cloud provider")
+SETUP_PROVIDER = Key("provider", "str", default="ansible", help="setup provider")
 
 LOGIN_KEYS = (
-    Key("image_user", "str", required=True, help="user to log in as"),
-    Key("image_sudo", "bool", default=True, help="whether that user becomes another by sudo"),
-    Key("image_user_sudo", "str", default="root", help="the user to become"),
+    Key("image_user", "str", required=True, help="SSH login user"),
+    Key("image_sudo", "bool", default=True, help="whether setup uses sudo"),
+    Key("image_user_sudo", "str", default="root", help="user to become with sudo"),
     Key("image_userdata", "str", default="", help="shell script run once, as root, after boot"),
-    Key("user_key_name", "str", default="elasticluster-key", help="name of the key pair on the cloud"),
-    Key("user_key_private", "path", default="", help="private key; none: an agent has it, or a pair is made"),
-    Key("user_key_public", "path", default="", help="public key; none: the private one tells it"),
+    Key("user_key_name", "str", default="elasticluster-key", help="key pair name in the cloud"),
+    Key(
+        "user_key_private",
+        "path",
+        default="",
+        help="private key file; if unset, an SSH agent or a generated key is used",
+    ),
+    Key("user_key_public", "path", default="", help="public key file; derived from the private key if unset"),
 )
 
 ANSIBLE_KEYS = (
-    Key("ansible_ssh_pipelining", "bool", help="whether tasks need one connection each instead of many"),
-    Key("ansible_forks", "int", minimum=1, help="nodes that are worked on at a time"),
-    Key("ansible_timeout", "int", minimum=1, help="seconds that a connection may take"),
+    Key("ansible_ssh_pipelining", "bool", help="whether to use SSH pipelining"),
+    Key("ansible_forks", "int", minimum=1, help="number of nodes to configure in parallel"),
+    Key("ansible_timeout", "int", minimum=1, help="connection timeout, in seconds"),
 )
-"""The keys ``ansible_…`` of ``[setup/NAME]`` that are checked; all are passed on as text."""
+"""The ``ansible_…`` keys that are validated. All such keys are passed to the provider as strings."""
 
 CLUSTER_KEYS = (
     Key("cloud", "str", required=True, help="name of a [cloud/…] section"),
     Key("login", "str", required=True, help="name of a [login/…] section"),
     Key("setup", "str", required=True, help="name of a [setup/…] section"),
-    Key("ssh_to", "str", default="", help="kind or name of the node that `ssh` and `sftp` go to"),
-    Key("ssh_probe_timeout", "float", default=5.0, help="seconds that one SSH attempt may take"),
-    Key("ssh_proxy_command", "str", default="", help="ProxyCommand of ssh, with %h, %p, %r, %n and %i"),
-    Key("start_timeout", "float", default=600.0, help="seconds to run, and again to answer SSH"),
-    Key("start_failure", "str", default="keep", choices=("keep", "stop"), help="machines of a failed start"),
-    Key("volumes", "list", help="volumes that outlive the cluster, each NAME:GB:/MOUNT/POINT"),
-    Key("thread_pool_max_size", "int", help="accepted for old files; without effect"),
+    Key("ssh_to", "str", default="", help="node name or kind that `ssh` and `sftp` connect to"),
+    Key("ssh_probe_timeout", "float", default=5.0, help="timeout per SSH attempt, in seconds"),
+    Key("ssh_proxy_command", "str", default="", help="SSH ProxyCommand; supports %h, %p, %r, %n and %i"),
+    Key("start_timeout", "float", default=600.0, help="seconds to wait for boot, and again for SSH"),
+    Key(
+        "start_failure",
+        "str",
+        default="keep",
+        choices=("keep", "stop"),
+        help="what to do with new instances if `start` fails",
+    ),
+    Key("volumes", "list", help="persistent volumes, as NAME:GB:/MOUNT/POINT"),
+    Key("thread_pool_max_size", "int", help="ignored; accepted for compatibility"),
 )
 
 NODE_KEYS = (
     Key("image_id", "str", required=True, help="image to boot"),
-    Key("flavor", "str", required=True, help="size of a node"),
-    Key("security_group", "str", default="", help="firewall rules; none: the cluster's own"),
-    Key("image_user", "str", help="user to log in as, if not the one of [login/…]"),
+    Key("flavor", "str", required=True, help="instance type"),
+    Key("security_group", "str", default="", help="security group; created per cluster if unset"),
+    Key("image_user", "str", help="SSH login user; overrides [login/…]"),
     Key("image_userdata", "str", help="shell script run once, as root, after boot"),
 )
 
 STORAGE_KEYS = (
-    Key("storage_path", "folder", default="", help="folder, or URL of a database, of stored clusters"),
-    Key("storage_type", "str", default="", choices=("json", "yaml", "pickle"), help="how they are written"),
+    Key("storage_path", "folder", default="", help="directory or database URL for cluster state"),
+    Key("storage_type", "str", default="", choices=("json", "yaml", "pickle"), help="state file format"),
 )
 
-PLACES: Mapping[str, str] = {
-    key.name: place
-    for place, keys in {"login": LOGIN_KEYS, "cluster": (*CLUSTER_KEYS, *NODE_KEYS)}.items()
+SECTION_BY_KEY: Mapping[str, str] = {
+    key.name: section_type
+    for section_type, keys in {"login": LOGIN_KEYS, "cluster": (*CLUSTER_KEYS, *NODE_KEYS)}.items()
     for key in keys
 }
-"""Key -> type of the section that it belongs to."""
+"""Maps each key to the section type it belongs in."""
 
 RENAMED: Mapping[str, Mapping[str, str]] = {
     "cloud": {"tenant_name": "project_name", "nova_api_version": "compute_api_version"},
     "setup": {"ssh_pipelining": "ansible_ssh_pipelining", "ansible_library": "ansible_module_dir"},
     "cluster": {"setup_provider": "setup", "image": "image_id", "frontend_class": "ssh_to"},
 }
-"""By type of section: old name of a key -> present name."""
+"""Maps legacy key names to current names, per section type."""
 
 RENAMED_SUFFIX: Mapping[str, Mapping[str, str]] = {"cluster": {"_min_nodes": "_nodes_min"}}
-"""By type of section: old ending of a key -> present ending."""
+"""Maps legacy key suffixes to current suffixes, per section type."""
 
 INVERTED: Mapping[str, Mapping[str, str]] = {"cloud": {"auto_ip_assignment": "request_floating_ip"}}
-"""By type of section: old name of a truth value -> present name of its opposite."""
+"""Maps legacy boolean keys to current keys with the opposite meaning, per section type."""
 
-_SAFE = "nothing is made quicker at the price of safety"
+_ALWAYS_SAFE = "setup never trades safety for speed"
 
 WITHOUT_EFFECT: Mapping[str, Mapping[str, str]] = {
     "azure": {
-        "certificate": "a service principal logs in with `secret`",
-        "wait_timeout": "`start_timeout` of the template says how long machines may take",
+        "certificate": "service principals authenticate with `secret`",
+        "wait_timeout": "set `start_timeout` in the cluster section instead",
     },
-    "setup": {"slow_but_safer": _SAFE, "safe_but_slower": _SAFE},
-    "cluster": {"node_name": "nodes are named by their kind and a number"},
+    "setup": {"slow_but_safer": _ALWAYS_SAFE, "safe_but_slower": _ALWAYS_SAFE},
+    "cluster": {"node_name": "node names are generated from the kind and an index"},
 }
-"""By type of section or cloud provider: key of an older release that is accepted and ignored -> why."""
+"""Obsolete keys and the reason each is ignored, per section type or cloud provider."""
 
 RENAMED_PROVIDER: Mapping[str, str] = {"boto": "ec2_boto"}

@@ -1,4 +1,4 @@
-"""A checked template."""
+"""Validated cluster templates."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from elasticluster.model import ComponentRef, Json, Login, NodeSpec
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KindTemplate:
-    """The nodes of one kind; `min_count` is the least number to go on with, None: all."""
+    """The count and spec for one node kind. If `min_count` is None, all nodes are required."""
 
     count: int
     min_count: int | None = None
@@ -22,19 +22,18 @@ class KindTemplate:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Template:
-    """A ``[cluster/NAME]`` section with the sections that it refers to.
+    """A ``[cluster/NAME]`` section combined with the sections it references.
 
     Attributes:
-        cloud: the cloud provider with the keys of its section.
-        cloud_available: whether this version has that provider; if not, no cluster can be started.
-        setup: the setup provider with ``groups`` (kind -> list of groups), ``environment_vars`` (kind ->
-            variable -> text, with global ones in each kind), ``sudo``, ``sudo_user`` and the keys of its
-            section.
-        kinds: kinds of nodes in the order of the section, also those with 0 nodes.
-        ssh_to: kind or name of the node that `ssh` goes to; empty: see `Cluster.get_frontend_node`.
-        start_timeout: seconds that instances may take to run, and again to answer SSH.
-        start_failure: what happens to the machines of a start that fails: ``keep`` or ``stop``.
-        extra: ``thread_pool_max_size``, if given.
+        cloud: the cloud provider and its settings.
+        cloud_available: whether that provider is implemented. If not, the cluster cannot be started.
+        setup: the setup provider and its settings, plus ``groups`` (kind -> groups), ``environment_vars``
+            (kind -> variable -> value, including globals), ``sudo`` and ``sudo_user``.
+        kinds: the node kinds in file order, including those with 0 nodes.
+        ssh_to: the node name or kind that `ssh` connects to. See `Cluster.get_frontend_node` for the default.
+        start_timeout: seconds to wait for instances to boot, and again for SSH.
+        start_failure: whether to ``keep`` or ``stop`` new instances if the start fails.
+        extra: ``thread_pool_max_size`` and ``volumes``, if set.
     """
 
     name: str
@@ -50,7 +49,7 @@ class Template:
     warnings: tuple[Problem, ...] = field(default=(), compare=False)
 
     def with_counts(self, counts: Mapping[str, int]) -> Self:
-        """Return this template with other numbers of nodes, and least numbers limited by them.
+        """Return a copy with the given node counts, lowering the minimum counts if necessary.
 
         Raises:
             UsageError: a kind is not in this template.
@@ -59,24 +58,24 @@ class Template:
         if unknown:
             raise UsageError(
                 f"Template '{self.name}' has no nodes of kind {', '.join(map(repr, unknown))}",
-                hint=f"Its kinds of nodes are: {', '.join(self.kinds)}.",
+                hint=f"Available node kinds: {', '.join(self.kinds)}.",
             )
         kinds = dict(self.kinds)
         for kind, count in counts.items():
-            least = kinds[kind].min_count
-            min_count = None if least is None else min(least, count)
+            minimum = kinds[kind].min_count
+            min_count = None if minimum is None else min(minimum, count)
             kinds[kind] = replace(kinds[kind], count=count, min_count=min_count)
         return replace(self, kinds=kinds)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TemplateSummary:
-    """The ``[cluster/NAME]`` section of a template, without those that it refers to.
+    """A summary of a ``[cluster/NAME]`` section, without resolving its references.
 
     Attributes:
-        cloud: name of its cloud section; empty if it has none.
-        counts: number of nodes by kind, in the order of the section; 0 if it is wrong.
-        problems: those of the section and its numbers of nodes.
+        cloud: the cloud section's name, or an empty string if unset.
+        counts: node counts by kind, in file order. An invalid count is treated as 0.
+        problems: syntax errors and invalid node counts.
     """
 
     name: str

@@ -1,4 +1,4 @@
-"""The configuration as a whole."""
+"""The :class:`Configuration` class: look up and validate templates, clouds and storage settings."""
 
 from __future__ import annotations
 
@@ -9,17 +9,17 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Self
 
-from elasticluster.config.check import report_unknown_entries, section_values
+from elasticluster.config.check import parse_section, report_unknown_entries
 from elasticluster.config.counts import Counts
 from elasticluster.config.expand import Sections
-from elasticluster.config.problems import Problem, Report, did_you_mean, failure, in_order, nearest
+from elasticluster.config.problems import Problem, Report, build_error, did_you_mean, nearest, sort_problems
 from elasticluster.config.reader import DEFAULT, Document, Section, config_files, read_files
 from elasticluster.config.resolve import (
     TemplateResolver,
     check_cloud,
     check_login,
+    check_overrides,
     is_available,
-    overruled,
 )
 from elasticluster.config.setup_section import SetupSection, groups_for
 from elasticluster.config.tables import STORAGE_KEYS, ProviderTables, SetupTables
@@ -35,18 +35,23 @@ __all__ = ["Configuration", "KindTemplate", "Storage", "Template", "TemplateSumm
 
 _NO_PROVIDERS: ProviderTables = MappingProxyType({})
 _ANSIBLE: SetupTables = MappingProxyType({"ansible": None})
-_TYPES = {"cloud": (1,), "login": (1,), "setup": (1,), "cluster": (1, 2)}  # how many names follow
-_ALONE = (DEFAULT, "storage")
+_SECTION_TYPES = {
+    "cloud": (1,),
+    "login": (1,),
+    "setup": (1,),
+    "cluster": (1, 2),
+}  # allowed number of /NAME parts
+_SINGLETONS = (DEFAULT, "storage")
 
 
 @dataclass(frozen=True, slots=True)
 class Storage:
-    """The ``[storage]`` section; what it leaves out is empty.
+    """The ``[storage]`` section. Unset values are empty.
 
     Attributes:
-        path: folder, or URL of a database.
-        type: format of the files.
-        warnings: sections that may be a misspelt ``[storage]``.
+        path: a directory or database URL.
+        type: the state file format.
+        warnings: warnings about section names that look like typos for ``[storage]``.
     """
 
     path: str = ""
@@ -55,19 +60,18 @@ class Storage:
 
 
 class Configuration:
-    """The configuration files; each section is checked on use.
+    """Parsed configuration files. Sections are validated lazily.
 
-    Methods that take or return a template raise :class:`TemplateNotFound` if there is none of that name.
-    Those that return a value raise :class:`ConfigurationError` with all problems of the sections that they
-    need; it is a :class:`voluptuous.MultipleInvalid` too.
+    An unknown template name raises :class:`TemplateNotFound`. Reading from invalid sections raises a
+    :class:`ConfigurationError` that lists all their errors and is also a :class:`voluptuous.MultipleInvalid`.
 
     Args:
-        document: the content of the files.
-        providers: tables of the installed cloud providers; those that no template uses are not loaded.
-        setups: tables of the installed setup providers.
+        document: the parsed files.
+        providers: key definitions of the installed cloud providers, loaded on demand.
+        setups: key definitions of the installed setup providers.
 
     Attributes:
-        general_problems: problems outside of sections; they may affect every template.
+        general_problems: errors outside any section, which may affect every template.
     """
 
     def __init__(
@@ -84,7 +88,7 @@ class Configuration:
     def read(
         cls, *paths: str | Path, providers: ProviderTables = _NO_PROVIDERS, setups: SetupTables = _ANSIBLE
     ) -> Self:
-        """Read configuration files, and with each ``PATH`` also ``PATH.d/*.conf``; later files win.
+        """Read each ``PATH`` and its ``PATH.d/*.conf`` files. Later files take precedence.
 
         Raises:
             ConfigurationError: a file is missing, cannot be read, or is not UTF-8 text.
@@ -94,7 +98,7 @@ class Configuration:
 
     @property
     def paths(self) -> tuple[str, ...]:
-        """The files that were read, in that order."""
+        """The configuration files, in reading order."""
         return self._document.paths
 
     def template_names(self) -> list[str]:
@@ -103,11 +107,11 @@ class Configuration:
     def template(self, name: str) -> Template:
         template, report = self._resolve(name)
         if report.problems:
-            raise failure(report.problems)
-        return replace(template, warnings=tuple(in_order([*report.warnings, *self.unmatched])))
+            raise build_error(report.problems)
+        return replace(template, warnings=tuple(sort_problems([*report.warnings, *self.unmatched])))
 
     def explain(self, name: str) -> tuple[Part, ...]:
-        """Return all values of a template with their origins, and secrets masked."""
+        """Return a template's effective settings and their origins, with secrets masked."""
         from elasticluster.config.show import explain
 
         return explain(self.template(name), self._sections, self._providers, self._setups)
@@ -119,7 +123,7 @@ class Configuration:
         return masked_names(self.explain(name))
 
     def secret_texts(self, name: str) -> set[str]:
-        """Return the secrets that may have been inserted into values of a template."""
+        """Return the secrets that may have been interpolated into a template's values."""
         from elasticluster.config.show import named_secrets
 
         return named_secrets(self.template(name), self._sections)
@@ -129,7 +133,7 @@ class Configuration:
         return sorted(self._sections.below("cloud"))
 
     def usable_cloud_names(self) -> list[str]:
-        """Return the same, without those whose provider this version does not have yet."""
+        """Return the sorted cloud section names, excluding providers that are not implemented yet."""
         sections = self._sections.below("cloud")
         return [n for n in self.cloud_names() if is_available(sections[n].text("provider"), self._providers)]
 
@@ -138,72 +142,72 @@ class Configuration:
         sections = self._sections.below("cloud")
         if name not in sections:
             raise ConfigurationError(
-                f"There is no section [cloud/{name}] in {', '.join(self.paths)}{did_you_mean(name, sections)}"
+                f"Section [cloud/{name}] not found in {', '.join(self.paths)}{did_you_mean(name, sections)}"
             )
         report = Report()
         cloud = check_cloud(sections[name], self._providers, report)
         if report.problems or cloud is None:
-            raise failure(report.sorted().problems)
+            raise build_error(report.sorted().problems)
         if not cloud.available:
             raise ConfigurationError(
-                f"[cloud/{name}] is of provider '{cloud.ref.type}', which this version does not have yet."
+                f"[cloud/{name}] uses provider '{cloud.ref.type}', which is not supported yet."
             )
         return cloud.ref
 
     def summaries(self) -> list[TemplateSummary]:
-        """Return a summary of each template, sorted by name; only its own section is checked."""
-        return [self._summary(name, section) for name, section in sorted(self._clusters.items())]
+        """Summarize all templates, sorted by name. Referenced sections are not validated."""
+        return [self._summarize(name, section) for name, section in sorted(self._clusters.items())]
 
     def storage(self) -> Storage:
-        storage, report = self._storage()
+        storage, report = self._resolve_storage()
         if report.problems:
-            raise failure(report.sorted().problems)
+            raise build_error(report.sorted().problems)
         return storage
 
     def section(self, name: str, takes_default: Callable[[str], bool] = bool) -> Mapping[str, str]:
-        """Return the texts of a section by the present names of its keys; empty if there is no section.
+        """Return a section's string values by canonical key, or an empty mapping if it does not exist.
 
-        `takes_default` tells whether a key that is only in ``[DEFAULT]`` is included.
+        `takes_default` selects the keys to inherit from ``[DEFAULT]``.
         """
         section = self._sections.get(name)
         entries = section.entries.items() if section else ()
         return {key: entry.text for key, entry in entries if entry.section != DEFAULT or takes_default(key)}
 
     def problem(self, section: str, key: str, message: str) -> Problem:
-        """Return a problem with an existing section, at the line of `key` if it is there."""
-        found = self._sections[section]
-        return found.entries[key].problem(message) if key in found.entries else found.problem(message, key)
+        """Create a problem located at `key`, or at the section header if the key is unset."""
+        target = self._sections[section]
+        return target.entries[key].problem(message) if key in target.entries else target.problem(message, key)
 
     def problems(self, template: str | None = None) -> list[Problem]:
-        """Return all problems of a template, or of the whole configuration, in the order of the files."""
+        """Return the errors in one template or in the whole configuration, in file order."""
         report = self._report if template is None else self._resolve(template)[1]
         return report.problems
 
     def warnings(self, template: str | None = None) -> list[Problem]:
-        """Return the same for warnings: probable mistakes, and what has no effect in this version."""
+        """Return warnings about likely mistakes and ignored settings, for one template or all."""
         if template is None:
-            overruled_keys = (problem for name in self.cloud_names() for problem in self._overruled(name))
-            return in_order([*self._report.warnings, *overruled_keys])
+            overrides = (problem for name in self.cloud_names() for problem in self._check_overrides(name))
+            return sort_problems([*self._report.warnings, *overrides])
         warnings = self._resolve(template)[1].warnings
         cloud = self._clusters[template].text("cloud")
-        return in_order([*warnings, *self.unmatched, *self._overruled(cloud)])
+        return sort_problems([*warnings, *self.unmatched, *self._check_overrides(cloud)])
 
     @cached_property
     def unmatched(self) -> tuple[Problem, ...]:
-        """Sections of no known type, or of no cluster; they have no effect."""
-        found = (problem for name in self._sections.names() for problem in self._unmatched(name))
-        return tuple(in_order(found))
+        """Warnings for sections that are ignored because their type or parent cluster is unknown."""
+        problems = (problem for name in self._sections.names() for problem in self._check_section_name(name))
+        return tuple(sort_problems(problems))
 
     @cached_property
     def _report(self) -> Report:
         """The problems and warnings of all sections."""
-        found = Report(list(self.general_problems))
-        reports = [self._storage()[1], *map(self._section_report, self._sections.names())]
+        combined = Report(list(self.general_problems))
+        reports = [self._resolve_storage()[1], *map(self._check_section, self._sections.names())]
         for report in map(Report.sorted, reports):
-            found.problems.extend(report.problems)
-            found.warnings.extend(report.warnings)
-        found.warnings.extend(unused_defaults(self._document, self._providers, self._setups))
-        return Report(in_order(found.problems), in_order(found.warnings))
+            combined.problems.extend(report.problems)
+            combined.warnings.extend(report.warnings)
+        combined.warnings.extend(unused_defaults(self._document, self._providers, self._setups))
+        return Report(sort_problems(combined.problems), sort_problems(combined.warnings))
 
     @property
     def _clusters(self) -> Mapping[str, Section]:
@@ -211,56 +215,59 @@ class Configuration:
 
     def _resolve(self, name: str) -> tuple[Template, Report]:
         if name not in self._clusters:
-            raise self._not_found(name)
+            raise self._not_found_error(name)
         resolver = TemplateResolver(self._clusters[name], self._sections, self._providers, self._setups)
         template = resolver.resolve()
         report = resolver.report
         return template, Report([*self.general_problems, *report.problems], report.warnings).sorted()
 
-    def _not_found(self, name: str) -> TemplateNotFound:
-        """Return the error for a missing template; it names sections like ``[clutser/NAME]`` too."""
+    def _not_found_error(self, name: str) -> TemplateNotFound:
+        """Build the error for a missing template, pointing out typos such as ``[clutser/NAME]``."""
         names = self.template_names()
-        message = f"There is no template '{name}' in {', '.join(self.paths)}{did_you_mean(name, names)}"
-        hint = f"Templates: {', '.join(names)}." if names else "No [cluster/NAME] section was found there."
-        misspelt = [
+        message = f"Template '{name}' not found in {', '.join(self.paths)}{did_you_mean(name, names)}"
+        hint = f"Templates: {', '.join(names)}." if names else "No [cluster/NAME] section is defined."
+        typos = [
             problem
             for section in self._sections.names()
-            if section.endswith(f"/{name}") and section.removesuffix(f"/{name}") not in _TYPES
-            for problem in self._unmatched(section)
+            if section.endswith(f"/{name}") and section.removesuffix(f"/{name}") not in _SECTION_TYPES
+            for problem in self._check_section_name(section)
         ]
-        return TemplateNotFound(
-            "\n".join([message, *map(str, [*self.general_problems, *misspelt])]), hint=hint
-        )
+        return TemplateNotFound("\n".join([message, *map(str, [*self.general_problems, *typos])]), hint=hint)
 
-    def _summary(self, name: str, cluster: Section) -> TemplateSummary:
+    def _summarize(self, name: str, cluster: Section) -> TemplateSummary:
         counts = Counts(cluster, groups_for(cluster, self._sections))
         return TemplateSummary(
             name=name,
             cloud=cluster.text("cloud"),
             counts={kind: count.number for kind, count in counts.kinds.items()},
-            problems=tuple(in_order([*cluster.problems, *counts.problems])),
+            problems=tuple(sort_problems([*cluster.problems, *counts.problems])),
         )
 
-    def _storage(self) -> tuple[Storage, Report]:
-        alone = (name for name in self._sections.names() if "/" not in name and name not in _ALONE)
-        misspelt = tuple(
-            problem for name in alone if nearest(name, _ALONE) for problem in self._unmatched(name)
+    def _resolve_storage(self) -> tuple[Storage, Report]:
+        bare_names = (name for name in self._sections.names() if "/" not in name and name not in _SINGLETONS)
+        typos = tuple(
+            problem
+            for name in bare_names
+            if nearest(name, _SINGLETONS)
+            for problem in self._check_section_name(name)
         )
         section = self._sections.get("storage")
         if not section:
-            return Storage(warnings=misspelt), Report()
+            return Storage(warnings=typos), Report()
         report = Report(list(section.problems), list(section.warnings))
-        values = section_values(STORAGE_KEYS, section, report.problems)
+        values = parse_section(STORAGE_KEYS, section, report.problems)
         report_unknown_entries(section, (key.name for key in STORAGE_KEYS), report)
-        return Storage(values.get("storage_path", ""), values.get("storage_type", ""), misspelt), report
+        return Storage(values.get("storage_path", ""), values.get("storage_type", ""), typos), report
 
-    def _section_report(self, name: str) -> Report:
+    def _check_section(self, name: str) -> Report:
         """Check a section, whether or not a template uses it."""
-        unmatched = self._unmatched(name)
+        unmatched = self._check_section_name(name)
         kind, *rest = name.split("/")
-        if unmatched or name in _ALONE or len(rest) > 1:  # a kind's section is checked with the cluster
-            misspelt = [problem for problem in unmatched if problem.code == "misspelled-section"]
-            return Report(misspelt, [] if misspelt else unmatched)
+        if (
+            unmatched or name in _SINGLETONS or len(rest) > 1
+        ):  # [cluster/NAME/KIND] is checked with its cluster
+            typos = [problem for problem in unmatched if problem.code == "misspelled-section"]
+            return Report(typos, [] if typos else unmatched)
         section, report = self._sections[name], Report()
         if kind == "cluster":
             return self._resolve(rest[0])[1]
@@ -268,32 +275,32 @@ class Configuration:
             check_cloud(section, self._providers, report)
         elif kind == "login":
             check_login(section, report)
-        elif rest[0] not in self._used_setups:  # the others are checked with their clusters
+        elif rest[0] not in self._used_setups:  # referenced setups are checked with their clusters
             SetupSection(section, None, (), self._setups, report).component(Login())
         return report
 
-    def _unmatched(self, name: str) -> list[Problem]:
-        """Return what is wrong with the name of a section; then it has no effect."""
-        if name in _ALONE:
+    def _check_section_name(self, name: str) -> list[Problem]:
+        """Return a problem if the section will be ignored because its name is invalid."""
+        if name in _SINGLETONS:
             return []
         kind, *rest = name.split("/")
-        if kind not in _TYPES or not all(rest) or len(rest) not in _TYPES[kind]:
-            guess = did_you_mean(kind, _TYPES if rest else (*_TYPES, *_ALONE))
+        if kind not in _SECTION_TYPES or not all(rest) or len(rest) not in _SECTION_TYPES[kind]:
+            guess = did_you_mean(kind, _SECTION_TYPES if rest else (*_SECTION_TYPES, *_SINGLETONS))
             message = (
-                "no such section; "
+                "invalid section name; "
                 "expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]"
             )
         elif len(rest) > 1 and rest[0] not in self._clusters:
             guess = did_you_mean(rest[0], self._clusters)
-            message = f"there is no section [cluster/{rest[0]}]"
+            message = f"section [cluster/{rest[0]}] not found"
         else:
             return []
         problem = self._sections[name].problem(message + guess)
         return [replace(problem, code="misspelled-section") if guess else problem]
 
-    def _overruled(self, cloud: str) -> list[Problem]:
+    def _check_overrides(self, cloud: str) -> list[Problem]:
         section = self._sections.below("cloud").get(cloud)
-        return overruled(section, self._providers) if section else []
+        return check_overrides(section, self._providers) if section else []
 
     @cached_property
     def _used_setups(self) -> frozenset[str]:

@@ -1,4 +1,4 @@
-"""Finds keys of ``[DEFAULT]`` that no section uses."""
+"""Find unused ``[DEFAULT]`` keys."""
 
 from __future__ import annotations
 
@@ -29,26 +29,28 @@ from elasticluster.exceptions import ConfigurationError
 
 _T = TypeVar("_T")
 
-_OF_KINDS_RE = re.compile(r"([\w-]+?)_(groups|nodes|nodes_min|min_nodes)|ansible_.*|elasticluster_playbooks")
+_DYNAMIC_KEY_RE = re.compile(
+    r"([\w-]+?)_(groups|nodes|nodes_min|min_nodes)|ansible_.*|elasticluster_playbooks"
+)
 _NAME_RE = re.compile(r"%\(([^()]*)\)s")
 
 
 def unused_defaults(document: Document, providers: ProviderTables, setups: SetupTables) -> Iterator[Problem]:
-    """Yield a warning for each key of ``[DEFAULT]`` that is in no table and in no ``%(NAME)s``."""
+    """Yield a warning for each ``[DEFAULT]`` key that is unknown and never referenced as ``%(NAME)s``."""
     if DEFAULT not in document.sections:
         return
-    known = _known(document, providers, setups)
+    known = _collect_known_keys(document, providers, setups)
     entries = [entry for section in document.sections.values() for entry in section.entries.values()]
     used = {name for entry in entries for name in _NAME_RE.findall(entry.text)}
-    used |= {match[1] for entry in entries if (match := _OF_KINDS_RE.fullmatch(entry.key)) and match[1]}
+    used |= {match[1] for entry in entries if (match := _DYNAMIC_KEY_RE.fullmatch(entry.key)) and match[1]}
     for key, entry in document.sections[DEFAULT].entries.items():
-        if not (key in known or key in used or is_variable(key) or _OF_KINDS_RE.fullmatch(key)):
+        if not (key in known or key in used or is_variable(key) or _DYNAMIC_KEY_RE.fullmatch(key)):
             guess = did_you_mean(key, sorted(known))
-            yield entry.problem(f"no section has such a key, and no %({key})s stands for it{guess}")
+            yield entry.problem(f"unknown key, and never referenced as %({key})s{guess}")
 
 
-def _known(document: Document, providers: ProviderTables, setups: SetupTables) -> set[str]:
-    """Return all keys that a section of the document may have, with their old names."""
+def _collect_known_keys(document: Document, providers: ProviderTables, setups: SetupTables) -> set[str]:
+    """Return every key that is valid in some section, including legacy names."""
     tables: list[Collection[Key]] = [
         [PROVIDER],
         CLUSTER_KEYS,
@@ -57,17 +59,17 @@ def _known(document: Document, providers: ProviderTables, setups: SetupTables) -
         STORAGE_KEYS,
         ANSIBLE_KEYS,
     ]
-    tables += [keys for of_provider in DOCUMENTED.values() for keys in of_provider or ()]
+    tables += [keys for provider_tables in DOCUMENTED.values() for keys in provider_tables or ()]
     for name in {"ansible", *(section.text(PROVIDER.name) for section in document.sections.values())}:
-        cloud, setup = _table(providers, name), _table(setups, name)
+        cloud, setup = _load_table(providers, name), _load_table(setups, name)
         tables += cloud or ()
         tables += [setup.keys] if setup else []
-    older = (*RENAMED.values(), *INVERTED.values(), *WITHOUT_EFFECT.values())
-    return {key.name for keys in tables for key in keys}.union(*older)
+    legacy = (*RENAMED.values(), *INVERTED.values(), *WITHOUT_EFFECT.values())
+    return {key.name for keys in tables for key in keys}.union(*legacy)
 
 
-def _table(tables: Mapping[str, _T], name: str) -> _T | None:
-    """Return the table of a provider; None if there is none or it cannot be imported."""
+def _load_table(tables: Mapping[str, _T], name: str) -> _T | None:
+    """Return a provider's key definitions, or None if it has none or fails to import."""
     with contextlib.suppress(ConfigurationError):
         return tables[name] if name in tables or ":" in name else None
     return None

@@ -1,4 +1,4 @@
-"""Variables of nodes: the keys ``KIND_var_NAME`` and ``global_var_NAME``."""
+"""Node variables, set with ``KIND_var_NAME`` and ``global_var_NAME``."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from typing import NamedTuple
 from elasticluster.config.reader import DEFAULT, Entry, Section
 
 GLOBAL = "global"
-"""Means all kinds in the names of variables, so no kind can have this name."""
+"""The prefix for variables that apply to all nodes. It cannot be used as a node kind."""
 
-_VARIABLE_RE = re.compile(r"([A-Za-z0-9-]+)_var_(.+)", re.DOTALL)  # a kind of node has no underscore
-_MISSPELT_RE = re.compile(r"([A-Za-z0-9-]+?)[-_. ]vars?[-_. ](.+)")
+_VARIABLE_RE = re.compile(r"([A-Za-z0-9-]+)_var_(.+)", re.DOTALL)  # node kinds cannot contain underscores
+_TYPO_RE = re.compile(r"([A-Za-z0-9-]+?)[-_. ]vars?[-_. ](.+)")
 
 
 class Variable(NamedTuple):
-    """An entry ``KIND_var_NAME`` or ``global_var_NAME``; `key` is that, `kind` may be ``global``."""
+    """A parsed ``KIND_var_NAME`` entry. `key` is the full key, and `kind` may be ``global``."""
 
     key: str
     kind: str
@@ -29,8 +29,8 @@ def is_variable(key: str) -> bool:
 
 
 def nearest_variable(key: str) -> str:
-    """Return the correct form of a misspelt variable such as ``compute-vars-x``; empty if `key` is none."""
-    match = _MISSPELT_RE.fullmatch(key)
+    """Correct a misspelled variable key such as ``compute-vars-x``; return "" for any other key."""
+    match = _TYPO_RE.fullmatch(key)
     return f"{match[1]}_var_{match[2]}" if match and not is_variable(key) else ""
 
 
@@ -41,11 +41,15 @@ def variables(section: Section) -> list[Variable]:
 
 
 def own_variables(cluster: Section) -> list[Variable]:
-    """Return the variables of ``[cluster/NAME]``; those of ``[DEFAULT]`` belong to the setup section."""
+    """Return the variables set in ``[cluster/NAME]`` itself; defaults apply through the setup section."""
     return [variable for variable in variables(cluster) if variable.entry.section != DEFAULT]
 
 
-def effective(setup: Section, cluster: Section | None, kind: str) -> Mapping[str, Entry]:
-    """Return a kind's variables by name; its own override global ones, the cluster's those of the setup."""
-    found = [*variables(setup), *(own_variables(cluster) if cluster else ())]
-    return {v.name: v.entry for wanted in (GLOBAL, kind) for v in found if v.kind == wanted}
+def merge_variables(setup: Section, cluster: Section | None, kind: str) -> Mapping[str, Entry]:
+    """Return the effective variables for a node kind.
+
+    Per-kind variables override global ones. Within each scope, the cluster section overrides the setup
+    section.
+    """
+    declared = [*variables(setup), *(own_variables(cluster) if cluster else ())]
+    return {v.name: v.entry for scope in (GLOBAL, kind) for v in declared if v.kind == scope}

@@ -1,4 +1,4 @@
-"""What becomes of the clusters that tests of the Python API leave in memory."""
+"""Clean up the in-memory clusters that Python API tests leave behind."""
 
 import gc
 
@@ -6,7 +6,7 @@ import pytest
 
 
 @pytest.fixture(scope="module", autouse=True)
-def no_clusters_left():
-    """Forget them now: what is said of their machines would get into the log of a later test."""
+def collect_clusters():
+    """Garbage-collect clusters now, so that their leak warnings do not appear in a later test's log."""
     yield
     gc.collect()

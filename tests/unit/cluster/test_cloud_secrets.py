@@ -1,4 +1,4 @@
-"""Secrets of clouds: where they come from, that they are not stored, and that they are had again."""
+"""Cloud secrets are reloaded from their source instead of being stored."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ VARIABLES = ("URL", "ACCOUNT", "PASSWORD", "PWD", "TOKEN")
 
 @pytest.fixture(autouse=True)
 def secretive(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Have a provider with secrets, and nothing of it in the environment."""
+    """Register a provider with secret keys and clear its environment variables."""
     (tmp_path / "secretive.py").write_text(PROVIDER)
     monkeypatch.syspath_prepend(tmp_path)
     monkeypatch.delitem(sys.modules, "secretive", raising=False)
@@ -83,15 +83,15 @@ def creator_of(config: Path, storage: str = "storage") -> Creator:
     return make_creator(str(config), str(config.with_name(storage)))
 
 
-def saved(config: Path) -> Cluster:
-    """Return a cluster of the template, stored."""
+def save_cluster(config: Path) -> Cluster:
+    """Create and store a cluster from the template."""
     cluster = creator_of(config).create_cluster("slurm")
     cluster.repository.save_or_update(cluster)
     return cluster
 
 
 def login(cluster: Cluster) -> dict[str, Any]:
-    """Return what the provider of a cluster was made with, to tell who we are."""
+    """Return the credentials that the cluster's provider was created with."""
     given = cluster.cloud_provider.init_arguments
     return {name: given.get(name) for name in ("account", "password")}
 
@@ -110,7 +110,7 @@ def reason(cluster: Cluster) -> str:
 
 
 def test_secret_of_a_section_is_in_no_file_and_is_had_again(config: Path) -> None:
-    cluster = saved(config)
+    cluster = save_cluster(config)
     assert login(cluster) == {"account": "me", "password": "hunter22"}
     files = [path for path in config.with_name("storage").rglob("*") if path.is_file()]
     assert files
@@ -124,7 +124,7 @@ def test_secret_of_the_environment_is_in_no_file_and_is_had_again(
 ) -> None:
     config.write_text(SECTION.replace("password=hunter22\n", "") + REST)
     monkeypatch.setenv("SECRETIVE_PWD", "from the environment")
-    assert password(saved(config)) == "from the environment"
+    assert password(save_cluster(config)) == "from the environment"
     assert "from the environment" not in next(config.parent.glob("storage/slurm.*")).read_text()
     monkeypatch.setenv("SECRETIVE_PASSWORD", "a newer one")  # the first variable that is set
     assert password(creator_of(config).load_cluster("slurm")) == "a newer one"
@@ -135,7 +135,7 @@ def test_place_of_the_environment_is_stored(
 ) -> None:
     config.write_text(SECTION.replace(f"url={URL}\n", "") + REST)
     monkeypatch.setenv("SECRETIVE_URL", URL)
-    saved(config)
+    save_cluster(config)
     monkeypatch.setenv("SECRETIVE_URL", "https://elsewhere.example")
     loaded = creator_of(config).load_cluster("slurm")
     assert loaded.record.cloud.args["url"] == URL
@@ -143,7 +143,7 @@ def test_place_of_the_environment_is_stored(
 
 
 def test_new_password_comes_with_its_account(config: Path) -> None:
-    saved(config)
+    save_cluster(config)
     config.write_text(SECTION.replace("account=me", "account=you").replace("hunter22", "changed1") + REST)
     assert login(creator_of(config).load_cluster("slurm")) == {"account": "you", "password": "changed1"}
 
@@ -154,7 +154,7 @@ def test_new_password_comes_with_its_account(config: Path) -> None:
 def test_secret_that_is_nowhere_is_named_with_its_section_and_variables(
     config: Path, section: str, snapshot: Snapshot
 ) -> None:
-    saved(config)
+    save_cluster(config)
     config.write_text(section)
     cluster = creator_of(config).load_cluster("slurm")
     assert cluster.get_all_nodes()
@@ -164,7 +164,7 @@ def test_secret_that_is_nowhere_is_named_with_its_section_and_variables(
 
 
 def test_secret_that_the_section_has_no_more_is_missing(config: Path, snapshot: Snapshot) -> None:
-    saved(config)
+    save_cluster(config)
     config.write_text(SECTION.replace("password=hunter22\n", "") + REST)
     assert reason(creator_of(config).load_cluster("slurm")) == snapshot("$SECRETIVE_PASSWORD")
 
@@ -172,7 +172,7 @@ def test_secret_that_the_section_has_no_more_is_missing(config: Path, snapshot: 
 def test_environment_supplies_a_secret_without_configuration_for_the_very_same_place_only(
     config: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
-    saved(config)
+    save_cluster(config)
     folder = str(config.with_name("storage"))
     monkeypatch.setenv("SECRETIVE_PASSWORD", "hunter22")
     monkeypatch.setenv("SECRETIVE_URL", "https://elsewhere.example")
@@ -230,7 +230,7 @@ def test_archive_cannot_ask_for_secrets_of_the_environment(
     tmp_path: Path, config: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SECRETIVE_PASSWORD", "hunter22")
-    saved(config)
+    save_cluster(config)
     file, archive = export_cluster(creator_of(config), "slurm", str(tmp_path / "out"))
     evil = ComponentRef(type="secretive:Cloud", args={"url": "https://evil.example", "password": None})
     file.write_bytes(write(replace(archive, cluster=replace(archive.cluster, cloud=evil)), b""))
@@ -239,7 +239,7 @@ def test_archive_cannot_ask_for_secrets_of_the_environment(
 
 
 def test_change_of_a_secret_is_no_difference_between_cluster_and_template(config: Path) -> None:
-    saved(config)
+    save_cluster(config)
     config.write_text(SECTION.replace("hunter22", "changed1") + REST)
     creator = creator_of(config)
     cluster = creator.load_cluster("slurm")
@@ -249,7 +249,7 @@ def test_change_of_a_secret_is_no_difference_between_cluster_and_template(config
 
 
 def test_record_of_an_older_version_keeps_its_secret_until_its_template_is_applied(config: Path) -> None:
-    cluster = saved(config)
+    cluster = save_cluster(config)
     old = replace(cluster.record.cloud, args={"url": URL, "account": "old", "password": "oldsecret"})
     cluster.repository.store.save(replace(cluster.record, cloud=old))
     loaded = creator_of(config).load_cluster("slurm")
@@ -263,7 +263,7 @@ def test_record_of_an_older_version_keeps_its_secret_until_its_template_is_appli
 def test_archive_holds_secrets_of_the_section_only_if_they_are_asked_for(
     config: Path, tmp_path: Path
 ) -> None:
-    saved(config)
+    save_cluster(config)
     creator = creator_of(config)
     _, plain = export_cluster(creator, "slurm", str(tmp_path / "plain"))
     file, full = export_cluster(creator, "slurm", str(tmp_path / "full"), keys=True)
@@ -278,7 +278,7 @@ def test_archive_holds_secrets_of_the_section_only_if_they_are_asked_for(
 def test_archive_without_secrets_says_what_is_missing_when_it_is_needed(
     config: Path, tmp_path: Path, snapshot: Snapshot
 ) -> None:
-    saved(config)
+    save_cluster(config)
     file, _ = export_cluster(creator_of(config), "slurm", str(tmp_path / "plain"))
     config.write_text("")
     there = creator_of(config, "elsewhere")
@@ -325,7 +325,7 @@ def test_stored_form_keeps_what_was_given_in_python() -> None:
 def test_stored_cluster_takes_over_another_way_to_log_in(config: Path, before: str, after: str) -> None:
     amazon = "[cloud/mine]\nprovider=ec2_boto\nec2_region=us-east-1\n"
     config.write_text(f"{amazon}{before}\n{REST.replace('image_id=i', 'image_id=ami-1')}")
-    saved(config)
+    save_cluster(config)
     config.write_text(f"{amazon}{after}\n{REST}")
     given = creator_of(config).load_cluster("slurm").cloud_provider.init_arguments
     assert {f"{name}={given[name]}" for name in given if name != "ec2_region" and given[name]} == {

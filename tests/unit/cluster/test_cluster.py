@@ -1,4 +1,4 @@
-"""Clusters and nodes as users of the Python API see them, before anything is started."""
+"""The Cluster and Node API, before anything is started."""
 
 from dataclasses import replace
 
@@ -24,7 +24,7 @@ from elasticluster.repository._repository import warn_of_machines
 
 
 class Cloud(AbstractCloudProvider):
-    """A third party's cloud: machines are numbers."""
+    """A third-party cloud provider with numbered instances."""
 
     def __init__(self, region="here"):
         self.region = region
@@ -50,7 +50,7 @@ class Cloud(AbstractCloudProvider):
 
 
 class Setup(AbstractSetupProvider):
-    """A third party's setup provider."""
+    """A third-party setup provider."""
 
     cleaned = 0
 
@@ -476,8 +476,8 @@ def test_names_of_added_nodes_are_those_that_the_nodes_have():
     assert all(cluster.get_node_by_name(name).instance_id for name in names)
 
 
-class Owned(Cloud):
-    """Tells whose account it is."""
+class CloudWithAccount(Cloud):
+    """A provider that reports its account."""
 
     owner = "1234"
 
@@ -486,7 +486,7 @@ class Owned(Cloud):
 
 
 def test_stopped_cluster_may_begin_anew_in_another_account(snapshot: Snapshot):
-    cluster = Cluster("slurm", cloud_provider=Owned(), setup_provider=Setup())
+    cluster = Cluster("slurm", cloud_provider=CloudWithAccount(), setup_provider=Setup())
     cluster.add_node("compute", *KIND)
     cluster.launch(["compute001"])
     cluster.cloud_provider.owner = "5678"

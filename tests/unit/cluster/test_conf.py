@@ -1,4 +1,4 @@
-"""From configuration files to clusters."""
+"""Creating clusters from configuration files."""
 
 from dataclasses import replace
 

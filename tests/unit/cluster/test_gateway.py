@@ -1,4 +1,4 @@
-"""What programs and commands are told of a cluster of which only the frontend has a public address."""
+"""Connection details for a cluster in which only the frontend has a public address."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The ways to a configuration that programs written for earlier releases know."""
+"""The legacy configuration API."""
 
 import copy
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""What programs written for earlier releases do with clusters and nodes, and what they are told now."""
+"""Backward compatibility of the Cluster and Node API."""
 
 import logging
 import subprocess
@@ -22,7 +22,7 @@ NOBODY = "127.0.0.1:1"
 
 
 class Cloud(AbstractCloudProvider):
-    """A third party's cloud with the four documented verbs, and those to pause."""
+    """A third-party cloud provider with the four required methods, plus pause and resume."""
 
     polling_interval = 0.05
 
@@ -53,7 +53,7 @@ class Cloud(AbstractCloudProvider):
 
 
 class Setup(AbstractSetupProvider):
-    """A third party's setup provider."""
+    """A third-party setup provider."""
 
     def setup_cluster(self, cluster):
         return True

@@ -1,4 +1,4 @@
-"""Nodes that a program takes out of a cluster: their machines can be destroyed, and are never lost."""
+"""Instances of removed nodes remain tracked and can still be destroyed."""
 
 import copy
 
@@ -14,7 +14,7 @@ KIND = ("debian-13", "debian", "1cpu-1ram", "default")
 
 
 class Cloud(AbstractCloudProvider):
-    """A third party's cloud; machines are files, so that every process sees them."""
+    """A third-party cloud that stores instances as files, so that all processes see them."""
 
     stuck = False
 
@@ -62,7 +62,7 @@ def cloud(tmp_path):
 
 @pytest.fixture
 def cluster(cloud, tmp_path):
-    """A cluster with a frontend and three compute nodes, whose machines run."""
+    """A running cluster with a frontend and three compute nodes."""
     made = Cluster("c", cloud_provider=cloud, setup_provider=Setup())
     made.add_node("frontend", *KIND)
     made.add_nodes("compute", 3, *KIND)
@@ -70,8 +70,8 @@ def cluster(cloud, tmp_path):
     return made
 
 
-def loaded(cluster):
-    """Return the cluster as another program finds it."""
+def reload_cluster(cluster):
+    """Reload the cluster from storage, as another process would."""
     again = cluster.repository.get("c")
     again.cloud_provider = Cloud(cluster.cloud_provider.folder)
     return again
@@ -113,14 +113,14 @@ def test_node_that_was_taken_out_can_be_stopped(cluster, cloud, take_out):
     assert cloud.running == ["c-compute001", "c-compute002", "c-frontend001"]
     assert (node.instance_id, node.is_alive()) == (None, False)
     assert [one.name for one in cluster.nodes["compute"]] == ["compute001", "compute002"]
-    assert [one.name for one in loaded(cluster).nodes["compute"]] == ["compute001", "compute002"]
+    assert [one.name for one in reload_cluster(cluster).nodes["compute"]] == ["compute001", "compute002"]
 
 
 @pytest.mark.parametrize("take_out", WAYS)
 def test_machine_of_a_node_that_was_taken_out_goes_with_the_cluster(cluster, cloud, take_out):
     take_out(cluster)
     cluster.repository.save_or_update(cluster)
-    again = loaded(cluster)
+    again = reload_cluster(cluster)
     assert [node.name for node in again.nodes["compute"]] == ["compute001", "compute002"]
     assert again.record.node("compute003").state is NodeState.REMOVED
     again.stop()

@@ -1,4 +1,4 @@
-"""What a third party's providers are called with, and when."""
+"""How and when third-party providers are called."""
 
 import threading
 
@@ -19,7 +19,7 @@ KIND = ("debian-13", "debian", "1cpu-1ram", "default")
 
 
 class Pair(AbstractCloudProvider):
-    """A cloud on which a machine is only started while another one is, too."""
+    """A cloud that only starts instances in concurrent pairs."""
 
     def __init__(self):
         self.meeting = threading.Barrier(2, timeout=30)
@@ -44,7 +44,7 @@ class Pair(AbstractCloudProvider):
 
 
 class Noting(AbstractSetupProvider):
-    """Notes what it is given."""
+    """Records its arguments."""
 
     def __init__(self):
         self.noted = []
@@ -74,7 +74,7 @@ def test_cleanup_with_an_argument_is_given_the_cluster():
 
 
 class Positional(Pair):
-    """Takes arguments without names."""
+    """Takes positional arguments."""
 
     def __init__(self, *args):
         super().__init__()
@@ -104,7 +104,7 @@ def test_provider_of_the_program_itself_is_warned_of(caplog, monkeypatch, snapsh
 
 
 class Raising(Noting):
-    """Fails, and tells what it should not."""
+    """Raises an error that contains a secret."""
 
     def __init__(self, api_token):
         super().__init__()

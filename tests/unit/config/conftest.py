@@ -1,4 +1,4 @@
-"""A good configuration to start from, a provider with tables, and problems without the folder's name."""
+"""Shared fixtures: a valid configuration, a fake provider and file helpers."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ TOY = (
 )
 
 
-CLOUDS_TOO = {name: cloud_tables(name) for name in CLOUDS if name != "docker"}
+REAL_CLOUDS = {name: cloud_tables(name) for name in CLOUDS if name != "docker"}
 
 
 ANSIBLE = SetupTable((Key("playbook_path", "path"), Key("careful", "bool")))
@@ -56,16 +56,16 @@ ANSIBLE = SetupTable((Key("playbook_path", "path"), Key("careful", "bool")))
 
 @pytest.fixture
 def files(tmp_path: Path) -> SimpleNamespace:
-    """Write configurations, read them, and tell their problems as ``config:LINE: …``."""
+    """Helpers to write and read configurations, and to list errors as ``config:LINE: …``."""
 
-    def read(text: str | bytes, **more: str) -> Configuration:
+    def read(text: str | bytes, **drop_ins: str) -> Configuration:
         path = tmp_path / "config"
         path.write_bytes(text if isinstance(text, bytes) else text.encode())
-        for name, content in more.items():
-            folder = tmp_path / "config.d"
-            folder.mkdir(exist_ok=True)
-            (folder / f"{name}.conf").write_text(content)
-        providers = {"toy": TOY, "free": None, **CLOUDS_TOO}
+        for name, content in drop_ins.items():
+            directory = tmp_path / "config.d"
+            directory.mkdir(exist_ok=True)
+            (directory / f"{name}.conf").write_text(content)
+        providers = {"toy": TOY, "free": None, **REAL_CLOUDS}
         return Configuration.read(path, providers=providers, setups={"ansible": ANSIBLE, "free": None})
 
     def lines(call: Callable[[], object]) -> list[str]:

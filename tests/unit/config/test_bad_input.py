@@ -1,4 +1,4 @@
-"""Whatever is in the files: no traceback, each problem with its file and line, no work beyond need."""
+"""Arbitrary input produces errors with a file and line, without tracebacks or excessive work."""
 
 from __future__ import annotations
 
@@ -91,8 +91,8 @@ LINES = st.sampled_from(HEADERS) | st.tuples(
 ).map("=".join)
 
 
-def found_in(configuration: Configuration, name: str) -> list[Problem]:
-    """Return the problems of a template, none if it can be used."""
+def template_errors(configuration: Configuration, name: str) -> list[Problem]:
+    """Return a template's errors."""
     try:
         configuration.template(name)
     except ConfigurationError as error:
@@ -116,7 +116,7 @@ def check_anything(path: Path, content: bytes) -> None:
         assert str(problem).isprintable()
     assert [summary.name for summary in configuration.summaries()] == configuration.template_names()
     for name in configuration.template_names():
-        assert set(found_in(configuration, name)) <= set(every)
+        assert set(template_errors(configuration, name)) <= set(every)
 
 
 @any_folder
@@ -255,8 +255,8 @@ def test_configuration_may_come_through_a_pipe(files: SimpleNamespace) -> None:
 # What is very large
 
 
-def work(call: Callable[[], object]) -> int:
-    """Return how many functions were called."""
+def count_calls(call: Callable[[], object]) -> int:
+    """Return the number of function calls made."""
     calls = 0
 
     def count(_frame: object, event: str, _argument: object) -> None:
@@ -271,14 +271,14 @@ def work(call: Callable[[], object]) -> int:
     return calls
 
 
-def use(path: Path, content: str) -> None:
-    """Do everything that there is to do with a configuration."""
+def exercise(path: Path, content: str) -> None:
+    """Run every operation that a configuration supports."""
     configuration = read(path, content)
     configuration.summaries()
     configuration.problems()
     configuration.warnings()
     for name in configuration.template_names():
-        found_in(configuration, name)
+        template_errors(configuration, name)
 
 
 GROWING: dict[str, Callable[[int], str]] = {
@@ -304,8 +304,8 @@ def kinds(number: int) -> list[str]:
 
 @pytest.mark.parametrize("what", GROWING)
 def test_work_grows_with_the_size_and_not_faster(path: Path, what: str) -> None:
-    use(path, GROWING[what](10))  # what is loaded once
-    small, large = (work(lambda n=n: use(path, GROWING[what](n))) for n in (200, 400))  # type: ignore[misc]
+    exercise(path, GROWING[what](10))  # what is loaded once
+    small, large = (count_calls(lambda n=n: exercise(path, GROWING[what](n))) for n in (200, 400))  # type: ignore[misc]
     assert large < 2.3 * small
 
 

@@ -1,7 +1,7 @@
-"""Configurations that are wrong on purpose, and every word that `elasticluster start slurm` says of each.
+"""The full output of `elasticluster start slurm` for invalid configurations.
 
-``broken/NAME.conf`` is a mistake that people make, ``broken/NAME.txt`` what is printed; ``{folder}`` stands
-for the folder that the command is run in. ``UPDATE_SNAPSHOTS=1`` rewrites the wording, but not the locations.
+``broken/NAME.conf`` contains a common mistake and ``broken/NAME.txt`` the expected output, where ``{folder}``
+is the working directory. ``UPDATE_SNAPSHOTS=1`` rewrites the wording, but not the locations.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""``[DEFAULT]``: what it says counts where a section says nothing, and for nobody else."""
+"""``[DEFAULT]`` values apply only to keys that a section does not set."""
 
 from types import SimpleNamespace
 

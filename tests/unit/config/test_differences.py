@@ -1,10 +1,10 @@
-"""Where a stored cluster differs from its template."""
+"""Differences between a stored cluster and its template."""
 
 from dataclasses import replace
 
 import pytest
 
-from elasticluster.config.differences import Difference, Fate, differences, least_numbers, settled
+from elasticluster.config.differences import Difference, Fate, cap_min_nodes, differences, settled
 from elasticluster.config.masking import MASK
 from elasticluster.config.template import KindTemplate, Template
 from elasticluster.engine.volumes import VOLUME_ZONE
@@ -62,11 +62,11 @@ def kept(subject, stored, wanted, *remedy):
     return Difference(subject=subject, stored=stored, wanted=wanted, fate=Fate.KEPT, remedy=remedy)
 
 
-def made_of(subject, stored, wanted, fate=Fate.KEPT):
+def spec_change(subject, stored, wanted, fate=Fate.KEPT):
     return Difference(subject=subject, stored=stored, wanted=wanted, fate=fate, made_of="compute")
 
 
-def set_up(subject, stored, wanted):
+def setup_change(subject, stored, wanted):
     return Difference(subject=subject, stored=stored, wanted=wanted, fate=Fate.SET_UP)
 
 
@@ -107,7 +107,7 @@ def test_what_is_safe_to_change_is_taken_over(template, difference):
 def test_least_number_of_nodes_is_taken_over_as_far_as_there_are_nodes():
     wanted = with_kind(count=2, min_count=1, spec=COMPUTE)
     assert differences(cluster(), wanted) == (applied("compute_nodes_min", "nothing", "1"),)
-    assert least_numbers(cluster(), with_kind(count=9, min_count=5, spec=COMPUTE)) == {"compute": 2}
+    assert cap_min_nodes(cluster(), with_kind(count=9, min_count=5, spec=COMPUTE)) == {"compute": 2}
     assert differences(cluster(min_nodes={"compute": 1}), wanted) == ()
 
 
@@ -116,18 +116,18 @@ def test_least_number_of_nodes_is_taken_over_as_far_as_there_are_nodes():
     [
         (
             {"groups": {"frontend": ["slurm_master"], "compute": ["slurm_worker", "mine"]}},
-            set_up("compute_groups", "slurm_worker", "slurm_worker, mine"),
+            setup_change("compute_groups", "slurm_worker", "slurm_worker, mine"),
         ),
         (
             {"environment_vars": {"frontend": {"size": "2"}, "compute": {}}},
-            set_up("frontend_var_size", "1", "2"),
+            setup_change("frontend_var_size", "1", "2"),
         ),
         (
             {"environment_vars": {"frontend": {"size": "1", "db_password": "hunter2"}, "compute": {}}},
-            set_up("frontend_var_db_password", "nothing", MASK),
+            setup_change("frontend_var_db_password", "nothing", MASK),
         ),
-        ({"sudo": False}, set_up("image_sudo", "yes", "no")),
-        ({"after": "/home/me/after.yml"}, set_up("after", "nothing", "/home/me/after.yml")),
+        ({"sudo": False}, setup_change("image_sudo", "yes", "no")),
+        ({"after": "/home/me/after.yml"}, setup_change("after", "nothing", "/home/me/after.yml")),
     ],
     ids=lambda value: getattr(value, "subject", ""),
 )
@@ -184,25 +184,25 @@ def test_kind_that_the_template_has_no_more():
     ids=lambda value: next(iter(value)) if isinstance(value, dict) else "",
 )
 def test_what_nodes_are_made_of_stays_where_there_are_machines(spec, texts):
-    assert differences(cluster(), with_spec(**spec)) == (made_of(*texts),)
-    assert differences(cluster(instances=False), with_spec(**spec)) == (made_of(*texts, Fate.APPLIED),)
+    assert differences(cluster(), with_spec(**spec)) == (spec_change(*texts),)
+    assert differences(cluster(instances=False), with_spec(**spec)) == (spec_change(*texts, Fate.APPLIED),)
 
 
 def test_what_the_cloud_has_decides_what_becomes_of_nodes_and_of_nothing_else():
     wanted = replace(with_spec(flavor="2cpu-4ram"), ssh_to="compute")
     found = differences(cluster(), wanted)
-    assert [one.fate for one in settled(found, {"compute"})] == [Fate.APPLIED, Fate.KEPT]
-    assert [one.fate for one in settled(found, {"frontend"})] == [Fate.APPLIED, Fate.APPLIED]
+    assert [change.fate for change in settled(found, {"compute"})] == [Fate.APPLIED, Fate.KEPT]
+    assert [change.fate for change in settled(found, {"frontend"})] == [Fate.APPLIED, Fate.APPLIED]
     lost = differences(cluster(instances=False), with_spec(flavor="2cpu-4ram"))
-    assert [one.fate for one in settled(lost, {"compute"})] == [Fate.KEPT]
+    assert [change.fate for change in settled(lost, {"compute"})] == [Fate.KEPT]
 
 
 def test_nodes_of_one_kind_that_are_not_the_same_are_named():
     nodes = cluster().nodes
     big = replace(nodes[2], spec=replace(COMPUTE, flavor="4cpu-8ram"))
     mixed = cluster(nodes=(*nodes[:2], big))
-    assert differences(mixed, TEMPLATE) == (made_of("flavor of compute002", "4cpu-8ram", "1cpu-2ram"),)
-    both = made_of("flavor of compute nodes", "1cpu-2ram or 4cpu-8ram", "2cpu-2ram")
+    assert differences(mixed, TEMPLATE) == (spec_change("flavor of compute002", "4cpu-8ram", "1cpu-2ram"),)
+    both = spec_change("flavor of compute nodes", "1cpu-2ram or 4cpu-8ram", "2cpu-2ram")
     assert differences(mixed, with_spec(flavor="2cpu-2ram")) == (both,)
 
 
@@ -233,6 +233,6 @@ def test_secret_that_was_put_into_another_value_is_not_shown(side):
     with_secret = replace(SETUP, args={**SETUP.args, "environment_vars": variables})
     setups = {"stored": SETUP, "wanted": SETUP, side: with_secret}
     found = differences(cluster(setup=setups["stored"]), replace(TEMPLATE, setup=setups["wanted"]))
-    greeting = next(one for one in found if one.subject == "frontend_var_greeting")
+    greeting = next(change for change in found if change.subject == "frontend_var_greeting")
     assert getattr(greeting, side) == f"welcome {MASK}"
     assert "hunter22" not in str(found)

@@ -1,4 +1,4 @@
-"""The clouds that the documents name: their sections are checked, also where nothing can be started yet."""
+"""Sections are validated for all documented clouds, including unimplemented ones."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What environment variables supply, and what keys of clouds cannot stand beside one another."""
+"""Environment variable fallbacks and mutually exclusive cloud keys."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""The manual's examples of configuration, all of them: they load as they are meant, their slips corrected.
+"""The manual's example configurations load once their typos are fixed.
 
-The slips themselves give located lines.
+The typos themselves are reported with a file and line.
 """
 
 from __future__ import annotations
@@ -123,7 +123,7 @@ pvfs-nodes_groups=pvfs2_meta,pvfs2_data
 
 
 class Example(NamedTuple):
-    """Sections of the manual, and the nodes and groups that its text says they stand for."""
+    """An example from the manual, with its expected nodes and groups."""
 
     text: str
     template: str
@@ -363,7 +363,7 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def configuration(folder: Path, text: str) -> Configuration:
-    """Read a text with what the real program knows of providers, groups and variables."""
+    """Parse a configuration using the real provider, group and variable definitions."""
     path = folder / "config"
     path.write_text(text)
     return Configuration.read(path, **schema())

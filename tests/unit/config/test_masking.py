@@ -1,10 +1,10 @@
-"""Which values are shown to nobody."""
+"""Secret detection and masking."""
 
 import pytest
 from tests.snapshots import Snapshot
 
 from elasticluster.config.keys import Key
-from elasticluster.config.masking import MASK, as_written, is_secret, presentable, public, secret_texts
+from elasticluster.config.masking import MASK, as_written, drop_secrets, is_secret, presentable, secret_texts
 
 
 @pytest.mark.parametrize(
@@ -132,7 +132,7 @@ def test_secret_texts_of_tables_are_found_by_name_at_any_depth():
 
 
 def test_public_table_is_without_secrets_at_any_depth():
-    assert public({"password": "x", "vars": {"token": "y", "size": 1}}) == {"vars": {"size": 1}}
+    assert drop_secrets({"password": "x", "vars": {"token": "y", "size": 1}}) == {"vars": {"size": 1}}
 
 
 def test_of_a_script_only_the_length_is_told(snapshot: Snapshot):

@@ -1,4 +1,4 @@
-"""The set-ups of the examples that the original came with: each is right, or says what to use instead."""
+"""Each version 1.x example setup is either valid or reports its replacement."""
 
 from __future__ import annotations
 
@@ -60,8 +60,8 @@ SETUPS = {
 WITHOUT_ROLE = ("ceph", "cuda", "jupyterhub", "kubernetes", "rstudio", "ansible")
 
 
-def configured(groups: dict[str, str], variables: dict[str, str]) -> str:
-    """Return a configuration with four nodes of each kind, but for masters."""
+def build_configuration(groups: dict[str, str], variables: dict[str, str]) -> str:
+    """Return a configuration with four nodes of each kind except masters."""
     lines = ["[cloud/local]", "provider=docker", "[login/local]", "image_user=debian", "[setup/example]"]
     lines += [f"{kind}_groups={names}" for kind, names in groups.items()]
     lines += [f"global_var_{name}={value}" for name, value in variables.items()]
@@ -75,7 +75,7 @@ def configured(groups: dict[str, str], variables: dict[str, str]) -> str:
 def test_example_is_right_or_says_what_to_use_instead(tmp_path: Path, name: str) -> None:
     groups, variables = SETUPS[name]
     path = tmp_path / "config"
-    path.write_text(configured(groups, variables))
+    path.write_text(build_configuration(groups, variables))
     read = Configuration.read(path, **schema())
     assert read.problems() == []
     told = [warning.message for warning in read.warnings() if warning.section == "setup/example"]

@@ -1,4 +1,4 @@
-"""Everything that can be wrong with a template."""
+"""Template validation errors."""
 
 from types import SimpleNamespace
 

@@ -10,7 +10,7 @@ from elasticluster.config.reader import Entry
 from elasticluster.config.values import convert
 
 
-def converted(
+def parse_value(
     kind: KeyType, text: str, path: Path = Path("/etc/config"), choices: tuple[str, ...] = ()
 ) -> Any:
     return convert(Key("k", kind, choices=choices), Entry("s", "k", text, Position(str(path), 1)))
@@ -30,7 +30,7 @@ def converted(
     ],
 )
 def test_text_becomes_what_the_type_says(kind: KeyType, text: str, value: object) -> None:
-    assert converted(kind, text) == value
+    assert parse_value(kind, text) == value
 
 
 @pytest.mark.parametrize(
@@ -55,14 +55,14 @@ def test_wrong_text_is_told_with_what_was_expected(
     kind: KeyType, text: str, message: list[str], snapshot: Snapshot
 ) -> None:
     with pytest.raises(ValueError) as caught:  # noqa: PT011 - the whole message is compared
-        converted(kind, text)
+        parse_value(kind, text)
     assert str(caught.value) == snapshot(*message)
 
 
 def test_choices_are_the_only_texts_allowed(snapshot: Snapshot) -> None:
-    assert converted("str", "fast", choices=("fast", "cheap")) == "fast"
+    assert parse_value("str", "fast", choices=("fast", "cheap")) == "fast"
     with snapshot.raises(ValueError, "fast", "cheap", "chaep"):
-        converted("str", "chaep", choices=("fast", "cheap"))
+        parse_value("str", "chaep", choices=("fast", "cheap"))
 
 
 def test_path_starts_from_the_home_or_the_configurations_folder(
@@ -70,16 +70,16 @@ def test_path_starts_from_the_home_or_the_configurations_folder(
 ) -> None:
     (tmp_path / "key").touch()
     monkeypatch.setenv("HOME", str(tmp_path))
-    assert converted("path", "~/key") == str(tmp_path / "key")
-    assert converted("path", "key", tmp_path / "config") == str(tmp_path / "key")
+    assert parse_value("path", "~/key") == str(tmp_path / "key")
+    assert parse_value("path", "key", tmp_path / "config") == str(tmp_path / "key")
 
 
 def test_folder_starts_where_a_path_does_and_need_not_be_there(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("HOME", "/home/me")
-    assert converted("folder", "~/clusters") == "/home/me/clusters"
-    assert converted("folder", "../clusters", tmp_path / "config") == str(tmp_path.parent / "clusters")
+    assert parse_value("folder", "~/clusters") == "/home/me/clusters"
+    assert parse_value("folder", "../clusters", tmp_path / "config") == str(tmp_path.parent / "clusters")
 
 
 @pytest.mark.parametrize(("kind", "text"), [("int", "-1"), ("float", "-0.01")])

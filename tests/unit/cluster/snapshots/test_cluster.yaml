@@ -1,12 +1,16 @@
 test_add_node_refuses_bad_kinds_and_names_in_use:
 - …cannot be a kind of node…
-- …has a node called 'compute001' already…
+- cluster 'slurm' already has a node named 'compute001'
 test_add_node_refuses_names_that_no_host_can_have:
 - …cannot be the name of a node…
 test_another_cluster_of_the_same_name_is_never_touched:
-- …There is another cluster called 'slurm'…
+- 'A cluster named ''slurm'' already exists (owner: unknown).
+
+  Choose another name, or load that cluster.'
 test_cluster_whose_setup_provider_is_gone_or_broken_can_be_stopped:
-- …could not clean up…
+- 'WARNING  elasticluster:_setup.py:134 Setup provider cleanup failed for cluster ''slurm'': ConfigurationError: The setup provider ''uninstalled.module:Setup'' cannot be imported: No module named ''uninstalled''
+
+  '
 test_cluster_without_providers_says_what_is_missing:
 - …Cluster 'c' has no cloud provider…
 - …Cluster 'c' has no setup provider…
@@ -15,33 +19,41 @@ test_clusters_in_memory_warn_when_they_are_forgotten:
 test_names_that_no_cluster_can_have_are_refused:
 - …cannot be the name of a cluster…
 test_negative_number_of_nodes_cannot_be_added:
-- …expected a number of nodes to add, not -1…
+- expected 0 or more nodes to add, not -1
 test_node_reads_like_a_dictionary_and_prints:
 - '…instance flavor: 1cpu-1ram…'
 test_node_removed_by_an_object_that_is_out_of_date_loses_no_machine:
-- …was changed by another command meanwhile…
+- 'Cluster ''slurm'' has been modified by another command.
+
+  Reload the cluster.'
 test_node_that_is_none_of_the_clusters_cannot_be_removed:
-- … is no node of cluster 'slurm'…
-- … is no node of cluster 'slurm'…
+- Node 'compute002' not found in cluster 'slurm'.
+- Node 'other001' not found in cluster 'slurm'.
 test_node_without_an_address_says_so:
 - …has no known address…
 test_numbers_of_nodes_that_there_cannot_be_are_refused_before_anything_is_made[min_nodes0-problem0]:
-- …`min_nodes` is 3 for kind 'compute'; expected a number from 0 to 2, as it has so many…
+- Invalid `min_nodes` value 3 for kind 'compute'; expected an integer from 0 to the node count, 2.
 test_numbers_of_nodes_that_there_cannot_be_are_refused_before_anything_is_made[min_nodes1-problem1]:
-- …`min_nodes` is -1 for kind 'compute'; expected a number from 0 to 2, as it has so many…
+- Invalid `min_nodes` value -1 for kind 'compute'; expected an integer from 0 to the node count, 2.
 test_numbers_of_nodes_that_there_cannot_be_are_refused_before_anything_is_made[min_nodes2-problem2]:
-- …`min_nodes` names the kind 'zz', of which there are no nodes…
+- 'Unknown node kind ''zz'' in `min_nodes`.
+
+  Available node kinds: frontend, compute.'
 test_object_that_is_out_of_date_changes_nothing:
-- …was changed by another command meanwhile…
+- 'Cluster ''slurm'' has been modified by another command.
+
+  Reload the cluster.'
 test_paused_nodes_ask_the_cloud_for_what_it_can:
 - …could not be paused…
 test_stopped_cluster_may_begin_anew_in_another_account:
 - …'slurm' is in account 1234, … are of account 5678…
 test_unknown_node_is_an_error_that_lists_the_others:
-- '…Its nodes: frontend001, compute001, compute002…'
+- 'Node ''compute003'' not found in cluster ''slurm''.
+
+  Available nodes: frontend001, compute001, compute002.'
 test_update_config_refuses_what_cannot_be[values0-problem0]:
-- '`start_timeout` is ''long''; expected more than 0 seconds.'
+- '`start_timeout` must be a number of seconds greater than 0, not ''long''.'
 test_update_config_refuses_what_cannot_be[values1-problem1]:
-- '`ssh_probe_timeout` is 0; expected more than 0 seconds.'
+- '`ssh_probe_timeout` must be a number of seconds greater than 0, not 0.'
 test_update_config_refuses_what_cannot_be[values2-problem2]:
-- '`start_failure` is ''explode''; expected ''keep'' or ''stop''.'
+- Invalid `start_failure` 'explode'; expected 'keep' or 'stop'.

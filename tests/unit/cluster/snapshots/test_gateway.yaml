@@ -1,4 +1,4 @@
 test_gc3pie_is_not_told_of_a_gateway_and_users_are:
-- GC3Pie is not told that compute001 is reached through frontend001. Let `ssh_config` in the section [auth/…] name a file that holds what `elasticluster ssh-config slurm` prints.
+- compute001 is reached through frontend001, which the GC3Pie configuration omits. Save the output of `elasticluster ssh-config slurm` to a file and set `ssh_config` in [auth/…] to its path.
 test_gc3pie_is_not_told_of_a_proxy_command_and_users_are:
-- GC3Pie is not told the cluster's proxy command. If the frontend is reached only by that, let `ssh_config` in the section [auth/…] name a file with that ProxyCommand.
+- The GC3Pie configuration omits the cluster's proxy command. If the frontend requires it, set `ssh_config` in [auth/…] to a file that contains the ProxyCommand.

@@ -1,40 +1,42 @@
 test_configurator_of_the_root_reads_file_and_storage:
-- '…/.elasticluster/config: there is no such file…'
+- '…: file not found'
 test_configurator_refuses_unknown_templates_and_what_is_wrong:
-- There is no template 'mni' in cluster_conf…
+- 'Template ''mni'' not found in cluster_conf; did you mean ''mini''?
+
+  Templates: mini.'
 test_reader_names_everything_that_is_wrong_with_file_and_line:
 - '…:8: [login/debian] image_sudo: expected yes or no, not ''maybe''
 
-  …:18: [cluster/slurm] login: there is no section [login/deban]; did you mean ''debian''?'
+  …:18: [cluster/slurm] login: section [login/deban] not found; did you mean ''debian''?'
 test_reader_refuses_a_file_without_templates:
-- '…: there is no section [cluster/NAME], so there is nothing to start'
+- '…: no templates defined: add a [cluster/NAME] section'
 test_validator_names_what_is_wrong[config0-message0]:
-- 'cluster_conf: there is no section [cluster/NAME], so there is nothing to start'
+- 'cluster_conf: no templates defined: add a [cluster/NAME] section'
 test_validator_names_what_is_wrong[config1-message1]:
 - 'cluster_conf: expected a dictionary, not list'
 test_validator_names_what_is_wrong[config2-message2]:
 - 'cluster_conf: [login/mini] expected a dictionary, not int
 
-  cluster_conf: [login/mini] image_user: is missing: user to log in as'
+  cluster_conf: [login/mini] image_user: missing required key (SSH login user)'
 test_validator_names_what_is_wrong[config3-message3]:
-- 'cluster_conf: [cluster/mini/node] flavor: expected a text, a number or a list'
+- 'cluster_conf: [cluster/mini/node] flavor: expected a string, a number or a list'
 test_validator_names_what_is_wrong[config4-message4]:
-- 'cluster_conf: [cluster/mini] node_nodes: expected a whole number, not ''two'''
+- 'cluster_conf: [cluster/mini] node_nodes: expected an integer, not ''two'''
 test_validator_names_what_is_wrong[config5-message5]:
-- 'cluster_conf: [cluster/mini] cloud: is missing: name of a [cloud/…] section'
+- 'cluster_conf: [cluster/mini] cloud: missing required key (name of a [cloud/…] section)'
 test_wrong_template_is_left_out_with_a_warning[<lambda>0]:
-- 'Template ''half'' is left out:'
-- '…:…: [cluster/half] login: is missing: name of a [login/…] section'
-- '…:…: [clutser/x] no such section; expected …; did you mean ''cluster''?'
+- 'Skipping invalid template ''half'':'
+- '…:29: [cluster/half] login: missing required key (name of a [login/…] section)'
+- '…:31: [clutser/x] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]; did you mean ''cluster''?'
 test_wrong_template_is_left_out_with_a_warning[<lambda>1]:
-- 'Template ''half'' is left out:'
-- '…:…: [cluster/half] login: is missing: name of a [login/…] section'
-- '…:…: [clutser/x] no such section; expected …; did you mean ''cluster''?'
+- 'Skipping invalid template ''half'':'
+- '…:29: [cluster/half] login: missing required key (name of a [login/…] section)'
+- '…:31: [clutser/x] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]; did you mean ''cluster''?'
 test_wrong_template_is_left_out_with_a_warning[<lambda>2]:
-- 'Template ''half'' is left out:'
-- '…:…: [cluster/half] login: is missing: name of a [login/…] section'
-- '…:…: [clutser/x] no such section; expected …; did you mean ''cluster''?'
+- 'Skipping invalid template ''half'':'
+- '…:29: [cluster/half] login: missing required key (name of a [login/…] section)'
+- '…:31: [clutser/x] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]; did you mean ''cluster''?'
 test_wrong_template_is_left_out_with_a_warning[load_config_files]:
-- 'Template ''half'' is left out:'
-- '…:…: [cluster/half] login: is missing: name of a [login/…] section'
-- '…:…: [clutser/x] no such section; expected …; did you mean ''cluster''?'
+- 'Skipping invalid template ''half'':'
+- '…:29: [cluster/half] login: missing required key (name of a [login/…] section)'
+- '…:31: [clutser/x] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]; did you mean ''cluster''?'

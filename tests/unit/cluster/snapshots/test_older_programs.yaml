@@ -1,10 +1,12 @@
 test_machine_that_cannot_be_looked_at_is_named_in_the_log:
-- '…Instance m-0 cannot be looked at: is_instance_running failed: RuntimeError: no route…'
+- 'WARNING  elasticluster:_instance_cache.py:64 Could not query instance m-0: is_instance_running failed: RuntimeError: no route
+
+  '
 test_older_order_refuses_an_argument_given_twice_or_too_many:
 - …Cluster() got multiple values for argument 'setup_provider'…
-- …Cluster() takes at most 7 arguments in the older order, not 8…
+- Cluster() takes at most 7 arguments in the legacy order, not 8
 test_start_failure_is_keep_or_stop:
-- '`start_failure` is ''destroy''; expected ''keep'' or ''stop''.'
+- Invalid `start_failure` 'destroy'; expected 'keep' or 'stop'.
 test_start_that_fails_keeps_or_destroys_what_it_made[keep-2]:
 - …Cluster 'slurm' is not ready…
 test_start_that_fails_keeps_or_destroys_what_it_made[stop-0]:

@@ -1,2 +1,2 @@
 test_default_that_cannot_be_written_is_told:
-- '…: the default configuration cannot be written: …'
+- '…: cannot write the default configuration: File exists: ''…'''

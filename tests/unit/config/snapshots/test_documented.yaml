@@ -1,5 +1,5 @@
 test_libcloud_needs_its_driver_and_hands_on_the_rest:
-- 'config:1: [cloud/here] driver_name: is missing: driver of Apache Libcloud, like exoscale'
+- 'config:1: [cloud/here] driver_name: missing required key (Libcloud driver, such as exoscale)'
 test_unknown_key_of_a_documented_cloud_is_a_problem[azure]:
 - '[cloud/here] providr: unknown key; did you mean ''provider''?'
 - '[cluster/slurm] flavr: unknown key; did you mean ''flavor''?'

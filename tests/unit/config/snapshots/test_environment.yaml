@@ -21,7 +21,7 @@ test_keys_that_make_no_sense_together_are_one_located_line[ec2_boto-vpc=mine--ex
 test_keys_that_make_no_sense_together_are_one_located_line[ed82f631]:
 - 'config:3: [cloud/here] application_credential_name: is of no use without username, or use application_credential_id'
 test_variable_that_is_overruled_by_the_file_is_a_warning_of_the_check:
-- 'config:4: [cloud/here] username: counts, although $OS_USERNAME says something else'
-- 'config:4: [cloud/here] username: counts, although $OS_USERNAME says something else'
+- 'config:4: [cloud/here] username: overrides $OS_USERNAME, which has a different value'
+- 'config:4: [cloud/here] username: overrides $OS_USERNAME, which has a different value'
 test_wrong_value_of_a_variable_is_a_problem_that_names_it:
 - 'config:1: [cloud/here] $OS_IDENTITY_API_VERSION: expected one of 2, 3, not ''5'''

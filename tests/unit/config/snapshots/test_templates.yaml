@@ -1,25 +1,25 @@
 test_documented_provider_that_is_not_there_loads_with_a_warning:
-- 'config:2: [cloud/here] provider: this version cannot start clusters on ''azure'' yet'
+- 'config:2: [cloud/here] provider: cloud provider ''azure'' is not supported yet'
 test_keys_that_once_did_something_are_let_pass_with_a_warning:
-- 'config:7: [setup/slurm] safe_but_slower: has no effect: nothing is made quicker at the price of safety'
-- 'config:18: [cluster/slurm] node_name: has no effect: nodes are named by their kind and a number'
+- 'config:7: [setup/slurm] safe_but_slower: ignored: setup never trades safety for speed'
+- 'config:18: [cluster/slurm] node_name: ignored: node names are generated from the kind and an index'
 test_other_counts_take_the_place_of_the_templates:
 - 'Template ''slurm'' has no nodes of kind ''gpu''
 
-  Its kinds of nodes are: …'
+  Available node kinds: frontend, compute.'
 test_problems_of_the_whole_are_found_wherever_they_are:
-- 'config:1: [login/unused] image_user: is missing: user to log in as'
-- 'config:3: [clowd/x] no such section; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]; did you mean ''cloud''?'
+- 'config:1: [login/unused] image_user: missing required key (SSH login user)'
+- 'config:3: [clowd/x] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]; did you mean ''cloud''?'
 - 'config:8: [storage] storage_type: expected one of json, yaml, pickle, not ''xml'''
 - 'config:10: [DEFAULT] expected [SECTION], KEY=VALUE or a comment'
-- 'config:2: [login/unused] foo: has no effect: unknown key'
-- 'config:4: [cloud] no such section; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]'
-- 'config:5: [cluster/a/b/c] no such section; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]'
-- 'config:6: [cluster/gone/compute] there is no section [cluster/gone]'
+- 'config:2: [login/unused] foo: ignored: unknown key'
+- 'config:4: [cloud] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]'
+- 'config:5: [cluster/a/b/c] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]'
+- 'config:6: [cluster/gone/compute] section [cluster/gone] not found'
 test_setup_section_that_no_template_uses_is_checked_too:
-- 'config:19: [setup/other] fronted_var_x: ''fronted'' is no kind of node of [setup/other]; did you mean ''frontend''?'
+- 'config:19: [setup/other] fronted_var_x: node kind ''fronted'' is not defined in [setup/other]; did you mean ''frontend''?'
 - 'config:20: [setup/other] playbok_path: unknown key; did you mean ''playbook_path''?'
 test_storage_section_is_read:
-- 'config:2: [storage] storage_path: expected a folder, sqlite:///PATH or postgresql://HOST/NAME, not ''…''…'
-- 'config:2: [storage] storage_path: expected a folder, sqlite:///PATH or postgresql://HOST/NAME, not ''…''…'
+- 'config:2: [storage] storage_path: expected a directory, sqlite:///PATH or postgresql://HOST/NAME, not ''mysql://''…'
+- 'config:2: [storage] storage_path: expected a directory, sqlite:///PATH or postgresql://HOST/NAME, not ''sqlite:''…'
 - 'config:2: [storage] storage_paht: unknown key; did you mean ''storage_path''?'

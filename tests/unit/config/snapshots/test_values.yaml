@@ -5,7 +5,7 @@ test_number_below_the_minimum_is_refused[float--0.01]:
 test_number_below_the_minimum_is_refused[int--1]:
 - expected 0 or more, not '…'
 test_wrong_text_is_told_with_what_was_expected[ba39f090]:
-- expected a whole number, not '…'
+- expected an integer, not '……'
 test_wrong_text_is_told_with_what_was_expected[bool-maybe-message8]:
 - expected yes or no, not 'maybe'
 test_wrong_text_is_told_with_what_was_expected[float-6_00-message5]:
@@ -17,15 +17,15 @@ test_wrong_text_is_told_with_what_was_expected[float-cheap-message4]:
 test_wrong_text_is_told_with_what_was_expected[float-nan-message7]:
 - expected a number, not 'nan'
 test_wrong_text_is_told_with_what_was_expected[int-1\nx  y-message3]:
-- expected a whole number, not '1 x y'
+- expected an integer, not '1 x y'
 test_wrong_text_is_told_with_what_was_expected[int-1_0-message1]:
-- expected a whole number, not '1_0'
+- expected an integer, not '1_0'
 test_wrong_text_is_told_with_what_was_expected[int-two-message0]:
-- expected a whole number, not 'two'
+- expected an integer, not 'two'
 test_wrong_text_is_told_with_what_was_expected[path-/etc-message12]:
 - '''/etc'' is not a file'
 test_wrong_text_is_told_with_what_was_expected[path-none-message11]:
-- there is no file '/etc/none'
+- file '/etc/none' not found
 test_wrong_text_is_told_with_what_was_expected[url-example.org-message9]:
 - expected a URL such as https://host/path, not 'example.org'
 test_wrong_text_is_told_with_what_was_expected[url-http://[1-message10]:
