@@ -1,10 +1,12 @@
-"""The clouds that the suite of cloud providers runs on, and what it has to know of each.
+"""The clouds that the provider contract suite runs against.
 
-``docker`` makes real containers; ``ec2`` and ``openstack`` are servers that we did not write, and
-``google`` is one that is held to Google's description; ``four verbs``
-is a third party's provider, written to the documented contract and no more, whose machines are real processes
-of this computer; ``six verbs`` can pause, too; ``toy`` has nothing of its own but the verbs that the shared
-kit wants; ``fake`` is the cloud in memory that other tests play with.
+- ``docker``: real containers.
+- ``ec2``, ``openstack``: independent server implementations.
+- ``google``: a fake validated against Google's API schema.
+- ``four verbs``: a minimal third-party provider whose instances are local processes.
+- ``six verbs``: the same, with pause and resume.
+- ``toy``: a minimal provider built on ``providers.common``.
+- ``fake``: the in-memory cloud that other tests use.
 """
 
 from __future__ import annotations
@@ -48,7 +50,7 @@ from elasticluster.providers.openstack import OpenStackCloudProvider
 
 
 class ProcessProvider(AbstractCloudProvider):
-    """A machine is a process that sleeps; its id is the process id."""
+    """Each instance is a sleeping process, identified by its PID."""
 
     polling_interval = 0.1
 
@@ -80,7 +82,7 @@ class ProcessProvider(AbstractCloudProvider):
 
 
 class PausableProvider(ProcessProvider):
-    """The same with the two optional verbs: a paused machine is a stopped process."""
+    """Pauses and resumes instances with SIGSTOP and SIGCONT."""
 
     def pause_instance(self, instance_id: str) -> None:
         self._process(instance_id).send_signal(signal.SIGSTOP)
@@ -96,18 +98,15 @@ class PausableProvider(ProcessProvider):
 
 @dataclass(kw_only=True)
 class CloudUnderTest:
-    """A cloud, and what is different there.
+    """A test cloud and its characteristics.
 
     Attributes:
-        image: image that its machines boot.
-        flavor: their size.
-        cpus: how many processors that has; 0: nobody tells.
-        memory_mb: how much memory.
-        more: further keys of a node that it needs.
-        shares: types of what the machines of a cluster share there.
-        nothing: well-formed ids of machines that there are not.
-        refusals: for changes of a node's keys, the error with which it refuses them.
-        pause: seconds between two looks.
+        cpus: CPU count of `flavor`; 0 if the cloud does not report it.
+        more: extra node settings that the cloud requires.
+        shares: types of the shared resources created for each cluster.
+        nothing: well-formed IDs of nonexistent instances.
+        refusals: expected error for each invalid (key, value) node setting.
+        pause: polling interval in seconds.
     """
 
     image: str = "debian-13"
@@ -121,25 +120,21 @@ class CloudUnderTest:
     pause: float = 0.1
 
     def provider(self) -> CloudProvider:
-        """Return a provider as a new process would have it."""
+        """Return a provider with no cached state."""
         raise NotImplementedError
 
     def contents(self, uuids: set[str]) -> set[str]:
-        """Return what is there: everything, or of these clusters only if others use the cloud, too."""
+        """Return all resources or, on a shared cloud, only those of these clusters."""
         raise NotImplementedError
 
     def stranger(self) -> contextlib.AbstractContextManager[str]:
-        """Return the id of a machine of somebody else's, for a ``with`` block."""
+        """Temporarily create an instance that we do not own, and yield its ID."""
         raise NotImplementedError
 
 
 @dataclass(kw_only=True)
 class ThirdParty(CloudUnderTest):
-    """A third party's provider: nobody but the object that made them knows of its machines.
-
-    Attributes:
-        kind: the class.
-    """
+    """A third-party provider, whose instances are visible only to the object that created them."""
 
     kind: type[ProcessProvider]
     cpus: int = 0
@@ -153,7 +148,7 @@ class ThirdParty(CloudUnderTest):
 
 @dataclass(kw_only=True)
 class Fake(CloudUnderTest):
-    """The cloud in memory, with machines that run at once: its time passes only when it is told to."""
+    """The in-memory cloud. Instances boot instantly, because its clock does not advance on its own."""
 
     shares: tuple[str, ...] = ("network",)
 
@@ -170,7 +165,7 @@ class Fake(CloudUnderTest):
 
 @dataclass(kw_only=True)
 class Toy(CloudUnderTest):
-    """A cloud in memory, made of what clouds share."""
+    """An in-memory cloud built on ``providers.common``."""
 
     image: str = "any"
     flavor: str = "small"
@@ -182,8 +177,8 @@ class Toy(CloudUnderTest):
         return ToyProvider(self._service)
 
     def contents(self, uuids: set[str]) -> set[str]:
-        there = self._service.machines.values()
-        return {one.id for one in there if one.state is not InstanceState.TERMINATED}
+        machines = self._service.machines.values()
+        return {machine.id for machine in machines if machine.state is not InstanceState.TERMINATED}
 
     @contextlib.contextmanager
     def stranger(self) -> Iterator[str]:
@@ -198,7 +193,7 @@ class Toy(CloudUnderTest):
 
 @dataclass(kw_only=True)
 class Docker(CloudUnderTest):
-    """The container engine of this computer, which others use, too."""
+    """The local container engine, which may also run unrelated containers."""
 
     shares: tuple[str, ...] = ("network", "volume")
     nothing: tuple[str, ...] = ("no-such-instance", "0123456789ab")
@@ -219,12 +214,12 @@ class Docker(CloudUnderTest):
 
     @contextlib.contextmanager
     def stranger(self) -> Iterator[str]:
-        image = _output("docker", "images", "-q").split()[0]  # never run, so any
-        made = _output("docker", "create", "--label", "com.example=database", image, "true").strip()
+        image = _output("docker", "images", "-q").split()[0]  # any image works: it is never run
+        container = _output("docker", "create", "--label", "com.example=database", image, "true").strip()
         try:
-            yield made[:12]
+            yield container[:12]
         finally:
-            _output("docker", "rm", "-f", made)
+            _output("docker", "rm", "-f", container)
 
 
 def _output(*command: str) -> str:
@@ -232,28 +227,28 @@ def _output(*command: str) -> str:
 
 
 def quick(provider: CommonCloudProvider) -> CommonCloudProvider:
-    """Let a provider wait less: the test clouds are quicker than others."""
+    """Shorten a provider's delays, since test clouds respond quickly."""
     provider._cloud.clock = QuickClock()
     return provider
 
 
 @dataclass(kw_only=True)
 class CloudOfOthers(CloudUnderTest):
-    """A cloud whose server we did not write, which nobody else uses."""
+    """A cloud API server dedicated to the tests."""
 
     shares: tuple[str, ...] = ("key pair", "security group")
     pause: float = 0.2
 
     def provider(self, **config: Any) -> CommonCloudProvider:
-        """Return a provider as a new process would have it, with more keys of its section."""
+        """Return a new provider with extra cloud settings."""
         raise NotImplementedError
 
     def lose_reply(self) -> None:
-        """Let the cloud make the machines that it is asked for next, and not say so."""
+        """Drop the response to the next launch request after executing it."""
         raise NotImplementedError
 
     def limit(self, machines: int) -> None:
-        """Let the account have so many machines at most."""
+        """Set the account's instance quota."""
         raise NotImplementedError
 
     def key_pairs(self) -> set[str]:
@@ -261,24 +256,23 @@ class CloudOfOthers(CloudUnderTest):
         raise NotImplementedError
 
     def import_key(self, name: str, line: str) -> None:
-        """Make a key pair of somebody's."""
+        """Import a key pair that we do not own."""
         raise NotImplementedError
 
     def remove_key(self, name: str) -> None:
-        """Remove a key pair."""
         raise NotImplementedError
 
     def make_group(self, name: str, port: int) -> contextlib.AbstractContextManager[str]:
-        """Return the id of a security group of somebody's, open at a port, for a ``with`` block."""
+        """Temporarily create a user-owned security group with one open port, and yield its ID."""
         raise NotImplementedError
 
 
 @dataclass(kw_only=True)
 class Ec2(CloudOfOthers):
-    """EC2's API, as moto has it.
+    """The EC2 API, served by moto.
 
     Attributes:
-        folder: where the service is on the server.
+        folder: URL path of the service.
     """
 
     server: Ec2Server
@@ -286,7 +280,7 @@ class Ec2(CloudOfOthers):
     image: str = DEBIAN
     flavor: str = "t3.small"
     cpus: int = 2
-    memory_mb: int = 2048 * 95 // 100  # what a system sees of it
+    memory_mb: int = 2048 * 95 // 100  # usable memory
     nothing: tuple[str, ...] = ("no-such-instance", "i-0123456789abcdef0")
     refusals: Mapping[tuple[str, str], type[CloudProviderError]] = field(
         default_factory=lambda: {
@@ -314,7 +308,7 @@ class Ec2(CloudOfOthers):
         return {f"{what} {name}" for what, names in found.items() for name in names}
 
     def key_pairs(self) -> set[str]:
-        return {one["KeyName"] for one in self.server.client().describe_key_pairs()["KeyPairs"]}
+        return {pair["KeyName"] for pair in self.server.client().describe_key_pairs()["KeyPairs"]}
 
     def import_key(self, name: str, line: str) -> None:
         self.server.client().import_key_pair(KeyName=name, PublicKeyMaterial=line.encode())
@@ -338,8 +332,8 @@ class Ec2(CloudOfOthers):
     @contextlib.contextmanager
     def stranger(self) -> Iterator[str]:
         api = self.server.client()
-        made = api.run_instances(ImageId=self.image, InstanceType=self.flavor, MinCount=1, MaxCount=1)
-        instance_id = made["Instances"][0]["InstanceId"]
+        response = api.run_instances(ImageId=self.image, InstanceType=self.flavor, MinCount=1, MaxCount=1)
+        instance_id = response["Instances"][0]["InstanceId"]
         try:
             yield instance_id
         finally:
@@ -348,11 +342,7 @@ class Ec2(CloudOfOthers):
 
 @dataclass(kw_only=True)
 class OpenStack(CloudOfOthers):
-    """A project of its own on a cloud with OpenStack's own services.
-
-    Attributes:
-        project: the project.
-    """
+    """A dedicated project on real OpenStack services."""
 
     project: Project
     flavor: str = FLAVOR
@@ -381,7 +371,7 @@ class OpenStack(CloudOfOthers):
         return {f"{what} {name}" for what, names in self.project.things().items() for name in names}
 
     def key_pairs(self) -> set[str]:
-        return {one.name for one in self.project.connect().compute.keypairs()}
+        return {pair.name for pair in self.project.connect().compute.keypairs()}
 
     def import_key(self, name: str, line: str) -> None:
         self.project.connect().compute.create_keypair(name=name, public_key=line)
@@ -412,17 +402,17 @@ class OpenStack(CloudOfOthers):
         api = self.project.connect()
         compute, image = api.compute, api.image.find_image(self.image)
         flavor = compute.find_flavor(self.flavor)
-        made = compute.create_server(name="theirs", image_id=image.id, flavor_id=flavor.id, networks="none")
+        server = compute.create_server(name="theirs", image_id=image.id, flavor_id=flavor.id, networks="none")
         try:
-            yield made.id
+            yield server.id
         finally:
-            compute.delete_server(made)
-            compute.wait_for_delete(made)
+            compute.delete_server(server)
+            compute.wait_for_delete(server)
 
 
 @dataclass(kw_only=True)
 class Google(CloudOfOthers):
-    """Google Compute Engine's API, held to Google's description of it."""
+    """A fake Compute Engine API, validated against Google's schema."""
 
     server: GoogleServer
     flavor: str = "e2-small"
@@ -474,14 +464,14 @@ def google() -> Iterator[Google]:
 
 @contextlib.contextmanager
 def ec2() -> Iterator[Ec2]:
-    """Return EC2, with nothing on it but what an account begins with."""
+    """Yield an EC2 account that has only its default resources."""
     with Ec2Server() as server:
         yield Ec2(server=server)
 
 
 @contextlib.contextmanager
 def ec2_of_openstack() -> Iterator[Ec2]:
-    """Return the same with the words that OpenStack's service with EC2's API knows."""
+    """Yield an EC2 account limited to the API subset that OpenStack supports."""
     with Ec2Server() as server:
         yield Ec2(server=server, folder=FOLDER, cpus=0)
 
@@ -504,20 +494,17 @@ CLOUDS: Mapping[str, Callable[[], contextlib.AbstractContextManager[CloudUnderTe
     "toy": lambda: contextlib.nullcontext(Toy()),
     "fake": lambda: contextlib.nullcontext(Fake()),
 }
-"""What makes each cloud for a ``with`` block."""
+"""A context manager factory for each cloud."""
 
 _MARKS = {"docker": [pytest.mark.e2e], "ec2 of openstack": [pytest.mark.full]}
 
 
 def params(*names: str, rarely: Container[str] = ()) -> list[Any]:
-    """Return clouds by their names as parameters; all of them if none is named."""
+    """Return pytest parameters for the named clouds, or for all clouds by default."""
     marks = {name: _MARKS.get(name, []) + [pytest.mark.full] * (name in rarely) for name in names or CLOUDS}
     return [pytest.param(name, id=name, marks=marks[name]) for name in marks]
 
 
 def on(*names: str, rarely: Container[str] = ()) -> pytest.MarkDecorator:
-    """Return a mark for tests that are about some clouds only.
-
-    What the others prove well enough takes part in the long matrix only on those in ``rarely``.
-    """
+    """Restrict a test to some clouds. Those in `rarely` run only in the extended suite."""
     return pytest.mark.parametrize("cloud", params(*names, rarely=rarely), indirect=True, scope="module")

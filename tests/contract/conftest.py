@@ -1,4 +1,4 @@
-"""What the suites run on: clouds, and a PostgreSQL server of the tests' own for the long matrix."""
+"""Fixtures for contract tests: clouds and a private PostgreSQL server."""
 
 from __future__ import annotations
 
@@ -21,28 +21,27 @@ from elasticluster.model import InstanceState
 
 @pytest.fixture(scope="module", params=params())
 def cloud(request: pytest.FixtureRequest) -> Iterator[CloudUnderTest]:
-    """Each cloud in turn; a test for some of them names these by `on`."""
-    with CLOUDS[request.param]() as made:
-        yield made
+    """Each cloud in turn; use `on` to select a subset."""
+    with CLOUDS[request.param]() as test_cloud:
+        yield test_cloud
 
 
 @pytest.fixture
 def provider(cloud: CloudUnderTest) -> CloudProvider:
-    """A provider of that cloud."""
     return cloud.provider()
 
 
 @pytest.fixture
 def orders(cloud: CloudUnderTest, provider: CloudProvider, tmp_path: Path) -> Iterator[Orders]:
-    """What makes clusters; in the end nothing is left of them."""
-    made = Orders(cloud, tmp_path)
-    yield made
-    made.undo(provider)
+    """A cluster factory that cleans up after the test."""
+    factory = Orders(cloud, tmp_path)
+    yield factory
+    factory.undo(provider)
 
 
 @pytest.fixture(scope="module")
 def standing(cloud: CloudUnderTest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Standing]:
-    """Machines that run, for tests that leave them as they are."""
+    """A running cluster shared by read-only tests."""
     provider, orders = cloud.provider(), Orders(cloud, tmp_path_factory.mktemp("standing"))
     try:
         order = orders.new()
@@ -53,42 +52,45 @@ def standing(cloud: CloudUnderTest, tmp_path_factory: pytest.TempPathFactory) ->
 
 
 def program(name: str) -> str:
-    """Return the path of one of the server's programs, which Debian keeps off the PATH."""
-    folders = [os.environ["PATH"], *map(str, sorted(Path("/usr/lib/postgresql").glob("*/bin"), reverse=True))]
-    found = shutil.which(name, path=os.pathsep.join(folders))
+    """Locate a PostgreSQL binary, which Debian does not put on the PATH."""
+    directories = [
+        os.environ["PATH"],
+        *map(str, sorted(Path("/usr/lib/postgresql").glob("*/bin"), reverse=True)),
+    ]
+    found = shutil.which(name, path=os.pathsep.join(directories))
     assert found, f"these tests need PostgreSQL's server: {name} is missing"
     return found
 
 
-def unprivileged(folder: Path, *command: str) -> None:
-    """Run a program of the server, which refuses to run as root."""
+def unprivileged(directory: Path, *command: str) -> None:
+    """Run a PostgreSQL binary as a non-root user, as it requires."""
     user = {"user": "postgres", "group": "postgres", "extra_groups": []} if os.geteuid() == 0 else {}
-    with (folder / "log").open("ab") as log:
-        subprocess.run(command, cwd=folder, stdout=log, stderr=log, check=True, **user)  # type: ignore[call-overload]
+    with (directory / "log").open("ab") as log:
+        subprocess.run(command, cwd=directory, stdout=log, stderr=log, check=True, **user)  # type: ignore[call-overload]
 
 
 @pytest.fixture(scope="session")
 def postgres() -> Iterator[Path]:
-    """Return the folder of the socket of a server that lets this user in as the user ``tests``."""
-    folder = Path(tempfile.mkdtemp())  # not pytest's own: the server's user has to be let in
-    data = folder / "data"
+    """Start a server that trusts the user ``tests``, and yield its socket directory."""
+    directory = Path(tempfile.mkdtemp())  # the postgres user cannot access tmp_path
+    data = directory / "data"
     if os.geteuid() == 0:
-        os.chown(folder, *pwd.getpwnam("postgres")[2:4])
+        os.chown(directory, *pwd.getpwnam("postgres")[2:4])
     try:
-        unprivileged(folder, program("initdb"), "--auth=trust", "--username=tests", "--no-sync", str(data))
-        options = f"-c listen_addresses='' -c fsync=off -k {folder}"
-        unprivileged(folder, program("pg_ctl"), "start", "--wait", "-D", str(data), "-o", options)
+        unprivileged(directory, program("initdb"), "--auth=trust", "--username=tests", "--no-sync", str(data))
+        options = f"-c listen_addresses='' -c fsync=off -k {directory}"
+        unprivileged(directory, program("pg_ctl"), "start", "--wait", "-D", str(data), "-o", options)
         try:
-            yield folder
+            yield directory
         finally:
-            unprivileged(folder, program("pg_ctl"), "stop", "--wait", "-m", "immediate", "-D", str(data))
+            unprivileged(directory, program("pg_ctl"), "stop", "--wait", "-m", "immediate", "-D", str(data))
     finally:
-        shutil.rmtree(folder)
+        shutil.rmtree(directory)
 
 
 @pytest.fixture
 def new_database(postgres: Path) -> Callable[[], str]:
-    """Return what makes databases and returns their URLs."""
+    """Return a function that creates a database and returns its URL."""
 
     def make() -> str:
         name = f"clusters{next(_numbers)}"

@@ -1,4 +1,4 @@
-"""Clusters that the suite of cloud providers asks clouds for."""
+"""Test clusters for the provider contract suite."""
 
 from __future__ import annotations
 
@@ -33,13 +33,7 @@ TIMEOUT = 120  # seconds
 
 @dataclass(frozen=True)
 class Order:
-    """A cluster, and the create call for its machines.
-
-    Attributes:
-        cloud: where they are asked for.
-        cluster: the cluster.
-        request: the call.
-    """
+    """A cluster and the launch request for its instances."""
 
     cloud: CloudUnderTest
     cluster: ClusterRecord
@@ -47,11 +41,10 @@ class Order:
 
     @property
     def uuid(self) -> str:
-        """Identity of the cluster."""
         return self.cluster.uuid
 
     def place(self, provider: CloudProvider) -> Sequence[Instance]:
-        """Make the machines as the engine does, and return them as the call does."""
+        """Launch the instances as the engine does, without waiting for them to boot."""
         provider.preflight(self.cluster, [self.request], ignore)
         provider.prepare(self.cluster, self.request.key)
         created = provider.create_instances(self.request)
@@ -60,30 +53,30 @@ class Order:
         return created.instances
 
     def bring_up(self, provider: CloudProvider) -> list[Instance]:
-        """Make the machines, and return them by name when they run."""
+        """Launch the instances and return them, sorted by node name, once they are running."""
         self.place(provider)
         return self.wait_for(provider, InstanceState.RUNNING)
 
     def wait_for(self, provider: CloudProvider, state: InstanceState) -> list[Instance]:
-        """Return the machines, by name, when all are in a state."""
+        """Wait for all instances to reach a state; return them sorted by node name."""
         deadline = time.monotonic() + TIMEOUT
         while True:
             found = alive(provider, self.uuid)
-            states = [(one.state, one.reason) for one in found]
-            if [one for one, _ in states] == [state] * len(self.request.names):
+            states = [(instance.state, instance.reason) for instance in found]
+            if [current for current, _ in states] == [state] * len(self.request.names):
                 return found
             assert time.monotonic() < deadline, states
             time.sleep(self.cloud.pause)
 
     def wait_for_ids(self, provider: CloudProvider, ids: Sequence[str]) -> None:
-        """Wait until these machines are there and no others."""
+        """Wait until the cluster has exactly these instances."""
         deadline = time.monotonic() + TIMEOUT
-        while [one.id for one in alive(provider, self.uuid)] != [*ids]:
+        while [instance.id for instance in alive(provider, self.uuid)] != [*ids]:
             assert time.monotonic() < deadline, alive(provider, self.uuid)
             time.sleep(self.cloud.pause)
 
     def wait_for_host_keys(self, provider: CloudProvider, ids: Sequence[str]) -> None:
-        """Wait until all host keys are delivered, and so the machines are up, where a cloud promises them."""
+        """Wait for all host keys, if the cloud provides them. This implies that the instances have booted."""
         deadline = time.monotonic() + TIMEOUT
         while provider.delivers_host_keys and provider.host_keys(ids).keys() != set(ids):
             assert time.monotonic() < deadline
@@ -92,13 +85,11 @@ class Order:
 
 @dataclass(frozen=True)
 class Standing:
-    """A cluster whose machines run.
+    """A running cluster.
 
     Attributes:
-        provider: what made them.
-        order: the cluster.
-        created: the machines, as the call that made them returned them.
-        instances: the same as they run.
+        created: the instances as returned by the launch call.
+        instances: the same instances after booting.
     """
 
     provider: CloudProvider
@@ -108,17 +99,12 @@ class Standing:
 
     @property
     def ids(self) -> list[str]:
-        """Their ids, by name."""
-        return [one.id for one in self.instances]
+        """Instance IDs, sorted by node name."""
+        return [instance.id for instance in self.instances]
 
 
 class Orders:
-    """Makes clusters, and removes what has become of them.
-
-    Args:
-        cloud: where they are asked for.
-        folder: where their keys are put.
-    """
+    """Creates test clusters and cleans up after them. SSH keys are written to `folder`."""
 
     def __init__(self, cloud: CloudUnderTest, folder: Path) -> None:
         self._cloud = cloud
@@ -133,15 +119,12 @@ class Orders:
         key_type: str = "ed25519",
         **changes: Any,
     ) -> Order:
-        """Return a new cluster.
+        """Define a new cluster.
 
         Args:
-            name: its name.
-            names: its nodes' names.
-            key_name: name of a key pair of the user's; empty: the cluster has one of its own.
-            key_type: its type.
-            **changes: what is different in what its nodes are made of; ``network_ids`` is one of those keys
-                that only some clouds have.
+            names: node names.
+            key_name: name of a user-managed key pair; if empty, the cluster gets its own.
+            **changes: node settings to override, including cloud-specific ones such as ``network_ids``.
         """
         uuid, batch = new_uuid(), new_uuid()
         public = self.public_key(key_name or uuid, key_type)
@@ -161,7 +144,7 @@ class Orders:
             setup=ComponentRef(type="none"),
             login=login,
             kinds=("worker",),
-            nodes=tuple(NodeRecord(name=one, spec=spec) for one in names),
+            nodes=tuple(NodeRecord(name=node, spec=spec) for node in names),
         )
         self._uuids.add(uuid)
         tags = replace(tags_of(cluster), kind=spec.kind, batch=batch)
@@ -169,7 +152,7 @@ class Orders:
         return Order(self._cloud, cluster, request)
 
     def public_key(self, name: str, kind: str = "ed25519") -> Path:
-        """Return the public key of a new key pair, or of one made before."""
+        """Return the path of a public key, generating the key pair on first use."""
         path = self._folder / f"{name}.pub"
         if not path.exists():
             command = ["ssh-keygen", "-q", "-t", kind, "-N", "", "-f", path.with_suffix("")]
@@ -177,29 +160,29 @@ class Orders:
         return path
 
     def watch(self, uuid: str) -> None:
-        """Look after a cluster that something else has made, too."""
+        """Include a cluster created elsewhere in the cleanup."""
         self._uuids.add(uuid)
 
     def contents(self) -> set[str]:
-        """Return what is on the cloud, of these clusters at least."""
+        """Return the cloud's resources, including at least those of these clusters."""
         return self._cloud.contents(self._uuids)
 
     def new_since(self, before: set[str]) -> set[str]:
-        """Return the names of what is on the cloud now and was not before, without what each is."""
-        return {one.rpartition(" ")[2] for one in self.contents() - before}
+        """Return the names, without types, of the resources added since `before`."""
+        return {entry.rpartition(" ")[2] for entry in self.contents() - before}
 
     def wait_for_only(self, names: set[str], before: set[str]) -> None:
-        """Wait until nothing more is on the cloud than before but what is called so."""
+        """Wait until `names` are the only resources added since `before`."""
         deadline = time.monotonic() + TIMEOUT
         while self.new_since(before) != names:
             assert time.monotonic() < deadline, self.new_since(before)
             time.sleep(self._cloud.pause)
 
     def undo(self, provider: CloudProvider) -> None:
-        """Remove all that belongs to them."""
+        """Delete all instances, images and shared resources of these clusters."""
         for uuid in self._uuids:
-            provider.stop_instances([one.id for one in provider.list_instances(uuid)])
-            images = [one.id for one in provider.list_images() if one.tags.uuid == uuid]
+            provider.stop_instances([instance.id for instance in provider.list_instances(uuid)])
+            images = [image.id for image in provider.list_images() if image.tags.uuid == uuid]
             provider.remove_images(images)
             provider.release(uuid)
 
@@ -210,6 +193,10 @@ class Orders:
 
 
 def alive(provider: CloudProvider, cluster: str) -> list[Instance]:
-    """Return the machines of a cluster in the order of their names, without those that are going."""
-    found = [one for one in provider.list_instances(cluster) if one.state is not InstanceState.TERMINATED]
-    return sorted(found, key=lambda one: (one.tags.node, one.launch_index, one.id))
+    """Return a cluster's instances sorted by node name, except terminated ones."""
+    found = [
+        instance
+        for instance in provider.list_instances(cluster)
+        if instance.state is not InstanceState.TERMINATED
+    ]
+    return sorted(found, key=lambda instance: (instance.tags.node, instance.launch_index, instance.id))

@@ -1,6 +1,6 @@
-"""What the engine relies on, proved of every cloud provider: the life of machines.
+"""Provider contract: the instance lifecycle.
 
-``test_cloud_provider_sharing`` has what they share, and what is refused before anything is made.
+See ``test_cloud_provider_sharing`` for shared resources and preflight checks.
 """
 
 from __future__ import annotations
@@ -38,10 +38,10 @@ WITH_TAGS = ("docker", "ec2", "google", "openstack", "toy")
 
 
 def ids_by_name(request: InstanceRequest, instances: Sequence[Instance]) -> dict[str, str]:
-    """Return which machine is which node: as tagged, else in launch order."""
+    """Map node names to instance IDs, by tag or else by launch order."""
     ordered = sorted(instances, key=lambda one: (one.tags.node, one.launch_index, one.id))
     tagged = [one.tags.node for one in ordered if one.tags.node]
-    assert tagged in ([], list(request.names)), "each machine tells its node, or none does"
+    assert tagged in ([], list(request.names)), "either all instances have a node tag or none does"
     return dict(zip(request.names, (one.id for one in ordered), strict=True))
 
 
@@ -115,7 +115,7 @@ def test_every_process_is_told_the_same_account(provider: CloudProvider, cloud: 
 def test_another_process_makes_nothing_again_and_can_stop_what_it_finds(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
-    """As after a crash, or a lost reply: the token of the call tells."""
+    """The request token prevents duplicates after a crash or a lost response."""
     order = orders.new()
     made = order.place(provider)
     other = cloud.provider()
@@ -197,7 +197,9 @@ def test_captured_instances_become_images_until_these_are_removed(
     assert provider.captures_instances
     assert not provider.capture_instances(wanted)
     assert provider.image_base(order.request.spec)
-    assert len(provider.list_instances(order.uuid)) == len(NAMES), "an image is no member of the cluster"
+    assert len(provider.list_instances(order.uuid)) == len(NAMES), (
+        "an image must not be listed as an instance"
+    )
     found = [image for image in provider.list_images() if image.tags.uuid == order.uuid]
     assert {(image.key, image.tags) for image in found} == {(one.key, one.tags) for one in wanted}
     assert not provider.remove_images([image.id for image in found])
@@ -261,13 +263,15 @@ def test_size_of_a_flavor_is_told_in_full_or_not_at_all(
     provider: CloudProvider, cloud: CloudUnderTest
 ) -> None:
     assert "cpus" not in provider.node_vars(""), "an adopted node may have no flavor"
-    told = provider.node_vars(cloud.flavor)
+    node_vars = provider.node_vars(cloud.flavor)
     if not cloud.cpus:
-        assert "cpus" not in told
-        assert "memory_mb" not in told
+        assert "cpus" not in node_vars
+        assert "memory_mb" not in node_vars
         return
-    assert told["cpus"] == cloud.cpus
-    assert 0.9 * cloud.memory_mb <= told["memory_mb"] <= cloud.memory_mb, "what a kernel leaves to jobs"
+    assert node_vars["cpus"] == cloud.cpus
+    assert 0.9 * cloud.memory_mb <= node_vars["memory_mb"] <= cloud.memory_mb, (
+        "the kernel reserves some memory"
+    )
 
 
 @on(rarely=["openstack"])
@@ -291,7 +295,7 @@ def test_clusters_of_the_same_name_made_by_several_threads_do_not_meet(
     assert len({*ids, *others}) == len(NAMES) + 1
     kept = provider.list_resources(second.uuid)
     outcomes = run_all(lambda one: provider.stop_instances([one]), [*ids, *ids], 2 * len(ids))
-    assert not any(outcomes), "two that stop the same machine do not disturb one another"
+    assert not any(outcomes), "concurrent terminations of one instance must both succeed"
     first.wait_for_ids(provider, [])
     provider.release(first.uuid)
     second.wait_for_ids(provider, others)
@@ -367,7 +371,7 @@ def test_documented_verbs_start_look_at_and_stop_one_instance(
         provider.stop_instance(machine)
     assert not running(provider, machine)
     if isinstance(cloud, CloudOfOthers) and "key pair" in cloud.shares:
-        orders.wait_for_only({"documented"}, before)  # a key with a name that the user gave stays
+        orders.wait_for_only({"documented"}, before)  # user-named key pairs are kept
         cloud.remove_key("documented")
     else:
         assert orders.contents() == before
@@ -381,7 +385,7 @@ def wait_until_running(provider: AbstractCloudProvider, cloud: CloudUnderTest, m
 
 
 def running(provider: AbstractCloudProvider, machine: str) -> bool:
-    """Return whether an instance runs; one that is gone may be an error."""
+    """Return whether an instance is running, treating "not found" as False."""
     try:
         return provider.is_instance_running(machine)
     except InstanceNotFoundError:

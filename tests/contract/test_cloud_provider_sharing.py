@@ -1,6 +1,6 @@
-"""What the engine relies on, proved of every cloud provider: what machines share, and what is refused.
+"""Provider contract: shared resources and preflight checks.
 
-``test_cloud_provider`` has the life of machines.
+See ``test_cloud_provider`` for the instance lifecycle.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from elasticluster.engine.ports import CloudProvider
 from elasticluster.exceptions import CloudProviderError, KeypairError, SecurityGroupError, UnsupportedError
 from elasticluster.naming import new_uuid
 from elasticluster.providers.common.public_keys import PublicKey
-from elasticluster.providers.common.rules import groups_let_in, sources
+from elasticluster.providers.common.rules import get_allowed_groups, sources
 
 WITH_KEYS = ("ec2", "openstack")
 REFUSING = ("docker", "google", *WITH_KEYS)
@@ -120,7 +120,7 @@ def test_own_group_lets_in_ssh_and_the_other_members(orders: Orders, cloud: Clou
         (group,) = provider._shared.groups(order.uuid)
         assert {*sources(group.rules)} == {*(ssh_from or "127.0.0.1/32").split(",")}
         assert not sources(group.rules, port=80)
-        assert groups_let_in(group.rules, port=80) == {group.id}
+        assert get_allowed_groups(group.rules, port=80) == {group.id}
 
 
 @on(*WITH_KEYS)
@@ -269,7 +269,7 @@ def test_network_removed_from_ssh_from_is_revoked_or_reported(
         provider.prepare(order.cluster, order.request.key)
         assert provider._shared is not None
         (group,) = provider._shared.groups(order.uuid)
-        assert groups_let_in(group.rules, port=80) == {group.id}
+        assert get_allowed_groups(group.rules, port=80) == {group.id}
         return set(sources(group.rules))
 
     apply("0.0.0.0/0")

@@ -1,4 +1,4 @@
-"""What the engine relies on, proved of every cloud that has volumes which outlive clusters."""
+"""Provider contract: persistent volumes."""
 
 from __future__ import annotations
 

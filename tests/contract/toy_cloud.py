@@ -1,4 +1,4 @@
-"""A cloud in memory with four verbs and a table of errors; all else about it is what clouds share."""
+"""A minimal in-memory cloud built on ``providers.common``: four operations and an error table."""
 
 from __future__ import annotations
 
@@ -31,43 +31,45 @@ TABLE = (
 
 
 class ToyError(Exception):
-    """What the cloud's library raises."""
+    """The toy SDK's exception type."""
 
 
 class ToyService:
-    """The service, which makes a machine for each call and hands out at most three at a time."""
+    """The toy API, which creates at most three instances per call."""
 
     def __init__(self) -> None:
         self.machines: dict[str, Machine] = {}
         self._numbers = itertools.count(1)
 
-    def make(self, request: InstanceRequest, places: Sequence[int]) -> list[Machine]:
+    def make(self, request: InstanceRequest, indexes: Sequence[int]) -> list[Machine]:
         if request.spec.flavor not in FLAVORS:
             raise ToyError(f"NoFlavor: {request.spec.flavor}")
-        there = {one.launch_index: one for one in self.machines.values() if one.tags.batch == request.token}
-        return [there.get(place) or self._new(request, place) for place in places[:3]]
+        existing = {
+            machine.launch_index: machine
+            for machine in self.machines.values()
+            if machine.tags.batch == request.token
+        }
+        return [existing.get(index) or self._new(request, index) for index in indexes[:3]]
 
-    def turn(self, instance_id: str, state: InstanceState) -> None:
+    def set_state(self, instance_id: str, state: InstanceState) -> None:
         if instance_id not in self.machines:
             raise ToyError(f"NoMachine: {instance_id}")
         self.machines[instance_id] = replace(self.machines[instance_id], state=state)
 
-    def _new(self, request: InstanceRequest, place: int) -> Machine:
+    def _new(self, request: InstanceRequest, index: int) -> Machine:
         number = next(self._numbers)
-        made = Machine(
+        machine = Machine(
             id=f"toy-{number}",
             state=InstanceState.RUNNING,
             tags=replace(request.tags, batch=request.token),
             private_ip=f"10.0.0.{number}",
-            launch_index=place,
+            launch_index=index,
         )
-        self.machines[made.id] = made
-        return made
+        self.machines[machine.id] = machine
+        return machine
 
 
 class ToyClient(CloudClient[ToyService]):
-    """The connection: the client of the library, its errors, and what they mean."""
-
     def __init__(self, service: ToyService) -> None:
         super().__init__()
         self.service = service
@@ -79,13 +81,11 @@ class ToyClient(CloudClient[ToyService]):
     def raised(self) -> tuple[type[Exception], ...]:
         return (ToyError,)
 
-    def translate(self, exc: Exception, doing: str, default: type[CloudProviderError]) -> CloudProviderError:
-        return translated(TABLE, str(exc), doing, default)
+    def translate(self, exc: Exception, action: str, default: type[CloudProviderError]) -> CloudProviderError:
+        return translated(TABLE, str(exc), action, default)
 
 
 class ToyProvider(BatchCloudProvider):
-    """The provider: four verbs, and the sizes of flavors."""
-
     def __init__(self, service: ToyService, **config: Any) -> None:
         self._client = ToyClient(service)
         super().__init__(self._client, **config)
@@ -94,25 +94,29 @@ class ToyProvider(BatchCloudProvider):
         return FLAVORS[flavor]
 
     def _batch(self, request: InstanceRequest) -> Batch:
-        def make(places: Sequence[int], zone: str) -> list[Machine]:
-            return self._client.call("make machines", lambda toy: toy.make(request, places), InstanceError)
+        def make(indexes: Sequence[int], zone: str) -> list[Machine]:
+            return self._client.call("make machines", lambda toy: toy.make(request, indexes), InstanceError)
 
         return Batch(request=request, make=make, clock=self._client.clock)
 
     def _describe(self, cluster: str | None = None, ids: Sequence[str] = ()) -> list[Machine]:
-        there = self._client.call("list machines", lambda toy: [*toy.machines.values()])
+        existing = self._client.call("list machines", lambda toy: [*toy.machines.values()])
         if ids:
-            return [one for one in there if one.id in ids]
-        return [one for one in there if one.tags.uuid and cluster in (None, one.tags.uuid)]
+            return [machine for machine in existing if machine.id in ids]
+        return [machine for machine in existing if machine.tags.uuid and cluster in (None, machine.tags.uuid)]
 
     def _destroy(self, ids: Sequence[str]) -> Failures:
-        return self._turn(ids, InstanceState.TERMINATED)
+        return self._set_states(ids, InstanceState.TERMINATED)
 
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
-        return self._turn(ids, InstanceState.RUNNING if on else InstanceState.STOPPED)
+        return self._set_states(ids, InstanceState.RUNNING if on else InstanceState.STOPPED)
 
-    def _turn(self, ids: Sequence[str], state: InstanceState) -> Failures:
-        def turn(one: str) -> None:
-            self._client.call(f"change the machine '{one}'", lambda toy: toy.turn(one, state), InstanceError)
+    def _set_states(self, ids: Sequence[str], state: InstanceState) -> Failures:
+        def set_state(instance_id: str) -> None:
+            self._client.call(
+                f"change the machine '{instance_id}'",
+                lambda toy: toy.set_state(instance_id, state),
+                InstanceError,
+            )
 
-        return errors_of(attempt_all(turn, ids, 1))
+        return errors_of(attempt_all(set_state, ids, 1))

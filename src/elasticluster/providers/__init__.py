@@ -1,7 +1,6 @@
-"""Clouds, and tools that configure nodes: the contracts for them, and those that come along.
+"""Cloud and setup providers: the base classes and the bundled implementations.
 
-The names are loaded when they are first used: reading a provider's table of configuration keys must not
-load the providers themselves.
+Names are imported lazily, so that reading a provider's configuration keys does not load the provider.
 """
 
 from __future__ import annotations
@@ -16,16 +15,16 @@ if TYPE_CHECKING:
 __all__ = ["AbstractCloudProvider", "AbstractSetupProvider"]
 
 
-def missing(name: str, cloud: str) -> str:
-    """Return what a program is told that imports a documented provider which this version does not have."""
+def format_missing_provider(name: str, cloud: str) -> str:
+    """Return the import error message for a documented provider that this version lacks."""
     return (
-        f"This version of ElastiCluster has no {name} yet, the provider for {cloud}. "
-        "Use elasticluster.DockerProvider, or a provider of your own."
+        f"This version of ElastiCluster does not include {name}, the provider for {cloud}. Use "
+        "elasticluster.DockerProvider or a custom provider."
     )
 
 
 def loader(package: str, module: str, *names: str) -> Callable[[str], Any]:
-    """Return a ``__getattr__`` for a package, which loads a module of it when a name is first used."""
+    """Return a package-level ``__getattr__`` that imports `names` from a submodule on first use."""
 
     def load(name: str) -> Any:
         if name not in names:

@@ -1,5 +1,5 @@
-"""Tells programs that import it that this version has no provider for Microsoft Azure."""
+"""Placeholder that fails on import: Microsoft Azure is not supported."""
 
-from elasticluster.providers import missing
+from elasticluster.providers import format_missing_provider
 
-raise ModuleNotFoundError(missing("AzureCloudProvider", "Microsoft Azure"))
+raise ModuleNotFoundError(format_missing_provider("AzureCloudProvider", "Microsoft Azure"))

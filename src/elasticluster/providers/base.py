@@ -1,4 +1,4 @@
-"""The documented contracts of providers: a third party writes a few verbs and gets the rest."""
+"""Base classes for cloud and setup providers."""
 
 from __future__ import annotations
 
@@ -39,51 +39,50 @@ _PRIVATE_NETWORKS = [
     ipaddress.ip_network(network)
     for network in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7")
 ]
-"""Addresses that mean nothing outside of a cloud (RFC 1918, RFC 6598, RFC 4193)."""
+"""Address ranges that are not routable on the internet (RFC 1918, RFC 6598, RFC 4193)."""
 
 
-class Remembered:
-    """Remembers what it was made with, so that it can be made again in another process.
+class InitArgumentsMixin:
+    """Mixin that records constructor arguments, so that another process can recreate the object.
 
     Attributes:
-        init_arguments: arguments of the constructor by name, as given.
+        init_arguments: the arguments that were passed, by name.
     """
 
     init_arguments: Mapping[str, Any]
 
     def __new__(cls, *args: Any, **kwargs: Any) -> Self:
-        """Note the arguments here: a third party's ``__init__`` may not call ours."""
-        made = super().__new__(cls)
+        """Record the arguments here, because a subclass might not call ``super().__init__()``."""
+        instance = super().__new__(cls)
         signature = inspect.signature(cls.__init__)
-        bound = signature.bind(made, *args, **kwargs).arguments
-        given = dict(list(bound.items())[1:])
+        bound = signature.bind(instance, *args, **kwargs).arguments
+        arguments = dict(list(bound.items())[1:])
         for parameter in signature.parameters.values():
             if parameter.kind is inspect.Parameter.VAR_KEYWORD:
-                given |= given.pop(parameter.name, {})
-        made.init_arguments = given
-        return made
+                arguments |= arguments.pop(parameter.name, {})
+        instance.init_arguments = arguments
+        return instance
 
 
-class AbstractCloudProvider(Remembered, CloudProvider, ABC):
-    """A cloud. A third party writes the four abstract methods; threads may call them at the same time.
+class AbstractCloudProvider(InitArgumentsMixin, CloudProvider, ABC):
+    """Base class for cloud providers. Subclasses implement four methods, which must be thread-safe.
 
-    Everything else that the engine wants is done here in terms of those four, with a weaker promise
-    than the providers that come with ElastiCluster give:
+    All other operations are built on those four, with weaker guarantees than the bundled providers offer:
 
-    - Instances carry no tags. :meth:`list_instances` answers from the ids that this object has started
-      or was told by :meth:`adopt`; an instance whose start was cut short by a crash is not found again.
-    - Every look at the instances costs a call for each of them.
-    - SSH host keys have to be believed on first contact.
-    - Clusters cannot be paused, unless the provider has two more methods: ``pause_instance(instance_id)``
-      stops an instance and keeps its disk, ``resume_instance(instance_id)`` starts it again.
+    - Instances are not tagged. :meth:`list_instances` only covers instances that this object started or
+      received through :meth:`adopt`, so a crash during launch can leak an instance.
+    - Each instance is polled separately.
+    - SSH host keys are trusted on first use.
+    - Pausing a cluster requires two more methods: ``pause_instance(instance_id)`` stops an instance without
+      deleting its disk, and ``resume_instance(instance_id)`` restarts it.
 
-    Any method that takes an id raises :class:`elasticluster.exceptions.InstanceNotFoundError` if there is
-    no such instance (any more). What else they raise is taken to pass, and not to mean that it is gone.
+    Methods that take an ID must raise :class:`elasticluster.exceptions.InstanceNotFoundError` if the instance
+    does not exist. Other exceptions are treated as transient.
 
-    A provider that can do better overrides the methods of :class:`elasticluster.engine.ports.CloudProvider`.
+    To lift these limits, override the methods of :class:`elasticluster.engine.ports.CloudProvider`.
 
     Args:
-        **config: the keys of the ``[cloud/NAME]`` section; kept as :attr:`config`.
+        **config: settings from the ``[cloud/NAME]`` section, stored as :attr:`config`.
     """
 
     polling_interval = 10.0
@@ -105,35 +104,34 @@ class AbstractCloudProvider(Remembered, CloudProvider, ABC):
         node_name: str | None = None,
         **kwargs: Any,
     ) -> Any:
-        """Start a new instance; return as soon as it is accepted, not when it runs.
+        """Launch an instance without waiting for it to boot.
 
         Args:
             key_name: name of the SSH key pair.
             public_key_path: path of its public key.
             private_key_path: path of its private key.
             security_group: firewall rules to apply.
-            flavor: size of the machine.
+            flavor: instance type.
             image_id: operating system to boot.
-            image_userdata: command to run after the start.
-            username: user to let in with the key.
-            node_name: name of the machine: that of its cluster, a hyphen, and that of the node.
-            **kwargs: ``cluster_name``, and further keys of the node's section. A method without
-                ``**kwargs`` gets those that it names.
+            image_userdata: script to run on first boot.
+            username: user who logs in with the key.
+            node_name: instance name, in the form ``CLUSTER-NODE``.
+            **kwargs: ``cluster_name`` and any other settings from the node's section. An override
+                without ``**kwargs`` receives only the parameters it declares.
 
         Returns:
-            the instance's id: a string, or a dict with the key ``instance_id``.
+            the instance ID, as a string or as a dict with the key ``instance_id``.
         """
 
     @abstractmethod
     def stop_instance(self, instance_id: str) -> None:
-        """Destroy an instance for good."""
+        """Terminate an instance."""
 
     @abstractmethod
     def get_ips(self, instance_id: str) -> list[str]:
-        """Return an instance's addresses; each may carry a port (``IP:2222``).
+        """Return an instance's IP addresses, optionally with an SSH port (``IP:2222``).
 
-        The first public one and the first private one are remembered, and the public one is connected to
-        if there is one.
+        The first public and the first private address are stored. Connections prefer the public one.
         """
 
     @abstractmethod
@@ -141,7 +139,7 @@ class AbstractCloudProvider(Remembered, CloudProvider, ABC):
         """Return whether an instance is up and running."""
 
     def adopt(self, cluster: ClusterRecord) -> None:
-        """Learn which instances a cluster has, from its record."""
+        """Start tracking the instances in a cluster record."""
         for node in cluster.nodes:
             if node.instance_id:
                 tags = replace(tags_of(cluster), kind=node.kind, batch=node.batch or "", node=node.name)
@@ -150,71 +148,72 @@ class AbstractCloudProvider(Remembered, CloudProvider, ABC):
                     self._paused.add(node.instance_id)
 
     def create_instances(self, request: InstanceRequest) -> Created:
-        """Start one instance for each name, several at a time."""
+        """Launch one instance per requested name, in parallel."""
         workers = request.max_parallel or default_workers()
-        return created(attempt_all(lambda name: self._start(request, name), request.names, workers))
+        return collect_created(attempt_all(lambda name: self._start(request, name), request.names, workers))
 
     def list_instances(self, cluster: str | None = None) -> list[Instance]:
-        """Return the instances that this object has started or was told of, without those that are gone.
+        """Return the instances that this object started or adopted and that still exist.
 
-        One that cannot be looked at is on its way, with the error as its ``reason``: so the others go on,
-        it can be stopped, and it is neither given up nor made a second time for an error that passes.
+        An instance that cannot be queried is reported as pending, with the error as its ``reason``. A
+        transient error therefore does not block other nodes, or cause the instance to be leaked or
+        duplicated.
 
         Raises:
-            CredentialsError: the cloud does not let us in, so nothing is known of any instance.
+            CredentialsError: the cloud rejected the credentials.
         """
-        ids = [one for one, tags in list(self._known.items()) if cluster in {None, tags.uuid}]
-        found = attempt_all(self._look, ids, default_workers())
-        for error in errors_of(found).values():
+        ids = [instance_id for instance_id, tags in list(self._known.items()) if cluster in {None, tags.uuid}]
+        results = attempt_all(self._poll_instance, ids, default_workers())
+        for error in errors_of(results).values():
             raise error
-        return [one for one in found.values() if isinstance(one, Instance)]
+        return [result for result in results.values() if isinstance(result, Instance)]
 
     def stop_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        """Stop every instance; one that the provider says does not exist counts as stopped."""
+        """Terminate instances, ignoring any that no longer exist; return errors by instance ID."""
         return errors_of(attempt_all(self._stop, ids, default_workers()))
 
     def pause_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        """Stop instances by the provider's ``pause_instance``; without one each has an error."""
-        errors = self._by_verb("pause_instance", "stop an instance and keep its disk", ids)
+        """Call ``pause_instance`` for each ID; report an error for each if it is not implemented."""
+        errors = self._call_optional_method("pause_instance", "pause instances", ids)
         self._paused.update(set(ids) - set(errors))
         return errors
 
     def resume_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        """Start instances again by the provider's ``resume_instance``; without one each has an error."""
-        errors = self._by_verb("resume_instance", "start a stopped instance again", ids)
+        """Call ``resume_instance`` for each ID; report an error for each if it is not implemented."""
+        errors = self._call_optional_method("resume_instance", "resume instances", ids)
         self._paused.difference_update(set(ids) - set(errors))
         return errors
 
     def capture_instances(self, requests: Sequence[ImageRequest]) -> Mapping[str, CloudProviderError]:
-        """Make no image; each instance has an error."""
-        cannot = UnsupportedError(
-            f"{type(self).__name__} cannot make images of instances.",
-            hint="Without images, `start` installs everything itself.",
+        """Create images from instances. By default, every request fails as unsupported."""
+        error = UnsupportedError(
+            f"{type(self).__name__} does not support creating images.",
+            hint="Baking is optional: `start` installs all software on its own.",
         )
-        return dict.fromkeys([request.instance_id for request in requests], cannot)
+        return dict.fromkeys([request.instance_id for request in requests], error)
 
     @property
     def _known(self) -> dict[str, Tags]:
-        """Tags by instance id; made on use, as a third party's ``__init__`` may not call ours."""
+        """Tags by instance ID; created lazily because a subclass might not call our ``__init__``."""
         known: dict[str, Tags] = self.__dict__.setdefault("_known_instances", {})
         return known
 
     @property
     def _paused(self) -> set[str]:
-        """Ids of instances that were paused: the four verbs do not tell a stopped one from a new one."""
+        """IDs of paused instances, which ``is_instance_running`` cannot distinguish from booting ones."""
         paused: set[str] = self.__dict__.setdefault("_paused_instances", set())
         return paused
 
     @contextlib.contextmanager
-    def _foreign_code(self, what: str) -> Iterator[None]:
-        """Note a call of a third party's code, and turn whatever it raises into an error of ours."""
+    def _wrap_errors(self, method_name: str) -> Iterator[None]:
+        """Trace a call to third-party code and convert its exceptions to :class:`CloudProviderError`."""
         try:
-            with trace.call(what):
+            with trace.call(method_name):
                 yield
         except CloudProviderError:
             raise
         except Exception as exc:
-            raise InstanceError(f"{what} failed: {told(exc, self)}") from exc
+            raise InstanceError(f"{method_name} failed: {told(exc, self)}") from exc
 
     def _start(self, request: InstanceRequest, name: str) -> Instance:
         spec = request.spec
@@ -223,7 +222,7 @@ class AbstractCloudProvider(Remembered, CloudProvider, ABC):
             "key_name": request.key.name,
             "public_key_path": request.key.public_path,
             "private_key_path": request.key.private_path,
-            "security_group": spec.security_group or "default",  # the contract wants a name
+            "security_group": spec.security_group or "default",  # the interface requires a name
             "flavor": spec.flavor,
             "image_id": spec.image_id,
             "image_userdata": spec.image_userdata,
@@ -231,52 +230,56 @@ class AbstractCloudProvider(Remembered, CloudProvider, ABC):
             "username": spec.image_user,
             "node_name": f"{request.tags.name}-{name}",
         }
-        with self._foreign_code("start_instance"):
-            answer = self.start_instance(**accepted(self.start_instance, arguments))
-        instance_id = answer.get("instance_id") if isinstance(answer, Mapping) else answer
+        with self._wrap_errors("start_instance"):
+            result = self.start_instance(**filter_arguments(self.start_instance, arguments))
+        instance_id = result.get("instance_id") if isinstance(result, Mapping) else result
         if not isinstance(instance_id, str) or not instance_id:
-            raise self._no_id(instance_id, name)
+            raise self._reject_instance_id(instance_id, name)
         tags = replace(request.tags, node=name)
         self._known[instance_id] = tags
         return Instance(id=instance_id, state=InstanceState.PENDING, tags=tags)
 
-    def _no_id(self, instance_id: Any, name: str) -> InstanceError:
-        """Destroy a machine whose id cannot be remembered, if there is one, and return the error for that."""
-        end = ""
+    def _reject_instance_id(self, instance_id: Any, name: str) -> InstanceError:
+        """Try to terminate an instance whose ID cannot be stored, and return the error to raise."""
+        cleanup = ""
         try:
             if instance_id:
-                with self._foreign_code("stop_instance"):
+                with self._wrap_errors("stop_instance"):
                     self.stop_instance(instance_id)
-                end = "; its machine was destroyed again"
+                cleanup = ". The instance was terminated"
         except CloudProviderError as exc:
-            end = f"; its machine may run, and nobody else knows of it: {exc.message}"
+            cleanup = f". The instance is not tracked and may still be running: {exc.message}"
         return InstanceError(
-            f"{type(self).__name__}.start_instance returned {instance_id!r} for node '{name}', "
-            f"not the id of an instance as text{end}.",
-            hint="Let it return a text, as by str().",
+            f"{type(self).__name__}.start_instance returned {instance_id!r} for node '{name}'; expected an "
+            f"instance ID string{cleanup}.",
+            hint="Return the ID as a string, for example with str().",
         )
 
-    def _by_verb(self, verb: str, doing: str, ids: Sequence[str]) -> dict[str, CloudProviderError]:
-        """Call a method that a provider may or may not have with each id; return what went wrong."""
-        method: Callable[[str], object] | None = getattr(self, verb, None)
+    def _call_optional_method(
+        self, method_name: str, action: str, ids: Sequence[str]
+    ) -> dict[str, CloudProviderError]:
+        """Call an optional provider method for each ID; return errors by ID."""
+        method: Callable[[str], object] | None = getattr(self, method_name, None)
         if method is None:
-            missing = UnsupportedError(f"{type(self).__name__} cannot {doing}: it has no `{verb}`.")
-            return dict.fromkeys(ids, missing)
+            error = UnsupportedError(
+                f"{type(self).__name__} cannot {action}: `{method_name}` is not implemented."
+            )
+            return dict.fromkeys(ids, error)
 
         def call(instance_id: str) -> None:
-            with self._foreign_code(verb):
+            with self._wrap_errors(method_name):
                 method(instance_id)
 
         return errors_of(attempt_all(call, ids, default_workers()))
 
-    def _look(self, instance_id: str) -> Instance | None:
-        """Return an instance as it is now, or None if it does not exist."""
+    def _poll_instance(self, instance_id: str) -> Instance | None:
+        """Return an instance's current state, or None if it does not exist."""
         machine = Instance(id=instance_id, state=InstanceState.PENDING, tags=self._known[instance_id])
         try:
-            with self._foreign_code("is_instance_running"):
+            with self._wrap_errors("is_instance_running"):
                 running = self.is_instance_running(instance_id)
-            with self._foreign_code("get_ips"):
-                addresses = _sorted_out(self.get_ips(instance_id) if running else None)
+            with self._wrap_errors("get_ips"):
+                addresses = _classify_addresses(self.get_ips(instance_id) if running else None)
         except InstanceNotFoundError:
             return None
         except CredentialsError:
@@ -295,44 +298,43 @@ class AbstractCloudProvider(Remembered, CloudProvider, ABC):
         )
 
     def _stop(self, instance_id: str) -> None:
-        with contextlib.suppress(InstanceNotFoundError), self._foreign_code("stop_instance"):
+        with contextlib.suppress(InstanceNotFoundError), self._wrap_errors("stop_instance"):
             self.stop_instance(instance_id)
         self._known.pop(instance_id, None)
         self._paused.discard(instance_id)
 
 
-class AbstractSetupProvider(Remembered, ABC):
-    """Configures clusters. A third party writes the two abstract methods.
+class AbstractSetupProvider(InitArgumentsMixin, ABC):
+    """Base class for setup providers, which configure clusters. Subclasses implement two methods.
 
-    Such a provider says yes or no for a whole cluster: which node failed, and whether a node really
-    works, is not known of it.
+    This interface reports success or failure for the whole cluster, without per-node results or health
+    checks.
     """
 
     HUMAN_READABLE_NAME: str = ""
-    """What people call it."""
+    """Display name of the provider."""
 
     @abstractmethod
     def setup_cluster(self, cluster: Any, extra_args: Sequence[str] = ()) -> bool:
-        """Configure all nodes of a cluster; safe to be called again and again.
+        """Configure all nodes of a cluster. Must be idempotent.
 
         Args:
             cluster: an :class:`elasticluster.cluster.Cluster`.
-            extra_args: further arguments for the configuration tool. A method without this parameter
-                is called without it.
+            extra_args: extra arguments for the configuration tool. Overrides may omit this parameter.
 
         Returns:
-            whether the cluster is configured, even if nothing had to be done.
+            True if the cluster is now configured, even if nothing changed.
         """
 
     @abstractmethod
     def cleanup(self, cluster: Any = None) -> None:
-        """Remove what was made for setting up a cluster; called whenever a cluster is stopped."""
+        """Delete anything that setup created. Called whenever a cluster is stopped."""
 
 
 def attempt_all(
     work: Callable[[str], R], items: Sequence[str], workers: int
 ) -> dict[str, R | CloudProviderError]:
-    """Do something to every item, and return what came of each: a result, or the error that it raised."""
+    """Run `work` on the items in parallel; map each item to its result or provider error."""
 
     def attempt(item: str) -> R | CloudProviderError:
         try:
@@ -343,66 +345,66 @@ def attempt_all(
     return dict(zip(items, run_all(attempt, items, workers), strict=True))
 
 
-def do_all(work: Callable[[str], object], items: Sequence[str], workers: int) -> None:
-    """Do something to every item, and then raise the first error that there was."""
+def run_all_or_raise(work: Callable[[str], object], items: Sequence[str], workers: int) -> None:
+    """Run `work` on all items, then raise the first error, if any."""
     for error in errors_of(attempt_all(work, items, workers)).values():
         raise error
 
 
 def errors_of(outcomes: Mapping[str, object]) -> dict[str, CloudProviderError]:
-    return {item: one for item, one in outcomes.items() if isinstance(one, CloudProviderError)}
+    return {item: outcome for item, outcome in outcomes.items() if isinstance(outcome, CloudProviderError)}
 
 
-def created(outcomes: Mapping[str, Instance | CloudProviderError]) -> Created:
-    """Return the outcomes, by node name, of an attempt to make instances."""
-    instances = tuple(one for one in outcomes.values() if isinstance(one, Instance))
+def collect_created(outcomes: Mapping[str, Instance | CloudProviderError]) -> Created:
+    """Split per-node launch outcomes into instances and failures."""
+    instances = tuple(outcome for outcome in outcomes.values() if isinstance(outcome, Instance))
     return Created(instances=instances, failures=errors_of(outcomes))
 
 
 def told(error: BaseException, provider: object, arguments: Mapping[str, Any] | None = None) -> str:
-    """Return the class and the words of an error that a provider's code has raised, without secrets.
+    """Format an exception from a provider as ``Type: message``, with secrets redacted.
 
     Args:
-        provider: the provider, or its class if it could not be made.
-        arguments: what it was to be made with, in that case.
+        provider: the provider, or its class if the constructor failed.
+        arguments: the constructor arguments, if `provider` is a class.
     """
     module = inspect.getmodule(provider if isinstance(provider, type) else type(provider))
-    given = getattr(provider, "init_arguments", {}) if arguments is None else arguments
+    values = getattr(provider, "init_arguments", {}) if arguments is None else arguments
     keys = (*getattr(module, "CLOUD_KEYS", ()), *getattr(module, "SETUP_KEYS", ()))
-    secrets = secret_texts(given, names=[key.name for key in keys if key.secret])
+    secrets = secret_texts(values, names=[key.name for key in keys if key.secret])
     return presentable("", without(f"{type(error).__name__}: {error}", secrets))
 
 
-def accepted(function: Callable[..., object], arguments: Mapping[str, Any]) -> dict[str, Any]:
-    """Return those of some arguments that a function takes."""
+def filter_arguments(function: Callable[..., object], arguments: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the subset of `arguments` that a function accepts."""
     parameters = inspect.signature(function).parameters
-    if any(one.kind is inspect.Parameter.VAR_KEYWORD for one in parameters.values()):
+    if any(parameter.kind is inspect.Parameter.VAR_KEYWORD for parameter in parameters.values()):
         return dict(arguments)
     return {name: value for name, value in arguments.items() if name in parameters}
 
 
-def _sorted_out(addresses: Iterable[str] | None) -> tuple[str | None, str | None, int]:
-    """Return (public address, private address, SSH port of the first of them), of each sort the first.
+def _classify_addresses(addresses: Iterable[str] | None) -> tuple[str | None, str | None, int]:
+    """Return the first public address, the first private address, and the preferred address's SSH port.
 
-    Addresses of one link (169.254.…, fe80:…) are left out: nobody else can connect to them.
+    Link-local addresses are skipped because they are not routable.
 
     Raises:
-        TypeError: they are no list of texts.
+        TypeError: `addresses` is not a list of strings.
     """
-    known = [*filter(None, addresses or ())]
-    if isinstance(addresses, (str, bytes)) or not all(isinstance(one, str) for one in known):
-        raise TypeError(f"it returned {addresses!r}, not a list of addresses")
+    entries = [*filter(None, addresses or ())]
+    if isinstance(addresses, (str, bytes)) or not all(isinstance(entry, str) for entry in entries):
+        raise TypeError(f"expected a list of addresses, got {addresses!r}")
     public: list[tuple[str, int]] = []
     private: list[tuple[str, int]] = []
-    for host, port in map(_split_port, known):
+    for host, port in map(_split_port, entries):
         try:
             address = ipaddress.ip_address(host)
-        except ValueError:  # a name
+        except ValueError:  # a hostname
             public.append((host, port))
             continue
-        inner = any(address in network for network in _PRIVATE_NETWORKS)
+        is_private = any(address in network for network in _PRIVATE_NETWORKS)
         if not address.is_link_local:
-            (private if inner else public).append((host, port))
+            (private if is_private else public).append((host, port))
     port = next((port for _, port in public + private), SSH_PORT)
     return public[0][0] if public else None, private[0][0] if private else None, port
 

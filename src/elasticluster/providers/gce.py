@@ -1,4 +1,4 @@
-"""The documented names of the provider for Google Compute Engine."""
+"""Version 1.x import path for the Google Compute Engine provider."""
 
 from elasticluster.providers.google.client import GCE_SCOPE
 from elasticluster.providers.google.provider import GoogleCloudProvider

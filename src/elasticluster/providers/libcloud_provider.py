@@ -1,5 +1,5 @@
-"""Tells programs that import it that this version has no provider for the clouds of Apache Libcloud."""
+"""Placeholder that fails on import: Apache Libcloud is not supported."""
 
-from elasticluster.providers import missing
+from elasticluster.providers import format_missing_provider
 
-raise ModuleNotFoundError(missing("LibCloudProvider", "the clouds of Apache Libcloud"))
+raise ModuleNotFoundError(format_missing_provider("LibCloudProvider", "Apache Libcloud"))

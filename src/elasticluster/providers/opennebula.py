@@ -1,5 +1,5 @@
-"""Tells programs that import it that this version has no provider for OpenNebula."""
+"""Placeholder that fails on import: OpenNebula is not supported."""
 
-from elasticluster.providers import missing
+from elasticluster.providers import format_missing_provider
 
-raise ModuleNotFoundError(missing("OpenNebulaCloudProvider", "OpenNebula"))
+raise ModuleNotFoundError(format_missing_provider("OpenNebulaCloudProvider", "OpenNebula"))

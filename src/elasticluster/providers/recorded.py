@@ -1,6 +1,6 @@
-"""What is recorded of a cloud provider's arguments: None in place of each secret that is not stored.
+"""Saving and restoring a cloud provider's arguments.
 
-Such a secret came from a section of the configuration or from the environment, and is read from there again.
+Secrets from the configuration file or the environment are stored as None and reread when needed.
 """
 
 from __future__ import annotations
@@ -16,57 +16,61 @@ from elasticluster.exceptions import CredentialsError
 from elasticluster.model import ComponentRef
 
 
-def described(arguments: Mapping[str, Any], keys: Collection[Key]) -> dict[str, Any]:
-    """Return what to record of the arguments that a provider was made with in Python.
+def build_stored_arguments(arguments: Mapping[str, Any], keys: Collection[Key]) -> dict[str, Any]:
+    """Return the arguments to store for a provider that was constructed in Python.
 
-    What was given is recorded whole: it is nowhere else. Of what came from the environment, the place is
-    recorded, so that the same cloud is meant in every terminal, and that there was a secret.
+    Explicit arguments are stored in full, since there is no other copy. Endpoint settings from the
+    environment are stored too, so that every shell uses the same cloud. Secrets from the environment become
+    None.
     """
     secrets = {key.name for key in keys if key.secret}
-    given = {name: value for name, value in arguments.items() if name not in secrets or value is not None}
-    found = environment.supplied(keys, arguments)
-    places = {key.name: found[key.name] for key in keys if key.place and key.name in found}
-    return {**given, **places, **dict.fromkeys(secrets & found.keys())}
+    explicit = {name: value for name, value in arguments.items() if name not in secrets or value is not None}
+    from_env = environment.supplied(keys, arguments)
+    endpoint = {key.name: from_env[key.name] for key in keys if key.place and key.name in from_env}
+    return {**explicit, **endpoint, **dict.fromkeys(secrets & from_env.keys())}
 
 
-def complete(ref: ComponentRef, keys: Collection[Key]) -> ComponentRef:
-    """Return a recorded cloud with the secrets that are not stored with it, as the environment has them.
+def restore_secrets(ref: ComponentRef, keys: Collection[Key]) -> ComponentRef:
+    """Fill in a stored provider's missing secrets from the environment.
 
-    Args:
-        ref: as it is recorded. If it came from a section, only an environment for the very same place will
-            do: a record may come from anybody, and secrets are sent to where it says that the cloud is.
+    If the provider came from a configuration section, the environment must specify the same endpoint.
+    Otherwise an untrusted record could send the secrets to a server of its choice.
     """
-    lacking = [key for key in keys if key.secret and ref.args.get(key.name, "") is None]
-    if not lacking:
+    missing = [key for key in keys if key.secret and ref.args.get(key.name, "") is None]
+    if not missing:
         return ref
-    login = {key.name for key in keys if key.identifies}
-    given = {name: value for name, value in ref.args.items() if value is not None}
+    credential_keys = {key.name for key in keys if key.identifies}
+    stored = {name: value for name, value in ref.args.items() if value is not None}
     if ref.section:
-        given = {name: value for name, value in given.items() if name not in login}
-    here = environment.supplied(keys, {} if ref.section else given)
-    same_place = all(here.get(key.name) == (given.get(key.name) or None) for key in keys if key.place)
-    if not any(key.name in here for key in keys if key.secret) or not (same_place or not ref.section):
-        raise _no_secret(ref, lacking[0], keys)
-    return replace(ref, args={**given, **{name: here[name] for name in login & here.keys()}})
+        stored = {name: value for name, value in stored.items() if name not in credential_keys}
+    from_env = environment.supplied(keys, {} if ref.section else stored)
+    same_endpoint = all(from_env.get(key.name) == (stored.get(key.name) or None) for key in keys if key.place)
+    if not any(key.name in from_env for key in keys if key.secret) or not (same_endpoint or not ref.section):
+        raise _build_missing_secret_error(ref, missing[0], keys)
+    return replace(
+        ref, args={**stored, **{name: from_env[name] for name in credential_keys & from_env.keys()}}
+    )
 
 
-def _no_secret(ref: ComponentRef, secret: Key, keys: Iterable[Key]) -> CredentialsError:
+def _build_missing_secret_error(ref: ComponentRef, secret: Key, keys: Iterable[Key]) -> CredentialsError:
     variable = next(iter(secret.environment), "")
     if not ref.section:
         return CredentialsError(
-            f"The cloud provider '{ref.type}' cannot be made: {secret.name} came from the environment, and "
-            f"${variable} does not say it any more.",
-            hint=f"Set {variable} as it was when the cluster was made.",
+            f"Cannot initialize cloud provider '{ref.type}': {secret.name} was read from ${variable}, which "
+            "is no longer set.",
+            hint=f"Set {variable} to the value it had when the cluster was created.",
         )
-    places = [key for key in keys if key.place and ref.args.get(key.name)]
-    place = ", ".join(f"{key.name}={presentable(key.name, str(ref.args[key.name]))}" for key in places)
-    same = f", which has to be for the same place ({place})" if place else ""
-    neither, or_set = "the section does not say it", ""
+    endpoint_keys = [key for key in keys if key.place and ref.args.get(key.name)]
+    endpoint = ", ".join(
+        f"{key.name}={presentable(key.name, str(ref.args[key.name]))}" for key in endpoint_keys
+    )
+    requirement = f" (which must match the cluster's endpoint: {endpoint})" if endpoint else ""
+    problem, alternative = "is not set in that section", ""
     if variable:
-        others = ", ".join(key.environment[0] for key in places if key.environment)
-        neither = f"neither the section nor ${variable} says it"
-        or_set = f", or set {variable}" + (f" with {others} of that place" if others else "")
+        endpoint_vars = ", ".join(key.environment[0] for key in endpoint_keys if key.environment)
+        problem = f"is not set in that section or in ${variable}"
+        alternative = f", or set {variable}" + (f" and the matching {endpoint_vars}" if endpoint_vars else "")
     return CredentialsError(
-        f"[cloud/{ref.section}] cannot be used: {secret.name} is not stored with clusters, and {neither}.",
-        hint=f"Write it into [cloud/{ref.section}] of the configuration{same}{or_set}.",
+        f"Cannot use [cloud/{ref.section}]: {secret.name} is not stored with the cluster and {problem}.",
+        hint=f"Add it to [cloud/{ref.section}]{requirement}{alternative}.",
     )

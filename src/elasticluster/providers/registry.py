@@ -1,4 +1,4 @@
-"""Finds providers: those that come along, those of installed packages, and classes by import path."""
+"""Provider lookup by built-in name, entry point or import path."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ from elasticluster.exceptions import ConfigurationError, ElastiClusterError
 from elasticluster.model import ComponentRef
 from elasticluster.naming import CLOUD_GROUP, SETUP_GROUP
 from elasticluster.packages import offered
-from elasticluster.providers.base import AbstractCloudProvider, AbstractSetupProvider, accepted, told
+from elasticluster.providers.base import AbstractCloudProvider, AbstractSetupProvider, filter_arguments, told
 from elasticluster.providers.common.lookup import suggestion
-from elasticluster.providers.recorded import complete, described
+from elasticluster.providers.recorded import build_stored_arguments, restore_secrets
 
 log = logging.getLogger("elasticluster")
 
@@ -34,103 +34,97 @@ EXTRAS: Mapping[str, tuple[str, str]] = {
     "google": ("google.auth", "google"),
     "openstack": ("openstack", "openstack"),
 }
-"""What a provider that comes along needs and not everybody has: a package, and the extra that brings it."""
+"""The SDK module that each bundled provider requires, and the extra that installs it."""
 
 SETUPS: Mapping[str, str] = {"ansible": "elasticluster.providers.ansible_provider:AnsibleSetupProvider"}
-"""Providers that come along, by name; found without a look at all installed packages."""
+"""Bundled providers are listed here to avoid scanning entry points."""
 
 
-class _Kind(NamedTuple):
-    """Providers of one kind, and where they are found."""
+class _Registry(NamedTuple):
+    """Looks up either cloud providers or setup providers."""
 
-    what: str
-    shipped: Mapping[str, str]
+    label: str
+    bundled: Mapping[str, str]
     group: str
     base: type[Any]
 
     def names(self) -> list[str]:
-        return sorted({*self.shipped, *(point.name for point in offered(self.group))})
+        return sorted({*self.bundled, *(point.name for point in offered(self.group))})
 
     def find(self, name: str) -> type[Any]:
-        """Return a class by its name, or by its path as in ``package.module:Class``."""
-        path = self.shipped.get(name, name if ":" in name else "")
+        """Return a provider class by name or by ``package.module:Class`` path."""
+        path = self.bundled.get(name, name if ":" in name else "")
         points = () if path else offered(self.group)
-        path = path or next((f"{one.module}:{one.attr}" for one in points if one.name == name), "")
+        path = path or next((f"{point.module}:{point.attr}" for point in points if point.name == name), "")
         if not path:
             raise ConfigurationError(
-                f"There is no {self.what} called '{name}'.",
-                hint=f"{suggestion(name, self.names(), f'{self.what}s')} A class of your own is given as "
+                f"Unknown {self.label} '{name}'.",
+                hint=f"{suggestion(name, self.names(), f'{self.label}s')} Specify a custom class as "
                 "'package.module:Class'.",
             )
-        named = f"The {self.what} '{name}'"
+        subject = f"The {self.label} '{name}'"
         try:
-            found = resolve_name(path)
+            provider_class = resolve_name(path)
         except (ImportError, AttributeError, ValueError) as exc:
-            raise ConfigurationError(f"{named} cannot be imported: {exc}") from exc
+            raise ConfigurationError(f"{subject} cannot be imported: {exc}") from exc
         except Exception as exc:
-            raise ConfigurationError(f"{named} cannot be imported: {type(exc).__name__}: {exc}") from exc
-        # Anything else would be called with what a file says.
-        if not isinstance(found, type) or not issubclass(found, self.base):
+            raise ConfigurationError(f"{subject} cannot be imported: {type(exc).__name__}: {exc}") from exc
+        # Without this check, a file could make us call any callable with arbitrary arguments.
+        if not isinstance(provider_class, type) or not issubclass(provider_class, self.base):
             raise ConfigurationError(
-                f"{named} is no subclass of elasticluster.providers.{self.base.__name__}."
+                f"{subject} is not a subclass of elasticluster.providers.{self.base.__name__}."
             )
-        return found
+        return provider_class
 
 
-_CLOUD = _Kind("cloud provider", CLOUDS, CLOUD_GROUP, AbstractCloudProvider)
-_SETUP = _Kind("setup provider", SETUPS, SETUP_GROUP, AbstractSetupProvider)
+_CLOUD = _Registry("cloud provider", CLOUDS, CLOUD_GROUP, AbstractCloudProvider)
+_SETUP = _Registry("setup provider", SETUPS, SETUP_GROUP, AbstractSetupProvider)
 cloud_class, cloud_names = _CLOUD.find, _CLOUD.names
 setup_class, setup_names = _SETUP.find, _SETUP.names
 
-_OF_EVERY_SECTION = frozenset({"groups", "environment_vars", "sudo", "sudo_user"})
-"""What every ``[setup/NAME]`` section comes to; a provider takes those that it has a use for."""
+_COMMON_SETUP_ARGS = frozenset({"groups", "environment_vars", "sudo", "sudo_user"})
+"""Arguments derived from every ``[setup/NAME]`` section; passed only to providers that accept them."""
 
 
 def make_cloud_provider(ref: ComponentRef) -> AbstractCloudProvider:
-    """Make a cloud provider.
+    """Instantiate a cloud provider.
 
-    A secret that was not stored is taken from the environment, if that is for the very same place. Nothing
-    else is taken from there.
+    Only missing secrets are read from the environment, and only if it specifies the same endpoint.
 
     Raises:
-        ConfigurationError: there is none of that name, it cannot be imported, what it needs is not
-            installed, or it does not take these arguments.
-        CredentialsError: a secret that was not stored is missing.
+        ConfigurationError: the provider is unknown, cannot be imported, lacks its SDK, or rejects the
+            arguments.
+        CredentialsError: a required secret is unavailable.
     """
-    found = cloud_class(ref.type)
+    provider_class = cloud_class(ref.type)
     check_installed(ref)
-    whole = complete(ref, cloud_keys(ref.type)[0])
-    # With two places in a record, the password of one might be sent to the other.
+    resolved = restore_secrets(ref, cloud_keys(ref.type)[0])
+    # A record with two endpoints could send the password for one of them to the other.
     for key in cloud_keys(ref.type)[0]:
-        problem = key.check(whole.args.get(key.name), whole.args) if key.check else ""
+        problem = key.check(resolved.args.get(key.name), resolved.args) if key.check else ""
         if problem:
-            raise ConfigurationError(
-                f"The cloud provider '{ref.type}' cannot be made: {key.name}: {problem}."
-            )
+            raise ConfigurationError(f"Cannot initialize cloud provider '{ref.type}': {key.name}: {problem}.")
     with environment.closed():
-        made: AbstractCloudProvider = _make("cloud provider", whole, found)
-    return made
+        provider: AbstractCloudProvider = _instantiate("cloud provider", resolved, provider_class)
+    return provider
 
 
 def make_setup_provider(ref: ComponentRef) -> AbstractSetupProvider:
-    """Make a setup provider; as :func:`make_cloud_provider`, with ``elasticluster.setup_providers``.
-
-    ``groups``, ``environment_vars``, ``sudo`` and ``sudo_user`` are left out where it does not take them.
-    """
-    found = setup_class(ref.type)
-    taken = accepted(found.__init__, ref.args).keys() | ref.args.keys() - _OF_EVERY_SECTION
-    args = {name: value for name, value in ref.args.items() if name in taken}
-    made: AbstractSetupProvider = _make("setup provider", replace(ref, args=args), found)
-    return made
+    """Instantiate a setup provider, passing only the common setup arguments that it accepts."""
+    provider_class = setup_class(ref.type)
+    names = filter_arguments(provider_class.__init__, ref.args).keys() | ref.args.keys() - _COMMON_SETUP_ARGS
+    args = {name: value for name, value in ref.args.items() if name in names}
+    provider: AbstractSetupProvider = _instantiate("setup provider", replace(ref, args=args), provider_class)
+    return provider
 
 
 def cloud_keys(name: str) -> tuple[tuple[Key, ...], tuple[Key, ...]]:
-    """Return the configuration keys of a cloud provider, which stand beside its class in its module."""
+    """Return ``CLOUD_KEYS`` and ``NODE_KEYS`` from a cloud provider's module."""
     return cloud_tables(name) or ((), ())
 
 
 def cloud_tables(name: str) -> tuple[tuple[Key, ...], tuple[Key, ...]] | None:
-    """Return the same as :func:`cloud_keys`; None if the module of the class has neither."""
+    """Like :func:`cloud_keys`, but return None if the module defines neither table."""
     path = CLOUDS.get(name)
     module = importlib.import_module(path.partition(":")[0]) if path else inspect.getmodule(cloud_class(name))
     if not hasattr(module, "CLOUD_KEYS") and not hasattr(module, "NODE_KEYS"):
@@ -139,89 +133,84 @@ def cloud_tables(name: str) -> tuple[tuple[Key, ...], tuple[Key, ...]] | None:
 
 
 def setup_keys(name: str) -> tuple[Key, ...] | None:
-    """Return ``SETUP_KEYS``, the configuration keys of a setup provider, which stand beside its class.
-
-    Returns:
-        keys of ``[setup/NAME]``; None if its module has none: then any are handed on.
-    """
+    """Return ``SETUP_KEYS`` from a setup provider's module; None means that any key is accepted."""
     keys = getattr(inspect.getmodule(setup_class(name)), "SETUP_KEYS", None)
     return None if keys is None else tuple(keys)
 
 
 def ref_of(provider: object) -> ComponentRef:
-    """Describe a provider so that it can be made again.
+    """Return a reference from which a provider can be recreated.
 
-    Where a cloud is does not change with the environment: what that says now is in the description.
+    It includes endpoint settings from the environment, so that later changes there have no effect.
     """
-    kind = type(provider)
+    cls = type(provider)
     arguments = dict(getattr(provider, "init_arguments", {}))
     for name, path in {**CLOUDS, **SETUPS}.items():
-        module, _, known = path.partition(":")
-        if kind.__name__ == known and f"{kind.__module__}.".startswith(f"{module}."):
+        module, _, class_name = path.partition(":")
+        if cls.__name__ == class_name and f"{cls.__module__}.".startswith(f"{module}."):
             keys = cloud_keys(name)[0] if name in CLOUDS else ()
-            return ComponentRef(type=name, args=described(arguments, keys))
-    keys = tuple(getattr(inspect.getmodule(kind), "CLOUD_KEYS", ()))
-    return ComponentRef(type=f"{kind.__module__}:{kind.__qualname__}", args=described(arguments, keys))
+            return ComponentRef(type=name, args=build_stored_arguments(arguments, keys))
+    keys = tuple(getattr(inspect.getmodule(cls), "CLOUD_KEYS", ()))
+    return ComponentRef(
+        type=f"{cls.__module__}:{cls.__qualname__}", args=build_stored_arguments(arguments, keys)
+    )
 
 
 def check_lasting(provider: object) -> None:
-    """Make sure that another process can make a provider again; warn where only this program can."""
-    kind = type(provider)
-    name = f"{kind.__module__}:{kind.__qualname__}"
-    parameters = inspect.signature(kind.__init__).parameters.values()
+    """Check that another process can recreate a provider; warn if it is defined in ``__main__``."""
+    cls = type(provider)
+    name = f"{cls.__module__}:{cls.__qualname__}"
+    parameters = inspect.signature(cls.__init__).parameters.values()
     problem = ""
-    if "<locals>" in kind.__qualname__:
-        problem = "its class is defined within a function"
-    elif any(p.kind is p.VAR_POSITIONAL for p in parameters) and kind.__init__ is not object.__init__:
-        problem = "its constructor takes arguments without names (`*args`)"
+    if "<locals>" in cls.__qualname__:
+        problem = "its class is defined inside a function"
+    elif any(p.kind is p.VAR_POSITIONAL for p in parameters) and cls.__init__ is not object.__init__:
+        problem = "its constructor takes `*args`"
     if problem:
         raise ConfigurationError(
-            f"No other process could make the provider {name} again, and so stop the cluster: {problem}.",
-            hint="Mend that, or keep the cluster in memory with MemRepository().",
+            f"Provider {name} cannot be stored because {problem}. Other processes would be unable to stop "
+            "the cluster.",
+            hint="Fix the class, or keep the cluster in memory with MemRepository().",
         )
-    if kind.__module__ == "__main__":
+    if cls.__module__ == "__main__":
         log.warning(
-            "Other programs, `elasticluster stop` among them, cannot import the provider %s: put its class "
-            "into a module.",
+            "Other programs, including `elasticluster stop`, cannot import provider %s. Move its class to "
+            "an importable module.",
             name,
         )
 
 
 def check_installed(ref: ComponentRef) -> None:
-    """Say in one line what to install, before the first call does in many."""
+    """Raise an error with installation instructions if a provider's SDK is missing."""
     package, extra = EXTRAS.get(ref.type, ("", ""))
-    if package and not _is_there(package):
-        where = f" of [cloud/{ref.section}]" if ref.section else ""
-        here = f"in the checkout: pip install '.[{extra}]'"
+    if package and not _is_installed(package):
+        where = f" in [cloud/{ref.section}]" if ref.section else ""
+        # Never suggest installing by name: the published `elasticluster` package is a different program.
         raise ConfigurationError(
-            f"The cloud provider '{ref.type}'{where} needs the extra '{extra}', which is not installed.",
-            hint=f"Install it: pip install 'elasticluster[{extra}]' ({here}).",
+            f"Cloud provider '{ref.type}'{where} requires the '{extra}' extra, which is not installed.",
+            hint=f"Run this in your ElastiCluster checkout: pip install '.[{extra}]'",
         )
 
 
-def _is_there(package: str) -> bool:
+def _is_installed(package: str) -> bool:
     try:
         return importlib.util.find_spec(package) is not None
-    except ModuleNotFoundError:  # not even what it is in
+    except ModuleNotFoundError:  # the parent package is missing
         return False
 
 
-def _make(what: str, ref: ComponentRef, found: type[Any]) -> Any:
-    missing = getattr(found, "__abstractmethods__", ())
+def _instantiate(label: str, ref: ComponentRef, provider_class: type[Any]) -> Any:
+    missing = getattr(provider_class, "__abstractmethods__", ())
     if missing:
-        raise ConfigurationError(
-            f"The {what} '{ref.type}' is not complete: it lacks {', '.join(sorted(missing))}."
-        )
+        raise ConfigurationError(f"The {label} '{ref.type}' does not implement {', '.join(sorted(missing))}.")
     try:
-        inspect.signature(found.__init__).bind(None, **ref.args)
+        inspect.signature(provider_class.__init__).bind(None, **ref.args)
     except TypeError as exc:
-        raise ConfigurationError(
-            f"The {what} '{ref.type}' cannot be made with its arguments: {exc}."
-        ) from exc
+        raise ConfigurationError(f"Invalid arguments for {label} '{ref.type}': {exc}.") from exc
     try:
-        return found(**ref.args)
+        return provider_class(**ref.args)
     except ElastiClusterError:
         raise
     except Exception as exc:  # a third party's code may raise anything
-        problem = told(exc, found, ref.args)
-        raise ConfigurationError(f"The {what} '{ref.type}' cannot be made: {problem}") from exc
+        problem = told(exc, provider_class, ref.args)
+        raise ConfigurationError(f"Cannot initialize {label} '{ref.type}': {problem}") from exc

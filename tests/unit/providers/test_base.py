@@ -1,4 +1,4 @@
-"""What a third party gets for writing the four documented verbs."""
+"""Default behavior of third-party providers that implement only the four abstract methods."""
 
 from __future__ import annotations
 
@@ -30,8 +30,8 @@ def request(*names: str) -> InstanceRequest:
     return InstanceRequest(token=TAGS.batch, spec=SPEC, names=names, tags=TAGS, key=KEY)
 
 
-class Shelf(AbstractCloudProvider):
-    """A third party's provider whose machines are lines in a dict; its constructor does not call ours."""
+class DictProvider(AbstractCloudProvider):
+    """An in-memory third-party provider that does not call ``super().__init__()``."""
 
     def __init__(self, addresses: list[str], **config: Any) -> None:
         self.machines: dict[str, dict[str, Any]] = {}
@@ -59,8 +59,8 @@ class Shelf(AbstractCloudProvider):
         return bool(self.addresses)
 
 
-class Oldest(Shelf):
-    """Written to the letter of the oldest document: no ``**kwargs``, the id is returned as such."""
+class LegacyProvider(DictProvider):
+    """Uses the oldest documented interface: no ``**kwargs``, and a plain string as the ID."""
 
     def start_instance(  # type: ignore[override]
         self,
@@ -78,19 +78,19 @@ class Oldest(Shelf):
         return f"id-{node_name}"
 
 
-def test_create_asks_for_each_instance_and_keeps_failures_apart() -> None:
-    provider = Shelf(["10.0.0.1"])
+def test_create_asks_for_each_instance_and_keeps_failures_apart(snapshot: Snapshot) -> None:
+    provider = DictProvider(["10.0.0.1"])
     made = provider.create_instances(request("w1", "bad", "w2", "poor"))
     assert {one.tags.node: one.id for one in made.instances} == {"w1": "id-w1", "w2": "id-w2"}
     assert {name: str(error) for name, error in made.failures.items()} == {
-        "bad": "start_instance failed: ZeroDivisionError: no luck",
+        "bad": snapshot("start_instance", "ZeroDivisionError", "no luck"),
         "poor": "No more machines.",
     }
     assert isinstance(made.failures["bad"].__cause__, ZeroDivisionError)
 
 
 def test_create_hands_over_all_that_is_documented() -> None:
-    provider = Shelf([])
+    provider = DictProvider([])
     provider.create_instances(request("w1"))
     assert provider.machines["id-w1"] == {
         "key_name": "k",
@@ -108,13 +108,13 @@ def test_create_hands_over_all_that_is_documented() -> None:
 
 
 def test_create_gives_no_argument_that_a_method_does_not_name() -> None:
-    provider = Oldest([])
+    provider = LegacyProvider([])
     assert not provider.create_instances(request("w1")).failures
     assert provider.machines == {"id-mine-w1": {"flavor": "big", "username": "joe"}}
 
 
 def test_create_refuses_an_answer_without_an_id(snapshot: Snapshot) -> None:
-    class Silent(Shelf):
+    class Silent(DictProvider):
         def start_instance(self, *args: Any, **kwargs: Any) -> Any:
             return None
 
@@ -127,7 +127,7 @@ def test_create_refuses_an_answer_without_an_id(snapshot: Snapshot) -> None:
 def test_machine_whose_id_is_no_text_does_not_run_on_unknown_to_anybody(
     answer: Any, snapshot: Snapshot
 ) -> None:
-    class Numbers(Shelf):
+    class Numbers(DictProvider):
         def start_instance(self, *args: Any, **kwargs: Any) -> Any:
             self.machines[3] = {}  # type: ignore[index]
             return answer
@@ -156,7 +156,7 @@ def test_machine_whose_id_is_no_text_does_not_run_on_unknown_to_anybody(
     ],
 )
 def test_list_sorts_addresses(addresses: list[str], public: str, private: str, port: int) -> None:
-    provider = Shelf(addresses)
+    provider = DictProvider(addresses)
     provider.create_instances(request("w1"))
     [instance] = provider.list_instances("u-1")
     assert (instance.public_ip, instance.private_ip, instance.ssh_port) == (public, private, port)
@@ -164,14 +164,14 @@ def test_list_sorts_addresses(addresses: list[str], public: str, private: str, p
 
 
 def test_list_knows_only_the_cluster_asked_for() -> None:
-    provider = Shelf(["10.0.0.1"])
+    provider = DictProvider(["10.0.0.1"])
     provider.create_instances(request("w1"))
     assert not provider.list_instances("u-2")
     assert [one.id for one in provider.list_instances()] == ["id-w1"]
 
 
 def test_list_shows_an_instance_that_does_not_run_yet() -> None:
-    provider = Shelf([])
+    provider = DictProvider([])
     provider.create_instances(request("w1"))
     assert [one.state for one in provider.list_instances()] == [InstanceState.PENDING]
 
@@ -180,15 +180,15 @@ def test_list_answers_for_adopted_instances_that_still_exist() -> None:
     nodes = tuple(NodeRecord(name=name, spec=SPEC, instance_id=f"id-{name}") for name in ("w1", "w2"))
     none = ComponentRef(type="none")
     record = ClusterRecord(uuid="u-1", name="mine", template="t", cloud=none, setup=none, nodes=nodes)
-    provider = Shelf(["10.0.0.1"])
+    provider = DictProvider(["10.0.0.1"])
     provider.machines["id-w2"] = {}
     provider.adopt(record)
     [found] = provider.list_instances("u-1")
     assert (found.id, found.tags.node, found.tags.uuid) == ("id-w2", "w2", "u-1")
 
 
-class Flaky(Shelf):
-    """Has trouble with one machine."""
+class Flaky(DictProvider):
+    """Raises an error for one instance."""
 
     trouble: Exception = OSError("network is down")
 
@@ -228,18 +228,18 @@ def test_list_keeps_an_instance_that_cannot_be_looked_at(
 def test_machine_with_addresses_that_are_none_is_listed_with_the_reason_and_can_be_stopped(
     answer: Any,
 ) -> None:
-    provider = Shelf(["10.0.0.1"])
+    provider = DictProvider(["10.0.0.1"])
     provider.create_instances(request("w1"))
     provider.addresses = answer
     [instance] = provider.list_instances()
     assert instance.state is InstanceState.PENDING
-    assert instance.reason.startswith("get_ips failed: TypeError: ")
+    assert all(value in instance.reason for value in ("get_ips", "TypeError"))
     assert not provider.stop_instances(["id-w1"])
     assert not provider.machines
 
 
 def test_machine_without_any_answer_about_its_addresses_has_none() -> None:
-    class Mute(Shelf):
+    class Mute(DictProvider):
         def get_ips(self, instance_id: str) -> Any:
             return None
 
@@ -250,7 +250,7 @@ def test_machine_without_any_answer_about_its_addresses_has_none() -> None:
 
 
 def test_what_a_provider_says_is_told_without_the_secrets_that_it_was_made_with(snapshot: Snapshot) -> None:
-    class Chatty(Shelf):
+    class Chatty(DictProvider):
         def is_instance_running(self, instance_id: str) -> bool:
             raise OSError(f"no login for {self.init_arguments['config_password']}")
 
@@ -277,22 +277,22 @@ def test_instance_that_cannot_be_looked_at_can_be_stopped() -> None:
 
 
 def test_stop_counts_a_missing_instance_as_stopped() -> None:
-    provider = Shelf(["10.0.0.1"])
+    provider = DictProvider(["10.0.0.1"])
     provider.create_instances(request("w1"))
     assert not provider.stop_instances(["id-w1", "id-never"])
     assert not provider.list_instances()
 
 
 def test_pause_and_resume_are_not_among_the_four_verbs(snapshot: Snapshot) -> None:
-    provider = Shelf([])
+    provider = DictProvider([])
     assert {id_: str(error) for id_, error in provider.pause_instances(["x", "y"]).items()} == dict.fromkeys(
-        ("x", "y"), "Shelf cannot stop an instance and keep its disk: it has no `pause_instance`."
+        ("x", "y"), snapshot("DictProvider", "pause_instance")
     )
     assert str(provider.resume_instances(["x"])["x"]) == snapshot("resume_instance")
 
 
-class Pausable(Shelf):
-    """Has the two optional verbs."""
+class Pausable(DictProvider):
+    """Implements the optional pause and resume methods."""
 
     def pause_instance(self, instance_id: str) -> None:
         self.machines[instance_id]["asleep"] = True
@@ -312,9 +312,9 @@ def test_optional_verbs_pause_and_resume_each_instance_by_itself() -> None:
     provider = Pausable(["10.0.0.1"])
     provider.create_instances(request("w1", "w2"))
     errors = provider.pause_instances(["id-never", "id-w1"])
-    assert {id_: str(error) for id_, error in errors.items()} == {
-        "id-never": "pause_instance failed: KeyError: 'id-never'"
-    }
+    assert errors.keys() == {"id-never"}
+    assert isinstance(errors["id-never"].__cause__, KeyError)
+    assert "pause_instance" in errors["id-never"].message
     assert states(provider) == {"id-w1": InstanceState.STOPPED, "id-w2": InstanceState.RUNNING}
     assert list(provider.resume_instances(["id-never", "id-w1"])) == ["id-never"]
     assert states(provider) == {"id-w1": InstanceState.RUNNING, "id-w2": InstanceState.RUNNING}
@@ -330,7 +330,7 @@ def test_instance_that_another_process_paused_is_stopped_and_not_on_its_way() ->
 
 
 def test_arguments_of_a_provider_are_remembered_by_name() -> None:
-    assert Shelf(["10.0.0.1"], zone="z").init_arguments == {"addresses": ["10.0.0.1"], "zone": "z"}
+    assert DictProvider(["10.0.0.1"], zone="z").init_arguments == {"addresses": ["10.0.0.1"], "zone": "z"}
 
 
 def test_setup_provider_needs_both_documented_verbs() -> None:

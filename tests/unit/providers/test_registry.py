@@ -43,7 +43,7 @@ attic = third_party_clouds:Mine
 
 @pytest.fixture
 def third_party(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
-    """Name of a module of somebody else, installed with an entry point ``attic``."""
+    """Install a third-party module with the entry point ``attic`` and return its name."""
     (tmp_path / "third_party_clouds.py").write_text(THIRD_PARTY)
     info = tmp_path / "third_party-1.dist-info"
     info.mkdir()
@@ -253,3 +253,15 @@ def test_class_of_a_shipped_cloud_is_where_older_programs_look_for_it() -> None:
         module, _, found = path.partition(":")
         assert registry.cloud_class(name).__name__ == found
         assert module == f"elasticluster.providers.{name}"
+
+
+@pytest.mark.parametrize("name", registry.EXTRAS)
+def test_missing_sdk_hint_installs_from_the_checkout(
+    name: str, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
+) -> None:
+    """The published package named ``elasticluster`` is a different program."""
+    module, extra = registry.EXTRAS[name]
+    monkeypatch.setitem(sys.modules, module, None)
+    with snapshot.raises(ConfigurationError, name, f"pip install '.[{extra}]'") as caught:
+        registry.check_installed(ComponentRef(type=name))
+    assert "elasticluster[" not in str(caught.value)

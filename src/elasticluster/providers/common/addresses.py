@@ -1,4 +1,4 @@
-"""Public addresses of their own, for machines that get none by themselves."""
+"""Floating IPs for instances that do not get a public address automatically."""
 
 from __future__ import annotations
 
@@ -17,16 +17,16 @@ from elasticluster.providers.common.machines import Failures, Machine
 from elasticluster.providers.common.ownership import is_owned
 
 WORKERS = 8
-"""Calls at a time, where something can be asked for only singly."""
+"""Maximum number of concurrent calls to APIs that have no bulk operation."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Address:
-    """A public address that was allocated for a machine.
+    """A floating IP.
 
     Attributes:
-        machine: id of the machine that it was allocated for.
-        attachment: what connects it to a machine now; empty: nothing does.
+        machine: ID of the instance it was allocated for.
+        attachment: ID of its current association; empty if unattached.
     """
 
     id: str
@@ -37,52 +37,54 @@ class Address:
 
 
 class Addresses(ABC):
-    """Allocates, attaches and releases addresses; those of anybody else are never touched."""
+    """Allocates, attaches and releases the floating IPs that ElastiCluster owns."""
 
     def __init__(self, cloud: CloudClient[Any]) -> None:
         self._cloud = cloud
         self._lock = threading.Lock()
-        self._given: dict[str, str] = {}
+        self._assigned: dict[str, str] = {}
 
     @abstractmethod
     def listed(self, cluster: str | None = None) -> list[Address]:
-        """Return the addresses that are ours: those of the cluster of that UUID, or all."""
+        """Return the floating IPs of one cluster (by UUID) or of all clusters."""
 
     @abstractmethod
     def attach(self, machine: Machine, known: Address | None) -> str:
-        """Give a running machine an address, which a run that was cut short may have allocated; return it.
+        """Attach a floating IP and return it, or an empty string if the instance is not ready.
 
-        Empty if the machine cannot take one yet.
+        `known` is an address to reuse, allocated by an interrupted command.
         """
 
     @abstractmethod
     def remove(self, address: Address) -> None:
-        """Give an address back; one that is gone is no error."""
+        """Release an address if it still exists."""
 
     def complete(self, machines: Sequence[Machine], starting: Collection[str]) -> list[Machine]:
-        """Return machines with those of their addresses that the cloud does not show (yet).
+        """Fill in missing floating IPs, allocating them for the clusters in `starting`.
 
-        They are allocated only now: a machine on its way takes none. One without an address is on its way;
-        where there will never be one, it is broken.
+        Allocation is deferred until now because only running instances accept an address. An instance is
+        reported as pending until it has one, or as failed if allocation fails permanently.
         """
-        lacking = [
-            one
-            for one in machines
-            if one.address_from and one.state is InstanceState.RUNNING and not one.public_ip
+        waiting = [
+            machine
+            for machine in machines
+            if machine.address_from and machine.state is InstanceState.RUNNING and not machine.public_ip
         ]
-        if not lacking:
+        if not waiting:
             return [*machines]
-        with self._lock:  # two threads would find none and allocate two
-            asked = any(one.id not in self._given for one in lacking)
-            known = {one.machine: one for one in self.listed()} if asked else {}
-            found = run_all(
-                lambda one: self._give(one, known.get(one.id), allocate=one.tags.uuid in starting),
-                lacking,
+        with self._lock:  # prevents duplicate allocations
+            needs_listing = any(machine.id not in self._assigned for machine in waiting)
+            known = {address.machine: address for address in self.listed()} if needs_listing else {}
+            updated = run_all(
+                lambda machine: self._assign(
+                    machine, known.get(machine.id), allocate=machine.tags.uuid in starting
+                ),
+                waiting,
                 WORKERS,
             )
-            self._given |= {one.id: one.public_ip for one in found if one.public_ip}
-        completed = {one.id: one for one in found}
-        return [completed.get(one.id, one) for one in machines]
+            self._assigned |= {machine.id: machine.public_ip for machine in updated if machine.public_ip}
+        completed = {machine.id: machine for machine in updated}
+        return [completed.get(machine.id, machine) for machine in machines]
 
     def release(self, machines: Mapping[str, str]) -> Failures:
         """Release the addresses of some instances and return the errors by instance.
@@ -90,20 +92,20 @@ class Addresses(ABC):
         Args:
             machines: the UUID of each instance's cluster, by instance ID.
         """
-        left = {
+        owned = {
             address.id: address
             for address in (self.listed() if machines else ())
             if is_owned(address.tags.uuid, machines.get(address.machine, ""))
         }
-        for one in machines:
-            self._given.pop(one, None)
-        errors = errors_of(attempt_all(lambda one: self.remove(left[one]), [*left], WORKERS))
-        return {left[one].machine: error for one, error in errors.items()}
+        for instance_id in machines:
+            self._assigned.pop(instance_id, None)
+        errors = errors_of(attempt_all(lambda address_id: self.remove(owned[address_id]), [*owned], WORKERS))
+        return {owned[address_id].machine: error for address_id, error in errors.items()}
 
-    def _give(self, machine: Machine, known: Address | None, *, allocate: bool) -> Machine:
-        state, reason = InstanceState.PENDING, "it has no public address yet"
+    def _assign(self, machine: Machine, known: Address | None, *, allocate: bool) -> Machine:
+        state, reason = InstanceState.PENDING, "waiting for a public IP address"
         try:
-            public = self._given.get(machine.id) or (known.ip if known and known.attachment else "")
+            public = self._assigned.get(machine.id) or (known.ip if known and known.attachment else "")
             if not public and allocate:
                 public = self.attach(machine, known)
             if public:

@@ -1,4 +1,4 @@
-"""Making the machines of a request: in several calls and places, each name with its own outcome."""
+"""Batch launching of instances, with fallback across flavors and zones and a result per node."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ from elasticluster.exceptions import (
 from elasticluster.model import InstanceRequest
 from elasticluster.providers.common.machines import Machine
 
-_OF_PLACE = (CapacityError, FlavorError, SubnetError)  # elsewhere there may be what there is not here
-_ROUNDS = 4  # without any new machine
-_CAPACITY_INTERVAL = 10.0  # seconds between two attempts where there was no room
+_PLACEMENT_ERRORS = (CapacityError, FlavorError, SubnetError)  # another zone or flavor may work
+_MAX_IDLE_ROUNDS = 4  # consecutive rounds that create no instance
+_CAPACITY_INTERVAL = 10.0  # seconds between retries after a capacity error
 
 
 class Choice(NamedTuple):
-    """A flavor, and a zone or subnet; an empty one is the cloud's choice."""
+    """A flavor and a zone or subnet. An empty value lets the cloud choose."""
 
     flavor: str
     zone: str
@@ -31,16 +31,15 @@ class Choice(NamedTuple):
 
 @dataclass(kw_only=True)
 class Batch:
-    """The machines of one request, by their places among its names; used once.
+    """Launches the instances of one request, identified by their index in its names. Single use.
 
-    A cloud may make fewer machines than it is asked for. Then it is asked for the others, with other choices
-    where there are several, and what it says to that is the reason for the names that are left.
+    If the cloud creates fewer instances than requested, the rest are requested again, with fallback choices
+    if there are any. The resulting error is reported for every node that is still missing.
 
     Attributes:
-        make: asks for the machines of some places, by one choice, with one call; returns those that are
-            certain to be made, in the places' order.
-        choices: what to take, the best first: the next only where there is no room any more. The machines are
-            spread over what stands together.
+        make: launches the instances at some indexes in one API call and returns the confirmed ones, in order.
+        choices: groups of choices in order of preference. Instances are spread across a group; the next group
+            is used only when capacity runs out.
     """
 
     request: InstanceRequest
@@ -54,94 +53,94 @@ class Batch:
 
     @property
     def missing(self) -> list[int]:
-        return [place for place in range(len(self.request.names)) if place not in self.found]
+        return [index for index in range(len(self.request.names)) if index not in self.found]
 
     def run(self) -> Created:
-        """Make as many of the machines as can be had."""
+        """Launch as many of the requested instances as possible."""
         deadline = self.clock.now() + self.patience
         while True:
-            self._fill()
-            left = deadline - self.clock.now()
-            if not self.missing or not isinstance(self.error, CapacityError) or left <= 0:
-                return self._outcome()
-            self.clock.sleep(min(_CAPACITY_INTERVAL, left))
+            self._launch_missing()
+            remaining = deadline - self.clock.now()
+            if not self.missing or not isinstance(self.error, CapacityError) or remaining <= 0:
+                return self._build_result()
+            self.clock.sleep(min(_CAPACITY_INTERVAL, remaining))
 
     def look(self) -> bool:
-        """Note in :attr:`found` what a round has made, where the replies do not tell it all.
+        """Update :attr:`found` after a round, on clouds whose launch responses are incomplete.
 
         Returns:
-            whether machines were refused for lack of room only after their calls were accepted. Such a cloud
-            makes all machines of a call or none, so fewer are asked for then.
+            True if an accepted call later failed for lack of capacity. Such calls are all-or-nothing, so the
+            next round uses a smaller batch.
         """
         return False
 
-    def _fill(self) -> None:
+    def _launch_missing(self) -> None:
         for choices in self.choices:
-            if not self.missing or not self._take(choices):
+            if not self.missing or not self._try_choices(choices):
                 return
 
-    def _take(self, choices: Sequence[Choice]) -> bool:
-        """Ask until all is there or there is no room; return whether other choices may help."""
-        left, size, idle = [*choices], self.size, 0
+    def _try_choices(self, choices: Sequence[Choice]) -> bool:
+        """Launch until done or out of capacity; return whether other choices are worth trying."""
+        available, size, idle = [*choices], self.size, 0
         calls: int | None = None
-        while self.missing and left and idle < _ROUNDS:
-            before, asked = len(self.found), min(size, len(self.missing))
-            for choice, share in zip([*left], _shares(self.missing, len(left)), strict=True):
+        while self.missing and available and idle < _MAX_IDLE_ROUNDS:
+            before, requested = len(self.found), min(size, len(self.missing))
+            for choice, share in zip([*available], _split_evenly(self.missing, len(available)), strict=True):
                 try:
-                    for run in runs(share, size)[:calls]:
+                    for run in split_into_runs(share, size)[:calls]:
                         self.found |= dict(zip(run, self.make(run, choice), strict=False))
-                except _OF_PLACE as exc:
-                    if not isinstance(self.error, CapacityError):  # which is worth waiting for
+                except _PLACEMENT_ERRORS as exc:
+                    if not isinstance(self.error, CapacityError):  # keep it: it triggers a retry
                         self.error = exc
-                    left.remove(choice)
+                    available.remove(choice)
                 except CloudProviderError as exc:
                     self.error = exc
                     self.look()
                     return False
             if self.look():
-                size, calls = asked // 2, 1
+                size, calls = requested // 2, 1
                 if not size:
                     break
             else:
                 idle = 0 if len(self.found) > before else idle + 1
         return True
 
-    def _outcome(self) -> Created:
+    def _build_result(self) -> Created:
         names = self.request.names
-        too_few = InstanceError("The cloud made fewer machines than it was asked for, and gives no reason.")
+        too_few = InstanceError("The cloud created fewer instances than requested and reported no error.")
         return Created(
             instances=tuple(
-                replace(one, tags=replace(one.tags, node=names[place]))
-                for place, one in sorted(self.found.items())
+                replace(machine, tags=replace(machine.tags, node=names[index]))
+                for index, machine in sorted(self.found.items())
             ),
-            failures={names[place]: self.error or too_few for place in self.missing},
+            failures={names[index]: self.error or too_few for index in self.missing},
         )
 
 
-def runs(places: Sequence[int], size: int) -> list[list[int]]:
-    """Split places into runs without gaps: a call names only the first place of its machines.
+def split_into_runs(indexes: Sequence[int], size: int) -> list[list[int]]:
+    """Split indexes into consecutive runs, because a launch call records only its first index.
 
-    >>> runs([0, 1, 2, 5, 6], 2)
+    >>> split_into_runs([0, 1, 2, 5, 6], 2)
     [[0, 1], [2], [5, 6]]
     """
-    found: list[list[int]] = []
-    for place in places:
-        if found and found[-1][-1] == place - 1 and len(found[-1]) < size:
-            found[-1].append(place)
+    groups: list[list[int]] = []
+    for index in indexes:
+        if groups and groups[-1][-1] == index - 1 and len(groups[-1]) < size:
+            groups[-1].append(index)
         else:
-            found.append([place])
-    return found
+            groups.append([index])
+    return groups
 
 
-def _shares(places: Sequence[int], zones: int) -> Iterator[Sequence[int]]:
-    """Divide places among zones; the shares differ by one at most.
+def _split_evenly(indexes: Sequence[int], zones: int) -> Iterator[Sequence[int]]:
+    """Divide indexes among zones as evenly as possible.
 
-    >>> [*_shares(range(10), 3)]
+    >>> [*_split_evenly(range(10), 3)]
     [range(0, 4), range(4, 7), range(7, 10)]
     """
-    each, more = divmod(len(places), zones)
+    size, remainder = divmod(len(indexes), zones)
     start = 0
     for zone in range(zones):
-        end = start + each + (zone < more)
-        yield places[start:end]
+        end = start + size + (zone < remainder)
+        yield indexes[start:end]
         start = end

@@ -1,4 +1,4 @@
-"""The connection to a cloud: calls are repeated where that helps, and things are made once."""
+"""Base class for cloud clients: retries, error translation and idempotent creation."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ R = TypeVar("R")
 
 log = logging.getLogger("elasticluster")
 
-_FIRST_PATIENCE = 40  # seconds, while the service has never answered: its address may simply be wrong
+_FIRST_CONTACT_TIMEOUT = 40  # seconds; fail sooner if the endpoint has never responded, as it may be wrong
 
 
 class Action(str):
@@ -43,18 +43,18 @@ class Action(str):
         return action
 
 
-def _get_code(doing: str) -> str:
-    return doing.code if isinstance(doing, Action) else doing
+def _get_code(action: str) -> str:
+    return action.code if isinstance(action, Action) else action
 
 
 class CloudClient(ABC, Generic[A]):
-    """A connection to a cloud, shared by all threads.
+    """A thread-safe connection to a cloud.
 
-    A subclass has :attr:`api`, the client of the cloud's library; :meth:`raised`, the errors of that library;
-    and :meth:`translate`, which turns them into ours.
+    Subclasses provide the SDK client (:attr:`api`), the SDK's exception types (:meth:`raised`) and their
+    conversion to provider errors (:meth:`translate`).
 
     Attributes:
-        patience: seconds for which a call is repeated that is throttled or not answered.
+        patience: how long to retry throttled or unanswered calls, in seconds.
     """
 
     def __init__(self, patience: float = 75, clock: Clock | None = None) -> None:
@@ -70,121 +70,119 @@ class CloudClient(ABC, Generic[A]):
 
     @property
     def url(self) -> str:
-        """Address of the service: security groups let in the address that this computer has towards it."""
+        """The API endpoint, used to detect the local source address for SSH firewall rules."""
         return ""
 
     @abstractmethod
     def raised(self) -> tuple[type[Exception], ...]: ...
 
     @abstractmethod
-    def translate(self, exc: Exception, doing: str, default: type[CloudProviderError]) -> CloudProviderError:
-        """Return our error for one of the library's; the other arguments are those of :meth:`call`."""
+    def translate(self, exc: Exception, action: str, default: type[CloudProviderError]) -> CloudProviderError:
+        """Convert an SDK exception to a provider error; see :meth:`use` for the arguments."""
 
-    def connection_error(self, exc: Exception, doing: str, url: str) -> CloudProviderError:
-        """Return the error for a lost connection, in the words of the operating system behind it."""
-        kind: type[CloudProviderError] = NoAnswerError
+    def connection_error(self, exc: Exception, action: str, url: str) -> CloudProviderError:
+        """Build the error for a failed connection, quoting the underlying OS error."""
+        error_type: type[CloudProviderError] = NoAnswerError
         reason = "the connection was lost"
-        for one in causes(exc):  # libraries wrap it many times: the deepest tells
-            if isinstance(one, OSError):
-                reason = one.strerror or reason
-            if isinstance(one, TimeoutError):
-                reason = "no answer in time"
+        for cause in causes(exc):  # SDKs nest exceptions; the innermost is the most specific
+            if isinstance(cause, OSError):
+                reason = cause.strerror or reason
+            if isinstance(cause, TimeoutError):
+                reason = "timed out"
                 break
-            if isinstance(one, ConnectionRefusedError):
-                kind = NotReachedError
-            elif isinstance(one, socket.gaierror):  # waiting mends no typing error in the name of a host
-                kind = NotReachedError if self._answered else CloudProviderError
-        words = (word.rstrip(":") for word in str(exc).split() if word.startswith(("http://", "https://")))
-        return kind(
-            f"Cannot {doing}: the cloud does not answer at {next(words, url)}: {reason}.",
-            hint="Look whether its address in the section of the cloud is right and this computer is "
-            "connected, then run the same command again.",
+            if isinstance(cause, ConnectionRefusedError):
+                error_type = NotReachedError
+            elif isinstance(cause, socket.gaierror):  # retrying cannot fix a mistyped hostname
+                error_type = NotReachedError if self._answered else CloudProviderError
+        urls = (word.rstrip(":") for word in str(exc).split() if word.startswith(("http://", "https://")))
+        return error_type(
+            f"Cannot {action}: no response from {next(urls, url)}: {reason}.",
+            hint="Check the endpoint URL in the cloud section and your network connection, then retry.",
         )
 
     @contextmanager
-    def use(self, doing: str, default: type[CloudProviderError] = CloudProviderError) -> Iterator[A]:
-        """Lend the library's client for a ``with`` block, and turn its errors into ours.
+    def use(self, action: str, default: type[CloudProviderError] = CloudProviderError) -> Iterator[A]:
+        """Yield the SDK client and translate its exceptions.
 
         Args:
-            doing: an :class:`Action`, whose description follows "Cannot" in errors. A constant such as
+            action: an :class:`Action`, whose description follows "Cannot" in errors. A constant such as
                 ``list images`` can serve as both code and description.
-            default: class of an error that says nothing more precise.
+            default: exception class for unrecognized errors.
         """
         try:
-            with trace.call(_get_code(doing)):
+            with trace.call(_get_code(action)):
                 yield self.api
         except CloudProviderError:
             raise
         except self.raised() as exc:
-            raise self.translate(exc, doing, default) from exc
+            raise self.translate(exc, action, default) from exc
 
     def call(
         self,
-        doing: str,
+        action: str,
         work: Callable[[A], R],
         default: type[CloudProviderError] = CloudProviderError,
         *,
         repeat: bool = True,
     ) -> R:
-        """Call the cloud as in :meth:`use`, again while it throttles or does not answer.
+        """Call the API as in :meth:`use`, retrying if it is throttled or does not respond.
 
         Args:
-            repeat: whether it is safe to repeat where nobody knows whether it was done.
+            repeat: whether the call is idempotent, and so can be retried after a lost response.
         """
-        seconds = self.patience if self._answered else min(self.patience, _FIRST_PATIENCE)
+        seconds = self.patience if self._answered else min(self.patience, _FIRST_CONTACT_TIMEOUT)
 
         def attempt() -> R:
-            with self.use(doing, default) as api:
-                answer = work(api)
+            with self.use(action, default) as api:
+                result = work(api)
             self._answered = True
-            return answer
+            return result
 
-        def passes(error: CloudProviderError) -> bool:
+        def should_retry(error: CloudProviderError) -> bool:
             if not repeat and not isinstance(error, (NotReachedError, ThrottledError)):
                 return False
-            if may_pass(error) and self._is_news(_get_code(doing)):
-                log.warning("%s Trying again for %d s.", error.message, seconds)
+            if may_pass(error) and self._should_warn(_get_code(action)):
+                log.warning("%s Retrying for up to %d s.", error.message, seconds)
             return may_pass(error)
 
-        return self.retry(attempt, passes, seconds)
+        return self.retry(attempt, should_retry, seconds)
 
     def retry(
         self,
         work: Callable[[], R],
-        passes: Callable[[CloudProviderError], bool],
+        should_retry: Callable[[CloudProviderError], bool],
         seconds: float,
         first: float = 1,
         longest: float = 10,
     ) -> R:
-        """Call `work` until it does not raise, or raises what does not pass, or the time is over.
+        """Call `work` until it succeeds, raises a permanent error or times out.
 
-        The pauses double, and each is shortened by chance, so that many callers do not come back at once
-        ("Exponential backoff and jitter", AWS Architecture Blog).
+        Delays double and are randomized ("Exponential backoff and jitter", AWS Architecture Blog).
 
         Args:
-            seconds: in all; a call that has begun by then is waited for.
-            first: the first pause at most, in seconds.
-            longest: any pause at most, in seconds.
+            seconds: overall timeout; a call in progress is not interrupted.
+            first: upper bound of the first delay, in seconds.
+            longest: upper bound of any delay, in seconds.
         """
         deadline = self.clock.now() + seconds
         while True:
-            pause = first * random.uniform(0.5, 1)  # noqa: S311 - no secret
+            pause = first * random.uniform(0.5, 1)  # noqa: S311 - not used for security
             try:
                 return work()
             except CloudProviderError as error:
-                if not passes(error) or self.clock.now() + pause > deadline:
+                if not should_retry(error) or self.clock.now() + pause > deadline:
                     raise
             self.clock.sleep(pause)
             first = min(2 * first, longest)
 
     def find_or_make(self, find: Callable[[], R | None], make: Callable[[], R], *, look: bool = True) -> R:
-        """Return a thing that there is to be once.
+        """Return a resource, creating it if necessary.
 
-        It is looked for again where `make` finds out that it exists, or where its reply was lost.
+        The lookup is repeated if `make` reports a conflict or its response is lost.
 
         Args:
-            find: returns the thing, and makes sure that it is ours.
-            look: whether to look before the first attempt; else the thing is most likely not there.
+            find: returns the existing resource after verifying its ownership.
+            look: False skips the initial lookup, for resources that are unlikely to exist.
         """
         looks = iter([look])
 
@@ -198,12 +196,12 @@ class CloudClient(ABC, Generic[A]):
     def wait_until(self, done: Callable[[], bool], seconds: float, interval: float = 2) -> bool:
         return wait_until(done, timeout=seconds, interval=interval, clock=self.clock)
 
-    def _is_news(self, doing: str) -> bool:
-        """Return whether there was no warning of this yet: many threads may do the same."""
+    def _should_warn(self, action: str) -> bool:
+        """Rate-limit retry warnings, since many threads may be retrying the same action."""
         now = self.clock.now()
         with self._lock:
-            warned = self._warned.get(doing)
+            warned = self._warned.get(action)
             if warned is not None and now - warned < 2 * self.patience:
                 return False
-            self._warned[doing] = now
+            self._warned[action] = now
             return True

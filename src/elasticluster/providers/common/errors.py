@@ -1,4 +1,4 @@
-"""Errors of clouds as classes of ours, by a table; what is tried again is decided by the class."""
+"""Table-driven translation of cloud errors. The exception class determines whether a call is retried."""
 
 from __future__ import annotations
 
@@ -11,43 +11,41 @@ from elasticluster.exceptions import CloudProviderError, SecurityGroupError, Thr
 
 
 class NoAnswerError(CloudProviderError):
-    """The cloud did not answer, or failed on the way: nobody knows whether it did what was asked."""
+    """The call got no response or a server error, so its outcome is unknown."""
 
 
 class NotReachedError(NoAnswerError):
-    """Nobody got the call, so nothing was done."""
+    """The request never reached the cloud, so it had no effect."""
 
 
 class ExistsError(CloudProviderError):
-    """There is such a thing already: another call has made it."""
+    """The resource already exists."""
 
 
 class InUseError(SecurityGroupError):
-    """Something still uses the security group."""
+    """The security group is still in use."""
 
 
 def may_pass(error: CloudProviderError) -> bool:
-    """Return whether the same call may succeed a little later."""
     return isinstance(error, (NoAnswerError, ThrottledError))
 
 
 @contextmanager
-def unless(is_fine: Callable[[CloudProviderError], bool]) -> Iterator[None]:
-    """End a ``with`` block without a word at some errors."""
+def unless(predicate: Callable[[CloudProviderError], bool]) -> Iterator[None]:
+    """Suppress provider errors that match a predicate."""
     try:
         yield
     except CloudProviderError as exc:
-        if not is_fine(exc):
+        if not predicate(exc):
             raise
 
 
 @dataclass(frozen=True, slots=True)
 class Translation:
-    """What an error of a cloud means.
+    """Maps a cloud error message to an exception class and an optional hint.
 
     Attributes:
-        pattern: regular expression, searched for in the message (``CODE: MESSAGE`` where there are codes).
-        hint: what to do about it; empty if there is nothing to say.
+        pattern: regular expression to search for in the message (``CODE: MESSAGE`` if the API has codes).
     """
 
     pattern: str
@@ -57,32 +55,30 @@ class Translation:
 
 def translated(
     table: Sequence[Translation],
-    said: str,
-    doing: str,
+    message: str,
+    action: str,
     default: type[CloudProviderError] = CloudProviderError,
 ) -> CloudProviderError:
-    """Return the error for a message of a cloud, to be raised ``from`` the library's.
+    """Build the exception for a cloud error message, using the first matching table entry.
 
     Args:
-        table: the first entry that matches counts.
-        said: the message; it follows "Cannot DOING: ".
-        doing: what could not be done, like ``make the network 'x'``.
-        default: class of an error that says nothing more precise.
+        action: the operation that failed, such as ``create network 'x'``.
+        default: exception class to use if no entry matches.
     """
-    for known in table:
-        if re.search(known.pattern, said):
-            return known.error(f"Cannot {doing}: {said}", hint=known.hint)
-    return default(f"Cannot {doing}: {said}")
+    for entry in table:
+        if re.search(entry.pattern, message):
+            return entry.error(f"Cannot {action}: {message}", hint=entry.hint)
+    return default(f"Cannot {action}: {message}")
 
 
 def causes(exc: BaseException) -> Iterator[BaseException]:
-    """Return an error and all those that it was raised from or that it carries, each once."""
+    """Yield an exception and all exceptions chained to or wrapped in it, without duplicates."""
     todo = [exc]
     seen: set[int] = set()
     while todo:
-        one = todo.pop()
-        if id(one) not in seen:
-            seen.add(id(one))
-            yield one
-            inner = (one.__cause__, one.__context__, getattr(one, "reason", None), *one.args)
-            todo += [each for each in inner if isinstance(each, BaseException)]
+        current = todo.pop()
+        if id(current) not in seen:
+            seen.add(id(current))
+            yield current
+            inner = (current.__cause__, current.__context__, getattr(current, "reason", None), *current.args)
+            todo += [cause for cause in inner if isinstance(cause, BaseException)]

@@ -56,7 +56,7 @@ def build_image_name(tags: Tags, uuid: str) -> str:
 
 
 def has_baked_name(name: str, tags: Mapping[str, str]) -> bool:
-    """Return whether `bake` gives such a name, with a random suffix, to an image with these tags."""
+    """Return whether a name matches the pattern that `bake` uses for an image with these tags."""
     return name == build_image_name(to_tags(tags), name.rpartition("-")[2])
 
 
@@ -64,7 +64,7 @@ def build_image(
     image_id: str, tags: Mapping[str, str], size: int, *, baked: bool, complete: bool
 ) -> PreparedImage:
     """Return an image; its tags are dropped unless it was `baked`, and its key unless it is `complete`."""
-    own = tags if baked and IMAGE_KEY in tags else {}
+    trusted = tags if baked and IMAGE_KEY in tags else {}
     return PreparedImage(
-        id=image_id, key=own.get(IMAGE_KEY, "") if complete else "", tags=to_tags(own), size=size
+        id=image_id, key=trusted.get(IMAGE_KEY, "") if complete else "", tags=to_tags(trusted), size=size
     )

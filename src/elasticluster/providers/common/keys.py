@@ -1,4 +1,4 @@
-"""Configuration keys that mean the same for several clouds, and what they say of a kind of node."""
+"""Configuration keys shared by several clouds, and helpers for reading them."""
 
 from __future__ import annotations
 
@@ -16,61 +16,72 @@ REQUEST_FLOATING_IP = Key(
     "request_floating_ip",
     "bool",
     default=False,
-    help="whether to ask for a public address where machines get none by themselves",
+    help="allocate a public IP address for instances that do not get one automatically",
 )
 SSH_FROM = Key(
     "ssh_from",
     "list",
-    help="networks (CIDR) that the cluster's own security group lets SSH in from; none: this computer only",
+    help="networks (CIDR) allowed to connect to the cluster over SSH; defaults to the local host only",
 )
 ZONE = Key(
-    "availability_zone", "str", help="zone of the machines; of several, the next where one has no room"
+    "availability_zone",
+    "str",
+    help="availability zone; list several to fall back when one is out of capacity",
 )
-NETWORK_IDS = Key("network_ids", "list", help="networks or subnets that the machines are connected to")
+NETWORK_IDS = Key("network_ids", "list", help="networks or subnets to attach instances to")
 
 
 CLOSE = Key(
-    "close_together", "bool", help="whether the machines of a kind are to be near each other, as MPI wants it"
+    "close_together",
+    "bool",
+    help="place instances of the same kind close together for low latency, as for MPI jobs",
 )
 
 
-def _not_a_tag(tags: Json, _: Mapping[str, Any]) -> str:
-    wrong = next((one for one in texts(tags) if not one.partition("=")[2] or one.startswith(PREFIX)), "")
-    return f"'{wrong}' is not like NAME=VALUE, or begins like the tags of this program" if wrong else ""
+def _validate_tags(tags: Json, _: Mapping[str, Any]) -> str:
+    invalid = next((tag for tag in texts(tags) if not tag.partition("=")[2] or tag.startswith(PREFIX)), "")
+    return (
+        f"invalid tag '{invalid}': expected NAME=VALUE, without the reserved prefix '{PREFIX}'"
+        if invalid
+        else ""
+    )
 
 
 TAGS = Key(
-    "tags", "list", help="tags of your own (NAME=VALUE, …) on what is made, as for bills", check=_not_a_tag
+    "tags",
+    "list",
+    help="custom tags (NAME=VALUE, …) for created resources, e.g. for cost tracking",
+    check=_validate_tags,
 )
 
 
 def of_node(key: Key, **changes: Any) -> Key:
-    """Return a key of ``[cloud/NAME]`` as one of ``[cluster/NAME]``, where it need not be."""
-    return replace(key, default=None, help="as in [cloud/NAME], which it wins over", **changes)
+    """Return a ``[cloud/NAME]`` key as an optional override for ``[cluster/NAME]``."""
+    return replace(key, default=None, help="overrides the setting in [cloud/NAME]", **changes)
 
 
 def needs(other: str, problem: str) -> Callable[[Any, Mapping[str, Any]], str]:
-    """Return a check of a key that means nothing without another one."""
+    """Return a validator for a key that requires another key to be set."""
     return lambda value, values: problem if value and not values.get(other) else ""
 
 
 def settings(spec: NodeSpec, section: Mapping[str, Json]) -> dict[str, Json]:
-    """Return the keys of a kind of node: its own, else those of ``[cloud/NAME]``."""
+    """Return the ``[cloud/NAME]`` settings with a node's overrides applied."""
     return {**section, **{name: value for name, value in spec.extra.items() if value is not None}}
 
 
 def texts(value: Json) -> tuple[str, ...]:
-    """Return the texts of a list, or of one text with commas."""
-    listed = value.split(",") if isinstance(value, str) else value or ()
-    return tuple(filter(None, (str(one).strip() for one in listed)))
+    """Return the non-empty items of a list or comma-separated string."""
+    items = value.split(",") if isinstance(value, str) else value or ()
+    return tuple(filter(None, (str(item).strip() for item in items)))
 
 
 def filled(values: Mapping[str, V]) -> dict[str, V]:
-    """Return those of some values that are not empty."""
+    """Return a copy of a mapping without its empty values."""
     return {name: value for name, value in values.items() if value}
 
 
 def own_tags(keys: Mapping[str, Json]) -> dict[str, str]:
-    """Return the user's own tags by name."""
-    pairs = (one.partition("=") for one in texts(keys.get(TAGS.name)))
+    """Parse the ``tags`` setting into a dictionary."""
+    pairs = (tag.partition("=") for tag in texts(keys.get(TAGS.name)))
     return {name.strip(): value.strip() for name, _, value in pairs}

@@ -1,4 +1,4 @@
-"""What is checked before anything is made: names, answered with the nearest that there are, and limits."""
+"""Preflight helpers: name lookup with suggestions, and quota and size checks."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from elasticluster.config.problems import nearest
 from elasticluster.exceptions import CloudProviderError, ImageError, QuotaError, UnsupportedError
 from elasticluster.model import Json, NodeSpec
 
-_SHOWN = 10
-FEWER = "Ask for fewer or smaller nodes, have the quota raised, or remove what nobody needs."
+_MAX_LISTED = 10
+FEWER = "Use fewer or smaller nodes, request a quota increase, or delete unused resources."
 
 
 class Named(Protocol):
-    """What a cloud has under an id and, most often, a name."""
+    """A cloud resource with an ID and usually a name."""
 
     @property
     def id(self) -> Any: ...
@@ -29,73 +29,73 @@ R = TypeVar("R")
 
 
 def choose(wanted: str, known: Iterable[N], what: str, error: type[CloudProviderError], missing: str) -> N:
-    """Return the thing that has an id, else the only one that has a name.
+    """Select a resource by ID or by unique name.
 
     Args:
-        what: what they are, in the plural.
-        error: class of the error if there is none, or more than one.
-        missing: the message if there is none.
+        what: the resource type, as a plural noun.
+        error: exception class to raise if there is not exactly one match.
+        missing: error message if there is no match.
     """
-    things = [*known]
-    found = [one for one in things if one.id == wanted] or [one for one in things if one.name == wanted]
-    if not found:
-        names = [one.name or one.id for one in things]
+    items = [*known]
+    matches = [item for item in items if item.id == wanted] or [item for item in items if item.name == wanted]
+    if not matches:
+        names = [item.name or item.id for item in items]
         raise error(missing, hint=suggestion(wanted, names, what))
-    if len(found) > 1:
-        ids = ", ".join(sorted(str(one.id) for one in found))
-        raise error(f"There are {len(found)} {what} called '{wanted}'.", hint=f"Give an id: {ids}.")
-    return found[0]
+    if len(matches) > 1:
+        ids = ", ".join(sorted(str(item.id) for item in matches))
+        raise error(f"Found {len(matches)} {what} named '{wanted}'.", hint=f"Use an ID instead: {ids}.")
+    return matches[0]
 
 
 def suggestion(wanted: str, known: Iterable[str], what: str) -> str:
-    """Return a hint with the name that may have been meant, and some of those that there are.
+    """Return a hint that suggests the closest name and lists some available ones.
 
     >>> suggestion("m1.smal", ["m1.tiny", "m1.small"], "flavors")
-    "Did you mean 'm1.small'? These flavors exist: m1.small, m1.tiny."
+    "Did you mean 'm1.small'? Available flavors: m1.small, m1.tiny."
     """
     names = sorted({name for name in known if name})
     if not names:
         return ""
-    near = nearest(wanted, names)
-    meant = f"Did you mean '{near}'? " if near else ""
-    listed = ", ".join(names[:_SHOWN])
-    more = f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else ""
-    return f"{meant}These {what} exist: {listed}{more}."
+    closest = nearest(wanted, names)
+    question = f"Did you mean '{closest}'? " if closest else ""
+    listed = ", ".join(names[:_MAX_LISTED])
+    more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""
+    return f"{question}Available {what}: {listed}{more}."
 
 
 def check_quota(
     name: str, wanted: int, used: int, limit: int | None, hint: str = FEWER, *, whose: str = "project"
 ) -> None:
-    """Check that a quota has room for what is wanted; None or a negative number is no limit."""
+    """Reject a request that would exceed a quota. A limit of None or below zero means unlimited."""
     if limit is not None and limit >= 0 < wanted and used + wanted > limit:
         raise QuotaError(
-            f"The {whose}'s quota of {name} is too small: {wanted} needed, {used} of {limit} in use.",
+            f"Insufficient {whose} quota for {name}: {wanted} needed, {used} of {limit} in use.",
             hint=hint,
         )
 
 
 def check_user_data(spec: NodeSpec, limit: int) -> None:
-    """Check that a cloud takes the user data of a kind of node, of so many bytes at most."""
+    """Reject user data larger than `limit` bytes."""
     size = len(spec.image_userdata.encode())
     if size > limit:
         raise UnsupportedError(
-            f"`image_userdata` of kind '{spec.kind}' has {size} bytes; this cloud takes {limit}.",
-            hint="Let it fetch the rest from somewhere, or do it in a playbook.",
+            f"`image_userdata` for '{spec.kind}' nodes is {size} bytes; this cloud's limit is {limit}.",
+            hint="Use a short script that downloads the rest, or move the work to a playbook.",
         )
 
 
 class Lookup:
-    """Looks each thing up once; threads that want the same wait for it."""
+    """A thread-safe cache that runs each lookup only once."""
 
     def __init__(self) -> None:
         self._lock = threading.RLock()
-        self._found: dict[Hashable, Any] = {}
+        self._cache: dict[Hashable, Any] = {}
 
     def once(self, key: Hashable, find: Callable[[], R]) -> R:
         with self._lock:
-            if key not in self._found:
-                self._found[key] = find()
-            found: R = self._found[key]
+            if key not in self._cache:
+                self._cache[key] = find()
+            found: R = self._cache[key]
             return found
 
 

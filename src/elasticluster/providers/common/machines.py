@@ -1,4 +1,4 @@
-"""Machines as a cloud describes them, although its answers may leave some of them out, or their tags."""
+"""Instance tracking for eventually consistent clouds, whose listings may omit instances or tags."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.errors import NoAnswerError, may_pass
 from elasticluster.providers.common.ownership import is_owned
 
-_LATE_SECONDS = 300  # for so long a part of the cloud may not know a machine
+_CONSISTENCY_WINDOW = 300  # seconds during which the API may wrongly report an instance as missing
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Machine(Instance):
-    """An instance, with what only the provider needs to know of it.
+    """An instance with provider-internal details.
 
     Attributes:
-        place: zone and flavor: there is room for all machines of a place or for none.
-        address_from: network that its own public address is to come from; empty: it gets none.
-        pausable: whether it can be stopped and started again.
-        image: the tag that tells of its image.
+        place: zone and flavor, which together identify a capacity pool.
+        address_from: network to allocate a floating IP from; empty if none is needed.
+        pausable: whether it can be stopped and restarted.
+        image: value of its image tag.
     """
 
     place: str = ""
@@ -40,25 +40,25 @@ class Machine(Instance):
 
 
 Describe: TypeAlias = Callable[[str | None, Sequence[str]], Iterable[Machine]]
-"""Returns the machines with some ids; without ids, those with the tags of a cluster, or of any (None)."""
+"""Fetches instances by ID or, without IDs, by cluster UUID (None for all clusters)."""
 
 Failures: TypeAlias = dict[str, CloudProviderError]
 
 
 class Machines:
-    """Remembers which machines this process has made, seen and destroyed, and lists them.
+    """Tracks the instances that this process has created, observed and terminated.
 
-    If a listing that lacks machines were taken for complete, they would be made a second time.
+    Trusting an incomplete listing would cause instances to be created twice.
 
     Args:
-        recorded: tags of the machines that records name, by id; grows with them.
-        lag: seconds for which a listing may lack what there is; 0: only a question for its id tells for sure
-            that a machine is gone.
-        untagged: whether the original program has made machines there, which writes no tags.
+        recorded: live mapping from the instance IDs in cluster records to their tags.
+        lag: eventual-consistency window of listings, in seconds. Even if it is 0, an instance counts as gone
+            only after a lookup by ID.
+        untagged: whether the cloud may have untagged instances created by version 1.x.
 
     Attributes:
-        known: those that were made or seen, by id, as they were last.
-        destroyed: ids of those that this process has destroyed.
+        known: last known state of each instance, by ID.
+        destroyed: IDs of the instances that this process terminated.
     """
 
     def __init__(
@@ -75,110 +75,126 @@ class Machines:
         self._recorded = recorded
         self._lag = lag
         self._untagged = untagged
-        self._guard = threading.Lock()
+        self._lock = threading.Lock()
         self.known: dict[str, Machine] = {}
-        self._alive: dict[str, float] = {}
+        self._last_alive: dict[str, float] = {}
         self._seen: set[str] = set()
         self._gone: set[str] = set()
         self._presumed: dict[str, Tags] = {}  # for instances that passed a filter but showed no tags
         self.destroyed: set[str] = set()
-        self._asked: dict[str, Counter[str]] = {}
-        self._looked_for: set[str] = set()
+        self._pending_batches: dict[str, Counter[str]] = {}
+        self._checked_batches: set[str] = set()
 
     def expect(self, cluster: ClusterRecord) -> None:
-        """Learn which machines were asked for by a command that was killed before it heard of them."""
-        asked = [node for node in cluster.nodes if node.state is NodeState.CREATING and not node.instance_id]
-        batches = [node.batch for node in asked if node.batch and node.batch not in self._looked_for]
-        self._asked[cluster.uuid] = Counter(batches)
+        """Register launches that were interrupted before their instance IDs were stored."""
+        pending = [
+            node for node in cluster.nodes if node.state is NodeState.CREATING and not node.instance_id
+        ]
+        batches = [node.batch for node in pending if node.batch and node.batch not in self._checked_batches]
+        self._pending_batches[cluster.uuid] = Counter(batches)
 
     def made(self, machines: Iterable[Machine]) -> None:
-        with self._guard:
-            for one in machines:
-                self.known[one.id] = one
-                self._alive[one.id] = self._cloud.clock.now()
+        with self._lock:
+            for machine in machines:
+                self.known[machine.id] = machine
+                self._last_alive[machine.id] = self._cloud.clock.now()
 
     def of(self, cluster: str) -> list[Machine]:
-        """Return the machines of a cluster that were made or seen, and not destroyed."""
-        with self._guard:
+        """Return a cluster's known instances, except terminated ones."""
+        with self._lock:
             return [
-                one for one in self.known.values() if one.tags.uuid == cluster and not self._is_over(one.id)
+                machine
+                for machine in self.known.values()
+                if machine.tags.uuid == cluster and not self._is_gone(machine.id)
             ]
 
     def was_alive(self, instance_id: str) -> bool:
-        """Return whether a machine was there so lately that it is not gone if the cloud says so."""
-        seen = self._alive.get(instance_id)
-        return seen is not None and self._cloud.clock.now() - seen < _LATE_SECONDS
+        """Return whether an instance was seen so recently that a "not found" response is unreliable."""
+        seen = self._last_alive.get(instance_id)
+        return seen is not None and self._cloud.clock.now() - seen < _CONSISTENCY_WINDOW
 
     def listed(self, cluster: str | None = None) -> list[Machine]:
-        """Return all machines that carry our tags, or those of a cluster, without those destroyed here.
+        """List the instances of one cluster or all clusters, except those this process terminated.
 
-        Only what a listing of a cluster lacks costs more calls, and only once: machines that are gone, and
-        those that a killed command may have asked for.
+        Extra API calls are made only when an expected instance is missing from a cluster's listing, and only
+        once.
         """
-        asked = self._asked.pop(cluster or "", Counter())
-        self._looked_for.update(asked)
-        there: dict[str, Machine] = {}
+        pending = self._pending_batches.pop(cluster or "", Counter())
+        self._checked_batches.update(pending)
+        instances: dict[str, Machine] = {}
 
-        def complete() -> bool:
-            there.update({one.id: one for one in self._see(self._describe(cluster, ()))})
-            return asked <= Counter(one.tags.batch for one in there.values() if one.id not in self._recorded)
+        def poll() -> bool:
+            instances.update(
+                {machine.id: machine for machine in self._track_all(self._describe(cluster, ()))}
+            )
+            return pending <= Counter(
+                machine.tags.batch for machine in instances.values() if machine.id not in self._recorded
+            )
 
-        self._cloud.wait_until(complete, self._lag)
+        self._cloud.wait_until(poll, self._lag)
         if cluster:
-            there |= self._left_out(cluster, there)
+            instances |= self._find_omitted(cluster, instances)
         return [
-            one
-            for one in there.values()
-            if is_owned(one.tags.uuid, cluster or None)
-            and not (one.state is InstanceState.TERMINATED and one.id in self.destroyed)
+            machine
+            for machine in instances.values()
+            if is_owned(machine.tags.uuid, cluster or None)
+            and not (machine.state is InstanceState.TERMINATED and machine.id in self.destroyed)
         ]
 
     def look_up(self, ids: Iterable[str]) -> list[Machine]:
-        """Return those of some machines that exist, whatever their tags say."""
-        some = [*ids]
-        return self._see(self._describe(None, some)) if some else []
+        """Fetch instances by ID, regardless of their tags."""
+        id_list = [*ids]
+        return self._track_all(self._describe(None, id_list)) if id_list else []
 
     def owned(
         self, ids: Sequence[str], command: str, *, must_exist: bool = False
     ) -> tuple[list[str], Failures]:
-        """Return those of some machines that may be changed, and errors for others of them.
+        """Return the IDs of the instances that are safe to modify, and errors for those that are not.
 
         Args:
-            command: shows a machine in the cloud's own program, with ``{}`` for its id.
-            must_exist: whether a machine that does not exist is an error.
+            command: cloud CLI command that shows an instance, with ``{}`` for the ID.
+            must_exist: whether a missing instance is an error.
         """
-        unknown: CloudProviderError | None = None
-        unseen = [one for one in ids if one not in self.known and not self._is_over(one)]
-        unconfirmed = [one for one in ids if one in self._presumed and not self.known[one].tags.uuid]
+        lookup_error: CloudProviderError | None = None
+        unseen = [
+            instance_id
+            for instance_id in ids
+            if instance_id not in self.known and not self._is_gone(instance_id)
+        ]
+        unconfirmed = [
+            instance_id
+            for instance_id in ids
+            if instance_id in self._presumed and not self.known[instance_id].tags.uuid
+        ]
         try:
-            self._look_again([*unseen, *unconfirmed])
+            self._poll_by_id([*unseen, *unconfirmed])
         except NoAnswerError as exc:
-            unknown = exc
+            lookup_error = exc
         owned, failures = [], Failures()
-        for one in dict.fromkeys(ids):
-            machine = self.known.get(one)
-            # One that has ended loses its tags after a while, and tells nothing any more.
+        for instance_id in dict.fromkeys(ids):
+            machine = self.known.get(instance_id)
+            # Terminated instances eventually lose their tags, so ownership cannot be checked.
             if not machine or (machine.state is InstanceState.TERMINATED and not machine.tags.uuid):
-                if unknown:
-                    failures[one] = unknown
+                if lookup_error:
+                    failures[instance_id] = lookup_error
                 elif must_exist:
-                    failures[one] = InstanceNotFoundError(f"There is no machine '{one}'.")
-                elif self._lag and not machine and self._is_recorded(one):  # it may yet show up
-                    owned.append(one)
+                    failures[instance_id] = InstanceNotFoundError(f"Instance '{instance_id}' not found.")
+                elif self._lag and not machine and self._is_recorded(instance_id):  # it may still appear
+                    owned.append(instance_id)
             elif self.is_meant(machine):
-                owned.append(one)
+                owned.append(instance_id)
             else:
-                failures[one] = InstanceError(
-                    f"The machine '{one}' is left alone: it is no node of this cluster.",
-                    hint=f"`{command.format(one)}` says what it is.",
+                failures[instance_id] = InstanceError(
+                    f"Skipped instance '{instance_id}': it does not belong to this cluster.",
+                    hint=f"Inspect it with `{command.format(instance_id)}`.",
                 )
         return owned, failures
 
     def is_meant(self, machine: Machine) -> bool:
-        """Return whether a machine is ours.
+        """Return whether we own an instance.
 
-        A record may name any machine, whoever wrote it. So only those are that carry the tags of the cluster
-        whose record names them, if one does; besides, those that a record of the original program names.
+        Records are untrusted, so a recorded instance must be tagged with that record's cluster UUID. Untagged
+        instances are accepted only from version 1.x records.
         """
         recorded, uuid = self._recorded.get(machine.id), machine.tags.uuid
         if not uuid:
@@ -186,49 +202,63 @@ class Machines:
         expected = recorded or self._presumed.get(machine.id)
         return is_owned(uuid, expected.uuid if expected else None)
 
-    def _left_out(self, cluster: str, there: Mapping[str, Machine]) -> dict[str, Machine]:
-        """Return what a listing of a cluster has left out: machines, and the tags of those that it shows."""
+    def _find_omitted(self, cluster: str, listing: Mapping[str, Machine]) -> dict[str, Machine]:
+        """Return the instances that a cluster's listing omitted or showed without tags."""
         recorded = {
-            one: tags for one, tags in [*self._recorded.items()] if tags.uuid == cluster and tags.batch
+            instance_id: tags
+            for instance_id, tags in [*self._recorded.items()]
+            if tags.uuid == cluster and tags.batch
         }
-        with self._guard:
-            seen = {one for one in self._seen if self.known[one].tags.uuid == cluster}
-        bare = {one for one, machine in there.items() if not machine.tags.uuid}
-        missing = [one for one in {*recorded, *seen} - there.keys() if not self._is_over(one)]
-        found = self._look_again([*missing, *(bare - recorded.keys())])
-        unnamed = Tags(uuid=cluster, name="", template="", owner="", created="")
-        with self._guard:
+        with self._lock:
+            seen = {instance_id for instance_id in self._seen if self.known[instance_id].tags.uuid == cluster}
+        untagged = {instance_id for instance_id, machine in listing.items() if not machine.tags.uuid}
+        missing = [
+            instance_id
+            for instance_id in {*recorded, *seen} - listing.keys()
+            if not self._is_gone(instance_id)
+        ]
+        found = self._poll_by_id([*missing, *(untagged - recorded.keys())])
+        placeholder = Tags(uuid=cluster, name="", template="", owner="", created="")
+        with self._lock:
             # List them, so that none is created twice; `owned` still requires their real tags.
-            for one in bare - found.keys():
-                self._presumed[one] = recorded.get(one, unnamed)
-                found[one] = replace(there[one], tags=self._presumed[one])
-        return {one: machine for one, machine in found.items() if machine.tags.uuid == cluster}
+            for instance_id in untagged - found.keys():
+                self._presumed[instance_id] = recorded.get(instance_id, placeholder)
+                found[instance_id] = replace(listing[instance_id], tags=self._presumed[instance_id])
+        return {
+            instance_id: machine for instance_id, machine in found.items() if machine.tags.uuid == cluster
+        }
 
-    def _look_again(self, ids: Collection[str]) -> dict[str, Machine]:
-        """Return those of some machines that show their tags, or have ended.
+    def _poll_by_id(self, ids: Collection[str]) -> dict[str, Machine]:
+        """Fetch instances by ID and return those that are tagged or terminated.
 
-        Those that a record of ours names, or that were seen before, are waited for.
+        Waits for recorded or previously seen instances to appear.
         """
-        awaited = {one for one in ids if self._is_recorded(one) or one in self._seen}
+        awaited = {
+            instance_id for instance_id in ids if self._is_recorded(instance_id) or instance_id in self._seen
+        }
         found: dict[str, Machine] = {}
 
-        def complete() -> bool:
-            there = self.look_up(one for one in ids if one not in found)
-            told = [one for one in there if one.tags.uuid or one.state is InstanceState.TERMINATED]
-            found.update({one.id: one for one in told})
+        def poll() -> bool:
+            current = self.look_up(instance_id for instance_id in ids if instance_id not in found)
+            confirmed = [
+                machine
+                for machine in current
+                if machine.tags.uuid or machine.state is InstanceState.TERMINATED
+            ]
+            found.update({machine.id: machine for machine in confirmed})
             return awaited <= found.keys()
 
-        self._cloud.wait_until(complete, self._lag)
-        with self._guard:
+        self._cloud.wait_until(poll, self._lag)
+        with self._lock:
             self._gone |= awaited - found.keys()
         return found
 
-    def _see(self, found: Iterable[Machine]) -> list[Machine]:
-        """Note machines that exist; those described without tags this time have those from before."""
-        with self._guard:
-            return [self._note(one) for one in found]
+    def _track_all(self, machines: Iterable[Machine]) -> list[Machine]:
+        """Cache instances, keeping their previous tags if this response has none."""
+        with self._lock:
+            return [self._track(machine) for machine in machines]
 
-    def _note(self, machine: Machine) -> Machine:
+    def _track(self, machine: Machine) -> Machine:
         before = self.known.get(machine.id)
         if before and not machine.tags.uuid:
             machine = replace(machine, tags=before.tags, launch_index=before.launch_index)
@@ -236,16 +266,16 @@ class Machines:
         self._seen.add(machine.id)
         self._gone.discard(machine.id)
         if machine.state is not InstanceState.TERMINATED:
-            self._alive[machine.id] = self._cloud.clock.now()
+            self._last_alive[machine.id] = self._cloud.clock.now()
         return machine
 
-    def _is_over(self, instance_id: str) -> bool:
+    def _is_gone(self, instance_id: str) -> bool:
         machine = self.known.get(instance_id)
         ended = machine is not None and machine.state is InstanceState.TERMINATED
         return ended or instance_id in self._gone or instance_id in self.destroyed
 
     def _is_recorded(self, instance_id: str) -> bool:
-        """Return whether a record of ours names a machine; the original program's do not count."""
+        """Return whether an instance is in a cluster record, excluding version 1.x records."""
         known = self._recorded.get(instance_id)
         return bool(known and known.batch)
 
@@ -254,37 +284,37 @@ def in_bulk(
     call: Callable[[list[str]], object],
     ids: Sequence[str],
     size: int,
-    accused: Callable[[CloudProviderError], set[str]],
+    get_failed_ids: Callable[[CloudProviderError], set[str]],
 ) -> Failures:
-    """Do something to many machines with as few calls as can be; return the errors by machine.
+    """Apply a bulk API call to instances in as few requests as possible; return errors by ID.
 
-    A cloud does nothing of a call that names one machine that cannot be dealt with. Its message tells which
-    that is, as a rule; else the call is halved until it is found.
+    One bad instance fails the whole request. The error usually identifies it; otherwise the request is
+    bisected.
     """
 
-    def attempt(left: list[str]) -> Failures:
+    def attempt(remaining: list[str]) -> Failures:
         failures = Failures()
-        while left:
+        while remaining:
             try:
-                call(left)
+                call(remaining)
             except CloudProviderError as exc:
-                bad = accused(exc) & {*left}
-                all_bad = len(bad) == len(left)
-                concerns_all = isinstance(exc, CredentialsError) or may_pass(exc)
-                if len(left) == 1 or concerns_all or (all_bad and isinstance(exc, InstanceNotFoundError)):
-                    return failures | dict.fromkeys(left, exc)
+                bad = get_failed_ids(exc) & {*remaining}
+                all_bad = len(bad) == len(remaining)
+                affects_all = isinstance(exc, CredentialsError) or may_pass(exc)
+                if len(remaining) == 1 or affects_all or (all_bad and isinstance(exc, InstanceNotFoundError)):
+                    return failures | dict.fromkeys(remaining, exc)
                 if not bad or all_bad:
-                    middle = len(left) // 2
-                    return failures | attempt(left[:middle]) | attempt(left[middle:])
+                    middle = len(remaining) // 2
+                    return failures | attempt(remaining[:middle]) | attempt(remaining[middle:])
                 failures |= dict.fromkeys(sorted(bad), exc)
-                left = [one for one in left if one not in bad]
+                remaining = [instance_id for instance_id in remaining if instance_id not in bad]
             else:
                 break
         return failures
 
     failures = Failures()
-    for some in chunks(ids, size):
-        failures |= attempt(some)
+    for chunk in chunks(ids, size):
+        failures |= attempt(chunk)
     return failures
 
 

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import Resource
-from elasticluster.providers.base import do_all
+from elasticluster.providers.base import run_all_or_raise
 
 
 def is_owned(found: str, expected: str | None) -> bool:
@@ -42,4 +42,4 @@ def delete_owned(
         check_owned(resource.type, resource.id, found=resource.tags.uuid, expected=cluster)
         delete(resource)
 
-    do_all(check_and_delete, [*by_key], workers)
+    run_all_or_raise(check_and_delete, [*by_key], workers)

@@ -1,4 +1,4 @@
-"""A cloud provider with the whole of the engine's port, for a cloud that brings four verbs."""
+"""Base classes that implement the full provider interface on top of four cloud-specific operations."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ from elasticluster.model import (
 )
 from elasticluster.naming import new_uuid
 from elasticluster.providers.base import SSH_PORT, AbstractCloudProvider, attempt_all, errors_of
-from elasticluster.providers.common.access import sources_towards, ssh_sources
+from elasticluster.providers.common.access import find_source_networks, ssh_sources
 from elasticluster.providers.common.addresses import WORKERS, Addresses
 from elasticluster.providers.common.batch import Batch
 from elasticluster.providers.common.connection import CloudClient
@@ -43,7 +43,7 @@ from elasticluster.providers.common.images import (
 )
 from elasticluster.providers.common.keys import filled, settings, texts
 from elasticluster.providers.common.machines import Failures, Machine, Machines
-from elasticluster.providers.common.public_keys import host_keys_of_console
+from elasticluster.providers.common.public_keys import parse_console_host_keys
 from elasticluster.providers.common.shared import Shared
 from elasticluster.providers.common.tags import image_tag
 from elasticluster.providers.common.volumes import STATE, Volumes
@@ -54,32 +54,31 @@ log = logging.getLogger("elasticluster")
 
 CONSOLE_LINES = 200
 USABLE_PERCENT = 95
-"""Of a machine's memory, where nothing more precise is known: the rest is the firmware's and the kernel's."""
-_COMING = (InstanceState.PENDING, InstanceState.STOPPED)  # clouds may call those stopped that start again
-_CONTROL_RE = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]|\r")  # colours, and line ends of a terminal
+"""Estimated share of an instance's memory that is left after firmware and kernel reservations."""
+_STARTING_STATES = (InstanceState.PENDING, InstanceState.STOPPED)  # resuming instances may show as stopped
+_CONTROL_RE = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]|\r")  # ANSI escapes and carriage returns
 
 
 class CommonCloudProvider(AbstractCloudProvider):
-    """A cloud whose machines carry our tags, and are made, listed and destroyed many at a time.
+    """Base class for clouds that support tags and bulk operations.
 
-    A subclass has :meth:`create_instances` and three verbs: :meth:`_describe` tells what there is,
-    :meth:`_destroy` and :meth:`_switch` change it. It may have :attr:`_shared` and :attr:`_addresses`, a
-    console and a preflight. Instances that the documented verb :meth:`start_instance` makes belong to a
-    cluster that is stored nowhere, one for each object.
+    Subclasses implement :meth:`create_instances`, :meth:`_describe`, :meth:`_destroy` and :meth:`_switch`.
+    Shared resources, floating IPs, console access and preflight checks are optional. Instances launched with
+    :meth:`start_instance` belong to an implicit, unsaved cluster, one per provider object.
     """
 
     polling_interval = 5.0
     tags_instances = True
-    host_key_patience = 15  # seconds; cloud-init shows them on the console in its last stage, after SSH is up
+    host_key_patience = 15  # seconds; cloud-init prints host keys in its final stage, after SSH is up
 
     listing_lag = 0.0
-    """Seconds for which a listing may lack what there is."""
+    """Eventual-consistency window of listings, in seconds."""
 
     untagged = True
-    """Whether the original program has made machines there, which writes no tags."""
+    """Whether the cloud may have untagged instances created by version 1.x."""
 
     show_command = "show {}"
-    """Command of the cloud's own program that shows a machine."""
+    """Cloud CLI command that shows an instance, with ``{}`` for the ID."""
 
     _images: ImageApi | None = None
     _shared: Shared | None = None
@@ -94,87 +93,92 @@ class CommonCloudProvider(AbstractCloudProvider):
         )
         self._guard = threading.Lock()
         self._prepared: dict[str, ClusterRecord] = {}
-        self._uuid = new_uuid()  # of the cluster that is stored nowhere
-        self._let_in: dict[str, set[str]] = {}  # addresses of this computer, by clusters that it reaches
-        self._lost_images: set[str] = set()  # ids of images that machines have and no new one can get
-        self._starting: list[str] = []  # calls of :meth:`start_instance` that threads are in
+        self._uuid = new_uuid()  # identifies the implicit cluster
+        self._ssh_sources: dict[str, set[str]] = {}  # local networks with SSH access, by cluster UUID
+        self._lost_images: set[str] = set()  # images in use that can no longer be launched
+        self._starting: list[str] = []  # tokens of start_instance() calls in progress
 
-    # -- verbs of a cloud ------------------------------------------------------------------------------
+    # Cloud-specific operations
 
     @abstractmethod
     def _describe(self, cluster: str | None = None, ids: Sequence[str] = ()) -> list[Machine]:
-        """Return the machines with some ids; without ids, those with the tags of a cluster, or of any."""
+        """Fetch instances by ID or, without IDs, by cluster UUID (None for all clusters)."""
 
     @abstractmethod
     def _destroy(self, ids: Sequence[str]) -> Failures:
-        """Destroy machines for good; return the errors by machine."""
+        """Terminate instances; return errors by instance ID."""
 
     @abstractmethod
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
-        """Start stopped machines, or stop them and keep their disks; return the errors by machine."""
+        """Power instances on or off, keeping their disks; return errors by instance ID."""
 
     def _size(self, flavor: str) -> Mapping[str, int]:
-        """Return what :meth:`node_vars` tells of a single flavor; 0 is not told."""
+        """Return one flavor's resources for :meth:`node_vars`, which omits zero values."""
         return {}
 
     def _fits(self, image: Any, spec: NodeSpec) -> bool:
-        """Return whether an image is for the processors of a node, where one name stands for several."""
+        """Return whether an image matches a node's CPU architecture."""
         return True
 
     def _console(self, instance_id: str) -> str:
         return ""
 
     def _network_of(self, cluster: ClusterRecord) -> str:
-        """Return the id of the virtual network of a cluster, where security groups are in one."""
+        """Return the ID of the cluster's network, on clouds that scope security groups to a network."""
         return ""
 
-    # -- the engine's port -----------------------------------------------------------------------------
+    # CloudProvider interface
 
     def adopt(self, cluster: ClusterRecord) -> None:
         super().adopt(cluster)
         self._machines.expect(cluster)
 
     def prepare(self, cluster: ClusterRecord, key: KeyPair) -> None:
-        """Make what the cluster's machines share, unless it exists.
-
-        Public addresses of machines that somebody else has destroyed are given back.
-        """
-        with self._guard:  # two threads would find nothing and make two
+        """Create any missing shared resources, and release the floating IPs of deleted instances."""
+        with self._guard:  # prevents duplicate resources
             self._prepared[cluster.uuid] = cluster
             self._share(cluster, key)
             if self._addresses and self._wants_addresses(cluster):
-                idle = {one.machine for one in self._addresses.listed(cluster.uuid) if not one.attachment}
-                gone = idle - {one.id for one in self._machines.look_up(idle)}
+                idle = {
+                    address.machine
+                    for address in self._addresses.listed(cluster.uuid)
+                    if not address.attachment
+                }
+                gone = idle - {machine.id for machine in self._machines.look_up(idle)}
                 self._addresses.release(dict.fromkeys(gone, cluster.uuid))
 
     def node_vars(self, node_flavor: str) -> Mapping[str, Json]:
-        """Return what is true of all flavors that a node may have; nothing if its flavor is not known."""
+        """Return the minimum resources across a node's candidate flavors; empty if the flavor is unknown."""
         sizes = [self._size(flavor) for flavor in texts(node_flavor)] or [{}]
-        return filled({name: min(one.get(name, 0) for one in sizes) for name in sizes[0]})
+        return filled({name: min(size.get(name, 0) for size in sizes) for name in sizes[0]})
 
     def list_instances(self, cluster: str | None = None) -> list[Instance]:
-        """Return all machines that carry our tags, without those that this object has destroyed.
+        """List tagged instances, except those that this provider terminated.
 
-        Machines of a cluster that is being started get the public address that they are to have.
+        While a cluster is starting, this also attaches its floating IPs.
         """
-        found = self._complete(self._machines.listed(cluster))
-        if cluster in self._let_in:
-            self._open(cluster, found)
+        found = self._add_floating_ips(self._machines.listed(cluster))
+        if cluster in self._ssh_sources:
+            self._allow_private_ssh(cluster, found)
         return [*found]
 
     def stop_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        """Destroy machines, and give their public addresses back; one that is gone counts as destroyed."""
+        """Terminate instances and release their floating IPs, ignoring instances that no longer exist."""
         owned, failures = self._machines.owned(ids, self.show_command)
-        refused = self._destroy(owned) if owned else {}
-        left = {one: error for one, error in refused.items() if not isinstance(error, InstanceNotFoundError)}
-        gone = [one for one in owned if one not in left]
-        self._machines.destroyed.update(gone)
-        addressed = {
-            one: machine.tags.uuid
-            for one in gone
-            if (machine := self._machines.known.get(one)) and machine.address_from
+        errors = self._destroy(owned) if owned else {}
+        failed = {
+            instance_id: error
+            for instance_id, error in errors.items()
+            if not isinstance(error, InstanceNotFoundError)
         }
-        return failures | left | (self._addresses.release(addressed) if self._addresses else {})
+        terminated = [instance_id for instance_id in owned if instance_id not in failed]
+        self._machines.destroyed.update(terminated)
+        with_floating_ip = {
+            instance_id: machine.tags.uuid
+            for instance_id in terminated
+            if (machine := self._machines.known.get(instance_id)) and machine.address_from
+        }
+        return failures | failed | (self._addresses.release(with_floating_ip) if self._addresses else {})
 
     def pause_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
         owned, failures = self._machines.owned(ids, self.show_command, must_exist=True)
@@ -191,10 +195,12 @@ class CommonCloudProvider(AbstractCloudProvider):
         images = self._images
         if not self.captures_instances or not images:
             return super().capture_instances(requests)
-        wanted = {one.instance_id: one for one in requests}
-        owned, failures = self._machines.owned([*wanted], self.show_command, must_exist=True)
+        by_instance = {request.instance_id: request for request in requests}
+        owned, failures = self._machines.owned([*by_instance], self.show_command, must_exist=True)
         return failures | errors_of(
-            attempt_all(lambda one: images.capture(self._cloud, wanted[one]), owned, WORKERS)
+            attempt_all(
+                lambda instance_id: images.capture(self._cloud, by_instance[instance_id]), owned, WORKERS
+            )
         )
 
     def list_images(self) -> list[PreparedImage]:
@@ -249,17 +255,21 @@ class CommonCloudProvider(AbstractCloudProvider):
             self._volumes.delete(volume)
 
     def release(self, cluster: str) -> None:
-        """Remove what the cluster of that UUID has of its own, as soon as no machine uses it any more."""
+        """Delete a cluster's shared resources once no instance uses them. `cluster` is its UUID."""
         if self._shared:
             self._shared.release(cluster)
         self._prepared.pop(cluster, None)
-        self._let_in.pop(cluster, None)
+        self._ssh_sources.pop(cluster, None)
 
     def host_keys(self, ids: Sequence[str]) -> Mapping[str, tuple[str, ...]]:
-        """Return the host keys that cloud-init has written to the consoles: a call for each machine."""
-        found = attempt_all(self._console, ids, WORKERS)
+        """Read the SSH host keys that cloud-init printed to each instance's console."""
+        consoles = attempt_all(self._console, ids, WORKERS)
         return filled(
-            {one: host_keys_of_console(text) for one, text in found.items() if isinstance(text, str)}
+            {
+                instance_id: parse_console_host_keys(text)
+                for instance_id, text in consoles.items()
+                if isinstance(text, str)
+            }
         )
 
     def console_output(self, instance_id: str) -> str:
@@ -268,7 +278,7 @@ class CommonCloudProvider(AbstractCloudProvider):
             return "\n".join(text.splitlines()[-CONSOLE_LINES:])
         return ""
 
-    # -- the documented verbs for one instance ---------------------------------------------------------
+    # Single-instance API
 
     def start_instance(
         self,
@@ -283,7 +293,7 @@ class CommonCloudProvider(AbstractCloudProvider):
         node_name: str | None = None,
         **kwargs: Any,
     ) -> str:
-        """Start one instance outside of any stored cluster; those of one object share what a cluster's do."""
+        """Launch a standalone instance. All instances launched this way share one implicit cluster."""
         token = new_uuid()
         cluster_name = str(kwargs.pop("cluster_name", "single"))
         name = node_name or f"node-{token[:8]}"
@@ -296,7 +306,7 @@ class CommonCloudProvider(AbstractCloudProvider):
             image_userdata=image_userdata,
             extra=kwargs,
         )
-        none = ComponentRef(type="")
+        no_provider = ComponentRef(type="")
         login = Login(
             user_key_name=key_name, user_key_public=public_key_path, user_key_private=private_key_path
         )
@@ -304,8 +314,8 @@ class CommonCloudProvider(AbstractCloudProvider):
             uuid=self._uuid,
             name=cluster_name,
             template="",
-            cloud=none,
-            setup=none,
+            cloud=no_provider,
+            setup=no_provider,
             login=login,
             nodes=(NodeRecord(name=name, spec=spec),),
         )
@@ -315,107 +325,124 @@ class CommonCloudProvider(AbstractCloudProvider):
         try:
             try:
                 self.prepare(cluster, key)
-                made = self.create_instances(request)
+                result = self.create_instances(request)
             finally:
                 self._starting.remove(token)
-            for error in made.failures.values():
+            for error in result.failures.values():
                 raise error
         except CloudProviderError:
             with contextlib.suppress(CloudProviderError):
                 self._release_unused(cluster.uuid)
             raise
-        return made.instances[0].id
+        return result.instances[0].id
 
     def stop_instance(self, instance_id: str) -> None:
-        """Destroy an instance; with the last one of :meth:`start_instance` also what they share."""
-        found = self._find(instance_id)
+        """Terminate an instance, and delete the shared resources if it was the last standalone instance."""
+        instance = self._find(instance_id)
         for error in self.stop_instances([instance_id]).values():
             raise error
-        if found and found.tags.uuid and not found.tags.template:
-            self._release_unused(found.tags.uuid)
+        if instance and instance.tags.uuid and not instance.tags.template:
+            self._release_unused(instance.tags.uuid)
 
     def get_ips(self, instance_id: str) -> list[str]:
-        """Return an instance's addresses, the public one first, with the port of SSH if it is not 22."""
-        found = self._find(instance_id)
-        if not found:
-            raise InstanceNotFoundError(f"There is no instance '{instance_id}' made by ElastiCluster.")
-        port = "" if found.ssh_port == SSH_PORT else f":{found.ssh_port}"
-        public = f"{found.public_ip}{port}" if found.public_ip else ""
-        return [address for address in (public, found.private_ip) if address]
+        """Return an instance's public and private addresses; the public one includes any non-default port."""
+        instance = self._find(instance_id)
+        if not instance:
+            raise InstanceNotFoundError(
+                f"Instance '{instance_id}' does not exist or was not created by ElastiCluster."
+            )
+        port = "" if instance.ssh_port == SSH_PORT else f":{instance.ssh_port}"
+        public = f"{instance.public_ip}{port}" if instance.public_ip else ""
+        return [address for address in (public, instance.private_ip) if address]
 
     def is_instance_running(self, instance_id: str) -> bool:
-        found = self._find(instance_id)
-        return found is not None and found.state is InstanceState.RUNNING
+        instance = self._find(instance_id)
+        return instance is not None and instance.state is InstanceState.RUNNING
 
     def _release_unused(self, cluster: str) -> None:
-        """Release what instances of a cluster share, unless it has some or is just getting one."""
-        there = (one.state is not InstanceState.TERMINATED for one in self.list_instances(cluster))
-        if not self._starting and not any(there):
+        """Delete a cluster's shared resources if it has no instances and none is being launched."""
+        alive = (instance.state is not InstanceState.TERMINATED for instance in self.list_instances(cluster))
+        if not self._starting and not any(alive):
             self.release(cluster)
 
-    # -- parts of these --------------------------------------------------------------------------------
+    # Helpers
 
     def _share(self, cluster: ClusterRecord, key: KeyPair) -> None:
-        """Make the cluster's own security group, unless all kinds name others, and its key pair."""
+        """Create the cluster's key pair, and its security group unless every node specifies one."""
         if not self._shared:
             return
         if not cluster.nodes or any(not node.spec.security_group for node in cluster.nodes):
-            named = texts(self.config.get("ssh_from"))
-            networks = ssh_sources(named, self._cloud.url)
-            self._shared.prepare_group(cluster, networks, self._network_of(cluster), configured=bool(named))
-            if not named:
-                self._let_in[cluster.uuid] = {*networks}
+            ssh_from = texts(self.config.get("ssh_from"))
+            networks = ssh_sources(ssh_from, self._cloud.url)
+            self._shared.prepare_group(
+                cluster, networks, self._network_of(cluster), configured=bool(ssh_from)
+            )
+            if not ssh_from:
+                self._ssh_sources[cluster.uuid] = {*networks}
         self._shared.prepare_key(cluster, key)
 
-    def _open(self, cluster: str, machines: Sequence[Machine]) -> None:
-        """Let SSH in from the address that this computer has on the way to machines without a public one.
+    def _allow_private_ssh(self, cluster: str, machines: Sequence[Machine]) -> None:
+        """Allow SSH from the local address that routes to a cluster with only private IPs.
 
-        That way may be another one than the way to the cloud: through a VPN, or within their network.
-        Clouds may tell public addresses only of machines that run, so one of each kind has to run before.
+        That route can differ from the route to the API, for example over a VPN. Some clouds report public IPs
+        only for running instances, so nothing is done until one instance of each kind is running.
         """
-        running = [one for one in machines if one.state is InstanceState.RUNNING]
-        kinds = {one.tags.kind for one in running}
-        coming = any(one.state in _COMING and one.tags.kind not in kinds for one in machines)
-        inner = next((one.private_ip for one in running if one.private_ip), "")
-        if self._shared and inner and not coming and not any(one.public_ip for one in machines):
-            missing = {*sources_towards(inner)} - self._let_in[cluster]
-            self._let_in[cluster] |= missing
+        running = [machine for machine in machines if machine.state is InstanceState.RUNNING]
+        kinds = {machine.tags.kind for machine in running}
+        starting = any(
+            machine.state in _STARTING_STATES and machine.tags.kind not in kinds for machine in machines
+        )
+        private_ip = next((machine.private_ip for machine in running if machine.private_ip), "")
+        if (
+            self._shared
+            and private_ip
+            and not starting
+            and not any(machine.public_ip for machine in machines)
+        ):
+            missing = {*find_source_networks(private_ip)} - self._ssh_sources[cluster]
+            self._ssh_sources[cluster] |= missing
             try:
                 self._shared.let_in(cluster, sorted(missing))
-            except CloudProviderError as exc:  # the other way may do
+            except CloudProviderError as exc:  # the existing rules may be enough
                 log.warning("%s", exc.message)
 
     def _same_image(self, spec: NodeSpec, cluster: str, find: Callable[[NodeSpec], object]) -> NodeSpec:
-        """Return a node with the id of the image that the cluster's others have, if they name it alike.
+        """Pin a new node to the image used by existing nodes with the same ``image_id``.
 
-        The name may stand for a newer image by now. That one is taken where the old one cannot be used.
+        The name may now resolve to a newer image, which is used only if the original is unavailable.
 
         Args:
-            find: returns the image that a node names, or raises an :class:`ImageError`.
+            find: resolves a node's image, or raises :class:`ImageError`.
         """
-        known = {one.image.partition(" ")[0]: one.image for one in self._machines.of(cluster) if one.image}
-        alike = [one for one, tag in known.items() if tag == image_tag(one, spec.image_id)]
-        lost = []
-        for image in alike:
+        known = {
+            machine.image.partition(" ")[0]: machine.image
+            for machine in self._machines.of(cluster)
+            if machine.image
+        }
+        candidates = [
+            image_id for image_id, tag in known.items() if tag == image_tag(image_id, spec.image_id)
+        ]
+        unavailable = []
+        for image in candidates:
             pinned = replace(spec, image_id=image)
             try:
                 if image not in self._lost_images and self._fits(find(pinned), spec):
                     return pinned
             except ImageError:
-                lost.append(image)
-        if lost:
-            find(spec)  # its error tells more where the name stands for nothing any more
-            self._lost_images.update(lost)
+                unavailable.append(image)
+        if unavailable:
+            find(spec)  # raises a clearer error if the name no longer resolves at all
+            self._lost_images.update(unavailable)
             log.warning(
-                "The image '%s' of the cluster's other nodes cannot be used any more: new nodes get what "
-                "'%s' means now.",
-                lost[0],
+                "Image '%s', used by the existing nodes, is no longer available. New nodes will use the "
+                "current version of '%s'.",
+                unavailable[0],
                 spec.image_id,
             )
         return spec
 
     def _find_images(self, request: InstanceRequest, find: Callable[[NodeSpec], R]) -> tuple[R, R]:
-        """Return the image that a node names, and the one to boot: a prepared one, unless that is gone."""
+        """Return a node's base image and its boot image, which is the baked image if that still exists."""
         base = find(self._same_image(request.spec, request.tags.uuid, find))
         with contextlib.suppress(ImageError):
             return base, find(replace(request.spec, image_id=request.image)) if request.image else base
@@ -424,23 +451,23 @@ class CommonCloudProvider(AbstractCloudProvider):
     def _wants_addresses(self, cluster: ClusterRecord) -> bool:
         return any(settings(node.spec, self.config).get("request_floating_ip") for node in cluster.nodes)
 
-    def _complete(self, machines: list[Machine]) -> list[Machine]:
+    def _add_floating_ips(self, machines: list[Machine]) -> list[Machine]:
         return self._addresses.complete(machines, self._prepared) if self._addresses else machines
 
     def _find(self, instance_id: str) -> Instance | None:
-        """Return a machine that carries our tags, or that a record knows which was made without."""
+        """Return an instance if we own it and it is not terminated."""
         for found in self._machines.look_up([instance_id]):
             if self._machines.is_meant(found) and found.state is not InstanceState.TERMINATED:
-                return self._complete([found])[0]
+                return self._add_floating_ips([found])[0]
         return None
 
 
 class BatchCloudProvider(CommonCloudProvider):
-    """A cloud that makes the machines of a request by a :class:`Batch`; this is its fourth verb."""
+    """Base class for clouds that launch instances through a :class:`Batch`."""
 
     @abstractmethod
     def _batch(self, request: InstanceRequest) -> Batch:
-        """Return what makes the machines of a request."""
+        """Return the batch that launches a request's instances."""
 
     def create_instances(self, request: InstanceRequest) -> Created:
         try:

@@ -1,4 +1,4 @@
-"""Public keys: the fingerprints under which clouds know them, and those that machines show on consoles."""
+"""SSH public keys: fingerprint matching, and extraction of host keys from console output."""
 
 from __future__ import annotations
 
@@ -36,13 +36,13 @@ class PublicKey:
 
     @classmethod
     def parse(cls, line: str) -> Self | None:
-        """Return the key in a ``"TYPE BASE64 COMMENT"`` line, as clouds hand them out; None if it is none."""
+        """Parse a ``TYPE BASE64 COMMENT`` line; return None if it is invalid."""
         words = line.split()
         try:
-            found = cls(base64.b64decode(words[1], validate=True))
+            key = cls(base64.b64decode(words[1], validate=True))
         except (IndexError, binascii.Error):
             return None
-        return found if found.type == words[0] else None
+        return key if key.type == words[0] else None
 
     @property
     def type(self) -> str:
@@ -55,15 +55,15 @@ class PublicKey:
 
     @property
     def sha256(self) -> str:
-        """Base64 SHA256 without padding, as of ``ssh-keygen -l``."""
+        """The SHA256 fingerprint in unpadded Base64, as printed by ``ssh-keygen -l``."""
         return base64.b64encode(hashlib.sha256(self.blob).digest()).decode().rstrip("=")
 
     def matches(self, fingerprint: str) -> bool:
-        """Return whether a fingerprint is this key's, in any form that a cloud may use.
+        """Return whether a fingerprint matches this key, in any format that clouds use.
 
-        OpenStack has the MD5 of OpenSSH's form of a key (API reference, "Keypairs"); EC2 that of the DER form
-        of an RSA key, and the SHA256 of others (user guide, "Verify the fingerprint of your key pair"), for
-        which clouds with its API have hexadecimal digits.
+        OpenStack uses the MD5 of the OpenSSH encoding (API reference, "Keypairs"). EC2 uses the MD5 of the
+        DER encoding for RSA keys and SHA256 for others (user guide, "Verify the fingerprint of your key
+        pair"). EC2-compatible clouds report SHA256 in hexadecimal.
         """
         bare = fingerprint.strip().removeprefix("SHA256:").removeprefix("MD5:")
         digests = {
@@ -75,7 +75,7 @@ class PublicKey:
 
     @property
     def _der(self) -> bytes:
-        """The key as X.509 has it (RFC 5280, SubjectPublicKeyInfo)."""
+        """The key as a DER-encoded SubjectPublicKeyInfo (RFC 5280)."""
         from cryptography.hazmat.primitives import serialization
 
         key = serialization.load_ssh_public_key(self.line.encode())
@@ -83,19 +83,16 @@ class PublicKey:
 
 
 def host_keys(text: str) -> tuple[str, ...]:
-    """Return the keys in a text as ``"TYPE BASE64"`` lines, each once; damaged ones are left out."""
+    """Extract the distinct, valid host keys from text, as ``TYPE BASE64`` lines."""
     found = filter(None, map(PublicKey.parse, _HOST_KEY_RE.findall(text)))
     return tuple(dict.fromkeys(key.line for key in found))
 
 
-def host_keys_of_console(text: str) -> tuple[str, ...]:
-    """Return the SSH host keys that cloud-init has written to a console (its module ``keys_to_console``).
+def parse_console_host_keys(text: str) -> tuple[str, ...]:
+    """Extract the host keys printed by cloud-init's ``keys_to_console`` module, if any.
 
-    The last block that is complete counts: a machine may have been booted more than once, and a console
-    that is read while it is written ends anywhere. Lines may begin with a time or with the name of a program.
-
-    Returns:
-        as :func:`host_keys`; empty if there are none (yet).
+    Uses the last complete block, because the instance may have rebooted and the output may be truncated.
+    Lines may be prefixed with a timestamp or program name.
     """
-    _, begun, block = text[: text.rfind(_END) + 1].rpartition(_BEGIN)
-    return host_keys(block) if begun else ()
+    _, marker, block = text[: text.rfind(_END) + 1].rpartition(_BEGIN)
+    return host_keys(block) if marker else ()

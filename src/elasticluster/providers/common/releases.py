@@ -1,4 +1,4 @@
-"""Which system an image has, by what its publisher calls it."""
+"""Infers an image's operating system from its name or metadata."""
 
 from __future__ import annotations
 
@@ -15,23 +15,21 @@ _NAMES = (
     (r"(?:rhel|red hat enterprise linux)[- ](\d+)\b", "rhel", ""),
     (r"al(20\d\d)-ami-", "amzn", ""),
 )
-"""How names of the distributions' own images begin (their pages on cloud images); their release; the fields
-``ID`` and ``ID_LIKE`` of their os-release(5)."""
+"""Name patterns of official cloud images, which capture the version, with ``ID`` and ``ID_LIKE``."""
 
 
 def release_of(name: str, distribution: str = "", version: str = "") -> dict[str, str]:
-    """Return the system of an image as os-release(5) describes it; empty if that is not certain.
+    """Return an image's os-release(5) fields; empty if the image is not recognized.
 
     Args:
-        name: of the image.
-        distribution: what the image says of itself, as ``debian`` (``os_distro`` on OpenStack).
-        version: and its release (``os_version``).
+        distribution: from the image metadata, such as ``debian`` (``os_distro`` on OpenStack).
+        version: from the image metadata (``os_version`` on OpenStack).
     """
-    said = f"{distribution} {version}" if distribution and version else name
-    for pattern, system, alike in _NAMES:
-        found = re.match(pattern, said, re.IGNORECASE)
-        if found:
-            like = {"ID_LIKE": alike} if alike else {}
-            release = ".".join(found.groups())
+    label = f"{distribution} {version}" if distribution and version else name
+    for pattern, system, family in _NAMES:
+        match = re.match(pattern, label, re.IGNORECASE)
+        if match:
+            like = {"ID_LIKE": family} if family else {}
+            release = ".".join(match.groups())
             return {"ID": system, "VERSION_ID": release, "PRETTY_NAME": f"{system} {release}", **like}
     return {}

@@ -1,4 +1,4 @@
-"""Firewall rules as clouds have them, and whom they let in."""
+"""Cloud-independent representation of firewall rules."""
 
 from __future__ import annotations
 
@@ -13,17 +13,17 @@ _ANY_PROTOCOL = frozenset({"", "-1", "0", "all", "any"})
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Rule:
-    """A rule of a security group.
+    """A security group rule.
 
     Attributes:
-        protocol: name or number; empty, ``-1``, ``0``, ``all`` or ``any``: every one.
-        first: lowest port; None: from the lowest.
-        last: highest port; None: to the highest.
-        source: network (CIDR) that it lets in; None: members of `group`.
-        group: id of the group whose members it lets in.
-        family: ``IPv4`` or ``IPv6`` where a cloud has a rule for each; empty: as `source`, or both.
-        outgoing: whether it lets members out, and nobody in.
-        id: its ID, on clouds that delete rules by ID.
+        protocol: name or number; empty, ``-1``, ``0``, ``all`` and ``any`` match every protocol.
+        first: start of the port range; None if unbounded.
+        last: end of the port range; None if unbounded.
+        source: source network (CIDR); None if the source is `group`.
+        group: ID of the source security group.
+        family: ``IPv4`` or ``IPv6``; if empty, the family of `source`, or both.
+        outgoing: whether this is an egress rule.
+        id: the rule ID, on clouds that delete rules by ID.
     """
 
     protocol: str = ""
@@ -40,9 +40,9 @@ class Rule:
             return False
         if self.protocol.lower() in _ANY_PROTOCOL:
             return True
-        if self.protocol.lower() not in {TCP, "6"}:  # its number (IANA)
+        if self.protocol.lower() not in {TCP, "6"}:  # IANA protocol number of TCP
             return False
-        # "Every port" is no port on one cloud, and -1 on another.
+        # Depending on the cloud, "all ports" is None or -1.
         low = self.first if self.first is not None and self.first >= 0 else 0
         high = self.last if self.last is not None and self.last >= 0 else port
         return low <= port <= high
@@ -52,5 +52,5 @@ def sources(rules: Iterable[Rule], port: int = SSH_PORT) -> tuple[str, ...]:
     return tuple(dict.fromkeys(rule.source for rule in rules if rule.source and rule.covers(port)))
 
 
-def groups_let_in(rules: Iterable[Rule], port: int = SSH_PORT) -> set[str]:
+def get_allowed_groups(rules: Iterable[Rule], port: int = SSH_PORT) -> set[str]:
     return {rule.group for rule in rules if rule.group and rule.covers(port)}

@@ -1,4 +1,4 @@
-"""What the machines of a cluster share: its security group, and the key pair that they let in."""
+"""Resources shared by a cluster's instances: the security group and the key pair."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from elasticluster.providers.common.keys import texts
 from elasticluster.providers.common.lookup import choose
 from elasticluster.providers.common.ownership import delete_owned
 from elasticluster.providers.common.public_keys import PublicKey
-from elasticluster.providers.common.rules import TCP, Rule, groups_let_in, sources
+from elasticluster.providers.common.rules import TCP, Rule, get_allowed_groups, sources
 from elasticluster.providers.common.tags import shared_name
 
 log = logging.getLogger("elasticluster")
@@ -42,7 +42,7 @@ class Group:
     """A security group.
 
     Attributes:
-        network: id of the virtual network that it is in, where groups are in one.
+        network: network ID, on clouds that scope security groups to a network.
     """
 
     id: str
@@ -52,89 +52,89 @@ class Group:
 
 
 class Shared(ABC):
-    """Finds, makes, checks and removes what a cluster's machines share, each once for each cluster."""
+    """Manages each cluster's security group and key pair."""
 
     groups_are_unique = False
-    """Whether the cloud refuses a second group of one name, so that a first one need not be looked for."""
+    """Whether the cloud rejects duplicate group names, which saves a lookup before creating a group."""
 
     add_rule = "Add a rule"
-    """How to let SSH in, with ``{}`` for the name of a group."""
+    """Hint that explains how to allow SSH, with ``{}`` for the group name."""
 
     def __init__(self, cloud: CloudClient[Any]) -> None:
         self._cloud = cloud
-        self._own_ids: dict[str, str] = {}  # of clusters' groups; empty for one that was not there
+        self._own_ids: dict[str, str] = {}  # group ID by cluster UUID; empty if known to be missing
 
-    # -- calls that a cloud brings ---------------------------------------------------------------------
+    # Cloud-specific operations
 
     @abstractmethod
     def groups(self, cluster: str | None = None) -> list[Group]:
-        """Return the groups with the tags of the cluster of that UUID, or all that there are."""
+        """Return the security groups tagged with a cluster UUID, or all groups."""
 
     @abstractmethod
     def make_group(self, tags: Tags, network: str) -> Group:
-        """Make a cluster's own group; an :class:`ExistsError` says that there is one."""
+        """Create a cluster's security group; raise :class:`ExistsError` if it already exists."""
 
     @abstractmethod
     def add_rules(self, group: Group, rules: Sequence[Rule]) -> None:
-        """Add rules to a group; an :class:`ExistsError` says that it has one of them."""
+        """Add rules to a group; raise :class:`ExistsError` if any of them already exists."""
 
     @abstractmethod
     def key(self, name: str) -> tuple[str, str] | None:
-        """Return the key pair of that name as its public key (or nothing) and its fingerprint."""
+        """Return a key pair's public key (possibly empty) and fingerprint, or None if it does not exist."""
 
     @abstractmethod
     def upload_key(self, name: str, public: PublicKey, tags: Tags | None) -> None:
-        """Make a key pair; an :class:`ExistsError` says that there is one of that name."""
+        """Import a key pair; raise :class:`ExistsError` if the name is taken."""
 
     @abstractmethod
     def resources(self, cluster: str | None = None) -> list[Resource]:
-        """Return all that carries our tags, or those of the cluster of that UUID, but no machines."""
+        """Return the tagged resources, other than instances, of one cluster (by UUID) or of all clusters."""
 
     @abstractmethod
     def remove(self, resource: Resource) -> None:
-        """Remove one of :meth:`resources`, a group as soon as nothing uses it; what is gone is no error."""
+        """Delete a resource if it exists. For a security group, wait until it is no longer in use."""
 
     def delete_rules(self, group: Group, rules: Sequence[Rule]) -> None:
         """Delete rules from a cluster's own group."""
         raise UnsupportedError("This cloud provider cannot delete firewall rules.")
 
     def left(self, cluster: str) -> list[Resource]:
-        """Return what may be left of a cluster, to be removed: some of it may be gone."""
+        """Return the resources to delete with a cluster; some may no longer exist."""
         return self.resources(cluster)
 
     def own_name(self, tags: Tags) -> str:
         return shared_name(tags)
 
     def open_rules(self, group: Group) -> list[Rule]:
-        """Return the rules by which the members of a group reach each other, and others."""
+        """Return the rules that allow traffic within a group and outbound traffic."""
         return [Rule(group=group.id)]
 
-    # -- the same on every cloud -----------------------------------------------------------------------
+    # Cloud-independent logic
 
     def own_group(self, uuid: str) -> Group | None:
-        """Return a cluster's own group; of two, as a lost reply may leave them, the one with its rules."""
-        return max(self.groups(uuid), key=lambda one: (len(one.rules), one.id), default=None)
+        """Return a cluster's security group. If a retry left duplicates, prefer the one with most rules."""
+        return max(self.groups(uuid), key=lambda group: (len(group.rules), group.id), default=None)
 
     def lacks_group(self, uuid: str) -> bool:
-        """Return whether a cluster has no group of its own, and remember that until one is made."""
+        """Return whether a cluster's security group is missing, and cache the result."""
         group = self.own_group(uuid)
         self._own_ids[uuid] = group.id if group else ""
         return group is None
 
     def groups_of(self, spec: NodeSpec, cluster: str, network: str = "") -> list[str]:
-        """Return the ids of the groups of a node: those that it names, else the cluster's own one."""
-        named = self.named_groups(texts(spec.security_group), network)
-        if not named and not self._own_ids.get(cluster) and self.lacks_group(cluster):
+        """Return the IDs of a node's configured security groups, defaulting to the cluster's group."""
+        configured = self.named_groups(texts(spec.security_group), network)
+        if not configured and not self._own_ids.get(cluster) and self.lacks_group(cluster):
             raise SecurityGroupError(
-                "The cluster's own security group is gone.",
-                hint="Run `elasticluster start` again: it makes another one.",
+                "The cluster's security group no longer exists.",
+                hint="Run `elasticluster start` again to recreate it.",
             )
-        return [one.id for one in named] or [self._own_ids[cluster]]
+        return [group.id for group in configured] or [self._own_ids[cluster]]
 
     def prepare_group(
         self, cluster: ClusterRecord, networks: Sequence[str], network: str = "", *, configured: bool = False
     ) -> None:
-        """Make a cluster's own group unless it exists, with all the rules that it is to have.
+        """Ensure that the cluster's security group exists and has the required rules.
 
         It allows SSH from `networks` and all traffic between members. If the networks were `configured` in
         ``ssh_from``, all others lose SSH access.
@@ -142,20 +142,23 @@ class Shared(ABC):
         group = self._cloud.find_or_make(
             lambda: self.own_group(cluster.uuid),
             lambda: self.make_group(tags_of(cluster), network),
-            look=self._own_ids.get(cluster.uuid) != "" and (_is_begun(cluster) or not self.groups_are_unique),
+            look=self._own_ids.get(cluster.uuid) != ""
+            and (_has_requested_instances(cluster) or not self.groups_are_unique),
         )
         self._own_ids[cluster.uuid] = group.id
-        wanted = _ssh_from(networks) + self.open_rules(group)
+        wanted = _build_ssh_rules(networks) + self.open_rules(group)
         missing = [rule for rule in wanted if rule not in group.rules]
         try:
             if missing:
                 self.add_rules(group, missing)
-        except ExistsError:  # somebody else adds rules, too; the others may be missing still
+        except ExistsError:  # a rule was added concurrently; add the rest one by one
             for rule in missing:
                 with contextlib.suppress(ExistsError):
                     self.add_rules(group, [rule])
         current = {
-            rule.source: rule for rule in group.rules if rule.source and [rule] == _ssh_from([rule.source])
+            rule.source: rule
+            for rule in group.rules
+            if rule.source and [rule] == _build_ssh_rules([rule.source])
         }
         if revoked := select_revoked(current, networks, configured=configured):
             try:
@@ -166,21 +169,25 @@ class Shared(ABC):
                 report_revoked(revoked)
 
     def let_in(self, cluster: str, networks: Sequence[str]) -> None:
-        """Let SSH into a cluster's own group from more networks."""
+        """Allow SSH to a cluster from additional networks."""
         with contextlib.suppress(ExistsError):
             if networks:
-                self.add_rules(Group(id=self._own_ids[cluster], name=""), _ssh_from(networks))
+                self.add_rules(Group(id=self._own_ids[cluster], name=""), _build_ssh_rules(networks))
 
     def named_groups(self, names: Sequence[str], network: str = "") -> list[Group]:
-        """Return groups by id, or by name in a virtual network (empty: in any), in the order given."""
-        there = self.groups() if names else []
+        """Resolve group IDs or names, in order. If `network` is set, names are looked up only there."""
+        groups = self.groups() if names else []
         return [
             choose(
                 name,
-                [one for one in there if one.id == name or not network or one.network in {"", network}],
+                [
+                    group
+                    for group in groups
+                    if group.id == name or not network or group.network in {"", network}
+                ],
                 "security groups",
                 SecurityGroupError,
-                f"There is no security group '{name}'.",
+                f"Security group '{name}' not found.",
             )
             for name in names
         ]
@@ -192,76 +199,78 @@ class Shared(ABC):
         network: str = "",
         tell: Listener = ignore,
     ) -> None:
-        """Check the key pair and the groups that the user names."""
+        """Validate the configured key pair and security groups."""
         if cluster.login.names_key:
             self.check_key(requests[0].key.name, requests[0].key)
-        named = {texts(one.spec.security_group) for one in requests} - {()}
-        groups = [self.named_groups(names, network) for names in sorted(named)]
-        if not cluster.login.proxy_command:  # whatever that goes through may be let in where we cannot see it
+        configured = {texts(request.spec.security_group) for request in requests} - {()}
+        groups = [self.named_groups(names, network) for names in sorted(configured)]
+        if not cluster.login.proxy_command:  # a proxy may have access that the rules do not show
             check_ssh(groups, self.add_rule)
         _warn_open_groups(groups, tell)
         if len(cluster.nodes) > 1 and not is_bake(cluster):
             _warn_blocked_traffic(cluster, groups, tell)
 
     def check_key(self, name: str, key: KeyPair) -> bool:
-        """Return whether the cloud has a key pair; one of that name has to be the one on this computer."""
+        """Return whether a key pair exists in the cloud; raise if it differs from the local key."""
         public = PublicKey.read(key.public_path)
-        there = self.key(name)
-        if there is None:
+        remote = self.key(name)
+        if remote is None:
             return False
-        known = PublicKey.parse(there[0])
-        if known == public if known else public.matches(there[1]):
+        remote_key = PublicKey.parse(remote[0])
+        if remote_key == public if remote_key else public.matches(remote[1]):
             return True
-        shown = f"SHA256:{known.sha256}" if known else there[1]
+        fingerprint = f"SHA256:{remote_key.sha256}" if remote_key else remote[1]
         raise KeypairError(
-            f"The key pair '{name}' on the cloud ({shown}) is not the one in '{key.public_path}' "
+            f"Key pair '{name}' in the cloud ({fingerprint}) does not match '{key.public_path}' "
             f"(SHA256:{public.sha256}).",
-            hint="Give the file of that key pair as `user_key_public`, or another `user_key_name`: the key "
-            "is then uploaded under that.",
+            hint="Set `user_key_public` to the matching key file, or change `user_key_name` to upload your "
+            "key under a new name.",
         )
 
     def prepare_key(self, cluster: ClusterRecord, key: KeyPair) -> None:
-        """Upload the public key unless it is there; the cluster's own carries our tags, a user's none."""
-        tags, own = tags_of(cluster), not cluster.login.names_key
-        name = self.own_name(tags) if own else key.name
+        """Upload the public key if it is missing. Key pairs named by the user are not tagged."""
+        tags, managed = tags_of(cluster), not cluster.login.names_key
+        name = self.own_name(tags) if managed else key.name
 
         def find() -> bool:
             try:
                 return self.check_key(name, key)
             except KeypairError:
-                owned = self.resources(cluster.uuid) if own else []
+                owned = self.resources(cluster.uuid) if managed else []
                 stale = [resource for resource in owned if (resource.type, resource.id) == (KEY, name)]
                 if not stale:
                     raise
-            # The cluster's key was lost and made anew: nobody can use the old one.
+            # The cluster's key was lost and regenerated, so the uploaded one is useless.
             delete_owned(stale, cluster.uuid, self.remove)
             return False
 
-        def make() -> bool:
-            self.upload_key(name, PublicKey.read(key.public_path), tags if own else None)
+        def upload() -> bool:
+            self.upload_key(name, PublicKey.read(key.public_path), tags if managed else None)
             return True
 
-        self._cloud.find_or_make(find, make, look=_is_begun(cluster) or not own)
+        self._cloud.find_or_make(find, upload, look=_has_requested_instances(cluster) or not managed)
 
     def key_name(self, request: InstanceRequest) -> str:
         tags = request.tags
-        own = request.key.name == object_name(tags.name, tags.uuid)
-        return self.own_name(tags) if own else request.key.name
+        managed = request.key.name == object_name(tags.name, tags.uuid)
+        return self.own_name(tags) if managed else request.key.name
 
     def release(self, cluster: str) -> None:
-        """Remove what a cluster has of its own; the group last, as its tags say whose the rest is."""
+        """Delete a cluster's shared resources. The group goes last: its tags identify the others' owner."""
         self._own_ids.pop(cluster, None)
-        found = self.left(cluster)
-        delete_owned([one for one in found if one.type != GROUP], cluster, self.remove, WORKERS)
-        delete_owned([one for one in found if one.type == GROUP], cluster, self.remove)
+        resources = self.left(cluster)
+        delete_owned(
+            [resource for resource in resources if resource.type != GROUP], cluster, self.remove, WORKERS
+        )
+        delete_owned([resource for resource in resources if resource.type == GROUP], cluster, self.remove)
 
 
-def _ssh_from(networks: Sequence[str]) -> list[Rule]:
-    return [Rule(protocol=TCP, first=SSH_PORT, last=SSH_PORT, source=one) for one in networks]
+def _build_ssh_rules(networks: Sequence[str]) -> list[Rule]:
+    return [Rule(protocol=TCP, first=SSH_PORT, last=SSH_PORT, source=network) for network in networks]
 
 
-def _is_begun(cluster: ClusterRecord) -> bool:
-    """Return whether machines were ever asked for; before that, what they share is most likely not there."""
+def _has_requested_instances(cluster: ClusterRecord) -> bool:
+    """Return whether any launch was attempted; until then, shared resources are unlikely to exist."""
     return any(node.batch or node.instance_id for node in cluster.nodes)
 
 
@@ -299,21 +308,25 @@ def _warn_blocked_traffic(cluster: ClusterRecord, kinds: Sequence[Sequence[Group
 
 
 def check_ssh(kinds: Sequence[Sequence[Group]], hint: str) -> None:
-    """Check that the groups of each kind of node let SSH in, from outside or through another node.
+    """Check that every node kind's security groups allow SSH, directly or through another node.
 
     Args:
-        kinds: the groups that each kind names; those that name none are left out.
-        hint: what else to do, with ``{}`` for the name of a group.
+        kinds: the groups of each node kind that specifies any.
+        hint: how to add an SSH rule, with ``{}`` for the group name.
     """
-    own = {group.id for groups in kinds for group in groups}
+    group_ids = {group.id for groups in kinds for group in groups}
     rules = [[rule for group in groups for rule in group.rules] for groups in kinds]
-    is_entrance = [bool(sources(some) or groups_let_in(some) - own) for some in rules]
-    inside = {one.id for groups, enters in zip(kinds, is_entrance, strict=True) if enters for one in groups}
-    for groups, some, enters in zip(kinds, rules, is_entrance, strict=True):
-        if not enters and not groups_let_in(some) & inside:
+    reachable = [
+        bool(sources(kind_rules) or get_allowed_groups(kind_rules) - group_ids) for kind_rules in rules
+    ]
+    gateway_ids = {
+        group.id for groups, direct in zip(kinds, reachable, strict=True) if direct for group in groups
+    }
+    for groups, kind_rules, direct in zip(kinds, rules, reachable, strict=True):
+        if not direct and not get_allowed_groups(kind_rules) & gateway_ids:
             names = ", ".join(f"'{group.name}'" for group in groups)
             raise SecurityGroupError(
-                f"Security group {names} does not let SSH in (TCP port {SSH_PORT}).",
-                hint=f"{hint.format(groups[0].name)}, or leave out `security_group`: then the cluster gets a "
-                "group of its own.",
+                f"Security group {names} does not allow SSH (TCP port {SSH_PORT}).",
+                hint=f"{hint.format(groups[0].name)}, or remove `security_group` to have a group created "
+                "for the cluster.",
             )

@@ -1,4 +1,4 @@
-"""Our tags as clouds keep them, texts by name, and names that tell people whose a thing is."""
+"""Tags and names that identify which cluster a cloud resource belongs to."""
 
 from __future__ import annotations
 
@@ -10,57 +10,53 @@ from elasticluster.model import Tags
 from elasticluster.naming import is_uuid, object_name
 
 PREFIX = "elasticluster."
-"""Beginning of the name of every tag that we write."""
+"""Prefix of all ElastiCluster tag keys."""
 
 IMAGE = f"{PREFIX}image"
-"""Tag of a machine: the id of its image, and what ``image_id`` said."""
+"""Instance tag that holds the resolved image ID and the configured ``image_id``."""
 
 IMAGE_KEY = f"{PREFIX}prepared"
-"""Tag of an image that was prepared for nodes: its key."""
+"""Tag that holds a baked image's cache key."""
 
-_LONGEST = 255  # characters of a tag's value
+_MAX_VALUE_LENGTH = 255
 
-_DIGITS = 8  # of the UUID, in a name that people read
+_SHORT_UUID_LENGTH = 8
 _NAME_RE = re.compile(r"elasticluster-(.+)-([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:-(.+))?")
 
 EMPTY = {PREFIX + field.name: "" for field in fields(Tags)}
-"""Tags that say nothing; what carries them is not ours."""
+"""All tags set to empty values, which marks a resource as belonging to no cluster."""
 
 
 def to_strings(tags: Tags) -> dict[str, str]:
-    """Return tags as texts by name; empty ones are left out."""
+    """Convert tags to cloud key-value pairs, omitting empty values."""
     return {PREFIX + name: value for name, value in asdict(tags).items() if value}
 
 
 def to_tags(strings: Mapping[str, str]) -> Tags:
-    """Return the tags among texts by name; those that are missing are empty."""
+    """Parse cloud key-value pairs; missing tags default to empty strings."""
     return Tags(**{field.name: strings.get(PREFIX + field.name, "") for field in fields(Tags)})
 
 
 def image_tag(image: str, wanted: str) -> str:
-    return f"{image} {wanted}"[:_LONGEST]
+    return f"{image} {wanted}"[:_MAX_VALUE_LENGTH]
 
 
 def shared_name(tags: Tags) -> str:
-    """Return the name of what the machines of a cluster share: ``elasticluster-NAME-UUID8``.
+    """Return the name of a cluster's shared resources: ``elasticluster-NAME-UUID8``.
 
-    The prefix is there for people, and because a name of a security group must not begin with ``sg-`` on EC2
+    The prefix makes them recognizable and keeps the name from starting with ``sg-``, which EC2 forbids
     (CreateSecurityGroup).
     """
     return object_name(f"elasticluster-{tags.name}", tags.uuid)
 
 
 def full_name(tags: Tags) -> str:
-    """Return the name of what belongs to a cluster and has nothing but a name.
-
-    It is :func:`shared_name` with the whole UUID, by which it is found and told from what is of another
-    cluster.
-    """
-    return shared_name(tags)[:-_DIGITS] + tags.uuid
+    """Return :func:`shared_name` with the full UUID, to identify resources that cannot be tagged."""
+    return shared_name(tags)[:-_SHORT_UUID_LENGTH] + tags.uuid
 
 
 def named(name: str) -> Tags | None:
-    """Return what a name made by :func:`full_name` says, also with a kind of node after it; else None."""
+    """Parse a :func:`full_name` with an optional node kind suffix; return None if it does not match."""
     match = _NAME_RE.fullmatch(name)
     if not match or not is_uuid(match[2]):
         return None

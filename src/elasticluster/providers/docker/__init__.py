@@ -1,7 +1,6 @@
-"""The ``docker`` cloud provider: nodes are containers on one's own computer.
+"""The ``docker`` cloud provider, which runs nodes as local containers.
 
-Its configuration keys are here and cost nothing to read: the class is loaded when it is first used, the
-Docker SDK with the first call to the container engine.
+The provider class and the Docker SDK are imported lazily, so reading the configuration keys is cheap.
 """
 
 from __future__ import annotations
@@ -20,20 +19,20 @@ CLOUD_KEYS: tuple[Key, ...] = (
         "docker_host",
         "str",
         default="",
-        help="address of the container engine as in DOCKER_HOST; none: where `docker` finds it",
+        help="container engine address, in DOCKER_HOST format; defaults to the engine that `docker` uses",
         place=True,
     ),
     Key(
         "flavors",
         "list",
         default=(),
-        help="flavors of your own: small=1cpu-0.5ram, big=4cpu-16ram",
+        help="custom flavors, such as small=1cpu-0.5ram, big=4cpu-16ram",
     ),
 )
-"""Keys of ``[cloud/NAME]`` for ``provider=docker``, besides ``provider``."""
+"""Docker-specific keys for ``[cloud/NAME]``."""
 
 
-def _flavor_problem(flavor: str, cloud: Mapping[str, Any]) -> str:
+def _validate_flavor(flavor: str, cloud: Mapping[str, Any]) -> str:
     from elasticluster.exceptions import ConfigurationError, FlavorError
     from elasticluster.providers.docker.flavors import custom_flavors, parse_flavor
 
@@ -49,11 +48,11 @@ NODE_KEYS: tuple[Key, ...] = (
         "flavor",
         "str",
         required=True,
-        help="size of a node: `2cpu-4ram` has 2 processors and 4 GiB of memory; or one of `flavors`",
-        check=_flavor_problem,
+        help="node size, such as `2cpu-4ram` (2 CPUs, 4 GiB of memory), or a name defined in `flavors`",
+        check=_validate_flavor,
     ),
 )
-"""Keys of ``[cluster/NAME]`` and ``[cluster/NAME/KIND]`` of which this provider has more to say."""
+"""Docker-specific keys for ``[cluster/NAME]`` and ``[cluster/NAME/KIND]``."""
 
 __all__ = ["CLOUD_KEYS", "NODE_KEYS", "DockerProvider"]
 

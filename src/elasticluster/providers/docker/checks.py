@@ -1,4 +1,4 @@
-"""What this computer must have before nodes are made on it, and how to mend what is missing."""
+"""Preflight checks for the Docker host."""
 
 from __future__ import annotations
 
@@ -19,72 +19,72 @@ from elasticluster.providers.docker.node import FUSE
 
 INOTIFY_LIMIT = Path("/proc/sys/fs/inotify/max_user_instances")
 _INOTIFY_PER_NODE = 4.5  # measured with Debian 12 and 13: 128 are enough for 28 nodes
-_INOTIFY_ENOUGH = 8192
+_INOTIFY_RECOMMENDED = 8192
 _GIB = 2**30
 _MIN_DISK = 2 * _GIB  # a node image and what a few nodes install
 
 
-def check_machine(engine: Engine, sizes: Sequence[Flavor], wanted: int, present: int, tell: Listener) -> None:
-    """Check the engine and the computer that it runs on."""
-    with engine.use(
-        Action("ask container engine about itself", "ask the container engine about itself")
-    ) as api:
+def check_host(engine: Engine, sizes: Sequence[Flavor], wanted: int, present: int, tell: Listener) -> None:
+    """Check that the engine and its host can run the requested nodes."""
+    with engine.use(Action("ask container engine about itself", "query the container engine")) as api:
         info: Mapping[str, Any] = api.info()
     if info.get("OSType") != "linux":
-        raise UnsupportedError(f"The container engine runs {info.get('OSType')} containers; nodes are Linux.")
+        raise UnsupportedError(
+            f"The container engine runs {info.get('OSType')} containers, but nodes require Linux."
+        )
     for flavor in sizes:
         check_flavor(flavor, float(info["NCPU"]), int(info["MemTotal"]))
-    limits = {"CpuCfsQuota": "processors", "MemoryLimit": "memory"}
-    missing = [words for key, words in limits.items() if not info.get(key, True)]
+    limits = {"CpuCfsQuota": "CPU", "MemoryLimit": "memory"}
+    missing = [resource for key, resource in limits.items() if not info.get(key, True)]
     if missing:
         tell(
             Warned(
-                f"This machine's control groups (version {info.get('CgroupVersion', '1')}) cannot limit "
-                f"{' and '.join(missing)}: nodes may use more than their flavor."
+                f"This host's cgroups (version {info.get('CgroupVersion', '1')}) cannot limit "
+                f"{' and '.join(missing)} usage, so nodes may exceed their flavor's limits."
             )
         )
     if info.get("KernelVersion") != os.uname().release:
-        return  # the engine lives in a virtual machine of its own, with limits of its own
-    folder = str(info["DockerRootDir"])
+        return  # the engine runs in a VM, so this host's limits do not apply
+    directory = str(info["DockerRootDir"])
     check_inotify(int(INOTIFY_LIMIT.read_text()), wanted, present)
-    with contextlib.suppress(OSError):  # not ours to look at: the engine will say if there is no space
-        check_disk(folder, shutil.disk_usage(folder).free)
+    with contextlib.suppress(OSError):  # if unreadable, rely on the engine to report a full disk
+        check_disk(directory, shutil.disk_usage(directory).free)
     if not FUSE.exists():
-        tell(Notice(f"There is no {FUSE} here: FUSE file systems (GlusterFS, sshfs) do not work in nodes."))
+        tell(Notice(f"{FUSE} not found: FUSE file systems (GlusterFS, sshfs) will not work on nodes."))
 
 
 def check_flavor(flavor: Flavor, cpus: float, memory: int) -> None:
-    """Check that one node of a flavor fits on the computer; the sum of many may well be more."""
+    """Check that a single node fits on the host. The cluster as a whole may overcommit it."""
     if flavor.cpus > cpus:
         raise FlavorError(
-            f"Flavor '{flavor.name}' wants {flavor.cpus:g} processors; this machine has {cpus:g}.",
+            f"Flavor '{flavor.name}' requires {flavor.cpus:g} CPUs, but this host has {cpus:g}.",
             hint="Choose a smaller flavor.",
         )
     if flavor.memory > memory:
         raise FlavorError(
-            f"Flavor '{flavor.name}' wants {flavor.memory / _GIB:g} GiB of memory; "
-            f"this machine has {memory / _GIB:.1f} GiB.",
+            f"Flavor '{flavor.name}' requires {flavor.memory / _GIB:g} GiB of memory, but this host has "
+            f"{memory / _GIB:.1f} GiB.",
             hint="Choose a smaller flavor.",
         )
 
 
 def check_inotify(limit: int, wanted: int, present: int) -> None:
-    """Check that there are inotify instances for all nodes: a node that gets none dies without a word."""
+    """Check the inotify instance limit; nodes exit silently when it is exhausted."""
     needed = math.ceil(_INOTIFY_PER_NODE * (wanted + present))
     if needed > limit:
         raise QuotaError(
-            f"{wanted} nodes beside {present} running ones need about {needed} inotify instances; "
-            f"this machine allows {limit}.",
-            hint=f"Raise the limit with `sudo sysctl -w fs.inotify.max_user_instances={_INOTIFY_ENOUGH}`; "
-            "put the same setting into a file in /etc/sysctl.d to keep it.",
+            f"{wanted} new and {present} running nodes need about {needed} inotify instances, but the host "
+            f"limit is {limit}.",
+            hint=f"Raise it with `sudo sysctl -w fs.inotify.max_user_instances={_INOTIFY_RECOMMENDED}`; "
+            "add the setting to a file in /etc/sysctl.d to make it permanent.",
         )
 
 
-def check_disk(folder: str, free: int) -> None:
-    """Check that there are enough free bytes in the folder where the engine keeps containers."""
+def check_disk(directory: str, free: int) -> None:
+    """Check the free space, in bytes, of the engine's data directory."""
     if free < _MIN_DISK:
         raise CapacityError(
-            f"Only {free / _GIB:.1f} GiB are free in {folder}, where containers are kept; "
-            f"nodes need {_MIN_DISK / _GIB:g} GiB at least.",
+            f"Only {free / _GIB:.1f} GiB free in Docker's data directory {directory}; nodes need at least "
+            f"{_MIN_DISK / _GIB:g} GiB.",
             hint="Free some disk space, e.g. with `docker system prune`.",
         )

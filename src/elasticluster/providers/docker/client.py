@@ -1,4 +1,4 @@
-"""The container engine: how to reach it, and its errors in our words."""
+"""Container engine connection and error translation."""
 
 from __future__ import annotations
 
@@ -30,19 +30,19 @@ if TYPE_CHECKING:
 
 CONFLICT = 409
 
-_KNOCK_TIMEOUT = 10  # seconds
-_INSTALL = (
+_PROBE_TIMEOUT = 10  # seconds
+_INSTALL_HINT = (
     "Install Docker and start it (Debian, Ubuntu: `sudo apt install docker.io`), or set DOCKER_HOST to the "
     "engine's address."
 )
-_START = "Start it with `sudo systemctl start docker`."
-_TIMEOUT = 120  # seconds for one call; a busy engine takes its time to make a container
+_START_HINT = "Start it with `sudo systemctl start docker`."
+_TIMEOUT = 120  # seconds per call; a busy engine is slow to create containers
 
 _API_ERRORS = (
     Translation(
         r"non-overlapping IPv4|predefined address pools",
         QuotaError,
-        "No addresses are left for another network: `docker network prune` removes those that nothing uses.",
+        "Docker has run out of address pools. Delete unused networks with `docker network prune`.",
     ),
     Translation(
         r"no space left on device",
@@ -55,18 +55,17 @@ _API_ERRORS = (
     Translation(
         r"HTTP request to an HTTPS server",
         CredentialsError,
-        "Set DOCKER_TLS_VERIFY=1, and DOCKER_CERT_PATH to the folder with the certificates for this engine.",
+        "Set DOCKER_TLS_VERIFY=1 and point DOCKER_CERT_PATH to this engine's certificate directory.",
     ),
 )
-"""What the engine says, and what it means."""
 
 
 class Engine(CloudClient["APIClient"]):
-    """A connection to the container engine, made on first use and shared by all threads.
+    """A thread-safe connection to the container engine, opened on first use.
 
     Args:
-        host: address of the engine as in ``DOCKER_HOST``; empty: ``DOCKER_HOST`` itself, else the
-            ``docker`` command's current context, else the system's socket.
+        host: engine address. Defaults to ``DOCKER_HOST``, then the current Docker context, then the system
+            socket.
     """
 
     def __init__(self, host: str = "", timeout: int = _TIMEOUT) -> None:
@@ -85,11 +84,11 @@ class Engine(CloudClient["APIClient"]):
             if self._api is None:
                 self.address.check()
                 self._check_reachable()
-                self._api = self._client()
+                self._api = self._create_client()
                 weakref.finalize(self, self._api.close)
             return self._api
 
-    def _client(self) -> APIClient:
+    def _create_client(self) -> APIClient:
         from docker.errors import InvalidConfigFile
         from docker.utils.config import find_config_file
 
@@ -99,32 +98,33 @@ class Engine(CloudClient["APIClient"]):
         try:
             return LocalClient(url, version="auto", timeout=self._timeout, tls=tls or False)
         except (InvalidConfigFile, AttributeError, TypeError, ValueError) as exc:
-            if isinstance(exc, OSError):  # as errors of `requests` are
+            if isinstance(exc, OSError):  # includes `requests` exceptions
                 raise
             raise CloudProviderError(
-                f"Docker's configuration file '{find_config_file()!s}' is damaged: {exc}.",
-                hint="Correct it, or move it away: `docker login` writes a new one.",
+                f"Invalid Docker configuration file '{find_config_file()!s}': {exc}.",
+                hint="Fix or remove the file; `docker login` creates a new one.",
             ) from exc
 
     def _check_reachable(self) -> None:
-        """Find out in plain words why the engine does not answer; the SDK's own are hard to tell apart."""
+        """Probe the socket directly, because the SDK's connection errors are hard to tell apart."""
         url, remedy = self.address.url, self.address.remedy
         try:
-            _knock(self.address)
+            _probe(self.address)
         except FileNotFoundError as exc:
             raise CloudProviderError(
-                f"There is no container engine at {url}.", hint=_start_it(remedy, _INSTALL)
+                f"No container engine found at {url}.", hint=_build_start_hint(remedy, _INSTALL_HINT)
             ) from exc
         except PermissionError as exc:
-            join = "Let yourself in with `sudo usermod -aG docker $USER`, then log in again."
-            own = f"Its socket belongs to somebody else: correct its permissions, or {remedy}."
+            group_hint = "Join the docker group with `sudo usermod -aG docker $USER`, then log in again."
+            socket_hint = f"The socket belongs to another user. Fix its permissions, or {remedy}."
             raise CredentialsError(
-                f"No permission to use the container engine at {url}.", hint=own if remedy else join
+                f"Permission denied for the container engine at {url}.",
+                hint=socket_hint if remedy else group_hint,
             ) from exc
         except OSError as exc:
             raise CloudProviderError(
-                f"The container engine at {url} does not answer: {exc.strerror or exc}.",
-                hint=_start_it(remedy, _START),
+                f"Cannot connect to the container engine at {url}: {exc.strerror or exc}.",
+                hint=_build_start_hint(remedy, _START_HINT),
             ) from exc
 
     def raised(self) -> tuple[type[Exception], ...]:
@@ -134,55 +134,55 @@ class Engine(CloudClient["APIClient"]):
 
         return DockerException, RequestException, HTTPError
 
-    def translate(self, exc: Exception, doing: str, default: type[CloudProviderError]) -> CloudProviderError:
+    def translate(self, exc: Exception, action: str, default: type[CloudProviderError]) -> CloudProviderError:
         from docker.errors import APIError, DockerException
         from requests.exceptions import JSONDecodeError, SSLError, Timeout
 
         url, cause = self.address.url, exc
         if type(exc) is DockerException and isinstance(exc.__cause__, Exception):
-            cause = exc.__cause__  # the SDK wraps what its first call has met
+            cause = exc.__cause__  # the SDK wraps errors from its first call
         if isinstance(cause, APIError):
-            return translated(_API_ERRORS, str(cause.explanation or cause), doing, default)
+            return translated(_API_ERRORS, str(cause.explanation or cause), action, default)
         if isinstance(cause, DockerException):
-            return default(f"Cannot {doing}: {cause}")
+            return default(f"Cannot {action}: {cause}")
         if isinstance(cause, SSLError):
             return CredentialsError(
-                f"Cannot {doing}: no encrypted connection to the container engine at {url}: {cause}",
-                hint="Look whether the certificates (DOCKER_CERT_PATH, or those of the docker context) are "
-                "for this engine.",
+                f"Cannot {action}: TLS connection to the container engine at {url} failed: {cause}",
+                hint="Check that the certificates in DOCKER_CERT_PATH or the Docker context match this "
+                "engine.",
             )
         if isinstance(cause, JSONDecodeError):
-            return UnsupportedError(f"Cannot {doing}: what answers at {url} is no container engine.")
+            return UnsupportedError(f"Cannot {action}: the server at {url} is not a container engine.")
         if isinstance(cause, Timeout):
             return CloudProviderError(
-                f"Cannot {doing}: the container engine at {url} did not answer within {self._timeout} s.",
-                hint="Look whether this computer is overloaded, then run the same command again.",
+                f"Cannot {action}: the container engine at {url} did not respond within {self._timeout} s.",
+                hint="Check whether this host is overloaded, then retry.",
             )
         return CloudProviderError(
-            f"The container engine at {url} went away; cannot {doing}: {cause}",
-            hint="Look whether it runs, then run the same command again.",
+            f"Cannot {action}: lost the connection to the container engine at {url}: {cause}",
+            hint="Check that the engine is running, then retry.",
         )
 
 
-def unless_missing(call: Callable[..., object], *args: Any, **kwargs: Any) -> None:
-    """Make a call to the engine that has nothing to do if the thing is not there."""
+def call_ignoring_not_found(call: Callable[..., object], *args: Any, **kwargs: Any) -> None:
+    """Call the engine, ignoring "not found" errors."""
     from docker.errors import NotFound
 
     with contextlib.suppress(NotFound):
         call(*args, **kwargs)
 
 
-def _start_it(remedy: str, advice: str) -> str:
+def _build_start_hint(remedy: str, advice: str) -> str:
     if remedy:
-        return f"Start it, or {remedy} to use the engine of this machine."
+        return f"Start it, or {remedy} to use the default engine."
     return advice if sys.platform == "linux" else "Install Docker Desktop, or start it."
 
 
-def _knock(there: address.Address) -> None:
-    if there.socket_path:
-        with socket.socket(socket.AF_UNIX) as knocking:
-            knocking.settimeout(_KNOCK_TIMEOUT)
-            knocking.connect(there.socket_path)
+def _probe(endpoint: address.Address) -> None:
+    if endpoint.socket_path:
+        with socket.socket(socket.AF_UNIX) as sock:
+            sock.settimeout(_PROBE_TIMEOUT)
+            sock.connect(endpoint.socket_path)
     else:
-        parts = urlsplit(there.url)
-        socket.create_connection((parts.hostname, parts.port), _KNOCK_TIMEOUT).close()
+        parts = urlsplit(endpoint.url)
+        socket.create_connection((parts.hostname, parts.port), _PROBE_TIMEOUT).close()

@@ -16,10 +16,10 @@ if TYPE_CHECKING:
 
 
 def os_release(engine: Engine, image: str) -> Mapping[str, str]:
-    """Return the fields of an image's os-release(5); empty if the image is not on this computer."""
+    """Return an image's os-release(5) fields; empty if the image is not available locally."""
     from docker.errors import ImageNotFound
 
-    with engine.use(Action("look into image", f"look into the image '{image}'")) as api:
+    with engine.use(Action("look into image", f"inspect the image '{image}'")) as api:
         try:
             container = api.create_container(image, command=["true"])["Id"]
         except ImageNotFound:
@@ -34,7 +34,7 @@ def os_release(engine: Engine, image: str) -> Mapping[str, str]:
 
 
 def archive(files: Mapping[str, tuple[str, int]]) -> bytes:
-    """Return a tar archive: texts and modes by path; a path that ends in a slash is a folder."""
+    """Build a tar archive from ``{path: (content, mode)}``. A trailing slash marks a directory."""
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w") as tar:
         for path, (text, mode) in files.items():
@@ -46,7 +46,7 @@ def archive(files: Mapping[str, tuple[str, int]]) -> bytes:
 
 
 def read_file(api: APIClient, instance_id: str, path: str) -> str:
-    """Return the text of a file in a container; empty if either is not there (yet), or it is a link."""
+    """Read a file from a container; return an empty string if it is missing or a symlink."""
     from docker.errors import APIError
 
     try:

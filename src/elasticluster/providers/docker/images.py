@@ -1,4 +1,4 @@
-"""Node images: a base system with what a node needs, built once and found again by content."""
+"""Builds node images from base images and caches them by content hash."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from docker import APIClient
 
 RELEASES: Mapping[str, str] = {"debian-13": "trixie", "debian-12": "bookworm"}
-"""Image names of our own, each with the code name of its Debian release."""
+"""Debian codenames of the built-in images."""
 
 NODE_REPOSITORY = "elasticluster/node"
 BASE_REPOSITORY = "elasticluster/base"
@@ -45,53 +45,53 @@ RUN ["/bin/sh", "/usr/lib/elasticluster/prepare-image.sh"]
 """
 _PROXIES = ("http_proxy", "https_proxy", "ftp_proxy", "no_proxy")
 _LAST_LINES = 15
-_TMP = "/var/tmp"  # noqa: S108 - /tmp is often a small file system in memory, mounted without devices
+_TMP = "/var/tmp"  # noqa: S108 - /tmp is often a small tmpfs mounted with nodev
 _PREFIX = "elasticluster-image-"
 _BUILD_TIMEOUT = 20 * 60  # seconds; a build from a slow mirror takes a few minutes
 
 
 def ensure(engine: Engine, image_id: str, tell: Listener = ignore) -> str:
-    """Return the node image of a base system, built first if it is not there."""
+    """Return the node image for a base image, building it if necessary."""
     tag = node_reference(engine, image_id)
     if not tag:
         _ensure_pulled(engine, image_id, tell)
         tag = node_reference(engine, image_id)
     if _inspect(engine, tag):
         return tag
-    with _one_at_a_time(engine, tell):
+    with _hold_build_lock(engine, tell):
         if not _inspect(engine, tag):
-            source = _release_base(engine, image_id, tell) if image_id in RELEASES else image_id
+            source = _ensure_debian_base(engine, image_id, tell) if image_id in RELEASES else image_id
             _build(engine, source, tag, image_id, tell)
     return tag
 
 
 def node_reference(engine: Engine, image_id: str) -> str:
-    """Return what the node image of a base system is called; empty if the base is not on this computer."""
+    """Return the node image's tag, or an empty string if the base image has not been pulled."""
     if image_id in RELEASES:
-        return _tag(image_id, _PACKAGES)
+        return _build_tag(image_id, _PACKAGES)
     base = _inspect(engine, image_id)
-    return _tag(image_id, base["Id"]) if base else ""
+    return _build_tag(image_id, base["Id"]) if base else ""
 
 
 @contextlib.contextmanager
-def _one_at_a_time(engine: Engine, tell: Listener) -> Iterator[None]:
-    """Keep other processes from building at the same time: the second one finds what the first has built."""
-    folder = os.open(_TMP, os.O_RDONLY)
+def _hold_build_lock(engine: Engine, tell: Listener) -> Iterator[None]:
+    """Serialize builds across processes, so that later ones can reuse the image."""
+    directory = os.open(_TMP, os.O_RDONLY)
     try:
-        if not _locked(folder):
+        if not _try_lock(directory):
             tell(Notice("Waiting for another command that is building a node image."))
-            if not engine.wait_until(lambda: _locked(folder), _BUILD_TIMEOUT, interval=0.5):
+            if not engine.wait_until(lambda: _try_lock(directory), _BUILD_TIMEOUT, interval=0.5):
                 raise ImageError(
                     f"Another command has been building a node image for {_BUILD_TIMEOUT // 60} minutes.",
-                    hint=f"`fuser -v {_TMP}` names the processes that may hold the lock on that folder; end "
-                    "the one that hangs, then try again.",
+                    hint=f"Find the process that holds the lock with `fuser -v {_TMP}`, stop it if it is "
+                    "stuck, then retry.",
                 )
         yield
     finally:
-        os.close(folder)  # ends the lock, too
+        os.close(directory)  # also releases the lock
 
 
-def _locked(descriptor: int) -> bool:
+def _try_lock(descriptor: int) -> bool:
     try:
         fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
@@ -99,23 +99,27 @@ def _locked(descriptor: int) -> bool:
     return True
 
 
-def _remove_remains(parent: Path) -> None:
-    """Remove what builds that were killed have left; nobody else builds while we hold the lock."""
-    for folder in parent.glob(f"{_PREFIX}*"):
+def _remove_stale_builds(parent: Path) -> None:
+    """Delete the directories of interrupted builds. The caller must hold the build lock."""
+    for directory in parent.glob(f"{_PREFIX}*"):
         with contextlib.suppress(OSError):
-            status = folder.lstat()
-            if status.st_uid == os.getuid() and stat.S_ISDIR(status.st_mode) and not _mounted_in(folder):
-                shutil.rmtree(folder, ignore_errors=True)
+            status = directory.lstat()
+            if (
+                status.st_uid == os.getuid()
+                and stat.S_ISDIR(status.st_mode)
+                and not _contains_mounts(directory)
+            ):
+                shutil.rmtree(directory, ignore_errors=True)
 
 
-def _mounted_in(folder: Path) -> bool:
-    """Return whether anything is mounted below a folder: what is in there would be somebody else's."""
+def _contains_mounts(directory: Path) -> bool:
+    """Return whether a directory contains a mount point, which makes it unsafe to delete."""
     mounts = Path("/proc/self/mounts").read_text(encoding="utf-8", errors="replace").splitlines()
-    return any(Path(line.split()[1]).is_relative_to(folder) for line in mounts)
+    return any(Path(line.split()[1]).is_relative_to(directory) for line in mounts)
 
 
-def _tag(image_id: str, *content: str) -> str:
-    version = digest(*content, _DOCKERFILE, *map(_script, _SCRIPTS))
+def _build_tag(image_id: str, *content: str) -> str:
+    version = digest(*content, _DOCKERFILE, *map(_read_script, _SCRIPTS))
     label = re.sub(r"[^a-z0-9]+", "-", image_id.lower()).strip("-")
     return f"{NODE_REPOSITORY}:{label[:60]}-{version}"
 
@@ -124,64 +128,65 @@ def digest(*content: str) -> str:
     return hashlib.sha256("\0".join(content).encode()).hexdigest()[:12]
 
 
-def _script(name: str) -> str:
+def _read_script(name: str) -> str:
     return files(__package__).joinpath(name).read_text(encoding="utf-8")
 
 
 def _inspect(engine: Engine, reference: str) -> dict[str, Any]:
-    """Return what the engine says of an image; nothing if it is not there."""
+    """Return an image's details, or an empty dict if it does not exist."""
     from docker.errors import NotFound
 
-    found: dict[str, Any] = {}
+    details: dict[str, Any] = {}
     with (
-        engine.use(Action("look at image", f"look at the image '{reference}'"), ImageError) as api,
+        engine.use(Action("look at image", f"inspect the image '{reference}'"), ImageError) as api,
         contextlib.suppress(NotFound),
     ):
-        found = api.inspect_image(reference)  # type: ignore[no-untyped-call]
-    return found
+        details = api.inspect_image(reference)  # type: ignore[no-untyped-call]
+    return details
 
 
 def _ensure_pulled(engine: Engine, reference: str, tell: Listener) -> None:
-    tell(Notice(f"Fetching the image '{reference}'."))
-    hint = f"image_id is one of {', '.join(sorted(RELEASES))}, or an image that `docker pull` can get."
+    tell(Notice(f"Pulling image '{reference}'."))
+    hint = (
+        f"Set image_id to one of {', '.join(sorted(RELEASES))}, or to an image that `docker pull` can find."
+    )
     try:
-        with engine.use(Action("fetch image", f"fetch the image '{reference}'"), ImageError) as api:
-            reason = _pull(api, reference, tell) or "the engine does not say why"
+        with engine.use(Action("fetch image", f"pull the image '{reference}'"), ImageError) as api:
+            reason = _pull(api, reference, tell) or "unknown error"
     except CloudProviderError as exc:
         reason, hint = exc.message, exc.hint or hint
     if not _inspect(engine, reference):
         raise ImageError(
-            f"There is no image '{reference}' on this machine, and it cannot be fetched: {reason}", hint=hint
+            f"Image '{reference}' was not found locally and could not be pulled: {reason}", hint=hint
         )
 
 
 def _pull(api: APIClient, reference: str, tell: Listener) -> str:
-    """Fetch an image; return the error that the engine met on the way, empty for none.
+    """Pull an image; return the engine's error message, or an empty string on success.
 
-    Where Docker's configuration names a credential helper that gives no password, it is fetched without one:
-    public images need none.
+    If the configured credential helper fails, pull anonymously, which works for public images.
     """
     from docker.credentials.errors import StoreError
     from docker.errors import DockerException
 
     try:
-        with warnings.catch_warnings(action="ignore", category=UserWarning):  # of the same as the error
+        with warnings.catch_warnings(action="ignore", category=UserWarning):  # duplicates the error
             events = api.pull(reference, stream=True, decode=True)
     except DockerException as exc:
         if not isinstance(exc.__cause__, StoreError):
             raise
-        told = f"`credsStore` or `credHelpers` in Docker's configuration: {exc.__cause__}"
-        tell(Warned(f"{told}. Fetching '{reference}' without a login."))
+        problem = f"`credsStore` or `credHelpers` in Docker's configuration: {exc.__cause__}"
+        tell(Warned(f"{problem}. Pulling '{reference}' anonymously."))
         events = api.pull(reference, stream=True, decode=True, auth_config={})
     errors = [str(event["error"]) for event in events if "error" in event]
     return errors[-1] if errors else ""
 
 
-def _release_base(engine: Engine, image_id: str, tell: Listener) -> str:
-    """Return a base image of a Debian release: there already, else fetched, else made here."""
+def _ensure_debian_base(engine: Engine, image_id: str, tell: Listener) -> str:
+    """Return a Debian base image, pulling it or else bootstrapping it if it is missing."""
     release = RELEASES[image_id]
-    made, public = f"{BASE_REPOSITORY}:{image_id}-{digest(_PACKAGES)}", f"debian:{release}"
-    for reference in (made, public):
+    local, public = f"{BASE_REPOSITORY}:{image_id}-{digest(_PACKAGES)}", f"debian:{release}"
+    for reference in (local, public):
         if _inspect(engine, reference):
             return reference
     try:
@@ -193,21 +198,23 @@ def _release_base(engine: Engine, image_id: str, tell: Listener) -> str:
                 hint="Give the engine access to its registry, or install mmdebstrap "
                 "(Debian, Ubuntu: `sudo apt install mmdebstrap`) to build it without one.",
             ) from exc
-        _bootstrap(engine, release, made, tell)
-        return made
+        _bootstrap(engine, release, local, tell)
+        return local
     return public
 
 
 def _bootstrap(engine: Engine, release: str, reference: str, tell: Listener) -> None:
-    tell(Notice(f"Making Debian '{release}' from its mirror instead, once; about half a minute."))
-    _remove_remains(Path(_TMP))
-    with tempfile.TemporaryDirectory(prefix=_PREFIX, dir=_TMP) as folder:
-        # mmdebstrap steps down to another user for parts of its work.
-        Path(folder).chmod(0o755)
-        made = Path(folder, "base.tar")
-        _run_mmdebstrap(release, made)
+    tell(
+        Notice(f"Bootstrapping Debian '{release}' from a mirror instead (first use only, about 30 seconds).")
+    )
+    _remove_stale_builds(Path(_TMP))
+    with tempfile.TemporaryDirectory(prefix=_PREFIX, dir=_TMP) as directory:
+        # mmdebstrap drops privileges for some steps.
+        Path(directory).chmod(0o755)
+        tarball = Path(directory, "base.tar")
+        _run_mmdebstrap(release, tarball)
         with engine.use(Action("import image", f"import the image '{reference}'"), ImageError) as api:
-            api.import_image_from_file(str(made), repository=reference)
+            api.import_image_from_file(str(tarball), repository=reference)
 
 
 def _run_mmdebstrap(release: str, target: Path) -> None:
@@ -227,22 +234,22 @@ def _run_mmdebstrap(release: str, target: Path) -> None:
         output, _ = run.communicate()
     if run.returncode:
         raise ImageError(
-            f"Building Debian '{release}' failed: mmdebstrap ended with status {run.returncode}.\n"
-            + _last_lines(output.decode(errors="replace").splitlines()),
-            hint="Look whether the Debian mirror can be reached (and, behind a proxy, http_proxy is set).",
+            f"Building Debian '{release}' failed: mmdebstrap exited with status {run.returncode}.\n"
+            + _format_tail(output.decode(errors="replace").splitlines()),
+            hint="Check that the Debian mirror is reachable. Behind a proxy, set http_proxy.",
         )
 
 
 def _build(engine: Engine, base: str, tag: str, image_id: str, tell: Listener) -> None:
-    tell(Notice(f"Building the node image of '{image_id}', once."))
+    tell(Notice(f"Building the node image for '{image_id}' (first use only)."))
     lines: list[str] = []
     error = ""
     proxies = {
         name: value for name in _PROXIES if (value := os.environ.get(name) or os.environ.get(name.upper()))
     }
-    context = {name: (_script(name), 0o755) for name in _SCRIPTS}
+    context = {name: (_read_script(name), 0o755) for name in _SCRIPTS}
     context["Dockerfile"] = (_DOCKERFILE.format(base=base, scripts=" ".join(_SCRIPTS)), 0o644)
-    with engine.use(Action("build node image", f"build the node image of '{image_id}'"), ImageError) as api:
+    with engine.use(Action("build node image", f"build the node image for '{image_id}'"), ImageError) as api:
         events = api.build(
             fileobj=io.BytesIO(archive(context)),
             custom_context=True,
@@ -259,10 +266,10 @@ def _build(engine: Engine, base: str, tag: str, image_id: str, tell: Listener) -
     lines = [line for line in lines if not line.startswith((" --->", "Removing intermediate"))]
     if error:
         raise ImageError(
-            f"Building the node image of '{image_id}' failed: {error}\n{_last_lines(lines)}",
+            f"Building the node image for '{image_id}' failed: {error}\n{_format_tail(lines)}",
             hint="A base image needs systemd and an SSH server, or apt or dnf to install them.",
         )
 
 
-def _last_lines(lines: Sequence[str]) -> str:
+def _format_tail(lines: Sequence[str]) -> str:
     return "\n".join(f"  {line}" for line in lines[-_LAST_LINES:] if line.strip())

@@ -1,4 +1,4 @@
-"""Containers as instances: our tags are their labels."""
+"""Converts containers to instances, and their labels to tags."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.tags import PREFIX, to_tags
 
 SSH_PORT = 22
-_SHORT = 12  # digits of a container's id
+_SHORT_ID_LENGTH = 12
 _HOST = "127.0.0.1"
-_ENDED_BY_US = frozenset({0, 130, 137, 143})  # what a stopped systemd, or a killed one, exits with
+_STOPPED_EXIT_CODES = frozenset({0, 130, 137, 143})  # systemd was halted or killed
 _INIT_FAILED = 255
 
 _STATES = {
@@ -26,22 +26,21 @@ _STATES = {
 
 
 def cluster_filter(cluster: str | None) -> dict[str, Any]:
-    """Return a filter for what carries our labels: of the cluster of that UUID, or of any."""
+    """Return a label filter for one cluster (by UUID) or for all clusters."""
     return {"label": [f"{PREFIX}uuid={cluster}" if cluster else f"{PREFIX}uuid"]}
 
 
 def short_id(container: str) -> str:
-    """Return a container's id as ``docker ps`` prints it; the engine takes it as well as the whole one."""
-    return container[:_SHORT]
+    """Abbreviate a container ID as ``docker ps`` does. The engine accepts both forms."""
+    return container[:_SHORT_ID_LENGTH]
 
 
 def to_machine(summary: Mapping[str, Any]) -> Machine:
-    """Return a container as a machine."""
-    state, reason = _state(summary)
-    running = state is InstanceState.RUNNING  # else there may be those that it had before it went down
+    state, reason = _parse_state(summary)
+    running = state is InstanceState.RUNNING  # stopped containers may report stale addresses
     networks = (summary.get("NetworkSettings") or {}).get("Networks") or {} if running else {}
     ports = (summary.get("Ports") or []) if running else []
-    port = next((one.get("PublicPort") for one in ports if one["PrivatePort"] == SSH_PORT), None)
+    port = next((binding.get("PublicPort") for binding in ports if binding["PrivatePort"] == SSH_PORT), None)
     return Machine(
         id=short_id(summary["Id"]),
         state=state,
@@ -54,30 +53,30 @@ def to_machine(summary: Mapping[str, Any]) -> Machine:
 
 
 def init_failed(summary: Mapping[str, Any]) -> bool:
-    """Return whether a container's init ended as it does without inotify instances.
+    """Return whether init exited with the status that indicates inotify exhaustion.
 
-    The engine says the same of containers that were running when it, or the computer, went down at once.
+    The engine reports the same status for containers that were running when it or the host crashed.
     """
-    return summary["State"] == "exited" and _exit_status(summary) == _INIT_FAILED
+    return summary["State"] == "exited" and _parse_exit_status(summary) == _INIT_FAILED
 
 
-def _state(summary: Mapping[str, Any]) -> tuple[InstanceState, str]:
-    if summary["State"] == "created":  # the call was broken off: who may list while it is made holds the lock
-        return InstanceState.ERROR, "the container was made but never started"
+def _parse_state(summary: Mapping[str, Any]) -> tuple[InstanceState, str]:
+    if summary["State"] == "created":  # must be an interrupted launch: an active one holds the cluster lock
+        return InstanceState.ERROR, "the container was created but never started"
     if summary["State"] != "exited":
         return _STATES.get(summary["State"], InstanceState.ERROR), ""
-    status = _exit_status(summary)
-    if status in _ENDED_BY_US:
+    status = _parse_exit_status(summary)
+    if status in _STOPPED_EXIT_CODES:
         return InstanceState.STOPPED, ""
-    reason = f"the container's init ended with status {status}"
+    reason = f"the container's init process exited with status {status}"
     if status == _INIT_FAILED:
         reason += (
-            "; if at boot, this machine has most likely run out of inotify instances "
+            "; if this happened at boot, the host has probably run out of inotify instances "
             "(fs.inotify.max_user_instances)"
         )
     return InstanceState.ERROR, reason
 
 
-def _exit_status(summary: Mapping[str, Any]) -> int:
+def _parse_exit_status(summary: Mapping[str, Any]) -> int:
     match = re.match(r"Exited \((\d+)\)", summary["Status"])
     return int(match[1]) if match else 0

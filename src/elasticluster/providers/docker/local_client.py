@@ -1,6 +1,6 @@
-"""The Docker SDK's client, kept from settings that are for other connections.
+"""A Docker client that ignores settings meant for remote connections.
 
-Imported with the first call to the container engine: it needs the SDK.
+Import this module lazily, because it loads the Docker SDK.
 """
 
 from __future__ import annotations
@@ -9,20 +9,17 @@ from docker import APIClient
 
 
 class LocalClient(APIClient):
-    """A client of an engine on this computer."""
-
     @property
     def trust_env(self) -> bool:
-        """Whether ``HTTP_PROXY``, ``REQUESTS_CA_BUNDLE`` and ``~/.netrc`` count; they are for elsewhere."""
+        """Always False: ``HTTP_PROXY``, ``REQUESTS_CA_BUNDLE`` and ``~/.netrc`` do not apply locally."""
         return False
 
     @trust_env.setter
     def trust_env(self, value: bool) -> None:
-        """Take no notice: the constructor sets it, right before it calls the engine."""
+        """Ignore the value, which the base constructor sets just before its first API call."""
 
     def _set_auth_headers(self, headers: dict[str, str]) -> None:
-        """Send no passwords of registries with a build.
+        """Omit registry credentials from builds, since the base image is already local.
 
-        What we build on is there already. The SDK would ask each of the user's credential helpers for all its
-        passwords, and fail if one is missing.
+        The SDK would query every configured credential helper and fail if one is missing.
         """

@@ -1,17 +1,17 @@
-"""The network of a cluster on the container engine."""
+"""Options for a cluster's bridge network."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 _MTU = "com.docker.network.driver.mtu"
-_USUAL = 1500  # what a bridge has if nobody says otherwise
+_DEFAULT_MTU = 1500
 
 
 def bridge_options(system: Path = Path("/")) -> dict[str, str]:
-    """Return the options of a bridge whose packets are no larger than this computer can send on.
+    """Return options that limit the bridge's MTU to that of the host's default route.
 
-    Machines of a cloud often have smaller ones; downloads in containers would hang.
+    Cloud VMs often have a lower MTU, and a mismatch makes downloads hang in containers.
     """
     try:
         routes = [line.split() for line in (system / "proc/net/route").read_text().splitlines()[1:]]
@@ -22,4 +22,4 @@ def bridge_options(system: Path = Path("/")) -> dict[str, str]:
         ]
     except (OSError, ValueError):  # macOS has no such files
         return {}
-    return {_MTU: str(min(sizes))} if sizes and min(sizes) < _USUAL else {}
+    return {_MTU: str(min(sizes))} if sizes and min(sizes) < _DEFAULT_MTU else {}

@@ -1,4 +1,4 @@
-"""What a node's container is made of, and what it finds on its first boot."""
+"""Container options and first-boot files for a node."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ if TYPE_CHECKING:
 
 FUSE = Path("/dev/fuse")
 STATE_DIR = "/var/lib/elasticluster"
-"""Directory in a node with one directory for each instance id; see ``first-boot.sh``."""
+"""Directory on a node with a subdirectory per instance ID; see ``first-boot.sh``."""
 
 _CONF_DIR = "etc/elasticluster"
 
 _INIT = "umount -R /sys/fs/cgroup; mount -t cgroup2 cgroup2 /sys/fs/cgroup && exec /sbin/init"
-# A cgroup tree of the container's own. Showing the host's to it, as recipes on the net do, makes all
-# nodes' systemd share one tree, and newer ones do not even start their journal on it.
+# Each container mounts a private cgroup tree. Bind-mounting the host's would make all nodes share one
+# tree, on which newer systemd versions cannot start journald.
 
 _CAPABILITIES = [
     "SYS_ADMIN",  # the mount above, systemd's own mounts, FUSE
@@ -52,11 +52,11 @@ def container_options(
     shared: Tags,
     mounts: Mapping[str, str] | None = None,
 ) -> dict[str, Any]:
-    """Return the arguments that make a node's container (:meth:`docker.APIClient.create_container`).
+    """Return the :meth:`docker.APIClient.create_container` arguments for a node.
 
     Args:
-        shared: tags as they were when the cluster's network was made.
-        mounts: volumes by mount point; None: the cluster's own one at ``/home``.
+        shared: the tags that the cluster's network was created with.
+        mounts: volumes by mount point; defaults to the cluster's ``/home`` volume.
     """
     network = network_name(shared)
     return {
@@ -68,7 +68,7 @@ def container_options(
         "working_dir": "/",
         "environment": {"container": "docker", "TERM": "dumb"},  # no colours on the console
         "labels": to_strings(tags),
-        "tty": True,  # makes /dev/console, so that what happens at boot can be read
+        "tty": True,  # creates /dev/console, which captures boot messages
         "stop_signal": "SIGRTMIN+3",  # systemd's "halt"; SIGTERM would take ten seconds
         "ports": [SSH_PORT],
         "host_config": _host_config(api, flavor, shared, mounts or {"/home": volume_name(shared)}),
@@ -82,8 +82,8 @@ def _host_config(api: APIClient, flavor: Flavor, shared: Tags, mounts: Mapping[s
     return api.create_host_config(
         network_mode=network_name(shared),
         port_bindings={SSH_PORT: ("127.0.0.1",)},
-        binds={name: {"bind": place, "mode": "rw"} for place, name in mounts.items()},
-        tmpfs={"/run": "mode=755", "/run/lock": "mode=1777", "/tmp": "exec,mode=1777"},  # noqa: S108 - the node's
+        binds={name: {"bind": path, "mode": "rw"} for path, name in mounts.items()},
+        tmpfs={"/run": "mode=755", "/run/lock": "mode=1777", "/tmp": "exec,mode=1777"},  # noqa: S108 - inside the container
         cap_add=_CAPABILITIES,
         security_opt=["seccomp=unconfined", "apparmor=unconfined"],
         cgroupns="private",
@@ -91,13 +91,13 @@ def _host_config(api: APIClient, flavor: Flavor, shared: Tags, mounts: Mapping[s
         nano_cpus=int(flavor.cpus * 1_000_000_000),
         mem_limit=flavor.memory,
         memswap_limit=flavor.memory,
-        shm_size=flavor.memory // 2,  # as on a machine of that size; MPI uses it
+        shm_size=flavor.memory // 2,  # the Linux default; MPI needs shared memory
         log_config=LogConfig(type="json-file", config={"max-size": "1m"}),
     )
 
 
 def first_boot_files(instance_id: str, name: str, request: InstanceRequest) -> bytes:
-    """Return a tar archive with what ``first-boot.sh`` reads, to be unpacked at ``/``."""
+    """Return a tar archive of the input files for ``first-boot.sh``, to be extracted at ``/``."""
     public = Path(request.key.public_path).expanduser()
     try:
         key = public.read_text(encoding="utf-8").strip() + "\n"

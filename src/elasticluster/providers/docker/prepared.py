@@ -1,4 +1,4 @@
-"""Images that were made of nodes, with what such nodes need."""
+"""Baked Docker images."""
 
 from __future__ import annotations
 
@@ -10,33 +10,33 @@ from elasticluster.model import ImageRequest, PreparedImage, Tags
 from elasticluster.naming import object_name
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.tags import EMPTY, PREFIX, to_strings, to_tags
-from elasticluster.providers.docker.client import Engine, unless_missing
+from elasticluster.providers.docker.client import Engine, call_ignoring_not_found
 from elasticluster.providers.docker.images import digest
 
 REPOSITORY = "elasticluster/prepared"
 
-_PREFIX = f"{PREFIX}prepared."  # what an image is labelled with is on all containers made of it
+_PREFIX = f"{PREFIX}prepared."  # a separate namespace, because containers inherit image labels
 _KEY = f"{_PREFIX}key"
-_NAMELESS = "<none>:<none>"  # how older engines list an image whose name a newer one has taken
-_COMMIT_TIMEOUT = 20 * 60  # seconds; the engine copies all that was written, maybe on a slow disk
-_STOP_TIMEOUT = 30  # seconds that the services of a node have to end; then it is killed
+_DANGLING = "<none>:<none>"  # how older engines list an untagged image
+_COMMIT_TIMEOUT = 20 * 60  # seconds; a commit copies the whole writable layer, possibly on a slow disk
+_STOP_TIMEOUT = 30  # seconds to shut down before the container is killed
 
 
 def capture(engine: Engine, request: ImageRequest) -> None:
-    """Stop a container and make an image of it; what is on volumes is not in it."""
-    doing = Action("make image of container", f"make an image of the container '{request.instance_id}'")
-    with Engine(engine.host, _COMMIT_TIMEOUT).use(doing, ImageError) as api:
+    """Stop a container and commit it as an image. Volume contents are not included."""
+    action = Action("make image of container", f"create an image from container '{request.instance_id}'")
+    with Engine(engine.host, _COMMIT_TIMEOUT).use(action, ImageError) as api:
         api.stop(request.instance_id, timeout=_STOP_TIMEOUT)
         api.commit(
             request.instance_id,
             repository=REPOSITORY,
-            tag=_tag(request.tags, request.key),
-            conf={"Labels": _labels(request)},
+            tag=_build_tag(request.tags, request.key),
+            conf={"Labels": _build_labels(request)},
         )
 
 
 def listed(engine: Engine) -> list[PreparedImage]:
-    with engine.use("list prepared images") as api:
+    with engine.use(Action("list prepared images", "list baked images")) as api:
         found = api.images(filters={"label": _KEY})
     labels = {summary["Id"]: summary["Labels"] for summary in found}
     return [
@@ -65,34 +65,32 @@ def list_users(_engine: Engine, _image: str) -> list[str]:
 
 def remove(engine: Engine, image: str) -> None:
     with engine.use(Action("remove image", f"remove the image '{image}'"), ImageError) as api:
-        unless_missing(api.remove_image, image)
+        call_ignoring_not_found(api.remove_image, image)
 
 
-def _tag(tags: Tags, key: str) -> str:
-    """Return the tag for an image: the same again for the same content, owner, template and kind."""
+def _build_tag(tags: Tags, key: str) -> str:
+    """Return an image tag derived from the content key, owner, template and node kind."""
     return object_name(tags.template, digest(tags.owner, key), tags.kind)
 
 
-def _labels(request: ImageRequest) -> dict[str, str]:
-    """Return the labels of an image.
-
-    The engine adds those of the container, by which it belongs to a cluster, but overwrites none.
-    """
-    ours = {_PREFIX + name.removeprefix(PREFIX): value for name, value in to_strings(request.tags).items()}
-    return {**EMPTY, **ours, _KEY: request.key}
+def _build_labels(request: ImageRequest) -> dict[str, str]:
+    """Return a baked image's labels, blanking the cluster labels it would inherit from the container."""
+    labels = {_PREFIX + name.removeprefix(PREFIX): value for name, value in to_strings(request.tags).items()}
+    return {**EMPTY, **labels, _KEY: request.key}
 
 
 def _to_image(summary: Mapping[str, Any]) -> PreparedImage:
-    """Return an image of the engine's list."""
-    given = {
+    labels = {
         PREFIX + name.removeprefix(_PREFIX): value
         for name, value in summary["Labels"].items()
         if name.startswith(_PREFIX)
     }
-    tags, key = to_tags(given), summary["Labels"][_KEY]
+    tags, key = to_tags(labels), summary["Labels"][_KEY]
     # Podman prefixes a registry. Any other name was added by the user.
     names = [
-        name for name in summary.get("RepoTags") or () if name.endswith(f"{REPOSITORY}:{_tag(tags, key)}")
+        name
+        for name in summary.get("RepoTags") or ()
+        if name.endswith(f"{REPOSITORY}:{_build_tag(tags, key)}")
     ]
     return PreparedImage(
         id=names[0] if names else summary["Id"], key=key, tags=tags, size=int(summary["Size"])
@@ -104,6 +102,6 @@ def _is_baked(summary: Mapping[str, Any], parent_labels: Mapping[str, str] | Non
     labels = summary["Labels"] or {}
     if _KEY not in labels or to_tags(labels).uuid:  # a commit of a node carries the UUID of its cluster
         return False
-    if set(summary.get("RepoTags") or ()) - {_NAMELESS}:
+    if set(summary.get("RepoTags") or ()) - {_DANGLING}:
         return bool(_to_image(summary).id != summary["Id"])
     return bool((parent_labels or {}).get(_KEY) != labels[_KEY])

@@ -10,7 +10,7 @@ from elasticluster.model import ClusterRecord, NodeSpec, Volume, VolumeSpec
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.volumes import FILE_SYSTEM, NAME, OWNER, Volumes, label_of, volume_of
-from elasticluster.providers.docker.client import Engine, unless_missing
+from elasticluster.providers.docker.client import Engine, call_ignoring_not_found
 
 _MARKER = "{}-owner"
 """Name of an empty volume whose label holds an adopted volume's owner, since labels are immutable."""
@@ -66,7 +66,7 @@ class DockerVolumes(Volumes):
     def set_tag(self, volume: Volume, key: str, value: str) -> None:
         if key == OWNER:  # local volumes are never formatted, so they have no state
             with self._cloud.use(Action("adopt volume", f"adopt the volume '{volume.name}'")) as api:
-                unless_missing(api.remove_volume, _MARKER.format(volume.id))
+                call_ignoring_not_found(api.remove_volume, _MARKER.format(volume.id))
                 api.create_volume(_MARKER.format(volume.id), labels={OWNER: value})
 
     def resize(self, volume: Volume, size: int) -> None:
@@ -74,5 +74,5 @@ class DockerVolumes(Volumes):
 
     def _delete(self, volume: Volume) -> None:
         with self._cloud.use(Action("delete volume", f"delete the volume '{volume.name}'")) as api:
-            unless_missing(api.remove_volume, _MARKER.format(volume.id))
-            unless_missing(api.remove_volume, volume.id)
+            call_ignoring_not_found(api.remove_volume, _MARKER.format(volume.id))
+            call_ignoring_not_found(api.remove_volume, volume.id)

@@ -1,7 +1,6 @@
-"""The ``google`` cloud provider: nodes are instances of Google Compute Engine.
+"""The ``google`` cloud provider, which runs nodes on Google Compute Engine.
 
-Its configuration keys are here and cost nothing to read: the class is loaded when it is first used,
-google-auth with the first call to the cloud.
+The provider class and google-auth are imported lazily, so reading the configuration keys is cheap.
 """
 
 from __future__ import annotations
@@ -22,12 +21,12 @@ _LABEL_RE = re.compile(r"[a-z][a-z0-9_-]{0,62}=[a-z0-9_-]{0,63}")
 _TAG_RE = re.compile(r"[a-z]([-a-z0-9]{0,61}[a-z0-9])?")
 
 
-def _each(pattern: re.Pattern[str], expected: str) -> Callable[[Any, Mapping[str, Any]], str]:
-    """Return a check that each text of a list is as Google takes it."""
+def _build_list_validator(pattern: re.Pattern[str], expected: str) -> Callable[[Any, Mapping[str, Any]], str]:
+    """Return a validator that requires every list item to match a pattern."""
 
     def check(value: Any, _: Mapping[str, Any]) -> str:
-        wrong = next((one for one in texts(value) if not pattern.fullmatch(one)), "")
-        return f"'{wrong}' is not {expected}" if wrong else ""
+        invalid = next((item for item in texts(value) if not pattern.fullmatch(item)), "")
+        return f"'{invalid}' is not {expected}" if invalid else ""
 
     return check
 
@@ -35,28 +34,28 @@ def _each(pattern: re.Pattern[str], expected: str) -> Callable[[Any, Mapping[str
 _ADDRESS = replace(
     REQUEST_FLOATING_IP,
     default=True,
-    help="whether machines get a public address; those without one need Cloud NAT to reach packages",
+    help="give instances a public IP address; without one, they need Cloud NAT to download packages",
 )
 
 CLOUD_KEYS: tuple[Key, ...] = (
     Key(
         "gce_project_id",
         "str",
-        help="id of the project; none: that of the credentials",
+        help="project ID; defaults to the project of the credentials",
         place=True,
         environment=("GOOGLE_CLOUD_PROJECT", "CLOUDSDK_CORE_PROJECT"),
     ),
     Key(
         "gce_client_id",
         "str",
-        help="OAuth client, whose stored login of the older tool is used if there is one",
+        help="OAuth client ID; selects credentials saved by version 1.x, if any",
     ),
-    Key("gce_client_secret", "str", help="its secret", secret=True),
-    Key("noauth_local_webserver", "bool", help="accepted for older configurations; `gcloud` does the login"),
+    Key("gce_client_secret", "str", help="OAuth client secret", secret=True),
+    Key("noauth_local_webserver", "bool", help="ignored legacy setting; log in with `gcloud` instead"),
     Key(
         "gce_url",
         "url",
-        help="address of the service, for private endpoints",
+        help="Compute Engine API URL, for private endpoints",
         place=True,
         environment=("CLOUDSDK_API_ENDPOINT_OVERRIDES_COMPUTE",),
     ),
@@ -64,60 +63,74 @@ CLOUD_KEYS: tuple[Key, ...] = (
         "zone",
         "str",
         default="us-central1-a",
-        help="zone of the machines; of several, the next where one has no room",
+        help="zone; list several to fall back when one is out of capacity",
         place=True,
     ),
-    Key("network", "str", default="default", help="network of the machines"),
+    Key("network", "str", default="default", help="VPC network to attach instances to"),
     _ADDRESS,
     Key(
         "labels",
         "list",
-        help="labels of your own (NAME=VALUE, …) on machines and disks, as for bills",
-        check=_each(_LABEL_RE, "like name=value, in lower-case letters, digits, '_' and '-'"),
+        help="custom labels (NAME=VALUE, …) for instances and disks, e.g. for cost tracking",
+        check=_build_list_validator(
+            _LABEL_RE, "a valid label: use name=value with lowercase letters, digits, '_' and '-'"
+        ),
     ),
     SSH_FROM,
 )
-"""Keys of ``[cloud/NAME]`` for ``provider=google``, besides ``provider``."""
+"""Google-specific keys for ``[cloud/NAME]``."""
 
 NODE_KEYS: tuple[Key, ...] = (
-    Key("subnetwork", "str", help="subnet of the machines, which some networks want"),
+    Key("subnetwork", "str", help="subnet to attach instances to; required for custom-mode networks"),
     of_node(_ADDRESS),
-    Key("boot_disk_size", "int", minimum=10, help="size of the boot disk, in GB; none: the image's"),
+    Key("boot_disk_size", "int", minimum=10, help="boot disk size in GB; defaults to the image size"),
     Key(
         "boot_disk_type",
         "str",
-        help="type of the boot disk, like pd-balanced; none: one that fits the flavor",
+        help="boot disk type, such as pd-balanced; the default depends on the flavor",
     ),
     Key(
-        "accelerator_count", "int", default=0, minimum=0, help="number of GPUs, for flavors without their own"
+        "accelerator_count",
+        "int",
+        default=0,
+        minimum=0,
+        help="number of GPUs to attach, for flavors without built-in GPUs",
     ),
     Key(
         "accelerator_type",
         "str",
-        help="type of the GPUs, like nvidia-tesla-t4",
+        help="GPU type, such as nvidia-tesla-t4",
         check=lambda value, values: (
-            "" if value or not values.get("accelerator_count") else "is missing: say which GPUs"
+            ""
+            if value or not values.get("accelerator_count")
+            else "is required when accelerator_count is set"
         ),
     ),
-    Key("allow_project_ssh_keys", "bool", default=True, help="whether the project's keys log in too"),
-    Key("local_ssd_count", "int", default=0, minimum=0, help="number of local disks"),
-    Key("local_ssd_interface", "str", default="SCSI", choices=("SCSI", "NVME"), help="how they attach"),
-    Key("min_cpu_platform", "str", help="oldest processor that will do, like Intel Ice Lake"),
+    Key("allow_project_ssh_keys", "bool", default=True, help="also accept project-wide SSH keys"),
+    Key("local_ssd_count", "int", default=0, minimum=0, help="number of local SSDs"),
+    Key("local_ssd_interface", "str", default="SCSI", choices=("SCSI", "NVME"), help="local SSD interface"),
+    Key("min_cpu_platform", "str", help="minimum CPU platform, such as Intel Ice Lake"),
     Key(
         "scheduling",
         "str",
         choices=("preemptible",),
-        help="`preemptible`: Spot machines, which may be taken away",
+        help="set to `preemptible` for Spot VMs, which Google can stop at any time",
     ),
     Key(
         "tags",
         "list",
-        help="network tags of the machines, for firewall rules of yours",
-        check=_each(_TAG_RE, "a network tag: lower-case letters, digits and hyphens"),
+        help="network tags, for applying your own firewall rules",
+        check=_build_list_validator(
+            _TAG_RE, "a valid network tag: use lowercase letters, digits and hyphens"
+        ),
     ),
-    Key("service_account", "str", help="service account of the machines; none: they cannot use the project"),
+    Key(
+        "service_account",
+        "str",
+        help="service account to attach; without one, instances have no API access to the project",
+    ),
 )
-"""Keys of ``[cluster/NAME]`` and ``[cluster/NAME/KIND]`` that this provider has besides those of all."""
+"""Google-specific keys for ``[cluster/NAME]`` and ``[cluster/NAME/KIND]``."""
 
 __all__ = ["CLOUD_KEYS", "NODE_KEYS", "GoogleCloudProvider"]
 

@@ -1,4 +1,4 @@
-"""What there is to make instances of: images, flavors and networks, each looked up once."""
+"""Cached lookups of images, flavors and networks."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from elasticluster.exceptions import FlavorError, ImageError, SubnetError
 from elasticluster.model import Json, NodeSpec
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.lookup import Lookup, suggestion
-from elasticluster.providers.google.client import Cloud, Thing
+from elasticluster.providers.google.client import ApiResource, Cloud
 
-_PUBLIC = {
+_PUBLIC_IMAGE_PROJECTS = {
     "almalinux": "almalinux-cloud",
     "centos": "centos-cloud",
     "cos": "cos-cloud",
@@ -22,14 +22,14 @@ _PUBLIC = {
     "sles": "suse-cloud",
     "ubuntu": "ubuntu-os-cloud",
 }
-"""Projects with the images of distributions, by how their names begin ("Operating system details")."""
+"""Public image projects by image name prefix (Compute Engine docs, "Operating system details")."""
 
 _PATH_RE = re.compile(r"(?:projects/([^/]+)/)?(?:global/)?images/(family/)?([^/]+)")
-_GONE = ("OBSOLETE", "DELETED")
+_UNUSABLE_STATES = ("OBSOLETE", "DELETED")
 
 
 class Catalog:
-    """Looks up what the keys of a node mean; what it returns is as the API describes it.
+    """Resolves names in the configuration to API resources.
 
     Args:
         section: keys of ``[cloud/NAME]``.
@@ -40,90 +40,89 @@ class Catalog:
         self._network = str(section.get("network") or "default")
         self._lookup = Lookup()
 
-    def image(self, spec: NodeSpec) -> Thing:
+    def image(self, spec: NodeSpec) -> ApiResource:
         return self._lookup.once(("image", spec.image_id), lambda: self._find_image(spec.image_id))
 
-    def flavor(self, wanted: str, zone: str) -> Thing:
+    def flavor(self, wanted: str, zone: str) -> ApiResource:
         return self._lookup.once(("flavor", wanted, zone), lambda: self._find_flavor(wanted, zone))
 
     def network(self) -> str:
         """Return the path of the network within the project."""
         return self._lookup.once("network", self._find_network)
 
-    def region(self) -> Thing:
+    def region(self) -> ApiResource:
         """Return the region of the first zone, with its quotas."""
-        name = region_of(self._cloud.zones[0])
-        found = self._cloud.find(Action("look at region", f"look at the region '{name}'"), f"regions/{name}")
-        if found is None:
-            known = [one["name"] for one in self._cloud.listed("list zones", "zones")]
+        name = get_region(self._cloud.zones[0])
+        region = self._cloud.find(Action("look at region", f"look up region '{name}'"), f"regions/{name}")
+        if region is None:
+            known = [zone["name"] for zone in self._cloud.listed("list zones", "zones")]
             hint = suggestion(self._cloud.zones[0], known, "zones")
-            raise SubnetError(f"There is no zone '{self._cloud.zones[0]}' (`zone`).", hint=hint)
-        return found
+            raise SubnetError(f"Unknown zone '{self._cloud.zones[0]}' in `zone`.", hint=hint)
+        return region
 
-    def _find_image(self, wanted: str) -> Thing:
-        """Return an image by its path, or by its name or family in the project or its distribution's."""
+    def _find_image(self, wanted: str) -> ApiResource:
+        """Find an image by path, name or family, in its distribution's project or the user's."""
         path = _PATH_RE.search(wanted)
         if path:
-            places = [(path[1] or self._cloud.project, path[2] or "", path[3])]
+            candidates = [(path[1] or self._cloud.project, path[2] or "", path[3])]
         else:
-            projects = [_PUBLIC.get(wanted.partition("-")[0], ""), self._cloud.project]
-            places = [(one, kind, wanted) for one in projects if one for kind in ("", "family/")]
-        doing = Action("look for image", f"look for the image '{wanted}'")
-        paths = (f"projects/{project}/global/images/{kind}{name}" for project, kind, name in places)
-        found = next(filter(None, map(partial(self._cloud.find, doing), paths)), None)
-        if found is None:
-            own = self._cloud.listed("list images", "global/images")
-            names = {str(one.get(key, "")) for one in own for key in ("name", "family")}
+            projects = [_PUBLIC_IMAGE_PROJECTS.get(wanted.partition("-")[0], ""), self._cloud.project]
+            candidates = [
+                (project, kind, wanted) for project in projects if project for kind in ("", "family/")
+            ]
+        action = Action("look for image", f"look up image '{wanted}'")
+        paths = (f"projects/{project}/global/images/{kind}{name}" for project, kind, name in candidates)
+        image = next(filter(None, map(partial(self._cloud.find, action), paths)), None)
+        if image is None:
+            project_images = self._cloud.listed("list images", "global/images")
+            names = {str(item.get(key, "")) for item in project_images for key in ("name", "family")}
             hint = (
-                suggestion(wanted, names, "images of the project")
-                or "`gcloud compute images list` shows all."
+                suggestion(wanted, names, "project images")
+                or "List the available images with `gcloud compute images list`."
             )
-            raise ImageError(f"There is no image '{wanted}'.", hint=hint)
-        ended = found.get("deprecated", {})
-        if ended.get("state") in _GONE or found.get("status", "READY") != "READY":
-            newer = str(ended.get("replacement", "")).rpartition("/")[2]
-            state = ended.get("state") or found["status"]
+            raise ImageError(f"Image '{wanted}' not found.", hint=hint)
+        deprecation = image.get("deprecated", {})
+        if deprecation.get("state") in _UNUSABLE_STATES or image.get("status", "READY") != "READY":
+            replacement = str(deprecation.get("replacement", "")).rpartition("/")[2]
+            state = deprecation.get("state") or image["status"]
             raise ImageError(
-                f"The image '{wanted}' cannot be used: it is {state}.",
-                hint=f"Use its successor '{newer}'."
-                if newer
-                else "Name its family: that is always the newest one.",
+                f"Cannot use image '{wanted}': its state is {state}.",
+                hint=f"Use its replacement, '{replacement}'."
+                if replacement
+                else "Specify the image family to get the latest version.",
             )
-        return found
+        return image
 
-    def _find_flavor(self, wanted: str, zone: str) -> Thing:
-        found = self._cloud.find(
-            Action("look for flavor", f"look for the flavor '{wanted}'"),
+    def _find_flavor(self, wanted: str, zone: str) -> ApiResource:
+        flavor = self._cloud.find(
+            Action("look for flavor", f"look up flavor '{wanted}'"),
             f"zones/{zone}/machineTypes/{wanted}",
         )
-        if found is None:
+        if flavor is None:
             known = self._cloud.listed("list flavors", f"zones/{zone}/machineTypes")
             raise FlavorError(
-                f"There is no flavor '{wanted}' in zone '{zone}'.",
-                hint=suggestion(wanted, [one["name"] for one in known], "flavors")
-                or "There may be no such zone: `gcloud compute zones list` shows all.",
+                f"Flavor '{wanted}' not found in zone '{zone}'.",
+                hint=suggestion(wanted, [item["name"] for item in known], "flavors")
+                or "Check that the zone exists with `gcloud compute zones list`.",
             )
-        return found
+        return flavor
 
     def _find_network(self) -> str:
         path = f"global/networks/{self._network}"
-        if (
-            self._cloud.find(Action("look for network", f"look for the network '{self._network}'"), path)
-            is None
-        ):
-            known = [one["name"] for one in self._cloud.listed("list networks", "global/networks")]
+        if self._cloud.find(Action("look for network", f"look up network '{self._network}'"), path) is None:
+            known = [network["name"] for network in self._cloud.listed("list networks", "global/networks")]
             raise SubnetError(
-                f"The project has no network '{self._network}' (`network`).",
+                f"Network '{self._network}' (set by `network`) not found in the project.",
                 hint=suggestion(self._network, known, "networks")
-                or f"Make one: gcloud compute networks create {self._network}",
+                or f"Create it: gcloud compute networks create {self._network}",
             )
         return path
 
 
-def region_of(zone: str) -> str:
+def get_region(zone: str) -> str:
     """Return the region of a zone.
 
-    >>> region_of("us-central1-a")
+    >>> get_region("us-central1-a")
     'us-central1'
     """
     return zone.rpartition("-")[0]

@@ -1,4 +1,4 @@
-"""The connection to Google Compute Engine: plain JSON, with the credentials that Google's programs use."""
+"""A REST client for Compute Engine that uses Application Default Credentials."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from elasticluster.providers.common.errors import unless
 from elasticluster.providers.common.keys import texts
 from elasticluster.providers.google import CLOUD_KEYS
 from elasticluster.providers.google.errors import (
-    LOGIN,
-    RefusedError,
-    failed,
+    LOGIN_HINT,
+    ApiError,
+    get_operation_error,
     is_missing,
-    refused,
+    parse_error_response,
     translate,
 )
 from elasticluster.providers.registry import check_installed
@@ -31,52 +31,52 @@ if TYPE_CHECKING:
     from google.auth.transport.requests import AuthorizedSession
 
 GCE_SCOPE = "https://www.googleapis.com/auth/compute"
-"""What our credentials are for."""
+"""OAuth scope for Compute Engine."""
 
 URL = "https://compute.googleapis.com/compute/v1/"
-PAGE = 500
-"""Most things that a listing returns at once."""
+PAGE_SIZE = 500
+"""Maximum number of results per page."""
 
-Thing: TypeAlias = dict[str, Any]
-"""A resource, as the API describes it ("Compute Engine API v1")."""
+ApiResource: TypeAlias = dict[str, Any]
+"""The JSON representation of a Compute Engine API v1 resource."""
 
 _STORAGE = "~/.elasticluster/storage"
-_TIMEOUT = (10, 150)  # seconds to connect and to answer; waiting for an operation takes up to 120
+_TIMEOUT = (10, 150)  # connect and read, in seconds; waiting for an operation takes up to 120
 _DONE = "DONE"
 
 
 class Service:
-    """The API, spoken on behalf of one project by any number of threads."""
+    """Thread-safe access to the API for one project."""
 
     def __init__(self, url: str, project: str, credentials: Credentials) -> None:
         self.url = url.rstrip("/") + "/"
         self.project = project
         self._credentials = credentials
-        self._of_thread = threading.local()
+        self._thread_local = threading.local()
 
-    def send(self, method: str, path: str, body: Thing | None = None, **query: Any) -> Thing:
-        """Make a call.
+    def send(self, method: str, path: str, body: ApiResource | None = None, **query: Any) -> ApiResource:
+        """Send a request and return the decoded response.
 
         Args:
-            path: within the project, or from ``projects/`` on.
-            **query: parameters; those without a value are left out.
+            path: relative to the project, unless it starts with ``projects/``.
+            **query: query parameters; empty ones are omitted.
         """
-        whole = path if path.startswith("projects/") else f"projects/{self.project}/{path}".rstrip("/")
-        given = {name: value for name, value in query.items() if value not in (None, "")}
+        full_path = path if path.startswith("projects/") else f"projects/{self.project}/{path}".rstrip("/")
+        params = {name: value for name, value in query.items() if value not in (None, "")}
         session: Any = self._session()
-        answer = session.request(method, self.url + whole, params=given, json=body, timeout=_TIMEOUT)
+        response = session.request(method, self.url + full_path, params=params, json=body, timeout=_TIMEOUT)
         try:
-            said = answer.json()
+            payload = response.json()
         except ValueError:
-            said = None
-        if not answer.ok or not isinstance(said, dict):
-            raise refused(answer.status_code, said)
-        return said
+            payload = None
+        if not response.ok or not isinstance(payload, dict):
+            raise parse_error_response(response.status_code, payload)
+        return payload
 
-    def pages(self, path: str, **query: Any) -> Iterator[Thing]:
+    def pages(self, path: str, **query: Any) -> Iterator[ApiResource]:
         token = None
         while True:
-            page = self.send("GET", path, maxResults=PAGE, pageToken=token, **query)
+            page = self.send("GET", path, maxResults=PAGE_SIZE, pageToken=token, **query)
             yield page
             token = page.get("nextPageToken")
             if not token:
@@ -85,31 +85,31 @@ class Service:
     def _session(self) -> AuthorizedSession:
         from google.auth.transport.requests import AuthorizedSession
 
-        if not hasattr(self._of_thread, "session"):
-            self._of_thread.session = AuthorizedSession(self._credentials)  # type: ignore[no-untyped-call]
-        found: AuthorizedSession = self._of_thread.session
-        return found
+        if not hasattr(self._thread_local, "session"):
+            self._thread_local.session = AuthorizedSession(self._credentials)  # type: ignore[no-untyped-call]
+        session: AuthorizedSession = self._thread_local.session
+        return session
 
 
 class Cloud(CloudClient[Service]):
-    """A connection to a project, made on first use.
+    """A connection to a project, opened on first use.
 
     Args:
-        section: keys of ``[cloud/NAME]``.
-        storage_path: where the older tool has kept its logins; empty: where it did by default.
+        section: settings from ``[cloud/NAME]``.
+        storage_path: directory with credentials saved by version 1.x; empty for the default.
 
     Attributes:
-        labels: the user's own, for all that is made.
-        zones: where machines may be, the best first.
+        labels: custom labels for created resources.
+        zones: zones in order of preference.
     """
 
     def __init__(self, section: Mapping[str, Any], storage_path: str = "") -> None:
         super().__init__()
-        found = {**section, **environment.supplied(CLOUD_KEYS, section)}
-        self._given = {key.name: str(found.get(key.name) or "") for key in CLOUD_KEYS}
+        values = {**section, **environment.supplied(CLOUD_KEYS, section)}
+        self._settings = {key.name: str(values.get(key.name) or "") for key in CLOUD_KEYS}
         self._storage = Path(storage_path or _STORAGE).expanduser()
         self._api: Service | None = None
-        self.labels = dict(one.split("=", 1) for one in texts(section.get("labels")))
+        self.labels = dict(label.split("=", 1) for label in texts(section.get("labels")))
         self.zones = texts(section.get("zone")) or ("us-central1-a",)
 
     @property
@@ -117,15 +117,17 @@ class Cloud(CloudClient[Service]):
         with self._lock:
             if self._api is None:
                 check_installed(ComponentRef(type="google"))
-                credentials, project = self._log_in()
-                self._api = Service(self.url, self._given["gce_project_id"] or project, credentials)
+                credentials, project = self._load_credentials()
+                self._api = Service(self.url, self._settings["gce_project_id"] or project, credentials)
                 if not self._api.project:
-                    raise CloudProviderError("The project is not known.", hint="Set `gce_project_id`.")
+                    raise CloudProviderError(
+                        "No Google Cloud project is configured.", hint="Set `gce_project_id`."
+                    )
             return self._api
 
     @property
     def url(self) -> str:
-        return self._given["gce_url"] or URL
+        return self._settings["gce_url"] or URL
 
     @property
     def project(self) -> str:
@@ -135,105 +137,102 @@ class Cloud(CloudClient[Service]):
         from google.auth.exceptions import GoogleAuthError
         from requests import RequestException
 
-        return RefusedError, GoogleAuthError, RequestException
+        return ApiError, GoogleAuthError, RequestException
 
-    def translate(self, exc: Exception, doing: str, default: type[CloudProviderError]) -> CloudProviderError:
+    def translate(self, exc: Exception, action: str, default: type[CloudProviderError]) -> CloudProviderError:
         from google.auth.exceptions import RefreshError
         from requests import RequestException
 
-        if isinstance(exc, RefusedError):
-            return translate(exc, doing, default)
+        if isinstance(exc, ApiError):
+            return translate(exc, action, default)
         if isinstance(exc, RequestException) or not isinstance(exc, RefreshError):
-            return self.connection_error(exc, doing, self.url)
+            return self.connection_error(exc, action, self.url)
         return CredentialsError(
-            f"Cannot {doing}: the login is not valid any more: {exc.args[0]}.", hint=LOGIN
+            f"Cannot {action}: the credentials are no longer valid: {exc.args[0]}.", hint=LOGIN_HINT
         )
 
-    def find(self, doing: str, path: str, **query: Any) -> Thing | None:
-        """Return a thing; None if there is none of that name."""
+    def find(self, action: str, path: str, **query: Any) -> ApiResource | None:
+        """Fetch a resource, or return None if it does not exist."""
         try:
-            return self.call(doing, lambda api: api.send("GET", path, **query))
+            return self.call(action, lambda api: api.send("GET", path, **query))
         except CloudProviderError as exc:
             if not is_missing(exc):
                 raise
             return None
 
-    def listed(self, doing: str, path: str, **query: Any) -> list[Thing]:
-        """Return all things of a listing, or of all zones or regions for ``aggregated/…``."""
-        pages = self.call(doing, lambda api: [*api.pages(path, **query)])
+    def listed(self, action: str, path: str, **query: Any) -> list[ApiResource]:
+        """Return the items from all pages, flattening ``aggregated/…`` results across zones and regions."""
+        pages = self.call(action, lambda api: [*api.pages(path, **query)])
         if not path.startswith("aggregated/"):
-            return [one for page in pages for one in page.get("items", ())]
+            return [item for page in pages for item in page.get("items", ())]
         kind = path.partition("/")[2]
         return [
-            one for page in pages for place in page.get("items", {}).values() for one in place.get(kind, ())
+            item for page in pages for scope in page.get("items", {}).values() for item in scope.get(kind, ())
         ]
 
     def change(
         self,
-        doing: str,
+        action: str,
         method: str,
         path: str,
-        body: Thing | None = None,
+        body: ApiResource | None = None,
         default: type[CloudProviderError] = CloudProviderError,
         **query: Any,
-    ) -> Thing:
-        """Begin to change something; return the operation.
-
-        The id of the request makes it safe to repeat ("Idempotency" of the API).
-        """
-        asked = {"requestId": new_uuid(), **query}
-        return self.call(doing, lambda api: api.send(method, path, body, **asked), default)
+    ) -> ApiResource:
+        """Start an operation and return it without waiting. A request ID makes retries idempotent."""
+        params = {"requestId": new_uuid(), **query}
+        return self.call(action, lambda api: api.send(method, path, body, **params), default)
 
     def finish(
-        self, doing: str, operation: Thing, default: type[CloudProviderError] = CloudProviderError
-    ) -> Thing:
-        """Wait for the end of an operation, and return it; its error is raised."""
+        self, action: str, operation: ApiResource, default: type[CloudProviderError] = CloudProviderError
+    ) -> ApiResource:
+        """Wait for an operation and return it; raise if it failed."""
         path = str(operation["selfLink"]).partition(f"/projects/{self.project}/")[2]
         while operation["status"] != _DONE:
-            operation = self.call(doing, lambda api: api.send("POST", f"{path}/wait"), default)
-        error = failed(operation)
+            operation = self.call(action, lambda api: api.send("POST", f"{path}/wait"), default)
+        error = get_operation_error(operation)
         if error:
-            raise translate(error, doing, default) from error
+            raise translate(error, action, default) from error
         return operation
 
     def complete(
         self,
-        doing: str,
+        action: str,
         method: str,
         path: str,
-        body: Thing | None = None,
+        body: ApiResource | None = None,
         default: type[CloudProviderError] = CloudProviderError,
     ) -> None:
-        """Change something, and wait until that is done."""
-        self.finish(doing, self.change(doing, method, path, body, default), default)
+        """Start an operation and wait for it to finish."""
+        self.finish(action, self.change(action, method, path, body, default), default)
 
-    def remove(self, doing: str, path: str) -> None:
-        """Remove something, and wait until it is gone; what is gone is no error."""
+    def remove(self, action: str, path: str) -> None:
+        """Delete a resource if it exists, and wait for the deletion to finish."""
         with unless(is_missing):
-            self.complete(doing, "DELETE", path)
+            self.complete(action, "DELETE", path)
 
-    def _log_in(self) -> tuple[Credentials, str]:
-        """Return credentials and their project: the older tool's login, else that of Google's programs."""
+    def _load_credentials(self) -> tuple[Credentials, str]:
+        """Return credentials and their project, preferring credentials saved by version 1.x."""
         import google.auth
         from google.auth.exceptions import DefaultCredentialsError
         from google.oauth2.credentials import Credentials as UserCredentials
 
-        older = self._storage / f"{self._given['gce_client_id']}.oauth.dat"
-        if self._given["gce_client_id"] and older.is_file():
+        legacy_file = self._storage / f"{self._settings['gce_client_id']}.oauth.dat"
+        if self._settings["gce_client_id"] and legacy_file.is_file():
             try:
-                known = json.loads(older.read_text(encoding="utf-8"))
-                return UserCredentials.from_authorized_user_info(known, [GCE_SCOPE]), ""  # type: ignore[no-untyped-call]
+                info = json.loads(legacy_file.read_text(encoding="utf-8"))
+                return UserCredentials.from_authorized_user_info(info, [GCE_SCOPE]), ""  # type: ignore[no-untyped-call]
             except (OSError, ValueError) as exc:
-                raise CredentialsError(f"The login in '{older}' cannot be used: {exc}.", hint=LOGIN) from exc
+                raise CredentialsError(
+                    f"Cannot load credentials from '{legacy_file}': {exc}.", hint=LOGIN_HINT
+                ) from exc
         try:
-            found: tuple[Credentials, str | None] = google.auth.default(scopes=[GCE_SCOPE])
+            default: tuple[Credentials, str | None] = google.auth.default(scopes=[GCE_SCOPE])
         except DefaultCredentialsError as exc:
-            raise CredentialsError(
-                "There is no login for Google's cloud on this computer.", hint=LOGIN
-            ) from exc
-        return found[0], found[1] or ""
+            raise CredentialsError("No Google Cloud credentials found.", hint=LOGIN_HINT) from exc
+        return default[0], default[1] or ""
 
 
-def path_of(thing: Thing) -> str:
-    """Return where a thing is, from ``projects/`` on."""
-    return "projects/" + str(thing["selfLink"]).partition("/projects/")[2]
+def get_resource_path(resource: ApiResource) -> str:
+    """Return a resource's path, starting with ``projects/``."""
+    return "projects/" + str(resource["selfLink"]).partition("/projects/")[2]

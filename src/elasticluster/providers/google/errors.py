@@ -1,6 +1,6 @@
-"""What Google says, in our words: the reasons of refusals, and the codes of operations that failed.
+"""Translates Compute Engine request and operation errors into provider errors.
 
-Their meaning is documented as "Troubleshooting" of each resource (Compute Engine documentation).
+The codes are explained on the "Troubleshooting" pages of the Compute Engine documentation.
 """
 
 from __future__ import annotations
@@ -30,9 +30,9 @@ from elasticluster.providers.common.errors import (
 
 _NOT_FOUND = 404
 _SERVER_FAULT = 500
-_NO_CAUSE = "VM_MIN_COUNT_NOT_REACHED"  # stands beside the cause
+_GENERIC_BULK_ERROR = "VM_MIN_COUNT_NOT_REACHED"  # accompanies the error that gives the real cause
 
-LOGIN = (
+LOGIN_HINT = (
     "Run `gcloud auth application-default login`, or set GOOGLE_APPLICATION_CREDENTIALS to the key file of a "
     "service account."
 )
@@ -41,58 +41,57 @@ TABLE = (
     Translation(
         r"accessNotConfigured|SERVICE_DISABLED",
         CredentialsError,
-        "Switch the Compute Engine API on for the project: "
-        "`gcloud services enable compute.googleapis.com`. That takes some minutes.",
+        "Enable the Compute Engine API with `gcloud services enable compute.googleapis.com`, then wait a "
+        "few minutes.",
     ),
     Translation(
         r"rateLimitExceeded|userRateLimitExceeded|RATE_LIMIT_EXCEEDED|resourceNotReady|RESOURCE_NOT_READY",
         ThrottledError,
-        "Others use the same project: run the same command again in a minute.",
+        "Rate limits are shared by all users of the project. Retry in a minute.",
     ),
     Translation(
         r"quotaExceeded|QUOTA_EXCEEDED|LIMIT_EXCEEDED",
         QuotaError,
-        'Ask for more on the page "Quotas" of Google\'s console, or take fewer or smaller machines. Another '
-        "zone of the region does not help.",
+        "Request an increase on the Quotas page of the Google Cloud console, or use fewer or smaller "
+        "instances. All zones in a region share the quota.",
     ),
     Translation(
         r"RESOURCE_POOL_EXHAUSTED|insufficientCapacity|STOCKOUT|does not have enough resources"
         r"|UNSUPPORTED_OPERATION.*[Pp]reempt",
         CapacityError,
-        "Name several zones in `zone`, or several flavors, the best first; or try again later.",
+        "List fallback zones in `zone` or fallback flavors in `flavor`, or try again later.",
     ),
     Translation(r"alreadyExists|RESOURCE_ALREADY_EXISTS", ExistsError),
     Translation(
-        r"resourceInUse|RESOURCE_IN_USE", InUseError, "Remove what uses it, then run the same command again."
+        r"resourceInUse|RESOURCE_IN_USE", InUseError, "Delete the resources that depend on it, then retry."
     ),
     Translation(
         r"conditionNotMet|CONDITION_NOT_MET",
         CredentialsError,
-        "A policy of the organisation forbids it. Whoever manages it can allow it; without public addresses "
-        "(`request_floating_ip=no`) or with an image of theirs it may work.",
+        "An organization policy blocks this request. Ask your administrator for an exception, or try an "
+        "approved image or private addresses (`request_floating_ip=no`).",
     ),
     Translation(
         r"^(forbidden|required|authError|PERMISSION|ACCESS_TOKEN)",
         CredentialsError,
-        "The role `roles/compute.admin` has all rights that are needed; the manual lists them one by one.",
+        "The `roles/compute.admin` role grants all required permissions; the manual lists them individually.",
     ),
     Translation(
-        r"machineTypes?/", FlavorError, "`gcloud compute machine-types list` shows the flavors of a zone."
+        r"machineTypes?/", FlavorError, "List the available flavors with `gcloud compute machine-types list`."
     ),
     Translation(r"/images/", ImageError),
     Translation(r"/(sub)?networks/", SubnetError),
     Translation(r"UNSUPPORTED_OPERATION|unsupportedOperation|notImplemented", UnsupportedError),
 )
-"""The first entry that matches ``REASON, …: MESSAGE`` counts."""
+"""Patterns are matched against ``REASON, …: MESSAGE``; the first match is used."""
 
 
-class RefusedError(Exception):
-    """What the service has refused, or an operation that has failed.
+class ApiError(Exception):
+    """A rejected API request or a failed operation.
 
     Attributes:
-        status: of HTTP; 0 for an operation.
-        reasons: Google's words for the causes.
-        message: a sentence.
+        status: HTTP status code; 0 for an operation.
+        reasons: Google's error codes.
     """
 
     def __init__(self, status: int, reasons: Sequence[str], message: str) -> None:
@@ -102,42 +101,43 @@ class RefusedError(Exception):
         self.message = message
 
 
-def refused(status: int, answer: Any) -> RefusedError:
-    """Return the error in the body of an answer, which may come from a proxy and say nothing."""
-    error = answer.get("error", {}) if isinstance(answer, Mapping) else {}
+def parse_error_response(status: int, body: Any) -> ApiError:
+    """Parse an error response. The body may lack details, for example if it came from a proxy."""
+    error = body.get("error", {}) if isinstance(body, Mapping) else {}
     error = error if isinstance(error, Mapping) else {}
-    reasons = [str(one.get("reason", "")) for one in error.get("errors", ())] or [
+    reasons = [str(detail.get("reason", "")) for detail in error.get("errors", ())] or [
         str(error.get("status", ""))
     ]
-    return RefusedError(status, [*filter(None, reasons)], str(error.get("message") or f"HTTP {status}"))
+    return ApiError(status, [*filter(None, reasons)], str(error.get("message") or f"HTTP {status}"))
 
 
-def failed(operation: Mapping[str, Any]) -> RefusedError | None:
-    """Return the error of an operation that is done; None if all is well."""
+def get_operation_error(operation: Mapping[str, Any]) -> ApiError | None:
+    """Return a finished operation's error, or None if it succeeded."""
     errors = operation.get("error", {}).get("errors", ())
-    causes = [one for one in errors if one.get("code") != _NO_CAUSE] or [*errors]
+    causes = [error for error in errors if error.get("code") != _GENERIC_BULK_ERROR] or [*errors]
     if not causes:
         return None
-    said = dict.fromkeys(str(one.get("message") or one.get("code")).rstrip(".") for one in causes)
-    return RefusedError(0, [*dict.fromkeys(str(one["code"]) for one in causes)], "; ".join(said))
+    messages = dict.fromkeys(str(error.get("message") or error.get("code")).rstrip(".") for error in causes)
+    return ApiError(0, [*dict.fromkeys(str(error["code"]) for error in causes)], "; ".join(messages))
 
 
-def translate(error: RefusedError, doing: str, default: type[CloudProviderError]) -> CloudProviderError:
-    said = f"{', '.join(error.reasons)}: {error.message}" if error.reasons else error.message
-    found = translated(TABLE, said, doing, default)
-    if error.status >= _SERVER_FAULT and type(found) in {
+def translate(error: ApiError, action: str, default: type[CloudProviderError]) -> CloudProviderError:
+    message = f"{', '.join(error.reasons)}: {error.message}" if error.reasons else error.message
+    result = translated(TABLE, message, action, default)
+    if error.status >= _SERVER_FAULT and type(result) in {
         default,
         CloudProviderError,
         InstanceError,
         ImageError,
     }:
         return NoAnswerError(
-            f"Cannot {doing}: {said}", hint="The service has a problem: try again in some minutes."
+            f"Cannot {action}: {message}",
+            hint="Compute Engine reported a server error. Retry in a few minutes.",
         )
-    return found
+    return result
 
 
 def is_missing(error: CloudProviderError) -> bool:
-    """Return whether there is no such thing."""
+    """Return whether an error was caused by an HTTP 404 response."""
     cause = error.__cause__
-    return isinstance(cause, RefusedError) and cause.status == _NOT_FOUND
+    return isinstance(cause, ApiError) and cause.status == _NOT_FOUND

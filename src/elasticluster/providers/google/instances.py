@@ -1,4 +1,4 @@
-"""Instances: what they are asked for with, and what Google says of them."""
+"""Launching, listing and parsing Compute Engine instances."""
 
 from __future__ import annotations
 
@@ -20,23 +20,22 @@ from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.public_keys import PublicKey
 from elasticluster.providers.common.tags import IMAGE, image_tag, shared_name, to_strings, to_tags
-from elasticluster.providers.google.client import Cloud, Thing
+from elasticluster.providers.google.client import ApiResource, Cloud
 
 UUID = "elasticluster_uuid"
-"""Label of all machines, disks and images of ours: the cluster's UUID."""
+"""Label that holds the cluster UUID on instances, disks and images."""
 
 TAGS = "elasticluster"
-"""Item of the metadata of a machine with all its tags, which labels do not take."""
+"""Metadata key that holds an instance's tags, which are not valid as label values."""
 
 USER_DATA_BYTES = 256 * 1024
-"""Most user data that a machine takes ("About VM metadata")."""
+"""Maximum size of user data (Compute Engine docs, "About VM metadata")."""
 
-_BATCH = 1000
-_MOST_OF_NAME = (
-    64 - len(NODE_DOMAIN) - 1
-)  # Linux takes no longer host name; systems then fall back to "localhost"
+_BATCH_SIZE = 1000
+# Linux limits hostnames to 64 characters; a node with a longer one falls back to "localhost".
+_MAX_NODE_NAME = 64 - len(NODE_DOMAIN) - 1
 
-_WITH_GPUS_RE = re.compile(r"[ag]\d")  # families of flavors that bring theirs: A2, A3, G2 …
+_WITH_GPUS_RE = re.compile(r"[ag]\d")  # machine series with built-in GPUs: A2, A3, G2 …
 
 _STATES = {
     "RUNNING": InstanceState.RUNNING,
@@ -45,22 +44,20 @@ _STATES = {
     "STOPPED": InstanceState.STOPPED,
     "SUSPENDING": InstanceState.STOPPED,
     "SUSPENDED": InstanceState.STOPPED,
-    "TERMINATED": InstanceState.STOPPED,  # by its owner, or as a Spot machine: its disk is there
+    "TERMINATED": InstanceState.STOPPED,  # stopped or preempted; the disk still exists
     "DEPROVISIONING": InstanceState.TERMINATED,
 }
-"""States by Google's status ("Compute Engine instance lifecycle"); with any other one is on its way."""
+"""States by API status ("Compute Engine instance lifecycle"). Any other status means pending."""
 
 
 class InstanceBatch(Batch):
-    """The instances of one request.
-
-    They have their names before they are asked for, so none can be made twice.
+    """Launches the instances of one request. Names are chosen in advance, which prevents duplicates.
 
     Args:
-        keys: what the configuration says of such nodes.
-        network: path of their network.
-        image: path of what they boot.
-        base: path of the image that ``image_id`` stands for; a prepared one is made of it.
+        keys: settings for this node kind.
+        network: path of the network.
+        image: path of the boot image, which may be a baked image.
+        base: path of the image that ``image_id`` resolves to.
     """
 
     def __init__(
@@ -75,51 +72,55 @@ class InstanceBatch(Batch):
     ) -> None:
         zones = texts(keys.get(VOLUME_ZONE)) or cloud.zones
         choices = [[Choice(flavor, zone)] for zone in zones for flavor in texts(request.spec.flavor)]
-        super().__init__(request=request, make=self._ask, clock=cloud.clock, size=_BATCH, choices=choices)
+        super().__init__(
+            request=request, make=self._bulk_insert, clock=cloud.clock, size=_BATCH_SIZE, choices=choices
+        )
         self._cloud = cloud
         self._keys = keys
         self._network = network
         self._image = image
         self._tag = image_tag(base, request.spec.image_id)
 
-    def _ask(self, places: Sequence[int], choice: Choice) -> list[Machine]:
-        """Ask for the instances of some places with one call, which makes as many as there is room for."""
-        names = [self.request.names[place] for place in places]
+    def _bulk_insert(self, indexes: Sequence[int], choice: Choice) -> list[Machine]:
+        """Request instances in one call, which creates as many as capacity allows."""
+        names = [self.request.names[index] for index in indexes]
         kind = self.request.tags.kind or "node"
-        doing = Action(
-            "make machines", f"make {len(names)} machine{'s' if names[1:] else ''} of kind '{kind}'"
-        )
+        action = Action("make machines", f"create {len(names)} '{kind}' instance{'s' if names[1:] else ''}")
         body = {
             "count": str(len(names)),
             "minCount": "1",
-            "perInstanceProperties": {instance_name(self.request, name): _own(name) for name in names},
-            "instanceProperties": self._properties(choice),
+            "perInstanceProperties": {
+                instance_name(self.request, name): _build_hostname_property(name) for name in names
+            },
+            "instanceProperties": self._build_properties(choice),
         }
-        again = uuid5(NAMESPACE_URL, json.dumps([self.request.token, choice, body], sort_keys=True))
+        request_id = uuid5(NAMESPACE_URL, json.dumps([self.request.token, choice, body], sort_keys=True))
         try:
             path = f"zones/{choice.zone}/instances/bulkInsert"
-            begun = self._cloud.change(doing, "POST", path, body, InstanceError, requestId=str(again))
-            done = self._cloud.finish(doing, begun, InstanceError)
-            if _created(done) == len(names):
-                return [self._made(place, choice) for place in places]
-        except ExistsError:  # a command that was killed has made some
-            self._look_for_them()
+            operation = self._cloud.change(
+                action, "POST", path, body, InstanceError, requestId=str(request_id)
+            )
+            result = self._cloud.finish(action, operation, InstanceError)
+            if _count_created(result) == len(names):
+                return [self._build_machine(index, choice) for index in indexes]
+        except ExistsError:  # an interrupted command already created some
+            self._find_created()
         except CloudProviderError:
-            self._look_for_them()
+            self._find_created()
             raise
         else:
-            self._look_for_them()
-            self._raise_reason(doing, choice.zone, done)
+            self._find_created()
+            self._raise_instance_error(action, choice.zone, result)
         return []
 
-    def _raise_reason(self, doing: str, zone: str, done: Thing) -> None:
-        """Raise the error of a machine that was not made; the operation for all of them has none."""
-        group = f"operationGroupId = {done.get('operationGroupId')}"
-        for one in self._cloud.listed("list operations", f"zones/{zone}/operations", filter=group):
-            self._cloud.finish(doing, one, InstanceError)
+    def _raise_instance_error(self, action: str, zone: str, bulk: ApiResource) -> None:
+        """Raise the first per-instance error, which the bulk operation itself does not report."""
+        group = f"operationGroupId = {bulk.get('operationGroupId')}"
+        for operation in self._cloud.listed("list operations", f"zones/{zone}/operations", filter=group):
+            self._cloud.finish(action, operation, InstanceError)
 
-    def _properties(self, choice: Choice) -> Thing:
-        """Return what is the same for all (``instanceProperties``)."""
+    def _build_properties(self, choice: Choice) -> ApiResource:
+        """Return the ``instanceProperties`` shared by all instances in the batch."""
         access = [{"type": "ONE_TO_ONE_NAT", "name": "External NAT"}] if is_public(self._keys) else []
         subnet = str(self._keys.get("subnetwork") or "")
         region = choice.zone.rpartition("-")[0]
@@ -128,14 +129,18 @@ class InstanceBatch(Batch):
         )
         gpus = int(self._keys.get("accelerator_count") or 0)
         account = str(self._keys.get("service_account") or "")
-        given: Thing = {
+        properties: ApiResource = {
             "machineType": choice.flavor,
             "labels": self._labels,
-            "disks": self._disks(),
+            "disks": self._build_disks(),
             "networkInterfaces": [{**interface, "accessConfigs": access}],
-            "metadata": {"items": [{"key": name, "value": text} for name, text in self._metadata().items()]},
+            "metadata": {
+                "items": [{"key": name, "value": text} for name, text in self._build_metadata().items()]
+            },
             "tags": {"items": [shared_name(self.request.tags), *texts(self._keys.get("tags"))]},
-            "scheduling": _scheduling(choice.flavor, spot=bool(self._keys.get("scheduling")), gpus=gpus),
+            "scheduling": _build_scheduling(
+                choice.flavor, spot=bool(self._keys.get("scheduling")), gpus=gpus
+            ),
             "guestAccelerators": [
                 {"acceleratorCount": gpus, "acceleratorType": self._keys.get("accelerator_type")}
             ]
@@ -148,22 +153,22 @@ class InstanceBatch(Batch):
             if account
             else [],
         }
-        return filled(given)
+        return filled(properties)
 
     @property
     def _labels(self) -> dict[str, str]:
         return {**self._cloud.labels, UUID: self.request.tags.uuid}
 
-    def _disks(self) -> list[Thing]:
+    def _build_disks(self) -> list[ApiResource]:
         size = self._keys.get("boot_disk_size")
-        asked = {
+        params = {
             "sourceImage": self._image,
             "diskSizeGb": str(size) if size else None,
             "diskType": self._keys.get("boot_disk_type"),
             "labels": self._labels,
-            "description": self._written,
+            "description": self._tags_json,
         }
-        boot = {"boot": True, "autoDelete": True, "initializeParams": filled(asked)}
+        boot = {"boot": True, "autoDelete": True, "initializeParams": filled(params)}
         scratch = {
             "type": "SCRATCH",
             "autoDelete": True,
@@ -173,30 +178,30 @@ class InstanceBatch(Batch):
         return [boot, *[scratch] * int(self._keys.get("local_ssd_count") or 0)]
 
     @property
-    def _written(self) -> str:
+    def _tags_json(self) -> str:
         tags = replace(self.request.tags, batch=self.request.token)
         return json.dumps(to_strings(tags) | {IMAGE: self._tag})
 
-    def _metadata(self) -> dict[str, str]:
-        """Return the metadata: texts that programs in the image read ("Predefined metadata keys")."""
+    def _build_metadata(self) -> dict[str, str]:
+        """Return the instance metadata (Compute Engine docs, "Predefined metadata keys")."""
         spec = self.request.spec
         script = spec.image_userdata
-        others = (
+        user_data = (
             {"user-data" if script.startswith("#cloud-config") else "startup-script": script}
             if script
             else {}
         )
         return {
-            TAGS: self._written,
+            TAGS: self._tags_json,
             "ssh-keys": f"{spec.image_user}:{PublicKey.read(self.request.key.public_path).line}",
-            "enable-oslogin": "FALSE",  # it would turn the key off
-            "enable-guest-attributes": "TRUE",  # by which a machine tells its host keys
+            "enable-oslogin": "FALSE",  # OS Login would disable the key above
+            "enable-guest-attributes": "TRUE",  # lets the instance publish its host keys
             "block-project-ssh-keys": "FALSE" if self._keys.get("allow_project_ssh_keys", True) else "TRUE",
-            **others,
+            **user_data,
         }
 
-    def _made(self, place: int, choice: Choice) -> Machine:
-        name = self.request.names[place]
+    def _build_machine(self, index: int, choice: Choice) -> Machine:
+        name = self.request.names[index]
         return Machine(
             id=instance_name(self.request, name),
             state=InstanceState.PENDING,
@@ -205,96 +210,95 @@ class InstanceBatch(Batch):
             image=self._tag,
         )
 
-    def _look_for_them(self) -> None:
-        names = {instance_name(self.request, name): place for place, name in enumerate(self.request.names)}
-        there = map(to_machine, list_instances(self._cloud, self.request.tags.uuid))
-        self.found |= {names[one.id]: one for one in there if one.id in names}
+    def _find_created(self) -> None:
+        names = {instance_name(self.request, name): index for index, name in enumerate(self.request.names)}
+        existing = map(to_machine, list_instances(self._cloud, self.request.tags.uuid))
+        self.found |= {names[machine.id]: machine for machine in existing if machine.id in names}
 
 
-def list_instances(cloud: Cloud, cluster: str | None = None, name: str = "") -> list[Thing]:
-    """Return the instances of a cluster, in any zone; without one, all that are ours, or that of a name."""
-    wanted = f"name = {name}" if name else ours(cluster)
-    found = cloud.listed("list machines", "aggregated/instances", filter=wanted)
+def list_instances(cloud: Cloud, cluster: str | None = None, name: str = "") -> list[ApiResource]:
+    """List instances in all zones, by name or by cluster UUID (None for all clusters)."""
+    query = f"name = {name}" if name else build_cluster_filter(cluster)
+    found = cloud.listed(Action("list machines", "list instances"), "aggregated/instances", filter=query)
     if name:
         return [instance for instance in found if instance["name"] == name]
     return [instance for instance in found if is_owned(get_cluster_label(instance), cluster)]
 
 
-def get_cluster_label(resource: Thing) -> str:
+def get_cluster_label(resource: ApiResource) -> str:
     """Return the cluster UUID in a resource's labels, or an empty string."""
     return str(resource.get("labels", {}).get(UUID, ""))
 
 
-def ours(cluster: str | None) -> str:
-    """Return a filter for what carries our label: of the cluster of that UUID, or of any."""
+def build_cluster_filter(cluster: str | None) -> str:
+    """Return a label filter for one cluster (by UUID) or for all clusters."""
     return f"labels.{UUID} = {cluster}" if cluster else f"labels.{UUID}:*"
 
 
-def to_machine(found: Thing) -> Machine:
-    """Return an instance as the API describes it."""
-    items = {one["key"]: one.get("value", "") for one in found.get("metadata", {}).get("items", ())}
-    written = texts_of(items.get(TAGS, ""))
-    tags = to_tags(written)
-    node = str(found["name"]).partition(f"-{tags.batch[:8]}-")[2] if tags.batch else ""
-    network: Thing = next(iter(found.get("networkInterfaces", ())), {})
-    access: Thing = next(iter(network.get("accessConfigs", ())), {})
-    state = _STATES.get(str(found["status"]), InstanceState.PENDING)
-    zone, flavor = (str(found[key]).rpartition("/")[2] for key in ("zone", "machineType"))
+def to_machine(instance: ApiResource) -> Machine:
+    items = {item["key"]: item.get("value", "") for item in instance.get("metadata", {}).get("items", ())}
+    raw_tags = texts_of(items.get(TAGS, ""))
+    tags = to_tags(raw_tags)
+    node = str(instance["name"]).partition(f"-{tags.batch[:8]}-")[2] if tags.batch else ""
+    network: ApiResource = next(iter(instance.get("networkInterfaces", ())), {})
+    access: ApiResource = next(iter(network.get("accessConfigs", ())), {})
+    state = _STATES.get(str(instance["status"]), InstanceState.PENDING)
+    zone, flavor = (str(instance[key]).rpartition("/")[2] for key in ("zone", "machineType"))
     return Machine(
-        id=str(found["name"]),
+        id=str(instance["name"]),
         state=state,
-        tags=replace(tags, node=node, uuid=tags.uuid or get_cluster_label(found)),
+        tags=replace(tags, node=node, uuid=tags.uuid or get_cluster_label(instance)),
         public_ip=access.get("natIP") or None,
         private_ip=network.get("networkIP") or None,
         reason=""
         if state in {InstanceState.PENDING, InstanceState.RUNNING}
-        else found.get("statusMessage", ""),
+        else instance.get("statusMessage", ""),
         place=f"{zone} {flavor}",
-        image=written.get(IMAGE, ""),
+        image=raw_tags.get(IMAGE, ""),
     )
 
 
-def _created(operation: Thing) -> int:
-    """Return how many machines an operation for many has made."""
-    places = operation.get("instancesBulkInsertOperationMetadata", {}).get("perLocationStatus", {})
-    return sum(int(one.get("createdVmCount", 0)) for one in places.values())
+def _count_created(operation: ApiResource) -> int:
+    """Return the number of instances that a bulk operation created."""
+    locations = operation.get("instancesBulkInsertOperationMetadata", {}).get("perLocationStatus", {})
+    return sum(int(status.get("createdVmCount", 0)) for status in locations.values())
 
 
 def is_public(keys: Mapping[str, Json]) -> bool:
-    """Return whether machines get a public address, as they do unless the user says otherwise."""
+    """Return whether instances get a public IP address, which is the default."""
     return bool(keys.get("request_floating_ip", True))
 
 
 def instance_name(request: InstanceRequest, node: str) -> str:
-    """Return the name of a node's instance: another one each time that it is made.
+    """Return an instance name that is unique to this request.
 
-    Google takes a name again only when the last machine of that name is gone.
+    A name cannot be reused until the previous instance has been fully deleted.
     """
     return object_name(request.tags.name, request.token, node)
 
 
 def texts_of(text: str) -> dict[str, str]:
-    """Return texts by name that were written as JSON; anybody may have changed them."""
+    """Parse tags from untrusted JSON; return an empty dict if it is invalid."""
     try:
-        found = json.loads(text)
+        data = json.loads(text)
     except ValueError:
         return {}
-    return {str(name): str(value) for name, value in found.items()} if isinstance(found, dict) else {}
+    return {str(name): str(value) for name, value in data.items()} if isinstance(data, dict) else {}
 
 
-def _own(node: str) -> dict[str, str]:
-    """Return what a node has for itself: its host name, where Google takes it (RFC 1035)."""
-    fits = node[0].isalpha() and len(node) <= _MOST_OF_NAME
+def _build_hostname_property(node: str) -> dict[str, str]:
+    """Return the ``hostname`` property, if the node name is a valid hostname (RFC 1035)."""
+    fits = node[0].isalpha() and len(node) <= _MAX_NODE_NAME
     return {"hostname": f"{node}.{NODE_DOMAIN}"} if fits else {}
 
 
-def _scheduling(flavor: str, *, spot: bool, gpus: int) -> Thing:
-    """Return when a machine may be stopped: with GPUs it cannot move to another host."""
-    stays = {"onHostMaintenance": "TERMINATE"}
+def _build_scheduling(flavor: str, *, spot: bool, gpus: int) -> ApiResource:
+    """Return the scheduling options. Spot and GPU instances cannot be live-migrated."""
+    no_migration = {"onHostMaintenance": "TERMINATE"}
     if spot:
-        return stays | {
+        return no_migration | {
             "provisioningModel": "SPOT",
             "instanceTerminationAction": "STOP",
             "automaticRestart": False,
         }
-    return stays if gpus or _WITH_GPUS_RE.match(flavor) else {}
+    return no_migration if gpus or _WITH_GPUS_RE.match(flavor) else {}

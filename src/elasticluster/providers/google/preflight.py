@@ -1,4 +1,4 @@
-"""What can be checked before the first call that costs money."""
+"""Checks that run before any billable resource is created."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from elasticluster.model import InstanceRequest, Json
 from elasticluster.providers.common.keys import settings, texts
 from elasticluster.providers.common.lookup import check_boot_disk, check_quota, check_user_data
 from elasticluster.providers.google.catalog import Catalog
-from elasticluster.providers.google.client import Cloud, Thing
+from elasticluster.providers.google.client import ApiResource, Cloud
 from elasticluster.providers.google.instances import USER_DATA_BYTES, is_public
 
-_MOST_OF_NODE = 50  # characters of a node's name, which ends that of its machine
-_SHARED_FAMILIES = ("e2", "f1", "g1", "n1")  # whose processors count as CPUS, and no others'
+_MAX_NODE_NAME = 50  # characters; the node name is part of the instance name
+_SHARED_FAMILIES = ("e2", "f1", "g1", "n1")  # these count against the generic CPUS quota
 
 
 @dataclass(frozen=True, slots=True)
 class Preflight:
-    """The checks; `config` has the keys of ``[cloud/NAME]``."""
+    """Validates launch requests. `config` holds the ``[cloud/NAME]`` settings."""
 
     cloud: Cloud
     catalog: Catalog
@@ -37,7 +37,7 @@ class Preflight:
             self._check_names(request)
             self._check_disk(request, keys)
             flavors = [self.catalog.flavor(flavor, self.cloud.zones[0]) for flavor in texts(spec.flavor)]
-            needed[_quota_of(flavors[0], region, spot=bool(keys.get("scheduling")))] += (
+            needed[_get_cpu_quota_name(flavors[0], region, spot=bool(keys.get("scheduling")))] += (
                 count * flavors[0]["guestCpus"]
             )
             needed["IN_USE_ADDRESSES"] += count * is_public(keys)
@@ -46,11 +46,11 @@ class Preflight:
             check_quota(f"{name} in region '{region['name']}'", needed[name], used, limit)
 
     def _check_names(self, request: InstanceRequest) -> None:
-        long = next((name for name in request.names if len(name) > _MOST_OF_NODE), "")
+        long = next((name for name in request.names if len(name) > _MAX_NODE_NAME), "")
         if long:
             raise UnsupportedError(
-                f"The name of node '{long}' is too long for Google: {len(long)} characters.",
-                hint="Give its kind a shorter name.",
+                f"Node name '{long}' is too long for Compute Engine ({len(long)} characters).",
+                hint="Use a shorter name for the node kind.",
             )
 
     def _check_disk(self, request: InstanceRequest, keys: Mapping[str, Json]) -> None:
@@ -58,11 +58,11 @@ class Preflight:
         check_boot_disk(keys, request.spec.image_id, int(image.get("diskSizeGb") or 0))
 
 
-def _quota_of(flavor: Thing, region: Thing, *, spot: bool) -> str:
-    """Return the name of the quota that the processors of a flavor count for ("Allocation quotas")."""
-    known = {quota["metric"] for quota in region.get("quotas", ())}
+def _get_cpu_quota_name(flavor: ApiResource, region: ApiResource, *, spot: bool) -> str:
+    """Return the quota metric that a flavor's CPUs count against ("Allocation quotas")."""
+    metrics = {quota["metric"] for quota in region.get("quotas", ())}
     family = str(flavor["name"]).partition("-")[0]
-    if spot and "PREEMPTIBLE_CPUS" in known:
+    if spot and "PREEMPTIBLE_CPUS" in metrics:
         return "PREEMPTIBLE_CPUS"
-    own = f"{family.upper()}_CPUS"
-    return own if family not in _SHARED_FAMILIES and own in known else "CPUS"
+    family_metric = f"{family.upper()}_CPUS"
+    return family_metric if family not in _SHARED_FAMILIES and family_metric in metrics else "CPUS"

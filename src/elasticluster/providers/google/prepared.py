@@ -1,4 +1,4 @@
-"""Images that were made of instances, with what such nodes need."""
+"""Baked Compute Engine images."""
 
 from __future__ import annotations
 
@@ -14,29 +14,31 @@ from elasticluster.providers.common.images import (
     has_baked_name,
 )
 from elasticluster.providers.common.tags import IMAGE_KEY, to_strings
-from elasticluster.providers.google.client import Cloud, Thing
+from elasticluster.providers.google.client import ApiResource, Cloud
 from elasticluster.providers.google.instances import UUID, list_instances, texts_of, to_machine
 
 
 def capture(cloud: Cloud, request: ImageRequest) -> None:
-    """Make an image of an instance, which is stopped for that; return when it can be booted."""
-    doing = Action("make image", f"make an image of '{request.instance_id}'")
-    (found,) = list_instances(cloud, name=request.instance_id)
-    zone = to_machine(found).place.partition(" ")[0]
+    """Stop an instance, create an image from its boot disk, and wait until the image is ready."""
+    action = Action("make image", f"create an image from '{request.instance_id}'")
+    (instance,) = list_instances(cloud, name=request.instance_id)
+    zone = to_machine(instance).place.partition(" ")[0]
     path = f"zones/{zone}/instances/{request.instance_id}"
-    cloud.complete(doing, "POST", f"{path}/stop", default=InstanceError)
-    source = str(next(disk for disk in found["disks"] if disk.get("boot"))["source"])
+    cloud.complete(action, "POST", f"{path}/stop", default=InstanceError)
+    source = str(next(disk for disk in instance["disks"] if disk.get("boot"))["source"])
     image = {
         "name": build_image_name(request.tags, new_uuid()),
         "description": json.dumps({IMAGE_KEY: request.key} | to_strings(request.tags)),
         "labels": {**cloud.labels, UUID: request.tags.uuid},
         "sourceDisk": "projects/" + source.partition("/projects/")[2],
     }
-    cloud.complete(doing, "POST", "global/images", image, ImageError)
+    cloud.complete(action, "POST", "global/images", image, ImageError)
 
 
 def listed(cloud: Cloud) -> list[PreparedImage]:
-    found = cloud.listed("list prepared images", "global/images", filter=f"labels.{UUID}:*")
+    found = cloud.listed(
+        Action("list prepared images", "list baked images"), "global/images", filter=f"labels.{UUID}:*"
+    )
     return [image for image in map(_to_image, found) if image.tags.uuid]
 
 
@@ -58,7 +60,7 @@ def remove(cloud: Cloud, image: str) -> None:
     cloud.remove(Action("remove image", f"remove the image '{image}'"), f"global/images/{image}")
 
 
-def _to_image(image: Thing) -> PreparedImage:
+def _to_image(image: ApiResource) -> PreparedImage:
     name, tags = image["name"], texts_of(image.get("description", ""))
     size = int(image.get("archiveSizeBytes") or 0)
     return build_image(

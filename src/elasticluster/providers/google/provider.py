@@ -1,4 +1,4 @@
-"""Nodes as instances of Google Compute Engine."""
+"""The Google Compute Engine provider class."""
 
 from __future__ import annotations
 
@@ -27,31 +27,32 @@ from elasticluster.providers.common.public_keys import host_keys
 from elasticluster.providers.common.releases import release_of
 from elasticluster.providers.google import prepared
 from elasticluster.providers.google.catalog import Catalog
-from elasticluster.providers.google.client import Cloud, Thing, path_of
+from elasticluster.providers.google.client import ApiResource, Cloud, get_resource_path
 from elasticluster.providers.google.errors import is_missing
 from elasticluster.providers.google.instances import InstanceBatch, list_instances, to_machine
 from elasticluster.providers.google.preflight import Preflight
 from elasticluster.providers.google.shared import GoogleShared
 from elasticluster.providers.google.volumes import GoogleVolumes
 
-_DELETE_SECONDS = 600  # that Google may take for many machines
+_DELETE_TIMEOUT = 600  # seconds; deleting many instances is slow
 
 
 class GoogleCloudProvider(BatchCloudProvider):
-    """Google Compute Engine.
+    """Runs cluster nodes on Google Compute Engine.
 
-    Machines of a kind are made by one call for up to 1000 of them. They carry the cluster's UUID as a label,
-    and all our tags in their metadata. A cluster has firewall rules of its own; keys are in the metadata.
+    Instances of the same kind are created in batches of up to 1000. Each is labeled with the cluster UUID and
+    has its tags and SSH key in its metadata. Each cluster gets its own firewall rules.
 
     Args:
-        gce_client_id: OAuth client whose login the older tool has stored; empty: as Google's programs log in.
-        gce_client_secret: its secret.
-        gce_project_id: id of the project; empty: that of the credentials.
-        zone: zones of the machines, the best first.
-        network: their network.
-        email: service account of the machines; ``default``: none.
-        storage_path: folder with the login of the older tool.
-        **config: further keys of the cloud section.
+        gce_client_id: OAuth client ID of credentials saved by version 1.x. If omitted, Application Default
+            Credentials are used.
+        gce_client_secret: OAuth client secret.
+        gce_project_id: project ID; defaults to the project of the credentials.
+        zone: comma-separated zones, in order of preference.
+        network: VPC network name.
+        email: service account to attach to instances; ``default`` attaches none.
+        storage_path: directory with credentials saved by version 1.x.
+        **config: other settings from the cloud section.
     """
 
     captures_instances = True
@@ -82,74 +83,78 @@ class GoogleCloudProvider(BatchCloudProvider):
         super().__init__(cloud, **section)
         self._cloud: Cloud = cloud
         self._catalog = Catalog(cloud, section)
-        self._things = GoogleShared(cloud)
+        self._resources = GoogleShared(cloud)
         self._volumes = GoogleVolumes(cloud, self._machines, self._catalog)
 
     def account(self) -> str:
         return self._cloud.project
 
     def preflight(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest], tell: Listener) -> None:
-        self._catalog = Catalog(self._cloud, self.config)  # an image may have been replaced since
+        self._catalog = Catalog(self._cloud, self.config)  # drop cached images, which may be outdated
         warn_ignored_groups(requests, tell, "on Google Cloud, use `tags` to apply your own firewall rules.")
-        same = [
-            replace(one, spec=self._same_image(one.spec, cluster.uuid, self._catalog.image))
-            for one in requests
-            if one.names
+        pinned = [
+            replace(request, spec=self._same_image(request.spec, cluster.uuid, self._catalog.image))
+            for request in requests
+            if request.names
         ]
-        if same:
-            Preflight(self._cloud, self._catalog, self.config).check(same)
+        if pinned:
+            Preflight(self._cloud, self._catalog, self.config).check(pinned)
 
     def check_boot(self, spec: NodeSpec) -> None:
         required = int(self._catalog.image(spec).get("diskSizeGb") or 0)
         check_boot_disk(settings(spec, self.config), spec.image_id, required)
 
     def image_base(self, spec: NodeSpec) -> str:
-        return path_of(self._catalog.image(spec))
+        return get_resource_path(self._catalog.image(spec))
 
     def os_release(self, spec: NodeSpec) -> Mapping[str, str]:
         return release_of(str(self._catalog.image(spec)["name"]))
 
     def list_instances(self, cluster: str | None = None, filter: str | None = None) -> list[Instance]:  # noqa: A002 - documented
-        """Return the machines that carry our tags, or all that pass a filter of the API."""
+        """List ElastiCluster's instances, or all instances that match an API `filter`."""
         if filter is None:
             return super().list_instances(cluster)
-        found = self._cloud.listed("list machines", "aggregated/instances", filter=filter)
+        found = self._cloud.listed(
+            Action("list machines", "list instances"), "aggregated/instances", filter=filter
+        )
         return [*map(to_machine, found)]
 
     def start_instance(self, *args: Any, **kwargs: Any) -> str:
-        """Start one instance; `node_name` was once called `instance_name`."""
+        """Launch one instance. `instance_name` is a legacy alias for `node_name`."""
         if "instance_name" in kwargs:
             kwargs["node_name"] = kwargs.pop("instance_name")
         return super().start_instance(*args, **kwargs)
 
     def list_resources(self, cluster: str | None = None) -> list[Resource]:
-        return self._things.resources(cluster)
+        return self._resources.resources(cluster)
 
     def release(self, cluster: str) -> None:
-        self._things.release(cluster)
+        self._resources.release(cluster)
         super().release(cluster)
 
     def host_keys(self, ids: Sequence[str]) -> Mapping[str, tuple[str, ...]]:
-        """Return the host keys that machines have told Google ("Guest attributes"): a call for each."""
+        """Read SSH host keys from each instance's guest attributes."""
 
-        def look(one: str) -> tuple[str, ...]:
-            doing, path = (
-                Action("read host keys", f"read the host keys of '{one}'"),
-                f"{self._path(one)}/getGuestAttributes",
+        def read_keys(instance_id: str) -> tuple[str, ...]:
+            action, path = (
+                Action("read host keys", f"read the host keys of '{instance_id}'"),
+                f"{self._get_instance_path(instance_id)}/getGuestAttributes",
             )
-            found = self._cloud.find(doing, path, queryPath="hostkeys/") or {}
+            found = self._cloud.find(action, path, queryPath="hostkeys/") or {}
             items = found.get("queryValue", {}).get("items", ())
             return host_keys("\n".join(f"{item['key']} {item['value']}" for item in items))
 
-        found = attempt_all(look, ids, WORKERS)
-        return {one: keys for one, keys in found.items() if isinstance(keys, tuple) and keys}
+        found = attempt_all(read_keys, ids, WORKERS)
+        return {instance_id: keys for instance_id, keys in found.items() if isinstance(keys, tuple) and keys}
 
     def _size(self, flavor: str) -> Mapping[str, int]:
-        found = self._catalog.flavor(flavor, self._cloud.zones[0])
+        machine_type = self._catalog.flavor(flavor, self._cloud.zones[0])
         return {
-            "cpus": found["guestCpus"],
-            "memory_mb": found["memoryMb"] * USABLE_PERCENT // 100,
-            "gpus": sum(one["guestAcceleratorCount"] for one in found.get("accelerators", ())),
+            "cpus": machine_type["guestCpus"],
+            "memory_mb": machine_type["memoryMb"] * USABLE_PERCENT // 100,
+            "gpus": sum(
+                accelerator["guestAcceleratorCount"] for accelerator in machine_type.get("accelerators", ())
+            ),
         }
 
     def _batch(self, request: InstanceRequest) -> InstanceBatch:
@@ -159,63 +164,77 @@ class GoogleCloudProvider(BatchCloudProvider):
             request,
             settings(request.spec, self.config),
             network=self._catalog.network(),
-            image=path_of(image),
-            base=path_of(base),
+            image=get_resource_path(image),
+            base=get_resource_path(base),
         )
 
     def _describe(self, cluster: str | None = None, ids: Sequence[str] = ()) -> list[Machine]:
-        """Return machines; one without our label is asked for by its name."""
+        """Fetch instances, falling back to a lookup by name for unlabeled ones."""
         if not ids:
             return [*map(to_machine, list_instances(self._cloud, cluster))]
-        listed = {str(one["name"]): [one] for one in list_instances(self._cloud)} if len(ids) > 1 else {}
-        found = run_all(lambda one: listed.get(one) or list_instances(self._cloud, name=one), ids, WORKERS)
-        return [to_machine(one) for some in found for one in some]
+        listed = (
+            {str(instance["name"]): [instance] for instance in list_instances(self._cloud)}
+            if len(ids) > 1
+            else {}
+        )
+        found = run_all(lambda name: listed.get(name) or list_instances(self._cloud, name=name), ids, WORKERS)
+        return [to_machine(instance) for matches in found for instance in matches]
 
     def _destroy(self, ids: Sequence[str]) -> Failures:
-        """Delete machines; return when they are gone: until then their names and addresses are taken."""
+        """Delete instances and wait until they are gone, which frees their names and addresses."""
 
-        def delete(one: str) -> None:
+        def delete(name: str) -> None:
             with unless(is_missing):
-                doing, path = Action("delete machine", f"delete the machine '{one}'"), self._path(one)
-                self._cloud.change(doing, "DELETE", path, None, InstanceError)
+                action, path = (
+                    Action("delete machine", f"delete instance '{name}'"),
+                    self._get_instance_path(name),
+                )
+                self._cloud.change(action, "DELETE", path, None, InstanceError)
 
         errors = errors_of(attempt_all(delete, ids, WORKERS))
-        left = {one for one in ids if one not in errors}
+        remaining = {name for name in ids if name not in errors}
 
-        def gone() -> bool:
-            left.intersection_update({str(one["name"]) for one in list_instances(self._cloud)})
-            return not left
+        def all_deleted() -> bool:
+            remaining.intersection_update({str(instance["name"]) for instance in list_instances(self._cloud)})
+            return not remaining
 
-        self._cloud.wait_until(gone, _DELETE_SECONDS)
-        late = {one: InstanceError(f"Google is still deleting the machine '{one}'.") for one in left}
-        return {**errors, **late}
+        self._cloud.wait_until(all_deleted, _DELETE_TIMEOUT)
+        timeouts = {
+            name: InstanceError(f"Timed out waiting for instance '{name}' to be deleted.")
+            for name in remaining
+        }
+        return {**errors, **timeouts}
 
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
-        """Start or stop machines; all are asked to before the first is waited for: each takes a minute."""
-        verb, more = ("start", {}) if on else ("stop", {"discardLocalSsd": "false"})
+        """Start or stop instances. Each takes about a minute, so send all requests before waiting."""
+        verb, params = ("start", {}) if on else ("stop", {"discardLocalSsd": "false"})
 
         def describe(name: str) -> Action:
-            return Action(f"{verb} machine", f"{verb} the machine '{name}'")
+            return Action(f"{verb} machine", f"{verb} instance '{name}'")
 
-        def begin(one: str) -> Thing:
-            path = f"{self._path(one)}/{verb}"
-            return self._cloud.change(describe(one), "POST", path, None, InstanceError, **more)
+        def submit(instance_id: str) -> ApiResource:
+            path = f"{self._get_instance_path(instance_id)}/{verb}"
+            return self._cloud.change(describe(instance_id), "POST", path, None, InstanceError, **params)
 
-        def end(one: str) -> None:
-            self._cloud.finish(describe(one), begun[one], InstanceError)
+        def wait(instance_id: str) -> None:
+            self._cloud.finish(describe(instance_id), operations[instance_id], InstanceError)
 
-        asked = attempt_all(begin, ids, WORKERS)
-        begun = {one: answer for one, answer in asked.items() if not isinstance(answer, CloudProviderError)}
-        return errors_of(asked) | errors_of(attempt_all(end, [*begun], WORKERS))
+        results = attempt_all(submit, ids, WORKERS)
+        operations = {
+            instance_id: result
+            for instance_id, result in results.items()
+            if not isinstance(result, CloudProviderError)
+        }
+        return errors_of(results) | errors_of(attempt_all(wait, [*operations], WORKERS))
 
     def _console(self, instance_id: str) -> str:
         found = self._cloud.find(
             Action("read console", f"read the console of '{instance_id}'"),
-            f"{self._path(instance_id)}/serialPort",
+            f"{self._get_instance_path(instance_id)}/serialPort",
         )
         return str((found or {}).get("contents", ""))
 
-    def _path(self, instance_id: str) -> str:
+    def _get_instance_path(self, instance_id: str) -> str:
         known = self._machines.known.get(instance_id)
         zone = known.place.partition(" ")[0] if known else self._cloud.zones[0]
         return f"zones/{zone}/instances/{instance_id}"
@@ -223,6 +242,6 @@ class GoogleCloudProvider(BatchCloudProvider):
     def _share(self, cluster: ClusterRecord, key: KeyPair) -> None:
         ssh_from = texts(self.config.get("ssh_from"))
         sources = ssh_sources(ssh_from, self._cloud.url)
-        self._things.ensure_rules(
+        self._resources.ensure_rules(
             tags_of(cluster), self._catalog.network(), sources, configured=bool(ssh_from)
         )

@@ -1,6 +1,6 @@
-"""What a cluster has besides machines: firewall rules, and disks that machines have left.
+"""A cluster's firewall rules and leftover disks.
 
-The rules name its machines by a network tag, which all of these have.
+The rules select the cluster's instances by network tag.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from elasticluster.exceptions import SecurityGroupError
 from elasticluster.model import Resource, Tags
 from elasticluster.naming import object_name
-from elasticluster.providers.base import SSH_PORT, do_all
+from elasticluster.providers.base import SSH_PORT, run_all_or_raise
 from elasticluster.providers.common.addresses import WORKERS
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import ExistsError
@@ -22,39 +22,38 @@ from elasticluster.providers.common.exposure import (
 )
 from elasticluster.providers.common.ownership import delete_owned, is_owned
 from elasticluster.providers.common.tags import shared_name, to_strings, to_tags
-from elasticluster.providers.google.client import Cloud, Thing, path_of
-from elasticluster.providers.google.instances import get_cluster_label, ours, texts_of
+from elasticluster.providers.google.client import ApiResource, Cloud, get_resource_path
+from elasticluster.providers.google.instances import build_cluster_filter, get_cluster_label, texts_of
 
 RULE, DISK = "firewall rule", "disk"
 
-_ALLOWING, _DENYING = 1000, 2000  # priorities: the lower number counts
+_ALLOW_PRIORITY, _DENY_PRIORITY = 1000, 2000  # the lower number takes precedence
 _ALL = [{"IPProtocol": "all"}]
 _SSH = [{"IPProtocol": "tcp", "ports": [str(SSH_PORT)]}]
 
 
 class GoogleShared:
-    """Finds, makes and removes what clusters have; descriptions say whose it is, as rules have no labels."""
+    """Manages cluster resources. Tags are stored in descriptions, because firewall rules have no labels."""
 
     def __init__(self, cloud: Cloud) -> None:
         self._cloud = cloud
 
     def resources(self, cluster: str | None = None) -> list[Resource]:
-        """Return firewall rules, and disks that no machine uses; those of a machine go with it."""
-        disks = self._cloud.listed("list disks", "aggregated/disks", filter=ours(cluster))
-        idle = [
-            (DISK, path_of(one), one)
-            for one in disks
-            if not one.get("users") and is_owned(get_cluster_label(one), cluster)
+        """Return firewall rules and unattached disks. Attached disks are deleted with their instance."""
+        disks = self._cloud.listed("list disks", "aggregated/disks", filter=build_cluster_filter(cluster))
+        unattached = [
+            (DISK, get_resource_path(disk), disk)
+            for disk in disks
+            if not disk.get("users") and is_owned(get_cluster_label(disk), cluster)
         ]
-        rules = [(RULE, str(one["name"]), one) for one in self._rules(cluster)]
+        rules = [(RULE, str(rule["name"]), rule) for rule in self._list_rules(cluster)]
         found = [
-            Resource(type=kind, id=name, tags=to_tags(texts_of(one.get("description", ""))))
-            for kind, name, one in [*rules, *idle]
+            Resource(type=kind, id=name, tags=to_tags(texts_of(item.get("description", ""))))
+            for kind, name, item in [*rules, *unattached]
         ]
         return [resource for resource in found if is_owned(resource.tags.uuid, cluster)]
 
     def release(self, cluster: str) -> None:
-        """Remove what a cluster has."""
         delete_owned(self.resources(cluster), cluster, self._remove, WORKERS)
 
     def _remove(self, resource: Resource) -> None:
@@ -71,7 +70,7 @@ class GoogleShared:
         Without the deny rule, a default network admits SSH from anywhere and its other instances to every
         port. If the sources were `configured` in ``ssh_from``, all others lose SSH access.
         """
-        existing = {str(rule["name"]): rule for rule in self._rules(tags.uuid)}
+        existing = {str(rule["name"]): rule for rule in self._list_rules(tags.uuid)}
         # After a cluster is renamed, its new instances have a different network tag.
         members = {
             shared_name(tags),
@@ -86,36 +85,36 @@ class GoogleShared:
         common = {"network": network, "direction": "INGRESS", "description": json.dumps(to_strings(tags))}
 
         def apply(name: str) -> None:
-            doing, rule = (
-                Action("make firewall rule", f"make the firewall rule '{name}'"),
+            action, rule = (
+                Action("make firewall rule", f"create firewall rule '{name}'"),
                 wanted.get(_get_purpose(name), {}),
             )
             if name not in existing:
                 with contextlib.suppress(ExistsError):  # created by a concurrent command
                     body = {"name": name, **common, **rule}
-                    self._cloud.complete(doing, "POST", "global/firewalls", body, SecurityGroupError)
+                    self._cloud.complete(action, "POST", "global/firewalls", body, SecurityGroupError)
             elif changes := {key: value for key, value in rule.items() if existing[name].get(key) != value}:
-                self._cloud.complete(doing, "PATCH", f"global/firewalls/{name}", changes, SecurityGroupError)
+                self._cloud.complete(action, "PATCH", f"global/firewalls/{name}", changes, SecurityGroupError)
 
-        do_all(apply, [*existing, *names], WORKERS)
+        run_all_or_raise(apply, [*existing, *names], WORKERS)
         report_revoked(revoked)
 
-    def _rules(self, cluster: str | None) -> list[Thing]:
-        found = self._cloud.listed("list firewall rules", "global/firewalls")
-        known = ((one, to_tags(texts_of(one.get("description", ""))).uuid) for one in found)
-        return [one for one, uuid in known if is_owned(uuid, cluster)]
+    def _list_rules(self, cluster: str | None) -> list[ApiResource]:
+        rules = self._cloud.listed("list firewall rules", "global/firewalls")
+        owners = ((rule, to_tags(texts_of(rule.get("description", ""))).uuid) for rule in rules)
+        return [rule for rule, uuid in owners if is_owned(uuid, cluster)]
 
 
 def _get_purpose(rule_name: str) -> str:
     return rule_name.rpartition("-")[2]
 
 
-def _build_rules(members: list[str], sources: list[str]) -> dict[str, Thing]:
+def _build_rules(members: list[str], sources: list[str]) -> dict[str, ApiResource]:
     """Return the updatable fields of a cluster's rules, by purpose."""
     ipv4 = [source for source in sources if ":" not in source]  # a rule cannot mix IP versions
-    rules: dict[str, Thing] = {
-        "ssh": {"priority": _ALLOWING, "allowed": _SSH, "sourceRanges": ipv4 or sources},
-        "inside": {"priority": _ALLOWING, "allowed": _ALL, "sourceTags": members},
-        "others": {"priority": _DENYING, "denied": _ALL, "sourceRanges": ["0.0.0.0/0"]},
+    rules: dict[str, ApiResource] = {
+        "ssh": {"priority": _ALLOW_PRIORITY, "allowed": _SSH, "sourceRanges": ipv4 or sources},
+        "inside": {"priority": _ALLOW_PRIORITY, "allowed": _ALL, "sourceTags": members},
+        "others": {"priority": _DENY_PRIORITY, "denied": _ALL, "sourceRanges": ["0.0.0.0/0"]},
     }
     return {purpose: {**rule, "targetTags": members} for purpose, rule in rules.items()}

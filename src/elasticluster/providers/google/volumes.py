@@ -17,7 +17,7 @@ from elasticluster.providers.common.lookup import check_quota, suggestion
 from elasticluster.providers.common.machines import Machine, Machines
 from elasticluster.providers.common.volumes import OWNER, STATE, Volumes, label_of, volume_of, zone_of
 from elasticluster.providers.google.catalog import Catalog
-from elasticluster.providers.google.client import Cloud, Thing, path_of
+from elasticluster.providers.google.client import ApiResource, Cloud, get_resource_path
 from elasticluster.providers.google.instances import texts_of
 
 # A disk's description is immutable, so the tags that change are labels.
@@ -61,7 +61,7 @@ class GoogleVolumes(Volumes):
     def list_all(self) -> list[Volume]:
         disks = self._cloud.listed("list disks", "aggregated/disks", filter=f"labels.{_VOLUME}:*")
         return [
-            _volume(disk)
+            _parse_volume(disk)
             for disk in disks
             if _VOLUME in disk.get("labels", {}) and disk.get("status") != "DELETING"
         ]
@@ -99,10 +99,10 @@ class GoogleVolumes(Volumes):
             )
 
     def attach(self, volume: Volume, machine: Machine) -> None:
-        zone, doing = zone_of(machine), Action("attach volume", f"attach the volume '{volume.name}'")
+        zone, action = zone_of(machine), Action("attach volume", f"attach the volume '{volume.name}'")
         disk = {"source": volume.id, "deviceName": volume.name, "autoDelete": False}
         path = f"zones/{zone}/instances/{machine.id}/attachDisk"
-        self._cloud.complete(doing, "POST", path, disk)
+        self._cloud.complete(action, "POST", path, disk)
 
     def set_tag(self, volume: Volume, key: str, value: str) -> None:
         action = Action("label volume", f"label the volume '{volume.name}'")
@@ -172,16 +172,16 @@ def _read_owner(labels: Mapping[str, str]) -> str:
         return digits
 
 
-def _volume(found: Thing) -> Volume:
-    tags, labels = texts_of(found.get("description", "")), found["labels"]
-    user = next(iter(found.get("users", ())), "")
+def _parse_volume(disk: ApiResource) -> Volume:
+    tags, labels = texts_of(disk.get("description", "")), disk["labels"]
+    user = next(iter(disk.get("users", ())), "")
     return volume_of(
         {**tags, STATE: labels.get(_STATE, ""), OWNER: _read_owner(labels) or tags.get(OWNER, "")},
-        status=_STATUSES.get(found.get("status", "READY"), VolumeStatus.PENDING),
-        type=str(found.get("type", "")).rpartition("/")[2],
-        id=path_of(found),
-        size=int(found["sizeGb"]),
-        zone=str(found["zone"]).rpartition("/")[2],
+        status=_STATUSES.get(disk.get("status", "READY"), VolumeStatus.PENDING),
+        type=str(disk.get("type", "")).rpartition("/")[2],
+        id=get_resource_path(disk),
+        size=int(disk["sizeGb"]),
+        zone=str(disk["zone"]).rpartition("/")[2],
         instance=str(user).rpartition("/")[2],
-        devices=(f"/dev/disk/by-id/google-{found['labels'][_VOLUME]}",),
+        devices=(f"/dev/disk/by-id/google-{disk['labels'][_VOLUME]}",),
     )

@@ -1,4 +1,4 @@
-"""What a node does on its first boot, where nodes share /home."""
+"""Concurrent first boots of nodes that share /home."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import pytest
 SCRIPT = files("elasticluster.providers.docker").joinpath("first-boot.sh")
 PROGRAMS = {
     "getent": 'echo "$2:x:1000:1000::$TEST_HOME:/bin/sh"',
-    # Slow where it hurts: a tree is looked at, and changed later, while others rename what is in it.
+    # Widen the race: list a tree, then change it after other nodes have had time to rename its files.
     "cp": 'sleep 0.2; exec /bin/cp "$@"',
     "mv": 'sleep 0.3; exec /bin/mv "$@"',
     "chown": """
@@ -38,7 +38,7 @@ class Node:
         self.env = os.environ | {"PATH": f"{folder}/bin:{os.environ['PATH']}", "TEST_HOME": str(self.home)}
 
     def begin(self) -> subprocess.Popen[str]:
-        """Let the key in, as on the first boot."""
+        """Authorize the SSH key, as on first boot."""
         command = ["/bin/sh", "-c", self.script, "first-boot.sh", "let_in"]
         return subprocess.Popen(command, env=self.env, stderr=subprocess.PIPE, text=True)
 

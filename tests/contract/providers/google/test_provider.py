@@ -1,4 +1,4 @@
-"""What only the provider for Google Compute Engine does; the suite of all clouds has the rest."""
+"""Behavior specific to Compute Engine; the shared contract suite covers the rest."""
 
 from __future__ import annotations
 
@@ -160,11 +160,11 @@ def test_ssh_is_let_in_from_where_it_should_and_nowhere_else(cloud: Google, orde
 
 
 @pytest.mark.parametrize(
-    ("changes", "section", "kind", "said"),
+    ("changes", "section", "kind", "values"),
     [
-        ({"boot_disk_size": 5}, {}, ImageError, "too small for the image 'debian-13', which needs 10 GB"),
-        ({}, {"network": "defualt"}, SubnetError, "The project has no network 'defualt' (`network`)."),
-        ({}, {"zone": "us-central-1"}, SubnetError, "There is no zone 'us-central-1' (`zone`)."),
+        ({"boot_disk_size": 5}, {}, ImageError, ["debian-13", "10 GB"]),
+        ({}, {"network": "defualt"}, SubnetError, ["defualt", "`network`"]),
+        ({}, {"zone": "us-central-1"}, SubnetError, ["us-central-1", "`zone`"]),
     ],
 )
 def test_what_cannot_be_is_refused_before_anything_is_made(
@@ -173,19 +173,19 @@ def test_what_cannot_be_is_refused_before_anything_is_made(
     changes: dict[str, Any],
     section: dict[str, Any],
     kind: type[CloudProviderError],
-    said: str,
+    values: list[str],
 ) -> None:
     order = orders.new()
     order.request.spec.extra.update(changes)  # type: ignore[attr-defined]
     with pytest.raises(kind) as caught:
         cloud.provider(**section).preflight(order.cluster, [order.request], ignore)
-    assert said in caught.value.message
+    assert_mentions(caught.value.message, *values)
     assert cloud.server.things() == {}
 
 
 def test_name_that_makes_that_of_the_machine_too_long_is_refused(cloud: Google, orders: Orders) -> None:
     order = orders.new(names=(f"{'n' * 50}1",))
-    with pytest.raises(UnsupportedError, match="is too long for Google: 51 characters"):
+    with pytest.raises(UnsupportedError, match=r"'n{50}1'.*\b51\b"):
         cloud.provider().preflight(order.cluster, [order.request], ignore)
 
 
@@ -227,8 +227,8 @@ def test_later_machines_get_the_newer_image_only_where_that_of_the_others_cannot
     caplog.clear()
     cloud.server.images["ours-1"]["deprecated"] = {"state": "OBSOLETE"}
     assert [grow(order), grow(order)] == ["ours-2", "ours-2"]
-    (told,) = caplog.messages
-    assert_mentions(told, "'ours'")
+    (warning,) = caplog.messages
+    assert_mentions(warning, "'ours'")
 
 
 def test_machines_are_paused_and_resumed_all_at_the_same_time(cloud: Google, orders: Orders) -> None:

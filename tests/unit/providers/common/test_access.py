@@ -1,4 +1,4 @@
-"""Where SSH is let in from."""
+"""Detection of the networks that get SSH access."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 import pytest
 
 from elasticluster.exceptions import CloudProviderError, ConfigurationError
-from elasticluster.providers.common.access import own_addresses, public_address, ssh_sources
+from elasticluster.providers.common.access import fetch_public_address, find_local_addresses, ssh_sources
 
 LOOPBACK = "https://127.0.0.1"
 
 
 class Echo(HTTPServer):
-    """A service that answers with an address, or with anything else."""
+    """An IP echo service with a configurable response."""
 
     answer = "203.0.113.9\n"
 
@@ -49,15 +49,15 @@ def echo() -> Iterator[Echo]:
 
 
 @pytest.fixture
-def nobody() -> str:
-    """URL at which nobody listens."""
+def closed_url() -> str:
+    """A loopback URL that refuses connections."""
     with HTTPServer(("127.0.0.1", 0), EchoHandler) as server:
         return f"http://127.0.0.1:{server.server_port}"
 
 
-def test_configured_networks_are_taken_and_single_addresses_become_networks(nobody: str) -> None:
+def test_configured_networks_are_taken_and_single_addresses_become_networks(closed_url: str) -> None:
     entries = ["203.0.113.0/24", " 198.51.100.7", "198.51.100.7/32", "2001:db8::1", "0.0.0.0/0", "10.1.2.3/8"]
-    assert ssh_sources(entries, LOOPBACK, nobody) == (
+    assert ssh_sources(entries, LOOPBACK, closed_url) == (
         "203.0.113.0/24", "198.51.100.7/32", "2001:db8::1/128", "0.0.0.0/0", "10.0.0.0/8",
     )  # fmt: skip
 
@@ -77,9 +77,9 @@ def test_configured_nonsense_is_an_error_that_shows_it(entry: str) -> None:
     ],
 )
 def test_without_configuration_it_is_this_computer_as_the_cloud_sees_it(
-    endpoint: str, source: str, nobody: str
+    endpoint: str, source: str, closed_url: str
 ) -> None:
-    assert ssh_sources([], endpoint, nobody) == (source,)
+    assert ssh_sources([], endpoint, closed_url) == (source,)
 
 
 @pytest.mark.parametrize(
@@ -96,29 +96,29 @@ def test_local_addresses_follow_the_routing_table(
     routes: dict[str, str], expected: list[str], echo: Echo
 ) -> None:
     table = {ipaddress.ip_address(target): ipaddress.ip_address(source) for target, source in routes.items()}
-    assert [str(address) for address in own_addresses([*table], echo.url, route=table.get)] == expected
+    assert [str(address) for address in find_local_addresses([*table], echo.url, route=table.get)] == expected
 
 
 @pytest.mark.parametrize("answer", ["<html>Log in first</html>", ""])
 def test_answer_that_is_no_address_says_how_to_do_without(echo: Echo, answer: str) -> None:
     echo.answer = answer
     with pytest.raises(CloudProviderError) as caught:
-        public_address(echo.url)
+        fetch_public_address(echo.url)
     assert echo.url in caught.value.message
     assert "ssh_from" in caught.value.hint
 
 
-def test_service_that_does_not_answer_says_how_to_do_without(nobody: str) -> None:
+def test_service_that_does_not_answer_says_how_to_do_without(closed_url: str) -> None:
     with pytest.raises(CloudProviderError) as caught:
-        public_address(nobody)
-    assert nobody in caught.value.message
+        fetch_public_address(closed_url)
+    assert closed_url in caught.value.message
     assert "ssh_from" in caught.value.hint
 
 
-def test_unresolvable_endpoint_is_reported(monkeypatch: pytest.MonkeyPatch, nobody: str) -> None:
+def test_unresolvable_endpoint_is_reported(monkeypatch: pytest.MonkeyPatch, closed_url: str) -> None:
     def fail(*_args: object, **_kwargs: object) -> None:
         raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")
 
     monkeypatch.setattr(socket, "getaddrinfo", fail)
     with pytest.raises(CloudProviderError, match="no-such-host"):
-        ssh_sources([], "https://no-such-host.invalid", nobody)
+        ssh_sources([], "https://no-such-host.invalid", closed_url)

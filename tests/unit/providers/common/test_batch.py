@@ -1,4 +1,4 @@
-"""Requests that are filled in several calls and zones."""
+"""Launch requests that span several calls and zones."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def request(count: int) -> InstanceRequest:
 
 
 class Cloud:
-    """A cloud with room for some machines in each zone; of one call it makes as many as there is room for."""
+    """A cloud with limited capacity per zone that fills requests partially."""
 
     def __init__(self, error: type[CloudProviderError] = CapacityError, **room: int) -> None:
         self.error, self.room = error, room
@@ -84,7 +84,7 @@ def test_next_choice_is_taken_only_for_what_the_one_before_has_no_room_for() -> 
 
 
 class AllOrNothing(Batch):
-    """On a cloud that accepts every call, and then makes all of its machines or none."""
+    """A batch on a cloud that accepts every call, then creates either all of its instances or none."""
 
     room = 0
     refused = False
@@ -109,7 +109,7 @@ class AllOrNothing(Batch):
     ("room", "sizes"), [(20, [20]), (19, [20, 10, 10, 5, 5, 2, 2, 1]), (0, [20, 10, 5, 2, 1])]
 )
 def test_fewer_are_asked_for_where_a_cloud_makes_all_or_none(room: int, sizes: list[int]) -> None:
-    """Room for 19 of 20 gives 19, and a full cloud is given up soon."""
+    """Capacity for 19 of 20 yields 19 instances, and a full cloud fails quickly."""
 
     def new(*choices: list[Choice]) -> AllOrNothing:
         unused: Any = None

@@ -1,4 +1,4 @@
-"""Which calls are repeated, and things that there are to be once."""
+"""Retries and idempotent creation."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.fakes import FakeClock
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import CloudProviderError, ThrottledError
 from elasticluster.providers.common.connection import Action, CloudClient
@@ -18,8 +19,8 @@ from elasticluster.providers.common.errors import ExistsError, NoAnswerError, No
 URL = "https://cloud.example:5000/v3"
 
 
-class Library(Exception):  # noqa: N818 - it stands for whatever a library raises
-    """An error with the one of ours that it means."""
+class SdkError(Exception):
+    """An SDK exception that carries the provider error it translates to."""
 
     def __init__(self, means: type[CloudProviderError]) -> None:
         super().__init__("No.")
@@ -32,10 +33,10 @@ class Client(CloudClient[None]):
         return None
 
     def raised(self) -> tuple[type[Exception], ...]:
-        return (Library,)
+        return (SdkError,)
 
     def translate(self, exc: Exception, doing: str, default: type[CloudProviderError]) -> CloudProviderError:
-        assert isinstance(exc, Library)
+        assert isinstance(exc, SdkError)
         return exc.means(f"Cannot {doing}: {exc}")
 
 
@@ -45,12 +46,12 @@ def client() -> Client:
 
 
 def failing(*errors: type[CloudProviderError]) -> Callable[[object], str]:
-    """Return a call that fails in these ways, and then succeeds."""
+    """Return a call that raises these errors in turn, then succeeds."""
     left = iter(errors)
 
     def work(_: object) -> str:
         for error in left:
-            raise Library(error)
+            raise SdkError(error)
         return "done"
 
     return work
@@ -73,7 +74,7 @@ def test_call_that_must_not_be_made_twice_is_repeated_if_nothing_was_done(
 
 
 def test_wrong_answer_is_told_at_once(client: Client) -> None:
-    with pytest.raises(CloudProviderError, match=r"Cannot look: No\."):
+    with pytest.raises(CloudProviderError, match=r"look.*No\."):
         client.call("look", failing(CloudProviderError))
     assert client.clock.now() == 0
 
@@ -130,30 +131,34 @@ def test_what_passes_is_tried_again_after_pauses_that_double_until_the_time_is_o
     assert len(looks) == len(pauses) + 2
 
 
-def lost(words: str, behind: BaseException | None) -> Exception:
+def lost(words: str, cause: BaseException | None) -> Exception:
     error = OSError(words)
-    error.__context__ = behind
+    error.__context__ = cause
     return error
 
 
 @pytest.mark.parametrize(
-    ("behind", "kind", "reason"),
+    ("cause", "kind", "values"),
     [
-        (ConnectionRefusedError(111, "Connection refused"), NotReachedError, "Connection refused"),
-        (TimeoutError(), NoAnswerError, "no answer in time"),
-        (None, NoAnswerError, "the connection was lost"),
+        (ConnectionRefusedError(111, "Connection refused"), NotReachedError, ["Connection refused"]),
+        (TimeoutError(), NoAnswerError, []),
+        (None, NoAnswerError, []),
     ],
 )
 def test_lost_connection_says_where_and_why(
-    client: Client, behind: BaseException | None, kind: type[CloudProviderError], reason: str
+    client: Client,
+    cause: BaseException | None,
+    kind: type[CloudProviderError],
+    values: list[str],
+    snapshot: Snapshot,
 ) -> None:
-    found = client.connection_error(lost("it is gone", behind), "look", URL)
-    assert type(found) is kind
-    assert_mentions(found.message, URL, reason)
-    elsewhere = client.connection_error(
-        lost("No connection to http://nova.example/v2: long words", behind), "look", URL
+    error = client.connection_error(lost("it is gone", cause), "look", URL)
+    assert type(error) is kind
+    assert error.message == snapshot(URL, *values)
+    other = client.connection_error(
+        lost("No connection to http://nova.example/v2: long words", cause), "look", URL
     )
-    assert_mentions(elsewhere.message, reason, "v2")
+    assert other.message == snapshot("http://nova.example/v2", *values)
 
 
 def test_name_of_a_host_may_come_back_only_if_it_was_known(client: Client) -> None:

@@ -1,4 +1,4 @@
-"""What clouds say, in our words."""
+"""Translation of cloud errors."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ TABLE = (
 
 
 @pytest.mark.parametrize(
-    ("said", "kind", "hint"),
+    ("message", "kind", "hint"),
     [
         ("LimitExceeded: no such image", QuotaError, "Ask for more."),
         ("Whatever: no such image", ImageError, ""),
@@ -23,10 +23,10 @@ TABLE = (
     ids=["the first that fits", "anywhere", "none fits"],
 )
 def test_what_a_cloud_says_becomes_the_error_of_the_table(
-    said: str, kind: type[CloudProviderError], hint: str
+    message: str, kind: type[CloudProviderError], hint: str
 ) -> None:
-    error = translated(TABLE, said, "make an instance for node 'a'", InstanceError)
+    error = translated(TABLE, message, "make an instance for node 'a'", InstanceError)
     assert type(error) is kind
-    assert said in error.message
+    assert message in error.message
     assert "'a'" in error.message
     assert error.hint == hint

@@ -1,4 +1,4 @@
-"""Names to ids, and what is said where a name is unknown to a cloud."""
+"""Name resolution and suggestions for unknown names."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 import pytest
 from tests.clouds.assertions import assert_mentions
+from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import SubnetError
 from elasticluster.providers.common.lookup import choose, suggestion
@@ -14,34 +15,34 @@ MANY = [f"n{i:02}" for i in range(12)]
 
 
 @pytest.mark.parametrize(
-    ("wanted", "known", "what", "said"),
+    ("wanted", "known", "what", "values"),
     [
-        ("smal", ["tiny", "small"], "sizes", "Did you mean 'small'? These sizes exist: small, tiny."),
-        ("huge", ["tiny", "", "tiny"], "flavors", "These flavors exist: tiny."),
-        ("Small", ["small"], "sizes", "Did you mean 'small'? These sizes exist: small."),
-        ("x", [], "flavors", ""),
-        ("zzz", MANY, "sizes", f"These sizes exist: {', '.join(MANY[:10])} and 2 more."),
+        ("smal", ["tiny", "small"], "sizes", ["'small'", "small, tiny"]),
+        ("huge", ["tiny", "", "tiny"], "flavors", ["tiny"]),
+        ("Small", ["small"], "sizes", ["'small'"]),
+        ("x", [], "flavors", []),
+        ("zzz", MANY, "sizes", [*MANY[:10], "2"]),
     ],
     ids=["nearest", "none is near", "other case", "nothing is known", "many"],
 )  # fmt: skip
 def test_suggestion_names_the_nearest_and_some_of_the_others(
-    wanted: str, known: list[str], what: str, said: str
+    wanted: str, known: list[str], what: str, values: list[str], snapshot: Snapshot
 ) -> None:
-    assert suggestion(wanted, known, what) == said
+    assert suggestion(wanted, known, what) == (snapshot(what, *values) if known else "")
 
 
 @dataclass(frozen=True)
-class Thing:
+class Network:
     id: str
     name: str
 
 
 def test_id_wins_over_names_and_a_name_of_several_is_refused() -> None:
-    things = [Thing("a", "b"), Thing("b", "twin"), Thing("c", "twin"), Thing("d", "")]
-    assert choose("b", things, "nets", SubnetError, "").id == "b"
+    networks = [Network("a", "b"), Network("b", "twin"), Network("c", "twin"), Network("d", "")]
+    assert choose("b", networks, "nets", SubnetError, "").id == "b"
     with pytest.raises(SubnetError) as several:
-        choose("twin", things, "nets", SubnetError, "")
+        choose("twin", networks, "nets", SubnetError, "")
     assert_mentions(str(several.value), "twin", "b, c")
     with pytest.raises(SubnetError) as none:
-        choose("twni", things, "nets", SubnetError, "There is no such net.")
+        choose("twni", networks, "nets", SubnetError, "There is no such net.")
     assert_mentions(str(none.value), "'twin'", "b, d, twin")

@@ -1,4 +1,4 @@
-"""Answers that lack what an earlier one has shown: no machine is taken for gone, or left behind."""
+"""Incomplete listings must not cause instances to be lost or leaked."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def machine(name: str, tags: Tags = OURS, state: InstanceState = InstanceState.R
 
 
 class Cloud:
-    """A cloud that leaves some machines out of its next answers, or their tags."""
+    """A cloud that omits some instances, or their tags, from upcoming responses."""
 
     def __init__(self, *there: Machine) -> None:
         self.there = {one.id: one for one in there}
@@ -53,7 +53,7 @@ class Cloud:
 
 
 def command(cloud: Cloud, *recorded: str, lag: float = LAG, clock: FakeClock | None = None) -> Machines:
-    """Return what the next command has, which knows some machines from the record."""
+    """Return the instance tracker of a new process whose cluster record lists these IDs."""
     return Machines(Client(clock=clock or FakeClock()), cloud.describe, dict.fromkeys(recorded, OURS), lag)
 
 

@@ -1,4 +1,4 @@
-"""Calls about many instances of which some are refused."""
+"""Bulk calls in which some instances fail."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ IDS = [f"i-{number:08x}" for number in range(10)]
 
 
 class Cloud:
-    """Refuses a call with a bad id as a whole, and names those that are bad, or does not."""
+    """Rejects any call that contains a bad ID, optionally naming the bad IDs."""
 
     def __init__(self, bad: set[str], *, says: bool) -> None:
         self.bad, self.says = bad, says

@@ -1,4 +1,4 @@
-"""Public keys, their fingerprints as OpenSSH and OpenSSL have them, and host keys on consoles."""
+"""Public key fingerprints, checked against OpenSSH and OpenSSL, and host keys in console output."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pytest
 from tests.clouds.assertions import assert_mentions
 
 from elasticluster.exceptions import KeypairError
-from elasticluster.providers.common.public_keys import PublicKey, host_keys_of_console
+from elasticluster.providers.common.public_keys import PublicKey, parse_console_host_keys
 
 KINDS = {"ed25519": "ssh-ed25519", "rsa": "ssh-rsa", "ecdsa": "ecdsa-sha2-nistp256"}
 BEGIN, END = "-----BEGIN SSH HOST KEY KEYS-----", "-----END SSH HOST KEY KEYS-----"
@@ -40,8 +40,8 @@ def key(path: Path) -> PublicKey:
     return PublicKey.read(str(path))
 
 
-def shown(path: Path, kind: str) -> str:
-    """Return the fingerprint that ssh-keygen prints, with its kind."""
+def read_fingerprint(path: Path, kind: str) -> str:
+    """Return the fingerprint printed by ssh-keygen, including the hash prefix."""
     command = ["ssh-keygen", "-l", "-E", kind, "-f", path]
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout.split()[1]
 
@@ -59,11 +59,11 @@ def test_key_is_read_without_its_comment(path: Path, key: PublicKey) -> None:
 
 
 def test_key_matches_its_fingerprint_in_every_form_that_clouds_use(path: Path, key: PublicKey) -> None:
-    md5, sha256 = shown(path, "md5"), shown(path, "sha256")
+    md5, sha256 = read_fingerprint(path, "md5"), read_fingerprint(path, "sha256")
     assert sha256 == f"SHA256:{key.sha256}"
     forms = [md5, md5.removeprefix("MD5:").upper(), sha256, f"{key.sha256}="]
     forms.append(hashlib.sha256(key.blob).digest().hex(":"))
-    if path.stem != "ed25519":  # OpenSSH cannot write this one for OpenSSL
+    if path.stem != "ed25519":  # OpenSSH cannot export Ed25519 keys for OpenSSL
         forms.append(hashlib.md5(der(path), usedforsecurity=False).hexdigest())
         forms.append(hashlib.sha256(der(path)).digest().hex(":"))
     assert [form for form in forms if not key.matches(form)] == []
@@ -92,7 +92,7 @@ def test_file_that_is_missing_or_no_public_key_is_named(tmp_path: Path) -> None:
     assert_mentions(caught.value.message, tmp_path / "key.pub", "private")
 
 
-def bare(lines: list[str]) -> tuple[str, ...]:
+def strip_comments(lines: list[str]) -> tuple[str, ...]:
     return tuple(" ".join(line.split()[:2]) for line in lines)
 
 
@@ -100,17 +100,21 @@ def bare(lines: list[str]) -> tuple[str, ...]:
 @pytest.mark.parametrize("end", ["\n", "\r\n"])
 def test_host_keys_are_read_whatever_stands_before_them(lines: list[str], prefix: str, end: str) -> None:
     console = ["Debian GNU/Linux 13 ttyS0", BEGIN, *lines, END, "login:"]
-    assert host_keys_of_console("".join(f"{prefix}{line}{end}" for line in console)) == bare(lines)
+    assert parse_console_host_keys("".join(f"{prefix}{line}{end}" for line in console)) == strip_comments(
+        lines
+    )
 
 
 def test_last_complete_block_of_host_keys_counts(lines: list[str]) -> None:
     blocks = [lines[2], BEGIN, lines[0], END, BEGIN, lines[1], END]
-    assert host_keys_of_console("\n".join([*blocks, BEGIN, lines[2]])) == bare([lines[1]])
+    assert parse_console_host_keys("\n".join([*blocks, BEGIN, lines[2]])) == strip_comments([lines[1]])
     for console in ([BEGIN, *lines], [BEGIN, *lines, END[:-12]], [*lines, END], [""]):
-        assert host_keys_of_console("\n".join(console)) == ()
+        assert parse_console_host_keys("\n".join(console)) == ()
 
 
 def test_damaged_and_unknown_host_keys_are_left_out_and_the_others_read_once(lines: list[str]) -> None:
     kind, text = lines[0].split()[:2]
     broken = [f"{kind} {text[4:]}", f"{kind} {text[:-3]}", f"{kind} *{text}", f"ssh-dss {text}", kind]
-    assert host_keys_of_console("\n".join([BEGIN, *broken, lines[0], lines[0], END])) == bare([lines[0]])
+    assert parse_console_host_keys("\n".join([BEGIN, *broken, lines[0], lines[0], END])) == strip_comments(
+        [lines[0]]
+    )

@@ -1,4 +1,4 @@
-"""Which system an image has."""
+"""Inferring the operating system from an image name."""
 
 import pytest
 

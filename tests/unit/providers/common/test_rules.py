@@ -1,4 +1,4 @@
-"""Whom firewall rules let in."""
+"""Which sources firewall rules allow."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Our tags in names."""
+"""Resource names derived from tags."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Whose containers they are: the engine's own id, which another engine does not have."""
+"""The engine's ID serves as the cloud account ID."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ ID = "5c1b9a3e-0c5e-4d57-93a5-6f5e0f2c9c11"
 
 @contextmanager
 def engine(info: Callable[[], dict[str, str]]) -> Iterator[str]:
-    """Run an engine that tells of itself, and nothing else; give its address."""
+    """Run a fake engine that serves only system information, and yield its address."""
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
@@ -42,7 +42,7 @@ def engine(info: Callable[[], dict[str, str]]) -> Iterator[str]:
 
 @pytest.fixture
 def account_of() -> Iterator[Callable[[Callable[[], dict[str, str]]], str]]:
-    """Return what asks an engine that tells something of itself for its account."""
+    """Yield a function that reads the account ID from a fake engine."""
     with ExitStack() as engines:
         yield lambda info: DockerProvider(docker_host=engines.enter_context(engine(info))).account()
 

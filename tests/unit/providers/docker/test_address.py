@@ -1,4 +1,4 @@
-"""Where the container engine is, by the settings of the ``docker`` command. Nothing is connected to."""
+"""Locating the container engine from Docker's settings, without connecting to it."""
 
 from __future__ import annotations
 
@@ -18,30 +18,30 @@ SYSTEM = "unix:///var/run/docker.sock"
 
 
 @pytest.fixture(autouse=True)
-def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """The folder of Docker's configuration, which is empty, as are its variables."""
+def config_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """An empty Docker configuration directory, with Docker's environment variables cleared."""
     for name in ("HOST", "CONTEXT", "TLS_VERIFY", "CERT_PATH"):
         monkeypatch.delenv(f"DOCKER_{name}", raising=False)
     monkeypatch.setenv("DOCKER_CONFIG", str(tmp_path))
     return tmp_path
 
 
-def context(folder: Path, name: str, endpoint: Any) -> Path:
-    """Write a context as ``docker context create`` does; return the folder for its certificates."""
-    path = folder / "contexts" / "meta" / get_context_id(name) / "meta.json"
+def context(config_dir: Path, name: str, endpoint: Any) -> Path:
+    """Write a context as ``docker context create`` does; return its certificate directory."""
+    path = config_dir / "contexts" / "meta" / get_context_id(name) / "meta.json"
     path.parent.mkdir(parents=True)
     path.write_text(json.dumps({"Name": name, "Metadata": {}, "Endpoints": {"docker": endpoint}}))
-    certificates = folder / "contexts" / "tls" / get_context_id(name) / "docker"
+    certificates = config_dir / "contexts" / "tls" / get_context_id(name) / "docker"
     certificates.mkdir(parents=True)
     return certificates
 
 
 def test_variable_wins_over_the_context_and_the_section_over_both(
-    folder: Path, monkeypatch: pytest.MonkeyPatch
+    config_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert find() == Address(SYSTEM)
-    context(folder, "rootless", {"Host": "unix:///run/user/1000/docker.sock"})
-    (folder / "config.json").write_text('{"currentContext": "rootless"}')
+    context(config_dir, "rootless", {"Host": "unix:///run/user/1000/docker.sock"})
+    (config_dir / "config.json").write_text('{"currentContext": "rootless"}')
     assert find() == Address("unix:///run/user/1000/docker.sock", "run `docker context use default`")
     monkeypatch.setenv("DOCKER_CONTEXT", "default")
     assert find() == Address(SYSTEM)
@@ -51,9 +51,9 @@ def test_variable_wins_over_the_context_and_the_section_over_both(
 
 
 def test_context_needs_no_configuration_file_and_brings_its_certificates(
-    folder: Path, monkeypatch: pytest.MonkeyPatch
+    config_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    certificates = context(folder, "vm", {"Host": "tcp://127.0.0.1:2376", "SkipTLSVerify": False})
+    certificates = context(config_dir, "vm", {"Host": "tcp://127.0.0.1:2376", "SkipTLSVerify": False})
     for name in ("ca", "cert", "key"):
         (certificates / f"{name}.pem").touch()
     monkeypatch.setenv("DOCKER_CONTEXT", "vm")
@@ -64,9 +64,9 @@ def test_context_needs_no_configuration_file_and_brings_its_certificates(
 
 
 def test_context_that_is_gone_is_told(
-    folder: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+    config_dir: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    config = folder / "config.json"
+    config = config_dir / "config.json"
     config.write_text('{"currentContext": "desktop-linux"}')
     with caplog.at_level(logging.WARNING):
         assert find() == Address(SYSTEM)
@@ -78,31 +78,33 @@ def test_context_that_is_gone_is_told(
     assert_mentions(str(caught.value), "'vm'", "DOCKER_CONTEXT", "docker context ls")
 
 
-def test_damaged_context_is_named(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    context(folder, "vm", None)
+def test_damaged_context_is_named(config_dir: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    context(config_dir, "vm", None)
     monkeypatch.setenv("DOCKER_CONTEXT", "vm")
     with pytest.raises(CloudProviderError) as caught:
         find()
-    assert_mentions(caught.value.message, folder, "'vm'")
+    assert_mentions(caught.value.message, config_dir, "'vm'")
     assert_mentions(caught.value.hint, "DOCKER_CONTEXT")
 
 
-def test_damaged_configuration_file_names_no_context(folder: Path, caplog: pytest.LogCaptureFixture) -> None:
-    (folder / "config.json").write_text('{\n"currentContext": ')
+def test_damaged_configuration_file_names_no_context(
+    config_dir: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    (config_dir / "config.json").write_text('{\n"currentContext": ')
     assert find() == Address(SYSTEM)
     (message,) = caplog.messages
-    assert_mentions(message, folder, "2", "19", "20")
+    assert_mentions(message, config_dir, "2", "19", "20")
 
 
 def test_certificates_of_the_environment_are_for_ports_and_have_to_be_there(
-    folder: Path, monkeypatch: pytest.MonkeyPatch
+    config_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("DOCKER_TLS_VERIFY", "1")
-    monkeypatch.setenv("DOCKER_CERT_PATH", str(folder))
+    monkeypatch.setenv("DOCKER_CERT_PATH", str(config_dir))
     assert find(SYSTEM).tls is None
     with pytest.raises(CredentialsError) as caught:
         find("tcp://127.0.0.1:2376")
-    assert_mentions(caught.value.message, folder, "127.0.0.1", "2376", "client_cert")
+    assert_mentions(caught.value.message, config_dir, "127.0.0.1", "2376", "client_cert")
 
 
 @pytest.mark.parametrize("url", ["ssh://me@far", "ssh://me@127.0.0.1", "tcp://far:2375", "https://far:2376"])

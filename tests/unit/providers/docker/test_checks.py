@@ -1,4 +1,4 @@
-"""What this computer must have before nodes are made."""
+"""Preflight checks for the Docker host."""
 
 from __future__ import annotations
 

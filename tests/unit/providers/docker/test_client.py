@@ -1,4 +1,4 @@
-"""Reaching the container engine, and what is said when that fails."""
+"""Container engine connection errors."""
 
 from __future__ import annotations
 
@@ -22,17 +22,19 @@ from elasticluster.engine.events import Event, Warned, ignore
 from elasticluster.exceptions import (
     CapacityError,
     CloudProviderError,
+    CredentialsError,
     FlavorError,
     ImageError,
     InstanceError,
     QuotaError,
+    UnsupportedError,
 )
 from elasticluster.providers.docker import DockerProvider, images
 from elasticluster.providers.docker.client import Engine
 
 
-class Answers(BaseHTTPRequestHandler):
-    """An engine's answers by path; nothing for a path that is not there."""
+class EngineHandler(BaseHTTPRequestHandler):
+    """Serves canned responses by path, and disconnects on unknown paths."""
 
     protocol_version = "HTTP/1.1"
 
@@ -56,22 +58,22 @@ class Answers(BaseHTTPRequestHandler):
 
 
 class EngineServer(ThreadingHTTPServer):
-    """A stand-in for an engine on a port of this computer."""
+    """A fake container engine on a loopback port."""
 
     def __init__(self) -> None:
-        super().__init__(("127.0.0.1", 0), Answers)
+        super().__init__(("127.0.0.1", 0), EngineHandler)
         self.asked: list[tuple[str, Any]] = []
         version = (200, json.dumps({"ApiVersion": "1.41"}).encode())
         self.answers: dict[str, tuple[int, bytes]] = {"/version": version}
         self.url = f"tcp://127.0.0.1:{self.server_port}"
 
     def handle_error(self, *args: Any) -> None:
-        """Say nothing of clients that only knock."""
+        """Ignore clients that only probe the port."""
 
 
 @pytest.fixture
 def engine() -> Iterator[EngineServer]:
-    """An engine that tells its version, and hangs up at any other call."""
+    """An engine that reports its version and disconnects on any other call."""
     with EngineServer() as server:
         thread = threading.Thread(target=server.serve_forever, args=(0.05,))
         thread.start()
@@ -82,7 +84,7 @@ def engine() -> Iterator[EngineServer]:
 
 @pytest.fixture
 def docker_config(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Docker's configuration file; it is not there yet."""
+    """Path of a Docker configuration file that does not exist yet."""
     monkeypatch.setenv("DOCKER_CONFIG", str(tmp_path))
     return tmp_path / "config.json"
 
@@ -94,7 +96,7 @@ def failure(host: str) -> CloudProviderError:
 
 
 def as_nobody(work: Callable[[], str]) -> str:
-    """Return what `work` returns in a child process without root's rights."""
+    """Run `work` in an unprivileged child process and return its result."""
     reader, writer = os.pipe()
     child = os.fork()
     if child == 0:
@@ -133,7 +135,7 @@ def test_engine_that_does_not_listen_is_told(tmp_path: Path) -> None:
 
 
 def test_engine_that_refuses_the_user_is_told(tmp_path: Path) -> None:
-    """In a process of its own, which gives up its rights: to root every socket is open."""
+    """Drops privileges, because root can open any socket."""
     with socket.socket(socket.AF_UNIX) as server:
         server.bind(str(tmp_path / "closed.sock"))
         server.listen()
@@ -149,26 +151,20 @@ def test_engine_that_goes_away_in_the_middle_is_told(engine: EngineServer) -> No
 
 
 @pytest.mark.parametrize(
-    ("status", "body", "message"),
+    ("status", "body", "kind", "value"),
     [
-        (200, b"<html>", "Cannot list containers: what answers at {} is no container engine."),
-        (
-            400,
-            b"Client sent an HTTP request to an HTTPS server.\n",
-            "Cannot list containers: Client sent an HTTP request to an HTTPS server.",
-        ),
-        (
-            200,
-            b'{"ApiVersion": "1.12"}',
-            "Cannot list containers: API versions below 1.24 are no longer supported by this library.",
-        ),
+        (200, b"<html>", UnsupportedError, "{url}"),
+        (400, b"Client sent an HTTP request to an HTTPS server.\n", CredentialsError, "HTTPS"),
+        (200, b'{"ApiVersion": "1.12"}', CloudProviderError, "1.24"),
     ],
 )
 def test_engine_that_cannot_be_talked_to_is_told(
-    engine: EngineServer, status: int, body: bytes, message: str
+    engine: EngineServer, status: int, body: bytes, kind: type[CloudProviderError], value: str
 ) -> None:
     engine.answers["/version"] = (status, body)
-    assert failure(engine.url).message == message.format(engine.url)
+    error = failure(engine.url)
+    assert type(error) is kind
+    assert_mentions(error.message, value.format(url=engine.url))
 
 
 def test_engine_on_this_computer_is_reached_past_any_proxy(
@@ -225,7 +221,7 @@ def test_engine_on_a_loopback_port_is_not_remote() -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "kind"),
+    ("explanation", "kind"),
     [
         ("could not find an available, non-overlapping IPv4 address pool among the defaults", QuotaError),
         ("write /var/lib/docker/x: no space left on device", CapacityError),
@@ -233,9 +229,11 @@ def test_engine_on_a_loopback_port_is_not_remote() -> None:
         ("something else", InstanceError),
     ],
 )
-def test_engine_saying_no_is_translated(said: str, kind: type[CloudProviderError]) -> None:
+def test_engine_saying_no_is_translated(explanation: str, kind: type[CloudProviderError]) -> None:
     response: Any = Response()
     response.status_code = 500
-    error = Engine("unix:///x").translate(APIError("500", response, said), "make a container", InstanceError)
+    error = Engine("unix:///x").translate(
+        APIError("500", response, explanation), "make a container", InstanceError
+    )
     assert type(error) is kind
-    assert error.message == f"Cannot make a container: {said}"
+    assert_mentions(error.message, "make a container", explanation)

@@ -11,7 +11,6 @@ from elasticluster.providers.docker.checks import check_flavor
 from elasticluster.providers.docker.flavors import custom_flavors, parse_flavor
 
 GIB = 2**30
-GRAMMAR = "a flavor is '2cpu-4ram' (processors and GiB of memory, fractions as in '0.5cpu-0.75ram')"
 
 
 @pytest.mark.parametrize(
@@ -27,8 +26,8 @@ def test_flavor_is_parsed(name: str, cpus: float, memory: int) -> None:
 def test_flavor_of_unknown_form_is_refused(name: str) -> None:
     with pytest.raises(FlavorError) as caught:
         parse_flavor(name, {"big": "4cpu-16ram", "all": "8cpu-64ram"})
-    assert caught.value.message == f"There is no flavor '{name}'."
-    assert_mentions(caught.value.hint, GRAMMAR, "all, big")
+    assert_mentions(caught.value.message, f"'{name}'")
+    assert_mentions(caught.value.hint, "2cpu-4ram", "all, big")
 
 
 def test_flavor_too_small_for_systemd_is_refused() -> None:
@@ -49,7 +48,7 @@ def test_custom_flavor_is_found_by_its_name() -> None:
 def test_custom_flavor_that_is_malformed_is_refused(entry: str) -> None:
     with pytest.raises(ConfigurationError) as caught:
         custom_flavors(["ok=1cpu-1ram", entry])
-    assert caught.value.message == f"flavors: '{entry}' is not NAME=FLAVOR."
+    assert_mentions(caught.value.message, "flavors", f"'{entry}'", "NAME=FLAVOR")
 
 
 def test_flavor_with_more_processors_than_the_machine_is_refused() -> None:

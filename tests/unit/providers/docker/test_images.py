@@ -1,4 +1,4 @@
-"""Building node images, without building one."""
+"""Locking, cleanup and tagging for node image builds."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ def test_second_build_says_that_it_waits_for_the_first() -> None:
         waits.set()
 
     def second() -> None:
-        with images._one_at_a_time(Engine(), tell):
+        with images._hold_build_lock(Engine(), tell):
             done.set()
 
     thread = threading.Thread(target=second)
-    with images._one_at_a_time(Engine(), ignore):
+    with images._hold_build_lock(Engine(), ignore):
         thread.start()
         assert waits.wait(10)
         assert not done.is_set()
@@ -41,9 +41,9 @@ def test_build_that_never_ends_is_not_waited_for_without_end() -> None:
     impatient = Engine()
     impatient.clock = FakeClock()
     with (
-        images._one_at_a_time(Engine(), ignore),
+        images._hold_build_lock(Engine(), ignore),
         pytest.raises(ImageError) as caught,
-        images._one_at_a_time(impatient, ignore),
+        images._hold_build_lock(impatient, ignore),
     ):
         pass
     assert_mentions(str(caught.value), "20", "fuser -v /var/tmp")
@@ -59,7 +59,7 @@ def test_remains_of_a_killed_build_are_removed_and_nothing_else(tmp_path: Path) 
     (tmp_path / "elasticluster-image-link").symlink_to(outside)
     (tmp_path / "elasticluster-image-file").touch()
     (tmp_path / "elasticluster-mine").mkdir()
-    images._remove_remains(tmp_path)
+    images._remove_stale_builds(tmp_path)
     assert {path.name for path in tmp_path.iterdir()} == {
         "work",
         "elasticluster-image-link",
@@ -70,11 +70,13 @@ def test_remains_of_a_killed_build_are_removed_and_nothing_else(tmp_path: Path) 
 
 
 def test_folder_with_a_mount_in_it_is_told(tmp_path: Path) -> None:
-    assert images._mounted_in(Path("/"))
-    assert not images._mounted_in(tmp_path)
+    assert images._contains_mounts(Path("/"))
+    assert not images._contains_mounts(tmp_path)
 
 
 def test_image_name_changes_with_its_content_and_is_legal() -> None:
-    names = {images._tag("Registry.example:5000/a_b/c@sha256:00", content) for content in ("id-1", "id-2")}
+    names = {
+        images._build_tag("Registry.example:5000/a_b/c@sha256:00", content) for content in ("id-1", "id-2")
+    }
     assert len(names) == 2
     assert all(name.startswith("elasticluster/node:registry-example-5000-a-b-c-sha256-00-") for name in names)

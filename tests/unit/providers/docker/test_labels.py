@@ -1,4 +1,4 @@
-"""Containers, as the engine describes them, become instances."""
+"""Conversion of containers to instances."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ TAGS = Tags(uuid="u-1", name="slurm+x", template="slurm", owner="me@here", creat
 
 
 def summary(**changes: Any) -> dict[str, Any]:
-    """Return an element of the engine's list of containers."""
+    """Return an entry of Docker's container list."""
     return {
         "Id": "abc",
         "State": "running",

@@ -1,4 +1,4 @@
-"""What a cluster's network on the container engine is made with."""
+"""Options for a cluster's bridge network."""
 
 import pytest
 
@@ -8,8 +8,8 @@ ROUTES = "Iface\tDestination\tGateway\nens3\t00000000\t0100000A\ndocker0\t000011
 
 
 @pytest.fixture
-def computer(tmp_path):
-    """Return a function that makes the files of a computer, with an interface of that MTU."""
+def host(tmp_path):
+    """Return a factory for a fake root directory whose network interface has a given MTU."""
 
     def make(mtu):
         (tmp_path / "proc/net").mkdir(parents=True)
@@ -22,12 +22,12 @@ def computer(tmp_path):
     return make
 
 
-def test_packets_are_as_small_as_those_of_the_computer(computer):
-    assert bridge_options(computer(1450)) == {"com.docker.network.driver.mtu": "1450"}
+def test_packets_are_as_small_as_those_of_the_computer(host):
+    assert bridge_options(host(1450)) == {"com.docker.network.driver.mtu": "1450"}
 
 
-def test_larger_packets_need_no_option(computer):
-    assert bridge_options(computer(9001)) == {}
+def test_larger_packets_need_no_option(host):
+    assert bridge_options(host(9001)) == {}
 
 
 def test_computer_without_such_files_needs_no_option(tmp_path):

@@ -1,4 +1,4 @@
-"""What a node finds on its first boot."""
+"""A node's first-boot files."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Images made of containers, as the engine describes them."""
+"""Baked Docker images."""
 
 from __future__ import annotations
 
@@ -18,15 +18,15 @@ TAGS = Tags(
     kind="compute",
 )
 REQUEST = ImageRequest(instance_id="abc", key="k" * 64, tags=TAGS)
-NAME = f"elasticluster/prepared:{prepared._tag(TAGS, REQUEST.key)}"
+NAME = f"elasticluster/prepared:{prepared._build_tag(TAGS, REQUEST.key)}"
 
 
 def summary(**changes: Any) -> dict[str, Any]:
-    """Return an element of the engine's list of images."""
+    """Return an entry of Docker's image list."""
     return {
         "Id": "sha256:0123",
         "RepoTags": [NAME],
-        "Labels": prepared._labels(REQUEST),
+        "Labels": prepared._build_labels(REQUEST),
         "Size": 233_000_000,
         **changes,
     }
@@ -46,12 +46,14 @@ def test_image_whose_name_a_newer_one_has_taken_is_known_by_its_id() -> None:
 
 def test_labels_of_an_image_undo_all_that_make_a_container_a_member_of_a_cluster() -> None:
     member = to_strings(Tags(**{field.name: "x" for field in fields(Tags)}))
-    assert to_tags(member | prepared._labels(REQUEST)) == Tags(**{field.name: "" for field in fields(Tags)})
+    assert to_tags(member | prepared._build_labels(REQUEST)) == Tags(
+        **{field.name: "" for field in fields(Tags)}
+    )
 
 
 def test_name_of_an_image_is_legal_and_changes_with_content_and_owner() -> None:
     others = [replace(REQUEST, key="l" * 64), replace(REQUEST, tags=replace(TAGS, owner="you"))]
-    names = [prepared._tag(request.tags, request.key) for request in (REQUEST, REQUEST, *others)]
+    names = [prepared._build_tag(request.tags, request.key) for request in (REQUEST, REQUEST, *others)]
     assert names[0] == names[1]
     assert len(set(names)) == 3
     assert names[0].startswith("big-one-")
@@ -63,7 +65,7 @@ def test_name_added_by_the_user_is_never_the_id() -> None:
 
 
 def test_inherited_labels_do_not_make_an_image_ours() -> None:
-    labels = prepared._labels(REQUEST)
+    labels = prepared._build_labels(REQUEST)
     assert prepared._is_baked(summary(), None)
     assert prepared._is_baked(summary(RepoTags=[]), None)
     assert not prepared._is_baked(summary(RepoTags=["derived:1"]), None)
