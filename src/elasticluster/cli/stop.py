@@ -84,11 +84,11 @@ class Pause(Command):
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
-        from elasticluster.engine.operation import refuse_bake
+        from elasticluster.engine.operation import reject_bake_cluster
         from elasticluster.engine.rollback import begun
 
         cluster = self.load(self.params.cluster)
-        refuse_bake(cluster.record)
+        reject_bake_cluster(cluster.record)
         if self.params.dry_run:
             if not any(begun(node) for node in cluster.record.nodes):
                 raise self._no_instances_error(cluster)

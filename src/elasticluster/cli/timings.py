@@ -23,7 +23,7 @@ _TITLES: Mapping[str, str] = {
     Phase.BOOT: "booted",
     Phase.CONNECT: "reachable",
     Phase.SETUP: "set up",
-    Phase.LEAVE: "drained",
+    Phase.LEAVE: "out of service",
     Phase.PAUSE: "paused",
     Phase.STOP: "destroyed",
 }
@@ -64,10 +64,10 @@ def data(trace: Trace) -> dict[str, Any]:
 
 def _format_header(trace: Trace) -> str:
     when = datetime.fromtimestamp(trace.started).astimezone().isoformat(" ", "seconds")
-    head = f"{trace.action} at {when}: {trace.seconds:.1f} s"
+    head = f"{trace.action} of {when}: {trace.seconds:.1f} s"
     if not trace.complete:
         return f"{head} so far; still running, or killed"
-    return f"{head}, aborted by {trace.error}" if trace.error else head
+    return f"{head}, broken off by {trace.error}" if trace.error else head
 
 
 # -- nodes -----------------------------------------------------------------------------------------
@@ -100,7 +100,7 @@ def _format_nodes(trace: Trace) -> Iterator[str]:
     rows = [[name, *(_format_cell(nodes[name], phase) for phase in phases)] for name in sorted(slowest)]
     yield format_table([["seconds until", *(_TITLES[phase] for phase in phases)], *rows], str.rjust)
     if len(nodes) > _MAX_NODES:
-        yield f"Showing the {_MAX_NODES} slowest of {len(nodes)} nodes; use `--json` to see all."
+        yield f"These are the {_MAX_NODES} slowest of {len(nodes)} nodes; `--json` has all."
 
 
 def _format_cell(ends: Mapping[str, float | None], phase: str) -> str:
@@ -177,11 +177,11 @@ def _format_calls(trace: Trace) -> Iterator[str]:
             [printable(verb), str(count), str(failed), f"{seconds:.1f}"]
             for verb, count, failed, seconds in _summarize_calls(trace)
         ]
-        yield format_table([["cloud API calls", "count", "failed", "seconds"], *rows], str.rjust)
+        yield format_table([["calls of the cloud", "count", "failed", "seconds"], *rows], str.rjust)
 
 
 def _format_totals(trace: Trace) -> str:
-    cpu = "" if trace.cpu_seconds is None else f"; {trace.cpu_seconds:.1f} s of local CPU time"
+    cpu = "" if trace.cpu_seconds is None else f"; {trace.cpu_seconds:.1f} s of CPU here"
     steps = f"{len(trace.steps)} task steps, {_count_host_tasks(trace)} host-tasks"
     return f"total: {trace.seconds:.1f} s; {len(trace.calls)} calls; {steps}{cpu}"
 

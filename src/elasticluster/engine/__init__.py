@@ -1,4 +1,4 @@
-"""The engine: decides what has to be done, does it, and reports one outcome a node.
+"""The engine plans and runs cluster operations and reports an outcome for each node.
 
-It knows clouds, SSH, configuration tools, disks and clocks only through :mod:`.ports`.
+It accesses clouds, SSH, setup tools, storage and time only through the protocols in :mod:`.ports`.
 """

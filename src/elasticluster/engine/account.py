@@ -1,7 +1,7 @@
-"""Whose account a cluster's instances are in.
+"""Verify that the credentials match the cloud account that holds a cluster.
 
-Credentials of another account list none of them. Who takes that for an answer forgets instances that run, or
-makes them a second time.
+With another account's credentials, the instance list is empty. Trusting that list would leak running
+instances or create duplicates.
 """
 
 from __future__ import annotations
@@ -16,76 +16,74 @@ from elasticluster.model import ClusterRecord, Instance
 from elasticluster.naming import printable
 
 ACCOUNT = "cloud_account"
-"""Names the account, as the cloud says it, in what is further known of a cluster."""
+"""Key in ``ClusterRecord.extra``: the cloud's identifier for the account."""
 
 
 def list_cluster_instances(
     cluster: ClusterRecord, provider: CloudProvider, *, strict: bool = False
 ) -> list[Instance]:
-    """Return the instances of a cluster as its cloud lists them now.
+    """Verify the account and list the cluster's instances.
 
     Args:
-        cluster: the cluster.
-        provider: its cloud.
-        strict: whether the caller takes instances that are not listed as destroyed. Then an empty list is an
-            error if the cloud no longer tells which account it is for.
+        strict: set this if the caller treats unlisted instances as destroyed. An empty list is then an error
+            if the recorded account cannot be verified.
 
     Raises:
-        CredentialsError: the credentials are, or may be, of another account.
-        CloudProviderError: the cloud cannot be asked.
+        CredentialsError: the credentials belong, or may belong, to another account.
+        CloudProviderError: the cloud query failed.
     """
     check_account(cluster, provider)
     instances = provider.list_instances(cluster.uuid)
     recorded = cluster.extra.get(ACCOUNT)
-    has_some = any(node.instance_id for node in cluster.nodes)
-    if strict and recorded and has_some and not instances and not _account_of(provider):
+    has_instances = any(node.instance_id for node in cluster.nodes)
+    if strict and recorded and has_instances and not instances and not _get_account(provider):
         raise CredentialsError(
-            f"None of the machines of cluster '{cluster.name}' is seen, and the cloud does not tell whether "
-            f"these credentials are of its account {printable(str(recorded))}.",
-            hint="Give the command again later. If you know that the machines are gone, "
-            f"`elasticluster stop --force {cluster.name}` forgets the cluster.",
+            f"Found no instances of cluster '{cluster.name}', and could not verify that the credentials "
+            f"belong to its account {printable(str(recorded))}.",
+            hint="Try again later. If you are sure that the instances are gone, "
+            f"`elasticluster stop --force {cluster.name}` deletes the cluster's record.",
         )
     return instances
 
 
 def check_account(cluster: ClusterRecord, provider: CloudProvider) -> None:
-    """Make sure that a cloud is asked as whom its instances belong to, as far as that is known."""
+    """Raise CredentialsError if the current account is known to differ from the recorded one."""
     recorded = cluster.extra.get(ACCOUNT)
-    here = _account_of(provider) if recorded else ""
-    if here and here != recorded:
-        section = f"those of [cloud/{cluster.cloud.section}], or " if cluster.cloud.section else ""
+    current = _get_account(provider) if recorded else ""
+    if current and current != recorded:
+        section = f"[cloud/{cluster.cloud.section}] and " if cluster.cloud.section else ""
         raise CredentialsError(
             f"Cluster '{cluster.name}' is in account {printable(str(recorded))}, "
-            f"and these credentials are of account {here}.",
-            hint=f"Give credentials of that account: {section}the profile or the variables (AWS_PROFILE, "
-            "OS_CLOUD, DOCKER_HOST …) with which it was started. On OpenStack, an account is a project; of "
-            "containers, it is the id of their engine (`docker info`).",
+            f"but the current credentials are for account {current}.",
+            hint=f"Use the credentials that the cluster was started with: check {section}your profile or "
+            "environment (AWS_PROFILE, OS_CLOUD, DOCKER_HOST …). On OpenStack, the account is the "
+            "project; on Docker, it is the engine ID shown by `docker info`.",
         )
 
 
 def with_account(cluster: ClusterRecord, provider: CloudProvider) -> ClusterRecord:
-    """Return a cluster with the account that its cloud is used as, if that tells."""
-    here = _account_of(provider)
-    return replace(cluster, extra={**cluster.extra, ACCOUNT: here}) if here else cluster
+    """Return the record with the provider's current account added, if the provider reports one."""
+    current = _get_account(provider)
+    return replace(cluster, extra={**cluster.extra, ACCOUNT: current}) if current else cluster
 
 
 def without_account(cluster: ClusterRecord) -> ClusterRecord:
     return replace(cluster, extra={name: value for name, value in cluster.extra.items() if name != ACCOUNT})
 
 
-def _account_of(provider: CloudProvider) -> str:
-    ask: object = provider.account
-    return str(ask()) if callable(ask) else ""  # third parties may have called something of theirs so
+def _get_account(provider: CloudProvider) -> str:
+    getter: object = provider.account
+    return str(getter()) if callable(getter) else ""  # third-party providers may use the name for data
 
 
-def remember_account(operation: Operation, plan: StartPlan) -> None:
-    """Store the account before anything is made in it.
+def record_account(operation: Operation, plan: StartPlan) -> None:
+    """Record the account before any resources are created in it.
 
-    A record of an earlier version may be of instances in another one: it is only believed to be this one if
-    some of them are seen.
+    Older records have no account, and their instances may be in a different one. For those, the current
+    account is recorded only if it contains some of the instances.
     """
-    begun = any(node.batch or node.instance_id for node in operation.cluster.nodes)
-    if operation.cluster.extra.get(ACCOUNT) or (begun and not (plan.present or plan.discard)):
+    requested = any(node.batch or node.instance_id for node in operation.cluster.nodes)
+    if operation.cluster.extra.get(ACCOUNT) or (requested and not (plan.present or plan.discard)):
         return
     cluster = with_account(operation.cluster, operation.context.provider)
     if cluster != operation.cluster:

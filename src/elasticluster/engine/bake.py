@@ -1,7 +1,7 @@
-"""Make images with what the nodes of a template need, so that a start need not install it.
+"""Build images with a template's software preinstalled, so that clusters start faster.
 
-The instances for that belong to a cluster of its own, stored like any other: whenever the command is killed,
-`list` shows what there is, `stop` removes it, and so does the next bake before it starts.
+The build instances form a temporary cluster that is stored like any other. If the command is killed, `list`
+shows that cluster, and `stop` or the next bake destroys it.
 """
 
 from __future__ import annotations
@@ -12,7 +12,13 @@ from dataclasses import dataclass, replace
 from elasticluster.engine.configure import StartOptions, make_setup_job
 from elasticluster.engine.create import tags_of
 from elasticluster.engine.events import Phase
-from elasticluster.engine.images import ImageInspector, find_boot_problem, images_of, key_of, list_all_images
+from elasticluster.engine.images import (
+    ImageInspector,
+    compute_image_key,
+    find_boot_problem,
+    list_all_images,
+    list_owned_images,
+)
 from elasticluster.engine.operation import BAKE, Context, Operation
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.reach import login_node
@@ -32,19 +38,19 @@ from elasticluster.model import (
 from elasticluster.naming import NodeNamingPolicy
 
 _NETWORK_KEYS = ("request_floating_ip", "floating_network_id", "network_ids", "subnetwork")
-_NO_BASE = "The cloud cannot tell what the machine was made of."
-_NOT_LISTED = "The image was made, but the cloud does not list it."
+_NO_BASE = "Could not determine the instance's base image."
+_NOT_LISTED = "The image was created, but the cloud does not list it."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Baked:
-    """What became of one image.
+    """The result of baking one image.
 
     Attributes:
-        kinds: kinds of nodes that it is for.
-        image: the image; None if there is none.
-        seconds: how long it took; 0 if it was there already.
-        error: why there is none; empty if there is one.
+        kinds: the node kinds that use the image.
+        image: the image, or None if the bake failed.
+        seconds: the build time; 0 if the image was already up to date.
+        error: the failure message; empty on success.
     """
 
     kinds: tuple[str, ...]
@@ -55,7 +61,7 @@ class Baked:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kept:
-    """An image that there is."""
+    """An existing image and the node kinds that use it."""
 
     image: PreparedImage
     kinds: tuple[str, ...]
@@ -63,52 +69,52 @@ class Kept:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Recipe:
-    """What one image is made of: it serves all kinds of nodes that differ in nothing that is in it.
+    """The inputs for one image, shared by all node kinds with the same software, base image and user.
 
-    Files and images may change while a bake lasts: what it goes by is therefore determined once.
+    The inputs are computed once, because playbooks and base images may change during a bake.
 
     Attributes:
-        kinds: those kinds of nodes.
-        spec: how the instance is made that becomes the image.
-        wanted: what the setup provider says of what is installed.
-        key: the image's key; empty as long as the cloud does not know the base.
+        kinds: the node kinds that use the image.
+        spec: the specification of the build instance.
+        content_key: the setup provider's fingerprint of the installed software.
+        key: the image key; empty until the base image is known.
     """
 
     kinds: tuple[str, ...]
     spec: NodeSpec
-    wanted: str
+    content_key: str
     key: str
 
     def based_on(self, base: str) -> _Recipe:
-        """Return the recipe for what the cloud has made an instance of."""
-        return replace(self, key=key_of(self.wanted, base, self.spec.image_user))
+        """Return a copy whose key is computed from the given base image."""
+        return replace(self, key=compute_image_key(self.content_key, base, self.spec.image_user))
 
 
 def bake_images(
     cluster: ClusterRecord, context: Context, specs: Mapping[str, NodeSpec], *, force: bool = False
 ) -> tuple[Baked, ...]:
-    """Make the images that a template lacks, and remove those that it has no use for any more.
+    """Build a template's missing images and delete its outdated ones.
 
     Returns:
-        what became of the image for each kind; kinds that share one are together.
+        one result per image; several node kinds may share an image.
 
     Raises:
-        UnsupportedError: no image can be made.
-        ElastiClusterError: nothing could be begun, or something concerns all; no instance is left.
+        UnsupportedError: the cloud or setup provider does not support baking.
+        ElastiClusterError: the whole bake failed; the build instances are destroyed.
     """
     recipes = _plan_recipes(cluster, context, specs)
-    began = context.clock.now()
-    present = {} if force else _present(cluster, recipes, context)
-    missing = [recipe for recipe in recipes if recipe.kinds not in present]
+    start = context.clock.now()
+    existing = {} if force else _find_current_images(cluster, recipes, context)
+    missing = [recipe for recipe in recipes if recipe.kinds not in existing]
     if isinstance(context.provider, ImageInspector):
         for recipe in missing:
             context.provider.check_capture(recipe.spec)
-    operation = _new_run(cluster, context, missing)
-    errors = _make(operation, missing) if missing else {}
-    seconds = context.clock.now() - began
-    made = [recipe.based_on(operation.bases.get(recipe.spec.kind, "")) for recipe in missing]
-    found = present | _present(cluster, made, context)
-    errors = {one.spec.kind: _NOT_LISTED for one in made if one.kinds not in found} | errors
+    operation = _create_operation(cluster, context, missing)
+    errors = _build_images(operation, missing) if missing else {}
+    seconds = context.clock.now() - start
+    built = [recipe.based_on(operation.bases.get(recipe.spec.kind, "")) for recipe in missing]
+    found = existing | _find_current_images(cluster, built, context)
+    errors = {item.spec.kind: _NOT_LISTED for item in built if item.kinds not in found} | errors
     _remove_outdated(Operation(cluster, context), [image.id for image in found.values()], errors)
     return tuple(
         Baked(
@@ -125,8 +131,8 @@ def list_baked(cluster: ClusterRecord, context: Context, specs: Mapping[str, Nod
     if not context.provider.captures_instances:
         return ()
     context.setup.check(cluster)
-    present = _present(cluster, _recipes(specs, context), context)
-    in_use = {image.id: kinds for kinds, image in present.items()}
+    existing = _find_current_images(cluster, _build_recipes(specs, context), context)
+    in_use = {image.id: kinds for kinds, image in existing.items()}
     owned = [image for image in list_all_images(context.provider) if image.tags.owner == cluster.owner]
     return tuple(
         Kept(image=image, kinds=in_use.get(image.id, ()))
@@ -137,12 +143,12 @@ def list_baked(cluster: ClusterRecord, context: Context, specs: Mapping[str, Nod
 
 def made_for(provider: CloudProvider, owner: str, template: str) -> list[PreparedImage]:
     wanted = (owner, template)
-    images = [one for one in list_all_images(provider) if (one.tags.owner, one.tags.template) == wanted]
+    images = [item for item in list_all_images(provider) if (item.tags.owner, item.tags.template) == wanted]
     return sorted(images, key=lambda image: (image.tags.kind, image.tags.created))
 
 
 def delete_images(provider: CloudProvider, owner: str, template: str) -> dict[str, str]:
-    """Remove the images that somebody has made for a template."""
+    """Delete an owner's images for a template. Map each image ID to its error, empty on success."""
     ids = [image.id for image in made_for(provider, owner, template)]
     errors = provider.remove_images(ids) if ids else {}
     return {image: str(errors.get(image, "")) for image in ids}
@@ -152,36 +158,36 @@ def _plan_recipes(cluster: ClusterRecord, context: Context, specs: Mapping[str, 
     """Return the images that a template needs, or reject the template; changes nothing."""
     if not context.provider.captures_instances:
         raise UnsupportedError(
-            f"The cloud provider of template '{cluster.template}' cannot make images of machines.",
-            hint="Without images, `start` installs everything itself.",
+            f"The cloud provider of template '{cluster.template}' does not support baking images.",
+            hint="Baking is optional: `start` installs all software if there is no baked image.",
         )
     context.setup.check(cluster)
-    recipes = _recipes(specs, context)
+    recipes = _build_recipes(specs, context)
     if not recipes:
         raise UnsupportedError(
-            f"Nothing can be prepared for the nodes of template '{cluster.template}'.",
-            hint="Images are made by the shipped playbooks, not where one of your own runs in their place.",
+            f"There is nothing to bake for template '{cluster.template}'.",
+            hint="Baking requires the bundled playbooks; it does not work with a custom playbook.",
         )
     return recipes
 
 
-def _recipes(specs: Mapping[str, NodeSpec], context: Context) -> list[_Recipe]:
+def _build_recipes(specs: Mapping[str, NodeSpec], context: Context) -> list[_Recipe]:
     kinds: dict[tuple[str, str, str], list[str]] = {}
     for kind, spec in specs.items():
-        wanted = context.setup.image_key(kind)
-        if wanted:
-            kinds.setdefault((wanted, spec.image_id, spec.image_user), []).append(kind)
+        content_key = context.setup.image_key(kind)
+        if content_key:
+            kinds.setdefault((content_key, spec.image_id, spec.image_user), []).append(kind)
     recipes = [
-        _Recipe(kinds=tuple(names), spec=specs[names[0]], wanted=wanted, key="")
-        for (wanted, *_), names in kinds.items()
+        _Recipe(kinds=tuple(names), spec=specs[names[0]], content_key=content_key, key="")
+        for (content_key, *_), names in kinds.items()
     ]
     return [recipe.based_on(context.provider.image_base(recipe.spec)) for recipe in recipes]
 
 
-def _present(
+def _find_current_images(
     cluster: ClusterRecord, recipes: Sequence[_Recipe], context: Context
 ) -> dict[tuple[str, ...], PreparedImage]:
-    images = images_of(cluster.owner, context)
+    images = list_owned_images(cluster.owner, context)
     found = {}
     for recipe in recipes:
         # The image is baked with the first flavor, so baking again would not help a smaller fallback.
@@ -213,10 +219,10 @@ def _requests_public_ip(spec: NodeSpec) -> bool:
     return bool(spec.extra.get("request_floating_ip") or spec.extra.get("floating_ip"))
 
 
-def _new_run(cluster: ClusterRecord, context: Context, recipes: Sequence[_Recipe]) -> Operation:
-    """Return the work on a cluster with a node for each image to be made."""
+def _create_operation(cluster: ClusterRecord, context: Context, recipes: Sequence[_Recipe]) -> Operation:
+    """Return an operation on a temporary cluster with one build node per recipe."""
     naming = NodeNamingPolicy()
-    # What a user runs at boot is run again by each node that boots from the image; so it is not run here.
+    # Skip the user data script: it will run on each node that boots from the image.
     specs = _ensure_gateway(cluster, [replace(recipe.spec, image_userdata="") for recipe in recipes])
     nodes = tuple(NodeRecord(name=naming.new(spec.kind).lower(), spec=spec) for spec in specs)
     kinds = tuple(spec.kind for spec in specs)
@@ -232,13 +238,13 @@ def _new_run(cluster: ClusterRecord, context: Context, recipes: Sequence[_Recipe
     return operation
 
 
-def _make(operation: Operation, recipes: Sequence[_Recipe]) -> dict[str, str]:
+def _build_images(operation: Operation, recipes: Sequence[_Recipe]) -> dict[str, str]:
     operation.save()
     try:
         bring_up_nodes(operation, max_parallel=0)
         _install(operation)
         bases = operation.bases
-        keys = {one.spec.kind: one.based_on(bases.get(one.spec.kind, "")).key for one in recipes}
+        keys = {item.spec.kind: item.based_on(bases.get(item.spec.kind, "")).key for item in recipes}
         errors = _capture(operation, keys)
     except Exception:
         _destroy(operation)
@@ -254,20 +260,20 @@ def _install(operation: Operation) -> None:
     job = make_setup_job(operation.cluster, operation.context, StartOptions())
     with operation.phase(Phase.SETUP, len(names)):
         result = operation.context.setup.bake(job, operation.tell)
-        concerns_all = Failure(layer=Layer.SETUP, message=result.error)
-        failures = dict.fromkeys(names, concerns_all) if result.error else {}
-        operation.give_up(Phase.SETUP, failures | dict(result.failures))
+        global_failure = Failure(layer=Layer.SETUP, message=result.error)
+        failures = dict.fromkeys(names, global_failure) if result.error else {}
+        operation.mark_down(Phase.SETUP, failures | dict(result.failures))
         for node in operation.cluster.nodes:
             if node.usable:
                 operation.done(Phase.SETUP, node.name)
 
 
 def _capture(operation: Operation, keys: Mapping[str, str]) -> dict[str, str]:
-    """Make an image of each usable instance; return why there is none, by kind of node."""
+    """Create an image from each usable instance and return the errors by node kind."""
     errors = {node.kind: str(node.failure) for node in operation.cluster.nodes if not node.usable}
     errors = {kind: _NO_BASE for kind, key in keys.items() if not key} | errors
-    capable = [node for node in operation.cluster.nodes if node.kind not in errors]
-    nodes = {node.instance_id: node for node in capable if node.instance_id}
+    eligible = [node for node in operation.cluster.nodes if node.kind not in errors]
+    nodes = {node.instance_id: node for node in eligible if node.instance_id}
     requests = [
         ImageRequest(
             instance_id=instance,
@@ -285,22 +291,22 @@ def _capture(operation: Operation, keys: Mapping[str, str]) -> dict[str, str]:
 
 def _destroy(operation: Operation) -> None:
     try:
-        left = stop_cluster(operation.cluster, operation.context)
+        errors = stop_cluster(operation.cluster, operation.context)
     except CloudProviderError as error:
-        left = {operation.cluster.name: str(error)}
-    for what, reason in left.items():
+        errors = {operation.cluster.name: str(error)}
+    for resource, reason in errors.items():
         operation.warn(
-            f"{what} could not be destroyed: {reason} `stop {operation.cluster.name}` tries again."
+            f"{resource} could not be destroyed: {reason} Retry with `stop {operation.cluster.name}`."
         )
 
 
 def _remove_outdated(operation: Operation, current: Collection[str], failed: Collection[str]) -> None:
-    """Remove the template's other images, but keep those of kinds for which no new one could be made."""
-    made = made_for(operation.context.provider, operation.cluster.owner, operation.cluster.template)
-    old = [image.id for image in made if image.id not in current and image.tags.kind not in failed]
-    errors = operation.context.provider.remove_images(old) if old else {}
-    for image in old:
+    """Delete the template's outdated images, except for node kinds whose bake failed."""
+    images = made_for(operation.context.provider, operation.cluster.owner, operation.cluster.template)
+    outdated = [image.id for image in images if image.id not in current and image.tags.kind not in failed]
+    errors = operation.context.provider.remove_images(outdated) if outdated else {}
+    for image in outdated:
         if image in errors:
-            operation.note(f"The older image {image} is kept: {errors[image].message}")
+            operation.note(f"Could not delete the outdated image {image}: {errors[image].message}")
         else:
             operation.note(f"Deleted the outdated image {image}.")

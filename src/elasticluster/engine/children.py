@@ -1,8 +1,7 @@
-"""Programs that we start, and that must not outlive us.
+"""Run child processes that cannot outlive this process.
 
-A child is born into the process group of a watchdog: a shell that waits on a pipe of which only this process
-holds the other end. However and whenever this process ends, SIGKILL included, the pipe closes, and the
-watchdog kills the whole group.
+Each child starts in the process group of a watchdog, a shell that blocks reading a pipe from this process.
+When this process exits for any reason, including SIGKILL, the pipe closes and the watchdog kills the group.
 """
 
 from __future__ import annotations
@@ -16,35 +15,35 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 _WATCHDOG = "trap '' HUP INT TERM; read -r _; kill -s KILL 0"  # 0: its own process group
-_GRACE = 10  # seconds between SIGTERM and SIGKILL when we end a child ourselves
+_GRACE_SECONDS = 10  # between SIGTERM and SIGKILL
 
-_guard = threading.Lock()
+_lock = threading.Lock()
 _inherited: set[int] = set()
 
 
 def inherit_fd(descriptor: int) -> None:
-    """Let every child from now on hold this descriptor too.
+    """Pass a file descriptor to all future children.
 
-    A file lock on it then lasts until the last child is gone, should we be killed before them.
+    If this process is killed, a file lock on the descriptor is held until the last child exits.
     """
-    with _guard:
+    with _lock:
         _inherited.add(descriptor)
 
 
 def uninherit_fd(descriptor: int) -> None:
-    """Take back :func:`inherit_fd`; to be called before the descriptor is closed."""
-    with _guard:
+    """Undo :func:`inherit_fd`. Call this before closing the descriptor."""
+    with _lock:
         _inherited.discard(descriptor)
 
 
 @contextlib.contextmanager
 def child(args: Sequence[str], pass_fds: Sequence[int] = (), **popen: Any) -> Iterator[subprocess.Popen[Any]]:
-    """Run a program for the length of a ``with`` block."""
-    with _watchdog() as group, _started(args, group, pass_fds, **popen) as process:
+    """Start a process and terminate it when the ``with`` block exits."""
+    with _watchdog() as group, _spawn(args, group, pass_fds, **popen) as process:
         try:
             yield process
         finally:
-            _end(process, group)
+            _terminate(process, group)
 
 
 @contextlib.contextmanager
@@ -67,16 +66,16 @@ def _watchdog() -> Iterator[int]:
         os.close(writer)
 
 
-def _started(args: Sequence[str], group: int, pass_fds: Sequence[int], **popen: Any) -> subprocess.Popen[Any]:
-    with _guard:
+def _spawn(args: Sequence[str], group: int, pass_fds: Sequence[int], **popen: Any) -> subprocess.Popen[Any]:
+    with _lock:
         return subprocess.Popen(args, process_group=group, pass_fds=(*pass_fds, *_inherited), **popen)
 
 
-def _end(process: subprocess.Popen[Any], group: int) -> None:
-    for number, grace in ((signal.SIGTERM, _GRACE), (signal.SIGKILL, None)):
+def _terminate(process: subprocess.Popen[Any], group: int) -> None:
+    for signum, grace in ((signal.SIGTERM, _GRACE_SECONDS), (signal.SIGKILL, None)):
         if process.poll() is None:
             with contextlib.suppress(ProcessLookupError):
-                os.killpg(group, number)
+                os.killpg(group, signum)
             with contextlib.suppress(subprocess.TimeoutExpired):
                 process.wait(grace)
     # On macOS, this error means that all processes have ended but are not reaped yet.
@@ -84,11 +83,11 @@ def _end(process: subprocess.Popen[Any], group: int) -> None:
         os.killpg(group, signal.SIGKILL)
 
 
-def _forget() -> None:
+def _reset_after_fork() -> None:
     """Reset the state in a forked child: a thread of the parent may have held the lock."""
-    global _guard  # noqa: PLW0603 - as said
-    _guard = threading.Lock()
+    global _lock  # noqa: PLW0603 - the inherited lock must be replaced
+    _lock = threading.Lock()
     _inherited.clear()
 
 
-os.register_at_fork(after_in_child=_forget)
+os.register_at_fork(after_in_child=_reset_after_fork)

@@ -1,4 +1,4 @@
-"""Configure the nodes of a cluster, prove that they work, and judge the whole."""
+"""Configure a cluster's nodes, verify them and decide whether the cluster is ready."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from elasticluster.model import (
 )
 
 HOME_SERVER = "home_server"
-"""Names the node that serves ``/home`` to the others, in what is further known of a cluster."""
+"""Key in ``ClusterRecord.extra``: the name of the node that exports ``/home``."""
 
 PENDING_EDITS = "pending_edits"
 """Key in ``ClusterRecord.extra``: the template keys that are stored, but not yet applied to every node."""
@@ -31,17 +31,15 @@ PENDING_EDITS = "pending_edits"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StartOptions:
-    """How to start.
+    """Options for starting and configuring nodes.
 
     Attributes:
         configure: whether to run the setup provider.
-        stop_on_failure: whether to destroy what was made if there are not enough usable nodes in the end.
-        max_parallel: at most so many create calls at the same time; 0: as the provider sees fit.
-        extra_args: further arguments for the configuration tool.
-        verbosity: 0 quiet … 4 everything.
-        specs: what nodes are to be made of, by kind, where no node of the kind has an instance yet; as
-            recorded
-            where it does not say.
+        stop_on_failure: whether to destroy the new resources if too few nodes are usable.
+        max_parallel: maximum number of concurrent create calls; 0 uses the default.
+        extra_args: extra arguments for the setup tool.
+        verbosity: from 0 (quiet) to 4.
+        specs: node specifications by kind. They override the stored ones for kinds that have no instances.
     """
 
     configure: bool = True
@@ -62,28 +60,31 @@ def configure(
 
     The `recovered` nodes are recorded as down, but remain members of the services while others join.
     """
-    shortage = too_few(operation.cluster)
+    shortage = describe_shortage(operation.cluster)
     if shortage or not options.configure:
         verdict = Verdict.NOT_READY if shortage else Verdict.NOT_CONFIGURED
         operation.save()
         return Report(
-            cluster=operation.cluster, verdict=verdict, lost=lost(operation.cluster), error=shortage
+            cluster=operation.cluster,
+            verdict=verdict,
+            lost=collect_failures(operation.cluster),
+            error=shortage,
         )
     in_use = HOME_SERVER in operation.cluster.extra
-    _make_secrets(operation)
+    _generate_secrets(operation)
     _choose_home_server(operation, options)
     volumes = attach_volumes(operation, str(operation.cluster.extra[HOME_SERVER]))
     job = make_setup_job(operation.cluster.with_nodes(*recovered), operation.context, options)
     job = replace(job, joining=tuple(joining), volumes=volumes)
-    concerned = [node.name for node in operation.cluster.nodes if node.usable and _takes_part(node, joining)]
+    targets = [node.name for node in operation.cluster.nodes if node.usable and _is_targeted(node, joining)]
     operation.joined = in_use
-    with operation.phase(Phase.SETUP, len(concerned)):
+    with operation.phase(Phase.SETUP, len(targets)):
         result = operation.context.setup.setup(job, operation.tell)
         _store_results(operation, result, joining)
     if not (joining or result.error or result.failures):
         extra = {key: value for key, value in operation.cluster.extra.items() if key != PENDING_EDITS}
         operation.cluster = replace(operation.cluster, extra=extra)
-    report = _report(operation.cluster, result)
+    report = _build_report(operation.cluster, result)
     operation.cluster = report.cluster
     operation.save()
     return report
@@ -101,7 +102,7 @@ def make_setup_job(cluster: ClusterRecord, context: Context, options: StartOptio
     )
 
 
-def _make_secrets(operation: Operation) -> None:
+def _generate_secrets(operation: Operation) -> None:
     """Store new secrets before anything is configured with them."""
     new = operation.context.setup.make_secrets(operation.cluster)
     if new:
@@ -117,31 +118,31 @@ def _choose_home_server(operation: Operation, options: StartOptions) -> None:
         operation.save()
 
 
-def _takes_part(node: NodeRecord, joining: Collection[str]) -> bool:
+def _is_targeted(node: NodeRecord, joining: Collection[str]) -> bool:
     return not joining or node.name in joining
 
 
 def _store_results(operation: Operation, result: SetupResult, joining: Collection[str]) -> None:
-    operation.update(_after_setup(node, result, joining) for node in operation.cluster.nodes)
+    operation.update(_apply_result(node, result, joining) for node in operation.cluster.nodes)
     for node in operation.cluster.nodes:
-        if node.state in SET_UP and _takes_part(node, joining):
+        if node.state in SET_UP and _is_targeted(node, joining):
             operation.done(Phase.SETUP, node.name)
 
 
-def _after_setup(node: NodeRecord, result: SetupResult, joining: Collection[str]) -> NodeRecord:
+def _apply_result(node: NodeRecord, result: SetupResult, joining: Collection[str]) -> NodeRecord:
     failure = result.failures.get(node.name)
     if failure:
         return node.failed(failure.layer, failure.message, failure.evidence)
-    if not node.usable or not _takes_part(node, joining):
+    if not node.usable or not _is_targeted(node, joining):
         return node
     if result.error:
-        return node  # what it was before is all that is known
+        return node  # no per-node result, so keep the previous state
     return replace(node, state=NodeState.READY if node.name in result.checked else NodeState.CONFIGURED)
 
 
-def _report(cluster: ClusterRecord, result: SetupResult) -> Report:
-    missing, error = lost(cluster), result.error or too_few(cluster)
-    unverified = () if error else result.unverified or _unchecked(cluster)
+def _build_report(cluster: ClusterRecord, result: SetupResult) -> Report:
+    missing, error = collect_failures(cluster), result.error or describe_shortage(cluster)
+    unverified = () if error else result.unverified or _find_unchecked(cluster)
     if error:
         verdict = Verdict.NOT_READY
     elif unverified:
@@ -158,13 +159,13 @@ def _report(cluster: ClusterRecord, result: SetupResult) -> Report:
     )
 
 
-def _unchecked(cluster: ClusterRecord) -> tuple[str, ...]:
-    """Return the names of nodes that were set up but that no check has named."""
+def _find_unchecked(cluster: ClusterRecord) -> tuple[str, ...]:
+    """Return the names of nodes that are configured but not covered by any readiness check."""
     return tuple(node.name for node in cluster.nodes if node.state is NodeState.CONFIGURED)
 
 
-def lost(cluster: ClusterRecord) -> dict[str, Failure]:
-    """Return why each node is not usable that is not."""
+def collect_failures(cluster: ClusterRecord) -> dict[str, Failure]:
+    """Map each unusable node to its failure."""
     unknown = Failure(layer=Layer.BOOT, message="it has not come up")
     paused = Failure(layer=Layer.BOOT, message="it is paused")
     return {
@@ -174,8 +175,8 @@ def lost(cluster: ClusterRecord) -> dict[str, Failure]:
     }
 
 
-def too_few(cluster: ClusterRecord) -> str:
-    """Say which kinds have fewer usable nodes than they need; empty if none has."""
+def describe_shortage(cluster: ClusterRecord) -> str:
+    """Describe the node kinds that have too few usable nodes; return an empty string if there are none."""
     shortage = []
     for kind in cluster.kinds:
         nodes = [node for node in cluster.of_kind(kind) if node.staying]

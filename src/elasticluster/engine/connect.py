@@ -1,4 +1,4 @@
-"""Wait until instances run, have an address and accept SSH login, and pin their host keys."""
+"""Wait for instances to boot and accept SSH logins, and pin their host keys."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import replace
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Phase
 from elasticluster.engine.host_keys import HostKeys
-from elasticluster.engine.operation import Operation, seen
+from elasticluster.engine.operation import Operation, update_from_instance
 from elasticluster.engine.reach import gateway, targets_of
 from elasticluster.engine.retry import RetryPolicy
 from elasticluster.engine.wait import wait_until
@@ -23,24 +23,24 @@ from elasticluster.model import (
     NodeState,
 )
 
-_NO_ANSWER = Failure(layer=Layer.TIMED_OUT, message="SSH did not answer in time")
+_SSH_TIMEOUT_FAILURE = Failure(layer=Layer.TIMED_OUT, message="SSH did not answer in time")
 
 PROBE_INTERVAL = 1.0
-"""Seconds between two rounds of SSH attempts."""
+"""Seconds between rounds of SSH attempts."""
 
 
-class Watch:
-    """Looks at a cluster's instances now and then, with one call for all of them.
+class InstancePoller:
+    """Polls the state of a cluster's instances, with one API call for all of them.
 
     Args:
         operation: the current operation.
-        phase: whose events are told.
-        names: the nodes to look at.
-        resumed: those of them that were started again just now; clouds may call them stopped for a while.
+        phase: the phase to emit events for.
+        names: the nodes to poll.
+        resumed: nodes that were just resumed, which the cloud may briefly still report as stopped.
 
     Attributes:
-        waiting: names of the nodes that are not running with an address yet.
-        reasons: what the cloud last said of each instance, where it said something.
+        waiting: names of the nodes that are not yet running or have no address.
+        reasons: the cloud's latest status message for each node.
     """
 
     def __init__(
@@ -55,23 +55,23 @@ class Watch:
         self.reasons: dict[str, str] = {}
         self._retry = RetryPolicy(operation)
 
-    def look(self) -> bool:
-        """Take over what the cloud says now; nodes whose instance is broken or gone are given up.
+    def poll(self) -> bool:
+        """Refresh the nodes, failing those whose instance is broken or gone. Return True when done.
 
         Raises:
-            CloudProviderError: the cloud has not answered for :data:`~.retry.RETRY_TIMEOUT` seconds.
+            CloudProviderError: cloud queries have been failing for :data:`~.retry.RETRY_TIMEOUT` seconds.
         """
         instances = self._list()
         if instances is None:
             return False
         nodes = [node for node in self._operation.cluster.nodes if node.name in self._names]
-        results = {node.name: self._judge(node, instances.get(node.instance_id or "")) for node in nodes}
-        lost = {name: verdict for name, verdict in results.items() if isinstance(verdict, Failure)}
-        self._operation.update(verdict for verdict in results.values() if isinstance(verdict, NodeRecord))
+        results = {node.name: self._evaluate(node, instances.get(node.instance_id or "")) for node in nodes}
+        lost = {name: result for name, result in results.items() if isinstance(result, Failure)}
+        self._operation.update(result for result in results.values() if isinstance(result, NodeRecord))
         for name in lost:
             self.drop(name)
-        self._operation.give_up(self._phase, lost)
-        self._count(instances)
+        self._operation.mark_down(self._phase, lost)
+        self._mark_running(instances)
         return not self.waiting
 
     def drop(self, name: str) -> None:
@@ -83,7 +83,7 @@ class Watch:
         instances = self._retry.call(lambda: list_cluster_instances(cluster, provider))
         return None if instances is None else {instance.id: instance for instance in instances}
 
-    def _count(self, instances: dict[str, Instance]) -> None:
+    def _mark_running(self, instances: dict[str, Instance]) -> None:
         for node in self._operation.cluster.nodes:
             instance = instances.get(node.instance_id or "")
             running = instance is not None and instance.state is InstanceState.RUNNING
@@ -92,36 +92,37 @@ class Watch:
                 if self._phase is Phase.BOOT:
                     self._operation.done(Phase.BOOT, node.name)
 
-    def _judge(self, node: NodeRecord, instance: Instance | None) -> NodeRecord | Failure:
-        """Return the node as it is now, or why it is lost.
+    def _evaluate(self, node: NodeRecord, instance: Instance | None) -> NodeRecord | Failure:
+        """Return the updated node, or its failure.
 
-        An instance that a cloud does not list was perhaps made a moment ago; one that it has listed
-        before is gone.
+        Listings are eventually consistent, so a missing instance counts as gone only if it was listed before.
         """
         if instance is None:
-            return node if node.name not in self._seen_before else gone(node)
+            return node if node.name not in self._seen_before else missing_instance_failure(node)
         self._seen_before.add(node.name)
         self.reasons[node.name] = instance.reason
         if instance.state is not InstanceState.STOPPED:
             self._resumed.discard(node.name)
-        if instance.state in _ENDED and node.name not in self._resumed:
-            return ended(instance)
-        current = seen(node, instance)
+        if instance.state in _DOWN_STATE_MESSAGES and node.name not in self._resumed:
+            return instance_state_failure(instance)
+        current = update_from_instance(node, instance)
         up = instance.state is InstanceState.RUNNING and current.state is NodeState.CREATING
         return replace(current, state=NodeState.RUNNING) if up else current
 
 
-def gone(node: NodeRecord) -> Failure:
-    what = f"its instance {node.instance_id} is gone" if node.instance_id else "it has no instance"
-    return Failure(layer=Layer.BOOT, message=what)
+def missing_instance_failure(node: NodeRecord) -> Failure:
+    message = f"its instance {node.instance_id} is gone" if node.instance_id else "it has no instance"
+    return Failure(layer=Layer.BOOT, message=message)
 
 
-def ended(instance: Instance) -> Failure:
+def instance_state_failure(instance: Instance) -> Failure:
     reason = f": {instance.reason}" if instance.reason else ""
-    return Failure(layer=Layer.BOOT, message=f"its instance {instance.id} {_ENDED[instance.state]}{reason}")
+    return Failure(
+        layer=Layer.BOOT, message=f"its instance {instance.id} {_DOWN_STATE_MESSAGES[instance.state]}{reason}"
+    )
 
 
-_ENDED = {
+_DOWN_STATE_MESSAGES = {
     InstanceState.ERROR: "is broken",
     InstanceState.TERMINATED: "was terminated",
     InstanceState.STOPPED: "has stopped",
@@ -131,46 +132,48 @@ _ENDED = {
 def boot(
     operation: Operation, timeout: float, resumed: Collection[str] = (), only: Collection[str] | None = None
 ) -> None:
-    """Wait until every node that has an instance runs and has an address; give up on the others."""
-    names = [node.name for node in _expected(operation, only) if node.instance_id]
-    watch = Watch(operation, Phase.BOOT, names, resumed)
+    """Wait until each instance is running and has an address; mark the nodes that time out as down."""
+    names = [node.name for node in _get_active_nodes(operation, only) if node.instance_id]
+    poller = InstancePoller(operation, Phase.BOOT, names, resumed)
     with operation.phase(Phase.BOOT, len(names)):
         context = operation.context
-        wait_until(watch.look, timeout=timeout, interval=context.polling_interval, clock=context.clock)
-        operation.give_up(
+        wait_until(poller.poll, timeout=timeout, interval=context.polling_interval, clock=context.clock)
+        operation.mark_down(
             Phase.BOOT,
             {
-                name: _not_up(operation.node(name), timeout, watch.reasons.get(name, ""))
-                for name in sorted(watch.waiting)
+                name: _boot_timeout_failure(operation.node(name), timeout, poller.reasons.get(name, ""))
+                for name in sorted(poller.waiting)
             },
         )
 
 
-def _not_up(node: NodeRecord, timeout: float, reason: str) -> Failure:
-    said = f": {reason}" if reason else ""
+def _boot_timeout_failure(node: NodeRecord, timeout: float, reason: str) -> Failure:
+    detail = f": {reason}" if reason else ""
     if node.state is NodeState.RUNNING:
-        return Failure(layer=Layer.NO_ADDRESS, message=f"got no address within {timeout:g} s{said}")
-    return Failure(layer=Layer.BOOT, message=f"did not run within {timeout:g} s{said}")
+        return Failure(layer=Layer.NO_ADDRESS, message=f"got no address within {timeout:g} s{detail}")
+    return Failure(layer=Layer.BOOT, message=f"did not start within {timeout:g} s{detail}")
 
 
-_NOT_EXPECTED = OUT_OF_USE | {NodeState.DOWN}
+_INACTIVE_STATES = OUT_OF_USE | {NodeState.DOWN}
 
 
-def _expected(operation: Operation, only: Collection[str] | None) -> list[NodeRecord]:
+def _get_active_nodes(operation: Operation, only: Collection[str] | None) -> list[NodeRecord]:
     return [
         node
         for node in operation.cluster.nodes
-        if node.state not in _NOT_EXPECTED and (only is None or node.name in only)
+        if node.state not in _INACTIVE_STATES and (only is None or node.name in only)
     ]
 
 
 def connect(operation: Operation, key: KeyPair, timeout: float, only: Collection[str] | None = None) -> None:
-    """Wait for SSH login on every running node, pin its host keys, and give up on the others."""
-    names = [node.name for node in _expected(operation, only) if node.address]
+    """Wait for SSH on each running node and pin its host keys; mark the nodes that time out as down."""
+    names = [node.name for node in _get_active_nodes(operation, only) if node.address]
     attempt = _ConnectionAttempts(operation, key, names)
     with operation.phase(Phase.CONNECT, len(names)):
-        wait_until(attempt.round, timeout=timeout, interval=attempt.interval, clock=operation.context.clock)
-        attempt.end(timeout)
+        wait_until(
+            attempt.run_round, timeout=timeout, interval=attempt.interval, clock=operation.context.clock
+        )
+        attempt.finish(timeout)
     write_known_hosts(operation)
 
 
@@ -185,101 +188,106 @@ class _ConnectionAttempts:
     def __init__(self, operation: Operation, key: KeyPair, names: Collection[str]) -> None:
         self._operation = operation
         self._key = key
-        self._failures: dict[str, Failure] = dict.fromkeys(names, _NO_ANSWER)
-        self._watch = Watch(operation, Phase.CONNECT, names)
-        self._looked = operation.context.clock.now()
+        self._failures: dict[str, Failure] = dict.fromkeys(names, _SSH_TIMEOUT_FAILURE)
+        self._poller = InstancePoller(operation, Phase.CONNECT, names)
+        self._last_poll = operation.context.clock.now()
         self._host_keys = HostKeys(operation)
         self.interval = min(PROBE_INTERVAL, operation.context.polling_interval)
 
-    def end(self, timeout: float) -> None:
-        blocked = [name for name, why in self._failures.items() if why.layer is Layer.GATEWAY]
-        self._mark_reachable(self._host_keys.accept_rest(self._failures))
-        self._try_behind_gateway(blocked)
-        after = f" (given up after {timeout:g} s)"
-        timed_out = {name: replace(why, message=why.message + after) for name, why in self._failures.items()}
-        self._operation.give_up(Phase.CONNECT, timed_out)
-        self._host_keys.tell()
+    def finish(self, timeout: float) -> None:
+        blocked = [name for name, failure in self._failures.items() if failure.layer is Layer.GATEWAY]
+        self._mark_reachable(self._host_keys.accept_remaining(self._failures))
+        self._probe_behind_gateway(blocked)
+        suffix = f" (gave up after {timeout:g} s)"
+        timed_out = {
+            name: replace(failure, message=failure.message + suffix)
+            for name, failure in self._failures.items()
+        }
+        self._operation.mark_down(Phase.CONNECT, timed_out)
+        self._host_keys.report_unverified()
 
-    def round(self) -> bool:
+    def run_round(self) -> bool:
         self._check_instances()
         self._failures |= self._host_keys.fetch(self._failures)
-        behind = self._behind_gateway()
-        self._try([name for name in self._failures if name not in behind])
-        self._try(self._ready_behind_gateway(behind))  # the gateway's own host key is known only now
-        self._give_up_wrong_host_keys()
-        self._give_up_behind_lost_gateway()
+        behind = self._find_behind_gateway()
+        self._probe([name for name in self._failures if name not in behind])
+        self._probe(self._filter_by_gateway(behind))  # the gateway's own host key is known only now
+        self._fail_host_key_mismatches()
+        self._fail_behind_dead_gateway()
         return not self._failures
 
-    def _try_behind_gateway(self, blocked: Collection[str]) -> None:
-        """Try nodes for the first time whose gateway was believed only now."""
+    def _probe_behind_gateway(self, blocked: Collection[str]) -> None:
+        """Probe the nodes that were blocked until their gateway's host key was accepted."""
         gateway_node = gateway(self._operation.cluster)
         if blocked and gateway_node and gateway_node.usable and gateway_node.name not in self._failures:
-            self._try(blocked)
-            self._mark_reachable(self._host_keys.accept_rest(self._failures))
+            self._probe(blocked)
+            self._mark_reachable(self._host_keys.accept_remaining(self._failures))
 
     def _check_instances(self) -> None:
-        """Notice instances that stop meanwhile, with no more calls than while they boot."""
+        """Detect instances that have stopped, querying the cloud at most once per polling interval."""
         now = self._operation.context.clock.now()
-        if now - self._looked >= self._operation.context.polling_interval:
-            self._looked = now
-            self._watch.look()
+        if now - self._last_poll >= self._operation.context.polling_interval:
+            self._last_poll = now
+            self._poller.poll()
             for name in [n for n in self._failures if self._operation.node(n).state is NodeState.DOWN]:
                 del self._failures[name]
 
-    def _behind_gateway(self) -> frozenset[str]:
-        """Return the names of the remaining nodes that are reached through another one."""
+    def _find_behind_gateway(self) -> frozenset[str]:
+        """Return the names of the pending nodes that are reached through the gateway."""
         if gateway(self._operation.cluster) is None:
             return frozenset()
         return frozenset(name for name in self._failures if not self._operation.node(name).public_ip)
 
-    def _ready_behind_gateway(self, behind: Collection[str]) -> Collection[str]:
+    def _filter_by_gateway(self, behind: Collection[str]) -> Collection[str]:
         gateway_node = gateway(self._operation.cluster)
         if gateway_node is None or gateway_node.name not in self._failures:
             return [name for name in behind if name in self._failures]
-        why = f"through {gateway_node.name}: {self._failures[gateway_node.name].message}"
-        self._failures |= dict.fromkeys(behind, Failure(layer=Layer.GATEWAY, message=why))
+        message = f"through {gateway_node.name}: {self._failures[gateway_node.name].message}"
+        self._failures |= dict.fromkeys(behind, Failure(layer=Layer.GATEWAY, message=message))
         return ()
 
-    def _try(self, names: Collection[str]) -> None:
+    def _probe(self, names: Collection[str]) -> None:
         operation = self._operation
-        nodes = [operation.node(name) for name in names if self._host_keys.may_be_tried(name)]
+        nodes = [operation.node(name) for name in names if self._host_keys.can_probe(name)]
         results = operation.context.prober.probe(targets_of(operation.cluster, nodes, self._key))
         self._failures |= {name: result.failure for name, result in results.items() if result.failure}
-        shown = {name: result.host_keys for name, result in results.items() if not result.failure}
-        self._mark_reachable(self._host_keys.accept_host_keys(shown, self._failures))
+        presented = {name: result.host_keys for name, result in results.items() if not result.failure}
+        self._mark_reachable(self._host_keys.accept_host_keys(presented, self._failures))
 
     def _mark_reachable(self, host_keys: Mapping[str, tuple[str, ...]]) -> None:
         self._operation.update(
-            _reachable(self._operation.node(name), shown) for name, shown in host_keys.items()
+            _as_reachable(self._operation.node(name), presented) for name, presented in host_keys.items()
         )
         for name in host_keys:
             self._operation.done(Phase.CONNECT, name)
-            self._watch.drop(name)
+            self._poller.drop(name)
             del self._failures[name]
 
-    def _give_up_wrong_host_keys(self) -> None:
-        """A wrong host key does not become right by waiting."""
-        wrong = [name for name, failure in self._failures.items() if failure.layer is Layer.HOST_KEY]
-        self._give_up([name for name in wrong if self._operation.node(name).host_keys])
+    def _fail_host_key_mismatches(self) -> None:
+        """Fail nodes with a host key mismatch immediately, since retrying cannot help."""
+        mismatched = [name for name, failure in self._failures.items() if failure.layer is Layer.HOST_KEY]
+        self._mark_failed([name for name in mismatched if self._operation.node(name).host_keys])
 
-    def _give_up_behind_lost_gateway(self) -> None:
-        """A gateway that was given up does not start to work by waiting."""
-        if _was_given_up(gateway(self._operation.cluster)):
-            self._give_up([name for name, why in self._failures.items() if why.layer is Layer.GATEWAY])
+    def _fail_behind_dead_gateway(self) -> None:
+        """Fail the nodes behind an unreachable gateway without waiting for the timeout."""
+        if _is_unreachable(gateway(self._operation.cluster)):
+            self._mark_failed(
+                [name for name, failure in self._failures.items() if failure.layer is Layer.GATEWAY]
+            )
 
-    def _give_up(self, names: Collection[str]) -> None:
+    def _mark_failed(self, names: Collection[str]) -> None:
         if names:
-            self._operation.give_up(Phase.CONNECT, {name: self._failures.pop(name) for name in names})
+            self._operation.mark_down(Phase.CONNECT, {name: self._failures.pop(name) for name in names})
         for name in names:
-            self._watch.drop(name)
+            self._poller.drop(name)
 
 
-def _was_given_up(node: NodeRecord | None) -> bool:
+def _is_unreachable(node: NodeRecord | None) -> bool:
     after_login = (Layer.SETUP, Layer.CHECK)
     failure = node.failure if node and node.state is NodeState.DOWN else None
     return failure is not None and failure.layer not in after_login
 
 
-def _reachable(node: NodeRecord, shown: tuple[str, ...]) -> NodeRecord:
+def _as_reachable(node: NodeRecord, presented: tuple[str, ...]) -> NodeRecord:
     state = node.state if node.usable else NodeState.REACHABLE
-    return replace(node, state=state, host_keys=node.host_keys or shown, failure=None)
+    return replace(node, state=state, host_keys=node.host_keys or presented, failure=None)

@@ -1,4 +1,4 @@
-"""Make instances: announce them on disk, ask for them in bulk, note what came of it."""
+"""Create instances in batches, recording each request before it is sent."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from elasticluster.model import (
 from elasticluster.naming import new_uuid
 
 
-def requests_for(
+def build_requests(
     cluster: ClusterRecord,
     batches: Sequence[Batch],
     key: KeyPair,
@@ -34,25 +34,25 @@ def requests_for(
     *,
     single: bool = False,
 ) -> list[InstanceRequest]:
-    """Turn the batches of a plan into create calls, each with a token of its own."""
+    """Convert a plan's batches to create requests, each with a unique token."""
     limit = max(max_parallel, 1) if max_parallel else 0
-    split = _one_by_one(batches) if single or limit == 1 else batches
-    return [_request(cluster, batch, key, limit) for batch in split]
+    split = _split_batches(batches) if single or limit == 1 else batches
+    return [_build_request(cluster, batch, key, limit) for batch in split]
 
 
 def create(operation: Operation, requests: list[InstanceRequest]) -> None:
-    """Make the instances of all requests; each node ends up with an instance id or a failure."""
-    operation.made.update(name for request in requests for name in request.names)
+    """Send the create requests. Each node ends up with an instance ID or a failure."""
+    operation.requested.update(name for request in requests for name in request.names)
     operation.update(
         NodeRecord(name=name, spec=request.spec, state=NodeState.CREATING, batch=request.token)
         for request in requests
         for name in request.names
     )
     with operation.phase(Phase.CREATE, sum(len(request.names) for request in requests)):
-        run_all(lambda request: _create_batch(operation, request), requests, _workers(requests))
+        run_all(lambda request: _create_batch(operation, request), requests, _get_worker_count(requests))
 
 
-def _workers(requests: list[InstanceRequest]) -> int:
+def _get_worker_count(requests: list[InstanceRequest]) -> int:
     limit = max((request.max_parallel for request in requests), default=0)
     if not limit:
         return default_workers()
@@ -60,7 +60,7 @@ def _workers(requests: list[InstanceRequest]) -> int:
 
 
 def tags_of(cluster: ClusterRecord) -> Tags:
-    """Return what is written on everything made for a cluster."""
+    """Return the tags applied to all of a cluster's resources."""
     return Tags(
         uuid=cluster.uuid,
         name=cluster.name,
@@ -70,7 +70,7 @@ def tags_of(cluster: ClusterRecord) -> Tags:
     )
 
 
-def _request(cluster: ClusterRecord, batch: Batch, key: KeyPair, max_parallel: int) -> InstanceRequest:
+def _build_request(cluster: ClusterRecord, batch: Batch, key: KeyPair, max_parallel: int) -> InstanceRequest:
     token = new_uuid()
     return InstanceRequest(
         token=token,
@@ -82,7 +82,7 @@ def _request(cluster: ClusterRecord, batch: Batch, key: KeyPair, max_parallel: i
     )
 
 
-def _one_by_one(batches: Sequence[Batch]) -> Iterator[Batch]:
+def _split_batches(batches: Sequence[Batch]) -> Iterator[Batch]:
     for batch in batches:
         for name in batch.names:
             yield Batch(spec=batch.spec, names=(name,))
@@ -93,26 +93,26 @@ def _create_batch(operation: Operation, request: InstanceRequest) -> None:
         created = operation.context.provider.create_instances(request)
     except CloudProviderError as error:
         created = Created(failures=dict.fromkeys(request.names, error))
-    made = _by_name(request, created)
+    instances = _assign_to_nodes(request, created)
     operation.update(
-        replace(operation.node(name), instance_id=instance.id) for name, instance in made.items()
+        replace(operation.node(name), instance_id=instance.id) for name, instance in instances.items()
     )
-    for name in made:
+    for name in instances:
         operation.done(Phase.CREATE, name)
-    errors = {name: created.failures.get(name, _NO_REASON) for name in request.names if name not in made}
-    operation.give_up(
+    errors = {name: created.failures.get(name, _NO_REASON) for name in request.names if name not in instances}
+    operation.mark_down(
         Phase.CREATE,
         {name: Failure(layer=Layer.CREATE, message=str(error)) for name, error in errors.items()},
     )
 
 
-_NO_REASON = "the cloud made no instance for it and gave no reason"
+_NO_REASON = "the cloud returned neither an instance nor an error"
 
 
-def _by_name(request: InstanceRequest, created: Created) -> dict[str, Instance]:
-    """Give each instance its node: as tagged, the others in launch order to the names left."""
+def _assign_to_nodes(request: InstanceRequest, created: Created) -> dict[str, Instance]:
+    """Match instances to nodes by their node tag; assign untagged instances in launch order."""
     named = {instance.tags.node: instance for instance in created.instances if instance.tags.node}
-    left = iter(name for name in request.names if name not in named and name not in created.failures)
+    unassigned = iter(name for name in request.names if name not in named and name not in created.failures)
     unnamed = [instance for instance in created.instances if not instance.tags.node]
     unnamed.sort(key=lambda instance: (instance.launch_index, instance.id))
-    return named | dict(zip(left, unnamed, strict=False))
+    return named | dict(zip(unassigned, unnamed, strict=False))

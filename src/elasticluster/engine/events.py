@@ -1,7 +1,6 @@
-"""What the engine and its adapters say while they work.
+"""Progress events emitted by the engine and its adapters.
 
-A progress display, a log or a test may listen. Listeners are called from
-worker threads too, one at a time.
+Listeners may be called from worker threads, but never concurrently.
 """
 
 from __future__ import annotations
@@ -13,7 +12,7 @@ from typing import TypeAlias
 
 
 class Phase(StrEnum):
-    """The way of a `start`, then what else happens to nodes."""
+    """A stage of a cluster operation. `start` runs PREFLIGHT through SETUP, in order."""
 
     PREFLIGHT = "preflight"
     CREATE = "create"
@@ -35,7 +34,7 @@ class PhaseStarted:
 
 @dataclass(frozen=True, slots=True)
 class NodeDone:
-    """A node has come through a phase; `message` says why not, if it has not."""
+    """A node finished a phase. `message` holds the error and is empty on success."""
 
     phase: Phase
     node: str
@@ -50,13 +49,13 @@ class PhaseEnded:
 
 @dataclass(frozen=True, slots=True)
 class TaskStarted:
-    """The configuration tool began a task step.
+    """The setup tool started a task.
 
     Attributes:
-        play: name of the play that it is a part of.
-        task: its name.
-        step: tells it from others of the same name; empty if nothing does.
-        at: when, by the clock of :func:`time.monotonic`; None: now.
+        play: the name of the enclosing play.
+        task: the task name.
+        step: an optional ID that distinguishes tasks with the same name.
+        at: the start time from :func:`time.monotonic`; None means now.
     """
 
     play: str
@@ -66,7 +65,7 @@ class TaskStarted:
 
 
 class TaskStatus(StrEnum):
-    """How a task ended on a node."""
+    """The outcome of a task on one node."""
 
     OK = "ok"
     CHANGED = "changed"
@@ -77,16 +76,16 @@ class TaskStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class TaskDone:
-    """A task step ended on a node.
+    """A task finished on one node.
 
     Attributes:
         node: name of the node.
         task: the task's name.
-        status: how it ended.
-        message: its error, if it failed.
+        status: the outcome.
+        message: the error message, if the task failed.
         step: as in :class:`TaskStarted`.
-        began: when it began on this node, as :attr:`TaskStarted.at`; None: with the step.
-        ended: when it ended; None: now.
+        began: the monotonic start time on this node; None means :attr:`TaskStarted.at`.
+        ended: the monotonic end time; None means now.
     """
 
     node: str
@@ -100,14 +99,14 @@ class TaskDone:
 
 @dataclass(frozen=True, slots=True)
 class Notice:
-    """Something worth telling the user: a long step that begins, a default that was taken."""
+    """An informational message, for example that a slow step is starting or a default was applied."""
 
     text: str
 
 
 @dataclass(frozen=True, slots=True)
 class Warned:
-    """Something that the user should mend or know, though work goes on."""
+    """A warning that does not stop the operation."""
 
     text: str
 

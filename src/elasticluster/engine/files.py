@@ -1,4 +1,4 @@
-"""Files that must survive a crash and that only their owner may read."""
+"""Crash-safe writing of files that only their owner can read."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from elasticluster.exceptions import StateError
 _HINTS = {
     errno.ENOSPC: "Free some space on that disk, then run the command again.",
     errno.EDQUOT: "Free some of your disk quota, then run the command again.",
-    errno.EROFS: "Choose a place that can be written to with `--storage`.",
-    errno.EACCES: "Check owner and permissions, or choose another place with `--storage`.",
-    errno.EPERM: "Check owner and permissions, or choose another place with `--storage`.",
+    errno.EROFS: "Choose a writable directory with `--storage`.",
+    errno.EACCES: "Check the ownership and permissions, or choose another directory with `--storage`.",
+    errno.EPERM: "Check the ownership and permissions, or choose another directory with `--storage`.",
 }
 
 
@@ -32,7 +32,7 @@ def file_errors(verb: str, path: Path) -> Iterator[None]:
 
 
 def without_editing(data: bytes) -> bytes:
-    """Return a text in UTF-8 without what editors, Windows and copying add to it and to its lines."""
+    """Convert text to UTF-8 with LF line endings, dropping any BOM and the whitespace around each line."""
     if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         data = data.decode("utf-16", "replace").encode()
     lines = data.removeprefix(codecs.BOM_UTF8).splitlines()
@@ -40,42 +40,42 @@ def without_editing(data: bytes) -> bytes:
 
 
 def write_private(path: Path, data: bytes) -> None:
-    """Replace a whole file: after a crash at any moment there is the old one or the new one.
+    """Replace a file atomically.
 
-    It is on the disk when this returns, and readable by its owner only (0600).
+    The new file has mode 0600 and is synced to disk before this function returns.
 
     Raises:
-        StateError: it cannot be written; the old one is untouched.
+        StateError: the write failed; the old file is unchanged.
     """
-    new = path.with_name(f".{path.name}.new")
+    temporary = path.with_name(f".{path.name}.new")
     with file_errors("write", path):
         make_private_directory(path.parent)
-        new.unlink(missing_ok=True)
+        temporary.unlink(missing_ok=True)
         try:
-            with open_private(new, "xb") as file:
+            with open_private(temporary, "xb") as file:
                 file.write(data)
                 file.flush()
                 os.fsync(file.fileno())
-            new.replace(path)
+            temporary.replace(path)
         except OSError:
             with contextlib.suppress(OSError):
-                new.unlink(missing_ok=True)
+                temporary.unlink(missing_ok=True)
             raise
         sync_directory(path.parent)
 
 
 def open_private(path: Path, mode: str) -> IO[bytes]:
-    return open(path, mode, opener=_owner_only)
+    return open(path, mode, opener=_open_owner_only)
 
 
-def _owner_only(path: str, flags: int) -> int:
+def _open_owner_only(path: str, flags: int) -> int:
     return os.open(path, flags, 0o600)
 
 
 def make_private_directory(path: Path) -> None:
-    """Make a directory, and those above it that are missing, for their owner only (0700).
+    """Create a directory and any missing parents with mode 0700.
 
-    One that exists keeps its permissions: it was somebody's choice.
+    Existing directories keep their permissions, which the user may have set deliberately.
     """
     if path.is_dir():
         return
@@ -85,7 +85,7 @@ def make_private_directory(path: Path) -> None:
 
 
 def sync_directory(path: Path) -> None:
-    """Have the names in a directory on the disk: a new or renamed file may else be gone after a power cut."""
+    """Call fsync on a directory so that new or renamed files survive a power failure."""
     descriptor = os.open(path, os.O_RDONLY | os.O_DIRECTORY)
     try:
         os.fsync(descriptor)

@@ -51,7 +51,7 @@ class VolumeServer:
         self._run_script("wait-for-size", str(size), *volume.devices)
 
     def make_writable(self, mount: str) -> None:
-        """Open an untouched directory to all users, like ``/tmp``."""
+        """Make a new, empty directory writable by all users, like ``/tmp``."""
         untouched = ["-maxdepth", "0", "-empty", "-user", "root", "-perm", "755"]
         self._run("find", mount, *untouched, "-exec", "chmod", "1777", "{}", "+")
 

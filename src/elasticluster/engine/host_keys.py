@@ -1,4 +1,4 @@
-"""Which host keys to pin: those that the cloud tells, else those that a node shows at first contact."""
+"""Pin host keys from the cloud API when available, and fall back to trust on first use."""
 
 from __future__ import annotations
 
@@ -17,20 +17,20 @@ class _UnverifiedHost:
     """A node that accepts login, and whose host keys the cloud has not delivered yet.
 
     Attributes:
-        shown: the keys that it showed.
-        until: when they are believed.
+        presented: the keys that the node presented over SSH.
+        deadline: the time at which they are accepted without verification.
     """
 
-    shown: tuple[str, ...]
-    until: float
+    presented: tuple[str, ...]
+    deadline: float
 
 
 class HostKeys:
-    """Finds out host keys while nodes come up.
+    """Collects and pins host keys while nodes boot.
 
-    A cloud that is certain to tell them is asked until it does, and no node is logged in to before. Another
-    one is asked when a node first lets us in, and once again when its `host_key_patience` is over: what such
-    a login tells a wrong instance is no secret. What the cloud tells is pinned, and the node has to show it.
+    If the provider guarantees host keys, they are polled for before any login. Otherwise they are requested
+    after the first successful login and again after `host_key_patience` seconds. That early login would
+    reveal no secrets to an impostor. Keys from the cloud are pinned, and the node must present them.
     """
 
     def __init__(self, operation: Operation) -> None:
@@ -42,41 +42,41 @@ class HostKeys:
         self._accepted: list[str] = []
 
     def fetch(self, names: Collection[str]) -> dict[str, Failure]:
-        """Pin the keys of some nodes that are still missing, where the cloud is certain to tell them."""
-        nodes = [node for node in self._unpinned(names) if node.instance_id]
+        """Pin missing keys if the provider guarantees them; return a failure for each node still waiting."""
+        nodes = [node for node in self._find_unpinned(names) if node.instance_id]
         if not self._provider.delivers_host_keys or not nodes:
             return {}
-        delivered = self._retry.call(lambda: self._provider.host_keys(_ids(nodes))) or {}
+        delivered = self._retry.call(lambda: self._provider.host_keys(_get_instance_ids(nodes))) or {}
         self._pin(nodes, delivered)
-        slow = Failure(layer=Layer.BOOT, message="has not come up so far as to have a host key")
-        return {node.name: slow for node in nodes if node.instance_id not in delivered}
+        not_ready = Failure(layer=Layer.BOOT, message="has not generated a host key yet")
+        return {node.name: not_ready for node in nodes if node.instance_id not in delivered}
 
-    def may_be_tried(self, name: str) -> bool:
+    def can_probe(self, name: str) -> bool:
         pinned = self._operation.node(name).host_keys
         return name not in self._unverified and bool(pinned or not self._provider.delivers_host_keys)
 
     def accept_host_keys(
-        self, shown: Mapping[str, tuple[str, ...]], waiting: Collection[str]
+        self, presented: Mapping[str, tuple[str, ...]], waiting: Collection[str]
     ) -> dict[str, tuple[str, ...]]:
-        """Return the host keys accepted so far, of nodes on which login works."""
+        """Process the keys presented at login and return those that are now trusted, by node name."""
         now = self._operation.context.clock.now()
-        new = [node.name for node in self._unpinned(shown)]
-        until = now + self._provider.host_key_patience
-        self._unverified |= {name: _UnverifiedHost(shown[name], until) for name in new}
+        new = [node.name for node in self._find_unpinned(presented)]
+        deadline = now + self._provider.host_key_patience
+        self._unverified |= {name: _UnverifiedHost(presented[name], deadline) for name in new}
         for name in self._unverified.keys() - set(waiting):
             del self._unverified[name]
-        expired = [name for name, one in self._unverified.items() if one.until <= now]
+        expired = [name for name, host in self._unverified.items() if host.deadline <= now]
         confirmed = self._fetch_unverified(dict.fromkeys([*new, *expired]))
         late = expired if self._may_deliver else list(self._unverified)
         accepted = self._accept([name for name in late if name in self._unverified])
-        return {name: keys for name, keys in shown.items() if name not in new} | confirmed | accepted
+        return {name: keys for name, keys in presented.items() if name not in new} | confirmed | accepted
 
-    def accept_rest(self, waiting: Collection[str]) -> dict[str, tuple[str, ...]]:
-        """Return the keys that nodes have shown, and no cloud was patient enough to confirm."""
+    def accept_remaining(self, waiting: Collection[str]) -> dict[str, tuple[str, ...]]:
+        """Accept and return the keys that the cloud has not confirmed by the connection deadline."""
         return self._accept([name for name in self._unverified if name in waiting])
 
-    def tell(self) -> None:
-        """Say openly how many keys were believed because a node has shown them."""
+    def report_unverified(self) -> None:
+        """Report how many nodes' keys were trusted on first use."""
         if not self._accepted:
             return
         nodes = [self._operation.node(name) for name in self._accepted]
@@ -91,25 +91,25 @@ class HostKeys:
         self._operation.note(f"Host keys of {count} were accepted on first contact{suffix}.")
 
     def _fetch_unverified(self, names: Collection[str]) -> dict[str, tuple[str, ...]]:
-        """Pin what the cloud tells of some strangers; return the keys of those that have shown the same."""
+        """Pin the cloud's keys for unverified nodes and return the presented keys that match them."""
         if not self._may_deliver or not names:
             return {}
         nodes = [self._operation.node(name) for name in names]
         try:
-            delivered = self._provider.host_keys(_ids(nodes))
-        except CloudProviderError as error:  # the nodes are there all the same
+            delivered = self._provider.host_keys(_get_instance_ids(nodes))
+        except CloudProviderError as error:  # not fatal: the nodes are reachable
             self._may_deliver = False
             self._operation.warn(f"{error.message} Host keys are accepted on first contact.")
             return {}
         pinned = self._pin(nodes, delivered)
-        shown = {name: self._unverified.pop(name).shown for name in pinned}
-        return {name: keys for name, keys in shown.items() if set(keys) <= set(pinned[name])}
+        presented = {name: self._unverified.pop(name).presented for name in pinned}
+        return {name: keys for name, keys in presented.items() if set(keys) <= set(pinned[name])}
 
     def _accept(self, names: Collection[str]) -> dict[str, tuple[str, ...]]:
         self._accepted += names
-        return {name: self._unverified.pop(name).shown for name in names}
+        return {name: self._unverified.pop(name).presented for name in names}
 
-    def _unpinned(self, names: Collection[str]) -> list[NodeRecord]:
+    def _find_unpinned(self, names: Collection[str]) -> list[NodeRecord]:
         return [node for node in map(self._operation.node, names) if not node.host_keys]
 
     def _pin(
@@ -122,5 +122,5 @@ class HostKeys:
         return pinned
 
 
-def _ids(nodes: Collection[NodeRecord]) -> list[str]:
+def _get_instance_ids(nodes: Collection[NodeRecord]) -> list[str]:
     return [node.instance_id for node in nodes if node.instance_id]

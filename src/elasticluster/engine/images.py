@@ -1,4 +1,4 @@
-"""Images that were prepared for nodes, with what the nodes need: which there are, and which fit."""
+"""Select baked images for new nodes and check image and flavor requirements."""
 
 from __future__ import annotations
 
@@ -45,75 +45,76 @@ def find_boot_problem(provider: CloudProvider, spec: NodeSpec, image_id: str) ->
     return ""
 
 
-def key_of(content: str, base: str, user: str) -> str:
-    """Return the key of an image; empty if nothing can be prepared, or if the base is not known.
+def compute_image_key(content: str, base: str, user: str) -> str:
+    """Return an image's cache key, or an empty string if `content` or `base` is empty.
 
     Args:
-        content: what the setup provider says of what is installed.
-        base: what the cloud says of what it is based on.
-        user: who logs in. Who was let in while the image was made has kept the account and its number.
+        content: the setup provider's fingerprint of the installed software.
+        base: the cloud's fingerprint of the base image.
+        user: the login user, whose account and UID are baked into the image.
     """
     return hashlib.sha256(json.dumps([content, base, user]).encode()).hexdigest() if content and base else ""
 
 
-def bases_of(requests: Sequence[InstanceRequest], context: Context) -> dict[str, str]:
+def get_image_bases(requests: Sequence[InstanceRequest], context: Context) -> dict[str, str]:
     return {request.spec.kind: context.provider.image_base(request.spec) for request in requests}
 
 
 def check_memory(requests: Sequence[InstanceRequest], context: Context) -> None:
-    """Refuse flavors that are too small for what the nodes are to run, where the cloud tells their size."""
+    """Reject flavors with too little memory for the nodes' services, if the flavor's size is known."""
     for request in requests:
-        least = context.setup.least_memory(request.spec.kind)
-        memory = context.provider.node_vars(request.spec.flavor).get("memory_mb") if least else None
-        if isinstance(memory, int) and memory < least:
+        required = context.setup.least_memory(request.spec.kind)
+        memory = context.provider.node_vars(request.spec.flavor).get("memory_mb") if required else None
+        if isinstance(memory, int) and memory < required:
             raise ConfigurationError(
-                f"Nodes of kind '{request.spec.kind}' have {memory} MB of memory; they need {least}.",
+                f"Nodes of kind '{request.spec.kind}' have {memory} MB of memory but need {required} MB.",
                 hint=f"Choose a larger flavor than {request.spec.flavor}.",
             )
 
 
 def check_kernels(requests: Sequence[InstanceRequest], context: Context) -> None:
-    """Refuse containers for what needs a kernel of its own."""
+    """Reject containers for groups that need a dedicated kernel."""
     kinds = dict.fromkeys(request.spec.kind for request in requests)
     for kind in kinds if context.provider.shares_kernel else ():
         if group := context.setup.needs_kernel(kind):
             raise ConfigurationError(
                 f"Nodes of kind '{kind}' are in group '{group}', which needs a kernel for each node. "
-                "Containers share that of the computer.",
-                hint="Choose a cloud whose nodes are machines.",
+                "Containers share the host's kernel.",
+                hint="Use a cloud that provides virtual machines.",
             )
 
 
 def check_images(requests: Sequence[InstanceRequest], context: Context) -> None:
-    """Refuse nodes on which something cannot be installed; prepared images have everything already."""
+    """Reject base images on which the software cannot be installed. Baked images need no check."""
     specs = {request.spec.kind: request.spec for request in requests if not request.image}
     context.setup.check_images({kind: context.provider.os_release(spec) for kind, spec in specs.items()})
 
 
-def images_of(owner: str, context: Context) -> dict[str, PreparedImage]:
+def list_owned_images(owner: str, context: Context) -> dict[str, PreparedImage]:
     owned = [image for image in context.provider.list_images() if image.tags.owner == owner]
     return {image.key: image for image in sorted(owned, key=lambda image: image.tags.created)}
 
 
-def with_images(operation: Operation, requests: Sequence[InstanceRequest]) -> list[InstanceRequest]:
-    """Return requests for instances that boot from prepared images, as far as there are any that fit.
+def apply_baked_images(operation: Operation, requests: Sequence[InstanceRequest]) -> list[InstanceRequest]:
+    """Return the requests, updated to boot from matching baked images.
 
-    Images save time and nothing else: where there is anything wrong with them, instances are made without.
+    Baked images are only an optimization, so nodes fall back to the base image if the lookup fails.
     """
     if operation.baking or not operation.context.provider.captures_instances:
         return [*requests]
     try:
-        keys = _keys(requests, operation.context)
-        images = images_of(operation.cluster.owner, operation.context) if any(keys.values()) else {}
+        keys = _compute_image_keys(requests, operation.context)
+        images = list_owned_images(operation.cluster.owner, operation.context) if any(keys.values()) else {}
     except CloudProviderError as error:
-        operation.warn(f"Prepared images cannot be looked for: {error.message}")
+        operation.warn(f"Cannot list baked images: {error.message}")
         return [*requests]
     outdated = {kind for (kind, *_), key in keys.items() if key and key not in images}
     if outdated and any(image.tags.template == operation.cluster.template for image in images.values()):
         _note_outdated(operation, outdated)
     prepared = {spec: images[key].id for spec, key in keys.items() if key in images}
     return [
-        _use_image(operation, request, prepared.get(_image_spec(request.spec), "")) for request in requests
+        _use_image(operation, request, prepared.get(_get_image_selector(request.spec), ""))
+        for request in requests
     ]
 
 
@@ -126,23 +127,23 @@ def _use_image(operation: Operation, request: InstanceRequest, image_id: str) ->
     return replace(request, image=image_id)
 
 
-def _keys(requests: Sequence[InstanceRequest], context: Context) -> dict[tuple[str, ...], str]:
+def _compute_image_keys(requests: Sequence[InstanceRequest], context: Context) -> dict[tuple[str, ...], str]:
     keys = {}
-    for spec in {_image_spec(request.spec): request.spec for request in requests}.values():
+    for spec in {_get_image_selector(request.spec): request.spec for request in requests}.values():
         content = context.setup.image_key(spec.kind)
         base = context.provider.image_base(spec) if content else ""
-        keys[_image_spec(spec)] = key_of(content, base, spec.image_user)
+        keys[_get_image_selector(spec)] = compute_image_key(content, base, spec.image_user)
     return keys
 
 
-def _image_spec(spec: NodeSpec) -> tuple[str, ...]:
-    """Return what of a node decides which image is for it."""
+def _get_image_selector(spec: NodeSpec) -> tuple[str, ...]:
+    """Return the fields of a node specification that determine its baked image."""
     return spec.kind, spec.image_id, spec.image_user
 
 
 def _note_outdated(operation: Operation, kinds: Collection[str]) -> None:
     template = operation.cluster.template
     operation.note(
-        f"The images of template '{template}' are out of date for these nodes, which are set up from the "
-        f"beginning: {', '.join(sorted(kinds))}. New images: elasticluster bake {template}"
+        f"The images for template '{template}' are out of date, so these node kinds will be set up from "
+        f"scratch: {', '.join(sorted(kinds))}. To rebuild the images: elasticluster bake {template}"
     )

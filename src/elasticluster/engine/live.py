@@ -1,4 +1,4 @@
-"""Read the live state of a cluster's nodes; the stored state only tells how the last command ended."""
+"""Read the live state of a cluster's nodes; the stored state only reflects the last command."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.operation import Context, with_address
-from elasticluster.engine.plan import instances_of
+from elasticluster.engine.plan import find_instance_ids
 from elasticluster.engine.reach import targets_of
 from elasticluster.engine.status import was_set_up
 from elasticluster.exceptions import KeypairError
@@ -20,7 +20,7 @@ ADOPTED = "adopted"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LiveState:
-    """A cluster as the cloud and SSH show it now.
+    """A cluster's current state, according to the cloud API and SSH probes.
 
     Attributes:
         cluster: the record with current addresses, in which the nodes that accept a login are usable.
@@ -46,7 +46,7 @@ def read_live_state(cluster: ClusterRecord, context: Context) -> LiveState:
     """List the instances and probe the running nodes that are recorded as unusable; store nothing."""
     listed = list_cluster_instances(cluster, context.provider, strict=True)
     by_id = {instance.id: instance for instance in listed if instance.state is not InstanceState.TERMINATED}
-    ids = instances_of(cluster, {node.name for node in cluster.nodes if node.staying}, listed)
+    ids = find_instance_ids(cluster, {node.name for node in cluster.nodes if node.staying}, listed)
     instances = {name: by_id[instance_id] for name, instance_id in ids.items() if instance_id in by_id}
     current = cluster.with_nodes(
         *(_update_node(node, instances.get(node.name)) for node in cluster.nodes if node.staying)

@@ -14,7 +14,7 @@ from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, PreparedImage, Volume
 
 FORMER_GROUPS = "former_groups"
-"""Key in ``ClusterRecord.extra``: the groups that template edits took from each instance, by its ID.
+"""Key in ``ClusterRecord.extra``: the groups that template edits removed, by instance ID.
 
 Setup uninstalls nothing, so their data and jobs may still be there.
 """
@@ -68,7 +68,11 @@ def describe_data(found: Collection[StoredData], name: str) -> str:
 
 
 def read_stop_impact(cluster: ClusterRecord, context: Context) -> StopImpact:
-    """Contact no node and raise no error, so that a broken cluster can always be destroyed."""
+    """Determine what `stop` deletes and keeps.
+
+    This contacts no nodes and collects errors instead of raising them, so that a broken cluster can always be
+    destroyed.
+    """
     lost: list[str] = []
     volumes: list[Volume] = []
     images: list[PreparedImage] = []
@@ -94,7 +98,7 @@ def read_stop_impact(cluster: ClusterRecord, context: Context) -> StopImpact:
 
 
 def _has_home_volume(cluster: ClusterRecord, context: Context) -> bool:
-    """Return whether ``/home`` is on a volume. On a cloud, that takes a setup that got past formatting."""
+    """Return whether ``/home`` is on a volume. A cloud volume counts only once it is formatted."""
     name = next((spec.name for spec in volumes_of(cluster) if spec.mount == HOME), None)
     if name is None or context.provider.shares_kernel:
         return name is not None

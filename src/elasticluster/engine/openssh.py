@@ -1,4 +1,4 @@
-"""The options with which OpenSSH logs in to a node, for users, other programs and Ansible."""
+"""OpenSSH options for connecting to nodes, shared by the CLI, Ansible and generated configurations."""
 
 from __future__ import annotations
 
@@ -6,37 +6,39 @@ import shlex
 from collections.abc import Mapping, Sequence
 from types import MappingProxyType
 
-from elasticluster.engine.proxy import for_openssh
+from elasticluster.engine.proxy import translate_for_openssh
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
 
 NO_FILES = ("-F", "none")
-"""Options by which OpenSSH reads neither the user's configuration nor the system's.
+"""Options that make OpenSSH ignore the user and system configuration files.
 
-Settings for all hosts, such as ``RemoteCommand``, are not meant for nodes. The last ``-F`` counts: one that
-the user gives has to come later.
+Global settings such as ``RemoteCommand`` must not apply to nodes. The last ``-F`` takes precedence, so the
+user's options must come after these.
 """
 
 ENVIRONMENT: Mapping[str, str] = MappingProxyType({"SHELL": "/bin/sh"})
-"""What is changed in the environment of OpenSSH's programs, and of those that start them.
+"""Environment overrides for OpenSSH and the programs that invoke it.
 
-They run proxy commands with ``$SHELL``, which is ``nologin`` for many service accounts.
+OpenSSH runs proxy commands with ``$SHELL``, which is ``nologin`` for many service accounts.
 """
 
 NOTHING: Mapping[str, str] = MappingProxyType({})
 UNATTENDED: Mapping[str, str] = MappingProxyType({"BatchMode": "yes", "ConnectTimeout": "10"})
-"""Settings for a connection without a terminal: no questions are asked."""
+"""Settings for non-interactive connections."""
 
 
-def settings(target: SshTarget, known_hosts: str, gateway_too: Mapping[str, str] = NOTHING) -> dict[str, str]:
-    """Return what OpenSSH has to know to log in to a node, as its configuration takes it.
+def settings(
+    target: SshTarget, known_hosts: str, gateway_settings: Mapping[str, str] = NOTHING
+) -> dict[str, str]:
+    """Return the ssh_config(5) settings for a node.
 
-    Address, port and user are not in it.
+    The address, port and user are not included.
 
     Args:
         target: the node.
         known_hosts: path of the cluster's known-hosts file.
-        gateway_too: further settings for the connection to the node's gateway, if it has one.
+        gateway_settings: extra settings for the connection to the node's gateway, if any.
 
     Raises:
         UsageError: OpenSSH cannot use a path.
@@ -46,65 +48,68 @@ def settings(target: SshTarget, known_hosts: str, gateway_too: Mapping[str, str]
         "StrictHostKeyChecking": "yes",
         "UserKnownHostsFile": quoted(known_hosts),
         "GlobalKnownHostsFile": "/dev/null",
-        "SendEnv": "LANG LC_*",  # the encoding of the terminal; most systems' configuration says so
+        "SendEnv": "LANG LC_*",  # forward the locale, as most default configurations do
     }
     if target.key_path:
         result |= {"IdentityFile": quoted(target.key_path), "IdentitiesOnly": "yes"}
     if target.proxy_command:
-        result["ProxyCommand"] = for_openssh(target)
+        result["ProxyCommand"] = translate_for_openssh(target)
     elif target.via:
-        result["ProxyCommand"] = _proxy_through(target.via, known_hosts, gateway_too)
+        result["ProxyCommand"] = _build_proxy_command(target.via, known_hosts, gateway_settings)
     return result
 
 
 def connection_options(
-    target: SshTarget, known_hosts: str, further: Mapping[str, str] = NOTHING, given: Sequence[str] = ()
+    target: SshTarget,
+    known_hosts: str,
+    extra_settings: Mapping[str, str] = NOTHING,
+    given: Sequence[str] = (),
 ) -> list[str]:
-    """Return the options by which OpenSSH's programs connect to a node, as words of a command line.
+    """Return the OpenSSH command-line arguments for connecting to a node.
 
     Raises:
         UsageError: OpenSSH cannot use a path.
     """
     port = {"Port": str(target.port)}
-    ours = options({**port, **settings(target, known_hosts, further), **further})
-    return [*NO_FILES, *given, *ours]
+    generated = options({**port, **settings(target, known_hosts, extra_settings), **extra_settings})
+    return [*NO_FILES, *given, *generated]
 
 
-def options(result: Mapping[str, str]) -> list[str]:
-    return [word for name, value in result.items() for word in ("-o", f"{name}={value}")]
+def options(values: Mapping[str, str]) -> list[str]:
+    return [word for name, value in values.items() for word in ("-o", f"{name}={value}")]
 
 
 def destination(target: SshTarget) -> str:
     return f"{target.user}@{target.host}"
 
 
-def _proxy_through(gateway: SshTarget, known_hosts: str, further: Mapping[str, str]) -> str:
+def _build_proxy_command(gateway: SshTarget, known_hosts: str, extra_settings: Mapping[str, str]) -> str:
     """Return the proxy command that goes through a gateway.
 
-    ``ProxyJump`` would not do: there is no telling it the gateway's key, known hosts and alias.
+    ``ProxyJump`` cannot set the gateway's identity file, known_hosts file or host key alias.
     """
-    before = shlex.join(connection_options(gateway, known_hosts, further))
-    after = shlex.quote(destination(gateway))
-    return f"ssh {tokens_doubled(before)} -W '[%h]:%p' {tokens_doubled(after)}"
+    arguments = shlex.join(connection_options(gateway, known_hosts, extra_settings))
+    host = shlex.quote(destination(gateway))
+    return f"ssh {tokens_doubled(arguments)} -W '[%h]:%p' {tokens_doubled(host)}"
 
 
 def quoted(path: str) -> str:
-    """Return a path as OpenSSH's configuration takes it: in quotes, and ``%`` doubled as it begins a token.
+    """Quote a path for use in an OpenSSH setting, escaping ``%`` as ``%%``.
 
-    ``-i`` would not do: OpenSSH looks for that file before it undoes the doubling.
+    Do not pass the result to ``-i``, which checks that the file exists before unescaping the path.
 
     Raises:
-        UsageError: OpenSSH would take a part of it as the name of a variable, whatever is done.
+        UsageError: the path contains ``${``, which OpenSSH always expands.
     """
     if "${" in path:
         raise UsageError(
-            f"OpenSSH cannot use the file {path}: it would put a variable's value in place of `${{…}}`.",
-            hint="Rename the folder or file, or choose another place with `--storage`.",
+            f"OpenSSH cannot use the file {path}: it would expand `${{…}}` as a variable.",
+            hint="Rename the file or directory, or choose another directory with `--storage`.",
         )
     escaped = path.replace("\\", "\\\\").replace('"', '\\"')
     return f'"{tokens_doubled(escaped)}"'
 
 
 def tokens_doubled(path: str) -> str:
-    """Return a path in which OpenSSH finds no token: they begin with ``%``."""
+    """Escape ``%`` so that OpenSSH does not expand it as a token."""
     return path.replace("%", "%%")

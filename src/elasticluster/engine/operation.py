@@ -1,4 +1,4 @@
-"""One operation on one cluster: its providers and stores, and the cluster's current state."""
+"""The state and dependencies of an operation on a cluster."""
 
 from __future__ import annotations
 
@@ -26,15 +26,15 @@ from elasticluster.exceptions import CloudProviderError, ClusterConflict
 from elasticluster.model import ClusterRecord, Failure, Instance, InstanceState, NodeRecord, NodeState
 
 BAKE = "bake"
-"""Marks, in what is further known of a cluster, that it is there only to make images of its instances."""
+"""Key in ``ClusterRecord.extra``: marks a temporary cluster used to bake images."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Context:
-    """What the engine works with; see :mod:`.ports`.
+    """The engine's dependencies; see :mod:`.ports`.
 
     Attributes:
-        interval: seconds between two looks at instances, if the provider's own is not wanted.
+        interval: overrides the provider's polling interval, in seconds.
     """
 
     provider: CloudProvider
@@ -51,18 +51,18 @@ class Context:
 
 
 class Operation:
-    """The cluster while it is being worked on; every change is on disk before it is believed.
+    """An operation in progress. Node changes are written to storage before they are applied in memory.
 
     Attributes:
-        cluster: the cluster as it is now.
-        context: what to work with.
+        cluster: the current cluster record.
+        context: the providers, store and event listener.
         accepted: whether the preflight has passed; an existing record is not changed before that.
         joined: whether this run's nodes may have joined services that were already in use.
-        preparing: whether something that the cluster's instances share may have been made.
-        made: names of the nodes whose instances were asked for by this run.
+        preparing: whether shared resources may have been created.
+        requested: names of the nodes for which this run requested instances.
         fresh: whether the cluster was not stored before this run.
-        baking: whether its instances are there to make images of: they begin without, each for itself.
-        bases: while baking: what the cloud said, right before it made them, that they are made of, by kind.
+        baking: whether the nodes are standalone image builders, which boot from base images.
+        bases: when baking, each kind's base image fingerprint, read just before creating the instances.
     """
 
     def __init__(self, cluster: ClusterRecord, context: Context) -> None:
@@ -71,38 +71,38 @@ class Operation:
         self.accepted = False
         self.joined = False
         self.preparing = False
-        self.made: set[str] = set()
+        self.requested: set[str] = set()
         self.fresh = False
         self.baking = False
         self.bases: Mapping[str, str] = {}
-        self._changing = threading.Lock()
-        self._telling = threading.Lock()
+        self._state_lock = threading.Lock()
+        self._event_lock = threading.Lock()
 
     @classmethod
     def begin(cls, cluster: ClusterRecord, context: Context, names: Collection[str] | None = None) -> Self:
-        """Begin to work on a cluster: it is not ready any more until its checks have passed again.
+        """Start an operation, marking the cluster as not ready until its checks pass again.
 
-        Nodes that were down get another chance: what failed before may have been mended. Paused ones are
-        paused until the cloud has accepted to start them again.
+        Failed nodes are reset so that they are retried. Paused nodes stay paused until the cloud accepts the
+        request to resume them.
         """
-        refuse_bake(cluster)
+        reject_bake_cluster(cluster)
         nodes = tuple(
             _reset_failure(node) if names is None or node.name in names else node for node in cluster.nodes
         )
         return cls(replace(cluster, nodes=nodes, ready=False), context)
 
     def update(self, changed: Iterable[NodeRecord]) -> None:
-        """Store changed nodes and then take them over; may be called from any thread."""
-        with self._changing:
-            now = {node.name: node for node in self.cluster.nodes}
-            nodes = [node for node in changed if node != now[node.name]]
+        """Store changed nodes, then apply them in memory. Thread-safe."""
+        with self._state_lock:
+            current = {node.name: node for node in self.cluster.nodes}
+            nodes = [node for node in changed if node != current[node.name]]
             if nodes:
                 cluster = self.cluster.with_nodes(*nodes)
                 self.context.store.journal(cluster, [node.name for node in nodes])
                 self.cluster = cluster
 
     def remove(self, names: Collection[str]) -> None:
-        with self._changing:
+        with self._state_lock:
             cluster = self.cluster.without(names)
             self.context.store.save(cluster)
             self.cluster = cluster
@@ -111,7 +111,7 @@ class Operation:
         self.context.store.save(self.cluster)
 
     def tell(self, event: Event) -> None:
-        with self._telling:
+        with self._event_lock:
             self.context.tell(event)
 
     def note(self, text: str) -> None:
@@ -122,24 +122,26 @@ class Operation:
 
     @contextlib.contextmanager
     def phase(self, phase: Phase, total: int) -> Iterator[None]:
-        """Frame a phase with its events; one that is broken off does not end."""
-        began = self.context.clock.now()
+        """Emit PhaseStarted on entry, and PhaseEnded on exit unless the block raises."""
+        start = self.context.clock.now()
         self.tell(PhaseStarted(phase, total))
         yield
-        self.tell(PhaseEnded(phase, self.context.clock.now() - began))
+        self.tell(PhaseEnded(phase, self.context.clock.now() - start))
 
     def done(self, phase: Phase, node: str, message: str = "") -> None:
         self.tell(NodeDone(phase, node, message))
 
-    def give_up(self, phase: Phase, failures: Mapping[str, Failure]) -> None:
-        """Mark nodes as down, with what their consoles say as evidence."""
-        self.update(run_all(lambda name: self._down(name, failures[name]), failures, default_workers()))
+    def mark_down(self, phase: Phase, failures: Mapping[str, Failure]) -> None:
+        """Mark nodes as down and attach their console output."""
+        self.update(
+            run_all(lambda name: self._build_failed_node(name, failures[name]), failures, default_workers())
+        )
         for name, failure in failures.items():
             self.done(phase, name, str(failure))
 
-    def _down(self, name: str, failure: Failure) -> NodeRecord:
+    def _build_failed_node(self, name: str, failure: Failure) -> NodeRecord:
         node = self.node(name)
-        return node.failed(failure.layer, failure.message, failure.evidence or self._console(node))
+        return node.failed(failure.layer, failure.message, failure.evidence or self._read_console(node))
 
     def node(self, name: str) -> NodeRecord:
         node = self.cluster.node(name)
@@ -147,41 +149,42 @@ class Operation:
             raise KeyError(name)
         return node
 
-    def _console(self, node: NodeRecord) -> str:
+    def _read_console(self, node: NodeRecord) -> str:
         if not node.instance_id:
             return ""
         try:
             return self.context.provider.console_output(node.instance_id)
         except CloudProviderError as error:
-            return f"(console output cannot be had: {error.message})"
+            return f"(console output unavailable: {error.message})"
 
 
 def is_bake(cluster: ClusterRecord) -> bool:
     return bool(cluster.extra.get(BAKE))
 
 
-def refuse_bake(cluster: ClusterRecord) -> None:
-    """Refuse to work on a cluster that is there only to make images: the next bake destroys it."""
+def reject_bake_cluster(cluster: ClusterRecord) -> None:
+    """Reject operations on a temporary bake cluster, which the next bake would destroy."""
     if is_bake(cluster):
         raise ClusterConflict(
-            f"Cluster '{cluster.name}' is what a bake has left; it is of no other use.",
-            hint=f"Remove it: elasticluster stop {cluster.name}\n"
-            f"Or make the images: elasticluster bake {cluster.template}",
+            f"Cluster '{cluster.name}' is left over from a bake and cannot be used.",
+            hint=f"To destroy it: elasticluster stop {cluster.name}\n"
+            f"To retry the bake: elasticluster bake {cluster.template}",
         )
 
 
-def seen(node: NodeRecord, instance: Instance) -> NodeRecord:
-    """Return a node with what the cloud says of its instance: id, addresses and whether it runs.
+def update_from_instance(node: NodeRecord, instance: Instance) -> NodeRecord:
+    """Return the node updated with its instance's ID, addresses and state.
 
-    An instance that could not be looked at this time is pending for a reason; what is known of it is kept.
+    A pending instance with a `reason` could not be inspected, so the node keeps its stored addresses and
+    state.
     """
     if instance.state is InstanceState.PENDING and instance.reason:
         return replace(node, instance_id=instance.id)
     updated = with_address(node, instance)
-    runs = instance.state is InstanceState.RUNNING
-    resumed = node.state is NodeState.PAUSED and (runs or instance.state is InstanceState.PENDING)
-    up_to_now = node.state is not NodeState.PLANNED and (runs or not node.usable) and not resumed
-    return updated if up_to_now else replace(updated, state=NodeState.CREATING)
+    running = instance.state is InstanceState.RUNNING
+    resumed = node.state is NodeState.PAUSED and (running or instance.state is InstanceState.PENDING)
+    keep_state = node.state is not NodeState.PLANNED and (running or not node.usable) and not resumed
+    return updated if keep_state else replace(updated, state=NodeState.CREATING)
 
 
 def with_address(node: NodeRecord, instance: Instance) -> NodeRecord:
@@ -199,5 +202,5 @@ def _reset_failure(node: NodeRecord) -> NodeRecord:
         return replace(node, failure=None)
     if node.state is not NodeState.DOWN:
         return node
-    begun = node.batch or node.instance_id
-    return replace(node, state=NodeState.CREATING if begun else NodeState.PLANNED, failure=None)
+    requested = node.batch or node.instance_id
+    return replace(node, state=NodeState.CREATING if requested else NodeState.PLANNED, failure=None)

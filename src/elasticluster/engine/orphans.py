@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
 from elasticluster.engine.live import ADOPTED
-from elasticluster.engine.operation import seen
+from elasticluster.engine.operation import update_from_instance
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import (
@@ -27,12 +27,12 @@ from elasticluster.naming import NodeNamingPolicy, check_node_name, is_uuid
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Orphan:
-    """A cluster that only its tags tell of.
+    """A tagged cluster with no stored record.
 
     Attributes:
-        tags: what is written on its parts; of an instance's own tags only what all have in common.
-        instances: its instances, without those that are gone.
-        resources: what its instances share.
+        tags: the cluster-wide tags, without the per-instance ones.
+        instances: its instances, excluding terminated ones.
+        resources: its shared resources.
     """
 
     tags: Tags
@@ -41,26 +41,27 @@ class Orphan:
 
     @property
     def created(self) -> float | None:
-        """When it was made, seconds since the epoch; None if the tag does not tell."""
+        """The creation time as a Unix timestamp, or None if the tag is missing or invalid."""
         try:
-            made = datetime.fromisoformat(self.tags.created)
+            timestamp = datetime.fromisoformat(self.tags.created)
         except ValueError:
             return None
-        return (made if made.tzinfo else made.replace(tzinfo=UTC)).timestamp()
+        return (timestamp if timestamp.tzinfo else timestamp.replace(tzinfo=UTC)).timestamp()
 
     @property
     def forged(self) -> bool:
-        """Whether this program can not have written these tags; somebody else has."""
+        """Whether the UUID tag is malformed, which means that ElastiCluster did not write it."""
         return not is_uuid(self.tags.uuid)
 
 
 def find(provider: CloudProvider) -> list[Orphan]:
-    """Return everything with our tags on a cloud, a cluster at a time, sorted by name and age.
+    """Return all tagged resources on a cloud, grouped by cluster and sorted by name and creation time.
 
-    Compare it with the records *after* this: a cluster is on disk before anything of it is on the cloud.
+    Read the stored records *after* this call. A record is written before its resources are created, so a
+    cluster that is just starting is then never mistaken for an orphan.
 
     Raises:
-        CloudProviderError: the cloud cannot be asked.
+        CloudProviderError: the cloud query failed.
     """
     return grouped(provider.list_instances(), provider.list_resources())
 
@@ -73,36 +74,36 @@ def grouped(instances: Iterable[Instance], resources: Iterable[Resource]) -> lis
             alive[instance.tags.uuid].append(instance)
     for resource in resources:
         shared[resource.tags.uuid].append(resource)
-    found = [_orphan(alive[uuid], shared[uuid]) for uuid in {**alive, **shared}]
-    return sorted(found, key=lambda one: (one.tags.name, one.tags.created, one.tags.uuid))
+    orphans = [_build_orphan(alive[uuid], shared[uuid]) for uuid in {**alive, **shared}]
+    return sorted(orphans, key=lambda orphan: (orphan.tags.name, orphan.tags.created, orphan.tags.uuid))
 
 
 def remove(orphan: Orphan, provider: CloudProvider) -> dict[str, str]:
-    """Destroy the instances of a cluster and what they share.
+    """Destroy an orphan's instances and shared resources.
 
     Returns:
-        why something may still exist, by instance id; what is shared is kept as long as an instance is left.
+        error messages by instance ID. Shared resources are kept if any instance remains.
     """
     failures = provider.stop_instances([instance.id for instance in orphan.instances])
-    left = {instance: str(error) for instance, error in failures.items()}
-    if not left:
+    errors = {instance: str(error) for instance, error in failures.items()}
+    if not errors:
         try:
             provider.release(orphan.tags.uuid)
         except CloudProviderError as error:
-            left["shared resources"] = str(error)
-    return left
+            errors["shared resources"] = str(error)
+    return errors
 
 
 def rebuild(orphan: Orphan, base: ClusterRecord, specs: Mapping[str, NodeSpec]) -> ClusterRecord:
-    """Return the record of a cluster as its tags tell it.
+    """Rebuild a cluster record from tags.
 
     Args:
         orphan: the cluster.
-        base: what its template says of a cluster, without nodes.
-        specs: what the template says of the nodes of each kind, in its order; a node of another kind can
-            be listed and destroyed, but not be created again.
+        base: a record created from the template, without nodes.
+        specs: the template's node specifications by kind, in order. Nodes of other kinds can be listed and
+            destroyed, but not recreated.
     """
-    nodes = _nodes(orphan.instances, specs)
+    nodes = _rebuild_nodes(orphan.instances, specs)
     kinds = dict.fromkeys([*specs, *(node.kind for node in nodes)])
     return replace(
         base,
@@ -116,16 +117,16 @@ def rebuild(orphan: Orphan, base: ClusterRecord, specs: Mapping[str, NodeSpec]) 
     ).without(())
 
 
-def _orphan(instances: Sequence[Instance], shared: Sequence[Resource]) -> Orphan:
-    tags = [*(one.tags for one in shared), *(one.tags for one in instances)]
+def _build_orphan(instances: Sequence[Instance], shared: Sequence[Resource]) -> Orphan:
+    tags = [*(item.tags for item in shared), *(item.tags for item in instances)]
     return Orphan(
         tags=replace(tags[0], kind="", batch="", node=""), instances=tuple(instances), resources=tuple(shared)
     )
 
 
-def _nodes(instances: Sequence[Instance], specs: Mapping[str, NodeSpec]) -> list[NodeRecord]:
-    """Return a node for each instance: as tagged; those of no or the same name get the next free one."""
-    ordered = sorted(instances, key=lambda one: (one.tags.kind, one.tags.node, one.launch_index, one.id))
+def _rebuild_nodes(instances: Sequence[Instance], specs: Mapping[str, NodeSpec]) -> list[NodeRecord]:
+    """Return a node for each instance, generating a name if its tag is missing, invalid or a duplicate."""
+    ordered = sorted(instances, key=lambda item: (item.tags.kind, item.tags.node, item.launch_index, item.id))
     named: dict[str, Instance] = {}
     unnamed = []
     for instance in ordered:
@@ -138,24 +139,24 @@ def _nodes(instances: Sequence[Instance], specs: Mapping[str, NodeSpec]) -> list
         with contextlib.suppress(ValueError):
             naming.use(naming.parse(name)["kind"], name)
     for instance in unnamed:
-        named[naming.new(_kind(instance).lower())] = instance
-    return [_node(name, instance, specs) for name, instance in named.items()]
+        named[naming.new(_get_kind(instance).lower())] = instance
+    return [_rebuild_node(name, instance, specs) for name, instance in named.items()]
 
 
-def _node(name: str, instance: Instance, specs: Mapping[str, NodeSpec]) -> NodeRecord:
-    kind = _kind(instance)
-    unknown = NodeSpec(kind=kind, image_id="", image_user=_any_user(specs.values()), flavor="")
+def _rebuild_node(name: str, instance: Instance, specs: Mapping[str, NodeSpec]) -> NodeRecord:
+    kind = _get_kind(instance)
+    unknown = NodeSpec(kind=kind, image_id="", image_user=_guess_user(specs.values()), flavor="")
     node = NodeRecord(name=name, spec=specs.get(kind, unknown), batch=instance.tags.batch or None)
     paused = instance.state is InstanceState.STOPPED
-    current = seen(replace(node, state=NodeState.CREATING), instance)
+    current = update_from_instance(replace(node, state=NodeState.CREATING), instance)
     return replace(current, state=NodeState.PAUSED) if paused else current
 
 
-def _kind(instance: Instance) -> str:
+def _get_kind(instance: Instance) -> str:
     return instance.tags.kind or "node"
 
 
-def _any_user(specs: Collection[NodeSpec]) -> str:
+def _guess_user(specs: Collection[NodeSpec]) -> str:
     return next((spec.image_user for spec in specs), "")
 
 

@@ -1,4 +1,4 @@
-"""Decide what has to be done: pure functions from what is wanted and what is there to a plan."""
+"""Pure functions that compare desired and actual state to produce a plan."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeSpec, NodeState
 
-_DEAD = frozenset({InstanceState.ERROR, InstanceState.TERMINATED})
-_AS_RECORDED: Mapping[str, NodeSpec] = {}
+_DEAD_STATES = frozenset({InstanceState.ERROR, InstanceState.TERMINATED})
+_NO_OVERRIDES: Mapping[str, NodeSpec] = {}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -20,18 +20,17 @@ class Batch:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StartPlan:
-    """What a `start` will do.
+    """The actions that `start` will take.
 
     Attributes:
-        present: for each node that has an instance, the instance; also those found by their tags only.
-        resume: nodes whose instance is there but stopped.
-        create: nodes to be made, batch by batch.
-        discard: broken instances of nodes that are to be created again.
-        leaving: instance ids of the nodes that are about to be removed, by name; empty where none is known.
-        unmatched: instances that carry this cluster's UUID and belong to no node of it.
-        kinds_there: kinds of nodes of which there is an instance; others of these kinds are made like them.
-        replaced: the data lost with each node that has been in use and is created again, by name. Filled in
-            by the preflight.
+        present: existing instances by node name, including those matched only by tags.
+        resume: names of the nodes whose instance is stopped.
+        create: batches of nodes to create.
+        discard: IDs of broken instances to replace.
+        leaving: instance IDs of nodes pending removal, by node name; an unknown ID is empty.
+        unmatched: instances that have this cluster's UUID but match no node.
+        kinds_there: node kinds that already have an instance, and so keep their stored specification.
+        replaced: the data lost by recreating each previously used node, by name. Set by the preflight.
     """
 
     present: Mapping[str, Instance] = field(default_factory=dict)
@@ -46,25 +45,24 @@ class StartPlan:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StopPlan:
-    """What a `stop` will destroy: instance ids, those known by record and those found by tag."""
+    """The IDs of the instances that `stop` will destroy, whether recorded or found by tag."""
 
     instances: tuple[str, ...] = ()
 
 
 def plan_start(
-    cluster: ClusterRecord, instances: Sequence[Instance], specs: Mapping[str, NodeSpec] = _AS_RECORDED
+    cluster: ClusterRecord, instances: Sequence[Instance], specs: Mapping[str, NodeSpec] = _NO_OVERRIDES
 ) -> StartPlan:
     """Compare the nodes that a cluster should have with the instances that carry its UUID.
 
     Args:
-        cluster: the cluster, with a node record for each node wanted.
+        cluster: the cluster, with a node record for each desired node.
         instances: all instances with the cluster's UUID, in any order.
-        specs: what nodes are to be made of, by kind, where no node of the kind has an instance. Others are
-            made as recorded, like those that are there.
+        specs: node specifications by kind. They override the stored ones for kinds that have no instances.
     """
-    living = [instance for instance in instances if instance.state not in _DEAD]
+    alive = [instance for instance in instances if instance.state not in _DEAD_STATES]
     broken = [instance for instance in instances if instance.state is InstanceState.ERROR]
-    found, unmatched = _match(cluster.nodes, living)
+    found, unmatched = _match_instances(cluster.nodes, alive)
     present = {node.name: found[node.name] for node in cluster.nodes if node.staying and node.name in found}
     missing = [node for node in cluster.nodes if node.staying and node.name not in present]
     wanted = {node.instance_id for node in missing} | {node.name for node in missing}
@@ -75,20 +73,20 @@ def plan_start(
     return StartPlan(
         present=present,
         resume=tuple(n for n, instance in present.items() if instance.state is InstanceState.STOPPED),
-        create=_batches(missing, new),
+        create=_group_into_batches(missing, new),
         discard=tuple(instance.id for instance in replaced),
-        leaving=instances_of(cluster, leaving, instances),
+        leaving=find_instance_ids(cluster, leaving, instances),
         unmatched=(*unmatched, *(instance for instance in broken if instance not in replaced)),
         kinds_there=kinds_there,
     )
 
 
-def instances_of(
+def find_instance_ids(
     cluster: ClusterRecord, names: Collection[str], instances: Iterable[Instance]
 ) -> dict[str, str]:
-    """Return the instance ids of some nodes by name: of what is there, else as recorded, else empty."""
-    there = [instance for instance in instances if instance.state is not InstanceState.TERMINATED]
-    found, _ = _match(cluster.nodes, there)
+    """Map node names to live instance IDs, falling back to the recorded ID or an empty string."""
+    existing = [instance for instance in instances if instance.state is not InstanceState.TERMINATED]
+    found, _ = _match_instances(cluster.nodes, existing)
     return {
         node.name: found[node.name].id if node.name in found else node.instance_id or ""
         for node in cluster.nodes
@@ -102,37 +100,39 @@ def plan_stop(cluster: ClusterRecord, instances: Sequence[Instance]) -> StopPlan
     return StopPlan(instances=tuple(dict.fromkeys([*recorded, *found])))
 
 
-def _match(
+def _match_instances(
     nodes: Sequence[NodeRecord], instances: Sequence[Instance]
 ) -> tuple[dict[str, Instance], tuple[Instance, ...]]:
-    """Find each node's instance: by its id, else by name and batch in its tags, else by its batch.
+    """Match nodes to instances by ID, then by node and batch tags, then by batch tag alone.
 
-    Instances of one create call that could not be tagged one by one are given out in launch order, to
-    the nodes that were announced for that call, in their order.
+    Instances from a bulk request may have no node tag. They are assigned to that request's nodes in launch
+    order.
     """
-    free = {instance.id: instance for instance in sorted(instances, key=lambda m: (m.launch_index, m.id))}
+    unassigned = {
+        instance.id: instance for instance in sorted(instances, key=lambda m: (m.launch_index, m.id))
+    }
     matched: dict[str, Instance] = {}
     for node in nodes:
-        if node.instance_id in free:
-            matched[node.name] = free.pop(node.instance_id)
+        if node.instance_id in unassigned:
+            matched[node.name] = unassigned.pop(node.instance_id)
     by_name: dict[str, list[Instance]] = defaultdict(list)
     by_batch: dict[str, list[Instance]] = defaultdict(list)
-    for instance in free.values():
+    for instance in unassigned.values():
         if instance.tags.node:
             by_name[instance.tags.node].append(instance)
         elif instance.tags.batch:
             by_batch[instance.tags.batch].append(instance)
     for node in nodes:
-        # A node has the token of the call on disk before its instance is asked for: another is not its own.
-        ours = [one for one in by_name[node.name] if node.batch in (None, one.tags.batch)]
-        candidates = ours or by_batch[node.batch or ""]
+        # The batch token is stored before the request, so an instance with another token cannot match.
+        tagged = [candidate for candidate in by_name[node.name] if node.batch in (None, candidate.tags.batch)]
+        candidates = tagged or by_batch[node.batch or ""]
         if node.name not in matched and candidates:
-            matched[node.name] = free.pop(candidates.pop(0).id)
+            matched[node.name] = unassigned.pop(candidates.pop(0).id)
     in_order = {node.name: matched[node.name] for node in nodes if node.name in matched}
-    return in_order, tuple(free.values())
+    return in_order, tuple(unassigned.values())
 
 
-def _batches(nodes: Iterable[NodeRecord], specs: Mapping[str, NodeSpec]) -> tuple[Batch, ...]:
+def _group_into_batches(nodes: Iterable[NodeRecord], specs: Mapping[str, NodeSpec]) -> tuple[Batch, ...]:
     """Group nodes that differ only in name."""
     groups: list[tuple[NodeSpec, list[str]]] = []
     for node in nodes:

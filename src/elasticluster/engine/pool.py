@@ -1,4 +1,4 @@
-"""All worker threads of the program come from here."""
+"""The thread pool used for all concurrent work."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ def default_workers() -> int:
 def run_all(work: Callable[[T], R], items: Iterable[T], workers: int) -> list[R]:
     """Call `work` on every item, `workers` at a time, and return the results in the items' order.
 
-    Calls are made in worker threads even if there is only one: Ctrl-C reaches the main thread, so that
-    a call under way comes to its end, and what it returns can be noted; no further call is begun. Context
-    variables have the caller's values there.
+    Even a single call runs in a worker thread. Ctrl-C interrupts only the main thread, so in-flight calls
+    finish and record their results, while queued calls are cancelled. Workers inherit the caller's context
+    variables.
 
     Raises:
-        Exception: the first one (in the items' order) that `work` raised, after all calls have ended.
+        Exception: the first exception in item order, once all calls have finished.
     """
     todo = list(items)
     if not todo:

@@ -1,8 +1,8 @@
-"""What the engine needs from the outside world.
+"""Protocols for the engine's external dependencies.
 
-Adapters implement these protocols. The documented abstract classes
-(:class:`elasticluster.providers.AbstractCloudProvider` and its siblings) do in terms of the few verbs that a
-third party has to write.
+Adapters implement these directly. The public base classes, such as
+:class:`elasticluster.providers.AbstractCloudProvider`, implement them on top of the few methods that a
+third-party subclass must define.
 """
 
 from __future__ import annotations
@@ -37,11 +37,11 @@ from elasticluster.model import (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Created:
-    """What a create call came to: the instances made, and what kept the others from being made.
+    """The result of a create request, which may have partly failed.
 
     Attributes:
-        instances: those made; their tags carry the node's name where the cloud can do that.
-        failures: for each name without an instance, the error.
+        instances: the new instances, tagged with their node names if the cloud supports it.
+        failures: errors by node name.
     """
 
     instances: tuple[Instance, ...] = ()
@@ -49,123 +49,122 @@ class Created:
 
 
 class CloudProvider(Protocol):
-    """A cloud, or the container engine on one's own computer.
+    """A cloud or a local container engine.
 
-    Every method may be called from several threads. Errors are :class:`CloudProviderError`. Methods that
-    have a body here say that there is nothing of the kind; a provider that inherits them writes the others.
+    Methods must be thread-safe and raise :class:`CloudProviderError` on failure. The default implementations
+    treat optional features as unsupported; subclasses must implement the other methods.
     """
 
     polling_interval: float
-    """Seconds between two listings while instances start."""
+    """Seconds between polls while instances boot."""
 
     delivers_host_keys: bool = False
-    """Whether :meth:`host_keys` is certain to tell the keys of every instance in the end.
+    """Whether :meth:`host_keys` is guaranteed to return every instance's keys eventually.
 
-    No key is believed on first contact then, and no node is logged in to before its keys are known.
+    If so, the engine waits for a node's keys before logging in and never trusts a key on first use.
     """
 
     host_key_patience: float = 0
-    """Seconds for which host keys that may be told are waited for after SSH has first answered.
+    """Seconds to wait for best-effort host keys after SSH first responds.
 
-    A console shows them some seconds later than that. 0: they are never told, and never asked for.
+    Keys reach the console log a few seconds after sshd starts. 0 disables the lookup.
     """
 
     tags_instances: bool = False
-    """Whether instances carry what was written on them, so that a lost reply is found again by listing."""
+    """Whether instances are tagged, so that they can be found even if a create response is lost."""
 
     keeps_volumes: bool = False
-    """Whether there are volumes that outlive clusters: whether :meth:`ensure_volume` works."""
+    """Whether persistent volumes (:meth:`ensure_volume`) are supported."""
 
     shares_kernel: bool = False
-    """Whether instances have no kernel of their own: whether they are containers."""
+    """Whether instances are containers that share the host's kernel."""
 
     captures_instances: bool = False
-    """Whether images can be made of instances: whether :meth:`capture_instances` works."""
+    """Whether creating images from instances (:meth:`capture_instances`) is supported."""
 
     def account(self) -> str:
-        """Return whose account or project is used, as the cloud names it; empty if it does not tell.
+        """Return the ID of the current account or project, or an empty string if it is unknown.
 
-        Asked for often: an answer that costs a call is remembered.
+        This is called often, so cache the result if it requires an API call.
         """
         return ""
 
     def preflight(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest], tell: Listener) -> None:
-        """Check everything that can be checked before the first instance is made; make nothing.
+        """Validate credentials, flavors, quotas and other prerequisites without creating anything.
 
-        These are credentials, flavors, quota and what else the cloud can say no to. A dry run does it, too.
+        Also called in dry runs.
 
         Raises:
-            CloudProviderError: it will not work; the message says how to mend it.
+            CloudProviderError: a check failed; the message explains how to fix it.
         """
 
     def provide_images(self, requests: Sequence[InstanceRequest], tell: Listener) -> None:
-        """Build or fetch the images that requests need and that are missing.
+        """Build or download any missing images that the requests need.
 
         Raises:
             CloudProviderError: an image is not available.
         """
 
     def prepare(self, cluster: ClusterRecord, key: KeyPair) -> None:
-        """Make what the cluster's instances need and share (network, volume, security group, key pair).
+        """Create the cluster's shared resources (network, volume, security group, key pair).
 
-        Does nothing where it exists already. Called after the cluster is safely on disk.
+        Idempotent. Called after the cluster record has been stored.
 
         Args:
             cluster: the cluster.
-            key: key pair that its nodes let in.
+            key: the key pair to authorize on the nodes.
 
         Raises:
-            CloudProviderError: something cannot be made, or a key of that name is another one.
+            CloudProviderError: creation failed, or a different key with the same name exists.
         """
 
     def create_instances(self, request: InstanceRequest) -> Created:
-        """Make the instances of one request; return as soon as they are accepted, not when they run.
+        """Request instances and return without waiting for them to boot.
 
-        Never raises for a single instance: what failed is in the result.
+        Per-instance failures are returned in the result, not raised.
         """
 
     def list_instances(self, cluster: str | None = None) -> list[Instance]:
-        """Return all instances that carry our tags; only those of the cluster of that UUID if given."""
+        """Return all instances with ElastiCluster tags, optionally filtered by cluster UUID."""
 
     def stop_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        """Destroy instances for good; one that does not exist counts as destroyed.
+        """Destroy instances permanently, ignoring those that do not exist.
 
         Returns:
-            for each instance that may still exist, the error.
+            errors by ID for the instances that may still exist.
         """
 
     def pause_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        """Stop instances and keep their disks; afterwards :meth:`list_instances` says that they are stopped.
+        """Stop instances and keep their disks; :meth:`list_instances` then reports them as stopped.
 
-        One that is stopped already counts as stopped.
+        Instances that are already stopped are ignored.
 
         Returns:
-            for each instance that could not be stopped, the error.
+            errors by instance ID.
         """
 
     def resume_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        """Start stopped instances again; their addresses may be others afterwards.
+        """Restart stopped instances. Their addresses may change.
 
         Returns:
-            for each instance that could not be started, the error.
+            errors by instance ID.
         """
 
     def list_resources(self, cluster: str | None = None) -> list[Resource]:
-        """Return what :meth:`prepare` has made: for the cluster of that UUID, or for any."""
+        """Return the resources created by :meth:`prepare`, optionally filtered by cluster UUID."""
         return []
 
     def release(self, cluster: str) -> None:
-        """Remove what :meth:`prepare` made for the cluster of that UUID; what is gone is no error."""
+        """Delete the resources that :meth:`prepare` created for a cluster UUID. Idempotent."""
 
     def host_keys(self, ids: Sequence[str]) -> Mapping[str, tuple[str, ...]]:
-        """Return the SSH host keys of instances, had through the cloud and not over the network.
+        """Fetch SSH host keys through the cloud API, without connecting to the instances.
 
-        Where they are not certain to come, and there is a call for each instance, that many are made: each
-        instance is asked for twice at most in a start, when SSH has first answered and when
-        :attr:`host_key_patience` is over.
+        A best-effort provider may make one API call per instance. Each instance is queried at most twice per
+        start: when SSH first responds, and after :attr:`host_key_patience` seconds.
 
         Returns:
-            ``"TYPE BASE64"`` lines by instance id, without those that are not available (yet).
+            ``"TYPE BASE64"`` lines by instance ID, omitting instances whose keys are not available.
         """
         return {}
 
@@ -174,43 +173,43 @@ class CloudProvider(Protocol):
         return ""
 
     def image_base(self, spec: NodeSpec) -> str:
-        """Return what changes whenever the content of the image changes that such a node boots.
+        """Return a fingerprint that changes whenever the content of the node's base image changes.
 
-        Empty as long as that is not known; it is after :meth:`provide_images`.
+        May be empty until :meth:`provide_images` has run.
         """
         return ""
 
     def os_release(self, spec: NodeSpec) -> Mapping[str, str]:
-        """Return which system such a node boots, as os-release(5) describes it; empty if that is not known.
+        """Return the os-release(5) fields of the node's image, or an empty mapping if they are unknown.
 
-        What is not known before :meth:`provide_images` may be known after it.
+        They may become available only after :meth:`provide_images` has run.
         """
         return {}
 
     def capture_instances(self, requests: Sequence[ImageRequest]) -> Mapping[str, CloudProviderError]:
-        """Make images of instances; return when they can be booted.
+        """Create images from instances and wait until the images are bootable.
 
-        The instances are stopped for that and need not run again. An image comes into being as a whole or
-        not at all: :meth:`list_images` shows none that is not complete.
+        The instances are stopped and need not be restarted. :meth:`list_images` must never return an
+        incomplete image.
 
         Returns:
-            for each instance, by its id, of which there is no image, the error.
+            errors by instance ID.
         """
 
     def list_images(self) -> list[PreparedImage]:
-        """Return all images that carry our tags, those of other owners too."""
+        """Return all images with ElastiCluster tags, regardless of owner."""
         return []
 
     def remove_images(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        """Remove images; one that does not exist counts as removed, one that is in use stays.
+        """Delete images. Missing images are ignored, and images in use are kept.
 
         Returns:
-            for each image that may still exist, the error.
+            errors by ID for the images that may still exist.
         """
         return {}
 
     def list_volumes(self) -> list[Volume]:
-        """Return all volumes that this program has made, those of other owners too."""
+        """Return all volumes created by ElastiCluster, regardless of owner."""
         return []
 
     def check_volumes(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeRecord) -> None:
@@ -222,15 +221,15 @@ class CloudProvider(Protocol):
         """
 
     def ensure_volume(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
-        """Attach an owner's volume to a machine, and return it; make it first if there is none of that name.
+        """Attach the owner's volume to an instance and return it, creating it first if necessary.
 
-        Safe to repeat after a command that was killed: a volume is never made twice.
+        Idempotent: retrying after a crash never creates a duplicate.
 
         Raises:
-            CloudProviderError: another machine has it, or it cannot be made or attached.
+            CloudProviderError: the volume is attached elsewhere, or cannot be created or attached.
         """
         raise UnsupportedError(
-            "This cloud provider has no volumes.", hint="Remove `volumes` from the template."
+            "This cloud provider does not support volumes.", hint="Remove `volumes` from the template."
         )
 
     def mark_volume(self, volume: Volume, state: str) -> None:
@@ -245,15 +244,14 @@ class CloudProvider(Protocol):
         raise UnsupportedError("This cloud provider cannot transfer volumes.")
 
     def remove_volume(self, volume: Volume) -> None:
-        """Remove a volume for good, with what is on it; one that a machine has stays, and is an error."""
+        """Permanently delete a volume and its data; raise an error if it is attached."""
 
     def node_vars(self, node_flavor: str) -> Mapping[str, Json]:
-        """Return what roles are told about a flavor.
+        """Return the flavor's properties that are passed to Ansible roles.
 
-        ``cpus`` (int) and ``memory_mb`` (int) are its size, which schedulers have to be told; ``gpus`` is
-        its number of GPUs (int). ``shared_home`` is ``"volume"`` where the cloud itself shares ``/home``, and
-        ``resolver`` is ``"provider"`` where its name service knows the nodes by their names. What the cloud
-        cannot tell is left out: users then say it by variables.
+        ``cpus``, ``memory_mb`` and ``gpus`` are integers used to configure schedulers. ``shared_home`` is
+        ``"volume"`` if the provider shares ``/home`` itself. ``resolver`` is ``"provider"`` if its DNS
+        resolves node names. Omit unknown values; users can supply them as variables.
         """
         return {}
 
@@ -262,24 +260,24 @@ class SshProber(Protocol):
     """Tests SSH login on nodes, and writes the known-hosts file."""
 
     def probe(self, targets: Sequence[SshTarget]) -> Mapping[str, ProbeResult]:
-        """Try every target once, all at the same time."""
+        """Attempt one login to each target, concurrently."""
 
     def write_known_hosts(self, cluster: ClusterRecord, path: str) -> None:
-        """Write the pinned keys of all nodes under their names and present addresses, all or nothing."""
+        """Atomically write all pinned host keys, listed under each node's name and current address."""
 
     def output(self, target: SshTarget, command: str, seconds: float) -> str:
         """Run a shell command on a node, without a terminal and without input.
 
         Args:
             target: the node.
-            command: what its shell is to run.
-            seconds: how long that may take.
+            command: the shell command.
+            seconds: the timeout.
 
         Returns:
             its standard output.
 
         Raises:
-            ReadinessError: the login or the command fails, or takes longer.
+            ReadinessError: the login or the command failed or timed out.
         """
 
 
@@ -287,68 +285,68 @@ class SetupProvider(Protocol):
     """Configures the nodes of a cluster."""
 
     def check(self, cluster: ClusterRecord) -> None:
-        """Check groups, variables and playbooks before any instance is made.
+        """Check groups, variables and playbooks before any instance is created.
 
         Raises:
-            ConfigurationError: a variable, group or playbook is wrong; all problems are named.
+            ConfigurationError: a variable, group or playbook is invalid; the message lists all problems.
         """
 
     def check_images(self, images: Mapping[str, Mapping[str, str]]) -> None:
-        """Check that everything can be installed on the systems that nodes of each kind boot.
+        """Check that each node kind's software is available for its operating system.
 
         Args:
-            images: by kind of node, what :meth:`CloudProvider.os_release` tells.
+            images: the result of :meth:`CloudProvider.os_release` for each node kind.
 
         Raises:
-            ConfigurationError: there are no packages for one of them.
+            ConfigurationError: required packages are not available.
         """
 
     def least_memory(self, kind: str) -> int:
-        """Return how many MB of memory a node of a kind needs at least; 0 if that is not known."""
+        """Return the minimum memory for a node kind in MB, or 0 if it is unknown."""
 
     def needs_kernel(self, kind: str) -> str:
-        """Return the group for which a node of a kind needs a kernel of its own; empty if none does."""
+        """Return a group of this node kind that cannot run in a container, or an empty string."""
 
     def make_secrets(self, cluster: ClusterRecord) -> Mapping[str, str]:
-        """Return secrets that this cluster's roles need and that it does not have yet, newly made."""
+        """Generate the secrets that the cluster's roles need and that are not stored yet."""
 
     def home_server(self, job: SetupJob) -> str:
-        """Return the name of the node that is to serve ``/home`` to the others; empty if none does.
+        """Return the name of the node that should export ``/home``, or an empty string.
 
-        Asked at the first setup of a cluster only.
+        The choice is stored during the cluster's first setup.
         """
 
     def image_key(self, kind: str) -> str:
-        """Return what changes whenever other things would be installed on nodes of a kind.
+        """Return a fingerprint of the software to install on a node kind.
 
-        Empty where nothing can be installed ahead of time.
+        An empty string means that nothing can be preinstalled.
         """
 
     def bake(self, job: SetupJob, tell: Listener) -> SetupResult:
-        """Install what the usable nodes need, each for its kind, and make them fit to be made images of.
+        """Install software on the usable nodes and prepare them for image capture.
 
-        Nothing is configured and no service is started. Afterwards nothing on them is secret, or belongs to
-        one instance only; so nobody can log in any more.
+        No services are configured or started. Secrets and instance-specific data are removed, so logging in
+        is no longer possible afterwards.
         """
 
     def setup(self, job: SetupJob, tell: Listener) -> SetupResult:
-        """Configure the usable nodes of a cluster, then prove that they work. Safe to repeat.
+        """Configure and verify the usable nodes. Idempotent.
 
-        If ``job.joining`` names nodes, only these are set up, and whoever has to know of new members (the
-        masters of the services) is told of them; nothing is changed on the others.
+        If ``job.joining`` is set, only those nodes are configured and registered with the controllers. Other
+        nodes are not changed.
         """
 
     def busy(self, job: SetupJob, tell: Listener) -> Mapping[str, str]:
-        """Return what nodes are at work on (``"job 17"``), by name; idle ones are left out.
+        """Map each busy node's name to a description of its jobs, such as ``"job 17"``.
 
         Raises:
-            SetupProviderError: no service could be asked.
+            SetupProviderError: no service could be queried.
         """
 
     def status(self, cluster: ClusterRecord, ask: Ask) -> Sequence[SystemStatus]:
-        """Return what the cluster's systems say of nodes and queues, as far as they can tell.
+        """Query the cluster's services for node and queue states, without changing anything.
 
-        One that does not answer is in the result, with the reason. Nothing is changed.
+        A service that does not respond is included with its `error` set.
 
         Args:
             cluster: the cluster.
@@ -356,7 +354,7 @@ class SetupProvider(Protocol):
         """
 
     def pages(self, cluster: ClusterRecord) -> Sequence[Page]:
-        """Return the web pages of the cluster's systems, those of masters first."""
+        """Return the cluster's web interfaces, listing those on controllers first."""
 
     def list_data(self, cluster: ClusterRecord) -> Sequence[StoredData]:
         """Return the data that the cluster's systems keep on its nodes; contacts no node."""
@@ -367,30 +365,29 @@ class SetupProvider(Protocol):
         return {}
 
     def leave(self, job: SetupJob, tell: Listener) -> SetupResult:
-        """Take the nodes in ``job.leaving`` out of the cluster's services, so that their instances can go.
+        """Drain the nodes in ``job.leaving`` and remove them from the cluster's services. Idempotent.
 
-        They get no new work. If ``job.wait_for_jobs``, what they are at work on comes to its end first,
-        however long that takes; else it ends now. Nothing is changed on the other nodes but the masters.
-        Safe to repeat. A node that could not be taken out is in the result's failures; `error` concerns all.
+        With ``job.wait_for_jobs``, this waits indefinitely for running jobs; otherwise it terminates them. Of
+        the remaining nodes, only controllers are changed. The result holds per-node errors in `failures` and
+        a cluster-wide error in `error`.
         """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetupJob:
-    """What a setup provider works on.
+    """The input for a setup provider run.
 
     Attributes:
-        cluster: the cluster; nodes that are not usable are not to be touched.
+        cluster: the cluster; unusable nodes must be skipped.
         key: key pair to log in with.
         known_hosts_path: file with the pinned host keys.
         node_vars: facts about each node's flavor (``cpus``, ``memory_mb``), by node name.
-        joining: names of the nodes that are new to a cluster whose others are set up; empty: set up all.
-        leaving: names of the nodes to take out of the services; empty but for :meth:`SetupProvider.leave`.
-        wait_for_jobs: whether a node that leaves may first end what it is at work on.
-        extra_args: further arguments for the configuration tool, given by the user.
-        verbosity: 0 quiet … 4 everything.
-        volumes: where the cluster's volumes are to be mounted, by the UUIDs of their file systems; the node
-            that serves ``/home`` has them.
+        joining: names of the nodes being added to a configured cluster; if empty, all nodes are set up.
+        leaving: names of the nodes to drain; set only when removing nodes.
+        wait_for_jobs: whether to let jobs on the leaving nodes finish.
+        extra_args: the user's extra arguments for the setup tool.
+        verbosity: from 0 (quiet) to 4.
+        volumes: file system UUIDs by mount point. The volumes are attached to the ``/home`` server.
     """
 
     cluster: ClusterRecord
@@ -406,7 +403,7 @@ class SetupJob:
 
 
 class ClusterStore(Protocol):
-    """Where clusters are remembered."""
+    """Persistent storage for cluster records."""
 
     def names(self) -> list[str]:
         """Return the names of all stored clusters, sorted."""
@@ -415,21 +412,21 @@ class ClusterStore(Protocol):
         """Return a cluster as last saved or journaled.
 
         Raises:
-            ClusterNotFound: there is none of that name.
-            StateError: what is stored cannot be read, or a newer version wrote it.
+            ClusterNotFound: no cluster has that name.
+            StateError: the record is unreadable or was written by a newer version.
         """
 
     def save(self, cluster: ClusterRecord) -> None:
-        """Store a cluster; when this returns it survives a power cut."""
+        """Store a cluster durably, so that it survives a power failure."""
 
     def journal(self, cluster: ClusterRecord, changed: Sequence[str]) -> None:
-        """Store the nodes of these names only; cheap, and as durable as :meth:`save`."""
+        """Store only the named nodes. Cheaper than :meth:`save` and equally durable."""
 
     def delete(self, name: str) -> None:
-        """Forget a cluster and everything kept for it; one that is not there is no error."""
+        """Delete a cluster's record and associated files, if they exist."""
 
     def lock(self, name: str) -> AbstractContextManager[None]:
-        """Keep other processes from changing the cluster of that name; ends with the process.
+        """Lock a cluster against changes by other processes. The lock is released if the process dies.
 
         Raises:
             ClusterLocked: another process holds it.
@@ -439,23 +436,23 @@ class ClusterStore(Protocol):
         """Return the path of the cluster's known-hosts file."""
 
     def trace_path(self, name: str) -> str:
-        """Return the path of the trace of what was last done with the cluster; see :mod:`.trace`."""
+        """Return the path of the trace file for the cluster's last operation; see :mod:`.trace`."""
 
     def key_pair(self, cluster: ClusterRecord) -> KeyPair:
-        """Return the key pair of a cluster: the template's, else its own, generated on first use.
+        """Return the template's key pair or, if it has none, a per-cluster pair generated on first use.
 
         Raises:
             KeypairError: a key file is missing, unreadable, of an unsupported type, or the two do not match.
         """
 
     def take_key(self, former: str, name: str) -> None:
-        """Give a cluster the generated key pair that is kept under its former name, if there is one."""
+        """Transfer the generated key pair, if any, from a cluster's former name to its new name."""
 
 
 class Clock(Protocol):
-    """Time, so that tests need not wait for it."""
+    """A time source that tests can replace."""
 
     def now(self) -> float:
-        """Return seconds that only go forward."""
+        """Return monotonic time in seconds."""
 
     def sleep(self, seconds: float) -> None: ...

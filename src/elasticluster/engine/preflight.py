@@ -1,13 +1,13 @@
-"""The checks that run before instances are created or resumed, in real and dry runs. They change nothing."""
+"""Read-only checks that run before instances are created or resumed, including in dry runs."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
-from elasticluster.engine.create import requests_for
-from elasticluster.engine.images import check_kernels, check_memory, with_images
+from elasticluster.engine.create import build_requests
+from elasticluster.engine.images import apply_baked_images, check_kernels, check_memory
 from elasticluster.engine.losses import describe_data, find_data
-from elasticluster.engine.operation import Operation, seen
+from elasticluster.engine.operation import Operation, update_from_instance
 from elasticluster.engine.plan import StartPlan
 from elasticluster.engine.volumes import check_volumes
 from elasticluster.exceptions import ClusterError
@@ -17,19 +17,19 @@ from elasticluster.model import InstanceRequest, KeyPair
 def run_preflight(
     operation: Operation, plan: StartPlan, key: KeyPair, max_parallel: int = 0
 ) -> tuple[StartPlan, list[InstanceRequest]]:
-    """Check a plan; return it with its replaced nodes, and its create calls."""
+    """Validate a plan. Return the plan with `replaced` filled in, and the create requests."""
     context = operation.context
-    _refuse_untagged(operation, plan)
+    _reject_untagged(operation, plan)
     cluster = operation.cluster.with_nodes(
-        *(seen(operation.node(name), instance) for name, instance in plan.present.items())
+        *(update_from_instance(operation.node(name), instance) for name, instance in plan.present.items())
     )
     if not operation.baking:  # a bake lacks the nodes that a service needs
         context.setup.check(cluster)
         plan = replace(plan, replaced=_check_replacements(operation, plan))
-    single = not context.provider.tags_instances  # no listing would find the instances of a lost reply
-    requests = requests_for(cluster, plan.create, key, max_parallel, single=single)
+    single = not context.provider.tags_instances  # untagged instances leak if a response is lost
+    requests = build_requests(cluster, plan.create, key, max_parallel, single=single)
     requests = check_volumes(cluster, requests, context)
-    requests = with_images(operation, requests)
+    requests = apply_baked_images(operation, requests)
     check_kernels(requests, context)
     context.provider.preflight(cluster, requests, operation.tell)
     if not operation.baking:
@@ -38,7 +38,7 @@ def run_preflight(
 
 
 def _check_replacements(operation: Operation, plan: StartPlan) -> dict[str, str]:
-    """Describe the data lost with each replaced node; never discard an instance that holds a system's."""
+    """Describe the data lost with each replaced node; refuse to discard an instance with service data."""
     names = {name for batch in plan.create for name in batch.names}
     nodes = [node for node in operation.cluster.nodes if node.name in names and node.host_keys]
     data = find_data(operation.cluster, operation.context) if nodes else []
@@ -56,12 +56,12 @@ def _check_replacements(operation: Operation, plan: StartPlan) -> dict[str, str]
     return replaced
 
 
-def _refuse_untagged(operation: Operation, plan: StartPlan) -> None:
-    """Make no instance a second time that may well exist."""
+def _reject_untagged(operation: Operation, plan: StartPlan) -> None:
+    """Refuse to recreate untagged instances, which may still exist."""
     names = [name for batch in plan.create for name in batch.names if operation.node(name).untagged]
     if names:
         raise ClusterError(
-            f"The machines of {', '.join(names)} carry no tags of this program, so it cannot tell whether "
-            "they exist, and would make them a second time.",
-            hint=f"Cluster '{operation.cluster.name}' can be listed, used, set up and stopped as it is.",
+            f"The instances of {', '.join(names)} have no ElastiCluster tags, so their existence cannot be "
+            "checked. Starting them could create duplicates.",
+            hint=f"You can still list, use, set up and stop cluster '{operation.cluster.name}'.",
         )

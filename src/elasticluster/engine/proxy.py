@@ -1,9 +1,8 @@
-"""What the tokens in a proxy command stand for, for the SSH probe, OpenSSH and Ansible.
+"""Expand proxy command tokens consistently for the SSH probe, OpenSSH and Ansible.
 
-They are ``%h`` (address), ``%p`` (port), ``%r`` (user), ``%n`` (name of the node), ``%i`` (id of its
-instance) and ``%%`` (a single ``%``). Any other ``%`` is itself, so that commands such as ``date +%s`` need
-no care. OpenSSH stops at tokens that it does not know and takes ``%n`` for the address and ``%i`` for a
-user's number: its form says the same in its terms.
+The tokens are ``%h`` (address), ``%p`` (port), ``%r`` (user), ``%n`` (node name), ``%i`` (instance ID) and
+``%%``. Any other ``%`` is literal, so ``date +%s`` needs no escaping. OpenSSH rejects unknown tokens and
+gives ``%n`` and ``%i`` other meanings, so commands are translated before they are passed to it.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ _TOKEN_RE = re.compile(r"%([hprni%])?")
 
 
 def filled_in(target: SshTarget) -> str:
-    """Return a target's proxy command as a shell takes it.
+    """Return a target's proxy command with all tokens expanded, ready for a shell.
 
     >>> target = SshTarget(name="a", host="10.0.0.7", port=22, user="me", key_path="",
     ...                    proxy_command="ssh -W %h:%p %r@gate; echo %n 100%% at $(date +%s)")
@@ -33,13 +32,13 @@ def filled_in(target: SshTarget) -> str:
     return _TOKEN_RE.sub(lambda token: values.get(token[1], "%"), target.proxy_command)
 
 
-def for_openssh(target: SshTarget) -> str:
-    """Return a target's proxy command as OpenSSH takes it.
+def translate_for_openssh(target: SshTarget) -> str:
+    """Translate a target's proxy command to OpenSSH's ``ProxyCommand`` syntax.
 
     >>> target = SshTarget(name="a", host="10.0.0.7", port=22, user="me", key_path="",
     ...                    proxy_command="ssh -W %h:%p %r@gate; echo %n 100%% at $(date +%s)")
-    >>> for_openssh(target)
+    >>> translate_for_openssh(target)
     'ssh -W %h:%p %r@gate; echo a 100%% at $(date +%%s)'
     """
-    known = {"h": "%h", "p": "%p", "r": "%r", "n": target.name, "i": target.instance_id}
-    return _TOKEN_RE.sub(lambda token: known.get(token[1], "%%"), target.proxy_command)
+    values = {"h": "%h", "p": "%p", "r": "%r", "n": target.name, "i": target.instance_id}
+    return _TOKEN_RE.sub(lambda token: values.get(token[1], "%%"), target.proxy_command)

@@ -1,7 +1,7 @@
-"""How each node is reached: where, as whom, and through which other node.
+"""Determine the SSH address, user and gateway for each node.
 
-A node that has no public address, in a cluster in which another one has, is reached through that one: its
-gateway. Where no node has a public address, this program runs inside the network, and connects directly.
+Nodes without a public address are reached through a gateway node that has one. If no node has a public
+address, ElastiCluster assumes that it runs inside the network and connects directly.
 """
 
 from __future__ import annotations
@@ -12,15 +12,15 @@ from dataclasses import replace
 from elasticluster.model import OUT_OF_USE, ClusterRecord, KeyPair, NodeRecord, NodeState, SshTarget
 
 _LOGIN_KINDS = ("ssh", "login", "frontend", "master")
-_NO_GATEWAY = OUT_OF_USE | {NodeState.DOWN}
+_UNAVAILABLE_STATES = OUT_OF_USE | {NodeState.DOWN}
 
 
 def login_node(cluster: ClusterRecord, kind_or_name: str = "") -> NodeRecord | None:
     """Return the node that users log in to; None if there is none.
 
-    It is the node, or the first node of the kind, of that name; else the first node of the first kind among
-    ssh, login, frontend and master that has one; else the first node of the first kind in alphabetical
-    order. A kind of which there are no nodes at the moment is passed over.
+    `kind_or_name` (default: ``ssh_to``) selects a node by name, or the first node of a kind. Otherwise the
+    kinds ssh, login, frontend and master are tried in that order, then the rest alphabetically. Kinds with no
+    nodes are skipped.
     """
     first: dict[str, NodeRecord] = {}
     for node in cluster.nodes:
@@ -34,17 +34,16 @@ def login_node(cluster: ClusterRecord, kind_or_name: str = "") -> NodeRecord | N
 
 
 def gateway(cluster: ClusterRecord) -> NodeRecord | None:
-    """Return the node through which those without a public address are reached; None: they are directly.
+    """Return the jump host for nodes without a public address, or None to connect directly.
 
-    It is the node that users log in to, if that has a public address, else the first that has one. One that
-    is down, paused or about to leave only serves where there is no other. A proxy command that the user has
-    given reaches every node by itself.
+    The login node is preferred, then the first other node with a public address. Nodes that are down, paused
+    or leaving are a last resort. No gateway is used if a proxy command is configured.
     """
     if cluster.login.proxy_command:
         return None
     login = login_node(cluster)
     public = [node for node in (login, *cluster.nodes) if node is not None and node.public_ip]
-    in_use = (node for node in public if node.state not in _NO_GATEWAY)
+    in_use = (node for node in public if node.state not in _UNAVAILABLE_STATES)
     return next(in_use, public[0] if public else None)
 
 

@@ -1,4 +1,4 @@
-"""The guard that every removal of nodes passes, in dry runs too. It changes nothing."""
+"""Read-only safety checks that run before any node is removed, including in dry runs."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from elasticluster.engine.configure import StartOptions, make_setup_job
 from elasticluster.engine.live import LiveState, may_have_services, read_live_state
 from elasticluster.engine.losses import describe_data, find_data
-from elasticluster.engine.operation import Context, refuse_bake
+from elasticluster.engine.operation import Context, reject_bake_cluster
 from elasticluster.engine.systems import StoredData
 from elasticluster.exceptions import (
     ClusterError,
@@ -22,18 +22,18 @@ from elasticluster.model import ClusterRecord, NodeRecord
 
 FORCE_HINT = "`--force` removes nodes without waiting for their jobs, which are lost."
 _DISCARD_HINT = "To remove the nodes anyway and permanently delete their data, add `--discard-data`."
-_MOST_NAMES = 5
+_MAX_NAMES = 5
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ShrinkOptions:
-    """How to remove nodes.
+    """Options for removing nodes.
 
     Attributes:
-        configure: whether to take them out of the cluster's services first.
-        force: do not wait for their jobs, and remove a node even if it could not be taken out.
+        configure: whether to drain the nodes first.
+        force: do not wait for jobs, and remove a node even if draining fails.
         discard_data: remove a node even if it may hold the last copy of some data.
-        verbosity: 0 quiet … 4 everything.
+        verbosity: from 0 (quiet) to 4.
     """
 
     configure: bool = True
@@ -44,10 +44,10 @@ class ShrinkOptions:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RemovalPlan:
-    """A removal that the guard has allowed.
+    """A removal that has passed the safety checks.
 
     Attributes:
-        drain_from: the live cluster from whose services the nodes are drained; None: they are not drained.
+        drain_from: the live cluster state to use for draining, or None to skip draining.
         losses: why data is lost, by node name; empty without ``discard_data``.
     """
 
@@ -65,14 +65,14 @@ def plan_removal(
 ) -> RemovalPlan:
     """Decide from live state whether nodes may be removed, and how.
 
-    With `defer_refusals`, asking the systems whether they can move the data is left to the drain, if
-    there is one.
+    With `defer_refusals`, the check that services can move their data is postponed until the drain, if there
+    is one.
 
     Raises:
         NodeNotFound: the cluster has no such node.
         ClusterError: the cluster needs one of the nodes, or data or jobs would be lost.
     """
-    refuse_bake(cluster)
+    reject_bake_cluster(cluster)
     if unknown := [name for name in names if cluster.node(name) is None]:
         raise NodeNotFound(f"Cluster '{cluster.name}' has no node {format_names(unknown)}.")
     names = [node.name for node in cluster.nodes if node.name in names and node.staying]
@@ -86,10 +86,10 @@ def plan_removal(
     live = read_live_state(cluster, context)
     drain = options.configure and bool(live.running)
     losses = _find_losses(live, held, names, options)
-    ask = not defer_refusals if drain else bool(live.running) and not options.discard_data
-    if ask and not losses:
+    should_query = not defer_refusals if drain else bool(live.running) and not options.discard_data
+    if should_query and not losses:
         refusals = _query_refusals(live, context, held, names)
-        losses = {name: why for name, why in refusals.items() if drain or name in live.existing}
+        losses = {name: reason for name, reason in refusals.items() if drain or name in live.existing}
     if losses:
         losses = add_undrained(losses, held, [name for name in names if name in live.existing])
         check_data_loss(cluster, context, names, options, losses)
@@ -99,7 +99,7 @@ def plan_removal(
 def add_undrained(
     losses: Mapping[str, str], held: Collection[StoredData], names: Collection[str]
 ) -> dict[str, str]:
-    """Add the other leaving nodes that hold data: a removal that loses data drains no node."""
+    """Extend `losses` to all leaving nodes that hold data, since a lossy removal skips draining."""
     return {
         name: f"{data} is moved only if this node is removed without {format_names(losses)}"
         for name in names
@@ -114,9 +114,9 @@ def check_data_loss(
     options: ShrinkOptions,
     losses: Mapping[str, str],
 ) -> None:
-    """Allow a removal that loses data only on request. It cannot drain, so it must find no running job."""
+    """Require ``discard_data`` for a lossy removal, and check for running jobs since it skips draining."""
     if not options.discard_data:
-        lines = "".join(f"\n  {name}: {why}" for name, why in losses.items())
+        lines = "".join(f"\n  {name}: {reason}" for name, reason in losses.items())
         raise ClusterError(
             f"Removing these nodes from cluster '{cluster.name}' could lose data:{lines}", hint=_DISCARD_HINT
         )
@@ -124,7 +124,7 @@ def check_data_loss(
         return
     affects_all = any(not data.movable for data in _find_held_data(cluster, context, names, options))
     busy = find_busy_nodes(cluster, context)
-    if jobs := [f"{work} on {name}" for name, work in busy.items() if affects_all or name in names]:
+    if jobs := [f"{running} on {name}" for name, running in busy.items() if affects_all or name in names]:
         raise ClusterError(
             f"Removing {format_names(names)} would end {format_names(jobs)}.",
             hint=f"Retry when the jobs have finished. {FORCE_HINT}",
@@ -146,7 +146,7 @@ def find_busy_nodes(cluster: ClusterRecord, context: Context) -> Mapping[str, st
         return context.setup.busy(make_setup_job(live.cluster, context, StartOptions()), context.tell)
     except KeypairError as error:
         raise SetupProviderError(
-            f"The services of cluster '{cluster.name}' cannot be asked: {error.message}", hint=FORCE_HINT
+            f"Cannot query the services of cluster '{cluster.name}': {error.message}", hint=FORCE_HINT
         ) from error
     except SetupProviderError as error:
         error.hint = f"{error.hint}\n{FORCE_HINT}".strip()
@@ -165,13 +165,13 @@ def refuse_essential(
         context.setup.check(cluster.without(names))
     except ConfigurationError as error:
         raise ClusterError(
-            f"Cluster '{cluster.name}' cannot do without {format_names(sorted(names))}. {error.message}",
+            f"Cluster '{cluster.name}' cannot run without {format_names(sorted(names))}. {error.message}",
             hint=f"{hint}\nTo destroy the cluster and its data: elasticluster stop {cluster.name}".strip(),
         ) from error
 
 
 def can_replace_nodes(cluster: ClusterRecord, context: Context, names: Collection[str]) -> bool:
-    """Return whether the cluster is valid both with a successor for each of these nodes and without them."""
+    """Return whether the cluster stays valid after adding replacements and after removing these nodes."""
     new = [
         NodeRecord(name=f"new-{node.name}", spec=node.spec) for node in cluster.nodes if node.name in names
     ]
@@ -185,9 +185,9 @@ def can_replace_nodes(cluster: ClusterRecord, context: Context, names: Collectio
 
 
 def format_names(names: Collection[str]) -> str:
-    """Return the first few names, and the number of the others."""
-    shown = ", ".join([*names][:_MOST_NAMES])
-    return f"{shown} and {len(names) - _MOST_NAMES} others" if len(names) > _MOST_NAMES else shown
+    """Join the first few names and summarize the rest as a count."""
+    shown = ", ".join([*names][:_MAX_NAMES])
+    return f"{shown} and {len(names) - _MAX_NAMES} others" if len(names) > _MAX_NAMES else shown
 
 
 def _find_held_data(
@@ -208,7 +208,7 @@ def _find_held_data(
 def _find_losses(
     live: LiveState, held: Collection[StoredData], names: Collection[str], options: ShrinkOptions
 ) -> dict[str, str]:
-    """Map each node whose data cannot be moved to the reason; a node without an instance has none left."""
+    """Map each node whose data cannot be moved to the reason; skip nodes that have no instance."""
     last_copies = [data for data in held if not data.movable or set(data.nodes) <= set(names)]
     losses = {}
     for node in live.cluster.nodes:

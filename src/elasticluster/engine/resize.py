@@ -1,4 +1,4 @@
-"""Let a cluster grow and shrink while it is in use: the other nodes go on as they are."""
+"""Add and remove nodes without disturbing the rest of a running cluster."""
 
 from __future__ import annotations
 
@@ -41,25 +41,27 @@ __all__ = ["ShrinkOptions", "add_nodes", "choose_nodes", "refuse_paused", "remov
 def add_nodes(
     cluster: ClusterRecord, context: Context, names: Collection[str], options: StartOptions
 ) -> Report:
-    """Make new nodes, and take them into the cluster's services; the others but the masters are left alone.
+    """Create nodes and add them to the cluster's services.
 
-    Where the others are not all set up, everything is.
+    Only the new nodes and the controllers are configured, unless the existing nodes also need a setup.
 
     Raises:
         ClusterError: the cluster is paused.
-        ElastiClusterError: nothing could be begun; the new nodes are not kept.
+        ElastiClusterError: the operation could not start; the new nodes are not stored.
     """
     refuse_paused(cluster)
     operation = Operation.begin(cluster, context, names)
-    settled = _is_settled(cluster.without(names))
+    configured = _is_fully_configured(cluster.without(names))
     recovered = _find_recovered(cluster, context)
-    if not settled:
+    if not configured:
         operation.cluster = operation.cluster.with_nodes(*recovered)
     try:
         bring_up_nodes(operation, options.max_parallel, names)
-        report = configure(operation, options, names, recovered) if settled else configure(operation, options)
+        report = (
+            configure(operation, options, names, recovered) if configured else configure(operation, options)
+        )
     except ElastiClusterError:
-        if operation.accepted and (options.stop_on_failure or not operation.made):
+        if operation.accepted and (options.stop_on_failure or not operation.requested):
             _undo_growth(operation, cluster, names)
         raise
     if report.verdict is Verdict.NOT_READY and options.stop_on_failure:
@@ -70,16 +72,15 @@ def add_nodes(
 def remove_nodes(
     cluster: ClusterRecord, context: Context, names: Collection[str], options: ShrinkOptions
 ) -> ClusterRecord:
-    """Take nodes out of the cluster's services, then destroy their instances and forget them.
+    """Drain nodes, destroy their instances and delete their records.
 
-    Until a node has left the services it is a part of the cluster; after that it is announced on disk as
-    leaving, and whatever happens, the next `start` brings its removal to an end.
+    A drained node is stored as leaving before it is destroyed, so that the next `start` can finish an
+    interrupted removal.
 
     Raises:
-        ClusterConflict: the cluster is there only to make images.
-        NodeNotFound: there is no node of one of the names.
-        ClusterError: the cluster cannot do without one of them, or one could not be taken out or destroyed;
-            the message names each.
+        ClusterConflict: this is a temporary bake cluster.
+        NodeNotFound: a node name is unknown.
+        ClusterError: a node is essential, or could not be drained or destroyed; the message lists them.
     """
     plan = plan_removal(cluster, context, names, options, defer_refusals=True)
     operation = Operation(cluster, context)
@@ -88,8 +89,8 @@ def remove_nodes(
     if plan.drain_from:
         staying = [node.name for node in cluster.nodes if node.name in names and node.staying]
         failures, losses = _drain(operation, plan.drain_from, staying, options)
-    for name, why in losses.items():
-        operation.warn(f"Deleting the data on {name}: {why}.")
+    for name, reason in losses.items():
+        operation.warn(f"Deleting the data on {name}: {reason}.")
     if losses:
         operation.warn("The services still expect the removed nodes. Replace them with `resize --add`.")
     leaving = [node for node in cluster.nodes if node.name in names and node.name not in failures]
@@ -114,21 +115,21 @@ def remove_nodes(
 def choose_nodes(
     cluster: ClusterRecord, context: Context, counts: Mapping[str, int], *, ask: bool = True
 ) -> dict[str, str]:
-    """Choose which nodes to remove: those that are not usable, then idle ones, then busy ones; newest first.
+    """Select nodes to remove: unusable, then idle, then busy, with the newest first in each category.
 
     Returns:
-        what each chosen node is at work on, by its name; empty if nothing.
+        the running jobs of each selected node by name; an empty string means idle.
 
     Raises:
         ClusterSizeError: a kind has fewer nodes than are to be removed.
-        SetupProviderError: the services cannot be asked.
+        SetupProviderError: the services cannot be queried.
     """
     for kind, count in counts.items():
-        have = sum(node.staying for node in cluster.of_kind(kind))
-        if count > have:
+        available = sum(node.staying for node in cluster.of_kind(kind))
+        if count > available:
             raise ClusterSizeError(
-                f"Cluster '{cluster.name}' has {have} {kind} nodes; {count} cannot be removed.",
-                hint=f"Its kinds of nodes: {_kinds(cluster)}.",
+                f"Cannot remove {count} {kind} nodes: cluster '{cluster.name}' has only {available}.",
+                hint=f"Current nodes: {_format_node_counts(cluster)}.",
             )
     busy = find_busy_nodes(cluster, context) if ask and any(counts.values()) else {}
     chosen: dict[str, str] = {}
@@ -143,18 +144,18 @@ def refuse_paused(cluster: ClusterRecord) -> None:
     paused = [node.name for node in cluster.nodes if node.state is NodeState.PAUSED]
     if paused:
         raise ClusterError(
-            f"Cluster '{cluster.name}' is paused ({format_names(paused)}); it cannot grow now.",
-            hint=f"Start it again first: elasticluster resume {cluster.name}",
+            f"Cannot add nodes while cluster '{cluster.name}' is paused ({format_names(paused)}).",
+            hint=f"Resume it first: elasticluster resume {cluster.name}",
         )
 
 
 def _drain(
     operation: Operation, live: ClusterRecord, names: Collection[str], options: ShrinkOptions
 ) -> tuple[Mapping[str, str], Mapping[str, str]]:
-    """Take nodes out of the cluster's services.
+    """Remove nodes from the cluster's services.
 
     Returns:
-        why a node must stay, and why its data is discarded, both by name.
+        two mappings by node name: drain failures that block removal, and reasons for data loss.
     """
     context = operation.context
     try:
@@ -178,8 +179,8 @@ def _drain(
         return {}, losses
     if not options.force:
         return failures, {}
-    for name, why in failures.items():
-        operation.warn(f"{name} could not be taken out of the services: {why}")
+    for name, reason in failures.items():
+        operation.warn(f"{name} could not be drained: {reason}")
     return {}, {}
 
 
@@ -190,7 +191,7 @@ def _find_recovered(cluster: ClusterRecord, context: Context) -> list[NodeRecord
     return [node for node in nodes if node.name in down and node.usable]
 
 
-def _is_settled(cluster: ClusterRecord) -> bool:
+def _is_fully_configured(cluster: ClusterRecord) -> bool:
     states = {node.state for node in cluster.nodes if node.usable}
     return bool(states) and states <= SET_UP and (cluster.ready or NodeState.CONFIGURED in states)
 
@@ -198,7 +199,7 @@ def _is_settled(cluster: ClusterRecord) -> bool:
 def _undo_growth(
     operation: Operation, before: ClusterRecord, names: Collection[str], report: Report | None = None
 ) -> Report:
-    """Take back that a cluster has grown; nodes whose instance cannot be destroyed are kept."""
+    """Roll back added nodes, keeping those whose instance cannot be destroyed."""
     report = rollback_instances(operation, report)
     lost = any(node.usable and not operation.node(node.name).usable for node in before.nodes)
     operation.cluster = replace(operation.cluster, ready=before.ready and not lost)
@@ -206,16 +207,20 @@ def _undo_growth(
     return replace(report, cluster=operation.cluster)
 
 
-def _raise_failures(cluster: ClusterRecord, failures: Mapping[str, str], left: Mapping[str, str]) -> None:
-    lines = [f"  {name} could not be taken out of the services: {why}" for name, why in failures.items()]
-    lines += [f"  {name} could not be destroyed: {why}" for name, why in left.items()]
+def _raise_failures(
+    cluster: ClusterRecord, failures: Mapping[str, str], destroy_errors: Mapping[str, str]
+) -> None:
+    lines = [f"  {name} could not be drained: {reason}" for name, reason in failures.items()]
+    lines += [f"  {name} could not be destroyed: {reason}" for name, reason in destroy_errors.items()]
     if lines:
-        again = f"`elasticluster start {cluster.template} --name {cluster.name}` tries to destroy it again."
+        retry = (
+            f"To retry destroying them, run `elasticluster start {cluster.template} --name {cluster.name}`."
+        )
         raise ClusterError(
-            "\n".join([f"Cluster '{cluster.name}' could not be made smaller as asked:", *lines]),
-            hint=again if left else FORCE_HINT,
+            "\n".join([f"Could not remove some nodes from cluster '{cluster.name}':", *lines]),
+            hint=retry if destroy_errors else FORCE_HINT,
         )
 
 
-def _kinds(cluster: ClusterRecord) -> str:
+def _format_node_counts(cluster: ClusterRecord) -> str:
     return ", ".join(f"{len(cluster.of_kind(kind))} {kind}" for kind in cluster.kinds) or "none"

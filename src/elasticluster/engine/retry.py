@@ -1,4 +1,4 @@
-"""Asking a cloud again that does not answer."""
+"""Tolerate transient cloud errors while polling."""
 
 from __future__ import annotations
 
@@ -11,31 +11,31 @@ from elasticluster.exceptions import CloudProviderError, CredentialsError
 T = TypeVar("T")
 
 RETRY_TIMEOUT = 60
-"""Seconds for which a cloud that does not answer is asked again before that is an error."""
+"""Seconds of consecutive failures after which a cloud error is raised."""
 
 
 class RetryPolicy:
     def __init__(self, operation: Operation) -> None:
         self._operation = operation
-        self._silent_since: float | None = None
+        self._failing_since: float | None = None
 
-    def call(self, question: Callable[[], T]) -> T | None:
-        """Return the answer; None if there was none this time.
+    def call(self, query: Callable[[], T]) -> T | None:
+        """Call `query` and return its result, or None if it failed and should be retried.
 
         Raises:
-            CloudProviderError: no answer for :data:`RETRY_TIMEOUT` seconds, or wrong credentials.
+            CloudProviderError: :data:`RETRY_TIMEOUT` has expired, or the credentials are invalid.
         """
         now = self._operation.context.clock.now()
         try:
-            answer = question()
+            result = query()
         except CredentialsError:
             raise
         except CloudProviderError as error:
-            if self._silent_since is None:
-                self._silent_since = now
-                self._operation.warn(f"{error.message} Trying again for {RETRY_TIMEOUT} s.")
-            if now - self._silent_since >= RETRY_TIMEOUT:
+            if self._failing_since is None:
+                self._failing_since = now
+                self._operation.warn(f"{error.message} Retrying for up to {RETRY_TIMEOUT} s.")
+            if now - self._failing_since >= RETRY_TIMEOUT:
                 raise
             return None
-        self._silent_since = None
-        return answer
+        self._failing_since = None
+        return result

@@ -1,4 +1,4 @@
-"""Take back what a run has made, and nothing else."""
+"""Roll back the resources that a failed operation created."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import replace
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.losses import find_data
 from elasticluster.engine.operation import Operation
-from elasticluster.engine.plan import instances_of
+from elasticluster.engine.plan import find_instance_ids
 from elasticluster.engine.removal import find_busy_nodes
 from elasticluster.engine.stop import stop_cluster
 from elasticluster.exceptions import CloudProviderError, ElastiClusterError
@@ -16,14 +16,14 @@ from elasticluster.model import SET_UP, NodeRecord, Report, Verdict
 
 
 def rollback(operation: Operation, report: Report | None = None) -> Report:
-    """Destroy what a run has made; a cluster that was not known before it is forgotten.
+    """Destroy the resources this operation created, and delete the record if the cluster is new.
 
-    Instances that were there before, and what they share with those of this run, stay as they are. What
-    cannot be destroyed is told, and kept for `stop`.
+    Pre-existing instances and their shared resources are kept. Anything that cannot be destroyed is reported
+    and stays recorded for `stop`.
     """
     if not operation.fresh:
         return rollback_instances(operation, report)
-    return _report(
+    return _record_rollback(
         operation,
         report,
         _destroy_and_warn(operation, lambda: stop_cluster(operation.cluster, operation.context)),
@@ -32,21 +32,21 @@ def rollback(operation: Operation, report: Report | None = None) -> Report:
 
 def rollback_instances(operation: Operation, report: Report | None = None) -> Report:
     if in_use := _find_nodes_in_use(operation):
-        operation.made -= in_use
+        operation.requested -= in_use
         names = " ".join(sorted(in_use))
         operation.warn(
             f"Keeping new nodes that may already hold jobs or data: {names}. "
             "`remove-node` drains and destroys them."
         )
-    nodes = [node for node in operation.cluster.nodes if begun(node) and node.name in operation.made]
-    return _report(
+    nodes = [node for node in operation.cluster.nodes if begun(node) and node.name in operation.requested]
+    return _record_rollback(
         operation, report, _destroy_and_warn(operation, lambda: _destroy_instances(operation, nodes))
     )
 
 
 def _find_nodes_in_use(operation: Operation) -> set[str]:
-    """Return the new nodes to which running services may have given jobs or data during the setup."""
-    if not (operation.joined and operation.made):
+    """Return the new nodes that may have received jobs or data during setup."""
+    if not (operation.joined and operation.requested):
         return set()
     cluster, context = operation.cluster, operation.context
     holders = {name for data in find_data(cluster, context) if data.movable for name in data.nodes}
@@ -55,44 +55,46 @@ def _find_nodes_in_use(operation: Operation) -> set[str]:
     except ElastiClusterError:
         busy = {node.name for node in cluster.nodes if node.state in SET_UP}
     reached = {node.name for node in cluster.nodes if node.host_keys}
-    return operation.made & reached & (holders | busy)
+    return operation.requested & reached & (holders | busy)
 
 
 def begun(node: NodeRecord) -> bool:
-    """Return whether an instance was ever asked for."""
+    """Return whether an instance was ever requested for the node."""
     return bool(node.batch or node.instance_id)
 
 
 def _destroy_and_warn(operation: Operation, destroy: Callable[[], dict[str, str]]) -> dict[str, str]:
     try:
-        left = destroy()
+        errors = destroy()
     except CloudProviderError as error:
-        left = dict.fromkeys(sorted(operation.made), str(error))
-    for what, reason in left.items():
+        errors = dict.fromkeys(sorted(operation.requested), str(error))
+    for resource, reason in errors.items():
         operation.warn(
-            f"{what} could not be destroyed: {reason} "
+            f"{resource} could not be destroyed: {reason} "
             f"`elasticluster stop {operation.cluster.name}` destroys the whole cluster and its data."
         )
-    return left
+    return errors
 
 
-def _report(operation: Operation, report: Report | None, left: Collection[str]) -> Report:
-    gone = [
-        node.name for node in operation.cluster.nodes if node.name in operation.made and node.name not in left
+def _record_rollback(operation: Operation, report: Report | None, errors: Collection[str]) -> Report:
+    destroyed = [
+        node.name
+        for node in operation.cluster.nodes
+        if node.name in operation.requested and node.name not in errors
     ]
     nodes = tuple(
-        NodeRecord(name=node.name, spec=node.spec) if node.name in gone else node
+        NodeRecord(name=node.name, spec=node.spec) if node.name in destroyed else node
         for node in operation.cluster.nodes
     )
     operation.cluster = replace(operation.cluster, nodes=nodes)
     base = report or Report(cluster=operation.cluster, verdict=Verdict.NOT_READY)
-    if left and operation.cluster.name in operation.context.store.names():
+    if errors and operation.cluster.name in operation.context.store.names():
         operation.save()
-    return replace(base, cluster=operation.cluster, undone=tuple(gone))
+    return replace(base, cluster=operation.cluster, undone=tuple(destroyed))
 
 
 def _destroy_instances(operation: Operation, nodes: list[NodeRecord]) -> dict[str, str]:
-    instances = instances_of(
+    instances = find_instance_ids(
         operation.cluster,
         [node.name for node in nodes],
         list_cluster_instances(operation.cluster, operation.context.provider),
@@ -100,21 +102,21 @@ def _destroy_instances(operation: Operation, nodes: list[NodeRecord]) -> dict[st
     failed = operation.context.provider.stop_instances(
         [instance for instance in instances.values() if instance]
     )
-    left = {name: str(failed[instance]) for name, instance in instances.items() if instance in failed}
-    operation.update(NodeRecord(name=node.name, spec=node.spec) for node in nodes if node.name not in left)
+    errors = {name: str(failed[instance]) for name, instance in instances.items() if instance in failed}
+    operation.update(NodeRecord(name=node.name, spec=node.spec) for node in nodes if node.name not in errors)
     operation.save()
-    return left
+    return errors
 
 
 def delete_record(operation: Operation) -> None:
-    """Remove every trace of a cluster of which no instance was made; keep it if something may be left."""
+    """Delete a cluster that has no instances; keep its record if shared resources may remain."""
     try:
         if operation.preparing:
             operation.context.provider.release(operation.cluster.uuid)
     except CloudProviderError as error:
         operation.warn(
-            f"{error.message} What was begun is kept: "
-            f"`elasticluster stop {operation.cluster.name}` removes it."
+            f"{error.message} The partly created cluster was kept: "
+            f"`elasticluster stop {operation.cluster.name}` destroys it."
         )
         return
     operation.context.store.delete(operation.cluster.name)

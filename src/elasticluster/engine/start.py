@@ -1,8 +1,7 @@
 """Start a cluster: plan, check, create, boot, connect, configure, report.
 
-Each step takes the cluster on from where it is, so a start can be run again after a failure or a crash and
-carries on. There is one outcome for each node: one that fails is marked as down with the reason and never
-stops the others.
+Each step continues from the cluster's current state, so a start can be rerun after a failure or crash. A node
+that fails is marked as down with a reason and does not block the others.
 """
 
 from __future__ import annotations
@@ -10,17 +9,23 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from elasticluster.engine.account import list_cluster_instances, remember_account
+from elasticluster.engine.account import list_cluster_instances, record_account
 from elasticluster.engine.configure import StartOptions, configure
-from elasticluster.engine.connect import boot, connect, ended, gone, write_known_hosts
+from elasticluster.engine.connect import (
+    boot,
+    connect,
+    instance_state_failure,
+    missing_instance_failure,
+    write_known_hosts,
+)
 from elasticluster.engine.create import create
 from elasticluster.engine.events import Phase
-from elasticluster.engine.images import bases_of, check_images
-from elasticluster.engine.operation import Context, Operation, seen
+from elasticluster.engine.images import check_images, get_image_bases
+from elasticluster.engine.operation import Context, Operation, update_from_instance
 from elasticluster.engine.plan import Batch, StartPlan, plan_start
 from elasticluster.engine.preflight import run_preflight
 from elasticluster.engine.rollback import begun, delete_record, rollback
-from elasticluster.engine.stop import finish_removal, warn_of_untraceable
+from elasticluster.engine.stop import finish_removal, warn_about_untracked_instances
 from elasticluster.engine.volumes import check_volumes
 from elasticluster.exceptions import CloudProviderError, ElastiClusterError
 from elasticluster.model import (
@@ -37,10 +42,10 @@ from elasticluster.model import (
 
 
 def start_cluster(cluster: ClusterRecord, context: Context, options: StartOptions) -> Report:
-    """Make what is missing of a cluster, wait for it, configure it and prove that it works.
+    """Create a cluster's missing nodes, then configure and verify the cluster.
 
     Raises:
-        ElastiClusterError: nothing could be begun; a cluster that did not exist before is not kept.
+        ElastiClusterError: the operation could not start; a new cluster's record is deleted.
     """
     operation = Operation.begin(cluster, context)
     operation.fresh = cluster.name not in context.store.names()
@@ -66,14 +71,14 @@ def bring_up_nodes(
     only: Collection[str] | None = None,
     specs: Mapping[str, NodeSpec] | None = None,
 ) -> None:
-    """Do all of a start but the configuration: preflight, create, boot, connect."""
+    """Run the preflight, create, boot and connect phases."""
     timeout = operation.cluster.start_timeout
     key = operation.context.store.key_pair(operation.cluster)
     plan = read_start_plan(operation.cluster, operation.context, specs)
     for instance in plan.unmatched:
         operation.warn(
-            f"Instance {instance.id} carries this cluster's UUID but belongs to no node; "
-            "it is destroyed along with the cluster."
+            f"Instance {instance.id} is tagged with this cluster's UUID but belongs to no node; "
+            "it will be destroyed along with the cluster."
         )
     resumed = create_missing(operation, plan, key, max_parallel, only)
     boot(operation, timeout, resumed, only)
@@ -91,18 +96,22 @@ def create_missing(
     provider = operation.context.provider
     full_plan = plan
     with operation.phase(Phase.PREFLIGHT, len(operation.cluster.nodes)):
-        plan, requests = run_preflight(operation, restrict(plan, only, operation.cluster), key, max_parallel)
+        plan, requests = run_preflight(
+            operation, restrict_plan(plan, only, operation.cluster), key, max_parallel
+        )
         provider.provide_images(requests, operation.tell)
         check_images(requests, operation.context)
         if operation.baking:
-            operation.bases = bases_of(requests, operation.context)
+            operation.bases = get_image_bases(requests, operation.context)
     operation.accepted = True
     if not operation.fresh:
         operation.save()
     refresh_addresses(operation, full_plan)
-    operation.update(seen(operation.node(name), instance) for name, instance in plan.present.items())
-    warn_of_untraceable(operation)
-    remember_account(operation, plan)
+    operation.update(
+        update_from_instance(operation.node(name), instance) for name, instance in plan.present.items()
+    )
+    warn_about_untracked_instances(operation)
+    record_account(operation, plan)
     operation.preparing = True
     provider.prepare(operation.cluster, key)
     _clear_for_creation(operation, plan)
@@ -114,7 +123,7 @@ def create_missing(
 def _clear_for_creation(operation: Operation, plan: StartPlan) -> None:
     """Announce the replaced nodes, then destroy broken instances and finish interrupted removals."""
     for name, lost in plan.replaced.items():
-        operation.warn(f"Replacing node {name}, whose instance is gone or broken. Lost with it: {lost}.")
+        operation.warn(f"Replacing node {name}, whose instance is gone or broken. This loses: {lost}.")
     if plan.discard:
         operation.note(f"Destroying broken instances and their disks: {', '.join(plan.discard)}.")
         for instance, error in operation.context.provider.stop_instances(plan.discard).items():
@@ -137,13 +146,13 @@ def check_start(
 ) -> StartPlan:
     """Dry-run :func:`bring_up_nodes`: everything up to the end of its preflight, except fetching images."""
     operation = Operation.begin(cluster, context, only)
-    plan = restrict(read_start_plan(operation.cluster, context, specs), only, operation.cluster)
+    plan = restrict_plan(read_start_plan(operation.cluster, context, specs), only, operation.cluster)
     plan, requests = run_preflight(operation, plan, key)
     check_images(requests, context)
     return plan
 
 
-def restrict(plan: StartPlan, names: Collection[str] | None, cluster: ClusterRecord) -> StartPlan:
+def restrict_plan(plan: StartPlan, names: Collection[str] | None, cluster: ClusterRecord) -> StartPlan:
     if names is None:
         return plan
     kept = (Batch(spec=b.spec, names=tuple(n for n in b.names if n in names)) for b in plan.create)
@@ -171,19 +180,19 @@ def _resume(operation: Operation, plan: StartPlan) -> Collection[str]:
         if instance in failures
     )
     for instance, error in failures.items():
-        operation.warn(f"Instance {instance} could not be started again: {error}")
+        operation.warn(f"Instance {instance} could not be resumed: {error}")
     return accepted
 
 
 def _resume_failure(instance: str, error: CloudProviderError) -> Failure:
-    return Failure(layer=Layer.BOOT, message=f"its instance {instance} could not be started again: {error}")
+    return Failure(layer=Layer.BOOT, message=f"its instance {instance} could not be resumed: {error}")
 
 
 def setup_cluster(cluster: ClusterRecord, context: Context, options: StartOptions) -> Report:
-    """Configure a running cluster once more and prove that it works.
+    """Reconfigure and verify a running cluster.
 
-    Addresses are read again and every node is tried once more; those that do not answer within a few
-    attempts are reported and left out.
+    Addresses are refreshed and failed nodes are retried. Nodes that remain unreachable after a few attempts
+    are reported and skipped.
     """
     operation = Operation.begin(cluster, context)
     context.setup.check(operation.cluster)
@@ -214,34 +223,39 @@ def refresh_cluster(cluster: ClusterRecord, context: Context) -> ClusterRecord:
 
 def refresh_addresses(operation: Operation, plan: StartPlan | None = None) -> None:
     present = (plan or read_start_plan(operation.cluster, operation.context)).present
-    running = {name: one for name, one in present.items() if one.state is InstanceState.RUNNING}
+    running = {
+        name: instance for name, instance in present.items() if instance.state is InstanceState.RUNNING
+    }
     before = operation.cluster
     operation.update(
-        seen(node, running[node.name]) for node in before.nodes if node.usable and node.name in running
+        update_from_instance(node, running[node.name])
+        for node in before.nodes
+        if node.usable and node.name in running
     )
     if operation.cluster != before:
         write_known_hosts(operation)
 
 
 def refresh_all_nodes(operation: Operation) -> None:
-    """Take over what the cloud says of all instances; nodes without one that runs are down.
+    """Refresh all nodes from the cloud, marking those with a missing or stopped instance as down.
 
-    An instance that carries no tags may run for all we know.
+    Untagged instances are never listed, so their absence is not treated as a failure.
     """
-    there = list_cluster_instances(operation.cluster, operation.context.provider, strict=True)
-    instances = plan_start(operation.cluster, there).present
-    broken = {instance.id: instance for instance in there if instance.state is InstanceState.ERROR}
-    operation.update(seen(operation.node(name), instance) for name, instance in instances.items())
+    listed = list_cluster_instances(operation.cluster, operation.context.provider, strict=True)
+    instances = plan_start(operation.cluster, listed).present
+    broken = {instance.id: instance for instance in listed if instance.state is InstanceState.ERROR}
+    operation.update(
+        update_from_instance(operation.node(name), instance) for name, instance in instances.items()
+    )
     failures = {}
     for node in operation.cluster.nodes:
         instance = instances.get(node.name)
         if instance is None and node.staying and node.batch:
             failed = broken.get(node.instance_id or "")
-            failures[node.name] = ended(failed) if failed else gone(node)
+            failures[node.name] = instance_state_failure(failed) if failed else missing_instance_failure(node)
         elif instance and instance.state is InstanceState.STOPPED and node.state is not NodeState.PAUSED:
-            failures[node.name] = ended(instance)
-    unlisted = (
-        name for name in failures if name not in instances
-    )  # its port may be another instance's by now
+            failures[node.name] = instance_state_failure(instance)
+    # Clear stale addresses, which may have been reassigned to other instances.
+    unlisted = (name for name in failures if name not in instances)
     operation.update(replace(operation.node(name), public_ip=None, private_ip=None) for name in unlisted)
-    operation.give_up(Phase.BOOT, failures)
+    operation.mark_down(Phase.BOOT, failures)

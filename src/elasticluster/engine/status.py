@@ -1,4 +1,4 @@
-"""Look at a cluster as it is at this moment: instances, SSH, systems. Nothing is changed."""
+"""Read-only health check of a cluster's instances, SSH access and services."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from elasticluster.engine.account import list_cluster_instances
-from elasticluster.engine.connect import ended, gone
+from elasticluster.engine.connect import instance_state_failure, missing_instance_failure
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
 from elasticluster.engine.reach import target_of, targets_of
@@ -25,20 +25,20 @@ from elasticluster.model import (
     ProbeResult,
 )
 
-ANSWER_SECONDS = 30
-"""How long a system may take to say everything."""
+QUERY_TIMEOUT = 30
+"""Timeout for a service's status command, in seconds."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeStatus:
-    """A node as it is at this moment.
+    """The live status of a node.
 
     Attributes:
-        node: what is stored, with its present address.
-        instance_state: what the cloud says of its instance; None if it lists none, or could not be asked.
+        node: the stored record, with its current address.
+        instance_state: None if the instance is not listed or the cloud query failed.
         reachable: whether SSH login works; None if it was not tried.
-        worker: what the batch system says; None if it does not know the node, or there is none.
-        problem: why it is of no use to the cluster; empty if it is, or is not to be.
+        worker: the scheduler's view of the node, if any.
+        problem: why the node is unusable; empty if it is healthy or being removed.
     """
 
     node: NodeRecord
@@ -50,13 +50,13 @@ class NodeStatus:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Status:
-    """A cluster as it is at this moment.
+    """The live status of a cluster.
 
     Attributes:
-        cluster: what is stored.
-        nodes: one for each node that is stored, in that order.
-        systems: those that can tell how they are; none if the cluster was never set up.
-        silent: why the cloud could not be asked; None if it answered.
+        cluster: the stored record.
+        nodes: the status of each node, in stored order.
+        systems: the services that report a status; empty if the cluster was never set up.
+        silent: the error from the cloud query, or None if it succeeded.
     """
 
     cluster: ClusterRecord
@@ -70,7 +70,7 @@ class Status:
 
     @property
     def scheduler(self) -> SystemStatus | None:
-        """The batch system; where there is none, the first other one that runs jobs."""
+        """The batch system or, failing that, the first service that has workers."""
         batch = (system for system in self.systems if system.kind == BATCH)
         return next(batch, next((system for system in self.systems if system.workers), None))
 
@@ -80,54 +80,58 @@ class Status:
 
     @property
     def problems(self) -> tuple[str, ...]:
-        """What is wrong, one line each: cloud, scheduler, partitions that start no jobs, nodes."""
-        return tuple(self._problems())
+        """One line for each problem with the cloud, a service, a partition or a node."""
+        return tuple(self._iter_problems())
 
-    def _problems(self) -> Iterator[str]:
+    def _iter_problems(self) -> Iterator[str]:
         if self.silent:
-            yield "it is not known what the cloud has of it"
+            yield "the state of its instances is unknown"
         if not self.nodes:
             yield "it has no nodes"
         for system in self.systems:
             if system.error:
-                yield f"{system.name} does not answer: {system.error}"
+                yield f"{system.name} is not responding: {system.error}"
             yield from (f"{system.name}: {problem}" for problem in system.problems)
-            closed = (one for one in system.partitions if one.state != UP)
-            yield from (f"partition {one.name}: {one.state}" for one in closed)
-        yield from (f"{one.node.name}: {one.problem}" for one in self.nodes if one.problem)
+            closed = (item for item in system.partitions if item.state != UP)
+            yield from (f"partition {item.name}: {item.state}" for item in closed)
+        yield from (f"{item.node.name}: {item.problem}" for item in self.nodes if item.problem)
 
 
 def read_status(cluster: ClusterRecord, context: Context) -> Status:
-    instances, silent = _instances(cluster, context)
+    instances, cloud_error = _query_instances(cluster, context)
     nodes = [_with_current_address(node, instances.get(node.name)) for node in cluster.nodes]
     current = replace(cluster, nodes=tuple(nodes))
-    probed = _probe(current, context, [node for node in nodes if _is_expected_up(node, instances, silent)])
-    systems = _systems(current, context, probed)
+    probed = _probe(
+        current, context, [node for node in nodes if _is_expected_up(node, instances, cloud_error)]
+    )
+    systems = _query_systems(current, context, probed)
     return Status(
         cluster=cluster,
         nodes=tuple(
-            _node_status(node, instances.get(node.name), probed.get(node.name), systems, known=silent is None)
+            _build_node_status(
+                node, instances.get(node.name), probed.get(node.name), systems, known=cloud_error is None
+            )
             for node in nodes
         ),
         systems=systems,
-        silent=silent,
+        silent=cloud_error,
     )
 
 
-def _instances(
+def _query_instances(
     cluster: ClusterRecord, context: Context
 ) -> tuple[Mapping[str, Instance], CloudProviderError | None]:
     try:
-        there = list_cluster_instances(cluster, context.provider)
+        listed = list_cluster_instances(cluster, context.provider)
     except CloudProviderError as error:
         return {}, error
-    by_id = {instance.id: instance for instance in there}
-    ours = {node.name: by_id[node.instance_id] for node in cluster.nodes if node.instance_id in by_id}
-    return {**plan_start(cluster, there).present, **ours}, None
+    by_id = {instance.id: instance for instance in listed}
+    recorded = {node.name: by_id[node.instance_id] for node in cluster.nodes if node.instance_id in by_id}
+    return {**plan_start(cluster, listed).present, **recorded}, None
 
 
 def _with_current_address(node: NodeRecord, instance: Instance | None) -> NodeRecord:
-    """Return a node with its instance's present address; one that does not run keeps the last one known."""
+    """Return the node with its current address, or its last known one if the instance is not running."""
     if instance is None:
         return node
     if instance.state is not InstanceState.RUNNING:
@@ -136,11 +140,11 @@ def _with_current_address(node: NodeRecord, instance: Instance | None) -> NodeRe
 
 
 def _is_expected_up(
-    node: NodeRecord, instances: Mapping[str, Instance], silent: CloudProviderError | None
+    node: NodeRecord, instances: Mapping[str, Instance], cloud_error: CloudProviderError | None
 ) -> bool:
     instance = instances.get(node.name)
-    runs = silent is not None or (instance is not None and instance.state is InstanceState.RUNNING)
-    return bool(node.address) and runs and node.state not in OUT_OF_USE
+    running = cloud_error is not None or (instance is not None and instance.state is InstanceState.RUNNING)
+    return bool(node.address) and running and node.state not in OUT_OF_USE
 
 
 def _probe(
@@ -156,7 +160,7 @@ def _probe(
     return context.prober.probe(targets_of(cluster, nodes, key))
 
 
-def _systems(
+def _query_systems(
     cluster: ClusterRecord, context: Context, probed: Mapping[str, ProbeResult]
 ) -> tuple[SystemStatus, ...]:
     if not was_set_up(cluster):
@@ -167,19 +171,22 @@ def _systems(
         if node is not None and node.state is NodeState.PAUSED:
             raise ReadinessError(f"node {name} is paused")
         if node is None or result is None or result.failure:
-            raise ReadinessError(f"node {name} cannot be logged in to")
+            raise ReadinessError(f"cannot log in to node {name}")
         target = target_of(cluster, node, context.store.key_pair(cluster))
-        return context.prober.output(target, command, ANSWER_SECONDS)
+        return context.prober.output(target, command, QUERY_TIMEOUT)
 
     return tuple(context.setup.status(cluster, ask))
 
 
 def was_set_up(cluster: ClusterRecord) -> bool:
-    """Return whether a setup was ever begun: the first one makes secrets, which only `export` leaves out."""
+    """Return whether a setup has ever started.
+
+    The first setup generates secrets. `export` may omit them, so node states are checked too.
+    """
     return bool(cluster.secrets) or any(node.state in SET_UP for node in cluster.nodes)
 
 
-def _node_status(
+def _build_node_status(
     node: NodeRecord,
     instance: Instance | None,
     result: ProbeResult | None,
@@ -187,13 +194,13 @@ def _node_status(
     *,
     known: bool,
 ) -> NodeStatus:
-    asked = next((one for one in systems if node.name in one.workers), None)
-    worker = asked.workers[node.name] if asked else None
+    scheduler = next((system for system in systems if node.name in system.workers), None)
+    worker = scheduler.workers[node.name] if scheduler else None
     problems = (
-        _instance_problem(node, instance) if known else "",
-        _login_problem(node, result),
-        _system_problem(asked, worker),
-        _past_problem(node, systems),
+        _find_instance_problem(node, instance) if known else "",
+        _find_login_problem(node, result),
+        _find_system_problem(scheduler, worker),
+        _find_recorded_problem(node, systems),
     )
     return NodeStatus(
         node=node,
@@ -204,30 +211,34 @@ def _node_status(
     )
 
 
-def _instance_problem(node: NodeRecord, instance: Instance | None) -> str:
+def _find_instance_problem(node: NodeRecord, instance: Instance | None) -> str:
     if instance is None:
-        return str(node.failure or gone(node)) if not node.instance_id else str(gone(node))
+        return (
+            str(node.failure or missing_instance_failure(node))
+            if not node.instance_id
+            else str(missing_instance_failure(node))
+        )
     if instance.state is InstanceState.PENDING:
-        return f"its instance {instance.id} is about to start"
+        return f"its instance {instance.id} is still starting"
     if instance.state is InstanceState.RUNNING or node.state is NodeState.PAUSED:
         return ""
-    return str(ended(instance))
+    return str(instance_state_failure(instance))
 
 
-def _login_problem(node: NodeRecord, result: ProbeResult | None) -> str:
+def _find_login_problem(node: NodeRecord, result: ProbeResult | None) -> str:
     if node.state is NodeState.PAUSED:
         return "paused"
     return str(result.failure) if result and result.failure else ""
 
 
-def _system_problem(system: SystemStatus | None, worker: Worker | None) -> str:
+def _find_system_problem(system: SystemStatus | None, worker: Worker | None) -> str:
     if system and worker and not worker.usable and not system.error:
         return f"{system.name}: {worker}"
     return ""
 
 
-def _past_problem(node: NodeRecord, systems: Sequence[SystemStatus]) -> str:
-    """Return why a node with which nothing is wrong now is not a part of the cluster all the same."""
+def _find_recorded_problem(node: NodeRecord, systems: Sequence[SystemStatus]) -> str:
+    """Return the stored failure or missing setup that keeps an otherwise healthy node out of service."""
     if node.failure:
-        return f"when it was worked on last: {node.failure}"
+        return f"last operation failed: {node.failure}"
     return "not configured" if systems and node.state not in SET_UP else ""

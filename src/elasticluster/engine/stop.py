@@ -1,4 +1,4 @@
-"""Destroy instances, of a whole cluster or of some nodes, and stop them for a while."""
+"""Destroy or pause a whole cluster or individual nodes."""
 
 from __future__ import annotations
 
@@ -9,18 +9,18 @@ from elasticluster.engine.account import check_account, list_cluster_instances
 from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.connect import write_known_hosts
 from elasticluster.engine.events import Phase
-from elasticluster.engine.operation import Context, Operation, refuse_bake
-from elasticluster.engine.plan import StopPlan, instances_of, plan_start, plan_stop
+from elasticluster.engine.operation import Context, Operation, reject_bake_cluster
+from elasticluster.engine.plan import StopPlan, find_instance_ids, plan_start, plan_stop
 from elasticluster.engine.volumes import flush_volumes
 from elasticluster.engine.wait import wait_until
 from elasticluster.exceptions import CloudProviderError, CredentialsError, InstanceError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
 
-_LISTINGS = 3
-"""How often `stop` looks for instances of which it knows only that they were asked for."""
+_LIST_ATTEMPTS = 3
+"""Number of times `stop` polls for instances that were requested but have no recorded ID."""
 
 _CREATED_BETWEEN_LISTINGS = 50
-"""Instances that a cloud makes meanwhile at least: of a larger call it may be at work on the rest."""
+"""Minimum number of instances a cloud is assumed to create per poll. Larger requests get extra polls."""
 
 
 def read_stop_plan(cluster: ClusterRecord, context: Context) -> StopPlan:
@@ -30,42 +30,43 @@ def read_stop_plan(cluster: ClusterRecord, context: Context) -> StopPlan:
 def stop_cluster(
     cluster: ClusterRecord, context: Context, *, force: bool = False, wait: bool = False
 ) -> dict[str, str]:
-    """Destroy all instances of a cluster and what they shared, then forget it.
+    """Destroy a cluster's instances and shared resources, then delete its record.
 
-    Returns what may still exist, and why. If there is anything, the cluster is kept unless `force`.
+    Returns an error for each resource that may still exist. If there are any, the record is kept unless
+    `force` is set.
 
     Raises:
-        CloudProviderError: the cloud cannot be asked which instances there are, and `force` is not set.
+        CloudProviderError: the instances cannot be listed and `force` is not set.
     """
     operation = Operation(cluster, context)
     try:
         check_account(cluster, context.provider)
-    except CredentialsError as unsure:
+    except CredentialsError as mismatch:
         if not force:
             raise
         # With credentials of another account, every instance looks deleted.
         context.store.delete(cluster.name)
-        return {"machines": unsure.message}
-    except CloudProviderError:  # it is asked again, and what it does not destroy is named
+        return {"machines": mismatch.message}
+    except CloudProviderError:  # with `force`, continue and report whatever cannot be destroyed
         if not force:
             raise
-    warn_of_untraceable(operation)
+    warn_about_untracked_instances(operation)
     flush_volumes(operation, str(cluster.extra.get(HOME_SERVER) or ""))
-    instances, left = _instances(operation, force=force)
+    instances, errors = _find_instances_to_destroy(operation, force=force)
     names = {node.instance_id: node.name for node in cluster.nodes if node.instance_id}
     with operation.phase(Phase.STOP, len(instances)):
         failures = context.provider.stop_instances(instances)
         for instance in instances:
             error = failures.get(instance)
             operation.done(Phase.STOP, names.get(instance, instance), str(error) if error else "")
-        gone = [instance for instance in instances if instance not in failures]
-        slow = _wait_until_gone(operation, gone) if wait else {}
-    left |= {names.get(i, i): str(reason) for i, reason in (*failures.items(), *slow.items())}
-    if not left or force:
-        left |= _release(operation)
-    if not left or force:
+        destroyed = [instance for instance in instances if instance not in failures]
+        timed_out = _wait_until_gone(operation, destroyed) if wait else {}
+    errors |= {names.get(i, i): str(reason) for i, reason in (*failures.items(), *timed_out.items())}
+    if not errors or force:
+        errors |= _release(operation)
+    if not errors or force:
         context.store.delete(cluster.name)
-    return left
+    return errors
 
 
 def destroy_nodes(
@@ -73,11 +74,11 @@ def destroy_nodes(
 ) -> ClusterRecord:
     operation = Operation(cluster, context)
     operation.save()
-    instances = _ids(cluster, context, names)
+    instances = _get_instance_ids(cluster, context, names)
     failures = dict(context.provider.stop_instances(list(instances.values())))
-    gone = [operation.node(name) for name, instance in instances.items() if instance not in failures]
-    operation.update(NodeRecord(name=node.name, spec=node.spec) for node in gone if node.staying)
-    operation.remove([node.name for node in gone if not node.staying])
+    destroyed = [operation.node(name) for name, instance in instances.items() if instance not in failures]
+    operation.update(NodeRecord(name=node.name, spec=node.spec) for node in destroyed if node.staying)
+    operation.remove([node.name for node in destroyed if not node.staying])
     if wait:
         failures |= _wait_until_gone(operation, [i for i in instances.values() if i not in failures])
     _raise_failures(cluster, failures, "destroyed")
@@ -86,15 +87,15 @@ def destroy_nodes(
 
 def pause_cluster_nodes(cluster: ClusterRecord, context: Context, names: Collection[str]) -> ClusterRecord:
     """Stop the instances of some nodes; :func:`~.start.start_cluster` starts them again."""
-    refuse_bake(cluster)
+    reject_bake_cluster(cluster)
     operation = Operation(replace(cluster, ready=False), context)
     finish_removal(
         operation, plan_start(cluster, list_cluster_instances(cluster, context.provider, strict=True)).leaving
     )
     staying = [node.name for node in operation.cluster.nodes if node.staying and node.name in names]
-    instances = _ids(operation.cluster, context, staying)
+    instances = _get_instance_ids(operation.cluster, context, staying)
     before = [operation.node(name) for name in instances]
-    # A cloud that cannot tell a stopped instance from a new one is told from this record which are stopped.
+    # Store the state first: some providers need it to distinguish stopped instances from new ones.
     operation.update(replace(node, state=NodeState.PAUSED, failure=None) for node in before)
     with operation.phase(Phase.PAUSE, len(instances)):
         failures = context.provider.pause_instances(list(instances.values()))
@@ -122,11 +123,10 @@ def finish_removal(operation: Operation, instances: Mapping[str, str]) -> None:
 
 
 def delete_nodes(operation: Operation, instances: Mapping[str, str]) -> dict[str, str]:
-    """Destroy the instances of nodes that no service counts on any more, and forget these nodes.
+    """Destroy the instances of drained nodes and delete their records.
 
     Returns:
-        why a node's instance may still exist, by name; such a node stays in the cluster as it is, and is
-        dismissed by the next `start`.
+        errors by node name. Those nodes stay recorded, and the next `start` retries their removal.
     """
     if not instances:
         return {}
@@ -141,77 +141,81 @@ def delete_nodes(operation: Operation, instances: Mapping[str, str]) -> dict[str
     return errors
 
 
-def warn_of_untraceable(operation: Operation) -> None:
-    """Tell of instances that may have been made when a command was killed, where no listing shows them."""
+def warn_about_untracked_instances(operation: Operation) -> None:
+    """Warn that an interrupted command may have leaked instances, if the provider cannot list them."""
     names = [node.name for node in operation.cluster.nodes if node.batch and not node.instance_id]
     if names and not operation.context.provider.tags_instances:
         operation.warn(
-            f"A command was ended while it made {', '.join(names)}. This cloud's provider cannot tell "
-            "whether machines were made: look there for some that belong to nobody."
+            f"An earlier command was interrupted while creating {', '.join(names)}. This provider cannot "
+            "detect whether the instances exist, so check your cloud account for orphaned instances."
         )
 
 
-def _instances(operation: Operation, *, force: bool) -> tuple[Sequence[str], dict[str, str]]:
+def _find_instances_to_destroy(operation: Operation, *, force: bool) -> tuple[Sequence[str], dict[str, str]]:
     try:
-        return _all_instances(operation), {}
+        return _list_all_instance_ids(operation), {}
     except CloudProviderError as error:
         if not force:
             raise
         return plan_stop(operation.cluster, []).instances, {"machines in no record": str(error)}
 
 
-def _all_instances(operation: Operation) -> Sequence[str]:
-    """Return the ids of all instances, also of a create call that a crash has cut short.
+def _list_all_instance_ids(operation: Operation) -> Sequence[str]:
+    """Return all instance IDs, including those from an interrupted create request.
 
-    The cloud may be at work on that call still, or list what came of it only after some seconds.
+    The cloud may still be processing that request, or may take a few seconds to list its instances.
     """
     found: dict[str, None] = {}
-    announced = sum(not node.instance_id for node in operation.cluster.nodes)
-    for attempt in range(_LISTINGS + announced // _CREATED_BETWEEN_LISTINGS):
+    pending = sum(not node.instance_id for node in operation.cluster.nodes)
+    for attempt in range(_LIST_ATTEMPTS + pending // _CREATED_BETWEEN_LISTINGS):
         if attempt:
             operation.context.clock.sleep(operation.context.polling_interval)
         instances = list_cluster_instances(operation.cluster, operation.context.provider, strict=True)
         found |= dict.fromkeys(plan_stop(operation.cluster, instances).instances)
-        if not _unanswered(operation, instances):
+        if not _find_unresolved_nodes(operation, instances):
             break
     return tuple(found)
 
 
-def _unanswered(operation: Operation, instances: Sequence[Instance]) -> list[str]:
-    """Return the names of the nodes whose instances were asked for, and are neither known nor listed."""
-    announced = [
+def _find_unresolved_nodes(operation: Operation, instances: Sequence[Instance]) -> list[str]:
+    """Return the names of nodes whose instance was requested but is neither recorded nor listed."""
+    pending = [
         node.name
         for node in operation.cluster.nodes
         if node.state is NodeState.CREATING and node.batch and not node.instance_id
     ]
-    if not operation.context.provider.tags_instances:  # what is not known is not listed either
+    if not operation.context.provider.tags_instances:  # such providers list only recorded instances
         return []
     return [
         name
-        for name, instance in instances_of(operation.cluster, announced, instances).items()
+        for name, instance in find_instance_ids(operation.cluster, pending, instances).items()
         if not instance
     ]
 
 
-def _ids(cluster: ClusterRecord, context: Context, names: Collection[str]) -> dict[str, str]:
-    instances = instances_of(cluster, names, list_cluster_instances(cluster, context.provider, strict=True))
+def _get_instance_ids(cluster: ClusterRecord, context: Context, names: Collection[str]) -> dict[str, str]:
+    instances = find_instance_ids(
+        cluster, names, list_cluster_instances(cluster, context.provider, strict=True)
+    )
     return {name: instance for name, instance in instances.items() if instance}
 
 
 def _wait_until_gone(operation: Operation, instances: Collection[str]) -> dict[str, InstanceError]:
     timeout = operation.cluster.start_timeout
-    left: set[str] = set()
+    remaining: set[str] = set()
 
     def all_gone() -> bool:
-        there = list_cluster_instances(operation.cluster, operation.context.provider)
-        left.clear()
-        left.update(m.id for m in there if m.id in instances and m.state is not InstanceState.TERMINATED)
-        return not left
+        listed = list_cluster_instances(operation.cluster, operation.context.provider)
+        remaining.clear()
+        remaining.update(
+            m.id for m in listed if m.id in instances and m.state is not InstanceState.TERMINATED
+        )
+        return not remaining
 
     wait_until(
         all_gone, timeout=timeout, interval=operation.context.polling_interval, clock=operation.context.clock
     )
-    return {instance: InstanceError(f"still listed after {timeout:g} s") for instance in left}
+    return {instance: InstanceError(f"still listed after {timeout:g} s") for instance in remaining}
 
 
 def _release(operation: Operation) -> dict[str, str]:
@@ -223,7 +227,7 @@ def _release(operation: Operation) -> dict[str, str]:
     return {}
 
 
-def _raise_failures(cluster: ClusterRecord, failures: Mapping[str, CloudProviderError], what: str) -> None:
+def _raise_failures(cluster: ClusterRecord, failures: Mapping[str, CloudProviderError], action: str) -> None:
     if failures:
         reasons = "; ".join(f"{instance}: {error}" for instance, error in failures.items())
-        raise InstanceError(f"Some instances of cluster '{cluster.name}' could not be {what}: {reasons}")
+        raise InstanceError(f"Some instances of cluster '{cluster.name}' could not be {action}: {reasons}")

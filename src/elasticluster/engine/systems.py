@@ -1,4 +1,4 @@
-"""What the systems of a cluster say of themselves: their nodes, partitions and queues."""
+"""Status types for a cluster's services: workers, partitions and stored data."""
 
 from __future__ import annotations
 
@@ -7,30 +7,30 @@ from dataclasses import dataclass, field
 from typing import TypeAlias
 
 Ask: TypeAlias = Callable[[str, str], str]
-"""Runs a shell command (2nd argument) on a node of that name (1st); returns its standard output.
+"""A function ``(node_name, command)`` that runs a shell command on a node and returns its stdout.
 
 It raises :class:`~elasticluster.exceptions.ReadinessError` if the node does not answer in time, or the
 command fails.
 """
 
 BATCH = "batch"
-"""Class of the systems that run jobs."""
+"""The service class of batch schedulers."""
 
 HOME = "/home"
 
 UP = "up"
-"""State of a partition that takes and starts jobs."""
+"""State of a partition that accepts and starts jobs."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Partition:
-    """A part of the cluster with a queue of its own.
+    """A scheduler partition (queue).
 
     Attributes:
-        name: as the scheduler calls it.
-        state: :data:`UP`, else as the scheduler names it.
-        running: how many jobs run.
-        pending: how many jobs wait.
+        name: the partition name.
+        state: :data:`UP` or a scheduler-specific state.
+        running: the number of running jobs.
+        pending: the number of queued jobs.
     """
 
     name: str
@@ -44,9 +44,9 @@ class Worker:
     """A node that executes jobs, as the scheduler sees it.
 
     Attributes:
-        state: as the scheduler names it: ``idle``, ``allocated``, ``drained`` …
-        usable: whether jobs are started there, now or as soon as it is free.
-        reason: why not; empty if nothing is said.
+        state: the scheduler-specific state, such as ``idle``, ``allocated`` or ``drained``.
+        usable: whether the node can run jobs, even if it is currently busy.
+        reason: the scheduler's explanation if the node is unusable; may be empty.
     """
 
     state: str
@@ -59,16 +59,16 @@ class Worker:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SystemStatus:
-    """How a system is: a batch system, a file system or another service.
+    """The status of a scheduler, file system or other service.
 
     Attributes:
-        name: which one it is: ``slurm``.
-        kind: its class: ``batch``, ``storage`` …
+        name: the service name, such as ``slurm``.
+        kind: the service class, such as ``batch`` or ``storage``.
         workers: the nodes that should execute jobs, by name.
-        partitions: in its own order.
-        problems: what else is wrong with it, one line each.
-        notes: what else users want to know, as how full it is, one line each.
-        error: why it does not answer; empty if it does.
+        partitions: the partitions, in the order reported.
+        problems: other problems, one line each.
+        notes: informational lines, such as disk usage.
+        error: why the status query failed; empty on success.
     """
 
     name: str

@@ -1,4 +1,4 @@
-"""A recorded run as it can be read: from the lines that :mod:`.trace` has written, as far as they go."""
+"""Parse the trace files written by :mod:`.trace`, including truncated ones."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ class PhaseSpan:
 
 @dataclass(frozen=True, slots=True)
 class Arrival:
-    """The moment at which a node came through a phase, or failed in it."""
+    """The time at which a node completed or failed a phase."""
 
     node: str
     phase: str
@@ -31,7 +31,7 @@ class Arrival:
 
 @dataclass(frozen=True, slots=True)
 class Call:
-    """A call of the cloud; `verb` says what it did, not to what."""
+    """A cloud API call. `verb` names the action without identifying the resource."""
 
     verb: str
     start: float
@@ -55,7 +55,7 @@ class HostTask:
 
 @dataclass(slots=True)
 class Step:
-    """A task step of the configuration tool, on all its hosts."""
+    """A setup task and its results on all hosts."""
 
     play: str
     task: str
@@ -64,24 +64,24 @@ class Step:
 
     @property
     def end(self) -> float:
-        return max((one.end for one in self.hosts), default=self.start)
+        return max((task.end for task in self.hosts), default=self.start)
 
 
 @dataclass(slots=True)
 class Trace:
-    """A recorded run. All times are seconds since its beginning, but for `started`.
+    """A recorded run. All times are seconds since the start of the run, except `started`.
 
     Attributes:
-        action: what was done: ``start``, ``resume``, ``setup``, ``resize``, ``remove`` or ``pause``.
-        started: when, in seconds since 1970.
-        seconds: how long it took; if it was killed, up to when it is known.
-        complete: whether it was recorded to its end.
-        error: class of the error that it ended with; empty if none.
-        cpu_seconds: processor time that this program and those it ran used meanwhile; None if not known.
-        phases: in the order in which they began.
-        arrivals: of nodes, in the order of time.
-        calls: of the cloud, in the order in which they ended.
-        steps: of the configuration tool, in the order in which they began.
+        action: the operation: ``start``, ``resume``, ``setup``, ``resize``, ``remove`` or ``pause``.
+        started: the start time as a Unix timestamp.
+        seconds: the duration, or the time of the last event if the run was killed.
+        complete: whether the end of the run was recorded.
+        error: the class name of the exception that ended the run, if any.
+        cpu_seconds: CPU time used by this process and its children, or None if unknown.
+        phases: phases, ordered by start time.
+        arrivals: per-node phase completions, in chronological order.
+        calls: cloud API calls, ordered by end time.
+        steps: setup tasks, ordered by start time.
     """
 
     action: str
@@ -108,7 +108,7 @@ def _parse_line(line: str) -> Json:
     try:
         return json.loads(line)
     except ValueError:
-        return None  # cut short as the program was killed
+        return None  # truncated because the process was killed
 
 
 def _parse_trace(lines: Iterator[Json]) -> Trace | None:
@@ -123,7 +123,7 @@ def _parse_trace(lines: Iterator[Json]) -> Trace | None:
     for line in lines:
         _add_line(trace, steps, line)
     trace.steps = list(steps.values())
-    trace.seconds = trace.seconds if trace.complete else max(_known_times(trace), default=0.0)
+    trace.seconds = trace.seconds if trace.complete else max(_iter_timestamps(trace), default=0.0)
     return trace
 
 
@@ -140,20 +140,20 @@ def _add_line(trace: Trace, steps: dict[int, Step], line: Json) -> None:
         case {"step": int(number), "play": str(play), "task": str(task), "at": float(at)}:
             steps[number] = Step(play, task, at)
         case {"done": int(number), "hosts": list(hosts)} if number in steps:
-            steps[number].hosts += _host_tasks(hosts)
+            steps[number].hosts += _parse_host_tasks(hosts)
         case {"seconds": float(seconds), "cpu": float(cpu), "error": str(error)}:
             trace.seconds, trace.cpu_seconds, trace.error, trace.complete = seconds, cpu, error, True
 
 
-def _host_tasks(hosts: Iterable[Json]) -> Iterator[HostTask]:
-    for one in hosts:
-        match one:
+def _parse_host_tasks(hosts: Iterable[Json]) -> Iterator[HostTask]:
+    for entry in hosts:
+        match entry:
             case [str(host), float(start), float(end), str(status)]:
                 yield HostTask(host, start, end, status)
 
 
-def _known_times(trace: Trace) -> Iterator[float]:
+def _iter_timestamps(trace: Trace) -> Iterator[float]:
     yield from (phase.end or phase.start for phase in trace.phases)
     yield from (arrival.at for arrival in trace.arrivals)
-    yield from (one.start + one.seconds for one in trace.calls)
+    yield from (call.start + call.seconds for call in trace.calls)
     yield from (step.end for step in trace.steps)

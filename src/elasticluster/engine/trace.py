@@ -1,12 +1,11 @@
-"""The trace of one run: what it did when, for finding out where the time goes.
+"""Record a timing trace of an operation.
 
-While a :func:`recording` lasts, phases, nodes, task steps and calls of the cloud are noted as lines of JSON
-in a file, in seconds since its beginning; :mod:`.timeline` reads it. Whoever calls a cloud says so by
-:func:`call`, which is nothing where nobody records. A trace is never a reason to fail: where it cannot be
-written there is none.
+During a :func:`recording`, phases, node results, tasks and cloud API calls are written as JSON lines, with
+times in seconds since the start. :mod:`.timeline` parses the file. Providers wrap API calls in :func:`call`,
+which is a no-op outside a recording. Write errors are ignored, so tracing never fails an operation.
 
-Tasks run in other processes, whose events are read late. So they carry their own times, by the clock that all
-processes of a computer share: :func:`time.monotonic`.
+Task events come from other processes and arrive late, so they carry their own timestamps from the system-wide
+:func:`time.monotonic` clock.
 """
 
 from __future__ import annotations
@@ -34,21 +33,20 @@ from elasticluster.engine.files import open_private
 from elasticluster.model import Json
 
 VERSION = 1
-"""Of the lines; what another version wrote is not read."""
+"""Trace format version. Traces with any other version are ignored."""
 
 
 @contextlib.contextmanager
 def recording(path: str, action: str, now: Callable[[], float] = time.monotonic) -> Iterator[None]:
-    """Record a run for the length of a ``with`` block; within another recording it is a part of that one.
+    """Record a trace during a ``with`` block. A nested recording joins the outer one.
 
-    The file of the run before is replaced when the first phase begins: a run that comes to none leaves it
-    as it is.
+    The previous trace file is replaced only when the first phase starts.
     """
-    if _present.get() is not None:
+    if _current_recorder.get() is not None:
         yield
         return
     recorder = _Recorder(Path(path), action, now)
-    token = _present.set(recorder)
+    token = _current_recorder.set(recorder)
     error = ""
     try:
         yield
@@ -56,18 +54,18 @@ def recording(path: str, action: str, now: Callable[[], float] = time.monotonic)
         error = type(exc).__name__
         raise
     finally:
-        _present.reset(token)
+        _current_recorder.reset(token)
         recorder.close(error)
 
 
 @contextlib.contextmanager
 def call(verb: str) -> Iterator[None]:
-    """Note what a ``with`` block does as a call of the cloud, which has failed if it raises.
+    """Record a ``with`` block as a cloud API call, marked as failed if the block raises.
 
     Args:
-        verb: what it does (``make container``), without what it does that to: calls are counted by it.
+        verb: the action, such as ``list containers``. Calls are grouped by it, so omit resource names.
     """
-    recorder = _present.get()
+    recorder = _current_recorder.get()
     if recorder is None:
         yield
         return
@@ -76,27 +74,27 @@ def call(verb: str) -> Iterator[None]:
         yield
         failed = False
     finally:
-        recorder.note_call(verb, start, failed=failed)
+        recorder.record_call(verb, start, failed=failed)
 
 
 def heard(listener: Listener) -> Listener:
     """Return a listener that also writes events to the current recording, if there is one."""
-    recorder = _present.get()
+    recorder = _current_recorder.get()
     if recorder is None:
         return listener
 
-    def both(event: Event) -> None:
-        recorder.note_event(event)
+    def record_and_forward(event: Event) -> None:
+        recorder.record_event(event)
         listener(event)
 
-    return both
+    return record_and_forward
 
 
 class _Recorder:
-    """Writes down what happens; may be told from any thread.
+    """A thread-safe trace writer.
 
-    Each line is in the file at once, so that a killed run has all that came before: that costs some
-    microseconds. What a step did on its hosts is one line for all of them: a thousand would repeat its name.
+    Lines are flushed immediately, which takes microseconds, so the trace survives a kill. A task's per-host
+    results share one line to keep traces of large clusters small.
     """
 
     def __init__(self, path: Path, action: str, now: Callable[[], float]) -> None:
@@ -110,38 +108,38 @@ class _Recorder:
         self._lines: list[str] = []
         self._steps: dict[str, tuple[int, float]] = {}
         self._hosts: dict[int, list[Json]] = {}
-        self._note(version=VERSION, action=action, started=time.time())
+        self._append(version=VERSION, action=action, started=time.time())
 
-    def note_event(self, event: Event) -> None:
+    def record_event(self, event: Event) -> None:
         now = self.now()
         with self._lock:
             match event:
                 case PhaseStarted(phase, total):
-                    self._note(phase=phase, nodes=total, at=self._elapsed(now))
+                    self._append(phase=phase, nodes=total, at=self._elapsed(now))
                     self._open()
                     self._flush()
                 case PhaseEnded(phase):
-                    self._note(ended=phase, at=self._elapsed(now))
+                    self._append(ended=phase, at=self._elapsed(now))
                     self._flush()
                 case NodeDone(phase, node, message):
-                    self._note(node=node, phase=phase, at=self._elapsed(now), failed=bool(message))
+                    self._append(node=node, phase=phase, at=self._elapsed(now), failed=bool(message))
                     self._flush()
                 case TaskStarted():
                     self._begin_step(event, now)
                 case TaskDone():
-                    self._note_host(event, now)
+                    self._record_host_task(event, now)
 
-    def note_call(self, verb: str, start: float, *, failed: bool) -> None:
+    def record_call(self, verb: str, start: float, *, failed: bool) -> None:
         seconds = round(self.now() - start, 3)
         with self._lock:
-            self._note(call=verb, at=self._elapsed(start), seconds=seconds, failed=failed)
+            self._append(call=verb, at=self._elapsed(start), seconds=seconds, failed=failed)
             self._flush()
 
     def close(self, error: str) -> None:
         with self._lock:
             self._write_host_tasks()
             cpu = round(_cpu_seconds() - self._cpu, 3)
-            self._note(seconds=self._elapsed(self.now()), cpu=cpu, error=error)
+            self._append(seconds=self._elapsed(self.now()), cpu=cpu, error=error)
             self._flush()
             self._close_file()
 
@@ -152,26 +150,26 @@ class _Recorder:
         start = self._elapsed(event.at or now)
         self._steps[key] = number, _ = len(self._steps) + 1, start
         self._write_host_tasks()
-        self._note(step=number, play=event.play, task=event.task, at=start)
+        self._append(step=number, play=event.play, task=event.task, at=start)
         self._flush()
 
-    def _note_host(self, event: TaskDone, now: float) -> None:
-        known = self._steps.get(event.step or event.task)
-        if known:
-            number, begun = known
-            start = self._elapsed(event.began) if event.began else begun
-            done = [event.node, start, self._elapsed(event.ended or now), event.status]
-            self._hosts.setdefault(number, []).append(done)
+    def _record_host_task(self, event: TaskDone, now: float) -> None:
+        step = self._steps.get(event.step or event.task)
+        if step:
+            number, step_start = step
+            start = self._elapsed(event.began) if event.began else step_start
+            entry = [event.node, start, self._elapsed(event.ended or now), event.status]
+            self._hosts.setdefault(number, []).append(entry)
 
     def _write_host_tasks(self) -> None:
         for number, hosts in self._hosts.items():
-            self._note(done=number, hosts=hosts)
+            self._append(done=number, hosts=hosts)
         self._hosts.clear()
 
-    def _elapsed(self, moment: float) -> float:
-        return round(moment - self._origin, 3)
+    def _elapsed(self, timestamp: float) -> float:
+        return round(timestamp - self._origin, 3)
 
-    def _note(self, **line: Json) -> None:
+    def _append(self, **line: Json) -> None:
         self._lines.append(json.dumps(line))
 
     def _open(self) -> None:
@@ -182,7 +180,7 @@ class _Recorder:
                 self._file = open_private(self._path, "xb")
 
     def _flush(self) -> None:
-        """Write what was noted; before the file is open it is kept, after it could not be written not."""
+        """Write buffered lines. They are held until the file is opened and dropped after a write error."""
         if not self._opened:
             return
         data = "".join(f"{line}\n" for line in self._lines).encode()
@@ -201,9 +199,9 @@ class _Recorder:
         self._file = None
 
 
-_present: ContextVar[_Recorder | None] = ContextVar("trace", default=None)
+_current_recorder: ContextVar[_Recorder | None] = ContextVar("trace", default=None)
 
 
 def _cpu_seconds() -> float:
-    used = [resource.getrusage(who) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)]
-    return sum(one.ru_utime + one.ru_stime for one in used)
+    usages = [resource.getrusage(who) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)]
+    return sum(usage.ru_utime + usage.ru_stime for usage in usages)

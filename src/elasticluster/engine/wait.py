@@ -1,4 +1,4 @@
-"""Waiting: with a deadline, an interval, and a clock that tests can turn."""
+"""Poll with a timeout, using a clock that tests can replace."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from elasticluster.engine.ports import Clock
 
 
 class SystemClock:
-    """The clock of this computer; it does not jump when somebody sets the time."""
+    """The monotonic system clock."""
 
     def now(self) -> float:
         return time.monotonic()
@@ -21,12 +21,12 @@ class SystemClock:
 def wait_until(done: Callable[[], bool], *, timeout: float, interval: float, clock: Clock) -> bool:
     """Call `done` until it returns True or `timeout` seconds have passed.
 
-    It is called once at the start and once at the very end, however short the timeout is.
+    `done` is always called immediately, and one last time at the deadline.
     """
     deadline = clock.now() + timeout
     while not done():
-        left = deadline - clock.now()
-        if left <= 0:
+        remaining = deadline - clock.now()
+        if remaining <= 0:
             return False
-        clock.sleep(min(interval, left))
+        clock.sleep(min(interval, remaining))
     return True

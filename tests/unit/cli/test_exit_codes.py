@@ -1,4 +1,4 @@
-"""Every way in which a command can end has its code in the one table."""
+"""Every exit code is listed in the exit code table."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What GC3Pie is told: from what real schedulers print to sections that its own reader understands."""
+"""Conversion of real scheduler output to a GC3Pie configuration."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What users are told who have interrupted a command: the exact commands for what is stored by then."""
+"""Recovery hints after an interruption match the stored state."""
 
 import io
 from argparse import Namespace

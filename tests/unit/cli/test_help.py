@@ -1,4 +1,4 @@
-"""What `-h` says of each command: an example that works, and a word on each argument."""
+"""Each command's help has a valid example and describes every argument."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def parsers() -> dict[str, argparse.ArgumentParser]:
 
 
 def examples(epilog: str | None) -> list[list[str]]:
-    """Return the command lines in the last lines of a help text, as the program gets them."""
+    """Return the argument list of each example in a help epilog."""
     words = [shlex.split(line) for line in re.sub("^example:", "", epilog or "").splitlines()]
     ends = {"|", ">", ">>"}
     found = []

@@ -1,4 +1,4 @@
-"""Commands of installed packages: they are there, and one that is broken breaks nothing else."""
+"""Plugin commands are loaded, and a broken one does not affect the others."""
 
 from __future__ import annotations
 

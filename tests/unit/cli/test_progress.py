@@ -1,4 +1,4 @@
-"""What is shown meanwhile, on standard error only."""
+"""Progress output, which goes only to stderr."""
 
 import pytest
 
@@ -56,9 +56,9 @@ def test_piped_progress_tells_failures_warnings_and_notices(capsys):
 
 
 def test_verbose_progress_names_tasks_and_times(capsys):
-    told = lines(capsys, SETUP, verbosity=1)
-    assert "  Install [packages]" in told
-    assert told[-1] == "  (setup: 2.0 s)"
+    output = lines(capsys, SETUP, verbosity=1)
+    assert "  Install [packages]" in output
+    assert output[-1] == "  (setup: 2.0 s)"
 
 
 def test_phase_without_nodes_is_not_mentioned(capsys):

@@ -1,4 +1,4 @@
-"""The printed layouts that people's scripts read, to the letter."""
+"""Exact layouts of the output that scripts parse."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Which signals the command line takes over, and that it gives them back."""
+"""The CLI installs and restores signal handlers."""
 
 import os
 import signal
@@ -28,7 +28,7 @@ def ignoring_hangups():
 
 @pytest.fixture(autouse=True)
 def default_sigint():
-    """Be like a program in the foreground, also where the tests run in the background."""
+    """Restore the default SIGINT handler, which background processes lack."""
     before = signal.signal(signal.SIGINT, signal.default_int_handler)
     yield
     signal.signal(signal.SIGINT, before)

@@ -1,4 +1,4 @@
-"""Options of all commands that bring nodes up: they mean the same wherever they are."""
+"""Start options behave the same in every command that accepts them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ COMMANDS = (["start", "slurm"], ["resume", "slurm"], ["resize", "--add", "1:comp
 
 
 def parse_command(words: list[str]) -> AbstractCommand:
-    """Return the command of a command line, with its options."""
+    """Parse a command line and return the selected command."""
     params = argparse.Namespace(rest=[])
     parser, commands = build_parser(params, words)
     parser.parse_args(words, namespace=params)
@@ -26,7 +26,7 @@ def parse_command(words: list[str]) -> AbstractCommand:
 
 
 def parse_options(words: list[str], start_failure: str = "keep") -> StartOptions:
-    """Return what a command line asks the cluster for."""
+    """Return the start options that a command line produces."""
     none = ComponentRef(type="none")
     record = ClusterRecord(
         uuid="u", name="c", template="c", cloud=none, setup=none, start_failure=start_failure

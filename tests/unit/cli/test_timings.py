@@ -1,4 +1,4 @@
-"""What `list-nodes --timings` prints of a small trace, to the letter, and of a large one."""
+"""Output of `list-nodes --timings` for small and large traces."""
 
 import json
 from dataclasses import replace
@@ -59,7 +59,7 @@ def test_text(small):
     when = datetime.fromtimestamp(1700000000).astimezone().isoformat(" ")
     assert timings.text(small, 80) == "\n".join(
         [
-            f"start at {when}: 40.0 s",
+            f"start of {when}: 40.0 s",
             "",
             "seconds until  created  reachable  set up",
             "compute001        10.0       20.0    25.0",
@@ -73,11 +73,11 @@ def test_text(small):
             "  slurm : Install what the sche…            ######        14.0  frontend001 14.0",
             "  Start                                           ###      6.0  frontend001 6.0",
             "",
-            "cloud API calls  count  failed  seconds",
+            "calls of the cloud  count  failed  seconds",
             "make container          2       1     14.0",
             "list containers         1       0      0.2",
             "",
-            "total: 40.0 s; 3 calls; 2 task steps, 3 host-tasks; 4.2 s of local CPU time",
+            "total: 40.0 s; 3 calls; 2 task steps, 3 host-tasks; 4.2 s of CPU here",
         ]
     )
 

@@ -1,4 +1,4 @@
-"""Programs that must not outlive us."""
+"""Child processes do not outlive their parent."""
 
 import signal
 import subprocess
@@ -23,7 +23,7 @@ def alive(pid):
 
 
 def wait_until_dead(pid):
-    for _ in range(500):  # they would live for half a minute
+    for _ in range(500):  # well below their 30 s lifetime
         if not alive(pid):
             return
         time.sleep(0.01)
@@ -42,7 +42,7 @@ def test_child_is_ended_with_all_it_started_when_the_block_is_left():
     assert process.returncode == -signal.SIGTERM
 
 
-@pytest.mark.parametrize("_attempt", range(5))  # at the first word of the child, each time at another moment
+@pytest.mark.parametrize("_attempt", range(5))  # repeat to vary the timing of the kill
 def test_child_and_grandchildren_die_when_we_are_killed(_attempt):
     with subprocess.Popen([sys.executable, "-c", PARENT], stdout=subprocess.PIPE, text=True) as parent:
         pids = [int(pid) for pid in parent.stdout.readline().split()]

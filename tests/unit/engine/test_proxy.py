@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from elasticluster.engine.proxy import filled_in, for_openssh
+from elasticluster.engine.proxy import filled_in, translate_for_openssh
 from elasticluster.model import SshTarget
 
 COMMANDS = {
@@ -37,8 +37,8 @@ def test_tokens_are_filled_in(command: str, expected: str) -> None:
 
 @pytest.mark.parametrize(("command", "expected"), list(COMMANDS.items()))
 def test_openssh_fills_in_the_same(command: str, expected: str) -> None:
-    """The command says on its standard error what OpenSSH gave it, before that complains of the silence."""
-    telling = for_openssh(target(f"sh -c 'printf %%s \"$1\" >&2' told '{command}'"))
+    """The proxy command prints its expanded arguments to stderr before the connection fails."""
+    telling = translate_for_openssh(target(f"sh -c 'printf %%s \"$1\" >&2' output '{command}'"))
     options = ["-F", "none", "-o", f"ProxyCommand={telling}", "-p", "2222", "-l", "me"]
     ssh = ["ssh", "-T", *options, "10.0.0.7"]
     ran = subprocess.run(ssh, capture_output=True, text=True, check=False, timeout=30)

@@ -1,4 +1,4 @@
-"""Which node is reached through which other one."""
+"""Gateway selection."""
 
 from __future__ import annotations
 
@@ -40,30 +40,30 @@ def cluster(*nodes: NodeRecord, ssh_to: str = "", proxy_command: str = "") -> Cl
     )
 
 
-def gateway_name(made: ClusterRecord) -> str:
-    found = gateway(made)
+def gateway_name(record: ClusterRecord) -> str:
+    found = gateway(record)
     return found.name if found else ""
 
 
 def test_nobody_is_gone_through_where_all_have_public_addresses_or_none_has() -> None:
     public = cluster(node("frontend001", "192.0.2.1"), node("compute001", "192.0.2.2"))
     private = cluster(node("frontend001"), node("compute001"))
-    for made in (public, private):
-        assert [target.via for target in targets_of(made, made.nodes, KEY)] == [None, None]
+    for record in (public, private):
+        assert [target.via for target in targets_of(record, record.nodes, KEY)] == [None, None]
 
 
 def test_node_without_public_address_is_reached_through_the_frontend() -> None:
-    made = cluster(node("compute001"), node("frontend001", "192.0.2.1"))
-    inner, entrance = targets_of(made, made.nodes, KEY)
+    record = cluster(node("compute001"), node("frontend001", "192.0.2.1"))
+    inner, entrance = targets_of(record, record.nodes, KEY)
     assert (inner.host, inner.user) == ("10.0.0.9", "user-of-compute")
     assert inner.via == entrance
     assert (entrance.host, entrance.user, entrance.via) == ("192.0.2.1", "user-of-frontend", None)
 
 
 def test_proxy_command_of_the_user_wins() -> None:
-    made = cluster(node("frontend001", "192.0.2.1"), node("compute001"), proxy_command="gate %h")
-    assert gateway(made) is None
-    assert target_of(made, made.nodes[1], KEY).via is None
+    record = cluster(node("frontend001", "192.0.2.1"), node("compute001"), proxy_command="gate %h")
+    assert gateway(record) is None
+    assert target_of(record, record.nodes[1], KEY).via is None
 
 
 @pytest.mark.parametrize(
@@ -93,8 +93,8 @@ def test_node_out_of_use_is_a_gateway_only_where_there_is_no_other(state: NodeSt
 
 
 def test_gateway_moves_with_its_address() -> None:
-    made = cluster(node("frontend001", "192.0.2.1"), node("compute001"))
-    moved = made.with_nodes(replace(made.nodes[0], public_ip="192.0.2.7", ssh_port=2222))
+    record = cluster(node("frontend001", "192.0.2.1"), node("compute001"))
+    moved = record.with_nodes(replace(record.nodes[0], public_ip="192.0.2.7", ssh_port=2222))
     via = target_of(moved, moved.nodes[1], KEY).via
     assert via
     assert (via.host, via.port) == ("192.0.2.7", 2222)
@@ -111,6 +111,6 @@ def test_gateway_moves_with_its_address() -> None:
     ],
 )
 def test_node_to_log_in_to_is_found_by_rule(wanted: str, ssh_to: str, expected: str | None) -> None:
-    made = cluster(*map(node, ("compute001", "compute002", "frontend001", "login001")), ssh_to=ssh_to)
-    found = login_node(made, wanted)
+    record = cluster(*map(node, ("compute001", "compute002", "frontend001", "login001")), ssh_to=ssh_to)
+    found = login_node(record, wanted)
     assert (found.name if found else None) == expected

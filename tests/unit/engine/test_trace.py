@@ -1,4 +1,4 @@
-"""What is recorded of a run, and what can be read of it."""
+"""Writing and parsing traces."""
 
 import json
 import resource
@@ -44,8 +44,8 @@ def record(path, clock):
     return lambda action="start": trace.recording(str(path), action, clock.now)
 
 
-def fail(said):
-    raise ValueError(said)
+def fail(message):
+    raise ValueError(message)
 
 
 def begin(tell, phase=Phase.CREATE, nodes=1):
@@ -80,12 +80,12 @@ def test_phases_are_recorded_in_their_order_and_nodes_with_their_moments(path, c
 
 
 def test_listener_hears_what_is_recorded(record):
-    told = []
+    output = []
     with record():
-        tell = trace.heard(told.append)
+        tell = trace.heard(output.append)
         begin(tell)
         tell(Notice("building"))
-    assert told == [PhaseStarted(Phase.CREATE, 1), Notice("building")]
+    assert output == [PhaseStarted(Phase.CREATE, 1), Notice("building")]
     assert trace.heard(ignore) is ignore
 
 
@@ -262,17 +262,17 @@ def test_folder_that_cannot_be_written_to_keeps_nothing_from_being_done(tmp_path
 
 def test_disk_that_is_full_keeps_nothing_from_being_done(path, record):
     limits = resource.getrlimit(resource.RLIMIT_FSIZE)
-    told = []
+    output = []
     try:
         with record():
-            tell = trace.heard(told.append)
+            tell = trace.heard(output.append)
             begin(tell)
             resource.setrlimit(resource.RLIMIT_FSIZE, (200, limits[1]))
             for number in range(50):
                 tell(TaskStarted("Slurm", f"Task {number}"))
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, limits)
-    assert len(told) == 51
+    assert len(output) == 51
     assert path.stat().st_size == 200
     assert timeline.read(str(path)).phases == [PhaseSpan("create", 1, 0.0, None)]
 

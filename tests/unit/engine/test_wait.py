@@ -1,4 +1,4 @@
-"""Waiting, with a clock that is turned by hand."""
+"""Polling, tested with a fake clock."""
 
 from tests.fakes import FakeClock
 

@@ -1,5 +1,5 @@
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[alias]:
-- 'Warning: the command ''…'' of the package odd 2.5 is left out: ….
+- 'Warning: skipping command ''alias'' from package odd 2.5: duplicate command name stop.
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[attribute]:
@@ -7,7 +7,7 @@ test_broken_command_is_left_out_with_a_warning_that_names_its_package[attribute]
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[clash]:
-- 'Warning: the command ''…'' of the package odd 2.5 is left out: ….
+- 'Warning: skipping command ''clash'' from package odd 2.5: duplicate command name list.
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[exiting]:
@@ -15,7 +15,7 @@ test_broken_command_is_left_out_with_a_warning_that_names_its_package[exiting]:
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[foreign]:
-- 'Warning: the command ''…'' of the package odd 2.5 is left out: ….
+- 'Warning: skipping command ''foreign'' from package odd 2.5: odd_commands:Any is not a subclass of elasticluster.subcommands.AbstractCommand.
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[half]:
@@ -27,7 +27,7 @@ test_broken_command_is_left_out_with_a_warning_that_names_its_package[missing]:
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[no_class]:
-- 'Warning: the command ''…'' of the package odd 2.5 is left out: ….
+- 'Warning: skipping command ''no_class'' from package odd 2.5: odd_commands:Any is not a subclass of elasticluster.subcommands.AbstractCommand.
 
   '
 test_broken_command_is_left_out_with_a_warning_that_names_its_package[raising]:
