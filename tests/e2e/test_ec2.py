@@ -1,4 +1,4 @@
-"""The template that is shipped for all clouds, on EC2, from the API to a job."""
+"""Start the bundled multi-cloud template on EC2 and run a job."""
 
 import subprocess
 
@@ -21,9 +21,9 @@ def ec2():
 
 @pytest.fixture(scope="module")
 def owner(new_user, ec2):
-    """Return somebody with a key pair, for whom the template for all clouds leads to the test cloud."""
-    made = new_user("ec2")
-    private = made.home / "mine"
+    """Return a user with a key pair and the multi-cloud template configured for the test cloud."""
+    user = new_user("ec2")
+    private = user.home / "mine"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(private)], check=True)
     login = {
         "user_key_name": "mine",
@@ -35,8 +35,8 @@ def owner(new_user, ec2):
         "login/ec2": login,
         f"cluster/{CLUSTER}": {"image_id": DEBIAN, "flavor": "t3.small"},
     }
-    configure_three_clouds(made, values)
-    return made
+    configure_three_clouds(user, values)
+    return user
 
 
 def test_shipped_template_goes_from_the_api_to_a_job_and_leaves_what_was_the_users(ec2, owner):
@@ -48,14 +48,14 @@ def test_shipped_template_goes_from_the_api_to_a_job_and_leaves_what_was_the_use
     assert before == {"groups": ["of-the-user"], "keys": ["of-the-user"], "addresses": [address]}
 
     assert owner.ok("start", CLUSTER).endswith(f"Your cluster `{CLUSTER}` is ready!\n")
-    said = owner.ssh("srun --nodes 2 hostname", cluster=CLUSTER)
-    assert sorted(said.split()) == ["compute001", "compute002"]
+    output = owner.ssh("srun --nodes 2 hostname", cluster=CLUSTER)
+    assert sorted(output.split()) == ["compute001", "compute002"]
     during = everything(ec2)
     assert len(during["instances"]) == 3
     assert len(during["groups"]) == 2
 
     owner.ok("stop", "--yes", CLUSTER)
-    # The key was uploaded under a name that the user gave, so it is the user's.
+    # A key pair that the user named is never deleted.
     assert everything(ec2) == before | {"keys": ["mine", "of-the-user"]}
     client.delete_security_group(GroupId=group)
     client.close()

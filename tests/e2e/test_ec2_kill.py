@@ -1,7 +1,7 @@
-"""Killed at any moment on EC2, a command leaves nothing that `start` cannot carry on with, or `stop` remove.
+"""After a command is killed on EC2, `start` must be able to resume and `stop` to clean up.
 
-The machines are one that has all their addresses, and nothing is set up on them: it is about the cloud.
-`scripts/test` kills each command once for each state that it can leave behind, `--full` at every moment.
+One stand-in host serves all instance addresses, and no setup runs. `scripts/test` kills each command once per
+state that it can leave behind; `--full` kills it at every kill point.
 """
 
 import threading
@@ -49,7 +49,7 @@ EVERYDAY = [
 
 
 class Account:
-    """What EC2 has of a user."""
+    """Lists a user's EC2 resources."""
 
     def __init__(self, server):
         self._server = server
@@ -62,7 +62,7 @@ class Account:
 
 
 class OpenStackAccount(Account):
-    """What there is of the only user, also before its tags are written."""
+    """Lists all resources, including untagged ones; assumes a single user."""
 
     def nodes(self, owner):
         return everything(self._server).get("instances", [])
@@ -73,27 +73,27 @@ class OpenStackAccount(Account):
 
 @pytest.fixture(scope="module")
 def cloud():
-    with ec2_with_stand_in("ec-test-kill") as made:
-        yield made
+    with ec2_with_stand_in("ec-test-kill") as server:
+        yield server
 
 
 @pytest.fixture
 def server(cloud):
-    """Return EC2 without the hundreds of machines that were destroyed before: they make it slow."""
+    """Reset the EC2 server, which slows down as terminated instances accumulate."""
     cloud.reset()
     return cloud
 
 
 @pytest.fixture(scope="module")
 def launch():
-    """Return what runs commands in processes that are forked, several at a time."""
+    """Return a function that runs commands concurrently in forked processes."""
     with several("ec2_boto", USERS) as run:
         yield run
 
 
 @pytest.fixture
 def keyboards(new_user, server, launch, monkeypatch):
-    """Make users with a template of two nodes on EC2, from any thread."""
+    """Return a thread-safe factory for CLI users with a two-node EC2 template."""
     guard = threading.Lock()
     monkeypatch.setenv("PYTHONPATH", str(ROOT))  # where the setup provider is found
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
@@ -109,7 +109,7 @@ def keyboards(new_user, server, launch, monkeypatch):
 
 @pytest.mark.parametrize("command", EVERYDAY, ids=str)
 def test_command_killed_after_any_change_leaves_nothing_on_ec2(server, keyboards, command, capsys):
-    """What comes then is `stop` and `start` in turn."""
+    """Recovery alternates between `stop` and `start`."""
     chosen = replace(command, in_turn=True, always=CHANGES)
     try_all(Account(server), keyboards, chosen, 1, at_a_time=USERS, capsys=capsys)
     assert everything(server) == {}
@@ -118,7 +118,7 @@ def test_command_killed_after_any_change_leaves_nothing_on_ec2(server, keyboards
 @pytest.mark.full
 @pytest.mark.parametrize("command", COMMANDS, ids=str)
 def test_command_killed_at_any_of_its_points_leaves_nothing_on_ec2(server, keyboards, command, capsys):
-    """What comes then is `stop`, and `start` another time."""
+    """Each kill point is tested with both `stop` and `start` as the recovery."""
     try_all(Account(server), keyboards, command, ALL, at_a_time=USERS, capsys=capsys)
     assert everything(server) == {}
 

@@ -1,4 +1,4 @@
-"""The template that is shipped for all clouds, on OpenStack, from the API to a job."""
+"""Start the bundled multi-cloud template on OpenStack and run a job."""
 
 import subprocess
 
@@ -19,17 +19,17 @@ def project():
 
 @pytest.fixture(scope="module")
 def owner(new_user, project):
-    """Return somebody with a key pair, for whom the template for all clouds leads to the test cloud."""
-    made = new_user("openstack")
-    private = made.home / "mine"
+    """Return a user with a key pair and the multi-cloud template configured for the test cloud."""
+    user = new_user("openstack")
+    private = user.home / "mine"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(private)], check=True)
     login = {
         "user_key_name": "mine",
         "user_key_private": str(private),
         "user_key_public": f"{private}.pub",
     }
-    configure_three_clouds(made, {"cloud/openstack": project.section, "login/openstack": login})
-    return made
+    configure_three_clouds(user, {"cloud/openstack": project.section, "login/openstack": login})
+    return user
 
 
 def test_shipped_template_goes_from_the_api_to_a_job_and_leaves_what_was_the_users(project, owner):
@@ -46,13 +46,13 @@ def test_shipped_template_goes_from_the_api_to_a_job_and_leaves_what_was_the_use
     }
 
     assert owner.ok("start", CLUSTER).endswith(f"Your cluster `{CLUSTER}` is ready!\n")
-    said = owner.ssh("srun --nodes 2 hostname", cluster=CLUSTER)
-    assert sorted(said.split()) == ["compute001", "compute002"]
+    output = owner.ssh("srun --nodes 2 hostname", cluster=CLUSTER)
+    assert sorted(output.split()) == ["compute001", "compute002"]
     during = project.things()
     assert len(during["server"]) == 3
     assert len(during["floating IP"]) == 4
     assert len(during["security group"]) == 2
 
     owner.ok("stop", "--yes", CLUSTER)
-    # The key was uploaded under a name that the user gave, so it is the user's.
+    # A key pair that the user named is never deleted.
     assert project.things() == before | {"key pair": ["mine", "of-the-user"]}

@@ -1,7 +1,7 @@
-"""Killed at any moment on OpenStack, a command leaves nothing that `start` or `stop` cannot deal with.
+"""After a command is killed on OpenStack, `start` must be able to resume and `stop` to clean up.
 
-The machines are one that has all their addresses, and nothing is set up on them: it is about the cloud. The
-services cost much more than those of other test clouds, so all of this is for ``--full``.
+One stand-in host serves all server addresses, and no setup runs. The OpenStack services are expensive to run,
+so these tests require ``--full``.
 """
 
 import queue
@@ -55,9 +55,9 @@ boot_disk_size=10
 
 
 class Projects:
-    """What OpenStack has of users: each has a project, in which there are things of their own, too.
+    """A pool of projects, one per user, each seeded with resources that ElastiCluster must not touch.
 
-    A project is handed to the next user once nothing of the last one is left there.
+    A project is reused once it is back in its initial state.
     """
 
     def __init__(self, guests):
@@ -67,11 +67,11 @@ class Projects:
         self._at_first = {}
 
     def of(self, keyboard):
-        """Return the project of somebody; it is as it was made."""
+        """Assign a clean project to a user."""
         try:
             project = self._free.get_nowait()
         except queue.Empty:
-            project = self._made()
+            project = self._create_project()
         self._of[keyboard.owner] = project
         return project
 
@@ -79,9 +79,9 @@ class Projects:
         return sorted(one.id for one in self._of[owner].connect().compute.servers())
 
     def everything(self, owner):
-        """Return what has changed in the project of an owner, for good.
+        """Return the lasting changes to a user's project.
 
-        Nova only takes the order to delete a server, and one that is being built does not show it at once.
+        Nova deletes servers asynchronously, and one that is still building does not show it immediately.
         """
         project = self._of[owner]
         changed = soon_nothing(lambda: self._changed(project), DELETION)
@@ -90,11 +90,11 @@ class Projects:
         return changed
 
     def _changed(self, project):
-        there, at_first = project.things(), self._at_first[project.id]
-        kinds = sorted(kind for kind in there | at_first if there.get(kind) != at_first.get(kind))
-        return [f"{kind} {there.get(kind, [])}, at first {at_first.get(kind, [])}" for kind in kinds]
+        current, initial = project.things(), self._at_first[project.id]
+        kinds = sorted(kind for kind in current | initial if current.get(kind) != initial.get(kind))
+        return [f"{kind} {current.get(kind, [])}, at first {initial.get(kind, [])}" for kind in kinds]
 
-    def _made(self):
+    def _create_project(self):
         project = self._guests.new_project(**self._guests.floating)
         user = project.connect()
         user.network.create_security_group(name=OF_THE_USER)
@@ -109,20 +109,20 @@ class Projects:
 
 @pytest.fixture(scope="module")
 def projects():
-    with guests.stand_in("ec-test-openstack-kill") as made:
-        yield Projects(made)
+    with guests.stand_in("ec-test-openstack-kill") as cloud:
+        yield Projects(cloud)
 
 
 @pytest.fixture(scope="module")
 def launch():
-    """Return what runs commands in processes that are forked, several at a time."""
+    """Return a function that runs commands concurrently in forked processes."""
     with several("openstack", USERS) as run:
         yield run
 
 
 @pytest.fixture
 def keyboards(new_user, projects, launch, monkeypatch):
-    """Make users with a template of two nodes on OpenStack, from any thread."""
+    """Return a thread-safe factory for CLI users with a two-node OpenStack template."""
     guard = threading.Lock()
     monkeypatch.setenv("PYTHONPATH", str(ROOT))  # where the providers are found
 
@@ -141,6 +141,6 @@ def keyboards(new_user, projects, launch, monkeypatch):
 def test_command_killed_at_any_of_its_points_leaves_nothing_on_openstack(
     projects, keyboards, command, capsys
 ):
-    """What comes then is `stop` and `start` in turn."""
+    """Recovery alternates between `stop` and `start`."""
     in_turn = replace(command, in_turn=True)
     try_all(projects, keyboards, in_turn, ALL, at_a_time=USERS, capsys=capsys)

@@ -1,9 +1,8 @@
-"""The program on the OpenStack test cloud, whose servers are all one machine."""
+"""Run the CLI against the OpenStack test cloud, where one host stands in for all servers."""
 
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -39,64 +38,53 @@ compute_nodes=2
 ssh_to=frontend
 {cluster}
 """
-UUID_RE = re.compile(r"[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}")
 
 
 @dataclass(frozen=True)
 class Result:
-    """What came of a command.
-
-    Attributes:
-        status: its exit status.
-        out: what it printed.
-        err: what it said, without line breaks.
-    """
+    """A command's exit status, stdout, and stderr with whitespace collapsed."""
 
     status: int
     out: str
     err: str
 
-    @property
-    def verdict(self) -> list[str]:
-        """What it printed of the cluster in the end, line by line, with UUID in place of each."""
-        _, mark, rest = UUID_RE.sub("UUID", self.out).partition("Your cluster ")
-        return [line.strip() for line in (mark + rest).splitlines()]
+    def get_failure(self, node: str) -> str:
+        """Return the last line of stdout that starts with a node's name."""
+        lines = [line for line in self.out.splitlines() if line.lstrip().startswith(node)]
+        assert lines, self
+        return lines[-1]
 
 
 @dataclass
 class Program:
-    """The command line of somebody with a project of their own.
+    """The CLI of a user with a dedicated project.
 
     Attributes:
-        home: their home directory.
-        cloud: where the project is.
-        project: the project.
-        spoken: returns what was printed since it was last asked.
+        read_output: returns the stdout and stderr captured since the previous call.
     """
 
     home: Path
     cloud: OpenStackCloud
     project: Project
-    spoken: Callable[[], tuple[str, str]]
+    read_output: Callable[[], tuple[str, str]]
 
     def configure(self, cloud: dict[str, str] | None = None, **cluster: object) -> None:
-        """Write the configuration; keys given here take the place of those that there are."""
+        """Write the configuration, overriding the template with the given keys."""
         section = {**self.project.section, **(cloud or {})}
         named = {"start_timeout": 120, **cluster}
         playbook = self.home / "nothing.yml"
         playbook.write_text(NOTHING)
         text = TEMPLATE.format(cloud=_lines(section), playbook=playbook, cluster=_lines(named))
         head, mark, last = text.partition("[cluster/mine]\n")
-        lines = {line.partition("=")[0]: line for line in last.splitlines()}  # of two, the last one counts
+        lines = {line.partition("=")[0]: line for line in last.splitlines()}  # the last duplicate wins
         folder = self.home / ".elasticluster"
         folder.mkdir(exist_ok=True)
         (folder / "config").write_text(head + mark + "\n".join(lines.values()) + "\n")
 
     def run(self, *words: str) -> Result:
-        """Run a command to its end."""
-        self.spoken()
+        self.read_output()
         status = main(words)
-        out, err = self.spoken()
+        out, err = self.read_output()
         return Result(status, out, " ".join(err.split()))
 
     def start(self) -> Result:
@@ -104,11 +92,10 @@ class Program:
         return self.run("start", "mine", "--no-setup")
 
     def stop(self) -> Result:
-        """Stop the cluster."""
         return self.run("stop", "--yes", "mine")
 
     def nodes(self) -> dict[str, Any]:
-        """Return what is known of the nodes, by name."""
+        """Return the nodes from ``list-nodes --json``, by name."""
         listed = json.loads(self.run("list-nodes", "--json", "mine").out)["nodes"]
         return {node["name"]: node for node in listed}
 
@@ -117,7 +104,7 @@ def _lines(keys: dict[str, Any]) -> str:
     return "\n".join(f"{name}={value}" for name, value in keys.items())
 
 
-class Impatient(OpenStackCloudProvider):
-    """The provider, if it waited no longer than this for a cloud that does not answer."""
+class ShortTimeoutProvider(OpenStackCloudProvider):
+    """A provider with a short retry timeout."""
 
     patience = 2.0

@@ -1,7 +1,7 @@
-"""The ``ec2_boto`` cloud provider: nodes are instances on EC2, or on a cloud that has its API.
+"""The ``ec2_boto`` provider, for Amazon EC2 and EC2-compatible clouds.
 
-Its configuration keys are here and cost nothing to read: the class is loaded when it is first used, boto3
-with the first call to the cloud.
+This module holds only the configuration keys, so it is cheap to import. The provider class is loaded on first
+use, and boto3 on the first API call.
 """
 
 from __future__ import annotations
@@ -26,79 +26,81 @@ from elasticluster.providers.common.keys import (
 if TYPE_CHECKING:
     from elasticluster.providers.ec2_boto.provider import BotoCloudProvider
 
-_ALWAYS_WITH_IOPS = ("io1", "io2", "io2a")
+_PROVISIONED_IOPS_TYPES = ("io1", "io2", "io2a")
 
 
-def _two_logins(profile: str, values: Mapping[str, Any]) -> str:
+def _check_profile(profile: str, values: Mapping[str, Any]) -> str:
     both = profile and values.get("ec2_access_key")
-    return "a profile and ec2_access_key are two ways to log in; remove one" if both else ""
+    return "cannot be combined with ec2_access_key; remove one of them" if both else ""
 
 
-def _no_subnet(networks: list[str] | None, values: Mapping[str, Any]) -> str:
-    lost = values.get("vpc") and not networks
-    return f"is missing; [cloud/…] says vpc={values['vpc']}, so it has to name subnets of it" if lost else ""
+def _check_subnets(networks: list[str] | None, values: Mapping[str, Any]) -> str:
+    missing = values.get("vpc") and not networks
+    return (
+        f"is required because [cloud/…] sets vpc={values['vpc']}; list subnets of that VPC" if missing else ""
+    )
 
 
-def _no_iops(disk: str, values: Mapping[str, Any]) -> str:
-    needed = disk in _ALWAYS_WITH_IOPS and not values.get("boot_disk_iops")
-    return f"a disk of type {disk} needs boot_disk_iops" if needed else ""
+def _check_disk_type(disk: str, values: Mapping[str, Any]) -> str:
+    needed = disk in _PROVISIONED_IOPS_TYPES and not values.get("boot_disk_iops")
+    return f"disk type {disk} requires boot_disk_iops" if needed else ""
 
 
-def _without_iops(iops: int, values: Mapping[str, Any]) -> str:
-    unfit = iops and values.get("boot_disk_type") not in {*_ALWAYS_WITH_IOPS, "gp3", "gp3a"}
-    return "is for disks with boot_disk_type=io1, io2 or gp3" if unfit else ""
+def _check_iops(iops: int, values: Mapping[str, Any]) -> str:
+    unsupported = iops and values.get("boot_disk_type") not in {*_PROVISIONED_IOPS_TYPES, "gp3", "gp3a"}
+    return "requires boot_disk_type=io1, io2 or gp3" if unsupported else ""
 
 
-_SPOT = Key("spot", "bool", help="whether to take spot machines; `price` means it, too")
-_PRICE = Key("price", "float", minimum=0, help="most that a spot machine may cost an hour, in US dollars")
+_SPOT = Key("spot", "bool", help="whether to use Spot Instances; implied by `price`")
+_PRICE = Key("price", "float", minimum=0, help="maximum hourly price of a Spot Instance, in US dollars")
 _TIMEOUT = Key(
     "timeout",
     "int",
     minimum=0,
-    help="seconds to wait where there is no room; none: only for spot machines, as long as a start may take",
+    help="seconds to wait for capacity; defaults to `start_timeout` for Spot Instances and 0 otherwise",
 )
 _IMDS = Key(
     "imdsv2",
     "str",
     choices=("required", "optional"),
-    help="whether the metadata service of the machines wants tokens (IMDSv2); none: on AWS `required`",
+    help="whether the instance metadata service requires tokens (IMDSv2); defaults to `required` on AWS",
 )
 
 CLOUD_KEYS: tuple[Key, ...] = (
-    Key("ec2_url", "url", help="address of the service", place=True, environment=("EC2_URL",)),
+    Key("ec2_url", "url", help="EC2 endpoint URL", place=True, environment=("EC2_URL",)),
     Key("ec2_region", "str", help="region", place=True, environment=("AWS_REGION", "AWS_DEFAULT_REGION")),
     Key(
         "ec2_access_key",
         "str",
-        help="id of the access key; none: as the AWS command line finds one",
+        help="access key ID; defaults to the standard AWS credential chain",
         environment=("EC2_ACCESS_KEY",),
         instead_of=("ec2_profile",),
     ),
     Key(
         "ec2_secret_key",
         "str",
-        help="the access key itself",
+        help="secret access key",
         secret=True,
         environment=("EC2_SECRET_KEY",),
-        check=needs("ec2_access_key", "is of no use without ec2_access_key"),
+        check=needs("ec2_access_key", "requires ec2_access_key"),
     ),
     Key(
         "ec2_profile",
         "str",
-        help="profile of the AWS command line's files, instead of an access key",
+        help="AWS CLI profile to use instead of an access key",
         instead_of=("ec2_access_key", "ec2_secret_key"),
-        check=_two_logins,
+        check=_check_profile,
     ),
     Key(
         "ec2_session_token",
         "str",
-        help="what belongs to a temporary access key",
+        help="session token for a temporary access key",
         secret=True,
-        check=needs("ec2_access_key", "is of no use without ec2_access_key"),
+        check=needs("ec2_access_key", "requires ec2_access_key"),
     ),
     REQUEST_FLOATING_IP,
-    Key("vpc", "str", help="name or id of the virtual network; all kinds then need network_ids"),
-    Key("instance_profile", "str", help="IAM profile of the machines"),
+    Key("vpc", "str", help="VPC name or ID; requires network_ids for every node kind"),
+    Key("instance_profile", "str", help="IAM instance profile to attach to the instances"),
     _SPOT,
     _PRICE,
     _TIMEOUT,
@@ -106,36 +108,36 @@ CLOUD_KEYS: tuple[Key, ...] = (
     TAGS,
     SSH_FROM,
 )
-"""Keys of ``[cloud/NAME]`` for ``provider=ec2_boto``, besides ``provider``."""
+"""Provider-specific keys of ``[cloud/NAME]``."""
 
 NODE_KEYS: tuple[Key, ...] = (
-    replace(NETWORK_IDS, check=_no_subnet),
+    replace(NETWORK_IDS, check=_check_subnets),
     ZONE,
-    Key("boot_disk_size", "int", minimum=1, help="size of the boot disk, in GB"),
-    Key("boot_disk_type", "str", help="type of the boot disk, like gp3", check=_no_iops),
-    Key("boot_disk_device", "str", help="device of the boot disk, like /dev/sda1"),
+    Key("boot_disk_size", "int", minimum=1, help="boot disk size, in GB"),
+    Key("boot_disk_type", "str", help="boot disk volume type, such as gp3", check=_check_disk_type),
+    Key("boot_disk_device", "str", help="boot disk device name, such as /dev/sda1"),
     Key(
         "boot_disk_iops",
         "int",
         minimum=1,
-        help="operations a second of an io1, io2 or gp3 disk",
-        check=_without_iops,
+        help="provisioned IOPS for an io1, io2 or gp3 boot disk",
+        check=_check_iops,
     ),
     Key("boot_disk_encrypted", "bool", help="whether to encrypt the boot disk"),
     Key(
         "boot_disk_kms_key",
         "str",
-        help="key of yours to encrypt it with; none: the account's default",
-        check=needs("boot_disk_encrypted", "is for disks with boot_disk_encrypted=yes"),
+        help="KMS key that encrypts the boot disk; defaults to the account's default key",
+        check=needs("boot_disk_encrypted", "requires boot_disk_encrypted=yes"),
     ),
     CLOSE,
-    Key("placement_group", "str", help="placement group of the machines, instead of one made for them"),
+    Key("placement_group", "str", help="existing placement group to launch the instances in"),
     of_node(_SPOT),
     of_node(_PRICE),
     of_node(_TIMEOUT),
     of_node(REQUEST_FLOATING_IP),
 )
-"""Keys of ``[cluster/NAME]`` and ``[cluster/NAME/KIND]`` that this provider has besides those of all."""
+"""Provider-specific keys of ``[cluster/NAME]`` and ``[cluster/NAME/KIND]``."""
 
 __all__ = ["CLOUD_KEYS", "NODE_KEYS", "BotoCloudProvider"]
 

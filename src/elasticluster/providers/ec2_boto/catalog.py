@@ -1,4 +1,4 @@
-"""What there is on the cloud to make machines of: images, flavors and networks, each looked up once."""
+"""Cached lookups of images, flavors and networks."""
 
 from __future__ import annotations
 
@@ -22,14 +22,17 @@ PUBLISHERS = (
     "amazon",
     "136693071363",  # Debian
     "099720109477",  # Canonical: Ubuntu
-    "513442679011",  # the same in GovCloud
-    "837727238323",  # and in China
+    "513442679011",  # Canonical, GovCloud
+    "837727238323",  # Canonical, China
     "792107900819",  # Rocky Linux
     "764336703387",  # AlmaLinux
 )
-"""Accounts whose images are found by name alone: anybody may give an image a well-known name (EC2 user guide,
-"Find an AMI"; the others are what the distributions' own pages on EC2 say). Sellers on the AWS Marketplace
-do, too, and what they sell has to be subscribed to first."""
+"""Trusted owners for looking up an image by name alone.
+
+Anyone can publish an image under a well-known name (EC2 user guide, "Find an AMI"). AWS Marketplace sellers
+are excluded because their images require a subscription. The account IDs come from each distribution's EC2
+documentation.
+"""
 
 _IMAGE_ID_RE = re.compile(r"[ae]mi-[0-9a-fA-F]+")
 _OWNER_RE = re.compile(r"(\d{12}|self|amazon|aws-marketplace)/(.+)")
@@ -37,13 +40,12 @@ _OWNER_RE = re.compile(r"(\d{12}|self|amazon|aws-marketplace)/(.+)")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Image:
-    """An image.
+    """An AMI.
 
     Attributes:
-        name: what its publisher calls it.
-        architecture: ``x86_64``, ``arm64`` …; empty if the cloud does not tell.
-        disk_size: size of its root disk in GiB; 0 if it has none of its own.
-        kept_devices: names of the devices whose disks would outlive a machine.
+        architecture: for example ``x86_64`` or ``arm64``; empty if unknown.
+        disk_size: root volume size in GiB; 0 if the image has no EBS root volume.
+        kept_devices: devices whose volumes are not deleted on termination by default.
     """
 
     id: str
@@ -56,12 +58,12 @@ class Image:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Network:
-    """A virtual network, or a subnet of one.
+    """A VPC or subnet.
 
     Attributes:
-        free: addresses that are left in a subnet.
-        default: whether it is the account's default virtual network, or the default subnet of its zone.
-        public: whether machines in a subnet get public addresses.
+        free: number of available IP addresses in the subnet.
+        default: whether this is the account's default VPC or a zone's default subnet.
+        public: whether the subnet assigns public IP addresses at launch.
     """
 
     id: str
@@ -74,7 +76,7 @@ class Network:
 
 
 class Catalog:
-    """Looks things up, many with one call, and remembers what was found."""
+    """Looks up EC2 resources in batches and caches the results."""
 
     def __init__(self, cloud: Cloud) -> None:
         self._cloud = cloud
@@ -82,191 +84,211 @@ class Catalog:
         self._flavors: dict[str, Any] = {}
 
     def image(self, spec: NodeSpec) -> Image:
-        """Return the image that ``image_id`` of a kind of node stands for.
+        """Resolve a node's ``image_id``.
 
-        That is ``ami-…``, ``NAME`` or ``OWNER/NAME``, where NAME may have ``*`` and ``?``. Of several, it is
-        the newest that the node's flavor can boot.
+        The value is ``ami-…``, ``NAME`` or ``OWNER/NAME``; NAME may contain ``*`` and ``?``. If several
+        images match, return the newest one that the node's flavor can boot.
         """
         wanted, flavor = spec.image_id, texts(spec.flavor)[:1]
         return self._lookup.once(("image", wanted, *flavor), lambda: self._find_image(wanted, flavor))
 
     def flavors(self, wanted: Collection[str]) -> Mapping[str, Any]:
-        """Return what EC2 says of flavors, by name; nothing where the cloud does not tell sizes."""
+        """Return instance type descriptions by name; empty if the cloud does not provide them."""
         missing = tuple(name for name in dict.fromkeys(wanted) if name not in self._flavors)
         if missing:
             self._flavors |= self._lookup.once(("flavors", *missing), lambda: self._find_flavors(missing))
         return {name: self._flavors[name] for name in wanted if name in self._flavors}
 
     def subnets(self, wanted: Iterable[str]) -> list[Network]:
-        """Return subnets by id or by ``Name`` tag, in the order given."""
+        """Look up subnets by ID or ``Name`` tag, preserving their order."""
         return [
             choose(
-                name, self._subnets(), "subnets", SubnetError, f"There is no subnet (`network_ids`) '{name}'."
+                name,
+                self._list_subnets(),
+                "subnets",
+                SubnetError,
+                f"Subnet '{name}' (`network_ids`) not found.",
             )
             for name in dict.fromkeys(wanted)
         ]
 
     def default_zones(self) -> list[str]:
-        """Return the zones in which machines can be made without naming a subnet."""
-        return [one.zone for one in self._subnets() if one.default]
+        """Return the zones that have a default subnet."""
+        return [subnet.zone for subnet in self._list_subnets() if subnet.default]
 
     def default_vpc(self) -> str:
-        """Return the id of the account's default virtual network; empty if it has none."""
-        return next((one.id for one in self._vpcs() if one.default), "")
+        """Return the ID of the account's default VPC, or an empty string."""
+        return next((vpc.id for vpc in self._list_vpcs() if vpc.default), "")
 
-    def vpc_of(self, specs: Iterable[NodeSpec], section: Mapping[str, Json]) -> str:
-        """Return the id of the virtual network that some kinds of nodes are in; empty: the default one.
+    def resolve_vpc(self, specs: Iterable[NodeSpec], section: Mapping[str, Json]) -> str:
+        """Return the ID of the nodes' VPC, or an empty string for the default VPC.
 
-        It is told by ``vpc`` of ``[cloud/NAME]`` or by their subnets, which all have to be in one network.
+        The VPC comes from the ``vpc`` key or from the nodes' subnets, which must all belong to one VPC.
         """
-        named = {spec.kind: texts(settings(spec, section).get("network_ids")) for spec in specs}
-        vpcs = {one.id: one.vpc for one in self.subnets(name for names in named.values() for name in names)}
+        subnets_by_kind = {spec.kind: texts(settings(spec, section).get("network_ids")) for spec in specs}
+        vpcs = {
+            subnet.id: subnet.vpc
+            for subnet in self.subnets(name for names in subnets_by_kind.values() for name in names)
+        }
         vpc = next(iter(vpcs.values()), "")
         wanted = str(section.get("vpc") or "")
         if wanted:
-            missing = f"There is no virtual network (`vpc`) '{wanted}'."
-            vpc = choose(wanted, self._vpcs(), "virtual networks", VpcError, missing).id
+            missing = f"VPC '{wanted}' (`vpc`) not found."
+            vpc = choose(wanted, self._list_vpcs(), "VPCs", VpcError, missing).id
         elif len({*vpcs.values()}) > 1:
-            listed = ", ".join(f"{subnet} in {vpc}" for subnet, vpc in sorted(vpcs.items()))
+            details = ", ".join(f"{subnet} in {vpc}" for subnet, vpc in sorted(vpcs.items()))
             raise VpcError(
-                f"The subnets of a cluster (`network_ids`) are in several virtual networks: {listed}.",
-                hint="Its machines could not talk to each other: name subnets of one of them.",
+                f"The subnets in `network_ids` belong to different VPCs: {details}.",
+                hint="Use subnets from a single VPC so that the nodes can reach each other.",
             )
-        outside = [subnet for subnet, there in vpcs.items() if there != vpc]
-        without = [kind for kind, subnets in named.items() if not subnets]
+        outside = [subnet for subnet, subnet_vpc in vpcs.items() if subnet_vpc != vpc]
+        without_subnets = [kind for kind, subnets in subnets_by_kind.items() if not subnets]
         if outside:
-            what = f"The subnet '{outside[0]}' (`network_ids`) is not in the virtual network '{vpc}' (`vpc`)"
-        elif without and wanted:
-            what = f"With `vpc`, every kind of node needs `network_ids`; kind '{without[0]}' has none"
-        elif without and vpc and self.default_vpc() != vpc:
-            what = (
-                f"The subnets of a cluster (`network_ids`) are in the virtual network '{vpc}', and kind "
-                f"'{without[0]}' names none: it would be in the account's default one"
+            problem = f"Subnet '{outside[0]}' (`network_ids`) is not in VPC '{vpc}' (`vpc`)"
+        elif without_subnets and wanted:
+            problem = f"Node kind '{without_subnets[0]}' must set `network_ids` because `vpc` is set"
+        elif without_subnets and vpc and self.default_vpc() != vpc:
+            problem = (
+                f"Node kind '{without_subnets[0]}' has no `network_ids` and would use the default VPC, but "
+                f"the other nodes are in VPC '{vpc}'"
             )
         else:
             return vpc
-        known = ", ".join(sorted(one.id for one in self._subnets() if one.vpc == vpc)) or "none"
-        raise SubnetError(f"{what}.", hint=f"Machines have to reach each other. Subnets of '{vpc}': {known}.")
+        known = ", ".join(sorted(subnet.id for subnet in self._list_subnets() if subnet.vpc == vpc)) or "none"
+        raise SubnetError(
+            f"{problem}.", hint=f"All nodes must be in the same VPC. Subnets in '{vpc}': {known}."
+        )
 
-    def zones_of(self, flavors: Collection[str]) -> Mapping[str, frozenset[str]]:
-        """Return the availability zones in which flavors are offered, by flavor; empty if not told."""
-        found = self._offers({"instance-type": [*flavors]}, LocationType="availability-zone")
-        pairs = [(one["InstanceType"], one["Location"]) for one in found]
+    def get_flavor_zones(self, flavors: Collection[str]) -> Mapping[str, frozenset[str]]:
+        """Map each flavor to the availability zones that offer it; empty if unknown."""
+        offerings = self._list_offerings({"instance-type": [*flavors]}, LocationType="availability-zone")
+        pairs = [(offering["InstanceType"], offering["Location"]) for offering in offerings]
         return {
             name: frozenset(zone for flavor, zone in pairs if flavor == name) for name in flavors if pairs
         }
 
-    def _offers(self, *filters: Mapping[str, list[str]], **asked: Any) -> list[Any]:
-        """Return what flavors are offered where; nothing if the cloud does not tell."""
-        what = "describe_instance_type_offerings"
-        return self._cloud.if_told("list flavors", what, "InstanceTypeOfferings", *filters, **asked) or []
+    def _list_offerings(self, *filters: Mapping[str, list[str]], **params: Any) -> list[Any]:
+        """Return instance type offerings, or an empty list if the cloud does not provide them."""
+        operation = "describe_instance_type_offerings"
+        return (
+            self._cloud.paginate_if_supported(
+                "list flavors", operation, "InstanceTypeOfferings", *filters, **params
+            )
+            or []
+        )
 
     def _find_image(self, wanted: str, flavor: Collection[str]) -> Image:
         match = _OWNER_RE.fullmatch(wanted)
         owners, name = ([match[1]], match[2]) if match else ([*PUBLISHERS], wanted)
-        asked: dict[str, Any] = {"filters": {"name": [name]}}
+        params: dict[str, Any] = {"filters": {"name": [name]}}
         if _IMAGE_ID_RE.fullmatch(wanted):
-            asked = {"ImageIds": [wanted]}
+            params = {"ImageIds": [wanted]}
         elif match or self._cloud.is_aws:
-            asked["Owners"] = owners
-        doing, found = Action("look for image", f"look for the image '{wanted}'"), []
-        with contextlib.suppress(ImageError):  # there is none of that id
-            found = self._cloud.listed(doing, "describe_images", "Images", **asked)
-            # After two years at most, public images are left out (EC2 user guide, "Deprecate an AMI").
-            asked |= {"IncludeDeprecated": True}
-            found = found or self._cloud.listed(doing, "describe_images", "Images", **asked)
-        usable = [one for one in found if one.get("State") == AVAILABLE] or found
+            params["Owners"] = owners
+        action, images = Action("look for image", f"look up image '{wanted}'"), []
+        with contextlib.suppress(ImageError):  # unknown image ID
+            images = self._cloud.paginate(action, "describe_images", "Images", **params)
+            # Public images are deprecated and hidden within two years (EC2 user guide, "Deprecate an AMI").
+            params |= {"IncludeDeprecated": True}
+            images = images or self._cloud.paginate(action, "describe_images", "Images", **params)
+        usable = [image for image in images if image.get("State") == AVAILABLE] or images
         if not usable:
-            raise self._no_image(wanted)
+            raise self._build_image_error(wanted)
         if usable[1:]:
-            fit = [name for one in self.flavors(flavor).values() for name in architectures(one)]
-            usable = [one for one in usable if one.get("Architecture") in fit] or usable
-        newest = max(usable, key=lambda one: (one.get("CreationDate", ""), one["ImageId"]))
+            supported = [name for info in self.flavors(flavor).values() for name in get_architectures(info)]
+            usable = [image for image in usable if image.get("Architecture") in supported] or usable
+        newest = max(usable, key=lambda image: (image.get("CreationDate", ""), image["ImageId"]))
         if newest.get("State", AVAILABLE) != AVAILABLE:
-            raise ImageError(f"The image '{wanted}' cannot be used: it is {newest['State']}.")
-        return _image(newest)
+            raise ImageError(f"Image '{wanted}' is not available (state: {newest['State']}).")
+        return _to_image(newest)
 
-    def _no_image(self, wanted: str) -> ImageError:
-        """Return the error that an image does not exist; names of others help only where they are ours."""
-        found = self._cloud.listed("list images", "describe_images", "Images", Owners=["self"])
-        own = [text for one in found for text in (one["ImageId"], one.get("Name", ""))]
+    def _build_image_error(self, wanted: str) -> ImageError:
+        """Build an image-not-found error that suggests only the account's own images."""
+        images = self._cloud.paginate("list images", "describe_images", "Images", Owners=["self"])
+        candidates = [text for image in images for text in (image["ImageId"], image.get("Name", ""))]
         return ImageError(
-            f"There is no image '{wanted}' in region '{self._cloud.region}', or you may not use it.",
-            hint=suggestion(wanted, own, "images of your own")
-            or "Ids of images differ from region to region. An account may allow only some (Allowed AMIs).",
+            f"Image '{wanted}' not found in region '{self._cloud.region}', or access is denied.",
+            hint=suggestion(wanted, candidates, "private images")
+            or "AMI IDs are region-specific. Also check the account's Allowed AMIs setting.",
         )
 
     def _find_flavors(self, wanted: Collection[str]) -> dict[str, Any]:
         try:
-            found = self._cloud.if_told(
+            found = self._cloud.paginate_if_supported(
                 "look for flavors", "describe_instance_types", "InstanceTypes", InstanceTypes=[*wanted]
             )
         except FlavorError as exc:
-            raise self._no_flavor(wanted) from exc
+            raise self._build_flavor_error(wanted) from exc
         if found is None:
             return {}
-        flavors = {one["InstanceType"]: one for one in found}
+        flavors = {info["InstanceType"]: info for info in found}
         if {*wanted} - flavors.keys():
-            raise self._no_flavor([name for name in wanted if name not in flavors])
+            raise self._build_flavor_error([name for name in wanted if name not in flavors])
         return flavors
 
-    def _no_flavor(self, wanted: Collection[str]) -> FlavorError:
-        """Return the error that one of some flavors does not exist, with the nearest that do."""
-        known = [one["InstanceType"] for one in self._offers()]
+    def _build_flavor_error(self, wanted: Collection[str]) -> FlavorError:
+        """Build a flavor-not-found error that suggests similar flavors."""
+        known = [offering["InstanceType"] for offering in self._list_offerings()]
         unknown = next((name for name in wanted if name not in known), next(iter(wanted)))
-        alike = [name for name in known if name[:2] == unknown[:2]]  # there are hundreds
+        similar = [name for name in known if name[:2] == unknown[:2]]  # the full list has hundreds
         return FlavorError(
-            f"There is no flavor '{unknown}' in region '{self._cloud.region}'.",
-            hint=suggestion(unknown, alike or known, "flavors"),
+            f"Flavor '{unknown}' not found in region '{self._cloud.region}'.",
+            hint=suggestion(unknown, similar or known, "flavors"),
         )
 
-    def _vpcs(self) -> list[Network]:
-        return self._networks("virtual networks", "describe_vpcs", "Vpcs")
+    def _list_vpcs(self) -> list[Network]:
+        return self._list_networks("virtual networks", "describe_vpcs", "Vpcs")
 
-    def _subnets(self) -> list[Network]:
-        return self._networks("subnets", "describe_subnets", "Subnets")
+    def _list_subnets(self) -> list[Network]:
+        return self._list_networks("subnets", "describe_subnets", "Subnets")
 
-    def _networks(self, name: str, what: str, where: str) -> list[Network]:
+    def _list_networks(self, name: str, operation: str, result_key: str) -> list[Network]:
         return self._lookup.once(
             name,
-            lambda: [*map(_network, self._cloud.listed(Action(f"list {name}", f"list {name}"), what, where))],
+            lambda: [
+                *map(
+                    _to_network,
+                    self._cloud.paginate(Action(f"list {name}", f"list {name}"), operation, result_key),
+                )
+            ],
         )
 
 
-def architectures(flavor: Mapping[str, Any]) -> Sequence[str]:
-    """Return the architectures that a flavor boots, by what EC2 says of it."""
-    found: Sequence[str] = flavor.get("ProcessorInfo", {}).get("SupportedArchitectures", ())
-    return found
+def get_architectures(flavor: Mapping[str, Any]) -> Sequence[str]:
+    supported: Sequence[str] = flavor.get("ProcessorInfo", {}).get("SupportedArchitectures", ())
+    return supported
 
 
-def boots(flavor: Mapping[str, Any], image: Image) -> bool:
-    """Return whether an image is for a flavor, as far as the cloud tells."""
-    fit = architectures(flavor)
-    return not fit or image.architecture in {"", *fit}
+def can_boot(flavor: Mapping[str, Any], image: Image) -> bool:
+    """Return whether a flavor supports an image's architecture, assuming it does if either is unknown."""
+    supported = get_architectures(flavor)
+    return not supported or image.architecture in {"", *supported}
 
 
-def _network(found: Mapping[str, Any]) -> Network:
+def _to_network(network: Mapping[str, Any]) -> Network:
     return Network(
-        id=found.get("SubnetId", found["VpcId"]),
-        name=next((tag["Value"] for tag in found.get("Tags", ()) if tag["Key"] == "Name"), ""),
-        vpc=found["VpcId"],
-        zone=found.get("AvailabilityZone", ""),
-        free=found.get("AvailableIpAddressCount", 0),
-        default=found.get("IsDefault", found.get("DefaultForAz", False)),
-        public=found.get("MapPublicIpOnLaunch", False),
+        id=network.get("SubnetId", network["VpcId"]),
+        name=next((tag["Value"] for tag in network.get("Tags", ()) if tag["Key"] == "Name"), ""),
+        vpc=network["VpcId"],
+        zone=network.get("AvailabilityZone", ""),
+        free=network.get("AvailableIpAddressCount", 0),
+        default=network.get("IsDefault", network.get("DefaultForAz", False)),
+        public=network.get("MapPublicIpOnLaunch", False),
     )
 
 
-def _image(found: Mapping[str, Any]) -> Image:
-    device = found.get("RootDeviceName", "")
+def _to_image(image: Mapping[str, Any]) -> Image:
+    device = image.get("RootDeviceName", "")
     disks = {
-        one.get("DeviceName", ""): one["Ebs"] for one in found.get("BlockDeviceMappings", ()) if "Ebs" in one
+        mapping.get("DeviceName", ""): mapping["Ebs"]
+        for mapping in image.get("BlockDeviceMappings", ())
+        if "Ebs" in mapping
     }
     return Image(
-        id=found["ImageId"],
-        name=found.get("Name", ""),
-        architecture=found.get("Architecture", ""),
-        device=device if found.get("RootDeviceType", "ebs") == "ebs" else "",
+        id=image["ImageId"],
+        name=image.get("Name", ""),
+        architecture=image.get("Architecture", ""),
+        device=device if image.get("RootDeviceType", "ebs") == "ebs" else "",
         disk_size=disks.get(device, {}).get("VolumeSize", 0),
         kept_devices=tuple(name for name, disk in disks.items() if not disk.get("DeleteOnTermination", True)),
     )

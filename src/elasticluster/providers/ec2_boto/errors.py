@@ -1,4 +1,4 @@
-"""What EC2 says, in our words: by its codes (EC2 API reference, "Error codes for the Amazon EC2 API")."""
+"""Map EC2 error codes to exceptions (EC2 API reference, "Error codes for the Amazon EC2 API")."""
 
 from __future__ import annotations
 
@@ -37,162 +37,166 @@ log = logging.getLogger("elasticluster")
 
 ID_RE = re.compile(r"i-[0-9a-f]+")
 
-TOKEN_ENDED = "IdempotentInstanceTerminated"  # noqa: S105 - no password
+TOKEN_INSTANCE_TERMINATED = "IdempotentInstanceTerminated"  # noqa: S105 - not a password
 
-_KEYS = "Check ec2_access_key and ec2_secret_key (or EC2_ACCESS_KEY and EC2_SECRET_KEY), else the SDK's own."
-_OR_ELSE = "If they are right, look at this computer's clock, and whether the account has enabled the region."
+_KEYS_HINT = (
+    "Check ec2_access_key and ec2_secret_key (or EC2_ACCESS_KEY and EC2_SECRET_KEY), "
+    "or your AWS CLI credentials."
+)
+_CLOCK_HINT = "If they are correct, check the system clock and that the region is enabled for the account."
 _SERVER_FAULT = 500
-_CREDENTIALS_RE = re.compile("Credential|Profile|SSO|Token|Login|MissingDep")  # in names of the SDK's errors
+_CREDENTIALS_RE = re.compile("Credential|Profile|SSO|Token|Login|MissingDep")  # botocore exception names
 _ENCODED_RE = re.compile(r"\s*Encoded authorization failure message: \S+")
 
 TABLE = (
     Translation(
         r"^AuthFailure.ServiceLinkedRoleCreationNotPermitted:",
         CredentialsError,
-        "The account has no role for spot machines yet. Whoever manages it can make one: "
-        "`aws iam create-service-linked-role --aws-service-name spot.amazonaws.com`.",
+        "Ask an account administrator to create the service-linked role for Spot Instances: `aws iam "
+        "create-service-linked-role --aws-service-name spot.amazonaws.com`.",
     ),
     Translation(
         r"^(RequestExpired|ExpiredToken|ExpiredTokenException|TokenRefreshRequired"
         r"|InvalidSecurity.RequestHasExpired):",
         CredentialsError,
-        "Renew the credentials, and look whether this computer's clock is right.",
+        "Renew the credentials and check the system clock.",
     ),
     Translation(
         r"^(AuthFailure|InvalidClientTokenId|InvalidAccessKeyId|InvalidSecurity|MissingAuthenticationToken"
         r"|SignatureDoesNotMatch|UnrecognizedClientException):",
         CredentialsError,
-        f"{_KEYS} {_OR_ELSE}",
+        f"{_KEYS_HINT} {_CLOCK_HINT}",
     ),
     Translation(
         r"^(UnauthorizedOperation|AccessDenied|AccessDeniedException|TagPolicyViolation):"
         r"|^UnsupportedOperation:.*([Hh]ttpTokens|IMDSv2)",
         CredentialsError,
-        "Whoever manages the account can allow it; the manual lists the actions that are needed. A policy "
-        "may also demand `tags`, `imdsv2=required`, `boot_disk_encrypted=yes` or a region.",
+        "Ask an account administrator for the IAM permissions listed in the manual. A policy may also "
+        "require `tags`, `imdsv2=required`, `boot_disk_encrypted=yes` or a specific region.",
     ),
     Translation(
         r"^(Blocked|OptInRequired|PendingVerification):",
         CredentialsError,
-        "A new account takes some hours: try again later. An image of the AWS Marketplace has to be "
-        "subscribed to there.",
+        "If the account is new, retry in a few hours. If the image is from AWS Marketplace, subscribe to "
+        "it first.",
     ),
     Translation(
         r"^InvalidParameterCombination:.*Free Tier",
         FlavorError,
-        "The account is on AWS's free plan. `aws ec2 describe-instance-types --filters "
-        "Name=free-tier-eligible,Values=true --query 'InstanceTypes[].InstanceType'` lists the flavors that "
-        "it may use.",
+        "The account is on the AWS free plan. List the eligible flavors with `aws ec2 "
+        "describe-instance-types --filters Name=free-tier-eligible,Values=true --query "
+        "'InstanceTypes[].InstanceType'`.",
     ),
     Translation(
         r"^(RequestLimitExceeded|Throttling|ThrottlingException|EC2ThrottledException|RequestThrottled):",
         ThrottledError,
-        "Others use the same account: run the same command again later.",
+        "All users of the account share its API rate limit. Rerun the command later.",
     ),
-    Translation(r"^RulesPerSecurityGroupLimitExceeded:", QuotaError, "Name fewer networks in `ssh_from`."),
+    Translation(r"^RulesPerSecurityGroupLimitExceeded:", QuotaError, "List fewer networks in `ssh_from`."),
     Translation(
         r"^(AddressLimitExceeded|InstanceLimitExceeded|KeyPairLimitExceeded|Max\w+(Exceeded|Limit)"
         r"|ResourceLimitExceeded|\w*(SecurityGroup|NetworkInterface|PlacementGroup)\w*LimitExceeded"
         r"|VcpuLimitExceeded|VolumeLimitExceeded):",
         QuotaError,
-        'Ask for more on the page "Service Quotas" of AWS\'s console, or take fewer or smaller machines.',
+        "Request an increase in the AWS Service Quotas console, or use fewer or smaller instances.",
     ),
     Translation(
-        r"^InsufficientFreeAddressesInSubnet:", CapacityError, "Name more subnets in network_ids, or others."
+        r"^InsufficientFreeAddressesInSubnet:", CapacityError, "List more or larger subnets in network_ids."
     ),
     Translation(r"^SpotMaxPriceTooLow:", CapacityError, "Raise `price`, or wait longer with `timeout`."),
     Translation(
         r"^Insufficient\w*Capacity:.*[Pp]lacement [Gg]roup",
         CapacityError,
-        "There is no room near its other machines: `pause` and `resume` them all, or try again later.",
+        "The placement group is out of capacity. Run `pause` and `resume` to relocate its instances, or "
+        "retry later.",
     ),
     Translation(
         r"^(Insufficient\w*Capacity|UnfulfillableCapacity|ReservationCapacityExceeded|Unavailable.*capacity)",
         CapacityError,
-        "Choose another availability_zone or flavor, or several network_ids in other zones. `flavor` may "
-        "name several, the best first, and `timeout` says how long to try.",
+        "Choose another availability_zone or flavor, or add subnets in other zones to network_ids. You can "
+        "also list fallback flavors in `flavor`, or set `timeout` to wait for capacity.",
     ),
     Translation(
         r"^InvalidPlacementGroup.InUse:",
         SubnetError,
-        "All machines of such a placement group are in one zone: set `availability_zone` to that, or name "
-        "subnets there in `network_ids`.",
+        "A cluster placement group is limited to one zone. Set `availability_zone` to that zone, or list "
+        "only its subnets in `network_ids`.",
     ),
     Translation(r"^Invalid(Group|KeyPair|Permission|PlacementGroup)\.Duplicate:", ExistsError),
     Translation(
         r"^(DependencyViolation|InvalidIPAddress.InUse):",
         InUseError,
-        "Run the same command again in some minutes: some types of machines take that long to end.",
+        "Some instance types are slow to terminate. Rerun the command in a few minutes.",
     ),
     Translation(r"^(InvalidAMIID\b|InvalidAMI|ImageNot)", ImageError),
     Translation(
         r"^InvalidInstanceType\b|^InvalidParameterValue:.*([Ii]nstance type|InstanceType)", FlavorError
     ),
-    Translation(r"^(Unsupported|VolumeTypeNotAvailableInZone):", FlavorError),  # in that zone
+    Translation(r"^(Unsupported|VolumeTypeNotAvailableInZone):", FlavorError),  # zone-specific
     Translation(r"^Invalid(KeyPair|Key)\b", KeypairError),
     Translation(r"^Invalid(Group\b|GroupId\b|SecurityGroup|Permission\b)", SecurityGroupError),
     Translation(r"^InvalidSubnet|^InvalidNetworkInterface", SubnetError),
     Translation(
         r"^(VPCIdNotSpecified|DefaultVpcDoesNotExist|MissingInput|InvalidInput):.*([Dd]efault|subnet)",
         VpcError,
-        "Name subnets in `network_ids`: the account has no default network there.",
+        "The account has no default VPC or subnet in this location. Set `network_ids`.",
     ),
     Translation(r"^InvalidVpc|^VPCIdNotSpecified|^DefaultVpc", VpcError),
     Translation(r"^InvalidInstanceID\.", InstanceNotFoundError),
     Translation(r"^(IncorrectInstanceState|IncorrectState|InvalidInstanceID):", InstanceError),
     Translation(
-        r"^TypeError:",  # OpenStack's service with this API does not know an argument
+        r"^TypeError:",  # how OpenStack's ec2-api rejects an unknown parameter
         UnsupportedError,
-        "This cloud does not know something that was asked for: leave out `spot`, `price` and `imdsv2`.",
+        "This cloud does not support one of the requested options. Remove `spot`, `price` and `imdsv2`.",
     ),
     Translation(r"^(UnsupportedOperation|UnsupportedHibernation\w*):", UnsupportedError),
 )
-"""What EC2 says as ``CODE: MESSAGE`` (a regular expression), our class, and what to do; the first counts."""
+"""Translations matched against ``CODE: MESSAGE``; the first match wins."""
 
 
 def translate(
-    exc: Exception, doing: str, default: type[CloudProviderError] = CloudProviderError
+    exc: Exception, action: str, default: type[CloudProviderError] = CloudProviderError
 ) -> CloudProviderError:
-    """Return our error for one of the SDK's, to be raised ``from`` it."""
+    """Convert a botocore exception to a provider error, which the caller must raise ``from`` it."""
     from botocore.exceptions import ClientError, SSLError
 
     if isinstance(exc, ClientError):
-        words = exc.response.get("Error", {})
-        message = _ENCODED_RE.sub("", words.get("Message", "")).strip()
-        if message != words.get("Message", "").strip():  # `aws sts decode-authorization-message` reads it
-            log.debug("%s", words["Message"])
-        error = translated(TABLE, f"{words.get('Code', '')}: {message}", doing, default)
-        failed = exc.response.get("ResponseMetadata", {}).get("HTTPStatusCode", 0) >= _SERVER_FAULT
-        return NoAnswerError(error.message, hint=error.hint) if failed and type(error) is default else error
+        details = exc.response.get("Error", {})
+        message = _ENCODED_RE.sub("", details.get("Message", "")).strip()
+        if message != details.get("Message", "").strip():  # log it for `aws sts decode-authorization-message`
+            log.debug("%s", details["Message"])
+        error = translated(TABLE, f"{details.get('Code', '')}: {message}", action, default)
+        is_5xx = exc.response.get("ResponseMetadata", {}).get("HTTPStatusCode", 0) >= _SERVER_FAULT
+        return NoAnswerError(error.message, hint=error.hint) if is_5xx and type(error) is default else error
     if isinstance(exc, SSLError):
         return CredentialsError(
-            f"Cannot {doing}: {exc}",
-            hint="AWS_CA_BUNDLE, or `ca_bundle` in ~/.aws/config, names the file with certificates to trust.",
+            f"Cannot {action}: {exc}",
+            hint="Set AWS_CA_BUNDLE, or `ca_bundle` in ~/.aws/config, to the CA certificate file.",
         )
     if _CREDENTIALS_RE.search(type(exc).__name__):
-        return CredentialsError(f"Cannot {doing}: {exc}", hint=_KEYS)
-    return default(f"Cannot {doing}: {exc}")
+        return CredentialsError(f"Cannot {action}: {exc}", hint=_KEYS_HINT)
+    return default(f"Cannot {action}: {exc}")
 
 
-def code_of(error: CloudProviderError) -> str:
-    """Return EC2's code for what an error was translated from; empty if it was something else."""
-    return str(_said(error).get("Code", ""))
+def get_error_code(error: CloudProviderError) -> str:
+    """Return the EC2 error code behind a translated error, or an empty string."""
+    return str(_get_error_details(error).get("Code", ""))
 
 
 def is_missing(error: CloudProviderError) -> bool:
-    """Return whether EC2 does not know a thing, or not yet."""
-    return code_of(error).endswith((".NotFound", "PlacementGroup.Unknown"))
+    """Return whether EC2 reported a resource as not found, possibly due to eventual consistency."""
+    return get_error_code(error).endswith((".NotFound", "PlacementGroup.Unknown"))
 
 
-unless_missing = partial(unless, is_missing)
-"""For a ``with`` block that removes something: what is gone is no error."""
+ignore_missing = partial(unless, is_missing)
+"""Context manager that suppresses not-found errors."""
 
 
 def accused(error: CloudProviderError) -> set[str]:
-    return {*ID_RE.findall(str(_said(error).get("Message", error.message)))}
+    return {*ID_RE.findall(str(_get_error_details(error).get("Message", error.message)))}
 
 
-def _said(error: CloudProviderError) -> Mapping[str, Any]:
+def _get_error_details(error: CloudProviderError) -> Mapping[str, Any]:
     from botocore.exceptions import ClientError
 
     cause = error.__cause__

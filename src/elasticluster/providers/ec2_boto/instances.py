@@ -1,4 +1,4 @@
-"""Instances: what they are made with, how, and what EC2 says of them."""
+"""Launch EC2 instances and parse their descriptions."""
 
 from __future__ import annotations
 
@@ -21,25 +21,27 @@ from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.tags import IMAGE, PREFIX, image_tag, to_strings, to_tags
 from elasticluster.providers.ec2_boto import errors
 from elasticluster.providers.ec2_boto.catalog import Image
-from elasticluster.providers.ec2_boto.client import LATE_SECONDS, LISTED_SECONDS, Cloud
-from elasticluster.providers.ec2_boto.openstack import WANTS_ADDRESS
+from elasticluster.providers.ec2_boto.client import CONSISTENCY_SECONDS, LISTING_LAG_SECONDS, Cloud
+from elasticluster.providers.ec2_boto.openstack import PUBLIC_IP_TAG
 
-BATCH = 500
-"""Most instances to ask for with one call: half of what an account's bucket for RunInstances holds, so that
-two kinds of a large cluster do not wait for each other (EC2 developer guide, "Request throttling for the
-Amazon EC2 API", resource rate limiting)."""
+BATCH_SIZE = 500
+"""Maximum instances per RunInstances call.
 
-PAGE = 1000
-"""Most instances that DescribeInstances lists at once, and that TerminateInstances and its siblings take."""
+This is half of the account's resource token bucket, so two node kinds can launch at once (EC2 developer
+guide, "Request throttling for the Amazon EC2 API").
+"""
 
-FILTER_VALUES = 200
-"""Most values of one filter (EC2 user guide, "Filter resources")."""
+PAGE_SIZE = 1000
+"""Maximum instances per DescribeInstances page or per bulk call such as TerminateInstances."""
 
-FIRST = f"{PREFIX}first"
-"""Tag with the place of a call's first instance among the names of the request."""
+MAX_FILTER_VALUES = 200
+"""Maximum number of values in a filter (EC2 user guide, "Filter resources")."""
 
-_TAGGED = ("instance", "volume", "network-interface")
-_HOPS = 2  # on the way back from the metadata service: containers on the machine need one more
+FIRST_INDEX_TAG = f"{PREFIX}first"
+"""Tag that records the index, within the request, of the first instance that a call launched."""
+
+_TAGGED_TYPES = ("instance", "volume", "network-interface")
+_HOP_LIMIT = 2  # containers need an extra hop to reach the metadata service
 
 _STATES = {
     "pending": InstanceState.PENDING,
@@ -53,15 +55,15 @@ _STATES = {
 
 @dataclass(kw_only=True)
 class Launch:
-    """The instances of one request, made with calls that are safe to repeat; used once.
+    """Launches the instances of a single request with idempotent calls.
 
     Attributes:
-        keys: what the configuration says of such nodes.
-        base: id of the image that ``image_id`` stands for; a prepared one is made of it.
-        assigns_addresses: whether the cloud gives public addresses to those that want one as it makes them.
-        tokens: whether the metadata service is to want tokens (``HttpTokens``); empty: not said.
-        deadline: by the cloud's clock: until then a call is repeated that is throttled.
-        calls: how many there were.
+        keys: the nodes' configuration settings.
+        base: the resolved ``image_id``, from which `image` may have been baked.
+        assigns_addresses: whether the cloud can assign public IP addresses at launch.
+        tokens: the metadata service's ``HttpTokens`` setting; empty for the cloud's default.
+        deadline: when to stop retrying throttled calls, according to ``cloud.clock``.
+        calls: number of calls so far, excluding retries.
     """
 
     cloud: Cloud
@@ -76,49 +78,55 @@ class Launch:
     deadline: float = 0
     calls: int = 0
 
-    def make(self, places: Sequence[int], choice: Choice) -> list[Machine]:
-        """Ask for the instances of some places with one call; EC2 may make fewer.
+    def run(self, indexes: Sequence[int], choice: Choice) -> list[Machine]:
+        """Launch one instance per index in a single call; EC2 may launch fewer.
 
-        An account may make 1000 machines at once, then two a second. The same call, repeated, gets them as
-        soon as smaller ones would, and makes none a second time if a reply was lost meanwhile.
+        An account can launch a burst of 1000 instances, then two per second. Retrying a throttled call
+        unchanged is as fast as splitting it, and cannot create duplicates if a response was lost.
         """
-        parameters = self.parameters(self.calls, places[0], len(places), choice)
+        parameters = self.parameters(self.calls, indexes[0], len(indexes), choice)
         self.calls += 1
-        left = self.deadline - self.cloud.clock.now()
+        remaining = self.deadline - self.cloud.clock.now()
         try:
             return self.cloud.retry(
-                lambda: self._call(parameters), lambda error: isinstance(error, ThrottledError), left
+                lambda: self._run_instances(parameters),
+                lambda error: isinstance(error, ThrottledError),
+                remaining,
             )
         except CloudProviderError as exc:
-            ended = errors.code_of(exc) == errors.TOKEN_ENDED
-            made = self._made_by(parameters["ClientToken"], len(places)) if ended else []
-            if not made:
+            terminated = errors.get_error_code(exc) == errors.TOKEN_INSTANCE_TERMINATED
+            launched = self._find_by_token(parameters["ClientToken"], len(indexes)) if terminated else []
+            if not launched:
                 raise
-            return made
+            return launched
 
     def parameters(self, attempt: int, first: int, count: int, choice: Choice) -> dict[str, Any]:
-        """Return the parameters of a call of RunInstances.
+        """Build the parameters for RunInstances.
 
         Args:
-            attempt: which of the request's calls it is; those of one number are one, however often sent.
-            first: place of its first instance among the names of the request.
-            count: how many instances to make, at most.
-            choice: their flavor, with the id of a subnet, or a zone.
+            attempt: sequence number of the call, which becomes part of its idempotency token.
+            first: index of the call's first instance within the request.
+            count: maximum number of instances to launch.
+            choice: the flavor, and a subnet ID or zone.
         """
         spec = self.request.spec
         profile = str(self.keys.get("instance_profile") or "")
         subnet = choice.zone if choice.zone.startswith("subnet-") else ""
-        place = {
+        placement = {
             "AvailabilityZone": "" if subnet else choice.zone,
             "GroupName": self.keys.get("placement_group"),
         }
         price = float(self.keys.get("price") or 0)
         spot = {
             "SpotInstanceType": "one-time",
-            "InstanceInterruptionBehavior": "terminate",  # it is not kept to come back
+            "InstanceInterruptionBehavior": "terminate",  # do not restart after an interruption
         } | ({"MaxPrice": f"{price:g}"} if price else {})
-        metadata = {"HttpTokens": self.tokens, "HttpPutResponseHopLimit": _HOPS, "HttpEndpoint": "enabled"}
-        given = {
+        metadata = {
+            "HttpTokens": self.tokens,
+            "HttpPutResponseHopLimit": _HOP_LIMIT,
+            "HttpEndpoint": "enabled",
+        }
+        options = {
             "ImageId": self.image.id,
             "InstanceType": choice.flavor,
             "KeyName": self.key,
@@ -126,51 +134,56 @@ class Launch:
             "IamInstanceProfile": {"Arn" if profile.startswith("arn:") else "Name": profile}
             if profile
             else None,
-            "BlockDeviceMappings": self._disks(),
-            "Placement": filled(place),
+            "BlockDeviceMappings": self._build_block_devices(),
+            "Placement": filled(placement),
             "InstanceMarketOptions": {"MarketType": "spot", "SpotOptions": spot}
             if is_spot(self.keys)
             else None,
             "MetadataOptions": metadata if self.tokens else None,
         }
         return {
-            **filled(given),
-            **self._network(subnet),
+            **filled(options),
+            **self._build_network_params(subnet),
             "MinCount": 1,
             "MaxCount": count,
             "ClientToken": f"{self.request.token}-{attempt}",
-            "TagSpecifications": self._tags(first),
+            "TagSpecifications": self._build_tag_specs(first),
         }
 
-    def _call(self, parameters: dict[str, Any]) -> list[Machine]:
-        """Make the call, again while another part of the cloud does not know the new key or group."""
+    def _run_instances(self, parameters: dict[str, Any]) -> list[Machine]:
+        """Call RunInstances, retrying until a new key pair or security group has propagated."""
         count, kind = parameters["MaxCount"], self.request.tags.kind or "node"
 
         def call() -> list[Machine]:
-            made = self.cloud.call(
-                Action("make machines", f"make {count} machine{'s' if count > 1 else ''} of kind '{kind}'"),
+            launched = self.cloud.call(
+                Action(
+                    "make machines", f"launch {count} instance{'s' if count > 1 else ''} of kind '{kind}'"
+                ),
                 lambda ec2: ec2.run_instances(**parameters)["Instances"],
                 InstanceError,
             )
-            return to_machines(made)
+            return to_machines(launched)
 
-        def is_late(error: CloudProviderError) -> bool:
+        def is_propagating(error: CloudProviderError) -> bool:
             return isinstance(error, (KeypairError, SecurityGroupError)) and errors.is_missing(error)
 
-        return self.cloud.retry(call, is_late, LATE_SECONDS)
+        return self.cloud.retry(call, is_propagating, CONSISTENCY_SECONDS)
 
-    def _made_by(self, token: str, count: int) -> list[Machine]:
-        """Return the instances of a call that is refused, after a lost reply, as one of them has ended."""
+    def _find_by_token(self, token: str, count: int) -> list[Machine]:
+        """Find the instances launched with a client token.
+
+        EC2 rejects the retry of a call whose response was lost if one of its instances has since terminated.
+        """
         found: list[Any] = []
 
         def all_listed() -> bool:
-            found[:] = described(self.cloud, {"client-token": [token]})
+            found[:] = describe_instances(self.cloud, {"client-token": [token]})
             return len(found) == count
 
-        self.cloud.wait_until(all_listed, LISTED_SECONDS)
+        self.cloud.wait_until(all_listed, LISTING_LAG_SECONDS)
         return to_machines(found)
 
-    def _network(self, subnet: str) -> dict[str, Any]:
+    def _build_network_params(self, subnet: str) -> dict[str, Any]:
         if self.keys.get("request_floating_ip") and self.assigns_addresses:
             interface = {
                 "DeviceIndex": 0,
@@ -181,8 +194,8 @@ class Launch:
             return {"NetworkInterfaces": [interface | ({"SubnetId": subnet} if subnet else {})]}
         return {"SecurityGroupIds": list(self.groups)} | ({"SubnetId": subnet} if subnet else {})
 
-    def _disks(self) -> list[dict[str, Any]]:
-        """Return the boot disk; whatever the image says, all disks go with their machine."""
+    def _build_block_devices(self) -> list[dict[str, Any]]:
+        """Build block device mappings that delete every volume on termination, overriding the image."""
         keys = self.keys
         device = str(keys.get("boot_disk_device") or self.image.device)
         disk = {
@@ -192,82 +205,88 @@ class Launch:
             "Encrypted": keys.get("boot_disk_encrypted"),
             "KmsKeyId": keys.get("boot_disk_kms_key"),
         }
-        given = filled(disk)
-        mapped = {device: given} if device and given else {}
-        mapped = {kept: {} for kept in self.image.kept_devices} | mapped
+        options = filled(disk)
+        mappings = {device: options} if device and options else {}
+        mappings = {kept: {} for kept in self.image.kept_devices} | mappings
         return [
-            {"DeviceName": name, "Ebs": disk | {"DeleteOnTermination": True}} for name, disk in mapped.items()
+            {"DeviceName": name, "Ebs": disk | {"DeleteOnTermination": True}}
+            for name, disk in mappings.items()
         ]
 
-    def _tags(self, first: int) -> list[dict[str, Any]]:
+    def _build_tag_specs(self, first: int) -> list[dict[str, Any]]:
         tags = self.request.tags
-        alone = len(self.request.names) == 1
-        named = replace(tags, batch=self.request.token, node=self.request.names[0] if alone else "")
-        written = to_strings(named) | {"Name": f"{tags.name}-{tags.kind or 'node'}", FIRST: str(first)}
+        is_single = len(self.request.names) == 1
+        batch_tags = replace(tags, batch=self.request.token, node=self.request.names[0] if is_single else "")
+        ec2_tags = to_strings(batch_tags) | {
+            "Name": f"{tags.name}-{tags.kind or 'node'}",
+            FIRST_INDEX_TAG: str(first),
+        }
         if self.keys.get("request_floating_ip") and not self.assigns_addresses:
-            written[WANTS_ADDRESS] = "yes"
-        written[IMAGE] = image_tag(self.base, self.request.spec.image_id)
-        kinds = (*_TAGGED, "spot-instances-request") if is_spot(self.keys) else _TAGGED
-        return [tagged(kind, own_tags(self.keys) | written) for kind in kinds]
+            ec2_tags[PUBLIC_IP_TAG] = "yes"
+        ec2_tags[IMAGE] = image_tag(self.base, self.request.spec.image_id)
+        kinds = (*_TAGGED_TYPES, "spot-instances-request") if is_spot(self.keys) else _TAGGED_TYPES
+        return [build_tag_spec(kind, own_tags(self.keys) | ec2_tags) for kind in kinds]
 
 
-def placed(keys: Mapping[str, Json], own: str) -> dict[str, Json]:
-    """Return the keys of a node with its placement group: the cluster's own one if they want it."""
-    group = keys.get("placement_group") or (own if keys.get("close_together") else None)
+def resolve_placement_group(keys: Mapping[str, Json], cluster_group: str) -> dict[str, Json]:
+    """Resolve ``placement_group``, defaulting to the cluster's group if ``close_together`` is set."""
+    group = keys.get("placement_group") or (cluster_group if keys.get("close_together") else None)
     return {**keys, "placement_group": group}
 
 
 def is_spot(keys: Mapping[str, Json]) -> bool:
-    said = keys.get("spot")
-    return bool(keys.get("price") if said is None else said)
+    spot = keys.get("spot")
+    return bool(keys.get("price") if spot is None else spot)
 
 
-def of_cluster(cluster: str | None) -> dict[str, list[str]]:
-    """Return a filter for what carries our tags: of the cluster of that UUID, or of any."""
+def build_cluster_filter(cluster: str | None) -> dict[str, list[str]]:
+    """Build a tag filter for the cluster with this UUID, or for all clusters."""
     uuid = f"{PREFIX}uuid"
     return {"tag-key": [uuid]} if cluster is None else {f"tag:{uuid}": [cluster]}
 
 
-def tagged(kind: str, tags: Mapping[str, str]) -> Any:
-    """Return what puts tags on a thing as it is made (``TagSpecifications``); `kind` is EC2's word for it."""
-    return {"ResourceType": kind, "Tags": [{"Key": name, "Value": value} for name, value in tags.items()]}
+def build_tag_spec(resource_type: str, tags: Mapping[str, str]) -> Any:
+    """Build a ``TagSpecifications`` entry, which tags a resource at creation."""
+    return {
+        "ResourceType": resource_type,
+        "Tags": [{"Key": name, "Value": value} for name, value in tags.items()],
+    }
 
 
-def described(cloud: Cloud, filters: Mapping[str, Sequence[str]]) -> list[Any]:
-    """Return what EC2 says of all instances that pass a filter, a page at a time."""
-    where, page = "Reservations[].Instances[]", {"PageSize": PAGE}
-    return cloud.listed("list machines", "describe_instances", where, filters, PaginationConfig=page)
+def describe_instances(cloud: Cloud, filters: Mapping[str, Sequence[str]]) -> list[Any]:
+    path, page = "Reservations[].Instances[]", {"PageSize": PAGE_SIZE}
+    action = Action("list machines", "list instances")
+    return cloud.paginate(action, "describe_instances", path, filters, PaginationConfig=page)
 
 
-def to_machines(found: Iterable[Mapping[str, Any]]) -> list[Machine]:
-    """Return instances as EC2 describes them, in launch order."""
-    return sorted(map(to_machine, found), key=lambda one: one.launch_index)
+def to_machines(instances: Iterable[Mapping[str, Any]]) -> list[Machine]:
+    """Convert EC2 instance descriptions and sort them in launch order."""
+    return sorted(map(to_machine, instances), key=lambda machine: machine.launch_index)
 
 
-def to_machine(found: Mapping[str, Any]) -> Machine:
-    """Return an instance as EC2 describes it.
+def to_machine(instance: Mapping[str, Any]) -> Machine:
+    """Convert an EC2 instance description.
 
-    The reason is told only where it will not run by itself: of one on its way EC2 says "pending".
+    The state reason is dropped for pending and running instances, where it is just "pending".
     """
-    written = texts_of(found)
-    state = _STATES.get(found["State"]["Name"], InstanceState.ERROR)
-    reason = found.get("StateReason", {}).get("Message") or found.get("StateTransitionReason", "")
-    first = written.get(FIRST, "")
+    tags = get_tags(instance)
+    state = _STATES.get(instance["State"]["Name"], InstanceState.ERROR)
+    reason = instance.get("StateReason", {}).get("Message") or instance.get("StateTransitionReason", "")
+    first = tags.get(FIRST_INDEX_TAG, "")
     return Machine(
-        id=found["InstanceId"],
+        id=instance["InstanceId"],
         state=state,
-        tags=to_tags(written),
-        public_ip=found.get("PublicIpAddress") or None,
-        private_ip=found.get("PrivateIpAddress") or None,
-        launch_index=(int(first) if first.isdecimal() else 0) + found.get("AmiLaunchIndex", 0),
+        tags=to_tags(tags),
+        public_ip=instance.get("PublicIpAddress") or None,
+        private_ip=instance.get("PrivateIpAddress") or None,
+        launch_index=(int(first) if first.isdecimal() else 0) + instance.get("AmiLaunchIndex", 0),
         reason="" if state in {InstanceState.PENDING, InstanceState.RUNNING} else reason,
-        place=f"{found.get('Placement', {}).get('AvailabilityZone')} {found.get('InstanceType')}",
-        address_from="vpc" if WANTS_ADDRESS in written else "",
-        pausable=found.get("InstanceLifecycle") != "spot",
-        image=written.get(IMAGE, ""),
+        place=f"{instance.get('Placement', {}).get('AvailabilityZone')} {instance.get('InstanceType')}",
+        address_from="vpc" if PUBLIC_IP_TAG in tags else "",
+        pausable=instance.get("InstanceLifecycle") != "spot",
+        image=tags.get(IMAGE, ""),
     )
 
 
-def texts_of(thing: Mapping[str, Any]) -> dict[str, str]:
-    """Return the tags of anything on EC2 by their names."""
-    return {tag["Key"]: tag["Value"] for tag in thing.get("Tags", ())}
+def get_tags(resource: Mapping[str, Any]) -> dict[str, str]:
+    return {tag["Key"]: tag["Value"] for tag in resource.get("Tags", ())}

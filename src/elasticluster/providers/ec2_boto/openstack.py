@@ -1,8 +1,8 @@
-"""OpenStack's service with EC2's API (``ec2-api``), for which the SDK's calls are changed on their way.
+"""Adapt boto3 calls to OpenStack's EC2-compatible service, ``ec2-api``.
 
-It refuses arguments that it does not know, takes tags only for what is there already, and none for key pairs
-and addresses. So whose a thing is stands in its name from the first moment on, and for a machine in the token
-of the call that makes it. Tags follow right afterwards.
+The service rejects unknown parameters, cannot tag resources at creation, and cannot tag key pairs or
+addresses at all. Ownership is therefore encoded in each resource's name, or in an instance's client token,
+and tags are added right after creation.
 """
 
 from __future__ import annotations
@@ -15,132 +15,133 @@ from uuid import UUID
 
 from elasticluster.providers.common.tags import PREFIX, named, to_strings
 
-WANTS_ADDRESS = f"{PREFIX}public"
-"""Tag of an instance that is to have a public address of its own; here it tells which one was allocated."""
+PUBLIC_IP_TAG = f"{PREFIX}public"
+"""Tag on an instance that needs an Elastic IP address. On ``ec2-api``, it also stores the allocation ID."""
 
-FOR = f"{PREFIX}instance"
-"""Tag of an address: the machine that it is for."""
+INSTANCE_TAG = f"{PREFIX}instance"
+"""Tag that links an address to its instance."""
 
 _UUID, _BATCH = f"{PREFIX}uuid", f"{PREFIX}batch"
-_UNKNOWN = ("TagSpecifications", "IncludePublicKey", "IncludeDeprecated", "Latest")
+_UNSUPPORTED_PARAMS = ("TagSpecifications", "IncludePublicKey", "IncludeDeprecated", "Latest")
 _PAGED = ("DescribeInstances", "DescribeVolumes", "DescribeTags")
-_LISTED = {
+_LIST_OPERATIONS = {
     "DescribeInstances": ("Instances", "ClientToken"),
     "DescribeSecurityGroups": ("SecurityGroups", "GroupName"),
     "DescribeKeyPairs": ("KeyPairs", "KeyName"),
     "DescribeAddresses": ("Addresses", "AllocationId"),
 }
-"""What is listed, and which field of a thing tells whose it is, by the call."""
+"""For each describe operation, the result key and the field that identifies a resource's owner."""
 
-_MADE = {"CreateSecurityGroup": "GroupId", "CreateImage": "ImageId"}
+_CREATED_ID_FIELDS = {"CreateSecurityGroup": "GroupId", "CreateImage": "ImageId"}
 _TOKEN_RE = re.compile(r"([\w-]{43})\.\d+")
 
 
 class Dialect:
-    """Changes the calls of a client of the SDK if it is this service that answers.
+    """Rewrites a boto3 client's requests and responses if the endpoint is ``ec2-api``.
 
     Attributes:
-        active: whether it is; None before the first answer. OpenStack's services number them ``req-…``.
+        active: whether the endpoint is ``ec2-api``, detected from OpenStack's ``req-…`` request IDs; None
+            until the first response.
     """
 
     def __init__(self, client: Any) -> None:
         self.active: bool | None = None
         self._client = client
-        self._allocated: dict[str, dict[str, str]] = {}  # tags of the machines that addresses are for
-        self._groups: dict[str, str] = {}  # names of security groups
+        self._allocated: dict[str, dict[str, str]] = {}  # instance tags by allocation ID
+        self._groups: dict[str, str] = {}  # security group names by ID
         client.meta.events.register("before-parameter-build.ec2", self._before)
         client.meta.events.register("after-call.ec2", self._after)
 
     def _before(self, params: dict[str, Any], model: Any, context: dict[str, Any], **_: Any) -> None:
-        """Leave out of a call what the service does not know, and note it for :meth:`_after`."""
-        context["asked"] = {**params}
+        """Strip unsupported parameters from a request and save them for :meth:`_after`."""
+        context["original_params"] = {**params}
         if not self.active:
             return
-        context["tags"] = _texts(next(iter(params.pop("TagSpecifications", ())), {}))
-        for name in _UNKNOWN if model.name in _PAGED else (*_UNKNOWN, "MaxResults"):
+        context["tags"] = _parse_tags(next(iter(params.pop("TagSpecifications", ())), {}))
+        for name in _UNSUPPORTED_PARAMS if model.name in _PAGED else (*_UNSUPPORTED_PARAMS, "MaxResults"):
             params.pop(name, None)
-        if model.name in _LISTED:
+        if model.name in _LIST_OPERATIONS:
             filters = params.pop("Filters", ())
-            context["filters"] = [one for one in filters if one["Name"].startswith("tag")]
-            params["Filters"] = [one for one in filters if one not in context["filters"]]
+            context["filters"] = [entry for entry in filters if entry["Name"].startswith("tag")]
+            params["Filters"] = [entry for entry in filters if entry not in context["filters"]]
         if model.name == "RunInstances":
-            params["ClientToken"] = _token(context["tags"], params["ClientToken"])
-            if "SubnetId" not in params:  # where there is no default network, groups have no ids
-                params["SecurityGroups"] = [self._groups[one] for one in params.pop("SecurityGroupIds")]
+            params["ClientToken"] = _encode_token(context["tags"], params["ClientToken"])
+            if "SubnetId" not in params:  # without a default VPC, groups must be referenced by name
+                params["SecurityGroups"] = [self._groups[group] for group in params.pop("SecurityGroupIds")]
 
     def _after(
         self, http_response: Any, parsed: dict[str, Any], model: Any, context: dict[str, Any], **_: Any
     ) -> None:
-        """Make up in an answer for what the service does not know."""
+        """Emulate the unsupported parameters on the response."""
         if self.active is None:
             self.active = parsed["ResponseMetadata"].get("RequestId", "").startswith("req-")
         if not self.active:
             return
-        if "tags" not in context:  # it was asked before that was known
-            if "Error" in parsed or model.name in _LISTED:
-                answer = self._client._make_api_call(model.name, context["asked"])  # noqa: SLF001 - by its name
+        if "tags" not in context:  # the request was sent before ec2-api was detected
+            if "Error" in parsed or model.name in _LIST_OPERATIONS:
+                response = self._client._make_api_call(model.name, context["original_params"])  # noqa: SLF001
                 parsed.clear()
-                parsed.update(answer)
-                http_response.status_code = answer["ResponseMetadata"]["HTTPStatusCode"]
+                parsed.update(response)
+                http_response.status_code = response["ResponseMetadata"]["HTTPStatusCode"]
         elif "Error" not in parsed:
-            if model.name in _LISTED:
-                self._complete(parsed, *_LISTED[model.name], context["filters"])
+            if model.name in _LIST_OPERATIONS:
+                self._filter_by_tags(parsed, *_LIST_OPERATIONS[model.name], context["filters"])
             elif context["tags"]:
                 if "GroupId" in parsed:
-                    self._groups[parsed["GroupId"]] = context["asked"]["GroupName"]
-                self._write(parsed, model.name, context["tags"])
+                    self._groups[parsed["GroupId"]] = context["original_params"]["GroupName"]
+                self._write_tags(parsed, model.name, context["tags"])
 
-    def _complete(self, parsed: dict[str, Any], kind: str, field: str, filters: list[Any]) -> None:
-        """Add the tags that things have by their names, and leave out what the filters do not want."""
+    def _filter_by_tags(self, parsed: dict[str, Any], kind: str, field: str, filters: list[Any]) -> None:
+        """Add inferred tags to the listed resources, then apply the tag filters locally."""
         for page in parsed.get("Reservations", [parsed]):
-            for thing in page.get(kind, ()):
-                texts = self._told(str(thing.get(field, ""))) | _texts(thing)
-                thing["Tags"] = _tags(texts)
-                if "GroupId" in thing:
-                    self._groups[thing["GroupId"]] = thing["GroupName"]
-                if kind == "Instances" and WANTS_ADDRESS in texts:
-                    self._allocated[texts[WANTS_ADDRESS]] = {**texts, FOR: thing["InstanceId"]}
-            page[kind] = [one for one in page.get(kind, ()) if _passes(_texts(one), filters)]
+            for resource in page.get(kind, ()):
+                tags = self._infer_tags(str(resource.get(field, ""))) | _parse_tags(resource)
+                resource["Tags"] = _format_tags(tags)
+                if "GroupId" in resource:
+                    self._groups[resource["GroupId"]] = resource["GroupName"]
+                if kind == "Instances" and PUBLIC_IP_TAG in tags:
+                    self._allocated[tags[PUBLIC_IP_TAG]] = {**tags, INSTANCE_TAG: resource["InstanceId"]}
+            page[kind] = [item for item in page.get(kind, ()) if _matches_filters(_parse_tags(item), filters)]
 
-    def _told(self, name: str) -> dict[str, str]:
-        """Return the tags that a name, a token or an address stands for."""
+    def _infer_tags(self, name: str) -> dict[str, str]:
+        """Infer tags from a resource name, client token or allocation ID."""
         token, tags = _TOKEN_RE.fullmatch(name), named(name)
         if token:
-            both = urlsafe_b64decode(f"{token[1]}=")
-            return {_UUID: str(UUID(bytes=both[:16])), _BATCH: str(UUID(bytes=both[16:]))}
+            uuids = urlsafe_b64decode(f"{token[1]}=")
+            return {_UUID: str(UUID(bytes=uuids[:16])), _BATCH: str(UUID(bytes=uuids[16:]))}
         return to_strings(tags) if tags else self._allocated.get(name, {})
 
-    def _write(self, parsed: Mapping[str, Any], call: str, tags: dict[str, str]) -> None:
-        """Write the tags of what was made, which has none yet; those of an address on its machine."""
-        ids = [parsed[_MADE[call]]] if call in _MADE else []
-        for one in parsed.get("Instances", ()):
-            ids.append(one["InstanceId"])
-            one["Tags"] = _tags(tags)
-        if call == "AllocateAddress":
+    def _write_tags(self, parsed: Mapping[str, Any], operation: str, tags: dict[str, str]) -> None:
+        """Tag newly created resources. An address cannot be tagged, so record it on its instance."""
+        ids = [parsed[_CREATED_ID_FIELDS[operation]]] if operation in _CREATED_ID_FIELDS else []
+        for instance in parsed.get("Instances", ()):
+            ids.append(instance["InstanceId"])
+            instance["Tags"] = _format_tags(tags)
+        if operation == "AllocateAddress":
             self._allocated[parsed["AllocationId"]] = tags
-            ids, tags = [tags[FOR]], {WANTS_ADDRESS: parsed["AllocationId"]}
-        if ids:  # the service takes texts that are numbers for numbers, and then refuses them
+            ids, tags = [tags[INSTANCE_TAG]], {PUBLIC_IP_TAG: parsed["AllocationId"]}
+        if ids:  # ec2-api parses unquoted digits as a number, then rejects the value
             quoted = {name: f"'{text}'" if text.isdecimal() else text for name, text in tags.items()}
-            self._client.create_tags(Resources=ids, Tags=_tags(quoted))
+            self._client.create_tags(Resources=ids, Tags=_format_tags(quoted))
 
 
-def _token(tags: Mapping[str, str], token: str) -> str:
-    """Return a token of 64 characters at most that tells cluster, batch and number of the call."""
-    both = UUID(tags[_UUID]).bytes + UUID(tags[_BATCH]).bytes
-    return f"{urlsafe_b64encode(both).decode().rstrip('=')}.{token.rpartition('-')[2]}"
+def _encode_token(tags: Mapping[str, str], token: str) -> str:
+    """Encode the cluster UUID, batch and call number in a client token (at most 64 characters)."""
+    uuids = UUID(tags[_UUID]).bytes + UUID(tags[_BATCH]).bytes
+    return f"{urlsafe_b64encode(uuids).decode().rstrip('=')}.{token.rpartition('-')[2]}"
 
 
-def _tags(texts: Mapping[str, str]) -> list[dict[str, str]]:
-    return [{"Key": name, "Value": text} for name, text in texts.items()]
+def _format_tags(tags: Mapping[str, str]) -> list[dict[str, str]]:
+    return [{"Key": name, "Value": value} for name, value in tags.items()]
 
 
-def _texts(thing: Mapping[str, Any]) -> dict[str, str]:
-    return {tag["Key"]: tag["Value"].strip("'") for tag in thing.get("Tags", ())}
+def _parse_tags(resource: Mapping[str, Any]) -> dict[str, str]:
+    return {tag["Key"]: tag["Value"].strip("'") for tag in resource.get("Tags", ())}
 
 
-def _passes(texts: Mapping[str, str], filters: list[Any]) -> bool:
-    """Return whether a thing with some tags passes filters: ``tag-key``, or ``tag:NAME``."""
+def _matches_filters(tags: Mapping[str, str], filters: list[Any]) -> bool:
+    """Return whether the tags match all ``tag-key`` and ``tag:NAME`` filters."""
     return all(
-        {*one["Values"]} & ({*texts} if one["Name"] == "tag-key" else {texts.get(one["Name"][4:], "")})
-        for one in filters
+        {*entry["Values"]} & ({*tags} if entry["Name"] == "tag-key" else {tags.get(entry["Name"][4:], "")})
+        for entry in filters
     )

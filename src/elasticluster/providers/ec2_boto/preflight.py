@@ -1,4 +1,4 @@
-"""What can be checked before the first call that costs money, with a few calls for any number of nodes."""
+"""Checks that run before any billable call. The number of API calls does not grow with the node count."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from elasticluster.model import ClusterRecord, InstanceRequest, Json, NodeSpec
 from elasticluster.providers.common.keys import settings, texts
 from elasticluster.providers.common.lookup import check_boot_disk, check_quota, check_user_data, suggestion
 from elasticluster.providers.common.shared import Shared
-from elasticluster.providers.ec2_boto.catalog import Catalog, Image, Network, architectures, boots
+from elasticluster.providers.ec2_boto.catalog import Catalog, Image, Network, can_boot, get_architectures
 from elasticluster.providers.ec2_boto.client import Cloud
-from elasticluster.providers.ec2_boto.instances import described, is_spot, placed
+from elasticluster.providers.ec2_boto.instances import describe_instances, is_spot, resolve_placement_group
 
 USER_DATA_BYTES = 16 * 1024
-"""Most user data that a machine takes, before it is encoded (EC2 user guide, "Run commands at launch")."""
+"""Maximum user data size before Base64 encoding (EC2 user guide, "Run commands at launch")."""
 
 QUOTAS = (
     (r"(?:[acdhimrtz]|im|is)\d", "L-1216C47A", "L-34B43A08"),  # A, C, D, H, I, M, R, T, Z
@@ -34,24 +34,26 @@ QUOTAS = (
     (r"hpc\d", "L-F7808C92", ""),
     (r"u[\d-]", "L-43DA4232", ""),
 )
-"""Quotas on virtual processors by families of flavors, on demand and spot (EC2 user guide, "On-Demand
-Instance quotas" and "Spot Instance quotas"). All but the first begin at 0."""
+"""On-Demand and Spot vCPU quota codes by instance family.
 
-SPREAD = 7
-"""Most machines of a placement group that spreads them in one zone (EC2 user guide, "Placement groups")."""
+All but the first default to 0 (EC2 user guide, "On-Demand Instance quotas" and "Spot Instance quotas").
+"""
 
-_NEAR = "cluster"  # strategy of a placement group whose machines are close together
+SPREAD_LIMIT = 7
+"""Maximum instances per zone in a spread placement group (EC2 user guide, "Placement groups")."""
+
+_CLUSTER_STRATEGY = "cluster"  # packs instances close together
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kind:
-    """Machines that differ only in name, by one of the flavors that they may have.
+    """A node kind paired with one of its candidate flavors.
 
     Attributes:
-        keys: what is configured.
-        count: how many are to be made; 0 for flavors that are only taken where there is no room.
-        flavor: what EC2 says of their flavor; nothing if the cloud does not tell.
-        subnets: those that they are spread over.
+        keys: the nodes' configuration settings.
+        count: number of instances to launch; 0 for a fallback flavor.
+        flavor: EC2's instance type description; empty if unavailable.
+        subnets: the subnets to spread the instances across.
     """
 
     spec: NodeSpec
@@ -62,13 +64,13 @@ class Kind:
 
     @property
     def zones(self) -> set[str]:
-        """Zones that they are to be in; none if the cloud may choose."""
-        return {*texts(self.keys.get("availability_zone")), *(one.zone for one in self.subnets)}
+        """The configured zones; empty if any zone will do."""
+        return {*texts(self.keys.get("availability_zone")), *(subnet.zone for subnet in self.subnets)}
 
 
 @dataclass(frozen=True, slots=True)
 class Preflight:
-    """The checks; `config` has the keys of ``[cloud/NAME]``."""
+    """Validates launch requests against the account. `config` holds the ``[cloud/NAME]`` settings."""
 
     cloud: Cloud
     catalog: Catalog
@@ -79,189 +81,192 @@ class Preflight:
     def check(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest]) -> None:
         specs = {repr(request.spec): request.spec for request in requests}.values()
         flavors = self.catalog.flavors([flavor for spec in specs for flavor in texts(spec.flavor)])
-        kinds, own = [], self.shared.own_name(tags_of(cluster))
+        kinds, cluster_group = [], self.shared.own_name(tags_of(cluster))
         for spec in specs:
-            keys = placed(settings(spec, self.config), own)
+            keys = resolve_placement_group(settings(spec, self.config), cluster_group)
             check_user_data(spec, USER_DATA_BYTES)
             count = sum(len(request.names) for request in requests if request.spec == spec)
-            for place, flavor in enumerate(texts(spec.flavor)):
+            for rank, flavor in enumerate(texts(spec.flavor)):
                 kind = Kind(
                     spec=replace(spec, flavor=flavor),
                     keys=keys,
-                    count=0 if place else count,
+                    count=0 if rank else count,
                     flavor=flavors.get(flavor, {}),
                     subnets=self.catalog.subnets(texts(keys.get("network_ids"))),
                 )
                 self._check_image(kind, self.catalog.image(spec))
                 kinds.append(kind)
-        vpc = self.catalog.vpc_of(specs, self.config)
-        self._check_places(kinds)
+        vpc = self.catalog.resolve_vpc(specs, self.config)
+        self._check_zones_and_subnets(kinds)
         self.shared.check(cluster, requests, vpc, self.tell)
-        self._check_placement_groups(kinds, own)
+        self._check_placement_groups(kinds, cluster_group)
         for profile in sorted({str(kind.keys.get("instance_profile") or "") for kind in kinds} - {""}):
             self._check_profile(profile)
         self._check_quotas(kinds)
-        private = all(one.subnets and not any(subnet.public for subnet in one.subnets) for one in kinds)
-        asked = any(one.keys.get("request_floating_ip") for one in kinds)
-        entered = cluster.login.proxy_command or any(node.public_ip for node in cluster.nodes)
-        if private and not asked and not entered:
+        private = all(kind.subnets and not any(subnet.public for subnet in kind.subnets) for kind in kinds)
+        wants_public_ip = any(kind.keys.get("request_floating_ip") for kind in kinds)
+        has_gateway = cluster.login.proxy_command or any(node.public_ip for node in cluster.nodes)
+        if private and not wants_public_ip and not has_gateway:
             self.tell(
                 Warned(
-                    "None of these machines gets a public address, so they are reached only from within "
-                    "their network, which `ssh_from` has to name. `request_floating_ip=yes` for one kind "
-                    "makes it the way to the others."
+                    "No node will have a public IP address, so the cluster is reachable only from its "
+                    "private network, which must be listed in `ssh_from`. To connect from outside, set "
+                    "`request_floating_ip=yes` for one node kind, which then serves as a jump host."
                 )
             )
 
     def _check_image(self, kind: Kind, image: Image) -> None:
         wanted = kind.spec.image_id
-        if not boots(kind.flavor, image):
+        if not can_boot(kind.flavor, image):
             raise FlavorError(
-                f"The image '{wanted}' is for {image.architecture}, and the flavor '{kind.spec.flavor}' "
-                f"of kind '{kind.spec.kind}' for {', '.join(architectures(kind.flavor))}.",
-                hint="Choose another flavor, or the same image for the other architecture.",
+                f"Image '{wanted}' is built for {image.architecture}, but flavor '{kind.spec.flavor}' (node "
+                f"kind '{kind.spec.kind}') requires {', '.join(get_architectures(kind.flavor))}.",
+                hint="Choose a flavor and an image with the same architecture.",
             )
         device = kind.keys.get("boot_disk_device")
-        if device and image.device and device != image.device:  # it would be a second, empty disk
+        if device and image.device and device != image.device:  # EC2 would add a second, empty disk
             raise ImageError(
-                f"The boot disk of the image '{wanted}' is {image.device}, "
-                f"not {device} (`boot_disk_device`).",
-                hint="Leave `boot_disk_device` out: the image tells it.",
+                f"The root device of image '{wanted}' is {image.device}, but `boot_disk_device` is {device}.",
+                hint="Remove `boot_disk_device` to use the image's root device.",
             )
         check_boot_disk(kind.keys, wanted, image.disk_size)
 
-    def _check_places(self, kinds: Sequence[Kind]) -> None:
-        """Check that flavors are offered where the machines are to be, and that there are addresses."""
-        placed = [kind.spec.flavor for kind in kinds if kind.zones]
-        offered = self.catalog.zones_of(placed) if placed else {}
+    def _check_zones_and_subnets(self, kinds: Sequence[Kind]) -> None:
+        """Check that the configured zones offer each flavor and that the subnets have enough addresses."""
+        flavors = [kind.spec.flavor for kind in kinds if kind.zones]
+        offered = self.catalog.get_flavor_zones(flavors) if flavors else {}
         for kind in kinds:
-            named = texts(kind.keys.get("availability_zone"))
-            wrong = next((one for one in kind.subnets if named and one.zone not in named), None)
-            if wrong:
+            zones = texts(kind.keys.get("availability_zone"))
+            mismatch = next((subnet for subnet in kind.subnets if zones and subnet.zone not in zones), None)
+            if mismatch:
                 raise SubnetError(
-                    f"The subnet '{wrong.id}' (`network_ids`) is in the zone '{wrong.zone}', "
-                    f"not in '{', '.join(named)}' (`availability_zone`).",
-                    hint="Leave `availability_zone` out: the subnet tells it.",
+                    f"Subnet '{mismatch.id}' (`network_ids`) is in zone '{mismatch.zone}', but "
+                    f"`availability_zone` is '{', '.join(zones)}'.",
+                    hint="Remove `availability_zone`; the subnet determines the zone.",
                 )
-            there = offered.get(kind.spec.flavor)
-            if there is not None and kind.zones and not kind.zones & there:
+            flavor_zones = offered.get(kind.spec.flavor)
+            if flavor_zones is not None and kind.zones and not kind.zones & flavor_zones:
                 raise FlavorError(
-                    f"The flavor '{kind.spec.flavor}' is not offered in {', '.join(sorted(kind.zones))}.",
-                    hint=f"It is offered in {', '.join(sorted(there)) or 'no zone of the region'}.",
+                    f"Flavor '{kind.spec.flavor}' is not offered in {', '.join(sorted(kind.zones))}.",
+                    hint=f"Zones in this region that offer it: {', '.join(sorted(flavor_zones)) or 'none'}.",
                 )
-            free = sum(one.free for one in kind.subnets)
+            free = sum(subnet.free for subnet in kind.subnets)
             if kind.subnets and free < kind.count:
                 raise SubnetError(
-                    f"Kind '{kind.spec.kind}' needs {kind.count} addresses, and there are {free} left in "
-                    f"{', '.join(one.id for one in kind.subnets)} (`network_ids`).",
-                    hint="Name more subnets, or others.",
+                    f"Node kind '{kind.spec.kind}' needs {kind.count} IP addresses, but only {free} are "
+                    f"available in {', '.join(subnet.id for subnet in kind.subnets)} (`network_ids`).",
+                    hint="List more or larger subnets.",
                 )
 
-    def _check_placement_groups(self, kinds: Sequence[Kind], own: str) -> None:
-        """Check that placement groups exist and take the machines that are to be in them."""
+    def _check_placement_groups(self, kinds: Sequence[Kind], cluster_group: str) -> None:
+        """Check that each placement group exists and can hold its instances."""
         wanted = sorted({str(kind.keys.get("placement_group") or "") for kind in kinds} - {""})
         if not wanted:
             return
-        found = self.cloud.if_told("list placement groups", "describe_placement_groups", "PlacementGroups")
-        if found is None:
+        groups = self.cloud.paginate_if_supported(
+            "list placement groups", "describe_placement_groups", "PlacementGroups"
+        )
+        if groups is None:
             return
-        known = {one["GroupName"]: str(one.get("Strategy", "")) for one in found}
-        known |= {own: _NEAR} if own in wanted else {}
+        strategies = {group["GroupName"]: str(group.get("Strategy", "")) for group in groups}
+        strategies |= {cluster_group: _CLUSTER_STRATEGY} if cluster_group in wanted else {}
         for name in wanted:
-            if name not in known:
+            if name not in strategies:
                 raise CloudProviderError(
-                    f"There is no placement group '{name}' (`placement_group`).",
-                    hint=suggestion(name, known, "placement groups")
-                    or f"Make it: aws ec2 create-placement-group --strategy cluster --group-name {name}",
+                    f"Placement group '{name}' (`placement_group`) not found.",
+                    hint=suggestion(name, strategies, "placement groups")
+                    or f"Create it: aws ec2 create-placement-group --strategy cluster --group-name {name}",
                 )
             members = [kind for kind in kinds if kind.keys.get("placement_group") == name]
             for kind in members:
-                taken = kind.flavor.get("PlacementGroupInfo", {}).get("SupportedStrategies")
-                if taken and known[name] not in {"", *taken}:
+                supported = kind.flavor.get("PlacementGroupInfo", {}).get("SupportedStrategies")
+                if supported and strategies[name] not in {"", *supported}:
                     raise FlavorError(
-                        f"The flavor '{kind.spec.flavor}' cannot be in the placement group '{name}', "
-                        f"whose strategy is {known[name]}.",
-                        hint=f"Choose another flavor, or a group with the strategy {' or '.join(taken)}.",
+                        f"Flavor '{kind.spec.flavor}' does not support the {strategies[name]} strategy of "
+                        f"placement group '{name}'.",
+                        hint=f"Choose another flavor, or a group with the strategy {' or '.join(supported)}.",
                     )
             zones = sorted(set().union(*(kind.zones for kind in members)))
-            together = len(zones) == 1 and all(kind.zones for kind in members)
-            if known[name] == _NEAR and not together and (zones or not self.cloud.is_aws):
-                wrong = (
-                    f"they would be in {', '.join(zones)}" if zones[1:] else "none is named for all of them"
+            single_zone = len(zones) == 1 and all(kind.zones for kind in members)
+            if strategies[name] == _CLUSTER_STRATEGY and not single_zone and (zones or not self.cloud.is_aws):
+                problem = (
+                    f"its nodes span {', '.join(zones)}" if zones[1:] else "not all of its nodes specify one"
                 )
-                raise SubnetError(  # each call would have its own
-                    f"All machines of the placement group '{name}' have to be in one zone, and {wrong}.",
-                    hint="Set `availability_zone`, or name subnets of one zone in `network_ids`.",
+                raise SubnetError(  # EC2 could pick a different zone for each call
+                    f"Placement group '{name}' requires a single zone, but {problem}.",
+                    hint="Set `availability_zone`, or list subnets from a single zone in `network_ids`.",
                 )
-            most = SPREAD * max(len(zones), 1) if known[name] == "spread" else None
+            limit = SPREAD_LIMIT * max(len(zones), 1) if strategies[name] == "spread" else None
             check_quota(
-                f"machines in the placement group '{name}', {SPREAD} in a zone",
+                f"instances in placement group '{name}' ({SPREAD_LIMIT} per zone)",
                 sum(kind.count for kind in members),
                 0,
-                most,
-                "Name subnets in more zones, or a group with the strategy partition.",
+                limit,
+                "Add subnets in more zones, or use a partition placement group.",
                 whose="cloud",
             )
 
     def _check_profile(self, profile: str) -> None:
         name = profile.rpartition("/")[2]
 
-        def known(iam: Any) -> list[str]:
+        def list_profiles(iam: Any) -> list[str]:
             try:
                 iam.get_instance_profile(InstanceProfileName=name)
             except iam.exceptions.NoSuchEntityException:
                 pages = iam.get_paginator("list_instance_profiles").paginate()
-                return [one["InstanceProfileName"] for page in pages for one in page["InstanceProfiles"]]
+                return [entry["InstanceProfileName"] for page in pages for entry in page["InstanceProfiles"]]
             return [name]
 
-        names = self.cloud.ask("iam", known)
+        names = self.cloud.query_service("iam", list_profiles)
         if names is not None and name not in names:
             raise CloudProviderError(
-                f"There is no instance profile '{name}' (`instance_profile`).",
-                hint=suggestion(name, names, "instance profiles") or "IAM's console shows and makes them.",
+                f"Instance profile '{name}' (`instance_profile`) not found.",
+                hint=suggestion(name, names, "instance profiles") or "Create it in the IAM console.",
             )
 
     def _check_quotas(self, kinds: Sequence[Kind]) -> None:
-        """Check that virtual processors are left; no check where AWS does not tell."""
+        """Check the vCPU quotas, skipping any that cannot be read."""
         needed: Counter[str] = Counter()
         for kind in kinds:
             if kind.flavor and kind.count:
-                code = quota_of(kind.spec.flavor, spot=is_spot(kind.keys))
+                code = get_quota_code(kind.spec.flavor, spot=is_spot(kind.keys))
                 needed[code] += kind.count * kind.flavor["VCpuInfo"]["DefaultVCpus"]
         needed.pop("", None)
-        limits = {code: self._limit(code) for code in needed}
-        used = self._used() if any(limit is not None for limit in limits.values()) else Counter()
+        limits = {code: self._get_quota(code) for code in needed}
+        used = self._count_used_vcpus() if any(limit is not None for limit in limits.values()) else Counter()
         for code, limit in limits.items():
             market = "spot" if any(code == spot for *_, spot in QUOTAS) else "on-demand"
-            name = f"virtual processors ({market})"
+            name = f"vCPUs ({market})"
             check_quota(
                 f"{name} in region '{self.cloud.region}'",
                 needed[code],
                 used[code],
                 limit,
-                f'Ask for more on the page "Service Quotas" of AWS\'s console (EC2, {code}), or take fewer '
-                "or smaller machines.",
+                f"Request an increase in the AWS Service Quotas console (EC2, {code}), or use fewer or "
+                "smaller instances.",
                 whose="account",
             )
 
-    def _limit(self, code: str) -> int | None:
-        answer = self.cloud.ask(
+    def _get_quota(self, code: str) -> int | None:
+        response = self.cloud.query_service(
             "service-quotas", lambda quotas: quotas.get_service_quota(ServiceCode="ec2", QuotaCode=code)
         )
-        value = answer["Quota"].get("Value") if answer else None
+        value = response["Quota"].get("Value") if response else None
         return None if value is None else int(value)
 
-    def _used(self) -> Counter[str]:
-        """Return how many processors the account's machines have, by quota."""
+    def _count_used_vcpus(self) -> Counter[str]:
+        """Count the account's vCPUs in use, by quota code."""
         used: Counter[str] = Counter()
-        for one in described(self.cloud, {"instance-state-name": ["pending", "running"]}):
-            options = one.get("CpuOptions", {})
+        for instance in describe_instances(self.cloud, {"instance-state-name": ["pending", "running"]}):
+            options = instance.get("CpuOptions", {})
             cpus = int(options.get("CoreCount", 1)) * int(options.get("ThreadsPerCore", 1))
-            used[quota_of(one["InstanceType"], spot=one.get("InstanceLifecycle") == "spot")] += cpus
+            used[
+                get_quota_code(instance["InstanceType"], spot=instance.get("InstanceLifecycle") == "spot")
+            ] += cpus
         return used
 
 
-def quota_of(flavor: str, *, spot: bool) -> str:
-    """Return the code of the quota that a flavor counts for; empty if there is none that we know of."""
+def get_quota_code(flavor: str, *, spot: bool) -> str:
+    """Return a flavor's vCPU quota code, or an empty string if it is unknown."""
     found = (codes for family, *codes in QUOTAS if re.match(family, flavor))
     return next(found, ["", ""])[spot]

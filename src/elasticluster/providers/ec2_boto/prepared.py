@@ -1,4 +1,4 @@
-"""Images that were made of instances, with what such nodes need."""
+"""Create, list and delete baked AMIs."""
 
 from __future__ import annotations
 
@@ -20,40 +20,47 @@ from elasticluster.providers.common.tags import IMAGE_KEY, to_strings
 from elasticluster.providers.ec2_boto import errors
 from elasticluster.providers.ec2_boto.catalog import AVAILABLE
 from elasticluster.providers.ec2_boto.client import Cloud
-from elasticluster.providers.ec2_boto.instances import described, tagged, texts_of, to_machine
+from elasticluster.providers.ec2_boto.instances import (
+    build_tag_spec,
+    describe_instances,
+    get_tags,
+    to_machine,
+)
 
 log = logging.getLogger("elasticluster")
 
 _SNAPSHOT_PREFIX = "snap-"
 _ORIGIN_RE = re.compile(r"Created by CreateImage\(\S+\) for (ami-\w+)")  # EC2's description of a snapshot
 _PENDING = "pending"
-_SECONDS = 3600  # that EC2 may take to copy a disk
+_CAPTURE_TIMEOUT = 3600  # seconds
 
 
 def capture(cloud: Cloud, request: ImageRequest) -> None:
-    """Make an image of an instance, which EC2 stops for that; return when it can be booted."""
+    """Create an image from an instance and wait until it is available. EC2 shuts the instance down first."""
     name = build_image_name(request.tags, new_uuid())
-    written = cloud.tags | {"Name": name, IMAGE_KEY: request.key} | to_strings(request.tags)
-    made = cloud.call(
-        Action("make image", f"make an image of '{request.instance_id}'"),
+    tags = cloud.tags | {"Name": name, IMAGE_KEY: request.key} | to_strings(request.tags)
+    image_id = cloud.call(
+        Action("make image", f"create an image from instance '{request.instance_id}'"),
         lambda ec2: ec2.create_image(
             InstanceId=request.instance_id,
             Name=name,
-            TagSpecifications=[tagged(kind, written) for kind in ("image", "snapshot")],
+            TagSpecifications=[build_tag_spec(kind, tags) for kind in ("image", "snapshot")],
         ),
         ImageError,
         repeat=False,
     )["ImageId"]
     states: list[str] = []
 
-    def is_made() -> bool:
-        found = _find_image(cloud, made)
-        states[:] = [one["State"] for one in found if one["State"] != _PENDING]
+    def is_finished() -> bool:
+        found = _find_image(cloud, image_id)
+        states[:] = [image["State"] for image in found if image["State"] != _PENDING]
         return bool(states)
 
-    if not cloud.wait_until(is_made, _SECONDS, interval=10) or states != [AVAILABLE]:
-        remove(cloud, made)
-        raise ImageError(f"EC2 made no image of '{request.instance_id}': it is {states or _PENDING}.")
+    if not cloud.wait_until(is_finished, _CAPTURE_TIMEOUT, interval=10) or states != [AVAILABLE]:
+        remove(cloud, image_id)
+        raise ImageError(
+            f"Failed to create an image from instance '{request.instance_id}' (state: {states or _PENDING})."
+        )
 
 
 def listed(cloud: Cloud) -> list[PreparedImage]:
@@ -79,25 +86,25 @@ def describe(cloud: Cloud, image: str) -> PreparedImage | None:
 
 
 def list_users(cloud: Cloud, image: str) -> list[str]:
-    found = [] if image.startswith(_SNAPSHOT_PREFIX) else described(cloud, {"image-id": [image]})
+    found = [] if image.startswith(_SNAPSHOT_PREFIX) else describe_instances(cloud, {"image-id": [image]})
     instances = [to_machine(instance) for instance in found if instance["ImageId"] == image]
     return [instance.id for instance in instances if instance.state is not InstanceState.TERMINATED]
 
 
 def remove(cloud: Cloud, image: str) -> None:
     """Delete an orphaned snapshot, or deregister an image and delete its snapshots."""
-    doing = Action("remove image", f"remove the image '{image}'")
+    action = Action("remove image", f"delete image '{image}'")
     if image.startswith(_SNAPSHOT_PREFIX):
         found, snapshots = [], [image]
     else:
         found = _find_image(cloud, image)
         snapshots = _get_snapshot_ids(found)
     if found:
-        with errors.unless_missing():
-            cloud.call(doing, lambda ec2: ec2.deregister_image(ImageId=image), ImageError)
+        with errors.ignore_missing():
+            cloud.call(action, lambda ec2: ec2.deregister_image(ImageId=image), ImageError)
     for snapshot in snapshots:
-        with errors.unless_missing():
-            cloud.call(doing, partial(_remove_snapshot, snapshot), ImageError)
+        with errors.ignore_missing():
+            cloud.call(action, partial(_remove_snapshot, snapshot), ImageError)
 
 
 def _remove_snapshot(snapshot: str, ec2: Any) -> None:
@@ -105,7 +112,7 @@ def _remove_snapshot(snapshot: str, ec2: Any) -> None:
 
 
 def _list_images(cloud: Cloud, filters: dict[str, list[str]]) -> list[Any]:
-    found = cloud.listed("list prepared images", "describe_images", "Images", filters, Owners=["self"])
+    found = cloud.paginate("list prepared images", "describe_images", "Images", filters, Owners=["self"])
     return [image for image in found if image["State"] != "deregistered"]
 
 
@@ -115,7 +122,9 @@ def _find_image(cloud: Cloud, image_id: str) -> list[Any]:
 
 def _list_snapshots(cloud: Cloud, filters: dict[str, list[str]]) -> list[PreparedImage]:
     """Return snapshots; only those that `bake` created and that no image uses keep their tags."""
-    found = cloud.if_told("list snapshots", "describe_snapshots", "Snapshots", filters, OwnerIds=["self"])
+    found = cloud.paginate_if_supported(
+        "list snapshots", "describe_snapshots", "Snapshots", filters, OwnerIds=["self"]
+    )
     images = _list_images(cloud, {}) if found else []
     # A pending image may not list its snapshots yet.
     used = {*_get_snapshot_ids(images), *(image["ImageId"] for image in images)}
@@ -124,7 +133,7 @@ def _list_snapshots(cloud: Cloud, filters: dict[str, list[str]]) -> list[Prepare
         name, size = snapshot["SnapshotId"], snapshot.get("VolumeSize", 0) * 2**30
         origin = _ORIGIN_RE.match(snapshot.get("Description", ""))
         orphaned = origin is not None and used.isdisjoint({name, origin[1]})
-        snapshots.append(build_image(name, texts_of(snapshot), size, baked=orphaned, complete=False))
+        snapshots.append(build_image(name, get_tags(snapshot), size, baked=orphaned, complete=False))
     return snapshots
 
 
@@ -134,7 +143,7 @@ def _get_snapshot_ids(images: list[Any]) -> list[str]:
 
 
 def _to_image(image: Any) -> PreparedImage:
-    tags = texts_of(image)
+    tags = get_tags(image)
     size = sum(disk.get("Ebs", {}).get("VolumeSize", 0) for disk in image.get("BlockDeviceMappings", ()))
     baked = has_baked_name(image.get("Name", ""), tags)
     return build_image(

@@ -1,4 +1,4 @@
-"""Nodes as instances of EC2, or of a cloud that has its API."""
+"""Cloud provider for Amazon EC2 and EC2-compatible clouds."""
 
 from __future__ import annotations
 
@@ -37,37 +37,36 @@ from elasticluster.providers.common.machines import Failures, Machine, chunks, i
 from elasticluster.providers.common.provider import USABLE_PERCENT, BatchCloudProvider
 from elasticluster.providers.common.releases import release_of
 from elasticluster.providers.ec2_boto import instances, prepared
-from elasticluster.providers.ec2_boto.catalog import Catalog, Image, boots
-from elasticluster.providers.ec2_boto.client import LATE_SECONDS, LISTED_SECONDS, Cloud
+from elasticluster.providers.ec2_boto.catalog import Catalog, Image, can_boot
+from elasticluster.providers.ec2_boto.client import CONSISTENCY_SECONDS, LISTING_LAG_SECONDS, Cloud
 from elasticluster.providers.ec2_boto.errors import ID_RE, accused
 from elasticluster.providers.ec2_boto.preflight import Preflight
 from elasticluster.providers.ec2_boto.shared import Ec2Shared, ElasticIps
 from elasticluster.providers.ec2_boto.volumes import Ec2Volumes
 
-_TRANSITION_SECONDS = 300  # one that is being stopped can be started only afterwards
-_START_TIMEOUT = 600.0  # seconds, where no cluster says how long a start may take
+_TRANSITION_SECONDS = 300  # an instance must finish stopping before it can be started
+_START_TIMEOUT = 600.0  # seconds; used when there is no cluster record
 
 
 class BotoCloudProvider(BatchCloudProvider):
-    """EC2, and clouds that have its API.
+    """Cloud provider for Amazon EC2 and EC2-compatible clouds.
 
-    Machines of a kind are made by one call for up to 500 of them, which carries their tags and a token that
-    makes it safe to repeat. A cluster has a security group, unless its template names one for every kind, and
-    a key pair of its own, unless it names one.
+    Each idempotent API call launches and tags up to 500 instances of one node kind. A cluster gets its own
+    security group unless every node kind specifies one, and its own key pair unless one is configured.
 
     Args:
-        ec2_url: address of the service; empty: ``EC2_URL``, else as the SDK knows it for the region.
-        ec2_region: region; empty: as the SDK finds it.
-        ec2_access_key: id of an access key; empty: ``EC2_ACCESS_KEY``, else as the SDK finds credentials.
-        ec2_secret_key: the access key itself; empty: ``EC2_SECRET_KEY``.
-        storage_path: accepted for older programs; nothing is stored.
-        request_floating_ip: whether nodes get a public address where they get none by themselves.
-        **config: further keys of the cloud section.
+        ec2_url: endpoint URL; defaults to ``EC2_URL``, then to the region's AWS endpoint.
+        ec2_region: region name; defaults to boto3's configured region.
+        ec2_access_key: access key ID; defaults to ``EC2_ACCESS_KEY``, then to the AWS credential chain.
+        ec2_secret_key: secret access key; defaults to ``EC2_SECRET_KEY``.
+        storage_path: ignored; accepted for backward compatibility.
+        request_floating_ip: whether to request a public IP address for nodes that would not get one.
+        **config: other ``[cloud/NAME]`` settings.
     """
 
     captures_instances = True
     _images = prepared
-    listing_lag = LISTED_SECONDS
+    listing_lag = LISTING_LAG_SECONDS
     show_command = "aws ec2 describe-instances --instance-ids {}"
 
     def __init__(
@@ -94,53 +93,60 @@ class BotoCloudProvider(BatchCloudProvider):
         self._catalog = Catalog(cloud)
         self._addresses: ElasticIps = ElasticIps(cloud)
         self._shared: Ec2Shared = Ec2Shared(cloud, self._catalog, self._addresses, self._machines)
-        self._volumes = Ec2Volumes(cloud, self._machines, LISTED_SECONDS)
+        self._volumes = Ec2Volumes(cloud, self._machines, LISTING_LAG_SECONDS)
         self._account: str | None = None
 
     def account(self) -> str:
-        """Return the account's number with the region; empty where no STS is asked, as elsewhere than on AWS.
+        """Return the account ID and region, or an empty string if STS is unavailable, as it is outside AWS.
 
-        Another region has none of the machines either, and a profile may bring one along. To ask takes no
-        permission (STS API reference, "GetCallerIdentity").
+        The region is included because instances are regional and switching profiles can change it. The call
+        requires no permissions (STS API reference, "GetCallerIdentity").
         """
         if self._account is None:
-            told = self._cloud.ask("sts", lambda sts: str(sts.get_caller_identity()["Account"]))
-            self._account = f"{told} ({self._cloud.region})" if told else ""
+            account_id = self._cloud.query_service(
+                "sts", lambda sts: str(sts.get_caller_identity()["Account"])
+            )
+            self._account = f"{account_id} ({self._cloud.region})" if account_id else ""
         return self._account
 
     @property
     def keeps_volumes(self) -> bool:  # type: ignore[override]
-        """Whether a machine finds a volume again: on OpenStack, nobody tells under which name."""
+        """Whether persistent volumes are supported. OpenStack's ``ec2-api`` has no reliable device names."""
         return not self._cloud.is_openstack
 
     def preflight(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest], tell: Listener) -> None:
         if any(request.names for request in requests):
-            # All with one call, before single ones are asked for.
-            self._catalog.flavors([one for request in requests for one in texts(request.spec.flavor)])
-            same = [
-                replace(one, spec=self._near(self._same_image(one.spec, cluster.uuid, self._catalog.image)))
-                for one in requests
+            # Prefetch all flavors in one call.
+            self._catalog.flavors([name for request in requests for name in texts(request.spec.flavor)])
+            resolved = [
+                replace(
+                    request,
+                    spec=self._pin_to_volume_zone(
+                        self._same_image(request.spec, cluster.uuid, self._catalog.image)
+                    ),
+                )
+                for request in requests
             ]
-            Preflight(self._cloud, self._catalog, self._shared, self.config, tell).check(cluster, same)
+            Preflight(self._cloud, self._catalog, self._shared, self.config, tell).check(cluster, resolved)
 
     def _size(self, flavor: str) -> Mapping[str, int]:
-        """Return ``cpus``, ``memory_mb`` and ``gpus`` of a flavor; nothing where the cloud does not tell.
+        """Return a flavor's ``cpus``, ``memory_mb`` and ``gpus``; empty if unknown.
 
-        A machine's system sees less memory than its flavor has; 95 % of it is what AWS ParallelCluster
-        tells Slurm, too (its documentation, "SchedulableMemory").
+        The operating system sees less than the nominal memory, so report 95% of it, as AWS ParallelCluster
+        does for Slurm (see "SchedulableMemory" in its documentation).
         """
-        found = self._catalog.flavors([flavor]).get(flavor)
-        if not found:
+        info = self._catalog.flavors([flavor]).get(flavor)
+        if not info:
             return {}
         return {
-            "cpus": found["VCpuInfo"]["DefaultVCpus"],
-            "memory_mb": found["MemoryInfo"]["SizeInMiB"] * USABLE_PERCENT // 100,
-            "gpus": sum(one.get("Count", 0) for one in found.get("GpuInfo", {}).get("Gpus", ())),
+            "cpus": info["VCpuInfo"]["DefaultVCpus"],
+            "memory_mb": info["MemoryInfo"]["SizeInMiB"] * USABLE_PERCENT // 100,
+            "gpus": sum(gpu.get("Count", 0) for gpu in info.get("GpuInfo", {}).get("Gpus", ())),
         }
 
     def _fits(self, image: Image, spec: NodeSpec) -> bool:
         flavors = self._catalog.flavors(texts(spec.flavor)[:1]).values()
-        return all(boots(one, image) for one in flavors)
+        return all(can_boot(flavor, image) for flavor in flavors)
 
     def list_all_images(self) -> list[PreparedImage]:
         return [*super().list_all_images(), *prepared.list_orphaned_snapshots(self._cloud)]
@@ -154,26 +160,30 @@ class BotoCloudProvider(BatchCloudProvider):
     def os_release(self, spec: NodeSpec) -> Mapping[str, str]:
         return release_of(self._catalog.image(spec).name)
 
-    def _near(self, spec: NodeSpec) -> NodeSpec:
-        """Return a node in the zone of its cluster's volumes, whatever other ones its template names."""
+    def _pin_to_volume_zone(self, spec: NodeSpec) -> NodeSpec:
+        """Restrict a node to the zone of its cluster's volumes, overriding the template."""
         zone = str(spec.extra.get(VOLUME_ZONE) or "")
-        named = texts(spec.extra.get("network_ids"))
+        configured = texts(spec.extra.get("network_ids"))
         subnets = (
-            [one.id for one in self._catalog.subnets(named) if one.zone == zone] if zone and named else []
+            [subnet.id for subnet in self._catalog.subnets(configured) if subnet.zone == zone]
+            if zone and configured
+            else []
         )
-        if zone and named and not subnets:
+        if zone and configured and not subnets:
             raise SubnetError(
-                f"The cluster's volumes are in the zone '{zone}', and no subnet in `network_ids` is.",
-                hint="Name a subnet of that zone, too, or other volumes.",
+                f"No subnet in `network_ids` is in zone '{zone}', where the cluster's volumes are.",
+                hint="Add a subnet in that zone, or use different volumes.",
             )
-        place = {"network_ids": subnets} if subnets else {"availability_zone": zone}
-        return replace(spec, extra={**spec.extra, **place}) if zone else spec
+        placement = {"network_ids": subnets} if subnets else {"availability_zone": zone}
+        return replace(spec, extra={**spec.extra, **placement}) if zone else spec
 
     def _batch(self, request: InstanceRequest) -> Batch:
-        spec, uuid = self._near(request.spec), request.tags.uuid
-        keys = instances.placed(settings(spec, self.config), self._shared.own_name(request.tags))
+        spec, uuid = self._pin_to_volume_zone(request.spec), request.tags.uuid
+        keys = instances.resolve_placement_group(
+            settings(spec, self.config), self._shared.own_name(request.tags)
+        )
         flavors = texts(spec.flavor)
-        subnets = [one.id for one in self._catalog.subnets(texts(keys.get("network_ids")))]
+        subnets = [subnet.id for subnet in self._catalog.subnets(texts(keys.get("network_ids")))]
         cluster = self._prepared.get(uuid)
         timeout = cluster.start_timeout if cluster else _START_TIMEOUT
         base, image = self._find_images(request, self._catalog.image)
@@ -183,7 +193,7 @@ class BotoCloudProvider(BatchCloudProvider):
             keys=keys,
             image=image,
             base=base.id,
-            groups=self._shared.groups_of(spec, uuid, self._catalog.vpc_of([spec], self.config)),
+            groups=self._shared.groups_of(spec, uuid, self._catalog.resolve_vpc([spec], self.config)),
             key=self._shared.key_name(request),
             assigns_addresses=self._cloud.is_aws or (bool(subnets) and not self._cloud.is_openstack),
             tokens=str(keys.get("imdsv2") or ("required" if self._cloud.is_aws else "")),
@@ -191,100 +201,106 @@ class BotoCloudProvider(BatchCloudProvider):
         )
         return Batch(
             request=request,
-            make=launch.make,
+            make=launch.run,
             clock=self._cloud.clock,
-            size=instances.BATCH,
-            choices=[[Choice(flavor, one) for one in subnets] for flavor in flavors]
+            size=instances.BATCH_SIZE,
+            choices=[[Choice(flavor, subnet) for subnet in subnets] for flavor in flavors]
             if subnets
-            else [[Choice(flavor, zone)] for zone in self._zones(uuid, keys) for flavor in flavors],
+            else [[Choice(flavor, zone)] for zone in self._rank_zones(uuid, keys) for flavor in flavors],
             patience=float(keys.get("timeout") or (timeout if instances.is_spot(keys) else 0)),
         )
 
-    def _zones(self, uuid: str, keys: Mapping[str, Json]) -> Sequence[str]:
-        """Return the zones to try where no subnet is named, the best first; an empty one: the cloud's choice.
+    def _rank_zones(self, uuid: str, keys: Mapping[str, Json]) -> Sequence[str]:
+        """Return the zones to try, best first, if no subnet is configured. An empty name lets EC2 choose.
 
-        EC2 would choose one for each call, and traffic between zones is slow and billed. So it is the one
-        where the cluster is, else one that offers all of its flavors.
+        EC2 chooses a zone per call, and cross-zone traffic is slower and billed. Prefer the zone that the
+        cluster already uses, then one that offers all of its flavors.
         """
-        named, cluster = texts(keys.get("availability_zone")), self._prepared.get(uuid)
-        if named or not cluster or not self._cloud.is_aws:
-            return named or [""]
-        there = Counter(one.place.partition(" ")[0] for one in self._machines.of(uuid))
+        configured, cluster = texts(keys.get("availability_zone")), self._prepared.get(uuid)
+        if configured or not cluster or not self._cloud.is_aws:
+            return configured or [""]
+        usage = Counter(machine.place.partition(" ")[0] for machine in self._machines.of(uuid))
         flavors = {flavor for node in cluster.nodes for flavor in texts(node.spec.flavor)}
-        offers = Counter(zone for zones in self._catalog.zones_of(flavors).values() for zone in zones)
-        return sorted(self._catalog.default_zones(), key=lambda one: (-there[one], -offers[one], one)) or [""]
+        offers = Counter(zone for zones in self._catalog.get_flavor_zones(flavors).values() for zone in zones)
+        return sorted(
+            self._catalog.default_zones(), key=lambda zone: (-usage[zone], -offers[zone], zone)
+        ) or [""]
 
     def _describe(self, cluster: str | None = None, ids: Sequence[str] = ()) -> list[Machine]:
         if not ids:
-            return instances.to_machines(instances.described(self._cloud, instances.of_cluster(cluster)))
-        parts = chunks([one for one in ids if ID_RE.fullmatch(one)], instances.FILTER_VALUES)
-        found = (instances.described(self._cloud, {"instance-id": some}) for some in parts)
-        return [machine for some in found for machine in instances.to_machines(some)]
+            return instances.to_machines(
+                instances.describe_instances(self._cloud, instances.build_cluster_filter(cluster))
+            )
+        parts = chunks([id_ for id_ in ids if ID_RE.fullmatch(id_)], instances.MAX_FILTER_VALUES)
+        found = (instances.describe_instances(self._cloud, {"instance-id": chunk}) for chunk in parts)
+        return [machine for chunk in found for machine in instances.to_machines(chunk)]
 
     def _destroy(self, ids: Sequence[str]) -> Failures:
-        def terminate(some: list[str]) -> None:
-            def is_late(error: CloudProviderError) -> bool:
-                alive = any(self._machines.was_alive(one) for one in accused(error) if one in some)
+        def terminate(chunk: list[str]) -> None:
+            def is_propagating(error: CloudProviderError) -> bool:
+                alive = any(self._machines.was_alive(id_) for id_ in accused(error) if id_ in chunk)
                 return isinstance(error, InstanceNotFoundError) and alive
 
             self._cloud.retry(
-                lambda: self._change("destroy", some, lambda ec2: ec2.terminate_instances(InstanceIds=some)),
-                is_late,
-                LATE_SECONDS,
+                lambda: self._change_state(
+                    "destroy", chunk, lambda ec2: ec2.terminate_instances(InstanceIds=chunk)
+                ),
+                is_propagating,
+                CONSISTENCY_SECONDS,
             )
 
-        return in_bulk(terminate, ids, instances.PAGE, accused)
+        return in_bulk(terminate, ids, instances.PAGE_SIZE, accused)
 
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
-        return self._start_again(ids) if on else self._halt(ids)
+        return self._power_on(ids) if on else self._power_off(ids)
 
-    def _halt(self, ids: Sequence[str]) -> Failures:
-        """Stop machines and keep their disks; spot machines cannot be stopped."""
-        kept = [one for one in ids if self._machines.known[one].pausable]
+    def _power_off(self, ids: Sequence[str]) -> Failures:
+        """Stop instances, keeping their disks. Spot Instances cannot be stopped."""
+        pausable = [id_ for id_ in ids if self._machines.known[id_].pausable]
         spot = {
-            one: UnsupportedError(f"The machine '{one}' cannot be stopped and kept: it is a spot machine.")
-            for one in ids
-            if one not in kept
+            id_: UnsupportedError(f"Cannot pause instance '{id_}': it is a Spot Instance.")
+            for id_ in ids
+            if id_ not in pausable
         }
 
-        def stop(some: list[str]) -> None:
-            self._change("stop", some, lambda ec2: ec2.stop_instances(InstanceIds=some))
+        def stop(chunk: list[str]) -> None:
+            self._change_state("stop", chunk, lambda ec2: ec2.stop_instances(InstanceIds=chunk))
 
-        return spot | in_bulk(stop, kept, instances.PAGE, accused)
+        return spot | in_bulk(stop, pausable, instances.PAGE_SIZE, accused)
 
-    def _start_again(self, ids: Sequence[str]) -> Failures:
+    def _power_on(self, ids: Sequence[str]) -> Failures:
         known = self._machines.known
-        full: dict[str, CloudProviderError] = {}  # places without room, where others need not be tried
+        exhausted: dict[str, CloudProviderError] = {}  # zone and flavor pairs that are out of capacity
 
-        def start(some: list[str]) -> None:
-            places = {known[one].place for one in some}
-            if places <= full.keys():
-                raise full[places.pop()]
+        def start(chunk: list[str]) -> None:
+            pools = {known[id_].place for id_ in chunk}
+            if pools <= exhausted.keys():
+                raise exhausted[pools.pop()]
             try:
-                self._change("start", some, lambda ec2: ec2.start_instances(InstanceIds=some))
+                self._change_state("start", chunk, lambda ec2: ec2.start_instances(InstanceIds=chunk))
             except (CapacityError, QuotaError) as exc:
-                if len(some) == 1:
-                    full[places.pop()] = exc
+                if len(chunk) == 1:
+                    exhausted[pools.pop()] = exc
                 raise
 
-        def stops(error: CloudProviderError) -> bool:
-            there = self._machines.look_up(accused(error)) if type(error) is InstanceError else ()
-            throttled = isinstance(error, ThrottledError)  # after a thousand, two a second
-            return throttled or any(one.state is InstanceState.STOPPED for one in there)
+        def should_retry(error: CloudProviderError) -> bool:
+            machines = self._machines.look_up(accused(error)) if type(error) is InstanceError else ()
+            throttled = isinstance(error, ThrottledError)  # EC2 allows a burst of 1000, then two per second
+            return throttled or any(machine.state is InstanceState.STOPPED for machine in machines)
 
         return in_bulk(
-            lambda some: self._cloud.retry(lambda: start(some), stops, _TRANSITION_SECONDS),
-            sorted(ids, key=lambda one: known[one].place),
-            instances.BATCH,
+            lambda chunk: self._cloud.retry(lambda: start(chunk), should_retry, _TRANSITION_SECONDS),
+            sorted(ids, key=lambda id_: known[id_].place),
+            instances.BATCH_SIZE,
             accused,
         )
 
-    def _change(self, verb: str, ids: Sequence[str], work: Any) -> None:
-        named = f"'{ids[0]}'" + (f" and {len(ids) - 1} more" if len(ids) > 1 else "")
-        self._cloud.call(Action(f"{verb} machine", f"{verb} the machine {named}"), work, InstanceError)
+    def _change_state(self, verb: str, ids: Sequence[str], operation: Any) -> None:
+        label = f"'{ids[0]}'" + (f" and {len(ids) - 1} more" if len(ids) > 1 else "")
+        self._cloud.call(Action(f"{verb} machine", f"{verb} instance {label}"), operation, InstanceError)
 
     def _console(self, instance_id: str) -> str:
-        """Return what a machine wrote to its console, up to now where its type can tell."""
+        """Return an instance's console output, using the latest output if its type supports that."""
 
         def read(**latest: bool) -> str:
             return self._cloud.call(
@@ -299,9 +315,15 @@ class BotoCloudProvider(BatchCloudProvider):
 
     def _share(self, cluster: ClusterRecord, key: KeyPair) -> None:
         super()._share(cluster, key)
-        own, keys = self._shared.own_name(tags_of(cluster)), (node.spec.extra for node in cluster.nodes)
-        if any(instances.placed(one, own).get("placement_group") == own for one in keys):
+        cluster_group, extras = (
+            self._shared.own_name(tags_of(cluster)),
+            (node.spec.extra for node in cluster.nodes),
+        )
+        if any(
+            instances.resolve_placement_group(extra, cluster_group).get("placement_group") == cluster_group
+            for extra in extras
+        ):
             self._shared.ensure_placement_group(tags_of(cluster))
 
     def _network_of(self, cluster: ClusterRecord) -> str:
-        return self._catalog.vpc_of([node.spec for node in cluster.nodes], self.config)
+        return self._catalog.resolve_vpc([node.spec for node in cluster.nodes], self.config)

@@ -22,9 +22,14 @@ from elasticluster.providers.common.shared import GROUP, KEY, Group, Shared
 from elasticluster.providers.common.tags import PREFIX, full_name, to_strings, to_tags
 from elasticluster.providers.ec2_boto import errors
 from elasticluster.providers.ec2_boto.catalog import Catalog
-from elasticluster.providers.ec2_boto.client import LATE_SECONDS, Cloud
-from elasticluster.providers.ec2_boto.instances import PAGE, of_cluster, tagged, texts_of
-from elasticluster.providers.ec2_boto.openstack import FOR
+from elasticluster.providers.ec2_boto.client import CONSISTENCY_SECONDS, Cloud
+from elasticluster.providers.ec2_boto.instances import (
+    PAGE_SIZE,
+    build_cluster_filter,
+    build_tag_spec,
+    get_tags,
+)
+from elasticluster.providers.ec2_boto.openstack import INSTANCE_TAG
 
 ADDRESS = "elastic IP"
 PLACEMENT_GROUP = "placement group"
@@ -34,39 +39,41 @@ _TYPES = {
     "elastic-ip": ADDRESS,
     "placement-group": PLACEMENT_GROUP,
 }
-"""What we make, by EC2's words for types of resources (EC2 API reference, DescribeTags)."""
+"""Our resource types by their EC2 names (EC2 API reference, DescribeTags)."""
 
 _BY_NAME = (KEY, PLACEMENT_GROUP)
 
-_ENDING_SECONDS = 30  # by then it is known everywhere that a machine was destroyed
-_RELEASE_SECONDS = 300  # to wait for machines that use a group; EC2 takes a minute or two to end them
-_FIRST_PAUSE, _PAUSE = 8, 15  # seconds at most; a machine takes more to end
-_SHOWN = 3  # names of what uses a group
+_PROPAGATION_SECONDS = 30  # time for a termination to become visible throughout EC2
+_RELEASE_SECONDS = 300  # instances take a minute or two to terminate and release a group
+_INITIAL_DELAY, _MAX_DELAY = 8, 15  # seconds; termination takes longer
+_MAX_SHOWN = 3  # resources to list in a "group in use" error
 
 
 class ElasticIps(Addresses):
-    """Elastic IP addresses; they carry our tags and the id of the machine that they are for."""
+    """Elastic IP addresses, tagged with their cluster and instance ID."""
 
     _cloud: Cloud
 
     def listed(self, cluster: str | None = None) -> list[Address]:
-        found = self._cloud.listed("list addresses", "describe_addresses", "Addresses", of_cluster(cluster))
+        found = self._cloud.paginate(
+            "list addresses", "describe_addresses", "Addresses", build_cluster_filter(cluster)
+        )
         return [
             Address(
-                id=one["AllocationId"],
-                ip=one["PublicIp"],
-                tags=to_tags(texts_of(one)),
-                machine=texts_of(one).get(FOR, ""),
-                attachment=one.get("AssociationId", ""),
+                id=address["AllocationId"],
+                ip=address["PublicIp"],
+                tags=to_tags(get_tags(address)),
+                machine=get_tags(address).get(INSTANCE_TAG, ""),
+                attachment=address.get("AssociationId", ""),
             )
-            for one in found
-            if is_owned(to_tags(texts_of(one)).uuid, cluster)
+            for address in found
+            if is_owned(to_tags(get_tags(address)).uuid, cluster)
         ]
 
     def attach(self, machine: Machine, known: Address | None) -> str:
         address = known or self._allocate(machine)
         self._cloud.call(
-            Action("give address", f"give the address {address.ip} to machine '{machine.id}'"),
+            Action("give address", f"associate address {address.ip} with instance '{machine.id}'"),
             lambda ec2: ec2.associate_address(
                 AllocationId=address.id, InstanceId=machine.id, AllowReassociation=False
             ),
@@ -75,13 +82,13 @@ class ElasticIps(Addresses):
 
     def remove(self, address: Address) -> None:
         def release() -> None:
-            if address.attachment:  # one in use cannot be released
-                with errors.unless_missing():
+            if address.attachment:  # an associated address cannot be released
+                with errors.ignore_missing():
                     self._cloud.call(
-                        Action("take address", f"take the address '{address.ip}' away"),
+                        Action("take address", f"disassociate address '{address.ip}'"),
                         lambda ec2: ec2.disassociate_address(AssociationId=address.attachment),
                     )
-            with errors.unless_missing():
+            with errors.ignore_missing():
                 self._cloud.call(
                     Action("release address", f"release the address '{address.ip}'"),
                     lambda ec2: ec2.release_address(AllocationId=address.id),
@@ -91,21 +98,24 @@ class ElasticIps(Addresses):
 
     def _allocate(self, machine: Machine) -> Address:
         tags = machine.tags
-        written = to_strings(tags) | {"Name": f"{tags.name}-{tags.node or tags.kind}", FOR: machine.id}
-        made = self._cloud.call(
-            Action("allocate address for machine", f"allocate an address for machine '{machine.id}'"),
+        ec2_tags = to_strings(tags) | {
+            "Name": f"{tags.name}-{tags.node or tags.kind}",
+            INSTANCE_TAG: machine.id,
+        }
+        response = self._cloud.call(
+            Action("allocate address for machine", f"allocate an address for instance '{machine.id}'"),
             lambda ec2: ec2.allocate_address(
-                Domain="vpc", TagSpecifications=[tagged("elastic-ip", self._cloud.tags | written)]
+                Domain="vpc", TagSpecifications=[build_tag_spec("elastic-ip", self._cloud.tags | ec2_tags)]
             ),
         )
-        return Address(id=made["AllocationId"], ip=made["PublicIp"], tags=tags, machine=machine.id)
+        return Address(id=response["AllocationId"], ip=response["PublicIp"], tags=tags, machine=machine.id)
 
 
 class Ec2Shared(Shared):
-    """What a cluster's instances share; all of it carries our tags."""
+    """The tagged resources that a cluster's instances share."""
 
     groups_are_unique = True
-    add_rule = f"Add a rule to {{}} that lets TCP port {SSH_PORT} in from your address"
+    add_rule = f"Add a rule to {{}} that allows TCP port {SSH_PORT} from your address"
 
     def __init__(self, cloud: Cloud, catalog: Catalog, addresses: ElasticIps, machines: Machines) -> None:
         super().__init__(cloud)
@@ -115,20 +125,20 @@ class Ec2Shared(Shared):
         self._machines = machines
 
     def own_name(self, tags: Tags) -> str:
-        """Return a name that tells whose a thing is, where key pairs have no tags."""
+        """Return the name for a cluster's resources. It encodes the owner if key pairs cannot be tagged."""
         return full_name(tags) if self._cloud.is_openstack else super().own_name(tags)
 
     def groups(self, cluster: str | None = None) -> list[Group]:
-        found = self._all_groups(of_cluster(cluster) if cluster else {})
+        found = self._describe_groups(build_cluster_filter(cluster) if cluster else {})
         return [
             Group(
-                id=one["GroupId"],
-                name=one.get("GroupName", ""),
-                network=one.get("VpcId", ""),
-                rules=tuple(rule for allowed in one.get("IpPermissions", ()) for rule in _rules_of(allowed)),
+                id=group["GroupId"],
+                name=group.get("GroupName", ""),
+                network=group.get("VpcId", ""),
+                rules=tuple(rule for entry in group.get("IpPermissions", ()) for rule in _to_rules(entry)),
             )
-            for one in found
-            if not cluster or is_owned(to_tags(texts_of(one)).uuid, cluster)
+            for group in found
+            if not cluster or is_owned(to_tags(get_tags(group)).uuid, cluster)
         ]
 
     def named_groups(self, names: Sequence[str], network: str = "") -> list[Group]:
@@ -136,23 +146,23 @@ class Ec2Shared(Shared):
 
     def make_group(self, tags: Tags, network: str) -> Group:
         name = self.own_name(tags)
-        place: Any = {"VpcId": network} if network else {}
-        made = self._cloud.call(
-            Action("make security group", f"make the security group '{name}'"),
+        vpc: Any = {"VpcId": network} if network else {}
+        response = self._cloud.call(
+            Action("make security group", f"create security group '{name}'"),
             lambda ec2: ec2.create_security_group(
                 GroupName=name,
                 Description=f"ElastiCluster: machines of one cluster ({tags.uuid})",
                 TagSpecifications=[
-                    tagged("security-group", self._cloud.tags | {"Name": name} | to_strings(tags))
+                    build_tag_spec("security-group", self._cloud.tags | {"Name": name} | to_strings(tags))
                 ],
-                **place,
+                **vpc,
             ),
             SecurityGroupError,
         )
-        return Group(id=made["GroupId"], name=name)
+        return Group(id=response["GroupId"], name=name)
 
     def add_rules(self, group: Group, rules: Sequence[Rule]) -> None:
-        permissions = [_permission(rule) for rule in rules]
+        permissions = [_to_permission(rule) for rule in rules]
 
         def add() -> None:
             self._cloud.call(
@@ -161,10 +171,10 @@ class Ec2Shared(Shared):
                 SecurityGroupError,
             )
 
-        self._cloud.retry(add, errors.is_missing, LATE_SECONDS)
+        self._cloud.retry(add, errors.is_missing, CONSISTENCY_SECONDS)
 
     def delete_rules(self, group: Group, rules: Sequence[Rule]) -> None:
-        permissions = [_permission(rule, description="") for rule in rules]
+        permissions = [_to_permission(rule, description="") for rule in rules]
         self._cloud.call(
             Action("delete rules from security group", f"delete rules from the security group '{group.id}'"),
             lambda ec2: ec2.revoke_security_group_ingress(GroupId=group.id, IpPermissions=permissions),
@@ -172,52 +182,64 @@ class Ec2Shared(Shared):
         )
 
     def ensure_placement_group(self, tags: Tags) -> None:
-        """Make a cluster's own placement group, whose machines are near each other."""
-        name, written = self.own_name(tags), tagged("placement-group", self._cloud.tags | to_strings(tags))
+        """Create the cluster's placement group if it does not exist."""
+        name, tag_spec = (
+            self.own_name(tags),
+            build_tag_spec("placement-group", self._cloud.tags | to_strings(tags)),
+        )
         with contextlib.suppress(ExistsError):
             self._cloud.call(
-                Action("make placement group", f"make the placement group '{name}'"),
+                Action("make placement group", f"create placement group '{name}'"),
                 lambda ec2: ec2.create_placement_group(
-                    GroupName=name, Strategy="cluster", TagSpecifications=[written]
+                    GroupName=name, Strategy="cluster", TagSpecifications=[tag_spec]
                 ),
             )
 
     def check_key(self, name: str, key: KeyPair) -> bool:
-        """Return whether EC2 has a key pair; it takes keys of some types only (API, ImportKeyPair)."""
-        kind = PublicKey.read(key.public_path).type
-        if kind not in (RSA, ED25519):
+        """Return whether a key pair exists, rejecting key types that ImportKeyPair does not support."""
+        key_type = PublicKey.read(key.public_path).type
+        if key_type not in (RSA, ED25519):
             raise KeypairError(
-                f"EC2 takes no keys of the type {kind} ({key.public_path}), only RSA and ed25519.",
-                hint="Make another one with `ssh-keygen -t ed25519`, or name none in [login/…]: each cluster "
-                "then gets its own.",
+                f"Unsupported key type {key_type} in {key.public_path}: EC2 accepts only RSA and ed25519.",
+                hint="Create a key with `ssh-keygen -t ed25519`, or remove the key from [login/…] to have "
+                "one generated for each cluster.",
             )
         return super().check_key(name, key)
 
     def key(self, name: str) -> tuple[str, str] | None:
-        found = self._cloud.listed(
+        found = self._cloud.paginate(
             "list key pairs", "describe_key_pairs", "KeyPairs", {"key-name": [name]}, IncludePublicKey=True
         )
-        return next(((one.get("PublicKey", ""), one.get("KeyFingerprint", "")) for one in found), None)
+        return next(((pair.get("PublicKey", ""), pair.get("KeyFingerprint", "")) for pair in found), None)
 
     def upload_key(self, name: str, public: PublicKey, tags: Tags | None) -> None:
-        written: Any = (
-            {"TagSpecifications": [tagged("key-pair", self._cloud.tags | to_strings(tags))]} if tags else {}
+        options: Any = (
+            {"TagSpecifications": [build_tag_spec("key-pair", self._cloud.tags | to_strings(tags))]}
+            if tags
+            else {}
         )
         self._cloud.call(
             Action("upload public key", f"upload the public key '{name}'"),
-            lambda ec2: ec2.import_key_pair(KeyName=name, PublicKeyMaterial=public.line.encode(), **written),
+            lambda ec2: ec2.import_key_pair(KeyName=name, PublicKeyMaterial=public.line.encode(), **options),
             KeypairError,
         )
 
     def resources(self, cluster: str | None = None) -> list[Resource]:
-        wanted = of_cluster(cluster)
-        keys = self._cloud.listed("list key pairs", "describe_key_pairs", "KeyPairs", wanted)
-        found = [(GROUP, one["GroupId"], to_tags(texts_of(one))) for one in self._all_groups(wanted)]
-        found += [(KEY, one["KeyName"], to_tags(texts_of(one))) for one in keys]
-        found += [(ADDRESS, one.id, one.tags) for one in self._addresses.listed(cluster)]
-        what = "describe_placement_groups"
-        near = self._cloud.if_told("list placement groups", what, "PlacementGroups", wanted) or []
-        found += [(PLACEMENT_GROUP, one["GroupName"], to_tags(texts_of(one))) for one in near]
+        filters = build_cluster_filter(cluster)
+        keys = self._cloud.paginate("list key pairs", "describe_key_pairs", "KeyPairs", filters)
+        found = [
+            (GROUP, group["GroupId"], to_tags(get_tags(group))) for group in self._describe_groups(filters)
+        ]
+        found += [(KEY, key["KeyName"], to_tags(get_tags(key))) for key in keys]
+        found += [(ADDRESS, address.id, address.tags) for address in self._addresses.listed(cluster)]
+        operation = "describe_placement_groups"
+        placement_groups = (
+            self._cloud.paginate_if_supported("list placement groups", operation, "PlacementGroups", filters)
+            or []
+        )
+        found += [
+            (PLACEMENT_GROUP, group["GroupName"], to_tags(get_tags(group))) for group in placement_groups
+        ]
         return [
             Resource(type=kind, id=name, tags=tags)
             for kind, name, tags in found
@@ -225,15 +247,16 @@ class Ec2Shared(Shared):
         ]
 
     def left(self, cluster: str) -> list[Resource]:
-        """Return what a cluster may have, with one call for all types; tags outlive what they are on."""
+        """List a cluster's resources in one call. Tags outlive resources, so some may already be deleted."""
         if self._cloud.is_openstack:
             return super().left(cluster)
         filters = {"key": [f"{PREFIX}*"], "resource-type": [*_TYPES]}
-        written: dict[tuple[str, str], dict[str, str]] = defaultdict(dict)
-        for one in self._cloud.listed("list what is shared", "describe_tags", "Tags", filters):
-            written[one["ResourceType"], one["ResourceId"]][one["Key"]] = one["Value"]
-        found = [(_TYPES[kind], name, to_tags(texts)) for (kind, name), texts in written.items()]
-        return [  # some clouds with EC2's API know key pairs by their names only
+        resource_tags: dict[tuple[str, str], dict[str, str]] = defaultdict(dict)
+        action = Action("list what is shared", "list shared resources")
+        for tag in self._cloud.paginate(action, "describe_tags", "Tags", filters):
+            resource_tags[tag["ResourceType"], tag["ResourceId"]][tag["Key"]] = tag["Value"]
+        found = [(_TYPES[kind], name, to_tags(values)) for (kind, name), values in resource_tags.items()]
+        return [  # some EC2-compatible clouds identify key pairs only by name
             Resource(type=kind, id=self.own_name(tags) if kind in _BY_NAME else name, tags=tags)
             for kind, name, tags in found
             if is_owned(tags.uuid, cluster)
@@ -243,16 +266,18 @@ class Ec2Shared(Shared):
         name = resource.id
         if resource.type == KEY:
             self._cloud.call(
-                Action("remove key pair", f"remove the key pair '{name}'"),
+                Action("remove key pair", f"delete key pair '{name}'"),
                 lambda ec2: ec2.delete_key_pair(KeyName=name),
             )
         elif resource.type == PLACEMENT_GROUP:
             self._cloud.retry(
                 lambda: self._remove_placement_group(name),
-                lambda error: errors.code_of(error) == "InvalidPlacementGroup.InUse",  # machines are ending
+                lambda error: (
+                    errors.get_error_code(error) == "InvalidPlacementGroup.InUse"
+                ),  # still terminating
                 _RELEASE_SECONDS,
-                _FIRST_PAUSE,
-                _PAUSE,
+                _INITIAL_DELAY,
+                _MAX_DELAY,
             )
         elif resource.type == ADDRESS:
             for address in self._addresses.listed(resource.tags.uuid):
@@ -262,19 +287,19 @@ class Ec2Shared(Shared):
             self._remove_group(name)
 
     def _remove_placement_group(self, name: str) -> None:
-        with errors.unless_missing():
+        with errors.ignore_missing():
             self._cloud.call(
-                Action("remove placement group", f"remove the placement group '{name}'"),
+                Action("remove placement group", f"delete placement group '{name}'"),
                 lambda ec2: ec2.delete_placement_group(GroupName=name),
             )
 
     def _remove_group(self, group: str) -> None:
-        """Remove a group as soon as the machines that use it have ended."""
+        """Delete a security group once its instances have terminated."""
 
         def remove() -> None:
-            with errors.unless_missing():
+            with errors.ignore_missing():
                 self._cloud.call(
-                    Action("remove security group", f"remove the security group '{group}'"),
+                    Action("remove security group", f"delete security group '{group}'"),
                     lambda ec2: ec2.delete_security_group(GroupId=group),
                     SecurityGroupError,
                 )
@@ -283,57 +308,65 @@ class Ec2Shared(Shared):
             return isinstance(error, InUseError)
 
         try:
-            self._cloud.retry(remove, in_use, _ENDING_SECONDS, _FIRST_PAUSE, _PAUSE)
+            self._cloud.retry(remove, in_use, _PROPAGATION_SECONDS, _INITIAL_DELAY, _MAX_DELAY)
         except InUseError as exc:
-            staying = self._users(group)
-            if staying:
-                more = f" and {len(staying) - _SHOWN} more" if staying[_SHOWN:] else ""
+            users = self._list_group_users(group)
+            if users:
+                more = f" and {len(users) - _MAX_SHOWN} more" if users[_MAX_SHOWN:] else ""
                 raise SecurityGroupError(
-                    f"The security group '{group}' is still in use by {', '.join(staying[:_SHOWN])}{more}.",
-                    hint="Take it away there, then run the same command again.",
+                    f"Security group '{group}' is still in use by {', '.join(users[:_MAX_SHOWN])}{more}.",
+                    hint="Remove the group from those resources, then rerun the command.",
                 ) from exc
-            self._cloud.retry(remove, in_use, _RELEASE_SECONDS, _FIRST_PAUSE, _PAUSE)
+            self._cloud.retry(remove, in_use, _RELEASE_SECONDS, _INITIAL_DELAY, _MAX_DELAY)
 
-    def _users(self, group: str) -> list[str]:
-        """Return the ids of what uses a group and is not about to end: there may be hundreds."""
-        where, filters = "NetworkInterfaces", {"group-id": [group]}
-        found = self._cloud.listed("list network interfaces", "describe_network_interfaces", where, filters)
-        users = {one.get("Attachment", {}).get("InstanceId") or one["NetworkInterfaceId"] for one in found}
+    def _list_group_users(self, group: str) -> list[str]:
+        """Return the IDs of the resources that use a group, excluding terminating instances."""
+        path, filters = "NetworkInterfaces", {"group-id": [group]}
+        nics = self._cloud.paginate("list network interfaces", "describe_network_interfaces", path, filters)
+        users = {nic.get("Attachment", {}).get("InstanceId") or nic["NetworkInterfaceId"] for nic in nics}
         if users:
-            staying = users - (self._machines.destroyed & self._machines.known.keys())
-            there = self._machines.look_up(staying)
-            return sorted(staying - {one.id for one in there if one.state is InstanceState.TERMINATED})
-        named = self._all_groups({"ip-permission.group-id": [group]})  # by a rule of theirs
-        return sorted({one["GroupId"] for one in named} - {group})
+            active = users - (self._machines.destroyed & self._machines.known.keys())
+            machines = self._machines.look_up(active)
+            return sorted(
+                active - {machine.id for machine in machines if machine.state is InstanceState.TERMINATED}
+            )
+        referrers = self._describe_groups(
+            {"ip-permission.group-id": [group]}
+        )  # groups whose rules refer to it
+        return sorted({other["GroupId"] for other in referrers} - {group})
 
-    def _all_groups(self, filters: Mapping[str, list[str]]) -> list[Any]:
-        return self._cloud.listed(
+    def _describe_groups(self, filters: Mapping[str, list[str]]) -> list[Any]:
+        return self._cloud.paginate(
             "list security groups",
             "describe_security_groups",
             "SecurityGroups",
             filters,
-            PaginationConfig={"PageSize": PAGE},  # such a call has a larger allowance
+            PaginationConfig={"PageSize": PAGE_SIZE},  # paginated calls have a higher rate limit
         )
 
 
-def _rules_of(allowed: Mapping[str, Any]) -> list[Rule]:
-    """Return a rule for each network, list of networks (by its id) and group that something is allowed to."""
-    protocol, first, last = allowed.get("IpProtocol", ""), allowed.get("FromPort"), allowed.get("ToPort")
-    if protocol == "-1":  # everything
+def _to_rules(permission: Mapping[str, Any]) -> list[Rule]:
+    """Expand an EC2 permission into one rule per CIDR block, prefix list ID and source group."""
+    protocol, first, last = (
+        permission.get("IpProtocol", ""),
+        permission.get("FromPort"),
+        permission.get("ToPort"),
+    )
+    if protocol == "-1":  # all protocols
         protocol, first, last = "", None, None
-    networks = [one.get("CidrIp", "") for one in allowed.get("IpRanges", ())]
-    networks += [one.get("CidrIpv6", "") for one in allowed.get("Ipv6Ranges", ())]
-    networks += [one.get("PrefixListId", "") for one in allowed.get("PrefixListIds", ())]
-    groups = [one.get("GroupId", "") for one in allowed.get("UserIdGroupPairs", ())]
+    networks = [entry.get("CidrIp", "") for entry in permission.get("IpRanges", ())]
+    networks += [entry.get("CidrIpv6", "") for entry in permission.get("Ipv6Ranges", ())]
+    networks += [entry.get("PrefixListId", "") for entry in permission.get("PrefixListIds", ())]
+    groups = [entry.get("GroupId", "") for entry in permission.get("UserIdGroupPairs", ())]
     return [
-        *(Rule(protocol=protocol, first=first, last=last, source=one) for one in networks if one),
-        *(Rule(protocol=protocol, first=first, last=last, group=one) for one in groups if one),
+        *(Rule(protocol=protocol, first=first, last=last, source=network) for network in networks if network),
+        *(Rule(protocol=protocol, first=first, last=last, group=group) for group in groups if group),
     ]
 
 
-def _permission(rule: Rule, description: str = "SSH") -> Any:
+def _to_permission(rule: Rule, description: str = "SSH") -> Any:
     if rule.group:
         return {"IpProtocol": "-1", "UserIdGroupPairs": [{"GroupId": rule.group}]}
-    asked = {"IpProtocol": rule.protocol, "FromPort": rule.first, "ToPort": rule.last}
+    permission = {"IpProtocol": rule.protocol, "FromPort": rule.first, "ToPort": rule.last}
     ranges, name = ("Ipv6Ranges", "CidrIpv6") if ":" in str(rule.source) else ("IpRanges", "CidrIp")
-    return asked | {ranges: [filled({name: rule.source, "Description": description})]}
+    return permission | {ranges: [filled({name: rule.source, "Description": description})]}

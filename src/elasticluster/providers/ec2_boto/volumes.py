@@ -24,7 +24,7 @@ from elasticluster.providers.common.volumes import (
 )
 from elasticluster.providers.ec2_boto import errors
 from elasticluster.providers.ec2_boto.client import Cloud
-from elasticluster.providers.ec2_boto.instances import tagged, texts_of
+from elasticluster.providers.ec2_boto.instances import build_tag_spec, get_tags
 
 log = logging.getLogger("elasticluster")
 
@@ -50,9 +50,9 @@ class Ec2Volumes(Volumes):
     def list_all(self) -> list[Volume]:
         disks = self._describe("tag-key", NAME)
         return [
-            _volume(disk)
+            _to_volume(disk)
             for disk in disks
-            if disk["State"] not in {"deleting", "deleted"} and NAME in texts_of(disk)
+            if disk["State"] not in {"deleting", "deleted"} and NAME in get_tags(disk)
         ]
 
     def validate(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeSpec) -> None:
@@ -68,7 +68,7 @@ class Ec2Volumes(Volumes):
     def create(self, spec: VolumeSpec, tags: Mapping[str, str], machine: Machine) -> None:
         """Create a volume that is encrypted like the instance's boot disk."""
         disks = self._describe("attachment.instance-id", machine.id)
-        encrypted = [disk for disk in disks if disk.get("Encrypted") and NAME not in texts_of(disk)]
+        encrypted = [disk for disk in disks if disk.get("Encrypted") and NAME not in get_tags(disk)]
         all_tags = {**self._cloud.tags, "Name": label_of(spec.name, tags[OWNER]), **tags}
         request: dict[str, Any] = {
             "AvailabilityZone": zone_of(machine),
@@ -78,7 +78,7 @@ class Ec2Volumes(Volumes):
             "Encrypted": bool(encrypted),
             "KmsKeyId": encrypted[0].get("KmsKeyId") if encrypted else None,
             "ClientToken": tags[FILE_SYSTEM],
-            "TagSpecifications": [tagged("volume", all_tags)],
+            "TagSpecifications": [build_tag_spec("volume", all_tags)],
         }
         self._cloud.call(
             Action("create volume", f"create the volume '{spec.name}'"),
@@ -115,14 +115,14 @@ class Ec2Volumes(Volumes):
         )
 
     def _delete(self, volume: Volume) -> None:
-        with errors.unless_missing():
+        with errors.ignore_missing():
             self._cloud.call(
                 Action("delete volume", f"delete the volume '{volume.name}'"),
                 lambda ec2: ec2.delete_volume(VolumeId=volume.id),
             )
 
     def _describe(self, field: str, value: str) -> list[Any]:
-        return self._cloud.listed("list volumes", "describe_volumes", "Volumes", {field: [value]})
+        return self._cloud.paginate("list volumes", "describe_volumes", "Volumes", {field: [value]})
 
 
 def _check_type_and_size(spec: VolumeSpec) -> None:
@@ -140,25 +140,25 @@ def _check_type_and_size(spec: VolumeSpec) -> None:
         )
 
 
-def _volume(found: Mapping[str, Any]) -> Volume:
-    """Return a volume as EC2 describes it.
+def _to_volume(disk: Mapping[str, Any]) -> Volume:
+    """Convert an EBS volume description.
 
-    Newer machines see it under its id, others under the name that was asked for, or that with other letters
-    ("Device names for volumes").
+    Newer instance types expose a volume under its ID. Others use the requested device name, possibly with a
+    different prefix (EC2 user guide, "Device names for volumes").
     """
-    had: Mapping[str, Any] = next(
-        (one for one in found.get("Attachments", ()) if one["State"] != "detached"), {}
+    attachment: Mapping[str, Any] = next(
+        (entry for entry in disk.get("Attachments", ()) if entry["State"] != "detached"), {}
     )
-    device = str(had.get("Device", ""))
-    by_id = f"/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_{found['VolumeId'].replace('-', '')}"
+    device = str(attachment.get("Device", ""))
+    by_id = f"/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_{disk['VolumeId'].replace('-', '')}"
     return volume_of(
-        texts_of(found),
-        id=found["VolumeId"],
-        size=found["Size"],
-        status=_STATUSES.get(found["State"], VolumeStatus.READY),
-        type=found.get("VolumeType", ""),
-        encrypted=found.get("Encrypted", False),
-        zone=found["AvailabilityZone"],
-        instance=had.get("InstanceId", ""),
+        get_tags(disk),
+        id=disk["VolumeId"],
+        size=disk["Size"],
+        status=_STATUSES.get(disk["State"], VolumeStatus.READY),
+        type=disk.get("VolumeType", ""),
+        encrypted=disk.get("Encrypted", False),
+        zone=disk["AvailabilityZone"],
+        instance=attachment.get("InstanceId", ""),
         devices=(by_id, device.replace("/sd", "/xvd"), device) if device else (by_id,),
     )

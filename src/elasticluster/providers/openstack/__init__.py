@@ -1,7 +1,7 @@
-"""The ``openstack`` cloud provider: nodes are servers on an OpenStack cloud.
+"""The ``openstack`` cloud provider.
 
-Its configuration keys are here and cost nothing to read: the class is loaded when it is first used,
-openstacksdk with the first call to the cloud.
+This module holds only the configuration keys, so it is cheap to import. The provider class is loaded on first
+use, and openstacksdk on the first API call.
 """
 
 from __future__ import annotations
@@ -25,15 +25,15 @@ if TYPE_CHECKING:
     from elasticluster.providers.openstack.provider import OpenStackCloudProvider
 
 
-def _login(name: str, text: str, **more: Any) -> Key:
-    """Return a key for which OpenStack's own command line has a variable."""
-    return Key(name, "str", help=text, **{"environment": (f"OS_{name.upper()}",), **more})
+def _define_env_key(name: str, text: str, **options: Any) -> Key:
+    """Define a key that defaults to the matching ``OS_*`` environment variable."""
+    return Key(name, "str", help=text, **{"environment": (f"OS_{name.upper()}",), **options})
 
 
-def _older(name: str, *versions: str, **more: Any) -> Key:
-    """Return a key that chose among versions of an API of which there is one left."""
-    text = "accepted for older configurations; there is one version of that API left"
-    return Key(name, "str", choices=versions, help=text, **more)
+def _define_version_key(name: str, *versions: str, **options: Any) -> Key:
+    """Define a legacy key that used to select an API version."""
+    text = "ignored; accepted for backward compatibility"
+    return Key(name, "str", choices=versions, help=text, **options)
 
 
 _USER = ("username", "user_id", "password", "user_domain_name", "user_domain_id")
@@ -41,79 +41,85 @@ _CREDENTIAL = tuple(f"application_credential_{part}" for part in ("id", "name", 
 _PROJECT = ("project_id", "project_name", "project_domain_name", "project_domain_id")
 
 
-def _also_elsewhere(cloud: str, values: Mapping[str, Any]) -> str:
-    """Refuse a second place and login beside a cloud of ``clouds.yaml``, which may lack a password only."""
+def _check_os_cloud(cloud: str, values: Mapping[str, Any]) -> str:
+    """Reject an endpoint or credentials combined with ``os_cloud``, except for a password."""
     login = {"auth_url", *_USER, *_CREDENTIAL, "token"} - {"password"}
-    others = [name for name in sorted(login) if values.get(name)]
-    return f"`clouds.yaml` says that already: remove {', '.join(others)}" if cloud and others else ""
+    conflicts = [name for name in sorted(login) if values.get(name)]
+    return (
+        f"takes its credentials from `clouds.yaml`; remove {', '.join(conflicts)}"
+        if cloud and conflicts
+        else ""
+    )
 
 
-def _two_logins(login: str, values: Mapping[str, Any]) -> str:
-    """Refuse a password beside a token or an application credential, and those beside each other."""
-    ways = ("password", "token", "application_credential_secret")
-    given = [name for name in ways if values.get(name)]
-    return f"{' and '.join(given)} are different ways to log in; keep one" if login and given[1:] else ""
+def _check_single_auth_method(login: str, values: Mapping[str, Any]) -> str:
+    """Allow only one of password, token and application credential."""
+    methods = ("password", "token", "application_credential_secret")
+    given = [name for name in methods if values.get(name)]
+    return f"{' and '.join(given)} are mutually exclusive; keep only one" if login and given[1:] else ""
 
 
-def _credential_problem(secret: str, values: Mapping[str, Any]) -> str:
-    """Refuse a secret of nobody knows which application credential."""
+def _check_credential_secret(secret: str, values: Mapping[str, Any]) -> str:
+    """Require an application credential ID or name along with the secret."""
     if secret and not values.get(_CREDENTIAL[0]) and not values.get(_CREDENTIAL[1]):
-        return f"is of no use without {_CREDENTIAL[0]}, or {_CREDENTIAL[1]} with username"
-    return _two_logins(secret, values)
+        return f"requires either {_CREDENTIAL[0]}, or {_CREDENTIAL[1]} and username"
+    return _check_single_auth_method(secret, values)
 
 
-def _name_problem(name: str, values: Mapping[str, Any]) -> str:
-    """Refuse the name of an application credential of nobody knows which user."""
-    lost = name and not any(values.get(one) for one in ("username", "user_id", _CREDENTIAL[0]))
-    return "is of no use without username, or use application_credential_id" if lost else ""
+def _check_credential_name(name: str, values: Mapping[str, Any]) -> str:
+    """Require a user if the application credential is identified by name."""
+    ambiguous = name and not any(values.get(key) for key in ("username", "user_id", _CREDENTIAL[0]))
+    return "requires username; alternatively, set application_credential_id" if ambiguous else ""
 
 
 CLOUD_KEYS: tuple[Key, ...] = (
-    _login(
+    _define_env_key(
         "os_cloud",
-        "name of a cloud in `clouds.yaml`, which says the rest",
+        "`clouds.yaml` entry that supplies the endpoint and credentials",
         place=True,
         environment=("OS_CLOUD",),
         instead_of=("auth_url", *_CREDENTIAL, "token", *_USER, *_PROJECT, "region_name", "cacert"),
-        check=_also_elsewhere,
+        check=_check_os_cloud,
     ),
     Key(
         "auth_url",
         "url",
-        help="address of the identity service",
+        help="identity service (Keystone) URL",
         place=True,
         environment=("OS_AUTH_URL",),
         instead_of=("os_cloud",),
     ),
-    _login(
+    _define_env_key(
         "application_credential_id",
-        "id of an application credential, instead of a user",
+        "application credential ID, instead of a username and password",
         instead_of=("os_cloud", "application_credential_name", "token", *_USER, *_PROJECT),
     ),
-    _login(
+    _define_env_key(
         "application_credential_name",
-        "its name, together with the user's; instead of the id",
+        "application credential name, instead of its ID; requires a user",
         instead_of=("os_cloud", "application_credential_id", "token", "password", *_PROJECT),
-        check=_name_problem,
+        check=_check_credential_name,
     ),
-    _login(
+    _define_env_key(
         "application_credential_secret",
-        "its secret",
+        "application credential secret",
         secret=True,
         instead_of=("os_cloud", "token", "password"),
-        check=_credential_problem,
+        check=_check_credential_secret,
     ),
-    _login(
+    _define_env_key(
         "token",
-        "token of a user, instead of a password",
+        "authentication token, instead of a password",
         secret=True,
         instead_of=("os_cloud", *_CREDENTIAL, *_USER),
-        check=_two_logins,
+        check=_check_single_auth_method,
     ),
-    _login("username", "user", instead_of=("os_cloud", "application_credential_id", "token", "user_id")),
-    _login(
+    _define_env_key(
+        "username", "user", instead_of=("os_cloud", "application_credential_id", "token", "user_id")
+    ),
+    _define_env_key(
         "user_id",
-        "its id, instead of its name",
+        "user ID, instead of username",
         instead_of=(
             "os_cloud",
             "application_credential_id",
@@ -123,61 +129,61 @@ CLOUD_KEYS: tuple[Key, ...] = (
             "user_domain_id",
         ),
     ),
-    _login("password", "password", secret=True, instead_of=("os_cloud", *_CREDENTIAL, "token")),
-    _login(
+    _define_env_key("password", "password", secret=True, instead_of=("os_cloud", *_CREDENTIAL, "token")),
+    _define_env_key(
         "project_id",
-        "id of the project, instead of its name",
+        "project ID, instead of project_name",
         place=True,
         environment=("OS_PROJECT_ID", "OS_TENANT_ID"),
         instead_of=("project_name", "project_domain_name", "project_domain_id"),
     ),
-    _login(
+    _define_env_key(
         "project_name",
-        "project, once called tenant",
+        "project (tenant) name",
         place=True,
         environment=("OS_PROJECT_NAME", "OS_TENANT_NAME"),
         instead_of=("project_id",),
     ),
-    _login("user_domain_name", "domain of the user", instead_of=("user_domain_id",)),
-    _login("user_domain_id", "its id, instead of its name", instead_of=("user_domain_name",)),
-    _login("project_domain_name", "domain of the project", instead_of=("project_domain_id",)),
-    _login("project_domain_id", "its id, instead of its name", instead_of=("project_domain_name",)),
-    _login(
+    _define_env_key("user_domain_name", "name of the user's domain", instead_of=("user_domain_id",)),
+    _define_env_key("user_domain_id", "ID of the user's domain", instead_of=("user_domain_name",)),
+    _define_env_key("project_domain_name", "name of the project's domain", instead_of=("project_domain_id",)),
+    _define_env_key("project_domain_id", "ID of the project's domain", instead_of=("project_domain_name",)),
+    _define_env_key(
         "interface",
-        "which addresses of the services to use, like `internal`; none: the public ones",
+        "endpoint interface, such as `internal`; defaults to `public`",
         environment=("OS_INTERFACE", "OS_ENDPOINT_TYPE"),
     ),
-    _login("region_name", "region", place=True),
-    Key("cacert", "path", help="certificates to trust", environment=("OS_CACERT",)),
+    _define_env_key("region_name", "region", place=True),
+    Key("cacert", "path", help="CA certificate bundle to trust", environment=("OS_CACERT",)),
     ZONE,
     REQUEST_FLOATING_IP,
     Key(
         "use_anti_affinity_groups",
         "bool",
         default=False,
-        help="whether to spread the machines of a kind over hosts",
+        help="whether to spread the instances of each node kind across hosts",
     ),
     Key(
         "shelve",
         "bool",
         default=True,
-        help="whether `pause` frees the machines' places on their hosts, which cost; no: it only stops them",
+        help="whether `pause` shelves instances to release billable host resources, instead of stopping them",
     ),
     TAGS,
     Key(
         "build_timeout",
         "int",
         minimum=0,
-        help="accepted for older configurations; a slow machine is never removed, `start_timeout` counts",
+        help="ignored; accepted for backward compatibility (use `start_timeout`)",
     ),
-    _older("compute_api_version", "1.1", "2"),
-    _older("image_api_version", "1", "2"),
-    _older("network_api_version", "2.0"),
-    _older("volume_api_version", "1", "2", "3"),
-    _older("identity_api_version", "2", "3", environment=("OS_IDENTITY_API_VERSION",)),
+    _define_version_key("compute_api_version", "1.1", "2"),
+    _define_version_key("image_api_version", "1", "2"),
+    _define_version_key("network_api_version", "2.0"),
+    _define_version_key("volume_api_version", "1", "2", "3"),
+    _define_version_key("identity_api_version", "2", "3", environment=("OS_IDENTITY_API_VERSION",)),
     SSH_FROM,
 )
-"""Keys of ``[cloud/NAME]`` for ``provider=openstack``, besides ``provider``."""
+"""Provider-specific keys of ``[cloud/NAME]``."""
 
 NODE_KEYS: tuple[Key, ...] = (
     NETWORK_IDS,
@@ -185,34 +191,34 @@ NODE_KEYS: tuple[Key, ...] = (
     Key(
         "floating_ip",
         "str",
-        help="floating IP address of the project's, for a kind with one machine; it stays when that goes",
+        help="existing floating IP address for a kind with a single node; kept when the node is deleted",
     ),
     CLOSE,
     Key(
         "floating_network_id",
         "str",
-        help="network that public addresses come from; none: the one behind the machines' router",
+        help="network to allocate floating IP addresses from; defaults to the router's external network",
     ),
     of_node(ZONE),
-    Key("boot_disk_size", "int", minimum=1, help="size of the boot disk, in GB; makes a volume"),
+    Key("boot_disk_size", "int", minimum=1, help="boot from a volume of this size, in GB"),
     Key(
         "boot_disk_type",
         "str",
-        help="type of that volume; without a size, it is as large as the flavor's disk",
+        help="boot volume type; the volume size defaults to the flavor's disk size",
     ),
     Key(
         "config_drive",
         "bool",
-        help="whether machines get their SSH key on a disk, too, for networks without a metadata service",
+        help="whether to supply the SSH key on a config drive, for networks without a metadata service",
     ),
     Key(
         "max_wait",
         "int",
         minimum=0,
-        help="accepted for older configurations; making the volume is part of `start_timeout`",
+        help="ignored; accepted for backward compatibility (`start_timeout` covers volume creation)",
     ),
 )
-"""Keys of ``[cluster/NAME]`` and ``[cluster/NAME/KIND]`` that this provider has besides those of all."""
+"""Provider-specific keys of ``[cluster/NAME]`` and ``[cluster/NAME/KIND]``."""
 
 __all__ = ["CLOUD_KEYS", "NODE_KEYS", "OpenStackCloudProvider"]
 

@@ -1,4 +1,4 @@
-"""The connection to an OpenStack cloud."""
+"""OpenStack API client."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from elasticluster.providers.common.connection import Action, CloudClient
 from elasticluster.providers.common.errors import NoAnswerError, causes
 from elasticluster.providers.common.lookup import suggestion
 from elasticluster.providers.openstack import CLOUD_KEYS, credentials
-from elasticluster.providers.openstack.errors import AGAIN, is_fault, translate
+from elasticluster.providers.openstack.errors import RETRY_HINT, is_server_error, translate
 from elasticluster.providers.registry import check_installed
 
 if TYPE_CHECKING:
@@ -24,30 +24,32 @@ if TYPE_CHECKING:
     from openstack.connection import Connection
 
 MICROVERSION = "2.67"
-"""Of Nova's API, the last that brings anything we use: the type of a boot volume ("REST API Version
-History"). An older cloud is spoken to in its own words."""
+"""Highest Nova microversion needed; it adds boot volume types ("REST API Version History").
 
-TAGGED = (2, 52)  # servers carry tags from the first moment, which Nova can look for
+Older clouds use the highest version that they support.
+"""
+
+SERVER_TAGS = (2, 52)  # servers can be tagged at creation
 SOFT_AFFINITY = (2, 15)
-POLICY_NOT_POLICIES = (2, 64)
+SINGLE_GROUP_POLICY = (2, 64)
 VOLUME_TYPE = (2, 67)
 
 _URL_RE = re.compile(r"https?://[^/]", re.IGNORECASE)
 
 
 class Cloud(CloudClient["Connection"]):
-    """A connection to a cloud, made on first use and shared by all threads.
+    """A thread-safe OpenStack client that connects on first use.
 
     Args:
-        section: keys of ``[cloud/NAME]``.
-        patience: seconds that a service may be down, or ask to slow down.
+        section: ``[cloud/NAME]`` settings.
+        retry_timeout: seconds to keep retrying while a service is down or throttling requests.
 
     Attributes:
-        region: whose machines are meant; known once we have logged in, and empty if the cloud names none.
+        region: the compute region; empty before authentication or if the cloud has no named region.
     """
 
-    def __init__(self, section: Mapping[str, Any], patience: float) -> None:
-        super().__init__(patience)
+    def __init__(self, section: Mapping[str, Any], retry_timeout: float) -> None:
+        super().__init__(retry_timeout)
         self._section = section
         self._supplied = environment.supplied(CLOUD_KEYS, section)
         self._api: Connection | None = None
@@ -67,7 +69,7 @@ class Cloud(CloudClient["Connection"]):
 
     @property
     def url(self) -> str:
-        self._logged_in()  # `clouds.yaml` may tell it
+        self._ensure_connected()  # the URL may come from `clouds.yaml`
         return self._url
 
     def raised(self) -> tuple[type[Exception], ...]:
@@ -76,23 +78,23 @@ class Cloud(CloudClient["Connection"]):
 
         return ClientException, SDKException
 
-    def translate(self, exc: Exception, doing: str, default: type[CloudProviderError]) -> CloudProviderError:
-        from keystoneauth1.exceptions.connection import ConnectionError, SSLError  # noqa: A004 - its names
+    def translate(self, exc: Exception, action: str, default: type[CloudProviderError]) -> CloudProviderError:
+        from keystoneauth1.exceptions.connection import ConnectionError, SSLError  # noqa: A004
 
-        if not isinstance(exc, SSLError) and any(isinstance(one, ConnectionError) for one in causes(exc)):
-            return self.connection_error(exc, doing, self._url)
-        return translate(exc, self._url, doing, default)
+        if not isinstance(exc, SSLError) and any(isinstance(cause, ConnectionError) for cause in causes(exc)):
+            return self.connection_error(exc, action, self._url)
+        return translate(exc, self._url, action, default)
 
-    def offers(self, microversion: tuple[int, int]) -> bool:
-        """Return whether Nova's API is spoken in that version or a later one."""
-        spoken = str(self._logged_in().compute.default_microversion or "2.1")
-        return tuple(map(int, spoken.split("."))) >= microversion
+    def supports(self, microversion: tuple[int, int]) -> bool:
+        """Return whether the negotiated Nova microversion is at least `microversion`."""
+        negotiated = str(self._ensure_connected().compute.default_microversion or "2.1")
+        return tuple(map(int, negotiated.split("."))) >= microversion
 
     def project_id(self) -> str:
-        return str(self._logged_in().current_project_id or "")
+        return str(self._ensure_connected().current_project_id or "")
 
-    def _logged_in(self) -> Connection:
-        """Return the client, which has found out project and versions as it was made."""
+    def _ensure_connected(self) -> Connection:
+        """Return the connection, authenticating and discovering API versions on first use."""
         return self._api or self.call(
             Action("log in to cloud", "log in to the cloud"), lambda api: api, CredentialsError
         )
@@ -100,93 +102,98 @@ class Cloud(CloudClient["Connection"]):
     def _connect(self) -> Connection:
         from openstack.connection import Connection
 
-        # Whoever has no handler for what it says would see it twice: here, and in our error.
+        # Without a handler, keystoneauth would print warnings that duplicate our errors.
         logging.getLogger("keystoneauth").addHandler(logging.NullHandler())
-        config = self._config()
+        config = self._load_config()
         self._url = str(config.config["auth"].get("auth_url", ""))
         if self._url and not _URL_RE.match(self._url):
             raise CredentialsError(
-                f"The address of the identity service is no URL: '{self._url}'.",
-                hint="Write `auth_url` like https://cloud.example.org:5000/v3.",
+                f"Invalid identity service URL '{self._url}'.",
+                hint="Set `auth_url` to a URL such as https://cloud.example.org:5000/v3.",
             )
         session = config.get_session()
         if isinstance(session.verify, str):
             credentials.check_certificates(session.verify)
         self.region = _find_region(session, config.region_name or "")
         api = Connection(config=config)
-        api.compute.default_microversion = _microversion(api)
+        api.compute.default_microversion = _negotiate_microversion(api)
         return api
 
-    def _config(self) -> CloudRegion:
+    def _load_config(self) -> CloudRegion:
         from openstack.config.loader import CONFIG_FILES, SECURE_FILES, OpenStackConfig
         from yaml import YAMLError
 
         from elasticluster.providers.openstack.session import LoginSession
 
-        chosen = credentials.access(self._section, self._supplied)
-        places: dict[str, Any] = {"load_yaml_config": False}
-        if chosen["cloud"]:
-            own = (os.environ.get(f"OS_CLIENT_{kind}_FILE") for kind in ("CONFIG", "SECURE"))
-            known = zip(("config_files", "secure_files"), own, (CONFIG_FILES, SECURE_FILES), strict=True)
-            places = {name: [*filter(None, [first]), *others] for name, first, others in known}
+        options = credentials.resolve_credentials(self._section, self._supplied)
+        files: dict[str, Any] = {"load_yaml_config": False}
+        if options["cloud"]:
+            custom = (os.environ.get(f"OS_CLIENT_{kind}_FILE") for kind in ("CONFIG", "SECURE"))
+            sources = zip(("config_files", "secure_files"), custom, (CONFIG_FILES, SECURE_FILES), strict=True)
+            files = {name: [*filter(None, [first]), *defaults] for name, first, defaults in sources}
         try:
             config = OpenStackConfig(
                 load_envvars=False,
                 session_constructor=LoginSession,
-                pw_func=credentials.missing_password,
-                **places,
+                pw_func=credentials.get_env_password,
+                **files,
             )
-        except YAMLError:  # of an older SDK; newer ones pass over such a file
-            credentials.check_readable([*places["config_files"], *places["secure_files"]])
+        except YAMLError:  # older SDKs raise this; newer ones skip the invalid file
+            credentials.check_readable([*files["config_files"], *files["secure_files"]])
             raise
-        if chosen["cloud"]:
-            credentials.check_cloud(chosen["cloud"], config, places["config_files"])
-            entry = config.cloud_config["clouds"][chosen["cloud"]]
-            chosen["region_name"] = credentials.find_region(chosen.get("region_name", ""), entry)
-        return config.get_one(**chosen)
+        if options["cloud"]:
+            credentials.check_cloud(options["cloud"], config, files["config_files"])
+            entry = config.cloud_config["clouds"][options["cloud"]]
+            options["region_name"] = credentials.find_region(options.get("region_name", ""), entry)
+        return config.get_one(**options)
 
 
 def _find_region(session: Session, wanted: str) -> str:
-    """Return the region of the compute service; one of several has to be named: each service has its own."""
+    """Return the compute region.
+
+    If there are several, the user must choose one; otherwise each service could use a different region.
+    """
     from keystoneauth1.exceptions import DiscoveryFailure
 
     auth: Any = session.auth
     if not hasattr(auth, "get_access"):
         raise DiscoveryFailure
     services = auth.get_access(session).service_catalog.catalog or []
-    found = [one for service in services if service["type"] == "compute" for one in service["endpoints"]]
-    known = sorted({str(one["region"] or "") for one in found})
-    if wanted in known or (not wanted and len(known) == 1):
-        return wanted or known[0]
-    if not known:
+    endpoints = [
+        entry for service in services if service["type"] == "compute" for entry in service["endpoints"]
+    ]
+    regions = sorted({str(entry["region"] or "") for entry in endpoints})
+    if wanted in regions or (not wanted and len(regions) == 1):
+        return wanted or regions[0]
+    if not regions:
         raise CredentialsError(
-            "These credentials are for no project with a compute service.",
-            hint="Set `project_name`, and the domain of the project if it is not the default one.",
+            "The credentials are not scoped to a project with a compute service.",
+            hint="Set `project_name`, and the project's domain if it is not the default.",
         )
     if wanted:
-        raise CredentialsError(f"There is no region '{wanted}'.", hint=suggestion(wanted, known, "regions"))
+        raise CredentialsError(f"Region '{wanted}' not found.", hint=suggestion(wanted, regions, "regions"))
     raise CredentialsError(
-        "This cloud has several regions, and none is chosen.",
-        hint=f"Set `region_name` to one of: {', '.join(known)}.",
+        "This cloud has several regions, but none is selected.",
+        hint=f"Set `region_name` to one of: {', '.join(regions)}.",
     )
 
 
-def _microversion(api: Connection) -> str | None:
-    """Return in which version Nova's API is spoken; None: its first, which has no tags."""
+def _negotiate_microversion(api: Connection) -> str | None:
+    """Negotiate the Nova microversion. None means the base API, which has no tags."""
     from keystoneauth1.exceptions import EndpointNotFound
     from openstack.utils import maximum_supported_microversion
 
-    found = maximum_supported_microversion(api.compute, MICROVERSION)
-    if found is None:
+    version = maximum_supported_microversion(api.compute, MICROVERSION)
+    if version is None:
         url = api.compute.get_endpoint()
         if not url:
             raise EndpointNotFound
         root = url.removesuffix("/").removesuffix(str(api.current_project_id))
-        answer = api.session.get(root, raise_exc=False)
-        if is_fault(answer.status_code):
+        response = api.session.get(root, raise_exc=False)
+        if is_server_error(response.status_code):
             raise NoAnswerError(
-                "Cannot log in to the cloud: its compute service does not tell its versions "
-                f"(HTTP {answer.status_code}).",
-                hint=AGAIN,
+                "Cannot log in to the cloud: version discovery failed for the compute service (HTTP "
+                f"{response.status_code}).",
+                hint=RETRY_HINT,
             )
-    return str(found) if found else None
+    return str(version) if version else None

@@ -1,4 +1,4 @@
-"""Errors of OpenStack as classes of ours."""
+"""Map OpenStack errors to provider exceptions."""
 
 from __future__ import annotations
 
@@ -28,14 +28,14 @@ from elasticluster.providers.common.errors import (
 )
 from elasticluster.providers.common.lookup import FEWER
 
-AGAIN = "Run the same command again in a few minutes."
-_NO_ROLE = "The user lacks a role in the project that allows this; ask the cloud's operator."
+RETRY_HINT = "Rerun the command in a few minutes."
+_ROLE_HINT = "Ask the cloud operator for a project role that permits this operation."
 
 _TAIL_RE = re.compile(r"\s*\(HTTP \d+\)|\s*\(Request-ID: [^)]*\)")
-_PAGE_RE = re.compile(r"<(?:!doctype|html|head|body)\b", re.IGNORECASE)
+_HTML_RE = re.compile(r"<(?:!doctype|html|head|body)\b", re.IGNORECASE)
 _MARKUP_RE = re.compile(r"<(style|script)\b.*?</\1>|<[^>]*>", re.IGNORECASE | re.DOTALL)
-_LIMIT = 500  # characters
-_NOBODY_KNOWS = frozenset({500, 502, 503, 504})
+_MAX_MESSAGE_LENGTH = 500  # characters
+_SERVER_ERRORS = frozenset({500, 502, 503, 504})
 
 TABLE: tuple[Translation, ...] = (
     Translation(
@@ -44,8 +44,8 @@ TABLE: tuple[Translation, ...] = (
     Translation(
         r"\(HTTP 401\)$",
         CredentialsError,
-        "Correct user, password, project and domains in the section of the cloud, in the OS_* variables or "
-        "in `clouds.yaml`; a token may have expired.",
+        "Check the username, password, project and domains in the cloud section, the OS_* variables or "
+        "`clouds.yaml`. If you use a token, it may have expired.",
     ),
     Translation(
         r"[Qq]uota exceeded|[Qq]uota limit|exceeds? .*quota|is over a limit for|Maximum number of",
@@ -55,11 +55,12 @@ TABLE: tuple[Translation, ...] = (
     Translation(
         r"Security Group \S+ in use",
         InUseError,
-        "What is not the cluster's own may use it: `openstack port list --security-group ID` shows it.",
+        "A resource outside the cluster may be using it. Check with `openstack port list --security-group "
+        "ID`.",
     ),
     Translation(r"already exists.*\(HTTP 409\)$", ExistsError),
-    Translation(r"\(HTTP (?:413|429)\)$", ThrottledError, AGAIN),
-    Translation(r"[Pp]olicy.*\(HTTP 403\)$", CredentialsError, _NO_ROLE),
+    Translation(r"\(HTTP (?:413|429)\)$", ThrottledError, RETRY_HINT),
+    Translation(r"[Pp]olicy.*\(HTTP 403\)$", CredentialsError, _ROLE_HINT),
     Translation(
         r"flavors with zero disk", FlavorError, "Set `boot_disk_size`, in GB, or choose another flavor."
     ),
@@ -74,7 +75,7 @@ TABLE: tuple[Translation, ...] = (
     Translation(
         r"No more IP addresses|IpAddressGeneration|AddressExhausted",
         CapacityError,
-        "No addresses are left; use another network.",
+        "The network has no free IP addresses; use another network.",
     ),
     Translation(r"too small for (?:the )?requested image", FlavorError, "Choose a larger flavor."),
     Translation(r"[Ff]lavor\S* .*(?:not be found|not found)|Invalid flavorRef", FlavorError),
@@ -84,57 +85,58 @@ TABLE: tuple[Translation, ...] = (
     Translation(
         r"[Aa]vailability zone",
         CapacityError,
-        "Correct `availability_zone`; boot volumes have to be made there, too.",
+        "Check `availability_zone`. If nodes boot from volumes, the zone must also support volumes.",
     ),
     Translation(r"[Nn]etwork \S+ .*not .*found|[Nn]o (?:fixed|external)|[Ss]ubnet", SubnetError),
     Translation(
-        r"[Vv]olume status must be", InstanceError, "`openstack volume show ID` tells it; try again later."
+        r"[Vv]olume status must be",
+        InstanceError,
+        "Check its status with `openstack volume show ID` and retry later.",
     ),
-    Translation(r"\(HTTP 403\)$", CredentialsError, _NO_ROLE),
+    Translation(r"\(HTTP 403\)$", CredentialsError, _ROLE_HINT),
     Translation(r"\(HTTP 501\)$", UnsupportedError),
 )
-"""What a service says, with its status, our class, and what to do."""
+"""Translations matched against ``MESSAGE (HTTP STATUS)``; the first match wins."""
 
 
-def translate(exc: Exception, url: str, doing: str, default: type[CloudProviderError]) -> CloudProviderError:
-    """Return the error for what one of the SDK's libraries has raised, to be raised ``from`` it."""
+def translate(exc: Exception, url: str, action: str, default: type[CloudProviderError]) -> CloudProviderError:
+    """Convert an openstacksdk or keystoneauth exception to a provider error, to be raised ``from`` it."""
     from keystoneauth1.exceptions import DiscoveryFailure, auth_plugins, connection
     from openstack.exceptions import ConfigException
 
     if isinstance(exc, connection.SSLError):
         return CredentialsError(
-            f"Cannot {doing}: the certificate of {url} is not trusted: {exc}",
-            hint="Set `cacert` to the file with the certificates of the cloud's operator.",
+            f"Cannot {action}: the certificate of {url} is not trusted: {exc}",
+            hint="Set `cacert` to a file with the cloud's CA certificates.",
         )
     if isinstance(exc, DiscoveryFailure):
-        if any(is_fault(status_of(one)) for one in causes(exc)):
+        if any(is_server_error(get_http_status(cause)) for cause in causes(exc)):
             return NoAnswerError(
-                f"Cannot {doing}: the identity service at {url} has a fault: it does not tell its versions.",
-                hint=AGAIN,
+                f"Cannot {action}: the identity service at {url} returned a server error during version "
+                "discovery.",
+                hint=RETRY_HINT,
             )
         return CredentialsError(
-            f"Cannot {doing}: there is no identity service of OpenStack at {url or 'any address'}.",
-            hint="Correct `auth_url`; most often it ends in /v3.",
+            f"Cannot {action}: no OpenStack identity service found at {url or 'any address'}.",
+            hint="Check `auth_url`; it usually ends in /v3.",
         )
     if isinstance(exc, (ConfigException, auth_plugins.AuthPluginException)):
-        return CredentialsError(
-            f"Cannot {doing}: {exc}", hint="Correct the section of the cloud or `clouds.yaml`."
-        )
-    status = status_of(exc)
-    words = str(getattr(exc, "details", "") or getattr(exc, "message", "") or exc)
-    if _PAGE_RE.search(words):  # of a proxy before the service
-        words = " ".join(_MARKUP_RE.sub(" ", words).split())
-    words = _TAIL_RE.sub("", words)[:_LIMIT].strip().rstrip(".")
-    said = f"{words} (HTTP {status})" if status else words
-    if is_fault(status):
-        return NoAnswerError(f"Cannot {doing}: the cloud has a fault: {said}", hint=AGAIN)
-    return translated(TABLE, said, doing, default)
+        return CredentialsError(f"Cannot {action}: {exc}", hint="Check the cloud section or `clouds.yaml`.")
+    status = get_http_status(exc)
+    detail = str(getattr(exc, "details", "") or getattr(exc, "message", "") or exc)
+    if _HTML_RE.search(detail):  # an HTML error page from a proxy
+        detail = " ".join(_MARKUP_RE.sub(" ", detail).split())
+    detail = _TAIL_RE.sub("", detail)[:_MAX_MESSAGE_LENGTH].strip().rstrip(".")
+    message = f"{detail} (HTTP {status})" if status else detail
+    if is_server_error(status):
+        return NoAnswerError(f"Cannot {action}: server error: {message}", hint=RETRY_HINT)
+    return translated(TABLE, message, action, default)
 
 
-def status_of(exc: BaseException) -> int:
-    """Return the HTTP status that a service answered with; 0 if it did not come to that."""
+def get_http_status(exc: BaseException) -> int:
+    """Return an exception's HTTP status, or 0 if there was no response."""
     return int(getattr(exc, "status_code", 0) or getattr(exc, "http_status", 0) or 0)
 
 
-def is_fault(status: int) -> bool:
-    return status in _NOBODY_KNOWS
+def is_server_error(status: int) -> bool:
+    return status in _SERVER_ERRORS

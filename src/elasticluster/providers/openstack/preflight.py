@@ -1,4 +1,4 @@
-"""What can be checked before the first call that costs money, and how to mend what is wrong."""
+"""Checks that run before any billable call."""
 
 from __future__ import annotations
 
@@ -14,34 +14,34 @@ from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.lookup import check_quota, check_user_data
 from elasticluster.providers.openstack.catalog import Catalog
 from elasticluster.providers.openstack.client import VOLUME_TYPE, Cloud
-from elasticluster.providers.openstack.instances import USER_DATA_BYTES, disk_gb
-from elasticluster.providers.openstack.shared import OpenStackShared, is_address, owned_address
+from elasticluster.providers.openstack.instances import USER_DATA_BYTES, get_boot_volume_size
+from elasticluster.providers.openstack.shared import OpenStackShared, get_floating_ip, is_address
 from elasticluster.providers.openstack.volumes import check_new_volumes
 
-_ASK = Action("ask for project's limits", "ask for the project's limits")
+_GET_LIMITS = Action("ask for project's limits", "get the project's limits")
 
 _SERVER_LIMITS = {
     "instances": ("instances", "instances_used", "instances"),
-    "cores": ("total_cores", "total_cores_used", "processors"),
+    "cores": ("total_cores", "total_cores_used", "vCPUs"),
     "ram": ("total_ram", "total_ram_used", "MB of memory"),
 }
-"""Nova's limits by openstacksdk's names: the limit, what is in use, and what people call it."""
+"""For each Nova quota: openstacksdk's limit attribute, its usage attribute, and a label for messages."""
 
 _NETWORK_LIMITS = {
     "port": "ports",
     "floatingip": "floating IP addresses",
     "security_group": "security groups",
-    "security_group_rule": "rules of security groups",
+    "security_group_rule": "security group rules",
 }
-_RULES = 6  # at least, of a cluster's own group
+_MIN_RULES = 6  # in the security group created for a cluster
 
 
 @dataclass(frozen=True, slots=True)
 class Preflight:
-    """The checks that some nodes can be made.
+    """Validates launch requests against the project.
 
     Attributes:
-        freed: servers (openstacksdk's) that are destroyed before nodes are made in their place, by node.
+        freed: openstacksdk servers that will be deleted and replaced, by node name.
     """
 
     cloud: Cloud
@@ -51,87 +51,93 @@ class Preflight:
     freed: Mapping[str, Any]
 
     def check(self, cluster: ClusterRecord, tell: Listener) -> None:
-        """Check names and sizes, and tell of networks that let everybody in."""
-        sizes = [self._check_sizes(request) for request in self.requests]
+        """Validate resource names and sizes, and warn about unsuitable networks."""
+        sizes = [self._check_request(request) for request in self.requests]
         self.shared.check(cluster, self.requests, tell=tell)
-        self._warn_of_networks(tell)
-        self._check_volumes([(one, size) for one, size in zip(self.requests, sizes, strict=True) if size])
+        self._warn_about_networks(tell)
+        self._check_volumes(
+            [(request, size) for request, size in zip(self.requests, sizes, strict=True) if size]
+        )
 
     def check_quotas(self, addresses: int, *, new_group: bool) -> None:
-        """Check that the project's quotas allow for the nodes.
+        """Check that the new nodes fit within the project's quotas.
 
         Args:
-            addresses: how many floating IP addresses are released before that.
-            new_group: whether a security group is made for the nodes.
+            addresses: number of floating IP addresses that will be released first.
+            new_group: whether a security group will be created.
         """
-        wanted = Counter({"security_group": int(new_group), "floatingip": -addresses})
-        wanted["security_group_rule"] = _RULES * new_group
+        needed = Counter({"security_group": int(new_group), "floatingip": -addresses})
+        needed["security_group_rule"] = _MIN_RULES * new_group
         for server in self.freed.values():
             flavor = server.flavor or {}
             size = {"cores": int(flavor.get("vcpus") or 0), "ram": int(flavor.get("ram") or 0)}
-            wanted.subtract({"instances": 1, "port": 1, **size})
+            needed.subtract({"instances": 1, "port": 1, **size})
         for request in self.requests:
-            number, spec = len(request.names), request.spec
+            count, spec = len(request.names), request.spec
             flavor, external = self.catalog.flavors(spec)[0], self.catalog.external_network(spec)
-            wanted.update(
-                instances=number,
-                cores=number * int(flavor.vcpus),
-                ram=number * int(flavor.ram),
-                port=number * len(self.catalog.networks(spec)),
-                floatingip=0 if is_address(external) or not external else number,
+            needed.update(
+                instances=count,
+                cores=count * int(flavor.vcpus),
+                ram=count * int(flavor.ram),
+                port=count * len(self.catalog.networks(spec)),
+                floatingip=0 if is_address(external) or not external else count,
             )
-        absolute = self.cloud.call(_ASK, lambda api: api.compute.get_limits().absolute)
-        place = f"/quotas/{self.cloud.project_id()}/details.json"
-        answer = self.cloud.call(
-            Action("ask for project's quotas", "ask for the project's quotas"),
-            lambda api: api.network.get(place),
+        absolute = self.cloud.call(_GET_LIMITS, lambda api: api.compute.get_limits().absolute)
+        path = f"/quotas/{self.cloud.project_id()}/details.json"
+        response = self.cloud.call(
+            Action("ask for project's quotas", "get the project's quotas"),
+            lambda api: api.network.get(path),
         )
-        details = answer.json().get("quota", {}) if answer.ok else {}  # not every Neutron has `quota_details`
-        for name, (limit, used, words) in _SERVER_LIMITS.items():
+        details = (
+            response.json().get("quota", {}) if response.ok else {}
+        )  # not every Neutron has `quota_details`
+        for name, (limit, used, label) in _SERVER_LIMITS.items():
             # With unified limits, 0 may mean that no limit is registered.
-            check_quota(words, wanted[name], getattr(absolute, used) or 0, getattr(absolute, limit) or None)
-        for name, words in _NETWORK_LIMITS.items():
+            check_quota(label, needed[name], getattr(absolute, used) or 0, getattr(absolute, limit) or None)
+        for name, label in _NETWORK_LIMITS.items():
             quota = details.get(name) or {}
-            taken = int(quota.get("used", 0)) + int(quota.get("reserved", 0))
-            check_quota(words, wanted[name], taken, quota.get("limit"))
+            in_use = int(quota.get("used", 0)) + int(quota.get("reserved", 0))
+            check_quota(label, needed[name], in_use, quota.get("limit"))
 
     def check_server_groups(self, cluster: ClusterRecord, kinds: Collection[str]) -> None:
-        """Check that the nodes of some kinds fit into one server group each, with those that are in it."""
+        """Check that each kind's new and existing nodes fit in one server group."""
         members = {(node.kind, node.name): bool(node.instance_id) for node in cluster.nodes}
-        members |= {(one.spec.kind, name): False for one in self.requests for name in one.names}
-        limit = self.cloud.call(_ASK, lambda api: api.compute.get_limits().absolute.server_group_members)
+        members |= {(request.spec.kind, name): False for request in self.requests for name in request.names}
+        limit = self.cloud.call(
+            _GET_LIMITS, lambda api: api.compute.get_limits().absolute.server_group_members
+        )
         for kind in kinds:
-            there = [known for (of, _), known in members.items() if of == kind]
-            name = f"members of a server group (kind '{kind}')"
-            hint = "Leave out `use_anti_affinity_groups` and `close_together`, or have the quota raised."
-            check_quota(name, there.count(False), there.count(True), limit, hint)
+            existing = [exists for (member_kind, _), exists in members.items() if member_kind == kind]
+            name = f"server group members (node kind '{kind}')"
+            hint = "Remove `use_anti_affinity_groups` and `close_together`, or request a quota increase."
+            check_quota(name, existing.count(False), existing.count(True), limit, hint)
 
-    def _check_sizes(self, request: InstanceRequest) -> int:
-        """Check what a node is made of; return the size of its boot volume in GB, 0 if it has none."""
+    def _check_request(self, request: InstanceRequest) -> int:
+        """Validate a request's settings and return its boot volume size in GB, or 0 for no volume."""
         spec = request.spec
         image, flavors = self.catalog.image(spec), self.catalog.flavors(spec)
         for flavor in flavors:
             if image.min_ram and image.min_ram > flavor.ram:
                 raise FlavorError(
-                    f"Image '{image.name}' needs {image.min_ram} MB of memory; flavor '{flavor.name}' has "
-                    f"{flavor.ram}.",
+                    f"Image '{image.name}' needs {image.min_ram} MB of memory, but flavor '{flavor.name}' "
+                    f"has {flavor.ram} MB.",
                     hint="Choose a larger flavor.",
                 )
         address = self.catalog.external_network(spec)
         if is_address(address):
-            taken = owned_address(self.cloud, address).port_id and not self.freed
-            if taken or request.names[1:]:
+            in_use = get_floating_ip(self.cloud, address).port_id and not self.freed
+            if in_use or request.names[1:]:
                 raise SubnetError(
-                    f"The floating IP address '{address}' (`floating_ip`) is "
-                    f"{'in use' if taken else 'one, and there are several machines'}."
+                    f"Floating IP address '{address}' (`floating_ip`) "
+                    f"{'is already in use' if in_use else 'cannot be assigned to more than one node'}."
                 )
-        self.catalog.takes_groups(spec)
+        self.catalog.supports_security_groups(spec)
         self.catalog.zones(spec)
         check_user_data(spec, USER_DATA_BYTES)
-        return max(disk_gb(spec, flavor, image) for flavor in flavors)
+        return max(get_boot_volume_size(spec, flavor, image) for flavor in flavors)
 
     def _check_volumes(self, volumes: Sequence[tuple[InstanceRequest, int]]) -> None:
-        """Check that the cloud makes the nodes' boot volumes: where it does not, servers only break."""
+        """Check that the boot volumes can be created; Nova would accept the request and fail later."""
         if not volumes:
             return
         if not self.cloud.call(
@@ -139,29 +145,31 @@ class Preflight:
             lambda api: api.endpoint_for("block-storage"),
         ):
             raise UnsupportedError(
-                "This cloud has no volumes to boot from.",
-                hint="Choose a flavor with a disk, and leave out `boot_disk_size` and `boot_disk_type`.",
+                "Cannot boot from a volume: this cloud has no block storage service.",
+                hint="Choose a flavor with a disk, and remove `boot_disk_size` and `boot_disk_type`.",
             )
         new = [
             (str(request.spec.extra.get("boot_disk_type") or ""), size, len({*request.names} - {*self.freed}))
             for request, size in volumes
         ]
-        if any(disk_type for disk_type, _, _ in new) and not self.cloud.offers(VOLUME_TYPE):
+        if any(disk_type for disk_type, _, _ in new) and not self.cloud.supports(VOLUME_TYPE):
             raise UnsupportedError(
-                "This cloud makes boot volumes only of its usual type.", hint="Leave out `boot_disk_type`."
+                "This cloud supports only the default boot volume type.", hint="Remove `boot_disk_type`."
             )
         check_new_volumes(self.cloud, new)
 
-    def _warn_of_networks(self, tell: Listener) -> None:
-        """Tell of networks that let everybody in, or that most clouds keep for operators."""
-        networks = {one.id: one for request in self.requests for one in self.catalog.networks(request.spec)}
+    def _warn_about_networks(self, tell: Listener) -> None:
+        """Warn about networks that lack port security or are usually reserved for operators."""
+        networks = {net.id: net for request in self.requests for net in self.catalog.networks(request.spec)}
         for network in networks.values():
             if network.is_router_external and not network.is_shared:
                 tell(
                     Warned(
-                        f"Network '{network.name}' is an external one: most clouds connect no machines to "
-                        "it. `request_floating_ip` gives them public addresses."
+                        f"Network '{network.name}' is external, and most clouds do not let instances attach "
+                        "to such networks. Use `request_floating_ip` to get public addresses."
                     )
                 )
-        if not all(self.catalog.takes_groups(request.spec) for request in self.requests):
-            tell(Warned("Port security is off on the machines' network: the cloud lets everybody in there."))
+        if not all(self.catalog.supports_security_groups(request.spec) for request in self.requests):
+            tell(
+                Warned("Port security is disabled on the nodes' network, so all inbound traffic is allowed.")
+            )

@@ -1,4 +1,4 @@
-"""Images that were made of servers, with what such nodes need."""
+"""Create, list and delete baked Glance images."""
 
 from __future__ import annotations
 
@@ -17,18 +17,18 @@ from elasticluster.providers.openstack.servers import get_server, list_project_s
 
 BOOT_VOLUME_HINT = "Choose a flavor with a disk, and remove `boot_disk_size` and `boot_disk_type`."
 
-_MADE = "active"
+_ACTIVE = "active"
 _SOURCE = "elasticluster.source"  # image property: the server that was baked
-_STOP_SECONDS = 180  # Nova lets a system shut down for a minute, then it cuts the power
-_SECONDS = 3600  # that the cloud may take to copy a disk
+_STOP_SECONDS = 180  # Nova allows a minute for a clean shutdown, then powers the server off
+_CAPTURE_TIMEOUT = 3600  # seconds
 
 
 def capture(cloud: Cloud, request: ImageRequest) -> None:
-    """Switch a server off and make an image of it; return when that can be booted."""
+    """Stop a server, create an image from it, and wait until the image is active."""
     tags, server = request.tags, request.instance_id
     if not _get_image_id(get_server(cloud, server)):  # the image would only refer to a volume snapshot
         raise UnsupportedError(
-            f"There can be no image of the server '{server}', which boots from a volume.",
+            f"Cannot create an image from server '{server}': it boots from a volume.",
             hint=BOOT_VOLUME_HINT,
         )
     cloud.call(
@@ -38,20 +38,20 @@ def capture(cloud: Cloud, request: ImageRequest) -> None:
     )
     cloud.wait_until(lambda: get_server(cloud, server).status == "SHUTOFF", _STOP_SECONDS)
     name = build_image_name(tags, tags.uuid)
-    written = to_strings(tags) | {IMAGE_KEY: request.key, _SOURCE: server}
-    made = cloud.call(
-        Action("make image", f"make an image of '{server}'"),
-        lambda api: api.compute.create_server_image(server, name, written),
+    properties = to_strings(tags) | {IMAGE_KEY: request.key, _SOURCE: server}
+    created = cloud.call(
+        Action("make image", f"create an image from server '{server}'"),
+        lambda api: api.compute.create_server_image(server, name, properties),
         ImageError,
         repeat=False,
     )
 
-    def is_made() -> bool:
-        return any(one.id == made.id and one.key for one in listed(cloud))
+    def is_active() -> bool:
+        return any(image.id == created.id and image.key for image in listed(cloud))
 
-    if not cloud.wait_until(is_made, _SECONDS):
-        remove(cloud, made.id)
-        raise ImageError(f"The cloud made no image of '{server}' within {_SECONDS} s.")
+    if not cloud.wait_until(is_active, _CAPTURE_TIMEOUT):
+        remove(cloud, created.id)
+        raise ImageError(f"Creating an image from server '{server}' timed out after {_CAPTURE_TIMEOUT} s.")
 
 
 def listed(cloud: Cloud) -> list[PreparedImage]:
@@ -73,7 +73,7 @@ def list_users(cloud: Cloud, image: str) -> list[str]:
 
 def remove(cloud: Cloud, image: str) -> None:
     cloud.call(
-        Action("remove image", f"remove the image '{image}'"),
+        Action("remove image", f"delete image '{image}'"),
         lambda api: api.image.delete_image(image),
         ImageError,
     )
@@ -87,7 +87,9 @@ def _get_image_id(server: Any) -> str:
 def _to_image(image: Any) -> PreparedImage:
     tags = {name: str(value) for name, value in (image.properties or {}).items()}
     baked = _is_baked(image, tags)
-    return build_image(str(image.id), tags, int(image.size or 0), baked=baked, complete=image.status == _MADE)
+    return build_image(
+        str(image.id), tags, int(image.size or 0), baked=baked, complete=image.status == _ACTIVE
+    )
 
 
 def _is_baked(image: Any, tags: dict[str, str]) -> bool:

@@ -1,4 +1,4 @@
-"""Nodes as servers of an OpenStack cloud."""
+"""Cloud provider for OpenStack."""
 
 from __future__ import annotations
 
@@ -29,14 +29,14 @@ from elasticluster.providers.common.provider import CONSOLE_LINES, BatchCloudPro
 from elasticluster.providers.common.releases import release_of
 from elasticluster.providers.common.tags import IMAGE, image_tag
 from elasticluster.providers.openstack import CLOUD_KEYS, prepared
-from elasticluster.providers.openstack.catalog import Catalog, gpus_of
-from elasticluster.providers.openstack.client import TAGGED, Cloud
+from elasticluster.providers.openstack.catalog import Catalog, count_gpus
+from elasticluster.providers.openstack.client import SERVER_TAGS, Cloud
 from elasticluster.providers.openstack.instances import (
-    ANY,
-    FLOATING,
+    FLOATING_NETWORK_KEY,
+    MANAGED_TAG,
     batch_tag,
-    boot,
-    disk_gb,
+    build_boot_args,
+    get_boot_volume_size,
     to_machine,
     uuid_tag,
 )
@@ -46,47 +46,49 @@ from elasticluster.providers.openstack.servers import (
     delete_server,
     get_server,
     list_servers,
-    not_deleted,
+    wait_for_deletion,
 )
 from elasticluster.providers.openstack.shared import FloatingIps, OpenStackShared
 from elasticluster.providers.openstack.volumes import CinderVolumes
 
-_GOING_OFF = ("powering-off", "shelving")
-_PAUSE_SECONDS = 900  # a disk of the host's is copied to an image as a server is shelved
+_STOPPING_TASKS = ("powering-off", "shelving")
+_PAUSE_SECONDS = 900  # shelving copies the server's local disk to an image
 
-_START_VERBS = {
+_START_METHODS = {
     "SHUTOFF": "start_server",
     "SUSPENDED": "resume_server",
     "PAUSED": "unpause_server",
     "SHELVED": "unshelve_server",
     "SHELVED_OFFLOADED": "unshelve_server",
 }
-"""What starts a server again, by how it was stopped (Compute API, "Servers - run an action")."""
+"""The SDK method that restarts a server in each status (Compute API, "Servers - run an action")."""
 
 
 class OpenStackCloudProvider(BatchCloudProvider):
-    """An OpenStack cloud.
+    """Cloud provider for OpenStack.
 
-    A server is a node. A cluster has a security group and, unless the user names one, a key pair of its own;
-    with ``use_anti_affinity_groups`` a server group for each kind of nodes. A floating IP address is
-    allocated for one server and goes with it.
+    Each node is a Nova server. A cluster gets its own security group and key pair unless they are configured.
+    With ``use_anti_affinity_groups``, each node kind also gets a server group. Floating IP addresses are
+    allocated per server and released with it.
+
+    Omitted connection arguments are read from the environment or ``clouds.yaml``.
 
     Args:
-        username: user; empty: as the environment or ``clouds.yaml`` says, as for all that follows.
-        password: their password.
-        project_name: project.
-        auth_url: address of the identity service.
-        region_name: region.
-        storage_path: accepted for older programs; nothing is stored.
+        username: user name.
+        password: the user's password.
+        project_name: project name.
+        auth_url: identity service (Keystone) URL.
+        region_name: region name.
+        storage_path: ignored; accepted for backward compatibility.
         request_floating_ip: whether nodes get a floating IP address.
-        **config: further keys of the cloud section.
+        **config: other ``[cloud/NAME]`` settings.
     """
 
     captures_instances = True
     _images = prepared
     show_command = "openstack server show {}"
     patience = 90.0
-    """Seconds that the cloud may be down, or ask to slow down, before a call of it fails."""
+    """Seconds to keep retrying a call while the cloud is down or throttling requests."""
 
     def __init__(
         self,
@@ -117,50 +119,50 @@ class OpenStackCloudProvider(BatchCloudProvider):
         self._volumes = CinderVolumes(cloud, self._machines)
 
     def account(self) -> str:
-        """Return the id of the project that the credentials are for, with the region; logging in tells both.
+        """Return the authenticated project's ID and the region.
 
-        Another region has none of the machines either, and an entry of ``clouds.yaml`` may bring one along.
+        The region is included because servers are regional and a ``clouds.yaml`` entry can change it.
         """
         project = self._cloud.project_id()
         return f"{project} ({self._cloud.region})" if project and self._cloud.region else project
 
     def preflight(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest], tell: Listener) -> None:
         for key in CLOUD_KEYS:
-            said = str(self.config.get(key.name) or "")
-            if key.name.endswith("_api_version") and said not in {"", key.choices[-1]}:
-                tell(Warned(f"`{key.name}={said}` counts no more: clouds have version {key.choices[-1]}."))
+            value = str(self.config.get(key.name) or "")
+            if key.name.endswith("_api_version") and value not in {"", key.choices[-1]}:
+                tell(Warned(f"Ignoring `{key.name}={value}`: only version {key.choices[-1]} is supported."))
         self._cloud.project_id()
         if not requests:
             return
-        self._catalog = Catalog(self._cloud, self.config)  # an image may have been replaced since
+        self._catalog = Catalog(self._cloud, self.config)  # drop the cache: images may have been replaced
         requests = [
-            replace(one, spec=self._same_image(one.spec, cluster.uuid, self._catalog.image))
-            for one in requests
+            replace(request, spec=self._same_image(request.spec, cluster.uuid, self._catalog.image))
+            for request in requests
         ]
         names = {name for request in requests for name in request.names}
         ids = {node.instance_id: node.name for node in cluster.nodes if node.name in names}
         servers = list_servers(self._cloud, cluster.uuid)
-        freed = {ids[one.id]: one for one in servers if one.id in ids}
+        freed = {ids[server.id]: server for server in servers if server.id in ids}
         checks = Preflight(self._cloud, self._catalog, self._shared, requests, freed)
         checks.check(cluster, tell)
-        own_group = any(not request.spec.security_group for request in requests)
-        staying = {str(one.id) for one in servers if one.id not in ids}
+        needs_group = any(not request.spec.security_group for request in requests)
+        retained = {str(server.id) for server in servers if server.id not in ids}
         addresses = self._addresses.listed(cluster.uuid) if self._wants_addresses(cluster) else []
         checks.check_quotas(
-            len([one for one in addresses if one.machine not in staying]),
-            new_group=own_group and self._shared.lacks_group(cluster.uuid),
+            len([address for address in addresses if address.machine not in retained]),
+            new_group=needs_group and self._shared.lacks_group(cluster.uuid),
         )
-        placed = {request.spec.kind for request in requests if self._is_placed(request.spec)}
-        if placed:
-            checks.check_server_groups(cluster, sorted(placed))
+        grouped_kinds = {request.spec.kind for request in requests if self._needs_server_group(request.spec)}
+        if grouped_kinds:
+            checks.check_server_groups(cluster, sorted(grouped_kinds))
 
     def _size(self, flavor: str) -> Mapping[str, int]:
         found = self._catalog.flavor(flavor)
-        return {"cpus": found.vcpus, "memory_mb": found.ram, "gpus": gpus_of(found.extra_specs or {})}
+        return {"cpus": found.vcpus, "memory_mb": found.ram, "gpus": count_gpus(found.extra_specs or {})}
 
     def check_capture(self, spec: NodeSpec) -> None:
         image = self._catalog.image(spec)
-        if any(disk_gb(spec, flavor, image) for flavor in self._catalog.flavors(spec)):
+        if any(get_boot_volume_size(spec, flavor, image) for flavor in self._catalog.flavors(spec)):
             raise UnsupportedError(
                 f"Cannot bake an image for nodes of kind '{spec.kind}': they boot from a volume.",
                 hint=prepared.BOOT_VOLUME_HINT,
@@ -168,7 +170,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
 
     def check_boot(self, spec: NodeSpec) -> None:
         for flavor in self._catalog.flavors(spec):
-            disk_gb(spec, flavor, self._catalog.image(spec))
+            get_boot_volume_size(spec, flavor, self._catalog.image(spec))
 
     def image_base(self, spec: NodeSpec) -> str:
         return str(self._catalog.image(spec).id)
@@ -179,75 +181,85 @@ class OpenStackCloudProvider(BatchCloudProvider):
 
     def _batch(self, request: InstanceRequest) -> ServerBatch:
         spec, uuid, catalog = request.spec, request.tags.uuid, self._catalog
-        spread = self._shared.server_groups(uuid) if self._is_placed(spec) else {}
-        groups = self._shared.groups_of(spec, uuid) if catalog.takes_groups(spec) else []
-        together = spread.get(spec.kind or "node")
-        tags = [ANY, uuid_tag(uuid), batch_tag(request.token)]
+        server_groups = self._shared.server_groups(uuid) if self._needs_server_group(spec) else {}
+        groups = self._shared.groups_of(spec, uuid) if catalog.supports_security_groups(spec) else []
+        server_group = server_groups.get(spec.kind or "node")
+        tags = [MANAGED_TAG, uuid_tag(uuid), batch_tag(request.token)]
         (base, image), floating = self._find_images(request, catalog.image), catalog.external_network(spec)
-        written = own_tags(self.config) | {IMAGE: image_tag(base.id, spec.image_id), FLOATING: floating}
+        metadata = own_tags(self.config) | {
+            IMAGE: image_tag(base.id, spec.image_id),
+            FLOATING_NETWORK_KEY: floating,
+        }
         common: dict[str, Any] = {
-            "networks": [{"uuid": str(one.id)} for one in catalog.networks(spec)],
+            "networks": [{"uuid": str(network.id)} for network in catalog.networks(spec)],
             "security_groups": [{"name": group} for group in groups],
             "key_name": self._shared.key_name(request),
             "user_data": base64.b64encode(spec.image_userdata.encode()).decode(),
             "config_drive": spec.extra.get("config_drive"),
-            "scheduler_hints": {"group": together} if together else None,
-            "tags": tags if self._cloud.offers(TAGGED) else None,
-            "metadata": filled(written),
+            "scheduler_hints": {"group": server_group} if server_group else None,
+            "tags": tags if self._cloud.supports(SERVER_TAGS) else None,
+            "metadata": filled(metadata),
         }
-        boots = {str(flavor.id): boot(spec, flavor, image) for flavor in catalog.flavors(spec)}
-        return ServerBatch(self._cloud, request, common, boots, catalog.zones(spec))
+        boot_options = {
+            str(flavor.id): build_boot_args(spec, flavor, image) for flavor in catalog.flavors(spec)
+        }
+        return ServerBatch(self._cloud, request, common, boot_options, catalog.zones(spec))
 
     def _describe(self, cluster: str | None = None, ids: Sequence[str] = ()) -> list[Machine]:
-        """Return servers; one that is not listed is asked for by its id.
+        """Describe servers, fetching by ID any that are missing from the listing.
 
-        Nova leaves out those whose database is down, without a word. Asked for one of them, it tells.
+        Nova silently omits servers whose database is down, but returns an error if one is requested by ID.
         """
         if not ids:
             return [*map(to_machine, list_servers(self._cloud, cluster))]
-        listed = {str(one.id): one for one in list_servers(self._cloud)} if len(ids) > 1 else {}
-        found = run_all(lambda one: listed.get(one) or get_server(self._cloud, one), ids, WORKERS)
-        return [to_machine(one) for one in found if one]
+        listed = {str(server.id): server for server in list_servers(self._cloud)} if len(ids) > 1 else {}
+        found = run_all(lambda id_: listed.get(id_) or get_server(self._cloud, id_), ids, WORKERS)
+        return [to_machine(server) for server in found if server]
 
     def _destroy(self, ids: Sequence[str]) -> Failures:
-        """Delete servers; return when they are gone, or after some minutes: until then nobody knows that."""
-        faults = {str(one.id): str((one.fault or {}).get("message", "")) for one in list_servers(self._cloud)}
-        deleted = attempt_all(lambda one: delete_server(self._cloud, one, faults.get(one, "")), ids, WORKERS)
+        """Delete servers and wait up to a few minutes to confirm that they are gone."""
+        faults = {
+            str(server.id): str((server.fault or {}).get("message", ""))
+            for server in list_servers(self._cloud)
+        }
+        deleted = attempt_all(lambda id_: delete_server(self._cloud, id_, faults.get(id_, "")), ids, WORKERS)
         errors = errors_of(deleted)
-        return errors | not_deleted(self._cloud, {one for one in ids if one not in errors})
+        return errors | wait_for_deletion(self._cloud, {id_ for id_ in ids if id_ not in errors})
 
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
-        servers = {str(one.id): one for one in list_servers(self._cloud)}
-        verb: Callable[[Any], None] = self._start_again if on else self._halt
-        found = attempt_all(lambda one: verb(servers.get(one) or self._existing(one)), ids, WORKERS)
-        errors = errors_of(found)
-        return errors if on else errors | self._still_on([one for one in ids if one not in errors])
+        servers = {str(server.id): server for server in list_servers(self._cloud)}
+        operation: Callable[[Any], None] = self._power_on if on else self._power_off
+        results = attempt_all(
+            lambda id_: operation(servers.get(id_) or self._require_server(id_)), ids, WORKERS
+        )
+        errors = errors_of(results)
+        return errors if on else errors | self._wait_until_stopped([id_ for id_ in ids if id_ not in errors])
 
-    def _existing(self, instance_id: str) -> Any:
+    def _require_server(self, instance_id: str) -> Any:
         server = get_server(self._cloud, instance_id)
         if server is None:
-            raise InstanceNotFoundError(f"There is no server '{instance_id}' on this cloud.")
+            raise InstanceNotFoundError(f"Server '{instance_id}' not found.")
         return server
 
-    def _halt(self, server: Any) -> None:
-        """Shelve a server, as a stopped one keeps its place and costs; where that is forbidden, stop it."""
-        if server.status in _START_VERBS or str(server.task_state).startswith(_GOING_OFF):
+    def _power_off(self, server: Any) -> None:
+        """Shelve a server, or stop it if shelving is not allowed. A stopped server is still billed."""
+        if server.status in _START_METHODS or str(server.task_state).startswith(_STOPPING_TASKS):
             return
         if self.config.get("shelve", True):
             with contextlib.suppress(CredentialsError, UnsupportedError):
-                self._change(server, "shelve_server")
+                self._change_state(server, "shelve_server")
                 return
-        self._change(server, "stop_server")
+        self._change_state(server, "stop_server")
 
-    def _start_again(self, server: Any) -> None:
-        if str(server.task_state).startswith(_GOING_OFF):
-            self._still_on([str(server.id)])
-            server = self._existing(str(server.id))
-        verb = _START_VERBS.get(str(server.status))
+    def _power_on(self, server: Any) -> None:
+        if str(server.task_state).startswith(_STOPPING_TASKS):
+            self._wait_until_stopped([str(server.id)])
+            server = self._require_server(str(server.id))
+        verb = _START_METHODS.get(str(server.status))
         if verb and not server.task_state:
-            self._change(server, verb)
+            self._change_state(server, verb)
 
-    def _change(self, server: Any, verb: str) -> None:
+    def _change_state(self, server: Any, verb: str) -> None:
         self._cloud.call(
             Action(f"{verb.partition('_')[0]} server", f"{verb.partition('_')[0]} the server '{server.id}'"),
             lambda api: getattr(api.compute, verb)(server.id),
@@ -255,37 +267,36 @@ class OpenStackCloudProvider(BatchCloudProvider):
             repeat=False,
         )
 
-    def _still_on(self, ids: Sequence[str]) -> Failures:
-        left = {*ids}
+    def _wait_until_stopped(self, ids: Sequence[str]) -> Failures:
+        remaining = {*ids}
 
-        def all_off() -> bool:
-            states = {str(one.id): to_machine(one).state for one in list_servers(self._cloud)}
-            on = (InstanceState.RUNNING, InstanceState.PENDING)
-            left.intersection_update([one for one in ids if states.get(one) in on])
-            return not left
+        def all_stopped() -> bool:
+            states = {str(server.id): to_machine(server).state for server in list_servers(self._cloud)}
+            active = (InstanceState.RUNNING, InstanceState.PENDING)
+            remaining.intersection_update([id_ for id_ in ids if states.get(id_) in active])
+            return not remaining
 
         if ids:
-            self._cloud.wait_until(all_off, _PAUSE_SECONDS)
-        return {one: InstanceError(f"still on after {_PAUSE_SECONDS} s") for one in left}
+            self._cloud.wait_until(all_stopped, _PAUSE_SECONDS)
+        return {id_: InstanceError(f"still running after {_PAUSE_SECONDS} s") for id_ in remaining}
 
     def _console(self, instance_id: str) -> str:
         with contextlib.suppress(InstanceError, NoAnswerError, UnsupportedError):
-            answer = self._cloud.call(
+            response = self._cloud.call(
                 Action("read console", f"read the console of '{instance_id}'"),
                 lambda api: api.compute.get_server_console_output(instance_id, length=CONSOLE_LINES),
                 InstanceError,
                 repeat=False,
             )
-            return str((answer or {}).get("output") or "")
-        return ""  # it is gone or not booted yet, or its hypervisor keeps no console
+            return str((response or {}).get("output") or "")
+        return ""  # the server is deleted or has not booted, or its hypervisor has no console log
 
     def _share(self, cluster: ClusterRecord, key: KeyPair) -> None:
         super()._share(cluster, key)
         for kind, spec in {node.kind or "node": node.spec for node in cluster.nodes}.items():
-            if self._is_placed(spec):
+            if self._needs_server_group(spec):
                 close = bool(spec.extra.get("close_together"))
                 self._shared.ensure_server_group(tags_of(cluster), kind, close=close)
 
-    def _is_placed(self, spec: NodeSpec) -> bool:
-        """Return whether it matters on which hosts the machines of a kind are."""
+    def _needs_server_group(self, spec: NodeSpec) -> bool:
         return bool(spec.extra.get("close_together") or self.config.get("use_anti_affinity_groups"))

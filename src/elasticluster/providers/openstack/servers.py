@@ -1,4 +1,4 @@
-"""Looking at servers, deleting them, and making them: many with a call, and none twice."""
+"""List and delete servers, and create them in batches without duplicates."""
 
 from __future__ import annotations
 
@@ -17,42 +17,44 @@ from elasticluster.providers.common.errors import NoAnswerError, NotReachedError
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.tags import to_tags
-from elasticluster.providers.openstack.client import TAGGED, Cloud
-from elasticluster.providers.openstack.errors import AGAIN, TABLE
+from elasticluster.providers.openstack.client import SERVER_TAGS, Cloud
+from elasticluster.providers.openstack.errors import RETRY_HINT, TABLE
 from elasticluster.providers.openstack.instances import (
-    ANY,
-    attributes,
+    MANAGED_TAG,
     batch_tag,
+    build_server_args,
     to_machine,
     uuid_tag,
 )
 
-PER_CALL = 20
-"""Servers with one call. Nova finds hosts for all servers of a call or for none (its scheduler's "No valid
-host"); then fewer are asked for."""
+BATCH_SIZE = 20
+"""Maximum servers per create call.
+
+Nova schedules all servers of a call or none. After "No valid host", the call is retried with fewer.
+"""
 
 _SCHEDULING = "scheduling"
-_SETTLE_SECONDS = 60.0  # for all looks at what came of a call whose reply was lost
-_AT_WORK_SECONDS = 20.0  # that Nova may take to make the first server of such a call
-_KEPT = "SOFT_DELETED"
-_DELETE_SECONDS = 180  # that Nova may take to delete a server; most often it is some seconds
-_SURE = 5  # looks that show a server as broken, before it counts as one that stays
+_SETTLE_SECONDS = 60.0  # how long to poll for the outcome of a create call
+_GRACE_SECONDS = 20.0  # how long the first server may take to appear after a lost response
+_SOFT_DELETED = "SOFT_DELETED"
+_DELETE_SECONDS = 180  # timeout; deletion usually takes a few seconds
+_MAX_ERROR_POLLS = 5  # consecutive polls in ERROR before a deletion counts as failed
 _LOST_VOLUME_RE = re.compile(r"Volume ([0-9a-f-]{36}) did not finish being created")
 
 
 def list_servers(cloud: Cloud, cluster: str | None = None, batch: str = "") -> list[Any]:
-    """Return all servers (openstacksdk's) that carry our metadata.
+    """Return the openstacksdk servers that have ElastiCluster metadata.
 
-    Nova is told to leave out others where it can: users may filter by tags, but not by metadata
-    (Compute API, "List Servers"). `batch` is the token of a create call.
+    Nova can filter by tag but not by metadata (Compute API, "List Servers"), so tags narrow the listing if
+    they are supported. `batch` is the token of a create request.
     """
-    tag = batch_tag(batch) if batch else uuid_tag(cluster) if cluster else ANY
-    wanted: dict[str, Any] = {"tags": tag} if cloud.offers(TAGGED) else {}
-    found = list_project_servers(cloud, **wanted)
-    carried = ((server, to_tags(server.metadata or {})) for server in found)
+    tag = batch_tag(batch) if batch else uuid_tag(cluster) if cluster else MANAGED_TAG
+    filters: dict[str, Any] = {"tags": tag} if cloud.supports(SERVER_TAGS) else {}
+    found = list_project_servers(cloud, **filters)
+    tagged = ((server, to_tags(server.metadata or {})) for server in found)
     return [
         server
-        for server, tags in carried
+        for server, tags in tagged
         if is_owned(tags.uuid, cluster) and (not batch or tags.batch == batch)
     ]
 
@@ -61,26 +63,26 @@ def list_project_servers(cloud: Cloud, **filters: Any) -> list[Any]:
     """Return the project's servers that match Nova's filters, whoever created them."""
     return cloud.call(
         "list servers",
-        lambda api: [*_listed_server().list(api.compute, base_path="/servers/detail", **filters)],
+        lambda api: [*_get_server_class().list(api.compute, base_path="/servers/detail", **filters)],
     )
 
 
 def delete_server(cloud: Cloud, server: str, fault: str = "", *, force: bool = False) -> None:
-    """Let Nova delete a server, after the boot volume that it did not wait for.
+    """Delete a server, first deleting any boot volume that Nova abandoned.
 
-    Nova forgets a volume that Cinder takes minutes to make: only the server's fault names it.
+    If Cinder takes minutes to create a volume, Nova gives up and records its ID only in the server's fault.
 
     Args:
-        fault: what Nova says is wrong with it.
-        force: whether it is one that Nova only keeps to be restored.
+        fault: the server's fault message.
+        force: whether to permanently delete a soft-deleted server.
     """
-    lost = _LOST_VOLUME_RE.search(fault)
-    if lost:
-        volume = lost[1]
+    match = _LOST_VOLUME_RE.search(fault)
+    if match:
+        volume = match[1]
 
         def delete_volume() -> None:
-            doing = Action("delete volume", f"delete the volume '{volume}'")
-            cloud.call(doing, lambda api: api.block_storage.delete_volume(volume), InstanceError)
+            action = Action("delete volume", f"delete the volume '{volume}'")
+            cloud.call(action, lambda api: api.block_storage.delete_volume(volume), InstanceError)
 
         cloud.retry(delete_volume, lambda error: isinstance(error, InstanceError), cloud.patience)
     cloud.call(
@@ -90,45 +92,45 @@ def delete_server(cloud: Cloud, server: str, fault: str = "", *, force: bool = F
     )
 
 
-def not_deleted(cloud: Cloud, servers: Collection[str]) -> dict[str, CloudProviderError]:
-    """Wait until servers are gone, of which Nova has said that it will delete them; return those that stay.
+def wait_for_deletion(cloud: Cloud, servers: Collection[str]) -> dict[str, CloudProviderError]:
+    """Wait for servers to be deleted, and return an error for each one that remains.
 
-    It may fail with it after that, and then shows them as broken; for a moment, it does so with one that was
-    still being made, too. Up to their end, they count for the project's quota.
+    A deletion can fail after Nova accepts it, leaving the server in ERROR. A server deleted while building
+    also passes through ERROR briefly. Servers count against the quota until they are gone.
     """
-    left: dict[str, Machine] = {}
-    looks = 0
+    remaining: dict[str, Machine] = {}
+    error_polls = 0
 
-    def settled() -> bool:
-        nonlocal looks
-        there = (to_machine(one) for one in list_servers(cloud) if one.status != _KEPT)
-        left.clear()
-        left.update({one.id: one for one in there if one.id in servers})
-        broken = all(one.state is InstanceState.ERROR for one in left.values())
-        looks = looks + 1 if broken else 0
-        return not left or looks >= _SURE
+    def is_settled() -> bool:
+        nonlocal error_polls
+        current = (to_machine(server) for server in list_servers(cloud) if server.status != _SOFT_DELETED)
+        remaining.clear()
+        remaining.update({server.id: server for server in current if server.id in servers})
+        all_failed = all(server.state is InstanceState.ERROR for server in remaining.values())
+        error_polls = error_polls + 1 if all_failed else 0
+        return not remaining or error_polls >= _MAX_ERROR_POLLS
 
     if servers:
-        cloud.wait_until(settled, _DELETE_SECONDS + len(servers))
+        cloud.wait_until(is_settled, _DELETE_SECONDS + len(servers))
     return {
-        one.id: InstanceError(f"Nova could not delete the server '{one.id}': {one.reason}")
-        if one.state is InstanceState.ERROR
-        else InstanceError(f"Nova is still deleting the server '{one.id}'.", hint=AGAIN)
-        for one in left.values()
+        server.id: InstanceError(f"Nova could not delete the server '{server.id}': {server.reason}")
+        if server.state is InstanceState.ERROR
+        else InstanceError(f"Nova is still deleting the server '{server.id}'.", hint=RETRY_HINT)
+        for server in remaining.values()
     }
 
 
-def delete_kept(cloud: Cloud, group: str, cluster: str) -> None:
-    """Delete for good the servers of a cluster that the cloud keeps after they were deleted.
+def purge_soft_deleted(cloud: Cloud, group: str, cluster: str) -> None:
+    """Permanently delete a cluster's soft-deleted servers.
 
-    Where its operator wants so (Nova's ``reclaim_instance_interval``), they can be restored for a while. They
-    are in no list, but their ports still use `group`, the cluster's security group.
+    With ``reclaim_instance_interval`` set, Nova keeps deleted servers for a while. They are not listed, but
+    their ports still use `group`, the cluster's security group.
     """
     ports = cloud.call("list ports", lambda api: [*api.network.ports(project_id=api.current_project_id)])
     listed = {str(server.id) for server in list_servers(cloud, cluster)}
     users = {str(port.device_id) for port in ports if port.device_id and group in port.security_group_ids}
-    for server in filter(None, (get_server(cloud, one) for one in users - listed)):
-        if server.status == _KEPT and is_owned(to_tags(server.metadata or {}).uuid, cluster):
+    for server in filter(None, (get_server(cloud, server_id) for server_id in users - listed)):
+        if server.status == _SOFT_DELETED and is_owned(to_tags(server.metadata or {}).uuid, cluster):
             with contextlib.suppress(InstanceError):  # it may be gone; if not, the group stays in use
                 delete_server(cloud, str(server.id), force=True)
 
@@ -142,39 +144,39 @@ def get_server(cloud: Cloud, instance_id: str) -> Any:
         except NotFoundException:
             return None
 
-    return cloud.call(Action("look at server", f"look at the server '{instance_id}'"), get)
+    return cloud.call(Action("look at server", f"get server '{instance_id}'"), get)
 
 
 @functools.cache
-def _listed_server() -> Any:
-    """Return the class of listed servers; made on first use, as openstacksdk is heavy."""
+def _get_server_class() -> Any:
+    """Define the server class for listings lazily, because openstacksdk is slow to import."""
     from openstack.compute.v2.server import Server
 
     class ListedServer(Server):
-        """A server, of a listing that is read on where it began.
+        """A server resource that requests every page from the original URL.
 
-        Nova names the next page by an address, and behind a proxy that ends TLS it does not know its own.
+        Behind a TLS-terminating proxy, Nova's next-page links point to the wrong address.
         """
 
         @classmethod
-        def _get_next_link(cls, uri: str, *said: Any, **more: Any) -> Any:
-            link, query = super()._get_next_link(uri, *said, **more)
+        def _get_next_link(cls, uri: str, *args: Any, **kwargs: Any) -> Any:
+            link, query = super()._get_next_link(uri, *args, **kwargs)
             return uri if link else None, query
 
     return ListedServer
 
 
 class ServerBatch(Batch):
-    """The servers of one request.
+    """Creates the servers of one request.
 
-    Nova's call has no token that would make it safe to repeat, makes fewer servers than asked for where the
-    quota allows no more, and tells only the first one. So what there is of the request is looked at before
-    and after the calls, and only what is missing is asked for.
+    Nova's create call is not idempotent, creates fewer servers if the quota runs out, and returns only the
+    first server. The batch therefore lists its servers before and after the calls and requests only the
+    missing ones.
 
     Args:
-        common: what is asked for, but the flavor and what depends on it.
-        boots: what to boot, by id of the flavor, the best first.
-        zones: zones, the best first; an empty one is the cloud's choice.
+        common: ``create_server`` arguments that do not depend on the flavor.
+        boot_options: boot arguments by flavor ID, in order of preference.
+        zones: zones in order of preference; an empty name lets Nova choose.
     """
 
     def __init__(
@@ -182,79 +184,89 @@ class ServerBatch(Batch):
         cloud: Cloud,
         request: InstanceRequest,
         common: Mapping[str, Json],
-        boots: Mapping[str, Mapping[str, Json]],
+        boot_options: Mapping[str, Mapping[str, Json]],
         zones: Sequence[str],
     ) -> None:
-        choices = [[Choice(flavor, zone)] for zone in zones for flavor in boots]
-        super().__init__(request=request, make=self._make, clock=cloud.clock, size=PER_CALL, choices=choices)
+        choices = [[Choice(flavor, zone)] for zone in zones for flavor in boot_options]
+        super().__init__(
+            request=request, make=self._create_servers, clock=cloud.clock, size=BATCH_SIZE, choices=choices
+        )
         self._cloud = cloud
         self._common = common
-        self._boots = boots
-        self._unlisted = False  # whether there may be servers that no reply has told
-        self._lost = False  # whether a reply was lost: its servers may come late
-        self._settled_from = 0.0  # when Nova has surely begun with the servers of a lost reply
+        self._boot_options = boot_options
+        self._needs_refresh = False  # whether servers may exist that have not been listed yet
+        self._response_lost = False  # if so, servers may still appear later
+        self._grace_deadline = 0.0  # when the servers from a lost response must have appeared
 
     def run(self) -> Created:
-        self._unlisted = True  # another process may have made this call before
+        self._needs_refresh = True  # an earlier process may have sent this request
         self.look()
         return super().run()
 
     def look(self) -> bool:
-        """Destroy servers for which there was no host: they count for the quota, and are asked for anew."""
-        if not self._unlisted:
+        """Refresh the batch and delete unschedulable servers, freeing their quota for a retry."""
+        if not self._needs_refresh:
             return False
         self._settle()
-        self._unlisted = self._lost
-        refused = {place: error for place, one in self.found.items() if (error := _no_room(one))}
-        for place, error in refused.items():
+        self._needs_refresh = self._response_lost
+        failed = {
+            index: error for index, server in self.found.items() if (error := _get_capacity_error(server))
+        }
+        for index, error in failed.items():
             self.error = error
-            delete_server(self._cloud, self.found[place].id)
-        not_deleted(self._cloud, {self.found.pop(place).id for place in refused})
-        return bool(refused)
+            delete_server(self._cloud, self.found[index].id)
+        wait_for_deletion(self._cloud, {self.found.pop(index).id for index in failed})
+        return bool(failed)
 
-    def _make(self, places: Sequence[int], choice: Choice) -> list[Machine]:
-        chosen = {"flavor_id": choice.flavor, "availability_zone": choice.zone, **self._boots[choice.flavor]}
-        asked = attributes(self.request, {**self._common, **chosen}, places[0], len(places))
-        self._unlisted = True
+    def _create_servers(self, indexes: Sequence[int], choice: Choice) -> list[Machine]:
+        options = {
+            "flavor_id": choice.flavor,
+            "availability_zone": choice.zone,
+            **self._boot_options[choice.flavor],
+        }
+        arguments = build_server_args(self.request, {**self._common, **options}, indexes[0], len(indexes))
+        self._needs_refresh = True
         try:
             self._cloud.call(
-                Action("make servers", f"make servers for '{self.request.tags.name}'"),
-                lambda api: api.compute.create_server(**asked),
+                Action("make servers", f"create servers for cluster '{self.request.tags.name}'"),
+                lambda api: api.compute.create_server(**arguments),
                 InstanceError,
                 repeat=False,
             )
         except NoAnswerError as exc:
-            self.error, self._lost = exc, True
-            if not isinstance(exc, NotReachedError):  # nothing yet does not mean nothing at all
-                self._settled_from = self.clock.now() + _AT_WORK_SECONDS
+            self.error, self._response_lost = exc, True
+            if not isinstance(exc, NotReachedError):  # Nova may still be processing the request
+                self._grace_deadline = self.clock.now() + _GRACE_SECONDS
         return []
 
     def _settle(self) -> None:
-        """Look what there is; where replies were lost, until two looks show the same.
+        """Poll until scheduling has finished and, after a lost response, two listings agree.
 
-        Nova counts servers for the quota once it looks for a host. Until then it takes more, and breaks what
-        is too much: so before more is asked for, that is waited for.
+        Nova counts servers against the quota only during scheduling. Until then it accepts further requests
+        and later fails the excess servers, so wait before requesting more.
         """
-        before = -1 if self._lost else None
+        last_count = -1 if self._response_lost else None
 
-        def settled() -> bool:
-            nonlocal before
-            scheduling = self._list()
-            same, before = before in (None, len(self.found)), len(self.found)
-            sure = not self.missing or (same and self.clock.now() >= self._settled_from)
-            return sure and not scheduling
+        def is_settled() -> bool:
+            nonlocal last_count
+            scheduling = self._sync_servers()
+            unchanged, last_count = last_count in (None, len(self.found)), len(self.found)
+            complete = not self.missing or (unchanged and self.clock.now() >= self._grace_deadline)
+            return complete and not scheduling
 
-        self._cloud.wait_until(settled, _SETTLE_SECONDS)
+        self._cloud.wait_until(is_settled, _SETTLE_SECONDS)
 
-    def _list(self) -> bool:
-        """Note the servers of the request; of two for one place the second is destroyed.
+    def _sync_servers(self) -> bool:
+        """Record the request's servers. If two have the same launch index, delete the newer one.
 
         Returns:
-            whether there is one for which Nova still looks for a host.
+            whether any server is still being scheduled.
         """
         servers = list_servers(self._cloud, self.request.tags.uuid, self.request.token)
         listed: dict[int, Machine] = {}
-        for machine in map(to_machine, sorted(servers, key=lambda one: (str(one.created_at), str(one.id)))):
+        for machine in map(
+            to_machine, sorted(servers, key=lambda item: (str(item.created_at), str(item.id)))
+        ):
             if machine.launch_index in listed or machine.launch_index >= len(self.request.names):
                 delete_server(self._cloud, machine.id)
             else:
@@ -263,9 +275,9 @@ class ServerBatch(Batch):
         return any(server.task_state == _SCHEDULING for server in servers)
 
 
-def _no_room(machine: Machine) -> CapacityError | None:
-    """Return the error of a server that broke as there was no host for it, or no address."""
+def _get_capacity_error(machine: Machine) -> CapacityError | None:
+    """Return a capacity error if the server failed for lack of a host or an IP address."""
     if machine.state is not InstanceState.ERROR:
         return None
-    error = translated(TABLE, machine.reason.rstrip("."), "make servers", InstanceError)
+    error = translated(TABLE, machine.reason.rstrip("."), "create servers", InstanceError)
     return error if isinstance(error, CapacityError) else None

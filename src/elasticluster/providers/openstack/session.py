@@ -1,4 +1,4 @@
-"""HTTP sessions with OpenStack's services. Imported with the first call: it needs ``requests``."""
+"""HTTP sessions for OpenStack. This module is imported lazily because it loads ``requests``."""
 
 from __future__ import annotations
 
@@ -10,21 +10,21 @@ from requests import PreparedRequest, Response
 from requests import Session as Requests
 
 _CONNECT_SECONDS = 10
-_ANSWER_SECONDS = 120  # proxies give up earlier; a busy Nova takes its time for many servers
+_READ_SECONDS = 120  # a busy Nova is slow with large batches; proxies usually time out first
 
 
 class TimeoutAdapter(TCPKeepAliveAdapter):
-    """Connections with time-outs."""
+    """Applies connect and read timeouts to every request."""
 
     def send(self, request: PreparedRequest, *args: Any, **kw: Any) -> Response:
-        return super().send(request, *args, **{**kw, "timeout": (_CONNECT_SECONDS, _ANSWER_SECONDS)})
+        return super().send(request, *args, **{**kw, "timeout": (_CONNECT_SECONDS, _READ_SECONDS)})
 
 
 class LoginSession(Session):
-    """A session that gives up where the identity service wants a login before it tells its versions.
+    """A session that fails if version discovery on the identity service requires authentication.
 
-    Keystone never does, but what stands before it may, or what else an address leads to. keystoneauth would
-    ask again with the token that it is about to get, and so wait for itself, for ever.
+    Keystone never requires it, but a proxy or a wrong URL may. keystoneauth would retry with the token that
+    it is still acquiring, and deadlock.
     """
 
     def __init__(self, **options: Any) -> None:
@@ -39,5 +39,5 @@ class LoginSession(Session):
         except Unauthorized as exc:
             identity = str(getattr(self.auth, "auth_url", ""))
             if kw.get("authenticated") is False and url.rstrip("/") == identity.rstrip("/"):
-                raise DiscoveryFailure(f"{url} wants a login before it tells its versions") from exc
+                raise DiscoveryFailure(f"{url} requires authentication for version discovery") from exc
             raise

@@ -31,7 +31,7 @@ class CinderVolumes(Volumes):
         if any(disk.status == "reserved" for disk in disks):  # only Nova lists a shelved server's volumes
             servers = self._cloud.call("list servers", lambda api: [*api.compute.servers()])
             holders = {disk["id"]: server.id for server in servers for disk in server.attached_volumes or ()}
-        return [_volume(disk, holders.get(disk.id, "")) for disk in disks]
+        return [_to_volume(disk, holders.get(disk.id, "")) for disk in disks]
 
     def validate(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeSpec) -> None:
         new = [(spec.type, spec.size, 1) for spec, volume in wanted.items() if volume is None]
@@ -95,10 +95,10 @@ def check_new_volumes(cloud: Cloud, volumes: Sequence[tuple[str, int, int]]) -> 
     for disk_type, size, count in volumes:
         needed.update(volumes=count, gigabytes=count * size)
         if disk_type:
-            missing = f"There is no volume type '{disk_type}' on this cloud."
+            missing = f"Volume type '{disk_type}' not found."
             name = choose(disk_type, known, "volume types", UnsupportedError, missing).name
             needed.update({f"volumes_{name}": count, f"gigabytes_{name}": count * size})
-        check_quota("GB of a volume", size, 0, quotas.get("per_volume_gigabytes", {}).get("limit"), hint)
+        check_quota("GB per volume", size, 0, quotas.get("per_volume_gigabytes", {}).get("limit"), hint)
     for name, amount in needed.items():
         quota = quotas.get(name, {})
         label = name.replace("gigabytes", "GB of volumes").replace("_", " of type ", 1)
@@ -119,20 +119,20 @@ def _translate_status(disk: Any) -> VolumeStatus:
     return VolumeStatus.ERROR if disk.status.startswith("error") else VolumeStatus.PENDING
 
 
-def _volume(found: Any, reserved_for: str) -> Volume:
-    """Return a volume as Cinder describes it; which path it has depends on the hypervisor's disks."""
-    had: Mapping[str, Any] = next(iter(found.attachments or ()), {})
-    short = str(found.id)[:_SERIAL]
-    names = [f"virtio-{short}", f"scsi-0QEMU_QEMU_HARDDISK_{short}", f"scsi-0QEMU_QEMU_HARDDISK_{found.id}"]
-    names.append(f"wwn-0x{str(found.id).replace('-', '')}")
+def _to_volume(disk: Any, reserved_for: str) -> Volume:
+    """Convert a Cinder volume. Its device path depends on the hypervisor's disk bus, so list them all."""
+    attachment: Mapping[str, Any] = next(iter(disk.attachments or ()), {})
+    serial = str(disk.id)[:_SERIAL]
+    names = [f"virtio-{serial}", f"scsi-0QEMU_QEMU_HARDDISK_{serial}", f"scsi-0QEMU_QEMU_HARDDISK_{disk.id}"]
+    names.append(f"wwn-0x{str(disk.id).replace('-', '')}")
     return volume_of(
-        found.metadata,
-        id=str(found.id),
-        size=found.size,
-        instance=str(had.get("server_id") or reserved_for),
-        status=_translate_status(found),
-        type=found.volume_type or "",
-        encrypted=bool(found.is_encrypted),
-        preferred_zone=found.availability_zone or "",
+        disk.metadata,
+        id=str(disk.id),
+        size=disk.size,
+        instance=str(attachment.get("server_id") or reserved_for),
+        status=_translate_status(disk),
+        type=disk.volume_type or "",
+        encrypted=bool(disk.is_encrypted),
+        preferred_zone=disk.availability_zone or "",
         devices=tuple(f"/dev/disk/by-id/{name}" for name in names),
     )

@@ -1,4 +1,4 @@
-"""Clusters on EC2, as a start makes them."""
+"""Helpers that create EC2 clusters the way `start` does."""
 
 from __future__ import annotations
 
@@ -31,17 +31,15 @@ NOWHERE = ComponentRef(type="")
 
 @dataclass
 class Cluster:
-    """A cluster of machines of one kind, and the way to make them.
+    """A test cluster with a single node kind.
 
     Attributes:
-        server: the cloud.
-        public: path of its public key.
-        config: keys of the section of the cloud.
-        named: whether the key is under a name of the user's, and not of its own.
-        count: how many machines it is to have.
-        spec: what they are made of.
-        clock: whose seconds it waits; None: this computer's.
-        begun: whether its machines were asked for before.
+        public: path to the public key.
+        config: ``[cloud/NAME]`` settings.
+        named: the configured key pair name; empty for a per-cluster key pair.
+        count: number of nodes.
+        clock: the provider's clock; None for real time.
+        begun: whether the instances have already been requested.
     """
 
     server: Ec2Server
@@ -59,10 +57,10 @@ class Cluster:
     begun: bool = False
 
     def __post_init__(self) -> None:
-        self.provider = self.another()
+        self.provider = self.new_provider()
 
-    def another(self) -> BotoCloudProvider:
-        """Return a provider as a new process would have it."""
+    def new_provider(self) -> BotoCloudProvider:
+        """Return a provider with no cached state, as in a new process."""
         server = self.server
         given = {
             "ec2_url": server.url,
@@ -75,8 +73,8 @@ class Cluster:
             provider._cloud.clock = self.clock
         return provider
 
-    def made_of(self, **changes: Any) -> Cluster:
-        """Return it with other keys of the node."""
+    def with_spec(self, **changes: Any) -> Cluster:
+        """Update the node spec and return this cluster."""
         own = {name: changes.pop(name) for name in [*changes] if name in NodeSpec.__slots__}
         self.spec = replace(self.spec, **own, extra={**self.spec.extra, **changes})
         return self
@@ -109,32 +107,32 @@ class Cluster:
         return InstanceRequest(token=token, spec=self.spec, names=names, tags=tags, key=self.key)
 
     def check(self) -> None:
-        """Look whether it could be made."""
+        """Run the preflight checks."""
         self.provider.preflight(self.record, [self.request], ignore)
 
     def prepare(self) -> None:
         self.provider.prepare(self.record, self.key)
 
     def create(self) -> Created:
-        """Make its machines, as a start does."""
+        """Create the shared resources and the instances."""
         self.prepare()
         return self.provider.create_instances(self.request)
 
     def ids(self) -> list[str]:
-        """Make its machines, all of them; return their ids."""
+        """Create the instances, assert that none failed, and return their IDs."""
         created = self.create()
         assert not created.failures
         return [one.id for one in created.instances]
 
     def instances(self) -> Sequence[Any]:
-        """Return what EC2 says of its machines."""
+        """Return EC2's descriptions of the cluster's instances."""
         filters: Any = [{"Name": "tag:elasticluster.uuid", "Values": [self.uuid]}]
         reservations = self.server.client().describe_instances(Filters=filters)["Reservations"]
         return [instance for reservation in reservations for instance in reservation["Instances"]]
 
 
 class Downtime(FakeClock):
-    """Time in which a service is mended after some seconds."""
+    """A fake clock that clears the server's injected faults after a delay."""
 
     def __init__(self, server: Ec2Server, seconds: float) -> None:
         super().__init__()

@@ -1,4 +1,4 @@
-"""EC2 as a server that we did not write has it, and clusters on it."""
+"""Fixtures for clusters on the moto-based EC2 server."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ __all__ = ["ec2", "ec2_server"]
 
 
 @pytest.fixture(autouse=True)
-def nothing_of_the_users(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    """The SDK finds nothing of whoever runs the tests, and does not look on the network."""
+def isolate_aws_config(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    """Hide the developer's AWS configuration and disable instance metadata lookups."""
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
     monkeypatch.setenv("AWS_CONFIG_FILE", str(tmp_path / "aws-config"))
     monkeypatch.setenv("AWS_SHARED_CREDENTIALS_FILE", str(tmp_path / "aws-credentials"))
@@ -24,7 +24,7 @@ def nothing_of_the_users(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Non
 
 @pytest.fixture
 def new(ec2: Ec2Server, tmp_path: Path) -> Callable[..., Cluster]:
-    """Return what makes clusters, each with the same key unless told otherwise."""
+    """Return a cluster factory. The clusters share a key by default."""
     public = public_key(tmp_path)
 
     def make(**options: Any) -> Cluster:
@@ -35,6 +35,6 @@ def new(ec2: Ec2Server, tmp_path: Path) -> Callable[..., Cluster]:
 
 @pytest.fixture
 def subnets(ec2: Ec2Server) -> dict[str, str]:
-    """Return the default subnets by their zones."""
+    """Return the default subnet IDs by zone."""
     found = ec2.client().describe_subnets()["Subnets"]
     return {one["AvailabilityZone"]: one["SubnetId"] for one in found}

@@ -1,4 +1,4 @@
-"""Whose account is used: STS tells it on AWS, and where the SDK is told of one."""
+"""Account identification through STS."""
 
 from dataclasses import replace
 
@@ -12,7 +12,7 @@ from elasticluster.providers.ec2_boto import BotoCloudProvider
 MOTOS = "123456789012 (us-east-1)"
 
 
-def refusal(record, provider):
+def get_error(record, provider):
     with pytest.raises(CredentialsError) as caught:
         check_account(record, provider)
     return caught.value.message
@@ -23,9 +23,9 @@ def test_account_is_the_one_that_sts_tells(new, ec2, monkeypatch):
     cluster = new()
     record = with_account(cluster.record, cluster.provider)
     assert record.extra[ACCOUNT] == MOTOS
-    check_account(record, cluster.another())
+    check_account(record, cluster.new_provider())
     other = replace(record, extra={ACCOUNT: "111122223333 (us-east-1)"})
-    assert_mentions(refusal(other, cluster.provider), "111122223333", MOTOS)
+    assert_mentions(get_error(other, cluster.provider), "111122223333", MOTOS)
 
 
 def test_profile_with_another_region_is_refused(new, ec2, monkeypatch, tmp_path):
@@ -39,7 +39,7 @@ def test_profile_with_another_region_is_refused(new, ec2, monkeypatch, tmp_path)
     cluster = new(config={"ec2_region": "", "ec2_access_key": "", "ec2_secret_key": ""})
     record = with_account(cluster.record, cluster.provider)
     monkeypatch.setenv("AWS_PROFILE", "there")
-    assert_mentions(refusal(record, cluster.another()), MOTOS, "eu-west-1")
+    assert_mentions(get_error(record, cluster.new_provider()), MOTOS, "eu-west-1")
 
 
 def test_account_is_unknown_where_another_cloud_has_no_sts(new, monkeypatch):
@@ -53,7 +53,7 @@ def test_account_is_unknown_where_sts_does_not_answer(new, monkeypatch):
 
 
 def test_role_is_assumed_once_for_all_services_and_commands(ec2, monkeypatch, tmp_path):
-    """A code (MFA) works once, so whoever needs one would have to wait for the next."""
+    """An MFA code is single-use, so without the cache each command would need a new one."""
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setenv("AWS_ENDPOINT_URL", ec2.url)
     role = "[profile role]\nsource_profile=own\nrole_arn=arn:aws:iam::123456789012:role/r\n"

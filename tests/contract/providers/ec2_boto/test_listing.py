@@ -1,4 +1,4 @@
-"""Answers that lack what an earlier one has shown: no machine is taken for gone, or left behind."""
+"""Eventually consistent listings that omit existing instances."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ NOTHING = "i-0123456789abcdef0"
 
 
 class TimeOf(FakeClock):
-    """Time that passes for a cloud, too."""
+    """A fake clock that also advances the cloud's time."""
 
     def __init__(self, server: Ec2Server) -> None:
         super().__init__()
@@ -29,10 +29,10 @@ class TimeOf(FakeClock):
 
 
 def later(cluster: Cluster, ids: Sequence[str]) -> BotoCloudProvider:
-    """Return a provider as the next command has it, which knows the machines from the record."""
+    """Return a new provider that knows the instances only from the cluster record."""
     record = cluster.record
     nodes = zip(record.nodes, ids, strict=True)
-    provider = cluster.another()
+    provider = cluster.new_provider()
     provider.adopt(
         replace(record, nodes=tuple(replace(node, instance_id=one, batch="token") for node, one in nodes))
     )

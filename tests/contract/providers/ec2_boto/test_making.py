@@ -1,4 +1,4 @@
-"""Machines: where, how many at once, at what price, and what is said when they cannot be had."""
+"""Launching instances: placement, batching, Spot pricing and errors."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ def test_many_machines_cost_as_many_calls_as_batches_and_pages(
 
 def test_machines_are_spread_over_the_subnets(new: New, subnets: dict[str, str]) -> None:
     three = [subnets[f"us-east-1{letter}"] for letter in "abc"]
-    cluster = new(count=10).made_of(network_ids=three)
+    cluster = new(count=10).with_spec(network_ids=three)
     cluster.ids()
     assert Counter(one["SubnetId"] for one in cluster.instances()) == dict(zip(three, [4, 3, 3], strict=True))
 
@@ -70,7 +70,7 @@ def test_subnet_whose_zone_has_no_capacity_is_made_up_for_by_the_others(
     new: New, ec2: Ec2Server, subnets: dict[str, str]
 ) -> None:
     ec2.set(capacity={"us-east-1a": 1})
-    cluster = new(count=6).made_of(network_ids=[subnets["us-east-1a"], subnets["us-east-1b"]])
+    cluster = new(count=6).with_spec(network_ids=[subnets["us-east-1a"], subnets["us-east-1b"]])
     created = cluster.create()
     assert [one.launch_index for one in created.instances] == [*range(6)]
     assert Counter(one["Placement"]["AvailabilityZone"] for one in cluster.instances()) == {
@@ -109,7 +109,7 @@ def test_machine_of_a_lost_reply_that_has_ended_is_told_and_the_others_are_kept(
 
 
 def test_machines_that_an_account_may_not_make_so_quickly_are_waited_for(new: New, ec2: Ec2Server) -> None:
-    """After a thousand at once there are two a second."""
+    """EC2 allows a burst of 1000 launches, then two per second."""
     cluster = new(clock=Downtime(ec2, 100))  # longer than any other call is repeated
     cluster.prepare()
     ec2.inject("RunInstances", "RequestLimitExceeded", status=503, every=True)
@@ -131,23 +131,23 @@ def test_placement_group_that_is_in_use_elsewhere_is_told_with_what_to_do(
     new: New, ec2: Ec2Server, subnets: dict[str, str]
 ) -> None:
     ec2.client().create_placement_group(GroupName="near", Strategy="cluster")
-    new(count=1).made_of(placement_group="near", availability_zone="us-east-1a").ids()
+    new(count=1).with_spec(placement_group="near", availability_zone="us-east-1a").ids()
     error = (
         new(count=1)
-        .made_of(placement_group="near", availability_zone="us-east-1b")
+        .with_spec(placement_group="near", availability_zone="us-east-1b")
         .create()
         .failures["compute001"]
     )
     assert_mentions(error.message, "InvalidPlacementGroup.InUse", "us-east-1a")
     assert_mentions(error.hint, "zone")
     both = [subnets["us-east-1b"], subnets["us-east-1a"]]
-    cluster = new(count=2).made_of(placement_group="near", network_ids=both)
+    cluster = new(count=2).with_spec(placement_group="near", network_ids=both)
     assert not cluster.create().failures
     assert {one["SubnetId"] for one in cluster.instances()} == {both[1]}
 
 
 def test_spot_machines_are_asked_for_by_the_same_call(new: New) -> None:
-    cluster = new().made_of(price=0.08)
+    cluster = new().with_spec(price=0.08)
     cluster.ids()
     assert {one["InstanceLifecycle"] for one in cluster.instances()} == {"spot"}
 
@@ -155,11 +155,11 @@ def test_spot_machines_are_asked_for_by_the_same_call(new: New) -> None:
 def test_spot_machines_are_waited_for_until_the_time_is_over(new: New, ec2: Ec2Server) -> None:
     said = "Your Spot request price of 0.01 is lower than the minimum required Spot request fulfillment price"
     ec2.inject("RunInstances", "SpotMaxPriceTooLow", message=said, times=3)
-    patient = new(count=1, clock=FakeClock()).made_of(price=0.01, timeout=30)
+    patient = new(count=1, clock=FakeClock()).with_spec(price=0.01, timeout=30)
     assert not patient.create().failures
     ec2.inject("RunInstances", "SpotMaxPriceTooLow", message=said, every=True)
     ec2.forget_calls()
-    error = new(count=1, clock=FakeClock()).made_of(price=0.01, timeout=30).create().failures["compute001"]
+    error = new(count=1, clock=FakeClock()).with_spec(price=0.01, timeout=30).create().failures["compute001"]
     assert ec2.calls().count("RunInstances") == 4
     assert isinstance(error, CapacityError)
     assert_mentions(error.message, said, "1", "'compute'", "SpotMaxPriceTooLow")
@@ -172,14 +172,14 @@ def test_without_a_time_spot_machines_are_waited_for_as_long_as_a_start_may_take
     ec2.inject("RunInstances", "InsufficientInstanceCapacity", status=500, every=True)
     clock = FakeClock()
     begun = clock.now()
-    assert new(count=1, clock=clock).made_of(price=0.01).create().failures
+    assert new(count=1, clock=clock).with_spec(price=0.01).create().failures
     assert clock.now() - begun == pytest.approx(600, abs=20)
 
 
 def test_spot_machines_cannot_be_paused_and_the_others_are(new: New) -> None:
-    spot, other = new(count=1).made_of(price=0.08), new(count=1)
+    spot, other = new(count=1).with_spec(price=0.08), new(count=1)
     (bid,), (kept,) = spot.ids(), other.ids()
-    errors = other.another().pause_instances([bid, kept])
+    errors = other.new_provider().pause_instances([bid, kept])
     assert list(errors) == [bid]
     assert isinstance(errors[bid], UnsupportedError)
     assert_mentions(errors[bid].message, bid, "spot")
@@ -187,10 +187,10 @@ def test_spot_machines_cannot_be_paused_and_the_others_are(new: New) -> None:
 
 
 def test_pausing_spot_machines_costs_no_call_for_each(new: New, ec2: Ec2Server) -> None:
-    cluster = new(count=5).made_of(price=0.08)
+    cluster = new(count=5).with_spec(price=0.08)
     ids = cluster.ids()
     ec2.forget_calls()
-    assert set(cluster.another().pause_instances(ids)) == {*ids}
+    assert set(cluster.new_provider().pause_instances(ids)) == {*ids}
     assert ec2.calls() == ["DescribeInstances"]
 
 
@@ -210,11 +210,11 @@ def test_machine_that_stops_is_started_when_it_has(new: New, ec2: Ec2Server) -> 
 
 def test_machines_without_room_are_not_tried_one_by_one(new: New, ec2: Ec2Server) -> None:
     cluster, other = (
-        new(count=count).made_of(availability_zone=zone)
+        new(count=count).with_spec(availability_zone=zone)
         for count, zone in ((16, "us-east-1a"), (3, "us-east-1b"))
     )
     full, free = cluster.ids(), other.ids()
-    later = cluster.another()
+    later = cluster.new_provider()
     assert not later.pause_instances([*full, *free])
     ec2.set(capacity={"us-east-1a": 2})
     ec2.forget_calls()
@@ -246,7 +246,7 @@ def test_machine_that_was_just_listed_is_destroyed_although_the_cloud_says_once_
 ) -> None:
     cluster = new(count=1)
     (machine,) = cluster.ids()
-    later = cluster.another()
+    later = cluster.new_provider()
     assert later.list_instances(cluster.uuid)
     ec2.inject(
         "TerminateInstances",
@@ -293,11 +293,11 @@ def test_machines_are_in_one_zone_and_in_another_only_if_that_is_full(
     """EC2 would choose a zone for each call (API reference, Placement)."""
     monkeypatch.setenv("AWS_ENDPOINT_URL", ec2.url)
     ec2.set(capacity={"us-east-1a": 3, "us-east-1b": 2})
-    cluster = new(count=3, config={"ec2_url": ""}).made_of(flavor="t3.small, t3.medium")
+    cluster = new(count=3, config={"ec2_url": ""}).with_spec(flavor="t3.small, t3.medium")
     cluster.ids()
     assert {one["Placement"]["AvailabilityZone"] for one in cluster.instances()} == {"us-east-1a"}
     assert {one["InstanceType"] for one in cluster.instances()} == {"t3.small"}
-    later = cluster.another()
+    later = cluster.new_provider()
     later.list_instances(cluster.uuid)
     later.prepare(cluster.record, cluster.key)
     assert not later.create_instances(cluster.request).failures
@@ -307,7 +307,7 @@ def test_machines_are_in_one_zone_and_in_another_only_if_that_is_full(
 
 def test_room_is_waited_for_where_a_time_is_named(new: New, ec2: Ec2Server) -> None:
     ec2.inject("RunInstances", "UnfulfillableCapacity", times=2)
-    assert not new(count=1, clock=FakeClock()).made_of(timeout=30).create().failures
+    assert not new(count=1, clock=FakeClock()).with_spec(timeout=30).create().failures
     ec2.inject("RunInstances", "InsufficientInstanceCapacity", status=500)
     assert new(count=1, clock=FakeClock()).create().failures, "and not where none is"
 
@@ -315,11 +315,11 @@ def test_room_is_waited_for_where_a_time_is_named(new: New, ec2: Ec2Server) -> N
 def test_later_machines_have_the_image_of_the_others_though_a_newer_one_has_its_name(
     new: New, ec2: Ec2Server
 ) -> None:
-    cluster = new(count=1).made_of(image_id="debian-13-amd64")
+    cluster = new(count=1).with_spec(image_id="debian-13-amd64")
     (machine,) = cluster.ids()
     ec2.client().create_image(InstanceId=machine, Name="debian-13-amd64")
-    assert cluster.another()._catalog.image(cluster.spec).id != DEBIAN
-    later = cluster.another()
+    assert cluster.new_provider()._catalog.image(cluster.spec).id != DEBIAN
+    later = cluster.new_provider()
     later.list_instances(cluster.uuid)
     assert not later.create_instances(cluster.request).failures
     assert {one["ImageId"] for one in cluster.instances()} == {DEBIAN}
@@ -331,11 +331,11 @@ def test_later_machines_have_the_newer_image_where_that_of_the_others_is_gone(
     api = ec2.client()
     (machine,) = new(count=1).ids()
     older = api.create_image(InstanceId=machine, Name="ours")["ImageId"]
-    cluster = new(count=1).made_of(image_id="self/ours")
+    cluster = new(count=1).with_spec(image_id="self/ours")
     cluster.ids()
     api.deregister_image(ImageId=older)
     newer = api.create_image(InstanceId=machine, Name="ours")["ImageId"]
-    later = cluster.another()
+    later = cluster.new_provider()
     later.list_instances(cluster.uuid)
     later.preflight(cluster.record, [cluster.request], ignore)
     assert not later.create_instances(cluster.request).failures
@@ -350,7 +350,7 @@ def test_machine_of_a_killed_command_is_destroyed_although_listings_do_not_show_
     ec2.set(consistency_seconds=3)
     cluster = new(count=1, begun=True)
     (machine,) = cluster.ids()
-    later = cluster.another()
+    later = cluster.new_provider()
     (node,) = cluster.record.nodes
     later.adopt(replace(cluster.record, nodes=(replace(node, instance_id=machine),)))
     assert not later.stop_instances([machine])
@@ -382,11 +382,11 @@ def test_machine_of_a_forged_cluster_without_uuid_is_not_ours(new: New, ec2: Ec2
 
 def test_later_machines_of_another_architecture_have_the_image_for_that(new: New, ec2: Ec2Server) -> None:
     name = "136693071363/debian-13-*"
-    cluster = new(count=1).made_of(image_id=name)
+    cluster = new(count=1).with_spec(image_id=name)
     cluster.ids()
-    cluster.made_of(flavor="t4g.small")
+    cluster.with_spec(flavor="t4g.small")
     for _ in range(2):
-        later = cluster.another()
+        later = cluster.new_provider()
         later.list_instances(cluster.uuid)
         later.preflight(cluster.record, [cluster.request], ignore)
         assert not later.create_instances(cluster.request).failures

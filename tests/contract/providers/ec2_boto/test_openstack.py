@@ -1,4 +1,4 @@
-"""OpenStack's service with EC2's API, which refuses arguments, and takes tags only afterwards."""
+"""OpenStack's ``ec2-api``, which rejects unknown parameters and cannot tag at creation."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ def cluster(new: New, ec2: Ec2Server) -> Cluster:
 
 
 def gone(cluster: Cluster) -> None:
-    """Stop a cluster as a new process does that knows nothing but its UUID."""
-    provider = cluster.another()
+    """Stop a cluster with a new provider that knows only its UUID."""
+    provider = cluster.new_provider()
     assert not provider.stop_instances([one.id for one in provider.list_instances(cluster.uuid)])
     provider.release(cluster.uuid)
     assert not everything(cluster.server)
@@ -33,7 +33,7 @@ def test_cluster_is_made_found_and_removed(cluster: Cluster) -> None:
     cluster.check()
     assert not cluster.provider.keeps_volumes
     ids = cluster.ids()
-    (found,) = find(cluster.another())
+    (found,) = find(cluster.new_provider())
     assert (found.tags.uuid, found.tags.name) == (cluster.uuid, "contract")
     assert {one.id: one.launch_index for one in found.instances} == {ids[0]: 0, ids[1]: 1}
     assert {one.type for one in found.resources} == {"security group", "key pair"}
@@ -47,7 +47,7 @@ def test_what_was_made_before_its_tags_were_written_is_found(cluster: Cluster, e
         cluster.prepare()
     ec2.inject("CreateTags", code="InternalError")
     assert len(cluster.create().failures) == 2
-    assert len(cluster.another().list_instances(cluster.uuid)) == 2
+    assert len(cluster.new_provider().list_instances(cluster.uuid)) == 2
     gone(cluster)
 
 
@@ -56,7 +56,7 @@ def test_machine_gets_an_address_of_its_own_and_gives_it_back(
 ) -> None:
     for subnet in subnets.values():
         ec2.client().modify_subnet_attribute(SubnetId=subnet, MapPublicIpOnLaunch={"Value": False})
-    cluster.made_of(request_floating_ip=True).ids()
+    cluster.with_spec(request_floating_ip=True).ids()
     provider = cluster.provider
     public = {one.public_ip for one in provider.list_instances(cluster.uuid)}
     assert public == {*everything(ec2)["addresses"]}

@@ -1,4 +1,4 @@
-"""A service that throttles or does not answer, and consoles."""
+"""Throttling, outages and console output."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ CONSOLE = f"""\x1b[0mDebian GNU/Linux 13\r
 login: """
 
 
-def told_by_the_client(caplog: pytest.LogCaptureFixture) -> list[str]:
-    """Return its messages; clusters of other tests may say good-bye meanwhile."""
+def get_client_messages(caplog: pytest.LogCaptureFixture) -> list[str]:
+    """Return the client's log messages, ignoring those from other tests' clusters."""
     return [record.message for record in caplog.records if record.module == "connection"]
 
 

@@ -1,4 +1,4 @@
-"""What the machines of a cluster share: groups, keys and addresses; what is made, kept and removed."""
+"""Lifecycle of security groups, key pairs and addresses."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def test_preparing_again_adds_what_is_missing_and_nothing_else(new: New, ec2: Ec
     cluster.begun = True
     ec2.forget_calls()
     for _ in range(2):
-        cluster.another().prepare(cluster.record, cluster.key)
+        cluster.new_provider().prepare(cluster.record, cluster.key)
     (after,) = groups(ec2, cluster)
     assert len(after["IpPermissions"]) == 2
     assert ec2.calls().count("AuthorizeSecurityGroupIngress") == 1
@@ -65,7 +65,7 @@ def test_own_group_is_in_the_network_of_the_subnets(new: New, ec2: Ec2Server) ->
     api = ec2.client()
     vpc = api.create_vpc(CidrBlock="10.1.0.0/16")["Vpc"]["VpcId"]
     subnet = api.create_subnet(VpcId=vpc, CidrBlock="10.1.1.0/24")["Subnet"]["SubnetId"]
-    cluster = new().made_of(network_ids=[subnet])
+    cluster = new().with_spec(network_ids=[subnet])
     cluster.ids()
     assert {one["VpcId"] for one in (*groups(ec2, cluster), *cluster.instances())} == {vpc}
 
@@ -75,7 +75,7 @@ def test_machines_that_are_to_be_close_share_a_placement_group_of_their_own(
 ) -> None:
     monkeypatch.setenv("AWS_ENDPOINT_URL", ec2.url)
     ec2.set(shutdown_seconds=30)
-    cluster = new(config={"ec2_url": ""}, clock=FakeClock()).made_of(close_together=True, flavor="c5.large")
+    cluster = new(config={"ec2_url": ""}, clock=FakeClock()).with_spec(close_together=True, flavor="c5.large")
     cluster.check()
     ids = cluster.ids()
     cluster.prepare()
@@ -89,7 +89,7 @@ def test_machines_that_are_to_be_close_share_a_placement_group_of_their_own(
     ec2.skip(30)
     cluster.provider.release(cluster.uuid)
     assert not ec2.client().describe_placement_groups()["PlacementGroups"]
-    refused = refusal_of(new(config={"ec2_url": ""}).made_of(close_together=True))
+    refused = refusal_of(new(config={"ec2_url": ""}).with_spec(close_together=True))
     assert_mentions(refused, "'t3.small'")
 
 
@@ -122,14 +122,14 @@ def test_machine_that_was_unknown_as_it_was_to_be_destroyed_is_not_taken_for_end
     cluster = new(count=1, clock=FakeClock())
     (machine,) = cluster.ids()
     (node,) = cluster.record.nodes
-    later = cluster.another()
+    later = cluster.new_provider()
     later.adopt(replace(cluster.record, nodes=(replace(node, instance_id=machine, batch="token"),)))
     ec2.inject("DescribeInstances", omits=[machine], every=True)
     unknown = f"The instance ID '{machine}' does not exist"
     ec2.inject("TerminateInstances", "InvalidInstanceID.NotFound", unknown, every=True)
     assert not later.stop_instances([machine])
     ec2.mend()
-    with pytest.raises(SecurityGroupError, match=f"is still in use by {machine}"):
+    with pytest.raises(SecurityGroupError, match=machine):
         later.release(cluster.uuid)
 
 
@@ -243,7 +243,7 @@ def test_instance_that_cannot_be_started_leaves_nothing_that_it_would_have_share
 def test_named_groups_are_used_by_id_and_by_name_and_stay(new: New, ec2: Ec2Server) -> None:
     api = ec2.client()
     made = {name: api.create_security_group(GroupName=name, Description="theirs")["GroupId"] for name in "ab"}
-    cluster = new(count=1).made_of(security_group=f"a,{made['b']}")
+    cluster = new(count=1).with_spec(security_group=f"a,{made['b']}")
     ids = cluster.ids()
     (instance,) = cluster.instances()
     assert {one["GroupId"] for one in instance["SecurityGroups"]} == {*made.values()}
@@ -256,7 +256,7 @@ def test_named_groups_are_used_by_id_and_by_name_and_stay(new: New, ec2: Ec2Serv
 def test_group_of_the_default_network_is_meant_where_several_have_its_name(new: New, ec2: Ec2Server) -> None:
     api = ec2.client()
     api.create_vpc(CidrBlock="10.1.0.0/16")  # it has a group called default, too
-    cluster = new(count=1).made_of(security_group="default")
+    cluster = new(count=1).with_spec(security_group="default")
     cluster.ids()
     default = api.describe_vpcs(Filters=[{"Name": "is-default", "Values": ["true"]}])["Vpcs"][0]["VpcId"]
     assert {one["VpcId"] for one in cluster.instances()} == {default}
@@ -270,7 +270,7 @@ def test_key_of_a_type_that_the_cloud_does_not_take_is_told(new: New, tmp_path: 
 
 
 def private_cluster(new: New, ec2: Ec2Server, **options: Any) -> Cluster:
-    """Return a cluster whose machines get no public address by themselves, on a cloud that is not AWS."""
+    """Return a cluster whose instances need Elastic IP addresses to be reachable."""
     api = ec2.client()
     for subnet in api.describe_subnets()["Subnets"]:
         api.modify_subnet_attribute(SubnetId=subnet["SubnetId"], MapPublicIpOnLaunch={"Value": False})
@@ -289,10 +289,10 @@ def test_address_is_allocated_associated_and_released_with_its_machine(new: New,
     }  # fmt: skip
     assert cluster.provider.list_instances(cluster.uuid) == listed
     assert len(addresses(ec2)) == 2, "one for each, however often it is looked"
-    assert not cluster.another().stop_instances(ids[:1])
+    assert not cluster.new_provider().stop_instances(ids[:1])
     assert [one["InstanceId"] for one in addresses(ec2)] == ids[1:]
     ec2.client().terminate_instances(InstanceIds=ids[1:])
-    cluster.another().release(cluster.uuid)
+    cluster.new_provider().release(cluster.uuid)
     assert not addresses(ec2)
 
 
@@ -302,8 +302,8 @@ def test_address_that_a_killed_run_allocated_is_used_first(new: New, ec2: Ec2Ser
     ec2.inject("AssociateAddress", "UnauthorizedOperation", status=403)
     (waiting,) = cluster.provider.list_instances(cluster.uuid)
     assert waiting.state is InstanceState.PENDING
-    assert waiting.reason.startswith("Cannot give the address ")
-    later = cluster.another()
+    assert_mentions(waiting.reason, waiting.id, "UnauthorizedOperation")
+    later = cluster.new_provider()
     later.prepare(cluster.record, cluster.key)
     (found,) = later.list_instances(cluster.uuid)
     assert [one["PublicIp"] for one in addresses(ec2)] == [found.public_ip]
@@ -324,7 +324,7 @@ def test_public_address_is_there_only_where_it_was_asked_for(new: New, ec2: Ec2S
     vpc = api.create_vpc(CidrBlock="10.1.0.0/16")["Vpc"]["VpcId"]
     subnet = api.create_subnet(VpcId=vpc, CidrBlock="10.1.1.0/24")["Subnet"]["SubnetId"]
     for wanted in (True, False):
-        cluster = new(count=1).made_of(network_ids=[subnet], request_floating_ip=wanted)
+        cluster = new(count=1).with_spec(network_ids=[subnet], request_floating_ip=wanted)
         cluster.ids()
         (instance,) = cluster.provider.list_instances(cluster.uuid)
         assert bool(instance.public_ip) is wanted

@@ -1,4 +1,4 @@
-"""Machines are made where their cluster's volumes are."""
+"""Instances are launched in the zone of their cluster's volumes."""
 
 from __future__ import annotations
 
@@ -25,5 +25,5 @@ def test_subnets_of_other_zones_are_passed_over(ec2: Ec2Server, tmp_path: Path) 
 
     wrong = Orders(cloud, tmp_path).new(network_ids=[subnets[other]])
     wrong.request.spec.extra[VOLUME_ZONE] = zone  # type: ignore[index]
-    with pytest.raises(SubnetError, match=f"volumes are in the zone '{zone}', and no subnet"):
+    with pytest.raises(SubnetError, match=zone):
         wrong.place(cloud.provider())

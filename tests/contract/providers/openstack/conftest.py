@@ -1,4 +1,4 @@
-"""A project of its own on the test cloud for each test."""
+"""Fixtures for projects on the OpenStack test cloud."""
 
 from __future__ import annotations
 
@@ -20,19 +20,19 @@ __all__ = ["openstack_cloud", "openstack_services"]
 
 @pytest.fixture(scope="session")
 def project(openstack_services: OpenStackCloud) -> Project:
-    """Return a project for tests that leave nothing in it."""
+    """Return a project shared by tests that clean up after themselves."""
     return openstack_services.new_project()
 
 
 @pytest.fixture
 def site(openstack_cloud: OpenStackCloud, project: Project, tmp_path: Path) -> Iterator[Site]:
-    """Return two nodes in a project in which there is nothing else."""
+    """Return a two-node cluster definition in the empty shared project."""
     yield from cleaned(new_site(project, tmp_path), openstack_cloud)
 
 
 @pytest.fixture
-def site_alone(openstack_cloud: OpenStackCloud, tmp_path: Path) -> Iterator[Site]:
-    """Return the same in a project that nobody else will use."""
+def isolated_site(openstack_cloud: OpenStackCloud, tmp_path: Path) -> Iterator[Site]:
+    """Return a two-node cluster definition in a dedicated project."""
     yield from cleaned(new_site(openstack_cloud.new_project(), tmp_path), openstack_cloud)
 
 
@@ -61,5 +61,5 @@ def cleaned(site: Site, cloud: OpenStackCloud) -> Iterator[Site]:
 
 @pytest.fixture
 def key_of_type(tmp_path: Path) -> Callable[[str], Path]:
-    """Return what makes a key of a type."""
+    """Return a function that generates an SSH key of a given type."""
     return lambda kind: new_key(tmp_path / f"other-{kind}", kind)

@@ -1,4 +1,4 @@
-"""A cluster that is to be in a project of its own, for the tests of the provider."""
+"""Cluster definitions for the OpenStack provider tests."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ from elasticluster.naming import new_uuid
 from elasticluster.providers.openstack import OpenStackCloudProvider
 
 
-class Impatient(OpenStackCloudProvider):
-    """The provider, which gives up sooner and looks more often."""
+class ShortTimeoutProvider(OpenStackCloudProvider):
+    """A provider with a shorter retry timeout and polling interval."""
 
     polling_interval = 0.2
     patience = 60
@@ -34,13 +34,11 @@ class Impatient(OpenStackCloudProvider):
 
 @dataclass(frozen=True)
 class Site:
-    """A project and a cluster that is to be there.
+    """A project and a cluster to create in it.
 
     Attributes:
-        project: the project.
-        cluster: its record.
-        request: asks for its nodes.
-        folder: where keys are.
+        request: the request for the cluster's nodes.
+        folder: the directory that holds the SSH keys.
     """
 
     project: Project
@@ -53,25 +51,25 @@ class Site:
         return self.request.key
 
     def provider(self, **section: Any) -> OpenStackCloudProvider:
-        """Return a provider of its own, as another process would have."""
-        given = {name: value for name, value in self.project.section.items() if name != "provider"}
-        made = Impatient(**{**given, **section})
-        made._cloud.clock = QuickClock()
-        return made
+        """Return a provider with no cached state, as in a new process."""
+        defaults = {name: value for name, value in self.project.section.items() if name != "provider"}
+        provider = ShortTimeoutProvider(**{**defaults, **section})
+        provider._cloud.clock = QuickClock()
+        return provider
 
-    def of(self, names: int, **spec: Any) -> Site:
-        """Return the same with another number of nodes, or other nodes."""
+    def of(self, count: int, **spec: Any) -> Site:
+        """Return a copy with a different node count or node spec."""
         changed = replace(self.request.spec, **spec)
-        called = tuple(f"compute{number:03d}" for number in range(1, names + 1))
-        nodes = tuple(NodeRecord(name=name, spec=changed) for name in called)
+        names = tuple(f"compute{number:03d}" for number in range(1, count + 1))
+        nodes = tuple(NodeRecord(name=name, spec=changed) for name in names)
         return replace(
             self,
             cluster=replace(self.cluster, nodes=nodes),
-            request=replace(self.request, names=called, spec=changed, token=new_uuid()),
+            request=replace(self.request, names=names, spec=changed, token=new_uuid()),
         )
 
     def with_key(self, name: str, path: Path) -> Site:
-        """Return the same with a key pair of the user's."""
+        """Return a copy that uses a named key pair."""
         login = Login(user_key_name=name, user_key_public=f"{path}.pub", user_key_private=str(path))
         key = KeyPair(name=name, public_path=f"{path}.pub", private_path=str(path))
         return replace(
@@ -79,19 +77,19 @@ class Site:
         )
 
     def ready(self, provider: OpenStackCloudProvider) -> OpenStackCloudProvider:
-        """Return a provider that has checked and prepared everything."""
+        """Run `preflight` and `prepare`, and return the provider."""
         provider.preflight(self.cluster, [self.request], ignore)
         provider.prepare(self.cluster, self.key)
         return provider
 
     def wait(self, provider: OpenStackCloudProvider, *states: InstanceState) -> list[Instance]:
-        """Return the cluster's machines in launch order, once they are in these states."""
+        """Wait for the instances to reach these states, and return them in launch order."""
         deadline = time.monotonic() + 90
         while True:
-            found = sorted(provider.list_instances(self.cluster.uuid), key=lambda one: one.launch_index)
-            if [one.state for one in found] == [*states]:
-                return found
-            assert time.monotonic() < deadline, found
+            instances = sorted(provider.list_instances(self.cluster.uuid), key=lambda item: item.launch_index)
+            if [item.state for item in instances] == [*states]:
+                return instances
+            assert time.monotonic() < deadline, instances
             time.sleep(provider.polling_interval)
 
 

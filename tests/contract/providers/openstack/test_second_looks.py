@@ -1,4 +1,4 @@
-"""Where a cloud's first word is not its last: orders that come to nothing, lists that are not complete."""
+"""Requests that fail after being accepted, and incomplete listings."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ from elasticluster.providers.openstack import OpenStackCloudProvider
 RUNNING = InstanceState.RUNNING
 
 
-def machines_of(site: Site, provider: OpenStackCloudProvider) -> list[Instance]:
-    """Return the machines of a site, made and running."""
+def start_instances(site: Site, provider: OpenStackCloudProvider) -> list[Instance]:
+    """Create a site's instances and wait until they are running."""
     site.ready(provider).create_instances(site.request)
     return site.wait(provider, *[RUNNING] * len(site.request.names))
 
@@ -40,7 +40,7 @@ def adopted(site: Site, machines: list[Instance], **section: Any) -> OpenStackCl
 
 
 def broken(fault: str) -> Callable[[Any], None]:
-    """Return what lets every server of a listing be broken."""
+    """Return a response hook that puts every listed server in the ERROR state."""
 
     def change(content: Any) -> None:
         for server in content["servers"]:
@@ -49,9 +49,9 @@ def broken(fault: str) -> Callable[[Any], None]:
     return change
 
 
-def eventually(there: Callable[[], bool]) -> None:
+def eventually(condition: Callable[[], bool]) -> None:
     deadline = time.monotonic() + 60
-    while not there():
+    while not condition():
         assert time.monotonic() < deadline
         time.sleep(0.2)
 
@@ -60,7 +60,7 @@ def eventually(there: Callable[[], bool]) -> None:
 def test_server_counts_as_deleted_only_when_it_is(site: Site, openstack_cloud: OpenStackCloud) -> None:
     site = site.of(1)
     provider = site.provider()
-    (machine,) = machines_of(site, provider)
+    (machine,) = start_instances(site, provider)
     openstack_cloud.inject("DELETE", f"/servers/{machine.id}$", status=202)
     openstack_cloud.amend("GET", "/servers/detail", broken("the hypervisor is busy"))
     errors = provider.stop_instances([machine.id])
@@ -77,7 +77,7 @@ def test_boot_volume_that_nova_did_not_wait_for_goes_with_its_server(
 ) -> None:
     site = site.of(1)
     provider = site.provider()
-    (machine,) = machines_of(site, provider)
+    (machine,) = start_instances(site, provider)
     storage = site.project.connect().block_storage
     volume = storage.create_volume(size=1)
     storage.wait_for_status(volume, "available", interval=0.2)
@@ -95,8 +95,8 @@ def test_boot_volume_that_nova_did_not_wait_for_goes_with_its_server(
 def test_machine_that_is_missing_from_a_list_is_gone_only_if_the_cloud_says_so(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
-    """Nova leaves out servers of a cell whose database is down, and has a fault where it is asked for one."""
-    made = machines_of(site, site.provider())
+    """Nova omits servers whose cell database is down, and returns an error if one is requested by ID."""
+    made = start_instances(site, site.provider())
     provider = adopted(site, made)
 
     def incomplete(content: Any) -> None:
@@ -123,9 +123,9 @@ def test_machine_that_is_missing_from_a_list_is_gone_only_if_the_cloud_says_so(
 
 @pytest.mark.full
 def test_next_page_is_asked_for_where_the_first_one_was(site: Site, openstack_cloud: OpenStackCloud) -> None:
-    """Behind a proxy, the address that Nova gives for it is one that nobody answers at."""
+    """Behind a proxy, Nova's next-page link is unreachable."""
     provider = site.provider()
-    machines_of(site, provider)
+    start_instances(site, provider)
 
     def first_page(content: Any) -> None:
         del content["servers"][1:]
@@ -180,11 +180,11 @@ def test_security_group_that_a_lost_call_makes_late_is_not_used(
 
 @pytest.mark.full
 def test_address_of_a_server_that_is_gone_is_free_for_the_next(
-    site_alone: Site, openstack_cloud: OpenStackCloud
+    isolated_site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
-    site = site_alone.of(1)
+    site = isolated_site.of(1)
     site.project.set_quota(floatingip=1)
-    made = machines_of(site, site.provider(request_floating_ip=True))
+    made = start_instances(site, site.provider(request_floating_ip=True))
     cluster = replace(site.cluster, nodes=(replace(site.cluster.nodes[0], instance_id=made[0].id),))
     provider = adopted(site, made, request_floating_ip=True)
     openstack_cloud.amend("GET", "/servers/detail", broken("it fell over"))

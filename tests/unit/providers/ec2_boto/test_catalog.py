@@ -1,4 +1,4 @@
-"""Images that a listing leaves out."""
+"""Looking up deprecated images."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from elasticluster.providers.ec2_boto.catalog import Catalog
 
 
 class Old:
-    """A cloud whose only image is deprecated: those are told only if they are asked for."""
+    """A cloud whose only image is deprecated, and therefore hidden from default listings."""
 
     is_aws = True
 
-    def listed(self, *_: str, IncludeDeprecated: bool = False, **asked: Any) -> list[Any]:  # noqa: N803 - the SDK's
+    def paginate(self, *_: str, IncludeDeprecated: bool = False, **asked: Any) -> list[Any]:  # noqa: N803 - the SDK's
         return [{"ImageId": "ami-1", "State": "available"}] if IncludeDeprecated else []
 
 

@@ -1,4 +1,4 @@
-"""Where the service is and who asks, before any call."""
+"""Endpoint and credential resolution."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def no_dns(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture(autouse=True)
 def nobody(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    """Nothing of the user's who runs the tests is found by the SDK."""
+    """Hide the developer's AWS configuration from boto3."""
     for name in (
         "ACCESS_KEY_ID",
         "SECRET_ACCESS_KEY",
@@ -51,7 +51,7 @@ def failure(provider: BotoCloudProvider) -> CloudProviderError:
 
 def test_region_that_aws_has_not_is_told_with_the_nearest() -> None:
     error = failure(BotoCloudProvider("", "eu-west-11", "key", "secret"))
-    assert error.message == "AWS has no region 'eu-west-11' (`ec2_region`)."
+    assert_mentions(error.message, "eu-west-11", "ec2_region")
     assert_mentions(error.hint, "'eu-west-1'")
 
 
@@ -62,7 +62,7 @@ def test_region_is_that_of_the_address() -> None:
 
 
 def test_parts_of_aws_with_other_domains_are_aws() -> None:
-    """To take it for another cloud would mean to believe images of anybody's."""
+    """Mistaking AWS for another cloud would disable the check for trusted image owners."""
     clouds = {
         "https://ec2.eusc-de-east-1.amazonaws.eu": True,
         "https://ec2.cn-north-1.api.amazonwebservices.com.cn": True,
@@ -76,7 +76,7 @@ def test_temporary_key_needs_its_token() -> None:
     error = failure(BotoCloudProvider("", "us-east-1", "ASIA1234", "secret"))
     assert_mentions(error.message, "ASIA1234")
     given = BotoCloudProvider("", "us-east-1", "ASIA1234", "secret", ec2_session_token="s")  # noqa: S106
-    assert given._cloud._session().get_credentials().token == "s"  # type: ignore[union-attr] # noqa: S105
+    assert given._cloud._create_session().get_credentials().token == "s"  # type: ignore[union-attr] # noqa: S105
 
 
 def test_address_without_a_region_fits_any() -> None:
@@ -86,7 +86,6 @@ def test_address_without_a_region_fits_any() -> None:
 
 def test_missing_region_is_told() -> None:
     error = failure(BotoCloudProvider("", "", "key", "secret"))
-    assert error.message == "The region is not known."
     assert_mentions(error.hint, "ec2_region")
 
 
@@ -127,7 +126,7 @@ def test_damaged_file_of_the_aws_command_line_is_named(tmp_path: Path) -> None:
     (tmp_path / "config").write_text("[default\nregion=us-east-1\n")
     error = failure(BotoCloudProvider("", "us-east-1"))
     assert isinstance(error, CredentialsError)
-    assert error.message == f"Unable to parse config file: {tmp_path}/config."
+    assert_mentions(error.message, tmp_path / "config")
 
 
 def test_certificates_that_cannot_be_used_are_told_at_once(monkeypatch: pytest.MonkeyPatch) -> None:

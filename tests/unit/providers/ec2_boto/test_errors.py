@@ -1,4 +1,4 @@
-"""EC2's codes in our words."""
+"""Translation of EC2 error codes."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def refused(code: str, message: str = "No.", status: int = 400) -> ClientError:
 
 def translated(code: str, message: str = "No.", status: int = 400) -> CloudProviderError:
     cause = refused(code, message, status)
-    error = errors.translate(cause, "make 3 machines")
+    error = errors.translate(cause, "launch 3 instances")
     error.__cause__ = cause
     return error
 
@@ -60,7 +60,7 @@ def translated(code: str, message: str = "No.", status: int = 400) -> CloudProvi
 def test_each_code_has_its_class_and_is_told(code: str, kind: str) -> None:
     error = translated(code)
     assert type(error) is getattr(exceptions, kind)
-    assert error.message == f"Cannot make 3 machines: {code}: No."
+    assert_mentions(error.message, "launch 3 instances", f"{code}: No.")
 
 
 def test_encoded_message_that_nobody_can_read_is_left_out() -> None:
@@ -87,7 +87,7 @@ def test_flavor_that_there_is_not_is_an_error_of_the_flavor() -> None:
             "create-service-linked-role",
         ),
         ("InvalidSecurity.RequestHasExpired: no", "CredentialsError", "clock"),
-        ("PendingVerification: no", "CredentialsError", "try again later"),
+        ("PendingVerification: no", "CredentialsError", "retry"),
         ("OptInRequired: no", "CredentialsError", "Marketplace"),
         ("TagPolicyViolation: no", "CredentialsError", "`tags`"),
         (
@@ -104,11 +104,11 @@ def test_flavor_that_there_is_not_is_an_error_of_the_flavor() -> None:
         ("NetworkInterfaceLimitExceeded: no", "QuotaError", "Service Quotas"),
         ("UnfulfillableCapacity: no", "CapacityError", "`timeout`"),
         ("ReservationCapacityExceeded: no", "CapacityError", "`timeout`"),
-        ("InsufficientInstanceCapacity: none in Placement Group x", "CapacityError", "`pause` and `resume`"),
+        ("InsufficientInstanceCapacity: none in Placement Group x", "CapacityError", "`pause`"),
         ("VolumeTypeNotAvailableInZone: no", "FlavorError", ""),
         ("Unsupported: The requested configuration is currently not supported.", "FlavorError", ""),
-        ("TypeError: Unknown error occurred.", "UnsupportedError", "leave out `spot`"),
-        ("UnauthorizedOperation: no", "CredentialsError", "A policy may also demand `tags`"),
+        ("TypeError: Unknown error occurred.", "UnsupportedError", "`spot`"),
+        ("UnauthorizedOperation: no", "CredentialsError", "`tags`"),
     ],
 )
 def test_what_aws_documents_is_told_with_the_next_step(said: str, kind: str, hint: str) -> None:

@@ -1,4 +1,4 @@
-"""What instances are made with, and what EC2 says of them in our words."""
+"""RunInstances parameters and parsing of instance descriptions."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from elasticluster.providers.common.keys import settings
 from elasticluster.providers.ec2_boto.catalog import Image
 from elasticluster.providers.ec2_boto.instances import Launch, to_machine
 
-BATCH = "token"
+BATCH_SIZE = "token"
 ANY = Choice("t3.small", "")
 IMAGE = Image(id="ami-1", device="/dev/xvda", disk_size=8)
 
@@ -26,7 +26,7 @@ def launch(
     tags = Tags(uuid="u", name="slurm", template="t", owner="o", created="c", kind="compute", batch="token")
     key = KeyPair(name="mine", public_path="", private_path="")
     named = tuple(f"compute{number:03}" for number in range(1, names + 1))
-    request = InstanceRequest(token=BATCH, spec=spec, names=named, tags=tags, key=key)
+    request = InstanceRequest(token=BATCH_SIZE, spec=spec, names=named, tags=tags, key=key)
     unused: Any = None
     return Launch(
         cloud=unused, request=request, keys=settings(spec, cloud or {}), image=IMAGE, groups=("sg-1",),
@@ -167,7 +167,7 @@ def test_public_address_is_asked_for_only_where_it_is_wanted() -> None:
     assert tags_in(later, "instance")["elasticluster.public"] == "yes"
 
 
-def described(state: str, **more: Any) -> Any:
+def build_instance(state: str, **more: Any) -> Any:
     tags = [{"Key": "elasticluster.uuid", "Value": "u"}, {"Key": "elasticluster.first", "Value": "500"}]
     return {"InstanceId": "i-1", "State": {"Name": state}, "Tags": tags, "AmiLaunchIndex": 3, **more}
 
@@ -185,14 +185,16 @@ def described(state: str, **more: Any) -> Any:
     ],
 )
 def test_states_are_in_our_words(state: str, ours: InstanceState) -> None:
-    assert to_machine(described(state)).state is ours
+    assert to_machine(build_instance(state)).state is ours
 
 
 def test_place_in_the_request_is_that_in_the_call_behind_its_first() -> None:
-    assert to_machine(described("running")).launch_index == 503
+    assert to_machine(build_instance("running")).launch_index == 503
 
 
 def test_reason_is_told_only_of_what_does_not_run() -> None:
     why = {"Code": "Server.InternalError", "Message": "Server.InternalError: Internal error on launch"}
-    assert to_machine(described("terminated", StateReason=why)).reason == why["Message"]
-    assert not to_machine(described("pending", StateReason={"Code": "pending", "Message": "pending"})).reason
+    assert to_machine(build_instance("terminated", StateReason=why)).reason == why["Message"]
+    assert not to_machine(
+        build_instance("pending", StateReason={"Code": "pending", "Message": "pending"})
+    ).reason

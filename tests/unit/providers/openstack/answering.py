@@ -1,4 +1,4 @@
-"""A service that gives the answers that a test wants."""
+"""An HTTP server with scripted responses."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ HANG_UP = 0
 
 @contextmanager
 def answering(*answers: int) -> Iterator[tuple[str, list[str]]]:
-    """Run a server that gives these answers, the last one for ever; yield its URL and the calls it got."""
+    """Serve these statuses in order, repeating the last one. Yield the URL and the request log."""
     left = itertools.chain(answers, itertools.repeat(answers[-1]))
     calls: list[str] = []
 
@@ -32,7 +32,7 @@ def answering(*answers: int) -> Iterator[tuple[str, list[str]]]:
         do_GET = do_POST = do_DELETE = answer  # noqa: N815
 
         def log_message(self, *_: object) -> None:
-            """Say nothing."""
+            """Disable logging."""
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     thread = threading.Thread(target=server.serve_forever, args=(0.01,))

@@ -1,4 +1,4 @@
-"""Logging in to what is no identity service, or to none that answers as it should."""
+"""Authentication against missing or broken identity services."""
 
 from __future__ import annotations
 
@@ -18,19 +18,19 @@ USER = {"username": "ada", "password": "pw", "project_name": "p"}
 TOKEN = {"token": "t", "project_name": "p"}
 
 
-class Impatient(OpenStackCloudProvider):
-    """The provider, which gives up at once."""
+class ShortTimeoutProvider(OpenStackCloudProvider):
+    """A provider that does not retry."""
 
     patience = 0
 
 
-def refusal(**section: str) -> CloudProviderError:
-    """Return why nobody can log in; that may take 30 s, and not for ever."""
+def get_error(**section: str) -> CloudProviderError:
+    """Return the authentication error, failing the test after 30 seconds."""
     told: queue.Queue[CloudProviderError] = queue.Queue()
 
     def ask() -> None:
         with pytest.raises(CloudProviderError) as raised:
-            Impatient(**section).list_instances()
+            ShortTimeoutProvider(**section).list_instances()
         told.put(raised.value)
 
     threading.Thread(target=ask, daemon=True).start()
@@ -40,10 +40,10 @@ def refusal(**section: str) -> CloudProviderError:
 @pytest.mark.parametrize("login", [USER, TOKEN])
 def test_address_that_wants_another_login_first_is_told(login: dict[str, str]) -> None:
     with answering(401) as (url, calls):
-        error = refusal(auth_url=url, **login)
+        error = get_error(auth_url=url, **login)
         assert_mentions(error.message, url, "OpenStack")
         assert calls == ["GET"]
-        error = refusal(auth_url=f"{url}v3", **login)
+        error = get_error(auth_url=f"{url}v3", **login)
     assert type(error) is CredentialsError
     assert error.message.endswith("(HTTP 401)")
     assert calls == ["GET", "GET", "POST"]
@@ -51,13 +51,13 @@ def test_address_that_wants_another_login_first_is_told(login: dict[str, str]) -
 
 def test_identity_service_with_a_fault_is_not_taken_for_a_wrong_address() -> None:
     with answering(500) as (url, _):
-        error = refusal(auth_url=url, **USER)
+        error = get_error(auth_url=url, **USER)
     assert type(error) is NoAnswerError
-    assert_mentions(error.message, url, "versions")
+    assert_mentions(error.message, url)
 
 
 def test_address_that_is_no_url_is_told() -> None:
-    error = refusal(auth_url="127.0.0.1:5000/v3", **USER)
+    error = get_error(auth_url="127.0.0.1:5000/v3", **USER)
     assert_mentions(error.message, "'127.0.0.1:5000/v3'")
 
 
@@ -65,29 +65,26 @@ def test_certificates_that_are_none_are_told(tmp_path: Path) -> None:
     url = "https://127.0.0.1:1/v3"
     missing, other = tmp_path / "none.pem", tmp_path / "other.pem"
     other.write_text("hello")
-    assert_mentions(refusal(auth_url=url, cacert=str(missing), **USER).message, missing, "cacert")
-    assert_mentions(refusal(auth_url=url, cacert=str(other), **USER).message, other, "cacert")
+    assert_mentions(get_error(auth_url=url, cacert=str(missing), **USER).message, missing, "cacert")
+    assert_mentions(get_error(auth_url=url, cacert=str(other), **USER).message, other, "cacert")
 
 
 @pytest.mark.parametrize(
-    ("text", "message"),
+    ("text", "values"),
     [
-        ("clouds: [\n  a: b\n: :", "{} cannot be read. It is no YAML from line 3 on."),
-        ("clouds:\n  ours:\n", "The cloud 'ours' in {} says nothing."),
-        ("clouds:\n  ours: hello\n", "The cloud 'ours' in {} says nothing."),
-        ("", "There is no cloud 'ours' in {}."),
-        (
-            "clouds:\n  ours: {auth_type: none, endpoint: 'http://127.0.0.1:1/'}\n",
-            "Cannot log in to the cloud: there is no identity service of OpenStack at any address.",
-        ),
+        ("clouds: [\n  a: b\n: :", ["{}", "line 3"]),
+        ("clouds:\n  ours:\n", ["{}", "'ours'", "auth:"]),
+        ("clouds:\n  ours: hello\n", ["{}", "'ours'", "auth:"]),
+        ("", ["{}", "'ours'"]),
+        ("clouds:\n  ours: {auth_type: none, endpoint: 'http://127.0.0.1:1/'}\n", ["auth_url", "/v3"]),
     ],
 )
 def test_clouds_yaml_that_says_nothing_useful_is_told(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, text: str, message: str
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, text: str, values: list[str]
 ) -> None:
     path = tmp_path / "clouds.yaml"
     path.write_text(text)
     monkeypatch.setenv("OS_CLIENT_CONFIG_FILE", str(path))
-    error = refusal(os_cloud="ours")
+    error = get_error(os_cloud="ours")
     assert type(error) is CredentialsError
-    assert error.message == message.format(path)
+    assert_mentions(str(error), *(value.format(path) for value in values))

@@ -1,4 +1,4 @@
-"""Who asks which cloud: the section wins, variables fill in, what belongs together is not mixed."""
+"""Precedence of the cloud section, environment variables and ``clouds.yaml``."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from elasticluster.providers.openstack.credentials import (
     APPLICATION_CREDENTIAL,
     PASSWORD,
     TOKEN,
-    access,
+    resolve_credentials,
 )
 
 URL = "https://cloud.example:5000/v3"
@@ -39,7 +39,7 @@ Find = Callable[[Mapping[str, str], Mapping[str, str]], dict[str, Any]]
 
 @pytest.fixture
 def find(monkeypatch: pytest.MonkeyPatch) -> Find:
-    """Return what to ask a cloud with, for a section and environment variables."""
+    """Resolve credentials from a cloud section and environment variables."""
     for key in CLOUD_KEYS:
         for variable in key.environment:
             monkeypatch.delenv(variable, raising=False)
@@ -47,7 +47,7 @@ def find(monkeypatch: pytest.MonkeyPatch) -> Find:
     def find_with(section: Mapping[str, str], environ: Mapping[str, str]) -> dict[str, Any]:
         for name, value in environ.items():
             monkeypatch.setenv(name, value)
-        return access(section, supplied(CLOUD_KEYS, section))
+        return resolve_credentials(section, supplied(CLOUD_KEYS, section))
 
     return find_with
 
@@ -156,7 +156,7 @@ def test_variables_of_older_files_count(find: Find) -> None:
 
 
 def test_login_that_only_clouds_yaml_can_describe_is_refused(find: Find) -> None:
-    """As a plain password it would be wrong."""
+    """Treating it as plain password authentication would fail."""
     with pytest.raises(CredentialsError) as raised:
         find({}, {**HORIZON, "OS_AUTH_TYPE": "v3oidcpassword"})
     assert_mentions(raised.value.message, "v3oidcpassword", "OS_AUTH_TYPE", "clouds.yaml")

@@ -1,4 +1,4 @@
-"""Servers as instances, as Nova's API reference shows them."""
+"""Server requests and responses, based on Nova's API reference."""
 
 from __future__ import annotations
 
@@ -14,8 +14,13 @@ from tests.clouds.assertions import assert_mentions
 from elasticluster.exceptions import FlavorError
 from elasticluster.model import InstanceRequest, InstanceState, KeyPair, NodeSpec, Tags
 from elasticluster.naming import new_uuid
-from elasticluster.providers.openstack.catalog import gpus_of
-from elasticluster.providers.openstack.instances import attributes, boot, disk_gb, to_machine
+from elasticluster.providers.openstack.catalog import count_gpus
+from elasticluster.providers.openstack.instances import (
+    build_boot_args,
+    build_server_args,
+    get_boot_volume_size,
+    to_machine,
+)
 
 UUID, TOKEN = new_uuid(), new_uuid()
 IMAGE = Image(id="image-1", name="debian", min_disk=2, min_ram=0)
@@ -76,7 +81,7 @@ def test_addresses_are_sorted_into_public_and_private() -> None:
 
 
 def test_global_ipv6_address_is_a_way_in_only_without_ipv4() -> None:
-    """Else inner nodes of a network with both would be tried past their gateway."""
+    """Otherwise SSH would bypass the jump host for private nodes on a dual-stack network."""
     both = server(addresses={"private": [address("2600::5", "fixed"), address("10.0.0.5", "fixed")]})
     assert (to_machine(both).public_ip, to_machine(both).private_ip) == (None, "10.0.0.5")
     alone = server(addresses={"private": [address("2600::5", "fixed")]})
@@ -111,7 +116,7 @@ def request(count: int, **spec: Any) -> InstanceRequest:
 
 def test_call_for_many_carries_what_finds_them_again() -> None:
     common = {"availability_zone": "az", "user_data": "", "metadata": {"elasticluster.floating": "public"}}
-    asked = attributes(request(3), common, 1, 2)
+    asked = build_server_args(request(3), common, 1, 2)
     assert (asked["name"], asked["min_count"], asked["max_count"]) == ("c-compute", 1, 2)
     assert asked["metadata"]["elasticluster.first"] == "1"
     assert asked["metadata"]["elasticluster.floating"] == "public"
@@ -121,13 +126,15 @@ def test_call_for_many_carries_what_finds_them_again() -> None:
 
 
 def test_call_for_one_says_which_node_it_is() -> None:
-    asked = attributes(request(3), {}, 2, 1)
+    asked = build_server_args(request(3), {}, 2, 1)
     assert (asked["name"], asked["metadata"]["elasticluster.node"]) == ("c-compute003", "compute003")
 
 
 def test_boot_volume_is_made_of_the_image_and_goes_with_the_machine() -> None:
-    assert boot(request(1).spec, SMALL, IMAGE) == {"image_id": "image-1"}
-    asked = boot(request(1, extra={"boot_disk_size": 30, "boot_disk_type": "ssd"}).spec, SMALL, IMAGE)
+    assert build_boot_args(request(1).spec, SMALL, IMAGE) == {"image_id": "image-1"}
+    asked = build_boot_args(
+        request(1, extra={"boot_disk_size": 30, "boot_disk_type": "ssd"}).spec, SMALL, IMAGE
+    )
     (volume,) = asked["block_device_mapping"]
     assert volume["delete_on_termination"] is True
     assert (volume["uuid"], volume["volume_size"], volume["volume_type"]) == ("image-1", 30, "ssd")
@@ -136,21 +143,21 @@ def test_boot_volume_is_made_of_the_image_and_goes_with_the_machine() -> None:
 def test_disk_too_small_for_the_image_is_refused() -> None:
     spec = request(1, extra={"boot_disk_size": 1}).spec
     with pytest.raises(FlavorError) as raised:
-        disk_gb(spec, SMALL, IMAGE)
+        get_boot_volume_size(spec, SMALL, IMAGE)
     assert_mentions(raised.value.message, "'debian'", "2", "boot_disk_size", "1")
 
 
 def test_image_that_is_larger_than_it_says_is_refused_for_a_small_disk() -> None:
-    """Nova looks at the real size only on the host, when the server exists."""
+    """Nova checks the virtual size only after it has created the server."""
     large = Image(id="image-2", name="large", min_disk=0, virtual_size=10 * 2**30 + 1)
     with pytest.raises(FlavorError) as raised:
-        disk_gb(request(1).spec, SMALL, large)
+        get_boot_volume_size(request(1).spec, SMALL, large)
     assert_mentions(raised.value.message, "'large'", "11", "'m1.small'", "10")
 
 
 def test_flavor_without_a_disk_boots_from_a_volume_with_room_for_packages() -> None:
     """By default, Nova lets only operators boot an image with such a flavor."""
-    (volume,) = boot(request(1).spec, DISKLESS, IMAGE)["block_device_mapping"]
+    (volume,) = build_boot_args(request(1).spec, DISKLESS, IMAGE)["block_device_mapping"]
     assert volume["volume_size"] == 12
 
 
@@ -168,4 +175,4 @@ def test_flavor_without_a_disk_boots_from_a_volume_with_room_for_packages() -> N
     ],
 )
 def test_gpus_are_those_that_the_operator_has_named_so(specs: dict[str, str], gpus: int) -> None:
-    assert gpus_of(specs) == gpus
+    assert count_gpus(specs) == gpus

@@ -1,4 +1,4 @@
-"""Rules of a cluster's own group."""
+"""Rules of the security group created for a cluster."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Our tags as descriptions."""
+"""Encoding tags in resource descriptions."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from elasticluster.model import Tags
 from elasticluster.naming import new_uuid
-from elasticluster.providers.openstack.tags import described, description
+from elasticluster.providers.openstack.tags import decode_description, encode_description
 
 TAGS = Tags(
     uuid=new_uuid(),
@@ -18,8 +18,8 @@ TAGS = Tags(
 
 
 def test_description_is_read_as_it_was_written() -> None:
-    assert described(description(TAGS)) == (TAGS, "")
-    assert described(description(replace(TAGS, kind="compute"), "a-server")) == (
+    assert decode_description(encode_description(TAGS)) == (TAGS, "")
+    assert decode_description(encode_description(replace(TAGS, kind="compute"), "a-server")) == (
         replace(TAGS, kind="compute"),
         "a-server",
     )
@@ -27,13 +27,13 @@ def test_description_is_read_as_it_was_written() -> None:
 
 def test_long_description_keeps_what_things_are_found_by() -> None:
     long = replace(TAGS, name="n" * 100, template="t" * 100)
-    text = description(long, new_uuid())
+    text = encode_description(long, new_uuid())
     assert len(text) <= 255
-    tags, server = described(text)
+    tags, server = decode_description(text)
     assert (tags.uuid, tags.owner, tags.created) == (long.uuid, long.owner, long.created)
     assert server
 
 
 def test_descriptions_of_others_say_nothing() -> None:
     for text in (None, "", "Default security group", "uuid=1", f"elasticluster {TAGS.uuid}"):
-        assert not described(text)[0].uuid
+        assert not decode_description(text)[0].uuid
