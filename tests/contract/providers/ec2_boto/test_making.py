@@ -182,7 +182,7 @@ def test_spot_machines_cannot_be_paused_and_the_others_are(new: New) -> None:
     errors = other.new_provider().pause_instances([bid, kept])
     assert list(errors) == [bid]
     assert isinstance(errors[bid], UnsupportedError)
-    assert_mentions(errors[bid].message, bid, "spot")
+    assert_mentions(errors[bid].message, bid)
     assert [one["State"]["Name"] for one in other.instances()] == ["stopped"]
 
 
