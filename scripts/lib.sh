@@ -1,29 +1,28 @@
 # shellcheck shell=bash
-# What scripts/demo, scripts/test and benchmarks/local_slurm share: get this machine ready, and leave it as it was.
+# Host setup and cleanup shared by scripts/demo, scripts/test and benchmarks/local_slurm.
 #
-# On Debian or Ubuntu as root, what is missing is installed. Elsewhere what is there is used, and the
-# first thing that is missing is named in one line.
+# As root on Debian or Ubuntu, missing prerequisites are installed. Otherwise the first one missing is reported.
 
 set -euo pipefail
 
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 VENV="$ROOT/.venv"
 LOCK="$ROOT/requirements-dev.txt"
-ENGINE_PID="" # of a Docker engine that we started
+ENGINE_PID="" # set if this script started the Docker engine
 ENGINE_LOG=""
-APT_LISTS="" # not empty once they have been fetched here
-POLICY=/usr/sbin/policy-rc.d # Debian's packages ask it whether they may start their services
+APT_LISTS="" # set once apt-get update has run
+POLICY=/usr/sbin/policy-rc.d # controls whether Debian packages may start their services
 
 say() { printf '%s\n' "$*" >&2; }
 
-missing() { # missing WHAT HOW: end with one line
+missing() { # missing WHAT HOW: report a missing prerequisite and exit
   say "Missing: $1. $2"
   exit 69 # EX_UNAVAILABLE
 }
 
 may_install() { [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; }
 
-quietly() { # quietly COMMAND...: show what it said only if it fails
+quietly() { # quietly COMMAND...: show its output only if it fails
   local log status=0
   log=$(mktemp)
   "$@" >"$log" 2>&1 </dev/null || status=$?
@@ -41,16 +40,16 @@ apt_install() { # apt_install PACKAGE...
     install -y --no-install-recommends "$@"
 }
 
-apt_install_idle() { # apt_install_idle SERVICE PACKAGE...: without its service, now or at the next boot
+apt_install_idle() { # apt_install_idle SERVICE PACKAGE...: install without starting or enabling the service
   (
     policy=$(mktemp "$POLICY.XXXXXX")
     trap 'if [ "$policy" -ef "$POLICY" ]; then rm -f "$POLICY"; fi; rm -f "$policy"' EXIT
     trap 'exit 130' INT
     trap 'exit 143' TERM HUP
-    # Should we be killed, what is left says yes to everything.
+    # If this script is killed, the leftover policy allows everything.
     printf '#!/bin/sh\nif kill -0 %s 2>/dev/null; then exit 101; fi\n' "$BASHPID" >"$policy"
     chmod 0755 "$policy"
-    ln "$policy" "$POLICY" 2>/dev/null || true # one that is there is somebody's own and stays
+    ln "$policy" "$POLICY" 2>/dev/null || true # never overwrite an existing policy
     apt_install "${@:2}" || exit
     update-rc.d "$1" disable >/dev/null 2>&1 || true
     systemctl --quiet disable "$1.socket" >/dev/null 2>&1 || true
@@ -59,14 +58,14 @@ apt_install_idle() { # apt_install_idle SERVICE PACKAGE...: without its service,
 
 # ---------------------------------------------------------------------------------------- Python
 
-base_python() { # print the interpreter behind a name, if it is 3.11 or newer and can make environments
+base_python() { # print the base interpreter if it is 3.11 or newer and supports venv
   "$1" -c '
 import sys, venv, ensurepip
 assert sys.version_info >= (3, 11)
 print(sys._base_executable)' 2>/dev/null
 }
 
-find_python() { # print the first good one; if $PYTHON names one, only that will do
+find_python() { # print the first suitable interpreter; if $PYTHON is set, try only that
   local candidate
   for candidate in ${PYTHON:-python3 python3.14 python3.13 python3.12 python3.11 /usr/bin/python3}; do
     base_python "$candidate" && return
@@ -74,7 +73,7 @@ find_python() { # print the first good one; if $PYTHON names one, only that will
   return 1
 }
 
-need_python() { # print a good one, installing it if need be
+need_python() { # print a suitable interpreter, installing one if necessary
   find_python && return
   if [ -z "${PYTHON:-}" ] && may_install && apt_install python3 python3-venv; then
     find_python && return
@@ -82,7 +81,7 @@ need_python() { # print a good one, installing it if need be
   missing "Python 3.11 or newer with its venv module" "Install it, or name one: PYTHON=/path/to/python3 $0"
 }
 
-venv_is_good() { # venv_is_good STAMP: up to date, and its interpreter is still there
+venv_is_good() { # venv_is_good STAMP: check that .venv is up to date and its interpreter works
   [ "$(cat "$VENV/stamp" 2>/dev/null)" = "$1" ] && "$VENV/bin/python" -c '' 2>/dev/null
 }
 
@@ -92,22 +91,22 @@ build_venv() { # build_venv STAMP
   say "Making the virtual environment .venv (once)"
   rm -rf "$VENV"
   quietly "$python" -m venv "$VENV"
-  quietly "$VENV/bin/python" -m pip install --constraint "$LOCK" uv # which needs a fraction of pip's time
+  quietly "$VENV/bin/python" -m pip install --constraint "$LOCK" uv # much faster than pip
   # uv splits the paths of requirement files at spaces.
   (cd "$ROOT" && quietly "$VENV/bin/uv" pip install --python "$VENV" --editable . --requirement "${LOCK##*/}")
   printf '%s\n' "$1" >"$VENV/stamp"
 }
 
-use_venv() { # make .venv if it is not there or out of date, and put it first on PATH
+use_venv() { # create or update .venv, and put it first on PATH
   local stamp
   stamp="$ROOT $(cat "$ROOT/pyproject.toml" "$LOCK" | cksum) ${PYTHON:-}"
   (
-    # Two scripts may come here at once; without flock(1), as on macOS, run one at a time.
+    # Lock against concurrent scripts. Without flock(1), as on macOS, run only one script at a time.
     if command -v flock >/dev/null; then flock 9; fi
     venv_is_good "$stamp" || build_venv "$stamp"
   ) 9<"$ROOT/pyproject.toml"
   export VIRTUAL_ENV="$VENV" PATH="$VENV/bin:$PATH"
-  # Without bytecode on disk, each of the thousand commands that tests run would compile the program again.
+  # Allow bytecode caching, or every command that the tests run would recompile the package.
   unset PYTHONHOME PYTHONPATH PYTHONDONTWRITEBYTECODE
 }
 
@@ -180,7 +179,7 @@ use_engine() {
 
 install_engine() {
   local packages=(docker.io ca-certificates)
-  # Without its parser the engine cannot start containers on a kernel that has AppArmor.
+  # On AppArmor kernels, Docker needs apparmor_parser to start containers.
   if [ "$(cat /sys/module/apparmor/parameters/enabled 2>/dev/null)" = Y ] && ! command -v apparmor_parser >/dev/null; then
     packages+=(apparmor)
   fi
@@ -191,7 +190,7 @@ start_engine() {
   local deadline=$((SECONDS + 60))
   ENGINE_LOG=$(mktemp /tmp/dockerd-XXXXXX.log)
   say "Starting a Docker engine (log: $ENGINE_LOG)"
-  # Its own session: Ctrl-C must reach us and not the engine that we still need for cleaning up.
+  # Use a separate session so that Ctrl-C does not kill the engine, which cleanup still needs.
   PATH="$PATH:/usr/sbin:/usr/local/sbin" setsid dockerd >"$ENGINE_LOG" 2>&1 </dev/null &
   ENGINE_PID=$!
   until engine_answers; do
@@ -206,7 +205,7 @@ start_engine() {
   done
 }
 
-stop_engine() { # only the one that we started, and only if nobody else has come to use it
+stop_engine() { # stop the engine only if this script started it and no containers are running
   [ -n "$ENGINE_PID" ] || return 0
   if [ -n "$(engine_objects running)" ]; then
     say "The Docker engine that was started here (process $ENGINE_PID) has running containers; it is left to run."
@@ -236,7 +235,7 @@ for kind, number, name, one in sorted(found, key=lambda row: row[:3]):
 PY
 }
 
-objects_of() { # objects_of CLUSTER OWNER: what carries that UUID, its short form in a name, or that owner
+objects_of() { # objects_of CLUSTER OWNER: filter by cluster UUID (label, or short form in the name) or owner
   awk -F '\t' -v uuid="$1" -v owner="$2" \
     '$4 == uuid || $5 == owner || index($3, "-" substr(uuid, 1, 8))'
 }
@@ -245,7 +244,7 @@ use_engine_client() { # the docker command, for scripts that talk to the engine 
   install_program docker docker-cli || missing "the docker command" "Install your system's Docker client."
 }
 
-raise_inotify_limit() { # systemd in a container needs four or five instances; 128 are too few for thirty nodes
+raise_inotify_limit() { # each systemd container needs 4-5 inotify instances, so 128 is too few for 30 nodes
   local file=/proc/sys/fs/inotify/max_user_instances wanted=1024
   if [ -w "$file" ] && [ "$(cat "$file")" -lt "$wanted" ] && echo "$wanted" 2>/dev/null >"$file"; then
     say "Raised fs.inotify.max_user_instances to $wanted until the next boot."

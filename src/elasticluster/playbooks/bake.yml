@@ -1,13 +1,13 @@
 ---
-# Prepares nodes for images to be made of them: the packages of their systems are installed, nothing is configured, and
-# no service is started. In the end nothing on them is secret or belongs to one node only, and nobody can log in.
+# Prepares nodes for imaging by installing packages without configuring or starting any service. The last step removes
+# secrets and node-specific state, including SSH access.
 
-- name: Install what nodes need
+- name: Prepare nodes for imaging
   hosts: all
   gather_facts: false
   timeout: 1800
   tasks:
-    - name: Install what all nodes have
+    - name: Install common software
       ansible.builtin.import_role:
         name: common
         tasks_from: install
@@ -20,7 +20,7 @@
         verb: install
         concerned: "{{ system.groups | intersect(group_names) | length > 0 }}"
 
-    - name: Leave nothing of each system that is secret or would start at boot
+    - name: Remove secrets and disable services for each system
       ansible.builtin.include_tasks: tasks/system.yml
       loop: "{{ elasticluster.systems }}"
       loop_control: {loop_var: system, label: "{{ system.name }}"}
@@ -28,7 +28,7 @@
         verb: seal
         concerned: "{{ system.groups | intersect(group_names) | length > 0 }}"
 
-    - name: Seal
+    - name: Clean up the node for imaging
       ansible.builtin.import_role:
         name: common
         tasks_from: seal

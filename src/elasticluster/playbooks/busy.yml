@@ -1,12 +1,12 @@
 ---
-# Asks the systems which nodes are at work on what.
+# Reports the jobs running on each node.
 
-- name: Ask which nodes are at work
+- name: List running jobs
   hosts: all
   gather_facts: false
   timeout: 120
   tasks:
-    - name: Ask the node that answers for each system
+    - name: Query each system for running jobs
       ansible.builtin.include_tasks: tasks/system.yml
       loop: "{{ elasticluster.systems }}"
       tags: always

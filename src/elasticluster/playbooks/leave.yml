@@ -1,12 +1,12 @@
 ---
-# Lets the nodes in `elasticluster_leave` get no new work, and asks the systems what they are still at work on.
+# Stops scheduling jobs on the nodes in `elasticluster_leave` and reports their remaining jobs.
 
-- name: Let nodes leave the systems
+- name: Drain nodes before removal
   hosts: all
   gather_facts: false
   timeout: 300
   tasks:
-    - name: Ask the node that answers for each system
+    - name: Drain the nodes in each system
       ansible.builtin.include_tasks: tasks/system.yml
       loop: "{{ elasticluster.systems }}"
       tags: always

@@ -1,4 +1,4 @@
 ---
-# The name that the 1.3 release has for site.yml; files of its users say it.
-- name: Set up everything
+# Alias for site.yml, used by version 1.3 configuration files.
+- name: Set up the cluster
   ansible.builtin.import_playbook: site.yml

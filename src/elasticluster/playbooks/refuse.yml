@@ -1,12 +1,12 @@
 ---
-# Asks the systems whether data would be lost with the nodes in `elasticluster_leave`. Nothing is changed.
+# Checks whether removing the nodes in `elasticluster_leave` would lose data. Makes no changes.
 
-- name: Ask which nodes have to stay
+- name: Check that nodes can be removed safely
   hosts: all
   gather_facts: false
   timeout: 120
   tasks:
-    - name: Ask the node that answers for each system
+    - name: Check each system for potential data loss
       ansible.builtin.include_tasks: tasks/system.yml
       loop: "{{ elasticluster.systems }}"
       tags: always

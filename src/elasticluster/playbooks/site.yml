@@ -1,13 +1,12 @@
 ---
-# Sets up whatever the inventory's groups ask for: each system is a role, with task files of the same names.
-# In the group `elasticluster_set_up` are nodes that have all packages and services already: none, or the others where
-# nodes join or leave. Of those, only the masters and those who have to know as much take part, by `--limit`; they learn
-# who is a member now.
-# A task that hangs on a node ends after `timeout` seconds, and the other nodes go on.
+# Sets up the systems selected by the inventory groups. Each system is a role with a standard set of task files.
+# During a resize, existing nodes are in the `elasticluster_set_up` group, which is otherwise empty. `--limit` then
+# includes only those existing nodes that need the new member list, such as controllers.
+# A hung task fails after `timeout` seconds so that the other nodes can continue.
 
-- name: Set up what all nodes have in common
+- name: Apply the common configuration
   hosts: all
-  gather_facts: false # nothing but the bare connection is sure to work yet
+  gather_facts: false # Python may not be installed yet
   timeout: 1800
   roles:
     - common
@@ -26,12 +25,12 @@
         verb: main
         concerned: "{{ system.groups | intersect(group_names) | length > 0 }}"
 
-- name: Check the systems
+- name: Run health checks
   hosts: all
   gather_facts: false
   timeout: 1800
   tasks:
-    - name: Prove that each system works
+    - name: Run each system's health check
       ansible.builtin.include_tasks: tasks/system.yml
       loop: "{{ elasticluster.systems }}"
       tags: always

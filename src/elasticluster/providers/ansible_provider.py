@@ -1,4 +1,4 @@
-"""The documented setup provider: configures clusters with Ansible and the playbooks that come along."""
+"""The Ansible setup provider."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
 
 SETUP_KEYS = (
-    Key("playbook_path", "path", help="your own playbook, to be run instead of ours"),
-    Key("before", "path", help="a playbook of yours to run before"),
-    Key("after", "path", help="a playbook of yours to run after"),
-    Key("storage_path", "folder", help="folder to keep the inventory in"),
-    Key("ansible_command", "str", help="program to run instead of our own ansible-playbook"),
-    Key("ansible_extra_args", "str", help="further arguments for ansible-playbook, quoted as for a shell"),
-    Key("ansible_module_dir", "folder", help="folder with more Ansible modules"),
+    Key("playbook_path", "path", help="custom playbook to run instead of the bundled one"),
+    Key("before", "path", help="playbook to run before the main playbook"),
+    Key("after", "path", help="playbook to run after the main playbook"),
+    Key("storage_path", "folder", help="directory in which to save the inventory"),
+    Key("ansible_command", "str", help="command to run instead of ansible-playbook"),
+    Key("ansible_extra_args", "str", help="extra arguments for ansible-playbook, with shell quoting"),
+    Key("ansible_module_dir", "folder", help="directory of extra Ansible modules"),
 )
 """Keys of ``[setup/NAME]``, besides groups and variables. Any other ``ansible_NAME`` is exported to Ansible
 as ``ANSIBLE_NAME``, and set as a variable of that name on all nodes."""
@@ -33,8 +33,7 @@ as ``ANSIBLE_NAME``, and set as a variable of that name on all nodes."""
 _OWN_KEYS = frozenset(key.name for key in SETUP_KEYS)
 
 
-def _full(path: str | None) -> str:
-    """Return a path that holds in any folder; empty for none."""
+def _absolute_path(path: str | None) -> str:
     return str(Path(path).expanduser().absolute()) if path else ""
 
 
@@ -42,20 +41,20 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
     """Configures the nodes of a cluster with Ansible.
 
     Args:
-        groups: Ansible groups of each kind of node: ``{'frontend': ['slurm_master'], …}``.
-        playbook_path: playbook to run; by default the one that comes along.
-        environment_vars: variables for the nodes of each kind: ``{'compute': {'name': 'value'}, …}``.
-        storage_path: folder to keep the inventory in; by default it is removed after the run.
-        sudo: whether to become another user by sudo.
+        groups: Ansible groups by node kind: ``{'frontend': ['slurm_master'], …}``.
+        playbook_path: playbook to run; defaults to the bundled playbook.
+        environment_vars: variables by node kind: ``{'compute': {'name': 'value'}, …}``.
+        storage_path: directory for the inventory; by default the inventory is deleted after the run.
+        sudo: whether to run tasks with sudo.
         sudo_user: the user to become.
-        ansible_module_dir: folder with more Ansible modules. True or False, which ``slow_but_safer`` of the
-            1.3 release has as seventh argument, is accepted without effect.
+        ansible_module_dir: directory of extra Ansible modules. A boolean is ignored, because version 1.3
+            took ``slow_but_safer`` in this position.
         **extra_conf: ``before``, ``after``, ``ansible_command``, ``ansible_extra_args`` as in
-            :data:`SETUP_KEYS`, and further ``ansible_*`` settings.
+            :data:`SETUP_KEYS`, and other ``ansible_*`` settings.
 
     Attributes:
-        groups: as given.
-        environment: variables for the nodes of each kind.
+        groups: Ansible groups by node kind.
+        environment: variables by node kind.
     """
 
     HUMAN_READABLE_NAME = "Ansible"
@@ -78,9 +77,9 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         self._settings = Settings(
             groups=self.groups,
             kind_vars=self.environment,
-            playbook=own_playbook(_full(playbook_path)),
-            before=_full(extra_conf.get("before")),
-            after=_full(extra_conf.get("after")),
+            playbook=own_playbook(_absolute_path(playbook_path)),
+            before=_absolute_path(extra_conf.get("before")),
+            after=_absolute_path(extra_conf.get("after")),
             become=sudo,
             become_user=sudo_user,
             ansible={
@@ -90,19 +89,19 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
             },
             command=tuple(shlex.split(extra_conf.get("ansible_command") or "")),
             extra_args=tuple(shlex.split(extra_conf.get("ansible_extra_args") or "")),
-            library="" if isinstance(ansible_module_dir, bool) else _full(ansible_module_dir),
-            storage_path=_full(storage_path),
+            library="" if isinstance(ansible_module_dir, bool) else _absolute_path(ansible_module_dir),
+            storage_path=_absolute_path(storage_path),
         )
 
     def setup_cluster(self, cluster: Cluster, extra_args: Sequence[str] = ()) -> bool:
-        """Configure all nodes of a cluster; safe to be called again and again.
+        """Configure all nodes of a cluster. This method is idempotent.
 
         Args:
             cluster: the cluster to configure.
-            extra_args: further arguments for ``ansible-playbook``.
+            extra_args: extra arguments for ``ansible-playbook``.
 
         Returns:
-            whether every node was configured, and no check found anything wrong.
+            True if every node was configured and all health checks passed.
 
         Raises:
             AnsibleError: a playbook is missing or cannot be read.
@@ -112,11 +111,11 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         return not result.failures and not result.error
 
     def resume_cluster(self, cluster: Cluster, extra_args: Sequence[str] = ()) -> bool:
-        """Configure a cluster whose machines were paused; the same as :meth:`setup_cluster`."""
+        """Configure a cluster after a pause. Equivalent to :meth:`setup_cluster`."""
         return self.setup_cluster(cluster, extra_args)
 
     def cleanup(self, cluster: Cluster | None = None) -> None:
-        """Remove the inventory of a cluster, if it is kept."""
+        """Delete the cluster's saved inventory, if any."""
         from elasticluster.setup.runner import inventory_path
 
         path = inventory_path(self._settings, cluster.name) if cluster else None
@@ -149,7 +148,7 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         return next((group for group in known if catalog.groups[group].groups[group].own_kernel), "")
 
     def problems(self, cluster: ClusterRecord) -> list[str]:
-        """Return why a cluster cannot be set up as asked."""
+        """Return the errors in the cluster's setup configuration."""
         from elasticluster.setup.check import find_problems
 
         return find_problems(self._settings, cluster)
@@ -157,8 +156,8 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
     def make_secrets(self, cluster: ClusterRecord) -> Mapping[str, str]:
         from elasticluster.setup import secrets
 
-        wanted = {name for system in self._settings.systems for name in system.secrets}
-        return secrets.make(wanted.union(secrets.ALWAYS) - cluster.secrets.keys())
+        required = {name for system in self._settings.systems for name in system.secrets}
+        return secrets.make(required.union(secrets.ALWAYS) - cluster.secrets.keys())
 
     def home_server(self, job: SetupJob) -> str:
         from elasticluster.setup.home import find_home_server

@@ -1,1 +1,1 @@
-"""Configures nodes with Ansible: inventory, checks of groups and variables, the run itself, its events."""
+"""Node setup with Ansible: validation, inventory generation, playbook runs and event handling."""

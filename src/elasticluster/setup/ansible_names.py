@@ -1,4 +1,4 @@
-"""The names of Ansible's own settings and variables, as far as its files tell them."""
+"""Names of Ansible's built-in settings and variables."""
 
 from __future__ import annotations
 
@@ -15,15 +15,17 @@ _FILES = (
     "plugins/doc_fragments/shell_common.py",
 )
 _NAME_RE = re.compile(r"\bansible_[a-z0-9_]+", re.IGNORECASE)
-_OTHERS = frozenset({"ansible_become_pass", "ansible_connection", "ansible_shell_type", "ansible_remote_tmp"})
+_EXTRA_NAMES = frozenset(
+    {"ansible_become_pass", "ansible_connection", "ansible_shell_type", "ansible_remote_tmp"}
+)
 
 
 @cache
 def ansible_names() -> frozenset[str]:
-    """Return names ``ansible_NAME`` that Ansible knows, in lower case; a few if Ansible is not installed.
+    """Return the known ``ansible_*`` names in lowercase, or a minimal set if Ansible is not installed.
 
-    Its files are searched as text: to load what they describe takes longer than the rest of a check.
+    Ansible's source files are searched as text, because loading them would dominate validation time.
     """
     paths = (Path(ansible_home(), "ansible", name) for name in _FILES)
     texts = [path.read_text(encoding="utf-8") for path in paths if path.is_file()]
-    return _OTHERS.union(name.lower() for text in texts for name in _NAME_RE.findall(text))
+    return _EXTRA_NAMES.union(name.lower() for text in texts for name in _NAME_RE.findall(text))

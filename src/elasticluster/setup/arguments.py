@@ -1,4 +1,4 @@
-"""What users hand on to ``ansible-playbook``: arguments after ``--``, and keys ``ansible_…``."""
+"""Parsing of user arguments for ``ansible-playbook``, given after ``--`` or in ``ansible_*`` keys."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from getopt import GetoptError, getopt
 from pathlib import Path
 
-_OPTIONS = {  # all of ansible-playbook's: the long name, with "=" if a value follows, and the short one
+_OPTIONS = {  # ansible-playbook options: long name (with "=" if it takes a value) -> short name
     "ask-become-pass": "K",
     "ask-pass": "k",
     "ask-vault-pass": "J",
@@ -57,81 +57,83 @@ _OPTIONS = {  # all of ansible-playbook's: the long name, with "=" if a value fo
 }
 _LONG = {f"-{short}": f"--{name.rstrip('=')}" for name, short in _OPTIONS.items() if short}
 _SHORT = "".join(short + ":" * name.endswith("=") for name, short in _OPTIONS.items() if short)
-_NARROWING_RE = re.compile(r"--(check|limit|list-\w+|skip-tags|start-at-task|step|syntax-check|tags)\b")
-_ASKING_RE = re.compile(r"--ask-.*|--vault-id=(.*@)?prompt")
-_PATH_RE = re.compile(  # what stands before a path, and the path
+_FILTER_RE = re.compile(r"--(check|limit|list-\w+|skip-tags|start-at-task|step|syntax-check|tags)\b")
+_PROMPT_RE = re.compile(r"--ask-.*|--vault-id=(.*@)?prompt")
+_PATH_RE = re.compile(  # captures the option prefix and the path
     r"(--extra-vars=@|--vault-id=(?!(?:.*@)?prompt$)(?:.*@)?"
     r"|--(?:inventory|module-path|private-key|[a-z-]+-file)=)([^,]+)"
 )
 _PATH_KEY_RE = re.compile(r"ansible_(config|module_utils|.*_(file|path|plugins))")
-_NOT_RELATIVE = ("/", "~", "$", "%", "{")  # how a path begins that is the same in every folder
+_ABSOLUTE_PREFIXES = ("/", "~", "$", "%", "{")  # includes paths that are expanded later
 
 
-def split(given: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Return options, each as one word with its long name, and the playbooks among a user's arguments.
+def split(args: Sequence[str]) -> tuple[list[str], list[str]]:
+    """Split arguments into options, normalized to ``--name[=value]``, and playbooks.
 
-    Where Ansible would not understand them, all are returned as options: it says why.
+    If parsing fails, all arguments are returned as options so that Ansible reports the error.
     """
     options: list[str] = []
     playbooks: list[str] = []
-    rest = [*given]
+    rest = [*args]
     try:
         while rest:
-            found, rest = getopt(rest, _SHORT, [*_OPTIONS])
-            options += [_word(_LONG.get(name, name), value) for name, value in found]
+            parsed, rest = getopt(rest, _SHORT, [*_OPTIONS])
+            options += [_format_option(_LONG.get(name, name), value) for name, value in parsed]
             playbooks += rest[:1]
             del rest[:1]
     except GetoptError:
-        return [*given], []
+        return [*args], []
     return options, playbooks
 
 
-def _word(name: str, value: str) -> str:
+def _format_option(name: str, value: str) -> str:
     return f"{name}={value}" if f"{name[2:]}=" in _OPTIONS else name
 
 
 def not_narrowing(options: Sequence[str]) -> list[str]:
-    """Return options without those by which Ansible would leave tasks or nodes out."""
-    return [option for option in options if not _NARROWING_RE.match(option)]
+    """Drop the options that make Ansible skip tasks or hosts."""
+    return [option for option in options if not _FILTER_RE.match(option)]
 
 
-def arguments_problem(given: Sequence[str]) -> str:
-    options, playbooks = split(given)
+def arguments_problem(args: Sequence[str]) -> str:
+    options, playbooks = split(args)
     for option in options:
-        if _ASKING_RE.fullmatch(option):
-            return f"Ansible has no terminal to ask on ({option}): name a file that has the password"
+        if _PROMPT_RE.fullmatch(option):
+            return f"Ansible cannot prompt for a password here ({option}): use a password file"
     files = [match[2] for option in options if (match := _PATH_RE.fullmatch(option))]
     missing = [path for path in (*files, *playbooks) if not all(map(_exists, path.split(":")))]
-    return f"there is no file '{missing[0]}'" if missing else ""
+    return f"file '{missing[0]}' not found" if missing else ""
 
 
 def _exists(path: str) -> bool:
     return os.path.exists(os.path.expandvars(os.path.expanduser(path)))  # noqa: PTH110, PTH111 - as Ansible
 
 
-def located(key: str, text: str, folder: Path) -> str:
-    """Return the value of a key ``ansible_…`` with its relative paths beginning at a folder."""
+def located(key: str, text: str, directory: Path) -> str:
+    """Resolve relative paths in the value of an ``ansible_*`` key against `directory`."""
     if _PATH_KEY_RE.fullmatch(key):
-        return _absolute(text, folder)
+        return _resolve_paths(text, directory)
     if key not in {"ansible_command", "ansible_extra_args"}:
         return text
     try:
         words = shlex.split(text)
-    except ValueError:  # told as a problem of the key
+    except ValueError:  # reported when the key is validated
         return text
     if key == "ansible_command":
-        program = [str(folder / Path(word).expanduser()) if "/" in word else word for word in words[:1]]
-        moved = [*program, *words[1:]]
-        return text if moved == words else shlex.join(moved)
+        program = [str(directory / Path(word).expanduser()) if "/" in word else word for word in words[:1]]
+        resolved = [*program, *words[1:]]
+        return text if resolved == words else shlex.join(resolved)
     options, playbooks = split(words)
-    moved = [_absolute(path, folder) for path in playbooks]
-    moved += [f"{m[1]}{_absolute(m[2], folder)}" if (m := _PATH_RE.fullmatch(o)) else o for o in options]
-    return text if moved == [*playbooks, *options] else shlex.join(moved)
+    resolved = [_resolve_paths(path, directory) for path in playbooks]
+    resolved += [
+        f"{m[1]}{_resolve_paths(m[2], directory)}" if (m := _PATH_RE.fullmatch(o)) else o for o in options
+    ]
+    return text if resolved == [*playbooks, *options] else shlex.join(resolved)
 
 
-def _absolute(paths: str, folder: Path) -> str:
-    """Return paths, with a colon between them, that mean the same in every folder."""
+def _resolve_paths(paths: str, directory: Path) -> str:
+    """Make each path in a colon-separated list absolute."""
     return ":".join(
-        path if not path or path.startswith(_NOT_RELATIVE) else os.path.abspath(folder / path)  # noqa: PTH100
+        path if not path or path.startswith(_ABSOLUTE_PREFIXES) else os.path.abspath(directory / path)  # noqa: PTH100
         for path in paths.split(":")
     )

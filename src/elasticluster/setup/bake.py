@@ -1,4 +1,4 @@
-"""Installs what nodes need and nothing else, so that images can be made of them."""
+"""Package installation for baked images."""
 
 from __future__ import annotations
 
@@ -15,46 +15,46 @@ from elasticluster.setup.settings import BAKE, PLAYBOOKS, SITE, Settings
 from elasticluster.setup.systems import ROLES
 from elasticluster.setup.variables import known_variables, set_for_roles
 
-_MADE_ON_USE = "__pycache__"
+_BYTECODE_DIR = "__pycache__"
 
 
 def image_digest(settings: Settings, kind: str) -> str:
-    """Return a digest of all that decides what is installed on nodes of a kind.
+    """Hash the groups, variables and role files that determine what a node kind installs.
 
-    It errs on the safe side: some variables and files change it that change nothing of what is installed.
+    The hash is conservative: it also covers some inputs that do not affect the installed software.
     """
     if settings.playbook:
         return ""
     groups = sorted(settings.catalog.present_names(settings.groups.get(kind, ())))
     roles = [ROLES / "common", *(system.folder for system in settings.catalog.systems_of(groups))]
-    files = [_digest(path) for path in _files(roles)]
+    files = [_hash_file(path) for path in _iter_files(roles)]
     return hashlib.sha256(
-        json.dumps([groups, _variables(settings, kind), files], sort_keys=True).encode()
+        json.dumps([groups, _collect_variables(settings, kind), files], sort_keys=True).encode()
     ).hexdigest()
 
 
-def install_packages(settings: Settings, job: SetupJob, tell: Listener) -> SetupResult:
-    """Install what the usable nodes need, then remove what must not be in an image of them."""
-    seen, error = play(settings, job, PlaybookRun(playbooks=(str(BAKE),), whole=True), tell)
-    return SetupResult(failures=seen.failures, error=error)
+def install_packages(settings: Settings, job: SetupJob, emit: Listener) -> SetupResult:
+    """Install packages on the usable nodes, then remove node-specific state before imaging."""
+    events, error = play(settings, job, PlaybookRun(playbooks=(str(BAKE),), whole=True), emit)
+    return SetupResult(failures=events.failures, error=error)
 
 
-def _variables(settings: Settings, kind: str) -> dict[str, Json]:
-    """Return the variables of a kind that a shipped role knows, by their present names, but for secrets."""
+def _collect_variables(settings: Settings, kind: str) -> dict[str, Json]:
+    """Return a node kind's role variables by canonical name, excluding secrets."""
     known: Mapping[str, Mapping[str, Json]] = known_variables(settings.role_folders)
-    given = set_for_roles(settings.kind_vars.get(kind, {}), folders=settings.role_folders)
-    return {name: value for name, value in given.items() if name in known and not known[name].get("no_log")}
+    values = set_for_roles(settings.kind_vars.get(kind, {}), folders=settings.role_folders)
+    return {name: value for name, value in values.items() if name in known and not known[name].get("no_log")}
 
 
-def _files(roles: Iterable[Path]) -> Iterator[Path]:
+def _iter_files(roles: Iterable[Path]) -> Iterator[Path]:
     yield from (SITE, BAKE)
-    for folder in (PLAYBOOKS / "library", PLAYBOOKS / "tasks", *roles):
-        yield from sorted(path for path in folder.rglob("*") if path.is_file() and _counts(path))
+    for directory in (PLAYBOOKS / "library", PLAYBOOKS / "tasks", *roles):
+        yield from sorted(path for path in directory.rglob("*") if path.is_file() and _affects_image(path))
 
 
-def _counts(path: Path) -> bool:
-    return path.suffix != ".md" and _MADE_ON_USE not in path.parts
+def _affects_image(path: Path) -> bool:
+    return path.suffix != ".md" and _BYTECODE_DIR not in path.parts
 
 
-def _digest(path: Path) -> str:
+def _hash_file(path: Path) -> str:
     return hashlib.sha256(path.read_bytes()).hexdigest()

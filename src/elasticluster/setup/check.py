@@ -1,4 +1,4 @@
-"""Finds what is wrong with groups, variables and playbooks before any machine is made."""
+"""Validation of groups, variables and playbooks before any instance is created."""
 
 from __future__ import annotations
 
@@ -20,28 +20,28 @@ from elasticluster.setup.variables import set_for_roles
 
 def find_problems(settings: Settings, cluster: ClusterRecord) -> list[str]:
     try:
-        return _problems(settings, cluster)
-    except ConfigurationError as error:  # a role's own checks cannot be run
+        return _collect_problems(settings, cluster)
+    except ConfigurationError as error:  # a role's meta/checks.py failed to load
         return [error.message]
 
 
-def _problems(settings: Settings, cluster: ClusterRecord) -> list[str]:
-    return [*_playbooks(settings), *_groups(settings, cluster), *_variables(settings)]
+def _collect_problems(settings: Settings, cluster: ClusterRecord) -> list[str]:
+    return [*_check_playbooks(settings), *_check_groups(settings, cluster), *_check_variables(settings)]
 
 
 def check_setup(settings: Settings, cluster: ClusterRecord) -> None:
-    """Check that a cluster can be set up as asked."""
-    problems = _problems(settings, cluster)
+    """Raise ConfigurationError if the cluster's setup configuration is invalid."""
+    problems = _collect_problems(settings, cluster)
     if not problems:
         return
-    where = f"[setup/{cluster.setup.section}]" if cluster.setup.section else "The setup provider"
+    location = f"[setup/{cluster.setup.section}]" if cluster.setup.section else "The setup provider"
     if len(problems) == 1:
-        raise ConfigurationError(f"{where}: {problems[0]}{'' if problems[0].endswith('?') else '.'}")
+        raise ConfigurationError(f"{location}: {problems[0]}{'' if problems[0].endswith('?') else '.'}")
     lines = "".join(f"\n- {problem}" for problem in problems)
-    raise ConfigurationError(f"{where} has {len(problems)} problems:{lines}")
+    raise ConfigurationError(f"{location} has {len(problems)} problems:{lines}")
 
 
-def _playbooks(settings: Settings) -> Iterator[str]:
+def _check_playbooks(settings: Settings) -> Iterator[str]:
     for path in settings.own_playbooks:
         problem = playbook_problem(Path(path))
         if problem:
@@ -52,37 +52,44 @@ def _playbooks(settings: Settings) -> Iterator[str]:
         yield f"ansible_command: {problem}"
 
 
-def _groups(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
+def _check_groups(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
     kinds = cluster.kinds or tuple(settings.groups)
     in_use = {node.kind for node in cluster.nodes if node.staying} if cluster.nodes else {*kinds}
     ungrouped = [kind for kind in kinds if kind in in_use and kind not in settings.groups]
     yield from (f"kind '{kind}' has no groups" for kind in ungrouped)
     used = dict.fromkeys(group for kind in kinds for group in settings.groups.get(kind, ()))
     schema = SetupSchema(settings)
-    wrong = (schema.group_problem(group) or schema.group_warning(group) for group in used)
-    yield from filter(None, wrong)
+    problems = (schema.group_problem(group) or schema.group_warning(group) for group in used)
+    yield from filter(None, problems)
     for system in settings.systems:
-        yield from _sizes(system, settings, cluster)
-        yield from filter(None, [_whole(system, settings, cluster), _late(system, settings, cluster)])
-    yield from _batch_conflicts(settings, kinds)
-    yield from _kind_names(settings, kinds)
+        yield from _check_group_sizes(system, settings, cluster)
+        yield from filter(
+            None,
+            [_check_system(system, settings, cluster), _check_fixed_membership(system, settings, cluster)],
+        )
+    yield from _check_batch_conflicts(settings, kinds)
+    yield from _check_kind_names(settings, kinds)
     yield from lost_home(settings, cluster)
 
 
-def _sizes(system: System, settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
+def _check_group_sizes(system: System, settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
     for name, group in system.groups.items():
         kinds = [k for k, groups in settings.groups.items() if name in settings.catalog.present_names(groups)]
         count = sum(node.kind in kinds for node in cluster.nodes if node.staying)
         if group.least and not kinds:
-            yield f"no kind of node is in group '{name}', which {system.name} needs"
+            yield f"{system.name} requires group '{name}', but no node kind is assigned to it"
         elif not cluster.nodes and not cluster.kinds:
             continue
         elif count < group.least or (group.most is not None and count > group.most):
-            wanted = f"exactly {_number(group.least)}" if group.most else f"at least {_number(group.least)}"
-            yield f"group '{name}' must have {wanted}, not {count} (of kind {', '.join(kinds)})"
+            expected = (
+                f"exactly {_format_count(group.least)}"
+                if group.most
+                else f"at least {_format_count(group.least)}"
+            )
+            yield f"group '{name}' must have {expected}, not {count} (of kind {', '.join(kinds)})"
 
 
-def _whole(system: System, settings: Settings, cluster: ClusterRecord) -> str:
+def _check_system(system: System, settings: Settings, cluster: ClusterRecord) -> str:
     members = group_members([node for node in cluster.nodes if node.staying], settings)
     sizes = {name: len(members[name]) for name in system.groups} if cluster.nodes else {}
     kinds = [
@@ -93,41 +100,41 @@ def _whole(system: System, settings: Settings, cluster: ClusterRecord) -> str:
         try:
             variables |= set_for_roles(settings.kind_vars.get(kind, {}), folders=settings.role_folders)
         except ValueError:
-            return ""  # what is wrong with a variable by itself is told as such
+            return ""  # _check_variables reports invalid values
     return system.cluster_problem(sizes, variables)
 
 
-def _late(system: System, settings: Settings, cluster: ClusterRecord) -> str:
-    """Return why new nodes cannot be added to a system that keeps those it was set up with."""
+def _check_fixed_membership(system: System, settings: Settings, cluster: ClusterRecord) -> str:
+    """Return an error message if nodes are being added to a system with fixed membership."""
     members = group_members(cluster.nodes, settings)
-    settled = {node for name, group in system.groups.items() if group.settled for node in members[name]}
-    nodes = [node for node in cluster.nodes if node.name in settled]
+    fixed = {node for name, group in system.groups.items() if group.settled for node in members[name]}
+    nodes = [node for node in cluster.nodes if node.name in fixed]
     new = [node.name for node in nodes if node.state is NodeState.PLANNED]
     if not new or not any(node.state in SET_UP for node in nodes):
         return ""
     return (
-        f"{system.name} keeps the nodes that it was set up with, so {', '.join(new)} cannot be added: "
-        "a cluster with more has to be a new one"
+        f"cannot add {', '.join(new)}, because {system.name} cannot grow after its first setup: "
+        "create a larger cluster instead"
     )
 
 
-def _number(nodes: int) -> str:
+def _format_count(nodes: int) -> str:
     return "one node" if nodes == 1 else f"{nodes} nodes"
 
 
-def _batch_conflicts(settings: Settings, kinds: Collection[str]) -> Iterator[str]:
-    """Report kinds whose nodes two batch systems would fill with jobs, neither knowing of the other's."""
+def _check_batch_conflicts(settings: Settings, kinds: Collection[str]) -> Iterator[str]:
+    """Report node kinds that would be oversubscribed by several batch systems."""
     for kind in kinds:
-        found = settings.catalog.systems_of(settings.groups.get(kind, ())) if settings.systems else ()
-        batch = [system.name for system in found if system.kind == BATCH]
+        systems = settings.catalog.systems_of(settings.groups.get(kind, ())) if settings.systems else ()
+        batch = [system.name for system in systems if system.kind == BATCH]
         if len(batch) > 1:
             yield (
-                f"kind '{kind}' is in groups of {len(batch)} batch systems, {' and '.join(batch)}: "
-                "choose one, as each would fill its nodes with jobs"
+                f"kind '{kind}' belongs to {len(batch)} batch systems, {' and '.join(batch)}: "
+                "choose one to avoid oversubscribing the nodes"
             )
 
 
-def _kind_names(settings: Settings, kinds: Collection[str]) -> Iterator[str]:
+def _check_kind_names(settings: Settings, kinds: Collection[str]) -> Iterator[str]:
     for kind in kinds:
         for system in settings.systems:
             if set(system.runs_jobs) & set(settings.catalog.present_names(settings.groups.get(kind, ()))):
@@ -136,7 +143,7 @@ def _kind_names(settings: Settings, kinds: Collection[str]) -> Iterator[str]:
                     yield f"kind '{kind}': {problem}"
 
 
-def _variables(settings: Settings) -> Iterator[str]:
+def _check_variables(settings: Settings) -> Iterator[str]:
     schema = SetupSchema(settings)
     kinds: dict[tuple[str, str], list[str]] = defaultdict(list)
     for kind, variables in settings.kind_vars.items():
@@ -144,14 +151,14 @@ def _variables(settings: Settings) -> Iterator[str]:
             problem = schema.variable_problem(name, value)
             if problem:
                 kinds[name, problem].append(kind)
-    for (name, problem), of_kinds in kinds.items():
-        yield f"variable '{name}' (kind {', '.join(of_kinds)}): {problem}"
+    for (name, problem), affected_kinds in kinds.items():
+        yield f"variable '{name}' (kind {', '.join(affected_kinds)}): {problem}"
 
 
 def without_effect(settings: Settings) -> Iterator[str]:
-    """Say of each variable that shipped roles once knew why it does nothing any more."""
+    """Yield a warning for each obsolete, unknown or insecure variable."""
     schema = SetupSchema(settings)
-    given = {name: value for variables in settings.kind_vars.values() for name, value in variables.items()}
-    for name, value in sorted(given.items()):
+    values = {name: value for variables in settings.kind_vars.values() for name, value in variables.items()}
+    for name, value in sorted(values.items()):
         if warning := schema.variable_warning(name, value):
             yield f"The variable '{name}' {warning}{'' if warning.endswith('?') else '.'}"

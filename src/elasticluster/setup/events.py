@@ -1,4 +1,4 @@
-"""Turns the lines of the callback plugin into events for the engine, and into one outcome a node."""
+"""Conversion of callback plugin output into engine events and per-node results."""
 
 from __future__ import annotations
 
@@ -13,27 +13,27 @@ from elasticluster.model import Failure, Json, Layer, SetupResult
 from elasticluster.naming import printable
 from elasticluster.setup.settings import Settings
 
-_UNHELPFUL = ("non-zero return code", "MODULE FAILURE")
-_HIDDEN = "what it says is not shown, as it may hold a secret (no_log)"
+_GENERIC_MESSAGES = ("non-zero return code", "MODULE FAILURE")
+_CENSORED_MESSAGE = "output hidden because it may contain secrets (no_log)"
 _OUTPUTS = ("stderr", "module_stderr", "stdout", "module_stdout")
-_CLOSED_RE = re.compile(r"^(Shared )?[Cc]onnection to \S+ closed\.\r?$", re.MULTILINE)  # `ssh -tt` says so
+_CLOSED_RE = re.compile(r"^(Shared )?[Cc]onnection to \S+ closed\.\r?$", re.MULTILINE)  # from `ssh -tt`
 
-_CHECK = '{node: ""} or {node: "what is wrong"}'
+_CHECK = '{node: ""} or {node: "error message"}'
 _CHECKS = f"{{group: {_CHECK}}}"
 
 
 @dataclass
 class PlaybookEvents:
-    """What is known of a run of Ansible, line by line.
+    """State of an Ansible run, accumulated from its events.
 
     Attributes:
-        playing: whether any play has begun: all playbooks could be read.
-        ended: whether the run came to its end.
-        left: names of the plays that Ansible left out, because one before had failed on all its nodes.
-        failures: what failed last on each node.
-        nodes: Ansible's sums for each node, at the end.
-        checks: what playbooks say that their checks found; see :func:`_understood`.
-        busy: for each service that was asked, ``"busy NODE JOB"`` for what nodes are at work on.
+        playing: whether a play has started, which implies that all playbooks were parsed.
+        ended: whether the run finished.
+        left: plays that were skipped because an earlier play failed on all of its nodes.
+        failures: the last failure on each node.
+        nodes: Ansible's final statistics for each node.
+        checks: health check results reported by the playbooks; see :func:`_parse_checks`.
+        busy: ``"busy NODE JOB"`` lines from each queried system.
     """
 
     playing: bool = False
@@ -44,55 +44,57 @@ class PlaybookEvents:
     checks: Json = field(default_factory=dict)
     busy: Mapping[str, Sequence[str]] = field(default_factory=dict)
 
-    def read(self, line: str, tell: Listener) -> None:
+    def read(self, line: str, emit: Listener) -> None:
         event = json.loads(line)
         match event["event"]:
             case "play":
                 self.playing = True
             case "task":
-                tell(TaskStarted(event["play"], event["task"], event.get("step", ""), event.get("at")))
+                emit(TaskStarted(event["play"], event["task"], event.get("step", ""), event.get("at")))
             case "done":
-                self._done(event, tell)
+                self._handle_task_result(event, emit)
             case "warning":
-                tell(Warned(printable(f"{event['node']}: {event['text']}")))
+                emit(Warned(printable(f"{event['node']}: {event['text']}")))
             case "end":
                 self.ended, self.left = True, event["left"]
                 self.nodes, self.checks = event["nodes"], event["checks"]
                 self.busy = event.get("busy", {})
                 warnings = event.get("warnings")
                 for node, text in warnings.items() if isinstance(warnings, dict) else ():
-                    tell(Warned(printable(f"{node}: {text}")))
+                    emit(Warned(printable(f"{node}: {text}")))
 
-    def _done(self, event: Mapping[str, Any], tell: Listener) -> None:
+    def _handle_task_result(self, event: Mapping[str, Any], emit: Listener) -> None:
         status = TaskStatus(event["status"])
         message = ""
         if status in {TaskStatus.FAILED, TaskStatus.UNREACHABLE}:
-            message, evidence = _error_text(event)
+            message, evidence = _extract_error(event)
             text = f"task '{event['task']}': {message}"
             self.failures[event["node"]] = Failure(layer=Layer.SETUP, message=text, evidence=evidence)
-        when = event.get("step", ""), event.get("began"), event.get("ended")
-        tell(TaskDone(event["node"], event["task"], status, message, *when))
+        timing = event.get("step", ""), event.get("began"), event.get("ended")
+        emit(TaskDone(event["node"], event["task"], status, message, *timing))
 
     def result(
         self, groups: Mapping[str, Collection[str]], settings: Settings, error: str = ""
     ) -> SetupResult:
-        """Return what the run came to.
+        """Return the result of the run.
 
-        A node of which no check spoke is at fault only where its service has a check, which another node's
-        failure kept from coming; else its group is not verified.
+        An unchecked node counts as failed if another node's failure prevented its health check from
+        running. Otherwise its group is reported as unverified.
         """
-        present = settings.catalog.present_name
-        checks, malformed = _parse_checks(self.checks, present)
-        passed = {node for nodes in checks.values() for node, wrong in nodes.items() if not wrong}
+        normalize = settings.catalog.present_name
+        checks, malformed = _parse_checks(self.checks, normalize)
+        passed = {node for nodes in checks.values() for node, problem in nodes.items() if not problem}
         failures = _failed_checks(checks) | {
-            node: why for node, why in self.failures.items() if self._failed(node)
+            node: failure for node, failure in self.failures.items() if self._has_failed(node)
         }
         all_nodes = {node for names in groups.values() for node in names}
         if self.left and all_nodes - failures.keys():
-            error = error or f"not run, because a play before failed on all its nodes: {', '.join(self.left)}"
+            error = (
+                error or f"plays skipped after an earlier play failed on all nodes: {', '.join(self.left)}"
+            )
         error = error or malformed
         unchecked = {
-            group: {*names} - checks.get(present(group), {}).keys() - failures.keys()
+            group: {*names} - checks.get(normalize(group), {}).keys() - failures.keys()
             for group, names in groups.items()
         }
         if error:
@@ -103,7 +105,7 @@ class PlaybookEvents:
             failures=failures,
             checked=frozenset(passed - failures.keys()),
             unverified=() if error else tuple(g for g in unchecked if unchecked[g] - failures.keys()),
-            changed={node: sums["changed"] for node, sums in self.nodes.items()},
+            changed={node: stats["changed"] for node, stats in self.nodes.items()},
             error=error,
         )
 
@@ -116,54 +118,56 @@ class PlaybookEvents:
         failures: dict[str, Failure] = {}
         for system in settings.systems:
             members = [group for group in groups if settings.catalog.present_name(group) in system.groups]
-            failed = sorted({node for group in members for node in groups[group] if self._failed(node)})
+            failed = sorted({node for group in members for node in groups[group] if self._has_failed(node)})
             if failed:
                 names = {node for group in members for node in unchecked[group] if node in self.nodes}
-                why = f"not checked, because the setup of {', '.join(failed)} failed"
-                failures |= _setup_failures(names, why)
+                reason = f"health check skipped because setup failed on {', '.join(failed)}"
+                failures |= _setup_failures(names, reason)
         return failures
 
-    def _failed(self, node: str) -> bool:
-        sums = self.nodes.get(node, {"failures": 1, "unreachable": 0})
-        return node in self.failures and bool(sums["failures"] or sums["unreachable"])
+    def _has_failed(self, node: str) -> bool:
+        stats = self.nodes.get(node, {"failures": 1, "unreachable": 0})
+        return node in self.failures and bool(stats["failures"] or stats["unreachable"])
 
 
-def _setup_failures(nodes: Iterable[str], why: str) -> dict[str, Failure]:
-    return {node: Failure(layer=Layer.SETUP, message=why) for node in nodes}
+def _setup_failures(nodes: Iterable[str], reason: str) -> dict[str, Failure]:
+    return {node: Failure(layer=Layer.SETUP, message=reason) for node in nodes}
 
 
-def _parse_checks(checks: Json, present: Callable[[str], str]) -> tuple[dict[str, dict[str, str]], str]:
-    """Return the checks by present name of the group, and what is wrong with those that make no sense."""
+def _parse_checks(checks: Json, normalize: Callable[[str], str]) -> tuple[dict[str, dict[str, str]], str]:
+    """Return check results by canonical group name, and an error message for any malformed ones."""
     if not isinstance(checks, Mapping):
         return {}, f"elasticluster_checks: expected {_CHECKS}, not {json.dumps(checks)}"
-    understood: dict[str, dict[str, str]] = {}
+    parsed: dict[str, dict[str, str]] = {}
     problems = []
     for group, nodes in checks.items():
-        if isinstance(nodes, Mapping) and all(isinstance(wrong, str | None) for wrong in nodes.values()):
-            understood.setdefault(present(group), {}).update(
-                {node: wrong or "" for node, wrong in nodes.items()}
+        if isinstance(nodes, Mapping) and all(isinstance(problem, str | None) for problem in nodes.values()):
+            parsed.setdefault(normalize(group), {}).update(
+                {node: problem or "" for node, problem in nodes.items()}
             )
         else:
-            problems.append(f"the check of group '{group}': expected {_CHECK}, not {json.dumps(nodes)}")
-    return understood, "; ".join(problems)
+            problems.append(
+                f"invalid check result for group '{group}': expected {_CHECK}, not {json.dumps(nodes)}"
+            )
+    return parsed, "; ".join(problems)
 
 
 def _failed_checks(checks: Mapping[str, Mapping[str, str]]) -> dict[str, Failure]:
     return {
-        node: Failure(layer=Layer.CHECK, message=f"{group}: {wrong}")
+        node: Failure(layer=Layer.CHECK, message=f"{group}: {problem}")
         for group, nodes in checks.items()
-        for node, wrong in nodes.items()
-        if wrong
+        for node, problem in nodes.items()
+        if problem
     }
 
 
-def _error_text(event: Mapping[str, Any]) -> tuple[str, str]:
-    """Return one line for people, and all that a failed task said."""
+def _extract_error(event: Mapping[str, Any]) -> tuple[str, str]:
+    """Return a failed task's one-line summary and full output."""
     if event.get("censored"):
-        return _HIDDEN, ""
+        return _CENSORED_MESSAGE, ""
     message = str(event.get("msg", "")).removeprefix("Task failed: ").replace(":\n", ": ").strip()
     output = [_CLOSED_RE.sub("", str(event.get(key, ""))).strip() for key in _OUTPUTS]
     evidence = "\n".join(dict.fromkeys(text for text in (message, *output) if text))
-    if not message or message.startswith(_UNHELPFUL):
+    if not message or message.startswith(_GENERIC_MESSAGES):
         message = next((text.splitlines()[-1] for text in output if text), message)
     return (message.splitlines() or [f"exit status {event.get('rc', '?')}"])[0], evidence

@@ -1,4 +1,4 @@
-"""Which node serves ``/home`` by NFS: chosen once for each cluster, since the files are there."""
+"""Selection of the NFS server for ``/home``. The choice is stored, because that node holds the files."""
 
 from __future__ import annotations
 
@@ -11,39 +11,41 @@ from elasticluster.setup.settings import Settings
 
 _VARIABLE = "common_home_server"
 _GROUP = "nfs_server"
-_MASTERED = ("batch", "data")  # classes of systems with a master that is there for all nodes
+_CLASSES_WITH_CONTROLLER = ("batch", "data")
 
 
 def find_home_server(settings: Settings, cluster: ClusterRecord) -> str:
-    """Return the name of the node that serves ``/home`` where it is shared by NFS; empty for none.
+    """Return the name of the node that exports ``/home``, or an empty string.
 
-    It is the one that the user names by a variable, else the one chosen at the cluster's first setup, else
-    the one to choose now.
+    ``common_home_server`` takes precedence over the server stored at the first setup. If neither is set,
+    a server is chosen.
     """
-    named = {str(variables[_VARIABLE]) for variables in settings.kind_vars.values() if _VARIABLE in variables}
-    if len(named) == 1:
-        return named.pop()
+    configured = {
+        str(variables[_VARIABLE]) for variables in settings.kind_vars.values() if _VARIABLE in variables
+    }
+    if len(configured) == 1:
+        return configured.pop()
     stored = cluster.extra.get(HOME_SERVER)
-    return str(stored) if stored is not None else _choice(settings, cluster)
+    return str(stored) if stored is not None else _choose_home_server(settings, cluster)
 
 
-def _choice(settings: Settings, cluster: ClusterRecord) -> str:
-    present = settings.catalog.present_names
-    kinds = [kind for kind, groups in settings.groups.items() if _GROUP in present(groups)]
+def _choose_home_server(settings: Settings, cluster: ClusterRecord) -> str:
+    normalize = settings.catalog.present_names
+    kinds = [kind for kind, groups in settings.groups.items() if _GROUP in normalize(groups)]
     servers = [node.name for node in cluster.nodes if node.staying and node.kind in kinds]
     if servers:
         return servers[0]
     name = master(settings, cluster)
-    if name or cluster.secrets:  # a cluster that was set up before this was stored keeps what it has
+    if name or cluster.secrets:  # clusters set up before the choice was stored keep their layout
         return name
     login = login_node(cluster)
     return login.name if login else ""
 
 
 def master(settings: Settings, cluster: ClusterRecord) -> str:
-    """Return the node that answers for the first batch or data system; empty if there is none."""
+    """Return the controller of the first batch or data system, or an empty string."""
     for system in settings.systems:
-        if system.kind in _MASTERED:
+        if system.kind in _CLASSES_WITH_CONTROLLER:
             kinds = [
                 kind
                 for kind, groups in settings.groups.items()
@@ -56,4 +58,4 @@ def master(settings: Settings, cluster: ClusterRecord) -> str:
 def lost_home(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
     server = cluster.extra.get(HOME_SERVER) and find_home_server(settings, cluster)
     if server and cluster.nodes and not any(node.name == server and node.staying for node in cluster.nodes):
-        yield f"node '{server}' serves /home to the others, and must stay"
+        yield f"node '{server}' serves /home and cannot be removed"

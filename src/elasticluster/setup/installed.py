@@ -1,4 +1,4 @@
-"""The Ansible that was installed with this program, wherever pip has put it."""
+"""Lookup of the Ansible installation that ElastiCluster depends on."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from pathlib import Path
 from elasticluster.exceptions import AnsibleError
 
 _PACKAGE = "ansible-core"
-_START = (
+_LAUNCHER = (
     "import sys; del sys.argv[0]; sys.path[:] = sys.argv.pop(1).split(':'); "
     "from ansible.cli.playbook import main; main()"
 )
 
 
 def ansible_home() -> str:
-    """Return the folder in which pip has put the package ``ansible``; empty if it is not installed."""
+    """Return the directory containing the ``ansible`` package, or an empty string if it is missing."""
     try:
         return str(distribution(_PACKAGE).locate_file(""))
     except PackageNotFoundError:
@@ -25,11 +25,11 @@ def ansible_home() -> str:
 
 
 def ansible_playbook() -> list[str]:
-    """Return the command that runs playbooks, without their arguments.
+    """Return the command prefix that runs ``ansible-playbook``.
 
-    Neither PATH nor ``sys.executable`` takes part, which may be a web server in which Python is embedded.
-    Ansible looks for modules where this program does, and in the user's PYTHONPATH last: another Ansible, or
-    what it needs in another version, may be there.
+    This avoids PATH and, if possible, ``sys.executable``, which may be a web server that embeds Python.
+    Ansible inherits ``sys.path`` with PYTHONPATH entries moved last, because they may contain other
+    versions of Ansible or its dependencies.
 
     Raises:
         AnsibleError: Ansible is not installed.
@@ -38,8 +38,8 @@ def ansible_playbook() -> list[str]:
     program = str(python) if python.exists() else sys.executable
     home = ansible_home()
     if not home:
-        message = f"Ansible, which configures the nodes, is not installed in {sys.prefix}."
+        message = f"Ansible is not installed in {sys.prefix}."
         raise AnsibleError(message, hint=f"Run `{program} -m pip install {_PACKAGE}`.")
-    added = {str(Path(path).absolute()) for path in os.environ.get("PYTHONPATH", "").split(":") if path}
-    path = sorted(filter(None, sys.path), key=(added - {home}).__contains__)
-    return [program, "-W", "ignore", "-c", _START, "ansible-playbook", ":".join(path)]
+    user_paths = {str(Path(path).absolute()) for path in os.environ.get("PYTHONPATH", "").split(":") if path}
+    path = sorted(filter(None, sys.path), key=(user_paths - {home}).__contains__)
+    return [program, "-W", "ignore", "-c", _LAUNCHER, "ansible-playbook", ":".join(path)]

@@ -1,4 +1,4 @@
-"""Turns a cluster into an inventory: which nodes there are, how to reach them, what they are to be."""
+"""Ansible inventory generation."""
 
 from __future__ import annotations
 
@@ -18,15 +18,14 @@ from elasticluster.setup.settings import Settings
 from elasticluster.setup.systems import System
 from elasticluster.setup.variables import set_for_roles
 
-_SSH_ARGS = "-o ControlMaster=auto -o ControlPersist=60s -o ServerAliveInterval=10"  # if the user has none
-_SHARED_BY_US = {"shared_home": "nfs", "resolver": "frontend"}  # where the provider does not do it
+_SSH_ARGS = "-o ControlMaster=auto -o ControlPersist=60s -o ServerAliveInterval=10"  # user-overridable
+_DEFAULT_SHARING = {"shared_home": "nfs", "resolver": "frontend"}  # unless the cloud provides these
 
 
 def inventory(job: SetupJob, settings: Settings) -> dict[str, Json]:
-    """Return the inventory of a cluster's usable nodes that are not about to leave, without secrets.
+    """Build a YAML inventory of the usable nodes, excluding secrets and nodes being removed.
 
-    Every group of the systems that come along is there, if only empty, and every group in use has its older
-    and its newer name. Ansible reads the result as a YAML inventory.
+    Every bundled system's groups are defined, even if empty, along with their legacy aliases.
     """
     nodes = nodes_at_hand(job)
     groups = group_members(nodes, settings)
@@ -35,36 +34,40 @@ def inventory(job: SetupJob, settings: Settings) -> dict[str, Json]:
     }
     for name, parts in settings.catalog.older.items():
         if set(parts) <= groups.keys():
-            children[name] = _older_group(parts, nodes, settings)
+            children[name] = _build_alias_group(parts, nodes, settings)
     targets = targets_of(job.cluster, nodes, job.key)
     hosts = {
-        node.name: _host(target, node, job, settings) for node, target in zip(nodes, targets, strict=True)
+        node.name: _build_host_vars(target, node, job, settings)
+        for node, target in zip(nodes, targets, strict=True)
     }
     sudo = {"image_user_sudo": settings.become_user if settings.become else ""}
-    facts = _cluster(job, nodes, groups, settings)
-    role_vars = {"elasticluster": {**facts, "kinds": _kinds(job, settings), **sudo}}
+    facts = _describe_cluster(job, nodes, groups, settings)
+    role_vars = {"elasticluster": {**facts, "kinds": _groups_by_kind(job, settings), **sudo}}
     return {
-        "all": {"hosts": hosts, "vars": {**_connection(job, settings), **role_vars}, "children": children}
+        "all": {
+            "hosts": hosts,
+            "vars": {**_build_connection_vars(job, settings), **role_vars},
+            "children": children,
+        }
     }
 
 
 def run_inventory(job: SetupJob, **variables: Json) -> dict[str, Json]:
-    """Return an inventory of what concerns a single run: its secrets, and who is new or set up already.
+    """Build the per-run inventory, which holds secrets and distinguishes new from existing nodes.
 
-    Each node that is to be set up gets certificates of its host keys, newly signed. The key that signs them
-    is not in it.
+    Nodes being set up get freshly signed host certificates. The CA's private key is never included.
     """
-    changing = bool(job.joining or job.leaving)
+    resizing = bool(job.joining or job.leaving)
     nodes = nodes_at_hand(job)
-    already_set_up = [node.name for node in nodes if changing and node.name not in job.joining]
-    hosts, trusted = _trust(job, [node for node in nodes if node.name not in already_set_up])
+    already_set_up = [node.name for node in nodes if resizing and node.name not in job.joining]
+    hosts, trust_vars = _build_ssh_trust(job, [node for node in nodes if node.name not in already_set_up])
     return {
         "all": {
             "hosts": hosts,
             "vars": {
                 "elasticluster_secrets": for_nodes(job.cluster.secrets),
                 "elasticluster_joining": [*job.joining],
-                **trusted,
+                **trust_vars,
                 **variables,
             },
             "children": {"elasticluster_set_up": {"hosts": {name: {} for name in already_set_up}}},
@@ -72,10 +75,10 @@ def run_inventory(job: SetupJob, **variables: Json) -> dict[str, Json]:
     }
 
 
-def _trust(job: SetupJob, nodes: Sequence[NodeRecord]) -> tuple[dict[str, Json], dict[str, Json]]:
-    """Return what each node needs to be trusted by SSH, and what all need to trust it.
+def _build_ssh_trust(job: SetupJob, nodes: Sequence[NodeRecord]) -> tuple[dict[str, Json], dict[str, Json]]:
+    """Return the per-host certificate variables and the cluster-wide public key variables.
 
-    Nothing where a cluster has no keys of its own yet, as while it is asked who is at work.
+    Both are empty if the cluster has no keys yet, which can happen when querying for running jobs.
     """
     secrets = job.cluster.secrets
     if not {AUTHORITY_KEY, USER_KEY} <= secrets.keys():
@@ -91,19 +94,19 @@ def nodes_at_hand(job: SetupJob) -> list[NodeRecord]:
 
 
 def informed(job: SetupJob, settings: Settings) -> list[str]:
-    """Return the names of the nodes that learn who is a member, as far as they can be logged in to."""
+    """Return the usable nodes that must be reconfigured when cluster membership changes."""
     groups = group_members(nodes_at_hand(job), settings)
-    found: list[str] = []
+    names: list[str] = []
     for system in settings.systems:
         members = groups[system.answers]
-        knowing = [name for name in members if name not in job.joining]  # those that join know no others yet
-        found += (knowing or members)[:1]
-        found += [name for group in system.informed for name in groups[group]]
-    return list(dict.fromkeys(found))
+        existing = [name for name in members if name not in job.joining]  # new nodes have no peers yet
+        names += (existing or members)[:1]
+        names += [name for group in system.informed for name in groups[group]]
+    return list(dict.fromkeys(names))
 
 
 def group_members(nodes: Sequence[NodeRecord], settings: Settings) -> dict[str, list[str]]:
-    """Return the names of the nodes in each group, under the group's present name."""
+    """Map each canonical group name to its node names."""
     members: dict[str, list[str]] = defaultdict(list, {group: [] for group in settings.catalog.groups})
     for node in nodes:
         for group in settings.catalog.present_names(settings.groups.get(node.kind, ())):
@@ -111,28 +114,30 @@ def group_members(nodes: Sequence[NodeRecord], settings: Settings) -> dict[str, 
     return dict(members)
 
 
-def _older_group(parts: Sequence[str], nodes: Sequence[NodeRecord], settings: Settings) -> Json:
-    """Return the group of an older name, or of one that stands for several groups: who is in all of them."""
+def _build_alias_group(parts: Sequence[str], nodes: Sequence[NodeRecord], settings: Settings) -> Json:
+    """Build the inventory group for an alias, containing the nodes that are in all of `parts`."""
     if len(parts) == 1:
         return {"children": {parts[0]: {}}}
-    present = settings.catalog.present_names
-    kinds = {kind for kind, groups in settings.groups.items() if {*parts} <= {*present(groups)}}
+    normalize = settings.catalog.present_names
+    kinds = {kind for kind, groups in settings.groups.items() if {*parts} <= {*normalize(groups)}}
     return {"hosts": {node.name: {} for node in nodes if node.kind in kinds}}
 
 
-def _kinds(job: SetupJob, settings: Settings) -> dict[str, Json]:
+def _groups_by_kind(job: SetupJob, settings: Settings) -> dict[str, Json]:
     kinds = job.cluster.kinds or tuple(settings.groups)
     return {kind: list(settings.catalog.present_names(settings.groups.get(kind, ()))) for kind in kinds}
 
 
-def _host(target: SshTarget, node: NodeRecord, job: SetupJob, settings: Settings) -> dict[str, Json]:
-    given = settings.kind_vars.get(node.kind, {})
+def _build_host_vars(
+    target: SshTarget, node: NodeRecord, job: SetupJob, settings: Settings
+) -> dict[str, Json]:
+    variables = settings.kind_vars.get(node.kind, {})
     return {
         "ansible_host": target.host,
         "ansible_port": target.port,
         "ansible_user": target.user,
         "ansible_ssh_common_args": _ssh_arguments(target, job),
-        **set_for_roles(given, older=not settings.playbook, folders=settings.role_folders),
+        **set_for_roles(variables, older=not settings.playbook, folders=settings.role_folders),
     }
 
 
@@ -152,16 +157,16 @@ def by_tunnel(job: SetupJob, sockets: Mapping[str, str]) -> dict[str, Json]:
     }
 
 
-def _ssh_arguments(target: SshTarget, job: SetupJob, to_gateway: Mapping[str, str] = NOTHING) -> str:
-    """Return the arguments of ``ssh`` for a node, but for what Ansible knows: key, address, port and user."""
-    further = {**UNATTENDED, "IdentitiesOnly": "yes"}  # an agent with many keys is shut out
-    found = settings_of(target, job.known_hosts_path, {**UNATTENDED, **to_gateway})
-    found.pop("IdentityFile", None)
-    return shlex.join(options({**found, **further}))
+def _ssh_arguments(target: SshTarget, job: SetupJob, gateway_options: Mapping[str, str] = NOTHING) -> str:
+    """Return a node's ``ssh`` arguments. Ansible adds the key, address, port and user."""
+    overrides = {**UNATTENDED, "IdentitiesOnly": "yes"}  # many agent keys would exceed MaxAuthTries
+    ssh_settings = settings_of(target, job.known_hosts_path, {**UNATTENDED, **gateway_options})
+    ssh_settings.pop("IdentityFile", None)
+    return shlex.join(options({**ssh_settings, **overrides}))
 
 
-def _connection(job: SetupJob, settings: Settings) -> dict[str, Json]:
-    """Return the variables by which Ansible connects to all nodes: the user's, else ours."""
+def _build_connection_vars(job: SetupJob, settings: Settings) -> dict[str, Json]:
+    """Return the connection variables for all nodes, with user overrides applied."""
     return {
         "ansible_python_interpreter": "/usr/bin/python3",
         "ansible_ssh_private_key_file": tokens_doubled(job.key.identity),
@@ -170,7 +175,7 @@ def _connection(job: SetupJob, settings: Settings) -> dict[str, Json]:
     }
 
 
-def _cluster(
+def _describe_cluster(
     job: SetupJob, nodes: Sequence[NodeRecord], groups: Mapping[str, Sequence[str]], settings: Settings
 ) -> dict[str, Json]:
     systems = settings.catalog.systems_of(group for group, names in groups.items() if names)
@@ -180,19 +185,19 @@ def _cluster(
         "uuid": job.cluster.uuid,
         "template": job.cluster.template,
         "user_key_name": job.key.name,
-        "nodes": {node.name: _node(node, job) for node in nodes},
+        "nodes": {node.name: _describe_node(node, job) for node in nodes},
         "groups": {group: list(names) for group, names in groups.items()},
         "members": {**group_members(staying, settings)},
         "roles": [system.name for system in systems],
-        "systems": [_system(system, groups) for system in systems],
+        "systems": [_describe_system(system, groups) for system in systems],
         "home_server": find_home_server(settings, job.cluster),
         "volumes": {**job.volumes},
         "name_server": master(settings, job.cluster) or find_home_server(settings, job.cluster),
-        **{name: _shared(name, job) for name in _SHARED_BY_US},
+        **{name: _get_sharing_method(name, job) for name in _DEFAULT_SHARING},
     }
 
 
-def _system(system: System, groups: Mapping[str, Sequence[str]]) -> dict[str, Json]:
+def _describe_system(system: System, groups: Mapping[str, Sequence[str]]) -> dict[str, Json]:
     return {
         "name": system.name,
         "groups": list(system.groups),
@@ -204,16 +209,16 @@ def _system(system: System, groups: Mapping[str, Sequence[str]]) -> dict[str, Js
 
 
 def shared_by_nodes(name: str, job: SetupJob) -> bool:
-    return _shared(name, job) == _SHARED_BY_US[name]
+    return _get_sharing_method(name, job) == _DEFAULT_SHARING[name]
 
 
-def _shared(name: str, job: SetupJob) -> str:
-    """Return how nodes share something: as the provider says of all of them, else as we do it."""
-    ways = {facts[name] for facts in job.node_vars.values() if name in facts}
-    return ways.pop() if len(ways) == 1 else _SHARED_BY_US[name]
+def _get_sharing_method(name: str, job: SetupJob) -> str:
+    """Return the provider's sharing method for `name` if all nodes agree, otherwise the default."""
+    methods = {facts[name] for facts in job.node_vars.values() if name in facts}
+    return methods.pop() if len(methods) == 1 else _DEFAULT_SHARING[name]
 
 
-def _node(node: NodeRecord, job: SetupJob) -> dict[str, Json]:
+def _describe_node(node: NodeRecord, job: SetupJob) -> dict[str, Json]:
     return {
         "name": node.name,
         "kind": node.kind,

@@ -1,16 +1,16 @@
-"""Names of the older manuals whose systems are not part of every version.
+"""Groups and variables from version 1.x whose roles are not bundled.
 
-A name that a role describes is that role's, whatever stands here.
+A role that defines one of these names takes precedence over these tables.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
-_PACKAGES = "install its packages by common_packages, or set it up by a playbook of your own"
-_MOUNTS = "mount a file system that exists by common_mounts"
-_DISKS = "use glusterfs_server for a file system on the disks of the nodes"
-_CLOCK = "leave it out, as the image keeps the clock itself"
+_PACKAGES = "install its packages with common_packages, or use a custom playbook"
+_MOUNTS = "mount an existing file system with common_mounts"
+_DISKS = "use glusterfs_server for a file system on the nodes' disks"
+_CLOCK = "remove it, since the image handles time synchronization"
 
 INSTEAD: Mapping[str, str] = {
     "anaconda": _PACKAGES,
@@ -23,12 +23,12 @@ INSTEAD: Mapping[str, str] = {
     "cuda": _PACKAGES,
     "docker": _PACKAGES,
     "easybuild": _PACKAGES,
-    "ganglia_collector": "leave it out, as ganglia_master does this too",
-    "ganglia_web": "leave it out, as ganglia_master does this too",
+    "ganglia_collector": "remove it, since ganglia_master includes the collector",
+    "ganglia_web": "remove it, since ganglia_master includes the web interface",
     "hpc": _PACKAGES,
     "jenkins": _PACKAGES,
     "julia": _PACKAGES,
-    "jupyterhub": "use ipython_controller, which has JupyterLab for the user who logs in",
+    "jupyterhub": "use ipython_controller, which provides JupyterLab for the login user",
     "kubernetes_master": _PACKAGES,
     "kubernetes_worker": _PACKAGES,
     "ntp_master": _CLOCK,
@@ -38,7 +38,7 @@ INSTEAD: Mapping[str, str] = {
     "rstudio": _PACKAGES,
     "samba": _PACKAGES,
 }
-"""Group that needs playbooks of the user's own, unless a role describes it -> what to use instead."""
+"""Suggested alternative for each unsupported group."""
 
 _VARIABLES = """
     ANSIBLE_VERSION CEPH_MOUNTS EASYBUILD_INSTALL EASYBUILD_OPTARCH EASYBUILD_PREFIX EASYBUILD_VERSION
@@ -55,11 +55,11 @@ _VARIABLES = """
 """
 
 MANUAL_VARIABLES = frozenset(_VARIABLES.split())
-"""Variables of the manuals that belong to roles that are not shipped here."""
+"""Version 1.x variables whose roles are not bundled."""
 
-_LATER_BEGINNINGS = ("lmod_",)
+_VARIABLE_PREFIXES = ("lmod_",)
 
 
 def is_manual_variable(name: str) -> bool:
-    """Return whether the manuals have a variable of that name for a role that is not shipped here."""
-    return name in MANUAL_VARIABLES or name.startswith(_LATER_BEGINNINGS)
+    """Return whether `name` belongs to a version 1.x role that is not bundled."""
+    return name in MANUAL_VARIABLES or name.startswith(_VARIABLE_PREFIXES)

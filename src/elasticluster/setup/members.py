@@ -1,4 +1,4 @@
-"""Asks the services what nodes are at work on, and takes nodes out of them."""
+"""Querying running jobs, draining nodes and removing them from their systems."""
 
 from __future__ import annotations
 
@@ -19,33 +19,33 @@ from elasticluster.setup.inventory import group_members, informed, nodes_at_hand
 from elasticluster.setup.runner import PlaybookRun, play, set_up
 from elasticluster.setup.settings import BUSY, LEAVE, REFUSE, SITE, Settings
 
-_ROUND_SECONDS = 45  # how long one look at busy nodes may take: a dropped connection costs no more
-_END_SECONDS = 10  # seconds in which jobs that are told to end may do so by themselves
-_SILENCE_TIMEOUT = 600  # seconds without an answer of a service that has answered before
-_PAUSE = 10  # seconds between two tries then
-_REMIND = 600  # seconds between two notices that say the same
-_MOST_NAMED = 5  # nodes that a notice names
+_POLL_SECONDS = 45  # maximum duration of one poll, which bounds the cost of a dropped connection
+_GRACE_SECONDS = 10  # time for cancelled jobs to exit
+_SILENCE_TIMEOUT = 600  # seconds to keep retrying a system that has stopped responding
+_RETRY_DELAY = 10  # seconds
+_REMINDER_INTERVAL = 600  # seconds between identical notices
+_MAX_LISTED = 5  # entries per notice
 
 
 def jobs_by_node(settings: Settings, job: SetupJob) -> dict[str, str]:
-    return _ask(settings, job, BUSY).working if settings.systems else {}
+    return _query_systems(settings, job, BUSY).working if settings.systems else {}
 
 
 def list_stored_data(settings: Settings, cluster: ClusterRecord) -> list[StoredData]:
     """Return ``/home``, the files in each storage system, and the state of each system's only controller."""
     members = group_members([node for node in cluster.nodes if node.staying], settings)
-    found = []
+    stored = []
     if cluster.extra.get(HOME_SERVER):
-        found.append(StoredData(description=HOME, nodes=(find_home_server(settings, cluster),)))
+        stored.append(StoredData(description=HOME, nodes=(find_home_server(settings, cluster),)))
     for system in settings.systems:
         holders = tuple(dict.fromkeys(name for group in system.holds_data for name in members[group]))
-        found.append(StoredData(description=f"the {system.name} file system", nodes=holders, movable=True))
+        stored.append(StoredData(description=f"the {system.name} file system", nodes=holders, movable=True))
         if system.groups[system.answers].most == 1 and system.answers not in system.holds_data:
             state = "job queue and history" if system.kind == BATCH else "server state"
             state = "file system metadata" if system.holds_data else state
             controller = tuple(members[system.answers])
-            found.append(StoredData(description=f"the {system.name} {state}", nodes=controller))
-    return [data for data in (*found, *_list_abandoned_data(settings, cluster)) if data.nodes]
+            stored.append(StoredData(description=f"the {system.name} {state}", nodes=controller))
+    return [data for data in (*stored, *_list_abandoned_data(settings, cluster)) if data.nodes]
 
 
 def _list_abandoned_data(settings: Settings, cluster: ClusterRecord) -> Iterator[StoredData]:
@@ -63,158 +63,164 @@ def _list_abandoned_data(settings: Settings, cluster: ClusterRecord) -> Iterator
 
 
 def query_refusals(settings: Settings, job: SetupJob) -> Mapping[str, str]:
-    """Ask the systems which leaving nodes must stay; without an answer, all that hold data must."""
+    """Map each node that cannot be removed to the reason. If the query fails, block all data nodes."""
     try:
-        return _ask(settings, job, REFUSE).refused
+        return _query_systems(settings, job, REFUSE).refused
     except SetupProviderError as error:
-        return dict.fromkeys(_holding_data(settings, job), f"{error.message} {_repair_hint(job)}")
+        return dict.fromkeys(_find_data_nodes(settings, job), f"{error.message} {_repair_hint(job)}")
 
 
-def leave_services(settings: Settings, job: SetupJob, tell: Listener, clock: Clock) -> SetupResult:
-    """Take the nodes in ``job.leaving`` out of the services; see the port.
+def leave_services(settings: Settings, job: SetupJob, emit: Listener, clock: Clock) -> SetupResult:
+    """Drain the nodes in ``job.leaving`` and remove them from their systems.
 
-    Their services let them get no new work and are asked again and again for what is left, in short steps:
-    a connection that breaks meanwhile does no harm. Then the masters are set up without them.
+    Remaining jobs are polled in short runs, so a dropped connection is harmless. The controllers are then
+    reconfigured without the nodes.
     """
     if not settings.systems:
         return SetupResult()
     try:
-        refused = _drain(settings, job, tell, clock)
+        refused = _drain(settings, job, emit, clock)
         if refused:
-            return _refusal(job, refused)
+            return _reject_removal(job, refused)
         playbook_run = PlaybookRun(playbooks=(str(SITE),), limit=tuple(informed(job, settings)), whole=True)
-        result = set_up(settings, job, playbook_run, tell)
+        result = set_up(settings, job, playbook_run, emit)
     except SetupProviderError as error:
-        why = f"{error.message} {_repair_hint(job)}"
-        holding = _holding_data(settings, job)
-        return _refusal(job, dict.fromkeys(holding, why)) if holding else SetupResult(error=why)
-    failures = {name: why for name, why in result.failures.items() if why.layer is not Layer.CHECK}
-    needed = set(_main_nodes(settings, job).values())
-    for name in failures.keys() - needed:  # a submit host must not keep everybody from leaving
-        tell(Warned(f"{name} does not know yet who has left: {failures[name]}. {_repair_hint(job)}"))
-    lost = [f"{name}: {why}" for name, why in failures.items() if name in needed]
-    wrong = [result.error] if result.error else lost
-    why = f"{'; '.join(wrong)}. {_repair_hint(job)}" if wrong else ""
-    return SetupResult(changed=result.changed, error=why)
+        reason = f"{error.message} {_repair_hint(job)}"
+        data_nodes = _find_data_nodes(settings, job)
+        return (
+            _reject_removal(job, dict.fromkeys(data_nodes, reason))
+            if data_nodes
+            else SetupResult(error=reason)
+        )
+    failures = {
+        name: failure for name, failure in result.failures.items() if failure.layer is not Layer.CHECK
+    }
+    controllers = set(_find_controllers(settings, job).values())
+    for name in failures.keys() - controllers:  # a failed submit host must not block the removal
+        emit(Warned(f"Could not update the node list on {name}: {failures[name]}. {_repair_hint(job)}"))
+    controller_errors = [f"{name}: {failure}" for name, failure in failures.items() if name in controllers]
+    errors = [result.error] if result.error else controller_errors
+    reason = f"{'; '.join(errors)}. {_repair_hint(job)}" if errors else ""
+    return SetupResult(changed=result.changed, error=reason)
 
 
-def _holding_data(settings: Settings, job: SetupJob) -> list[str]:
-    """Return which of the nodes that are to leave may have data that nobody has moved."""
+def _find_data_nodes(settings: Settings, job: SetupJob) -> list[str]:
+    """Return the leaving nodes that may still hold data."""
     members = group_members([node for node in job.cluster.nodes if node.name in job.leaving], settings)
-    found = [name for system in settings.systems for group in system.holds_data for name in members[group]]
-    return list(dict.fromkeys(found))
+    names = [name for system in settings.systems for group in system.holds_data for name in members[group]]
+    return list(dict.fromkeys(names))
 
 
-def _refusal(job: SetupJob, refused: Mapping[str, str]) -> SetupResult:
-    others = f"not removed, as {', '.join(refused)} cannot go"
-    why = {name: refused.get(name, others) for name in job.leaving}
-    failures = {name: Failure(layer=Layer.SETUP, message=text) for name, text in why.items()}
+def _reject_removal(job: SetupJob, refused: Mapping[str, str]) -> SetupResult:
+    others = f"kept because {', '.join(refused)} cannot be removed"
+    reasons = {name: refused.get(name, others) for name in job.leaving}
+    failures = {name: Failure(layer=Layer.SETUP, message=text) for name, text in reasons.items()}
     return SetupResult(failures=failures, refused=tuple(refused))
 
 
-def _drain(settings: Settings, job: SetupJob, tell: Listener, clock: Clock) -> Mapping[str, str]:
-    """Let nodes get no new work, and wait for what they are at work on, or end it.
+def _drain(settings: Settings, job: SetupJob, emit: Listener, clock: Clock) -> Mapping[str, str]:
+    """Stop scheduling jobs on the leaving nodes, then wait for or cancel their running jobs.
 
     Returns:
-        why nodes cannot go without a loss of data, by name; empty if all can.
+        the nodes whose removal would lose data, each mapped to the reason.
 
     Raises:
-        SetupProviderError: the services do not answer, or do not any more.
+        SetupProviderError: a system is not responding.
     """
-    refused = _ask(settings, job, REFUSE).refused  # before any system has changed something
+    refused = _query_systems(settings, job, REFUSE).refused  # check before changing anything
     if refused:
         return refused
-    told: Mapping[str, str] = {}
-    answered = clock.now()
-    remind = 0.0
-    seconds = 0 if job.wait_for_jobs else _END_SECONDS
+    reported: Mapping[str, str] = {}
+    last_response = clock.now()
+    next_reminder = 0.0
+    seconds = 0 if job.wait_for_jobs else _GRACE_SECONDS
     while True:
         try:
-            working, refused = _ask(settings, job, LEAVE, seconds)
+            working, refused = _query_systems(settings, job, LEAVE, seconds)
         except SetupProviderError as error:
-            if not told or clock.now() - answered > _SILENCE_TIMEOUT:
+            if not reported or clock.now() - last_response > _SILENCE_TIMEOUT:
                 raise
-            tell(Notice(f"{error.message} Trying again."))
-            clock.sleep(_PAUSE)
+            emit(Notice(f"{error.message} Retrying."))
+            clock.sleep(_RETRY_DELAY)
             continue
         if refused or not working or not job.wait_for_jobs:
             return refused
-        answered = clock.now()
-        if working != told or answered >= remind:
-            tell(Notice(_waiting_text(working)))
-            told, remind, seconds = working, answered + _REMIND, _ROUND_SECONDS
+        last_response = clock.now()
+        if working != reported or last_response >= next_reminder:
+            emit(Notice(_format_wait_notice(working)))
+            reported, next_reminder, seconds = working, last_response + _REMINDER_INTERVAL, _POLL_SECONDS
 
 
-def _waiting_text(working: Mapping[str, str]) -> str:
+def _format_wait_notice(working: Mapping[str, str]) -> str:
     nodes: dict[str, list[str]] = defaultdict(list)
     for name, work in working.items():
         nodes[work].append(name)
-    each = [f"{work} on {', '.join(names)}" for work, names in nodes.items()]
-    more = f" and {len(each) - _MOST_NAMED} others" if len(each) > _MOST_NAMED else ""
-    return f"Waiting for {'; '.join(each[:_MOST_NAMED])}{more} to end."
+    entries = [f"{work} on {', '.join(names)}" for work, names in nodes.items()]
+    more = f" and {len(entries) - _MAX_LISTED} others" if len(entries) > _MAX_LISTED else ""
+    return f"Waiting for {'; '.join(entries[:_MAX_LISTED])}{more} to finish."
 
 
-class _Answer(NamedTuple):
-    """What the systems say of nodes, by name.
+class _QueryResult(NamedTuple):
+    """Query results, keyed by node name.
 
     Attributes:
-        working: what nodes are at work on.
-        refused: why nodes cannot go without a loss of data.
+        working: description of the node's running jobs.
+        refused: reason why removing the node would lose data.
     """
 
     working: dict[str, str]
     refused: dict[str, str]
 
 
-def _main_nodes(settings: Settings, job: SetupJob) -> dict[str, str]:
+def _find_controllers(settings: Settings, job: SetupJob) -> dict[str, str]:
     groups = group_members(nodes_at_hand(job), settings)
     return {system.name: next(iter(groups[system.answers]), "") for system in settings.systems}
 
 
-def _ask(settings: Settings, job: SetupJob, playbook: Path, seconds: int = 0) -> _Answer:
-    """Ask the systems about nodes."""
+def _query_systems(settings: Settings, job: SetupJob, playbook: Path, seconds: int = 0) -> _QueryResult:
+    """Run a query playbook on the controller of each system that supports it."""
     verb = playbook.stem
-    servers = _main_nodes(settings, job)
-    asked = {system.name: servers[system.name] for system in settings.systems if verb in system.verbs}
-    if not asked:
-        return _Answer({}, {})
-    if not all(asked.values()):
-        raise SetupProviderError(_NO_ANSWER + "its node cannot be logged in to.", hint=_repair_hint(job))
+    servers = _find_controllers(settings, job)
+    targets = {system.name: servers[system.name] for system in settings.systems if verb in system.verbs}
+    if not targets:
+        return _QueryResult({}, {})
+    if not all(targets.values()):
+        raise SetupProviderError(_QUERY_FAILED + "the node is unreachable.", hint=_repair_hint(job))
     leaving = {"nodes": [*job.leaving], "wait": job.wait_for_jobs, "seconds": seconds}
     variables: dict[str, Json] = {"elasticluster_leave": leaving}
-    limit = tuple(dict.fromkeys(asked.values()))
+    limit = tuple(dict.fromkeys(targets.values()))
     playbook_run = PlaybookRun(playbooks=(str(playbook),), limit=limit, variables=variables, whole=True)
-    seen, error = play(settings, job, playbook_run, ignore)
-    wrong = [error] if error else [f"{name}: {failure}" for name, failure in seen.failures.items()]
-    silent = [name for name in asked if name not in seen.busy]
-    if silent and not wrong:  # its tasks were skipped, so busy nodes are unknown
-        wrong = [f"there is no answer of {', '.join(silent)}"]
-    if wrong:
-        raise SetupProviderError(_NO_ANSWER + "; ".join(wrong) + ".", hint=_repair_hint(job))
-    return _answer([line for lines in seen.busy.values() for line in lines])
+    events, error = play(settings, job, playbook_run, ignore)
+    errors = [error] if error else [f"{name}: {failure}" for name, failure in events.failures.items()]
+    silent = [name for name in targets if name not in events.busy]
+    if silent and not errors:  # its tasks were skipped, so busy nodes are unknown
+        errors = [f"no response from {', '.join(silent)}"]
+    if errors:
+        raise SetupProviderError(_QUERY_FAILED + "; ".join(errors) + ".", hint=_repair_hint(job))
+    return _parse_response([line for lines in events.busy.values() for line in lines])
 
 
-_NO_ANSWER = "The master of a service cannot be asked which nodes are at work: "
+_QUERY_FAILED = "Could not query the controller for running jobs: "
 
 
 def _repair_hint(job: SetupJob) -> str:
     cluster = job.cluster
     if not all(node.usable for node in cluster.nodes if node.staying):  # `setup` starts no instance
-        return f"`elasticluster start {cluster.template} --name {cluster.name}` brings the nodes back up."
-    return f"`elasticluster setup {cluster.name}` mends the services."
+        return f"Run `elasticluster start {cluster.template} --name {cluster.name}` to restart the nodes."
+    return f"Run `elasticluster setup {cluster.name}` to repair the services."
 
 
-def _answer(lines: Sequence[str]) -> _Answer:
-    """Read the lines ``busy NODE JOB`` and ``refused NODE WHY``; whatever else was said is left out."""
+def _parse_response(lines: Sequence[str]) -> _QueryResult:
+    """Parse ``busy NODE JOB`` and ``refused NODE REASON`` lines, ignoring all others."""
     jobs: dict[str, list[str]] = defaultdict(list)
     refused: dict[str, str] = {}
     for line in lines:
         match line.split(maxsplit=2):
             case ["busy", node, job]:
                 jobs[node].append(job)
-            case ["refused", node, why]:
-                refused[node] = why
+            case ["refused", node, reason]:
+                refused[node] = reason
     working = {
         node: f"{'jobs' if len(ids) > 1 else 'job'} {', '.join(ids)}" for node, ids in sorted(jobs.items())
     }
-    return _Answer(working, refused)
+    return _QueryResult(working, refused)

@@ -1,4 +1,4 @@
-"""Variables that configurations of older releases set, and what they are now."""
+"""Legacy variables and their replacements."""
 
 from __future__ import annotations
 
@@ -11,21 +11,21 @@ OLD: Mapping[str, str] = {
     "ssh_password_auth": "common_ssh_password_auth",
     "upgrade_packages": "common_upgrade_packages",
 }
-"""Older name of a variable -> present name. Both are set, so that playbooks of users find what they wrote."""
+"""Legacy variable name -> current name. Both are set, because custom playbooks may use the legacy name."""
 
 SUCCESSORS: Mapping[str, Mapping[str, str]] = {
     "pbspro_version": {"18.1.3": "23.06.06"},
     "slurm_selecttype": {"select/cons_res": "select/cons_tres"},
 }
-"""Variable -> values that the manuals name and that do not work any more -> what does the same now."""
+"""Replacements for obsolete values, by variable name."""
 
-_NO_NIS = "users are not shared out by NIS; `common_users` makes them on all nodes"
-_ONLY_HOME = "only `/home` is shared; `common_home_server` and `common_home_clients` say who takes part"
+_NO_NIS = "NIS is not used; set `common_users` to create users on all nodes"
+_ONLY_HOME = "only `/home` is shared; configure it with `common_home_server` and `common_home_clients`"
 _NO_FIREWALL = "nodes filter only unauthenticated ports; `common_trusted_networks` admits other hosts"
-_CLOCK = "the clock is kept by the time service of the image"
-_DATABASE = "only Slurm's own user reaches the database of the accounting, and without a password"
+_CLOCK = "the image handles time synchronization"
+_DATABASE = "only the Slurm user can access the accounting database, and it needs no password"
 
-_APACHE = "Hadoop and Spark are Apache's own releases: `hadoop_version` and `hadoop_archive` say which"
+_APACHE = "Hadoop and Spark come from Apache releases; select one with `hadoop_version` or `hadoop_archive`"
 CHANGED: Mapping[str, str] = {
     "HIVE_METASTORE_DB_PASSWORD": "Hive is not installed",
     "NFS_EXPORTS": _ONLY_HOME,
@@ -38,23 +38,22 @@ CHANGED: Mapping[str, str] = {
     "SLURM_ACCOUNTING_DB_NAME": _DATABASE,
     "SLURM_ACCOUNTING_DB_PASS": _DATABASE,
     "SLURM_ACCOUNTING_DB_USER": _DATABASE,
-    "autofs_home_server": "`/home` is mounted at boot; `common_home_server` names the node that has it",
+    "autofs_home_server": "`/home` is mounted at boot; `common_home_server` selects the server",
     "bigtop_mirror": _APACHE,
     "bigtop_release": _APACHE,
     "default_forward_policy": _NO_FIREWALL,
     "default_input_policy": _NO_FIREWALL,
-    "glusterfs_stripes": "GlusterFS has no striped volumes any more; `glusterfs_redundancy` spreads each "
+    "glusterfs_stripes": "GlusterFS no longer has striped volumes; `glusterfs_redundancy` spreads each "
     "file over several servers",
-    "glusterfs_version": "GlusterFS comes from the distribution, in the version that it has",
-    "insecure_https_downloads": "packages are checked by their signatures, and nothing is fetched around the "
-    "package manager",
+    "glusterfs_version": "the distribution's GlusterFS version is always used",
+    "insecure_https_downloads": "packages are installed by the package manager, which verifies signatures",
     "multiuser_cluster": _NO_NIS,
     "nfs_clients": _ONLY_HOME,
     "ntp_peers": _CLOCK,
     "ntp_server": _CLOCK,
-    "slurm_conf_file": "`slurm.conf` is where the distribution has it; workers get it from the controller",
-    "slurm_fastschedule": "Slurm has no `FastSchedule` any more; nodes are always what is configured",
-    "slurm_version": "Slurm comes from the distribution, in the version that it has",
+    "slurm_conf_file": "`slurm.conf` stays in its default location; workers fetch it from the controller",
+    "slurm_fastschedule": "Slurm removed `FastSchedule` and always uses the configured node resources",
+    "slurm_version": "the distribution's Slurm version is always used",
     "trusted_hosts": _NO_FIREWALL,
 }
-"""Older variable without effect -> why. It is accepted and set, and the user is told."""
+"""Explanation for each obsolete variable. These variables are still set, but trigger a warning."""

@@ -1,4 +1,4 @@
-"""Looks into the user's own playbooks: whether Ansible would take them, and which groups they name."""
+"""Static inspection of custom playbooks for syntax errors and group references."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ from typing import TYPE_CHECKING, NamedTuple
 if TYPE_CHECKING:
     import yaml
 
-_VAULT = "$ANSIBLE_VAULT"  # how an encrypted file begins; only Ansible can look into it
+_VAULT_HEADER = "$ANSIBLE_VAULT"  # encrypted files cannot be inspected
 _IMPORTS = ("import_playbook", "ansible.builtin.import_playbook")
 _PLAY_KEYS = ("hosts", *_IMPORTS)
 _WORD_RE = re.compile(r"\w+")
-_LARGEST = 1_000_000  # bytes of a file of a role that is looked into
-_MOST_FILES = 1000
-_EVERYBODY = frozenset({"all", "*", "ungrouped", "localhost"})
+_MAX_FILE_SIZE = 1_000_000  # bytes; larger files are not scanned
+_MAX_FILES = 1000
+_BUILTIN_PATTERNS = frozenset({"all", "*", "ungrouped", "localhost"})
 _SUBSCRIPT_RE = re.compile(r"\[[^\]]*\]")
 _EXPRESSION_RE = re.compile(
     r"""groups\[\s*['"]([\w-]+)['"]|groups\.(?!get\b)(\w+)|['"]([\w-]+)['"]\s+(?:not\s+)?in\s+group_names"""
@@ -29,11 +29,11 @@ _EXPRESSION_RE = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class NamedGroups:
-    """Groups that playbooks name.
+    """Groups that playbooks refer to.
 
     Attributes:
-        patterns: names, also with ``*`` and ``?`` in them.
-        complete: whether there are no others; False where only Ansible could tell.
+        patterns: group names, which may contain ``*`` and ``?`` wildcards.
+        complete: False if some references can only be resolved at run time.
     """
 
     patterns: frozenset[str] = frozenset()
@@ -44,14 +44,14 @@ class NamedGroups:
 
 
 def playbook_problem(path: Path) -> str:
-    """Return what Ansible would refuse before the first play of a playbook; empty if nothing."""
+    """Return an error message if the playbook is missing or malformed."""
     import yaml
 
     if not path.is_file():
         return "does not exist"
     try:
-        root = _composed(path)
-        return "" if root is None else _no_plays(root)
+        root = _parse_playbook(path)
+        return "" if root is None else _check_plays(root)
     except yaml.MarkedYAMLError as exc:
         line = exc.problem_mark.line + 1 if exc.problem_mark else 1
         return f"cannot be read: line {line}: {exc.problem}"
@@ -60,56 +60,53 @@ def playbook_problem(path: Path) -> str:
 
 
 def named_groups(paths: Iterable[Path]) -> NamedGroups:
-    """Return the groups that playbooks name, in ``hosts`` or in an expression.
-
-    Playbooks that they import are looked into as well.
-    """
+    """Return the groups used in ``hosts`` or in expressions, following playbook imports."""
     names: set[str] = set()
     complete = True
-    for found in _with_imports(paths).values():
-        if found is None:
+    for refs in _scan_playbooks(paths).values():
+        if refs is None:
             complete = False
             continue
-        complete = complete and not any(map(_needs_ansible, [*found.patterns, *found.imported]))
-        names.update(found.patterns)
-    return NamedGroups(frozenset(names - _EVERYBODY), complete)
+        complete = complete and not any(map(_is_dynamic, [*refs.patterns, *refs.imported]))
+        names.update(refs.patterns)
+    return NamedGroups(frozenset(names - _BUILTIN_PATTERNS), complete)
 
 
 def words_in(paths: Iterable[Path]) -> frozenset[str]:
-    playbooks = list(_with_imports(paths))
-    folders = dict.fromkeys(path.parent / "roles" for path in playbooks)
-    files = (file for folder in folders for file in sorted(folder.glob("*/**/*")))
+    playbooks = list(_scan_playbooks(paths))
+    role_dirs = dict.fromkeys(path.parent / "roles" for path in playbooks)
+    files = (file for directory in role_dirs for file in sorted(directory.glob("*/**/*")))
     words: set[str] = set()
-    for path in (*playbooks, *islice(files, _MOST_FILES)):
+    for path in (*playbooks, *islice(files, _MAX_FILES)):
         with contextlib.suppress(OSError):
-            if path.is_file() and path.stat().st_size <= _LARGEST:
+            if path.is_file() and path.stat().st_size <= _MAX_FILE_SIZE:
                 words.update(_WORD_RE.findall(path.read_text(encoding="utf-8", errors="replace")))
     return frozenset(words)
 
 
-class _Named(NamedTuple):
+class _References(NamedTuple):
     patterns: list[str]
     imported: list[str]
 
 
-def _with_imports(paths: Iterable[Path]) -> dict[Path, _Named | None]:
-    seen: dict[Path, _Named | None] = {}
-    waiting = list(paths)
-    while waiting:
-        path = waiting.pop()
+def _scan_playbooks(paths: Iterable[Path]) -> dict[Path, _References | None]:
+    seen: dict[Path, _References | None] = {}
+    pending = list(paths)
+    while pending:
+        path = pending.pop()
         if path not in seen:
-            seen[path] = found = _named(path)
-            imported = found.imported if found else ()
-            waiting += [path.parent / name for name in imported if not _needs_ansible(name)]
+            seen[path] = refs = _find_references(path)
+            imported = refs.imported if refs else ()
+            pending += [path.parent / name for name in imported if not _is_dynamic(name)]
     return seen
 
 
-def _named(path: Path) -> _Named | None:
-    """Return patterns of groups and imported playbooks of a playbook; None if it cannot be looked into."""
+def _find_references(path: Path) -> _References | None:
+    """Return a playbook's host patterns and imports, or None if it cannot be parsed."""
     import yaml
 
     try:
-        root = _composed(path)
+        root = _parse_playbook(path)
         text = path.read_text(encoding="utf-8")
     except (OSError, ValueError, yaml.YAMLError):
         return None
@@ -117,39 +114,39 @@ def _named(path: Path) -> _Named | None:
         return None
     patterns = [name for match in _EXPRESSION_RE.finditer(text) for name in match.groups() if name]
     imported = []
-    for key, value in _entries(root):
+    for key, value in _iter_play_items(root):
         if key == "hosts":
-            patterns += [part for text in _scalars(value) for part in _parts(text)]
+            patterns += [part for text in _scalars(value) for part in _split_pattern(text)]
         elif key in _IMPORTS:
             imported += _scalars(value)
-    return _Named(patterns, imported)
+    return _References(patterns, imported)
 
 
-def _composed(path: Path) -> yaml.Node | None:
-    """Return a playbook as YAML; None if it is encrypted.
+def _parse_playbook(path: Path) -> yaml.Node | None:
+    """Return a playbook's YAML node tree, or None if it is encrypted.
 
-    Tags that only Ansible knows do no harm, since no values are made.
+    No values are constructed, so Ansible-specific tags are accepted.
     """
     import yaml
 
     text = path.read_text(encoding="utf-8")
-    if text.startswith(_VAULT):
+    if text.startswith(_VAULT_HEADER):
         return None
     return yaml.compose(text, Loader=yaml.SafeLoader) or yaml.ScalarNode("", "")
 
 
-def _no_plays(root: yaml.Node) -> str:
+def _check_plays(root: yaml.Node) -> str:
     import yaml
 
     entries = root.value if isinstance(root, yaml.SequenceNode) else ()
     for entry in entries:
         keys = [key.value for key, _ in entry.value] if isinstance(entry, yaml.MappingNode) else []
         if not any(key in keys for key in _PLAY_KEYS):
-            return f"is no list of plays: line {entry.start_mark.line + 1}: there is no 'hosts'"
-    return "" if entries else "is no list of plays"
+            return f"is not a list of plays: line {entry.start_mark.line + 1}: missing 'hosts'"
+    return "" if entries else "is not a list of plays"
 
 
-def _entries(root: yaml.Node) -> Iterator[tuple[str, yaml.Node]]:
+def _iter_play_items(root: yaml.Node) -> Iterator[tuple[str, yaml.Node]]:
     import yaml
 
     for play in root.value if isinstance(root, yaml.SequenceNode) else ():
@@ -161,17 +158,17 @@ def _scalars(node: yaml.Node) -> list[str]:
     import yaml
 
     nodes = node.value if isinstance(node, yaml.SequenceNode) else [node]
-    return [str(one.value) for one in nodes if isinstance(one, yaml.ScalarNode)]
+    return [str(item.value) for item in nodes if isinstance(item, yaml.ScalarNode)]
 
 
-def _parts(pattern: str) -> list[str]:
-    """Return the names in a pattern of hosts: ``a:!b:&c[0]``, or ``a, b``."""
-    if _needs_ansible(pattern):
+def _split_pattern(pattern: str) -> list[str]:
+    """Split a host pattern such as ``a:!b:&c[0]`` or ``a, b`` into names."""
+    if _is_dynamic(pattern):
         return [pattern]
     parts = re.split("[,:]", _SUBSCRIPT_RE.sub("", pattern))
     return [name for part in parts if (name := part.strip().lstrip("!&"))]
 
 
-def _needs_ansible(name: str) -> bool:
-    """Whether only Ansible can tell what is meant: a value of a variable, or a regular expression."""
+def _is_dynamic(name: str) -> bool:
+    """Return whether `name` is a template or regular expression that Ansible must evaluate."""
     return "{{" in name or name.startswith(("~", "!~", "&~"))

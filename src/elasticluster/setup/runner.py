@@ -1,4 +1,4 @@
-"""Runs Ansible, in a private folder of its own, and makes one outcome a node of what it says."""
+"""Runs Ansible in a private temporary directory and collects per-node results."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ from elasticluster.setup.tunnels import tunnels
 
 _CALLBACKS = Path(__file__).with_name("callback")
 _CALLBACK = "elasticluster_events"
-_MOST_FORKS = 50
-_OUTPUT_LIMIT = 100_000  # characters at the end of Ansible's output: a usage text may follow an error
+_MAX_FORKS = 50
+_OUTPUT_LIMIT = 100_000  # trailing characters to keep; long usage text may follow the error
 _STDERR = 2
 _FIXED_SETTINGS = {
-    # How nodes are reached, and as whom.
+    # Connection and privilege escalation.
     "ANSIBLE_TRANSPORT": "ssh",
     "ANSIBLE_HOST_KEY_CHECKING": "True",
     "ANSIBLE_SSH_HOST_KEY_CHECKING": "True",
@@ -45,9 +45,9 @@ _FIXED_SETTINGS = {
     "ANSIBLE_SSH_EXECUTABLE": "ssh",
     "ANSIBLE_SSH_CONTROL_PATH": "",
     "ANSIBLE_PRIVATE_KEY": "",
-    "ANSIBLE_BECOME": "False",  # `--become` says otherwise
+    "ANSIBLE_BECOME": "False",  # overridden by `--become`
     "ANSIBLE_BECOME_METHOD": "sudo",
-    # In what order tasks run, what is known of nodes, and how that is written.
+    # Task order, inventory and output.
     "ANSIBLE_STRATEGY": "linear",
     "ANSIBLE_CACHE_PLUGIN": "memory",
     "ANSIBLE_INVENTORY_ENABLED": "host_list,script,auto,yaml,ini,toml",
@@ -56,20 +56,20 @@ _FIXED_SETTINGS = {
     "ANSIBLE_VARS_PLUGINS": os.devnull,
     "ANSIBLE_STDOUT_CALLBACK": "default",
 }
-"""Settings that users have for other nodes and another Ansible, and that can only break a run of ours.
+"""Settings that are pinned because the user's general Ansible configuration could break the run.
 
-Neither the environment nor a file named by ANSIBLE_CONFIG changes them, only a key of the section does.
+Only keys in the setup section override them; the environment and ANSIBLE_CONFIG do not.
 """
 
-_NO_QUESTIONS = dict.fromkeys(  # a question on the terminal would never be answered
+_NO_PROMPTS = dict.fromkeys(  # a prompt would hang the run
     ("ANSIBLE_ASK_PASS", "ANSIBLE_ASK_VAULT_PASS", "ANSIBLE_BECOME_ASK_PASS", "ANSIBLE_ENABLE_TASK_DEBUGGER"),
     "False",
 )
-_EVERY_TASK = {"ANSIBLE_RUN_TAGS": "all", "ANSIBLE_SKIP_TAGS": "never"}  # whatever any file of Ansible's says
+_ALL_TAGS = {"ANSIBLE_RUN_TAGS": "all", "ANSIBLE_SKIP_TAGS": "never"}  # overrides ansible.cfg
 _ERROR_RE = re.compile(r"^(\[ERROR\]:?|ERROR[!:]|\S+: error:)\s*")
 _ORIGIN_RE = re.compile(r"^Origin: (.+)")
 _COLOUR_RE = re.compile(r"\x1b\[[\d;]*m")
-_PLAIN_RE = re.compile(r"[\w./-]{1,60}")
+_SAFE_PATH_RE = re.compile(r"[\w./-]{1,60}")
 _SETTINGS = "ansible.cfg"
 _SOCKETS = "cp"
 _CLEAN_UP = f"""
@@ -81,19 +81,19 @@ rm -rf "$1"
 
 
 def inventory_path(settings: Settings, cluster: str) -> Path | None:
-    """Return where the inventory of the cluster of that name is kept; None: it is not."""
+    """Return the path of the cluster's saved inventory, or None if inventories are not saved."""
     return Path(settings.storage_path) / f"{cluster}.inventory.json" if settings.storage_path else None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlaybookRun:
-    """What Ansible is to do.
+    """Parameters for one ``ansible-playbook`` run.
 
     Attributes:
-        playbooks: paths of playbooks, in order.
-        limit: names of the nodes that take part; empty: all.
-        variables: further variables for all nodes.
-        whole: whether every task has to run, even where the user asks for some tasks or nodes only.
+        playbooks: playbook paths, in order.
+        limit: nodes to run on; empty for all nodes.
+        variables: extra variables for all nodes.
+        whole: whether to ignore the user's task and host filters.
     """
 
     playbooks: tuple[str, ...]
@@ -102,11 +102,11 @@ class PlaybookRun:
     whole: bool = False
 
 
-def configure_nodes(settings: Settings, job: SetupJob, tell: Listener) -> SetupResult:
-    """Configure the usable nodes of a cluster, or those that join it, and check them.
+def configure_nodes(settings: Settings, job: SetupJob, emit: Listener) -> SetupResult:
+    """Configure the cluster's usable nodes and run their health checks.
 
-    Nodes that join are set up, and the masters of the services learn of them; no other node takes part.
-    Only a user's own main playbook runs on all nodes, as it may have to change any of them.
+    When nodes are added, only they and the nodes that track membership are configured. A custom main
+    playbook always runs on all nodes, since it may need to change any of them.
     """
     if settings.playbook:
         job = replace(job, joining=())
@@ -116,147 +116,146 @@ def configure_nodes(settings: Settings, job: SetupJob, tell: Listener) -> SetupR
         return SetupResult()
     limit = dict.fromkeys([*new, *informed(job, settings)]) if new else ()
     playbook_run = PlaybookRun(playbooks=settings.playbooks, limit=tuple(limit))
-    return set_up(settings, job, playbook_run, tell)
+    return set_up(settings, job, playbook_run, emit)
 
 
-def set_up(settings: Settings, job: SetupJob, playbook_run: PlaybookRun, tell: Listener) -> SetupResult:
+def set_up(settings: Settings, job: SetupJob, playbook_run: PlaybookRun, emit: Listener) -> SetupResult:
     if not nodes_at_hand(job):
-        return SetupResult(error="no node can be logged in to")
-    seen, error = play(settings, job, playbook_run, tell)
-    part = playbook_run.limit or [node.name for node in nodes_at_hand(job)]
-    result = seen.result(_groups_in_use(settings, job, part), settings, error)
+        return SetupResult(error="no node is reachable over SSH")
+    events, error = play(settings, job, playbook_run, emit)
+    selected = playbook_run.limit or [node.name for node in nodes_at_hand(job)]
+    result = events.result(_groups_in_use(settings, job, selected), settings, error)
     return replace(
         result,
-        failures={name: failure for name, failure in result.failures.items() if name in part},
-        checked=result.checked.intersection(part),
+        failures={name: failure for name, failure in result.failures.items() if name in selected},
+        checked=result.checked.intersection(selected),
     )
 
 
 def play(
-    settings: Settings, job: SetupJob, playbook_run: PlaybookRun, tell: Listener
+    settings: Settings, job: SetupJob, playbook_run: PlaybookRun, emit: Listener
 ) -> tuple[PlaybookEvents, str]:
     command = [*(settings.command or ansible_playbook())]
-    options, further = split([*settings.extra_args, *job.extra_args])
+    options, extra_playbooks = split([*settings.extra_args, *job.extra_args])
     if playbook_run.whole:
         options = not_narrowing(options)
     else:
-        playbooks = (*playbook_run.playbooks, *(str(Path(path).absolute()) for path in further))
+        playbooks = (*playbook_run.playbooks, *(str(Path(path).absolute()) for path in extra_playbooks))
         playbook_run = replace(playbook_run, playbooks=playbooks)
     _check_files(command[0], playbook_run.playbooks)
-    with _folder() as folder, tunnels(folder, job, playbook_run.limit) as sockets:
-        inventories = _write_inventories(folder, settings, job, playbook_run)
-        inventories += _write_tunnels(folder, job, sockets)
+    with _create_run_dir() as run_dir, tunnels(run_dir, job, playbook_run.limit) as sockets:
+        inventories = _write_inventories(run_dir, settings, job, playbook_run)
+        inventories += _write_tunnels(run_dir, job, sockets)
         command += [
-            *_arguments(settings, job, playbook_run, options),
+            *_build_arguments(settings, job, playbook_run, options),
             *inventories,
-            _write_playbook(folder, playbook_run),
+            _write_playbook(run_dir, playbook_run),
         ]
-        variables = environment(folder, settings, job) | (_EVERY_TASK if playbook_run.whole else {})
+        variables = environment(run_dir, settings, job) | (_ALL_TAGS if playbook_run.whole else {})
         verbose = job.verbosity > 0 or "--verbose" in options
-        seen, status, output = _play(folder, command, variables, tell, verbose=verbose)
-    if not seen.playing:
+        events, status, output = _run_ansible(run_dir, command, variables, emit, verbose=verbose)
+    if not events.playing:
         raise AnsibleError(
             f"Ansible cannot run {', '.join(playbook_run.playbooks)}: {_error_reason(output, status)}"
         )
-    return seen, "" if seen.ended else f"Ansible ended early: {_error_reason(output, status)}"
+    return events, "" if events.ended else f"Ansible exited early: {_error_reason(output, status)}"
 
 
-def _groups_in_use(settings: Settings, job: SetupJob, part: Collection[str]) -> dict[str, list[str]]:
+def _groups_in_use(settings: Settings, job: SetupJob, selected: Collection[str]) -> dict[str, list[str]]:
     used: dict[str, list[str]] = {}
     for node in job.cluster.nodes:
         for name in settings.groups.get(node.kind, ()):
             parts = settings.catalog.present_names([name])
             for group in parts if len(parts) > 1 else (name,):
-                used.setdefault(group, []).extend([node.name] if node.name in part else [])
+                used.setdefault(group, []).extend([node.name] if node.name in selected else [])
     return used
 
 
 def _check_files(program: str, playbooks: Iterable[str]) -> None:
     if not shutil.which(program):
-        raise AnsibleError(f"There is no program '{program}' to run Ansible with.")
+        raise AnsibleError(f"Ansible command '{program}' not found.")
     for path in playbooks:
         if not Path(path).is_file():
             raise AnsibleError(f"The playbook '{path}' does not exist.")
 
 
 def _error_reason(output: str, status: int) -> str:
-    """Return the last error that Ansible named, with the line after it, else what it said last."""
+    """Return Ansible's last error message, falling back to its last line of output."""
     if not status:
-        return "it was asked for something else"  # as by --list-tasks
+        return "its options prevented any play from running"  # for example, --list-tasks
     lines = [line.strip() for line in _COLOUR_RE.sub("", output).splitlines()]
     errors = [number for number, line in enumerate(lines) if _ERROR_RE.match(line)]
     if not errors:
         return next(filter(None, reversed(lines)), f"exit status {status}")
-    first, *more = lines[errors[-1] : errors[-1] + 2]  # the second names the file
+    first, *more = lines[errors[-1] : errors[-1] + 2]  # the second line gives the file name
     return " ".join(
         filter(None, [_ERROR_RE.sub("", first), *(_ORIGIN_RE.sub(r"(\1)", line) for line in more)])
     )
 
 
 @contextlib.contextmanager
-def _folder() -> Iterator[Path]:
-    """Make a folder that only its owner can read.
+def _create_run_dir() -> Iterator[Path]:
+    """Create a private temporary directory.
 
-    However this process ends, SIGKILL included, a shell that waits for that closes the SSH connections kept
-    open in the folder and removes it.
+    A watchdog shell closes the SSH control sockets and deletes the directory, even if this process is
+    killed with SIGKILL.
     """
-    usual = tempfile.gettempdir()
-    # Paths of sockets are short, and `%` and blanks in them mean something to ssh.
-    folder = Path(usual if _PLAIN_RE.fullmatch(usual) else "/tmp") / f"ec-{token_urlsafe(6)}"  # noqa: S108
+    temp_dir = tempfile.gettempdir()
+    # Socket paths have a length limit, and ssh treats `%` and spaces specially.
+    run_dir = Path(temp_dir if _SAFE_PATH_RE.fullmatch(temp_dir) else "/tmp") / f"ec-{token_urlsafe(6)}"  # noqa: S108
     cleaner = subprocess.Popen(
-        ["/bin/sh", "-c", _CLEAN_UP, "clean-up", str(folder)],
+        ["/bin/sh", "-c", _CLEAN_UP, "clean-up", str(run_dir)],
         stdin=subprocess.PIPE,
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
         process_group=0,
     )
     try:
-        folder.mkdir(mode=0o700)  # not before there is somebody to remove it
-        (folder / _SOCKETS).mkdir()
-        (folder / _SETTINGS).touch()
-        yield folder
+        run_dir.mkdir(mode=0o700)  # create it only once the watchdog is running
+        (run_dir / _SOCKETS).mkdir()
+        (run_dir / _SETTINGS).touch()
+        yield run_dir
     finally:
         cleaner.communicate()
 
 
 def _write_inventories(
-    folder: Path, settings: Settings, job: SetupJob, playbook_run: PlaybookRun
+    run_dir: Path, settings: Settings, job: SetupJob, playbook_run: PlaybookRun
 ) -> list[str]:
-    kept = inventory_path(settings, job.cluster.name)
-    nodes = kept or folder / "inventory.json"
+    stored_path = inventory_path(settings, job.cluster.name)
+    nodes = stored_path or run_dir / "inventory.json"
     nodes.parent.mkdir(parents=True, exist_ok=True)
-    _write(nodes, inventory(job, settings))
-    _write(folder / "run.json", run_inventory(job, **playbook_run.variables))
-    return [f"--inventory={path}" for path in (nodes, folder / "run.json")]
+    _write_json(nodes, inventory(job, settings))
+    _write_json(run_dir / "run.json", run_inventory(job, **playbook_run.variables))
+    return [f"--inventory={path}" for path in (nodes, run_dir / "run.json")]
 
 
-def _write_tunnels(folder: Path, job: SetupJob, sockets: Mapping[str, str]) -> list[str]:
+def _write_tunnels(run_dir: Path, job: SetupJob, sockets: Mapping[str, str]) -> list[str]:
     if not sockets:
         return []
-    path = folder / "tunnels.json"
-    _write(path, by_tunnel(job, sockets))
+    path = run_dir / "tunnels.json"
+    _write_json(path, by_tunnel(job, sockets))
     return [f"--inventory={path}"]
 
 
-def _write(path: Path, content: Json) -> None:
+def _write_json(path: Path, content: Json) -> None:
     with contextlib.suppress(FileNotFoundError):
         path.unlink()
     with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w") as file:
         json.dump(content, file, indent=1)
 
 
-def _write_playbook(folder: Path, playbook_run: PlaybookRun) -> str:
-    """Write one playbook of all; return its path.
+def _write_playbook(run_dir: Path, playbook_run: PlaybookRun) -> str:
+    """Write a wrapper playbook that imports all the others, and return its path.
 
-    Given several, Ansible reads each only when it comes to it, and leaves out those behind one in which a
-    node failed.
+    Given separate playbooks, Ansible would parse them lazily and skip the rest after any node failure.
     """
-    path = folder / "all.json"
-    _write(path, [{"ansible.builtin.import_playbook": playbook} for playbook in playbook_run.playbooks])
+    path = run_dir / "all.json"
+    _write_json(path, [{"ansible.builtin.import_playbook": playbook} for playbook in playbook_run.playbooks])
     return str(path)
 
 
-def _arguments(
+def _build_arguments(
     settings: Settings, job: SetupJob, playbook_run: PlaybookRun, options: Iterable[str]
 ) -> list[str]:
     become = ["--become", f"--become-user={settings.become_user}"] if settings.become else []
@@ -268,74 +267,80 @@ def _arguments(
     ]
 
 
-def environment(folder: Path, settings: Settings, job: SetupJob) -> dict[str, str]:
-    """Return Ansible's environment: ``ansible_*`` keys, else the user's environment, else our defaults."""
+def environment(run_dir: Path, settings: Settings, job: SetupJob) -> dict[str, str]:
+    """Build Ansible's environment. ``ansible_*`` keys override inherited variables and defaults."""
     usable = sum(node.usable for node in job.cluster.nodes)
     defaults = {
-        "ANSIBLE_FORKS": str(max(5, min(usable, _MOST_FORKS))),
+        "ANSIBLE_FORKS": str(max(5, min(usable, _MAX_FORKS))),
         "ANSIBLE_PIPELINING": "True",
         "ANSIBLE_SSH_RETRIES": "2",
         "ANSIBLE_TIMEOUT": "10",
         "ANSIBLE_DEPRECATION_WARNINGS": "False",
         "ANSIBLE_NOCOLOR": "True",
     }
-    given = {name.upper(): value for name, value in settings.ansible.items()}
-    ours = _FIXED_SETTINGS.keys() | {"ANSIBLE_SSH_ARGS"}
-    outer = {name: value for name, value in os.environ.items() if name not in ours}
-    merged = {**defaults, **_FIXED_SETTINGS, **outer, "ANSIBLE_CONFIG": _settings_file(folder), **given}
+    overrides = {name.upper(): value for name, value in settings.ansible.items()}
+    reserved = _FIXED_SETTINGS.keys() | {"ANSIBLE_SSH_ARGS"}
+    inherited = {name: value for name, value in os.environ.items() if name not in reserved}
+    merged = {
+        **defaults,
+        **_FIXED_SETTINGS,
+        **inherited,
+        "ANSIBLE_CONFIG": _find_config_file(run_dir),
+        **overrides,
+    }
     library = {"ANSIBLE_LIBRARY": settings.library} if settings.library else {}
     return {
         **merged,
-        **_NO_QUESTIONS,
+        **_NO_PROMPTS,
         **ENVIRONMENT,
         "ANSIBLE_CALLBACK_PLUGINS": _prepend(merged, "ANSIBLE_CALLBACK_PLUGINS", str(_CALLBACKS), ":"),
         "ANSIBLE_CALLBACKS_ENABLED": _prepend(merged, "ANSIBLE_CALLBACKS_ENABLED", _CALLBACK, ","),
         "ANSIBLE_ROLES_PATH": _prepend(merged, "ANSIBLE_ROLES_PATH", str(PLAYBOOKS / "roles"), ":"),
         "ANSIBLE_LIBRARY": _prepend(merged | library, "ANSIBLE_LIBRARY", str(PLAYBOOKS / "library"), ":"),
-        # Each run its own: two that share a folder close each other's connections.
-        "ANSIBLE_SSH_CONTROL_PATH_DIR": str(folder / _SOCKETS),
-        "ANSIBLE_LOCAL_TEMP": str(folder / "tmp"),
-        # Ansible does not start in any other encoding; macOS has no C.UTF-8.
+        # Runs that shared this directory would close each other's connections.
+        "ANSIBLE_SSH_CONTROL_PATH_DIR": str(run_dir / _SOCKETS),
+        "ANSIBLE_LOCAL_TEMP": str(run_dir / "tmp"),
+        # Ansible requires UTF-8, and macOS has no C.UTF-8 locale.
         "LC_ALL": "en_US.UTF-8" if sys.platform == "darwin" else "C.UTF-8",
     }
 
 
-def _settings_file(folder: Path) -> str:
-    """Return the file of settings that the user has named, else ours, which is empty.
+def _find_config_file(run_dir: Path) -> str:
+    """Return the file specified by ANSIBLE_CONFIG, or an empty configuration file.
 
-    Where there is none, Ansible takes any ``ansible.cfg`` that it finds.
+    The empty file stops Ansible from picking up an unrelated ``ansible.cfg``.
     """
-    named = Path(os.environ.get("ANSIBLE_CONFIG") or folder).expanduser()
-    path = named / _SETTINGS if named.is_dir() else named
-    return str(path if os.access(path, os.R_OK) else folder / _SETTINGS)
+    configured = Path(os.environ.get("ANSIBLE_CONFIG") or run_dir).expanduser()
+    path = configured / _SETTINGS if configured.is_dir() else configured
+    return str(path if os.access(path, os.R_OK) else run_dir / _SETTINGS)
 
 
 def _prepend(variables: Mapping[str, str], name: str, value: str, separator: str) -> str:
-    return separator.join(part for part in (value, variables.get(name, "")) if part)
+    return separator.join(selected for selected in (value, variables.get(name, "")) if selected)
 
 
-def _working_folder(folder: Path) -> Path:
-    """Return where the user is, as paths that he gives begin there; `folder` if that was removed."""
+def _get_cwd(run_dir: Path) -> Path:
+    """Return the working directory for the user's relative paths, or `run_dir` if it was deleted."""
     try:
         return Path.cwd()
     except FileNotFoundError:
-        return folder
+        return run_dir
 
 
-def _play(
-    folder: Path, command: list[str], variables: Mapping[str, str], tell: Listener, *, verbose: bool
+def _run_ansible(
+    run_dir: Path, command: list[str], variables: Mapping[str, str], emit: Listener, *, verbose: bool
 ) -> tuple[PlaybookEvents, int, str]:
-    """Run Ansible; return what its events said, its exit status and the end of its error output."""
-    seen = PlaybookEvents()
-    errors = folder / "errors"
+    """Run Ansible and return its events, its exit status and the tail of its stderr."""
+    events = PlaybookEvents()
+    errors = run_dir / "errors"
     reader, writer = os.pipe()
     with (
         os.fdopen(reader, encoding="utf-8") as lines,
-        os.fdopen(writer, "wb") as ours,
+        os.fdopen(writer, "wb") as write_end,
         errors.open("wb") as output,
         child(
             command,
-            cwd=_working_folder(folder),
+            cwd=_get_cwd(run_dir),
             env={**variables, "ELASTICLUSTER_EVENTS_FD": str(writer)},
             pass_fds=[writer],
             stdin=subprocess.DEVNULL,
@@ -343,9 +348,9 @@ def _play(
             stderr=output,
         ) as ansible,
     ):
-        ours.close()  # else the lines never end
+        write_end.close()  # otherwise the reader never sees EOF
         for line in lines:
-            if line.endswith("\n"):  # the last one is cut short where Ansible was killed
-                seen.read(line, tell)
+            if line.endswith("\n"):  # the last line may be truncated if Ansible was killed
+                events.read(line, emit)
         status = ansible.wait()
-    return seen, status, errors.read_text(encoding="utf-8", errors="replace")[-_OUTPUT_LIMIT:]
+    return events, status, errors.read_text(encoding="utf-8", errors="replace")[-_OUTPUT_LIMIT:]

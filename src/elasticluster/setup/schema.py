@@ -1,7 +1,7 @@
-"""Which groups and variables mean something: to the shipped roles, and to the user's own playbooks.
+"""Validation of groups and variables against the bundled roles and custom playbooks.
 
-The configuration asks this of each line, and :mod:`~elasticluster.setup.check` of setup providers that were
-made in Python.
+Used by the configuration parser, and by :mod:`~elasticluster.setup.check` for setup providers created in
+Python.
 """
 
 from __future__ import annotations
@@ -23,8 +23,8 @@ from elasticluster.setup.own_playbooks import NamedGroups, named_groups, playboo
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.variables import known_variables, typed, validate_contents
 
-_ANSIBLE_PREFIX = "ansible_"  # variables of Ansible's own
-_NEAR = 0.8  # how alike two names are of which one may be the other, misspelt
+_ANSIBLE_PREFIX = "ansible_"
+_TYPO_CUTOFF = 0.8  # minimum similarity for a spelling suggestion
 _OWN_KEYS = frozenset({"ansible_command", "ansible_extra_args", "ansible_module_dir"})
 
 
@@ -33,11 +33,11 @@ class SetupSchema:
         self._settings = settings
 
     @cached_property
-    def _own(self) -> NamedGroups:
+    def _custom_groups(self) -> NamedGroups:
         return named_groups(map(Path, self._settings.own_playbooks))
 
     @cached_property
-    def _words(self) -> frozenset[str]:
+    def _playbook_words(self) -> frozenset[str]:
         return words_in(map(Path, self._settings.own_playbooks))
 
     def key_problem(self, key: str, value: Json) -> str:
@@ -45,89 +45,89 @@ class SetupSchema:
         return check(str(value)) if check and value else ""
 
     def key_warning(self, key: str) -> str:
-        """Return why a key ``ansible_…`` is likely not what is meant; empty if it is, or may be one's own."""
+        """Return a warning if an ``ansible_*`` key looks like a misspelled Ansible setting."""
         name = key.lower()
         if not name.startswith(_ANSIBLE_PREFIX):
             return ""
         known = ansible_names() | _OWN_KEYS
-        if name in known or key in self._words:
+        if name in known or key in self._playbook_words:
             return ""
-        meant = _did_you_mean(name, known)
-        return f"Ansible has nothing of that name{meant}" if meant else ""
+        suggestion = _did_you_mean(name, known)
+        return f"is not a known Ansible setting{suggestion}" if suggestion else ""
 
     def group_problem(self, group: str) -> str:
-        """Return why there is no such group; empty if there is one.
+        """Return an error message if the group is unknown.
 
-        A playbook that runs instead of ours may know groups that it does not name; then only a name that is
-        nearly another is a problem.
+        A custom main playbook may use groups indirectly, so in that case only likely typos are reported.
         """
-        if self._is_of_a_system(group) or group in INSTEAD or group in self._own:
+        if self._is_system_group(group) or group in INSTEAD or group in self._custom_groups:
             return ""
         catalog = self._settings.catalog
-        meant = _did_you_mean(group, {*catalog.groups, *catalog.older, *self._own.patterns})
-        if self._settings.playbook and not meant:
+        suggestion = _did_you_mean(group, {*catalog.groups, *catalog.older, *self._custom_groups.patterns})
+        if self._settings.playbook and not suggestion:
             return ""
-        others = ", and no playbook of yours names it" if self._settings.own_playbooks else ""
-        return f"there is no group '{group}'{others}{meant or f'; there are {self._groups()}'}"
+        detail = " (not used by your playbooks either)" if self._settings.own_playbooks else ""
+        return (
+            f"unknown group '{group}'{detail}{suggestion or f'; available groups: {self._format_groups()}'}"
+        )
 
     def group_warning(self, group: str) -> str:
-        """Return why nodes cannot be set up as this group, though the manuals name it; empty if they can."""
-        known = self._is_of_a_system(group) or group in self._own or self._settings.playbook
+        """Return a warning if this is a version 1.x group that is no longer supported."""
+        known = self._is_system_group(group) or group in self._custom_groups or self._settings.playbook
         if known or group not in INSTEAD:
             return ""
-        return f"group '{group}' is not part of this version: {INSTEAD[group]}"
+        return f"group '{group}' is not supported in this version: {INSTEAD[group]}"
 
     def group_note(self, group: str) -> str:
-        """Return what users should know of a group that is all right; empty if nothing."""
+        """Return the informational note for a valid group, if any."""
         notes = {} if self._settings.playbook else self._settings.catalog.notes
         return notes.get(group, "")
 
-    def _is_of_a_system(self, group: str) -> bool:
+    def _is_system_group(self, group: str) -> bool:
         catalog = self._settings.catalog
         return all(name in catalog.groups for name in catalog.present_names([group]))
 
-    def _groups(self) -> str:
+    def _format_groups(self) -> str:
         return ", ".join(sorted(self._settings.catalog.groups))
 
     def variable_problem(self, name: str, value: Json) -> str:
-        """Return what is wrong with a variable; empty if nothing.
+        """Return an error message if the variable is misspelled or has an invalid value.
 
-        Playbooks of the user's own may know others, and one that runs instead of ours may mean something
-        else by an older name.
+        Custom playbooks may define extra variables, and a custom main playbook may redefine legacy ones.
         """
-        own = self._settings
-        older = {} if own.playbook else OLD
-        if name in CHANGED or is_manual_variable(name) or (name in OLD and name not in older):
+        settings = self._settings
+        aliases = {} if settings.playbook else OLD
+        if name in CHANGED or is_manual_variable(name) or (name in OLD and name not in aliases):
             return ""
-        present = older.get(name, name)
-        if present in known_variables(self._settings.role_folders):
+        canonical = aliases.get(name, name)
+        if canonical in known_variables(self._settings.role_folders):
             try:
-                expected = typed(name, value, folders=own.role_folders)
-                if not own.playbook:
-                    validate_contents(present, expected)
+                expected = typed(name, value, folders=settings.role_folders)
+                if not settings.playbook:
+                    validate_contents(canonical, expected)
             except ValueError as exc:
                 return str(exc)
-            if own.playbook:
+            if settings.playbook:
                 return ""
-            problems = (system.variable_problem(present, expected) for system in own.catalog.systems)
+            problems = (system.variable_problem(canonical, expected) for system in settings.catalog.systems)
             return next(filter(None, problems), "")
-        meant = _did_you_mean(name, known_variables(self._settings.role_folders).keys() | older.keys())
-        is_allowed = not meant or name.startswith(_ANSIBLE_PREFIX) or name in self._words
-        return "" if is_allowed else f"no role knows it{meant}"
+        suggestion = _did_you_mean(name, known_variables(self._settings.role_folders).keys() | aliases.keys())
+        is_allowed = not suggestion or name.startswith(_ANSIBLE_PREFIX) or name in self._playbook_words
+        return "" if is_allowed else f"unknown variable{suggestion}"
 
     def variable_warning(self, name: str, value: Json) -> str:
-        """Return why a variable does nothing, or something else than it says; empty if neither.
+        """Return a warning if the variable has no effect or its value is obsolete or insecure.
 
-        Nothing is said where a playbook of the user's own may well know it.
+        Variables that a custom playbook might use are not reported.
         """
         if self._settings.playbook:
             return ""
         if successor := SUCCESSORS.get(name, {}).get(str(value)):
-            return f"says '{value}', which does not exist any more: '{successor}' is taken"
+            return f"has the obsolete value '{value}'; using '{successor}' instead"
         if name in CHANGED:
             return f"has no effect: {CHANGED[name]}"
-        if is_manual_variable(name) and name not in self._words:
-            return "has no effect: it belongs to a role that is not part of this version"
+        if is_manual_variable(name) and name not in self._playbook_words:
+            return "has no effect: its role is not included in this version"
         if name.startswith(_ANSIBLE_PREFIX):
             return self.key_warning(name)
         known = (
@@ -135,7 +135,7 @@ class SetupSchema:
             or name in known_variables(self._settings.role_folders)
             or self._settings.own_playbooks
         )
-        return _describe_risk(name, str(value)) if known else "has no effect: no role knows it"
+        return _describe_risk(name, str(value)) if known else "has no effect: no role uses it"
 
 
 def _describe_risk(name: str, text: str) -> str:
@@ -151,44 +151,44 @@ def _describe_risk(name: str, text: str) -> str:
 
 
 def program_problem(name: str) -> str:
-    return "" if shutil.which(name) else f"there is no program '{name}'"
+    return "" if shutil.which(name) else f"command '{name}' not found"
 
 
-def _command_problem(text: str) -> str:
-    return _words_problem(text) or program_problem(shlex.split(text)[0])
+def _check_command(text: str) -> str:
+    return _check_quoting(text) or program_problem(shlex.split(text)[0])
 
 
-def _extra_args_problem(text: str) -> str:
-    return _words_problem(text) or arguments_problem(shlex.split(text))
+def _check_extra_args(text: str) -> str:
+    return _check_quoting(text) or arguments_problem(shlex.split(text))
 
 
-def _words_problem(text: str) -> str:
+def _check_quoting(text: str) -> str:
     try:
         shlex.split(text)
     except ValueError as exc:
-        return f"expected words quoted as for a shell: {str(exc).lower()}"
+        return f"invalid shell quoting: {str(exc).lower()}"
     return ""
 
 
 def folder_problem(path: str) -> str:
-    return "" if Path(path).expanduser().is_dir() else f"'{path}' is no folder"
+    return "" if Path(path).expanduser().is_dir() else f"'{path}' is not a directory"
 
 
-def _playbook_problem(path: str) -> str:
+def _check_playbook(path: str) -> str:
     problem = playbook_problem(Path(path))
     return f"the playbook '{path}' {problem}" if problem else ""
 
 
 _KEY_CHECKS: Mapping[str, Callable[[str], str]] = {
-    "playbook_path": _playbook_problem,
-    "before": _playbook_problem,
-    "after": _playbook_problem,
-    "ansible_command": _command_problem,
-    "ansible_extra_args": _extra_args_problem,
+    "playbook_path": _check_playbook,
+    "before": _check_playbook,
+    "after": _check_playbook,
+    "ansible_command": _check_command,
+    "ansible_extra_args": _check_extra_args,
     "ansible_module_dir": folder_problem,
 }
 
 
 def _did_you_mean(name: str, known: Collection[str]) -> str:
-    near = difflib.get_close_matches(name, known, n=1, cutoff=_NEAR)
-    return f"; did you mean '{near[0]}'?" if near else ""
+    matches = difflib.get_close_matches(name, known, n=1, cutoff=_TYPO_CUTOFF)
+    return f"; did you mean '{matches[0]}'?" if matches else ""

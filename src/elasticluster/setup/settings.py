@@ -1,4 +1,4 @@
-"""What a setup provider was told, in one value."""
+"""Setup provider settings and bundled playbook paths."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from elasticluster.model import Json
 from elasticluster.setup.systems import Catalog, System, catalog
 
 PLAYBOOKS = Path(__file__).resolve().parent.parent / "playbooks"
-"""Where the playbooks and roles are that come with this package."""
+"""Directory of the bundled playbooks and roles."""
 
 ROLE_FOLDERS = "ansible_roles_path"
-"""Key of the configuration that names the folders with the user's own roles, separated by colons."""
+"""Configuration key for the colon-separated list of custom role directories."""
 
 SITE = PLAYBOOKS / "site.yml"
 
-_FORMER_SITE = PLAYBOOKS / "main.yml"  # what the 1.3 release calls it
+_LEGACY_SITE = PLAYBOOKS / "main.yml"  # the name used by version 1.3
 
 BOOTSTRAP = PLAYBOOKS / "bootstrap.yml"
 
@@ -31,27 +31,27 @@ BAKE = PLAYBOOKS / "bake.yml"
 
 
 def own_playbook(path: str) -> str:
-    """Return `path`; empty if it is the playbook that comes along, as files of older releases name it."""
-    return "" if path and Path(path).resolve() in (SITE, _FORMER_SITE) else path
+    """Return `path`, or an empty string if it is the bundled playbook (as in legacy configurations)."""
+    return "" if path and Path(path).resolve() in (SITE, _LEGACY_SITE) else path
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Settings:
-    """How the nodes of a cluster are to be configured.
+    """Settings for configuring a cluster's nodes.
 
     Attributes:
-        groups: groups of each kind of node, as the user wrote them.
-        kind_vars: variables for the nodes of each kind; texts are turned into what their role expects.
-        playbook: the user's own playbook instead of ours; empty for ours.
-        before: the user's playbook to run before; empty for none.
-        after: the user's playbook to run after; empty for none.
+        groups: groups by node kind, as written by the user.
+        kind_vars: variables by node kind; strings are later converted to the type the role declares.
+        playbook: custom main playbook; empty to use the bundled one.
+        before: optional playbook to run before the main playbook.
+        after: optional playbook to run after the main playbook.
         become: whether tasks run through sudo.
-        become_user: the user that sudo turns into.
+        become_user: target user for sudo.
         ansible: ``ansible_*`` keys: exported to Ansible and set as variables.
-        command: program to run instead of our own ``ansible-playbook``.
-        extra_args: further arguments for it.
-        library: folder with more Ansible modules; empty for none.
-        storage_path: folder to keep the inventory in; empty: it is removed after the run.
+        command: replacement for the ``ansible-playbook`` command.
+        extra_args: extra arguments for ``ansible-playbook``.
+        library: optional directory of extra Ansible modules.
+        storage_path: directory for the inventory; if empty, the inventory is deleted after the run.
     """
 
     groups: Mapping[str, tuple[str, ...]]
@@ -74,12 +74,12 @@ class Settings:
 
     @property
     def catalog(self) -> Catalog:
-        """The systems that there are: those that come along, and the user's own roles."""
+        """All available systems, bundled and custom."""
         return catalog(self.role_folders)
 
     @property
     def systems(self) -> tuple[System, ...]:
-        """The systems in use, in order; none where the user's own playbook runs instead of ours."""
+        """The systems in use, in setup order. Empty with a custom main playbook."""
         if self.playbook:
             return ()
         return self.catalog.systems_of(group for names in self.groups.values() for group in names)

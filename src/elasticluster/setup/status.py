@@ -1,4 +1,4 @@
-"""Asks the systems of a cluster how they are, by the program that each role has for that."""
+"""System status queries, using each role's status script."""
 
 from __future__ import annotations
 
@@ -15,25 +15,27 @@ from elasticluster.setup.inventory import group_members
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.systems import System
 
-_UNKNOWN = Worker(state="missing", usable=False, reason="the controller does not know it")
+_UNKNOWN = Worker(state="missing", usable=False, reason="not registered with the controller")
 
 
-def ask_systems(settings: Settings, cluster: ClusterRecord, ask: Ask) -> tuple[SystemStatus, ...]:
-    """Ask each system in use that has a status program, by one command on its main node."""
+def ask_systems(settings: Settings, cluster: ClusterRecord, run_remote: Ask) -> tuple[SystemStatus, ...]:
+    """Run each system's status script, if it has one, on its controller."""
     groups = group_members([node for node in cluster.nodes if node.staying], settings)
-    return tuple(_status(system, groups, ask) for system in settings.systems if system.status_program)
+    return tuple(
+        _query_status(system, groups, run_remote) for system in settings.systems if system.status_program
+    )
 
 
-def _status(system: System, groups: Mapping[str, Collection[str]], ask: Ask) -> SystemStatus:
+def _query_status(system: System, groups: Mapping[str, Collection[str]], run_remote: Ask) -> SystemStatus:
     workers = [name for group in system.runs_jobs for name in groups[group]]
-    problem = "no node is its controller"
-    for node in groups[system.answers]:  # the next one is asked where the first cannot be logged in to
+    problem = "no controller node"
+    for node in groups[system.answers]:  # fall back to the next node if one is unreachable
         try:
-            return _parse_status(system, json.loads(ask(node, command(system))), workers)
+            return _parse_status(system, json.loads(run_remote(node, command(system))), workers)
         except ReadinessError as error:
             problem = error.message
         except (ValueError, TypeError, KeyError, AttributeError) as error:
-            problem = f"{system.status_program} printed something else than its status in JSON: {error}"
+            problem = f"{system.status_program} printed invalid status JSON: {error}"
             break
     return SystemStatus(name=system.name, kind=system.kind, error=problem)
 
@@ -44,19 +46,19 @@ def command(system: System) -> str:
 
 
 def _parse_status(system: System, output: Mapping[str, Any], workers: Collection[str]) -> SystemStatus:
-    """Return what a status program has printed; ``docs/playbooks.md`` has the format."""
-    found = {name: _worker(worker) for name, worker in output.get("workers", {}).items()}
+    """Parse the output of a status script. See ``docs/playbooks.md`` for the format."""
+    reported = {name: _parse_worker(worker) for name, worker in output.get("workers", {}).items()}
     return SystemStatus(
         name=system.name,
         kind=system.kind,
-        workers={**dict.fromkeys(workers, _UNKNOWN), **found},
-        partitions=tuple(_partition(one) for one in output.get("partitions", ())),
-        problems=tuple(printable(str(one)) for one in output.get("problems", ())),
-        notes=tuple(printable(str(one)) for one in output.get("notes", ())),
+        workers={**dict.fromkeys(workers, _UNKNOWN), **reported},
+        partitions=tuple(_parse_partition(item) for item in output.get("partitions", ())),
+        problems=tuple(printable(str(item)) for item in output.get("problems", ())),
+        notes=tuple(printable(str(item)) for item in output.get("notes", ())),
     )
 
 
-def _worker(output: Mapping[str, Any]) -> Worker:
+def _parse_worker(output: Mapping[str, Any]) -> Worker:
     return Worker(
         state=printable(str(output["state"])),
         usable=bool(output["usable"]),
@@ -64,7 +66,7 @@ def _worker(output: Mapping[str, Any]) -> Worker:
     )
 
 
-def _partition(output: Mapping[str, Any]) -> Partition:
+def _parse_partition(output: Mapping[str, Any]) -> Partition:
     return Partition(
         name=printable(str(output["name"])),
         state=printable(str(output["state"])),

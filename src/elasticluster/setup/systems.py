@@ -1,4 +1,4 @@
-"""Systems that a cluster can have: roles that describe themselves in ``meta/service.yml``.
+"""The catalog of systems. A system is a role with a ``meta/service.yml`` file.
 
 ``docs/playbooks.md`` describes the format.
 """
@@ -20,12 +20,12 @@ from elasticluster.model import Json
 from elasticluster.setup.archives import archive_problem, checksum_problem, mismatch, missing_checksum
 
 ROLES = Path(__file__).resolve().parent.parent / "playbooks" / "roles"
-"""Where the roles are that come with this package."""
+"""Directory of the bundled roles."""
 
 CLASSES = ("storage", BATCH, "data", "monitoring")
-"""Classes of systems, in the order in which they are set up."""
+"""System classes, in setup order."""
 
-_DESCRIPTION = Path("meta", "service.yml")
+_SERVICE_FILE = Path("meta", "service.yml")
 _COUNT_RE = re.compile(r"([0-9]+)(\+?)")
 _PORTS_RE = re.compile(r"([0-9]+)(?:-([0-9]+))?(?:/(tcp|udp))?")
 _MAX_PORT = 65535
@@ -33,17 +33,17 @@ _MAX_PORT = 65535
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Group:
-    """A group of nodes that do the same for a system.
+    """An inventory group defined by a system.
 
     Attributes:
-        least: how many nodes it needs.
-        most: how many it may have; None: any number.
+        least: minimum number of nodes.
+        most: maximum number of nodes; None for no limit.
         runs_jobs: whether its nodes run the users' jobs.
-        informed: whether its nodes have to learn of nodes that join or leave.
-        holds_data: whether data of users is lost with a node that is destroyed before it has left.
-        own_kernel: whether its nodes need a kernel of their own, which containers do not have.
-        settled: whether it keeps the nodes that it was set up with: none can be added later.
-        formerly: older names, which may still be used.
+        informed: whether its nodes are reconfigured when cluster membership changes.
+        holds_data: whether destroying a node without draining it loses user data.
+        own_kernel: whether its nodes need their own kernel, which rules out containers.
+        settled: whether adding nodes after the first setup is forbidden.
+        formerly: legacy aliases for the group.
     """
 
     least: int = 0
@@ -61,21 +61,21 @@ class System:
     """A batch system, a file system or another service that a role sets up.
 
     Attributes:
-        name: of the role.
-        folder: of the role.
+        name: role name.
+        folder: role directory.
         kind: one of :data:`CLASSES`.
-        groups: by name.
-        answers: group whose first node answers for the system: who is at work, how it is.
-        secrets: names of the secrets that the role needs, made once for each cluster.
-        group_sets: names that stand for several groups.
-        notes: what users are told of names of groups, by name.
-        memory_mb: how much memory each of its nodes needs at least; 0 if little is enough.
-        checked_release: the only release whose checksum the role has, where its makers publish none.
-        pages: its web pages by name: ``port``, ``path``, ``group``, whose nodes have them; ``loopback`` if
-            only the node itself reaches them; ``token``, the name of the secret that they ask for.
-        releases: the oldest release of each distribution that has packages, or the oldest and the newest
-            (``12-13``), by the ``ID`` in os-release(5); empty if any has.
-        instead: groups of another system that does much the same, for images without packages.
+        groups: groups by name.
+        answers: group whose first node handles job and status queries.
+        secrets: names of the secrets to generate once per cluster.
+        group_sets: aliases that expand to several groups.
+        notes: informational notes by group name.
+        memory_mb: minimum memory per node; 0 for no minimum.
+        checked_release: version whose checksum the role bundles, if upstream publishes no checksums.
+        pages: web interfaces by name. Each has a ``port``, a ``path``, the ``group`` that serves it,
+            a ``loopback`` flag (listens on localhost only) and the name of its ``token`` secret.
+        releases: minimum release or release range (``12-13``) with packages, by os-release(5) ``ID``;
+            empty if unrestricted.
+        instead: alternative groups to suggest if the image has no packages.
         unauthenticated_ports: ports that only the cluster may reach, as ``8088/tcp`` or ``8030-8033/tcp``.
     """
 
@@ -100,11 +100,11 @@ class System:
 
     @property
     def packages_variable(self) -> str:
-        """The variable by which users name packages in place of the role's own."""
+        """Name of the variable that overrides the role's packages."""
         return f"{self.name}_packages"
 
     def variable_problem(self, name: str, value: Json) -> str:
-        """Return what is wrong with the value of one of the role's variables; empty if nothing."""
+        """Return an error message if a role variable has an invalid value."""
         if name == self.packages_variable and isinstance(value, list):
             problem = next(filter(None, map(package_problem, map(str, value))), "")
             return problem or self._check("variable_problem", name, value)
@@ -115,15 +115,15 @@ class System:
         return self._check("variable_problem", name, value)
 
     def kind_problem(self, kind: str) -> str:
-        """Return why nodes that run its jobs cannot be of a kind of that name; empty if they can."""
+        """Return an error message if `kind` is not a valid name for this system's worker nodes."""
         return self._check("kind_problem", kind)
 
     def cluster_problem(self, sizes: Mapping[str, int], variables: Mapping[str, Json]) -> str:
-        """Return what is wrong with groups and variables taken together; empty if nothing.
+        """Return an error message if the combination of group sizes and variables is invalid.
 
         Args:
-            sizes: number of nodes in each group; empty while that is not known.
-            variables: what is set for its nodes.
+            sizes: number of nodes in each group; empty if not yet known.
+            variables: variables set on the system's nodes.
         """
         return (
             mismatch(self.name, variables)
@@ -137,7 +137,7 @@ class System:
 
     @cached_property
     def _checks(self) -> ModuleType | None:
-        """The role's ``meta/checks.py``: what its argument specs cannot express."""
+        """The role's ``meta/checks.py``, for validation that argument specs cannot express."""
         path = self.folder / "meta" / "checks.py"
         if not path.is_file():
             return None
@@ -147,19 +147,19 @@ class System:
         module = importlib.util.module_from_spec(spec)
         try:
             spec.loader.exec_module(module)
-        except Exception as exc:  # a user's own code may raise anything
-            raise ConfigurationError(f"{path} cannot be run: {type(exc).__name__}: {exc}") from exc
+        except Exception as exc:  # custom roles may raise anything
+            raise ConfigurationError(f"Could not load {path}: {type(exc).__name__}: {exc}") from exc
         return module
 
     @property
     def status_program(self) -> Path | None:
-        """The program that tells how the system is; None if there is none."""
+        """Path of the role's status script, if it has one."""
         path = self.folder / "files" / "status.py"
         return path if path.is_file() else None
 
     @property
     def informed(self) -> tuple[str, ...]:
-        """Groups whose nodes all have to learn of nodes that join or leave."""
+        """Groups that are reconfigured when cluster membership changes."""
         return tuple(name for name, group in self.groups.items() if group.informed)
 
     @property
@@ -175,59 +175,61 @@ class Catalog:
     """All systems that a cluster can have.
 
     Args:
-        folders: folders with roles; a role without a description of a system is left out.
+        folders: directories to search for roles that have a ``meta/service.yml`` file.
     """
 
     def __init__(self, folders: Iterable[Path]) -> None:
-        paths = [path for folder in folders for path in sorted(folder.glob(f"*/{_DESCRIPTION}"))]
-        found = [_read(path) for path in paths]
-        self.systems = tuple(sorted(found, key=lambda one: (CLASSES.index(one.kind), one.name)))
+        paths = [path for folder in folders for path in sorted(folder.glob(f"*/{_SERVICE_FILE}"))]
+        systems = [_load_system(path) for path in paths]
+        self.systems = tuple(sorted(systems, key=lambda system: (CLASSES.index(system.kind), system.name)))
         self.groups: dict[str, System] = {}
-        self._present: dict[str, tuple[str, ...]] = {}
+        self._aliases: dict[str, tuple[str, ...]] = {}
         names: dict[str, System] = {}
-        for system in found:
-            self._claim(names, system.name, system)
+        for system in systems:
+            self._register(names, system.name, system)
             for name, group in system.groups.items():
-                self._claim(self.groups, name, system)
-                self._present |= dict.fromkeys(group.formerly, (name,))
-            self._present |= system.group_sets
-        for system in found:
+                self._register(self.groups, name, system)
+                self._aliases |= dict.fromkeys(group.formerly, (name,))
+            self._aliases |= system.group_sets
+        for system in systems:
             self._check_names(system)
 
     def _check_names(self, system: System) -> None:
-        """Refuse groups that no role has, where a description names those of any role."""
-        named = [(f"group_sets.{name}", part) for name, parts in system.group_sets.items() for part in parts]
-        named += [(f"pages.{name}.group", page["group"]) for name, page in system.pages.items()]
-        for key, group in named:
+        """Reject ``group_sets`` and ``pages`` entries that refer to undefined groups."""
+        references = [
+            (f"group_sets.{name}", part) for name, parts in system.group_sets.items() for part in parts
+        ]
+        references += [(f"pages.{name}.group", page["group"]) for name, page in system.pages.items()]
+        for key, group in references:
             if group not in self.groups:
                 raise ConfigurationError(
-                    f"{system.folder / _DESCRIPTION}: {key}: no role has a group '{group}'."
+                    f"{system.folder / _SERVICE_FILE}: {key}: no role defines group '{group}'."
                 )
 
     @staticmethod
-    def _claim(names: dict[str, System], name: str, system: System) -> None:
+    def _register(names: dict[str, System], name: str, system: System) -> None:
         other = names.setdefault(name, system)
         if other is not system:
             raise ConfigurationError(
-                f"'{name}' means two things: in {other.folder} and in {system.folder}.",
-                hint="Choose another name in your own role.",
+                f"'{name}' is defined in both {other.folder} and {system.folder}.",
+                hint="Use a different name in your custom role.",
             )
 
     @property
     def older(self) -> Mapping[str, tuple[str, ...]]:
-        """Older names of groups, and names that stand for several: what each means now."""
-        return self._present
+        """Canonical group names for each legacy name or group set."""
+        return self._aliases
 
     @property
     def notes(self) -> Mapping[str, str]:
         return {group: text for system in self.systems for group, text in system.notes.items()}
 
     def present_names(self, groups: Iterable[str]) -> tuple[str, ...]:
-        return tuple(dict.fromkeys(name for group in groups for name in self._present.get(group, (group,))))
+        return tuple(dict.fromkeys(name for group in groups for name in self._aliases.get(group, (group,))))
 
     def present_name(self, group: str) -> str:
-        """Return the present name of a group; one that stands for several keeps its own."""
-        names = self._present.get(group, (group,))
+        """Return a group's canonical name. Aliases for several groups are returned unchanged."""
+        names = self._aliases.get(group, (group,))
         return names[0] if len(names) == 1 else group
 
     def systems_of(self, groups: Iterable[str]) -> tuple[System, ...]:
@@ -236,13 +238,13 @@ class Catalog:
 
 
 def package_problem(package: str) -> str:
-    """Return why a package cannot be had that a user has named; empty if it can, or that is unknown yet."""
+    """Return an error message unless `package` is a package name, a URL or an existing file."""
     if "://" in package or not ("/" in package or package.endswith((".deb", ".rpm"))):
         return ""
     path = Path(package).expanduser()
     if not path.is_absolute():
-        return f"expected the name of a package, a URL, or the absolute path of a file, not '{package}'"
-    return "" if path.is_file() else f"there is no file '{package}'"
+        return f"expected a package name, a URL or an absolute file path, not '{package}'"
+    return "" if path.is_file() else f"file '{package}' not found"
 
 
 @cache
@@ -250,26 +252,28 @@ def catalog(folders: tuple[str, ...] = ()) -> Catalog:
     return Catalog([ROLES, *map(Path, folders)])
 
 
-def _read(path: Path) -> System:
+def _load_system(path: Path) -> System:
     import yaml
     from voluptuous import Invalid
 
     try:
-        said = yaml.safe_load(path.read_text(encoding="utf-8-sig"))
-        return _system(path.parents[1], _schema()(said))
+        data = yaml.safe_load(path.read_text(encoding="utf-8-sig"))
+        return _build_system(path.parents[1], _build_schema()(data))
     except (OSError, ValueError, yaml.YAMLError) as exc:
-        raise ConfigurationError(f"{path} cannot be read: {exc}") from exc
+        raise ConfigurationError(f"Could not read {path}: {exc}") from exc
     except Invalid as exc:
-        where = ".".join(map(str, exc.path))
-        raise ConfigurationError(f"{path}: {f'{where}: ' if where else ''}{exc.error_message}.") from exc
+        location = ".".join(map(str, exc.path))
+        raise ConfigurationError(
+            f"{path}: {f'{location}: ' if location else ''}{exc.error_message}."
+        ) from exc
 
 
-def _schema() -> Any:
+def _build_schema() -> Any:
     from voluptuous import All, Any, In, Length, Optional, Required, Schema
 
     names = All([str], Length(min=1))
     group = {
-        Optional("nodes", default="0+"): _count,
+        Optional("nodes", default="0+"): _parse_count,
         Optional("runs_jobs", default=False): bool,
         Optional("informed", default=False): bool,
         Optional("holds_data", default=False): bool,
@@ -296,20 +300,20 @@ def _schema() -> Any:
                     Optional("token", default=""): str,
                 }
             },
-            Optional("releases", default={}): {str: _release},
+            Optional("releases", default={}): {str: _parse_release},
             Optional("instead", default=[]): [str],
             Optional("unauthenticated_ports", default=[]): [_parse_ports],
         }
     )
 
 
-def _count(text: object) -> tuple[int, int | None]:
-    """Return how many nodes a group needs and may have: ``1`` is exactly one, ``1+`` is one or more."""
+def _parse_count(text: object) -> tuple[int, int | None]:
+    """Parse a node count into (minimum, maximum): ``1`` is exactly one, ``1+`` is one or more."""
     from voluptuous import Invalid
 
     match = _COUNT_RE.fullmatch(str(text))
     if not match:
-        raise Invalid(f"expected a number as 1, or a least number as 1+, not '{text}'")
+        raise Invalid(f"expected a count such as 1 or a minimum such as 1+, not '{text}'")
     return int(match[1]), None if match[2] else int(match[1])
 
 
@@ -325,46 +329,46 @@ def _parse_ports(text: object) -> str:
     raise Invalid(f"expected a port or range such as 8088, 8030-8033 or 8649/udp, not '{text}'")
 
 
-def _release(text: object) -> str:
-    """Return a release as os-release(5) writes it; YAML reads 24.10 as a number, which loses its end."""
+def _parse_release(text: object) -> str:
+    """Validate an OS release or range. Floats are rejected because YAML reads 24.10 as 24.1."""
     from voluptuous import Invalid
 
     if isinstance(text, str | int) and re.fullmatch(r"[\d.]*\d(-[\d.]*\d)?", str(text)):
         return str(text)
-    raise Invalid(f"expected a release as 12 or '22.04', in quotes if it has a dot, or 12-13, not {text}")
+    raise Invalid(f"expected a release such as 12, 12-13 or '22.04' (quoted if it has a dot), not {text}")
 
 
-def _system(folder: Path, said: Mapping[str, Any]) -> System:
+def _build_system(folder: Path, data: Mapping[str, Any]) -> System:
     from voluptuous import Invalid
 
-    if said["answers"] not in said["groups"]:
-        raise Invalid(f"expected one of its groups, not '{said['answers']}'", path=["answers"])
+    if data["answers"] not in data["groups"]:
+        raise Invalid(f"expected one of the role's groups, not '{data['answers']}'", path=["answers"])
     groups = {
         name: Group(
-            least=one["nodes"][0],
-            most=one["nodes"][1],
-            runs_jobs=one["runs_jobs"],
-            informed=one["informed"],
-            holds_data=one["holds_data"],
-            own_kernel=one["own_kernel"],
-            settled=one["settled"],
-            formerly=tuple(one["formerly"]),
+            least=group["nodes"][0],
+            most=group["nodes"][1],
+            runs_jobs=group["runs_jobs"],
+            informed=group["informed"],
+            holds_data=group["holds_data"],
+            own_kernel=group["own_kernel"],
+            settled=group["settled"],
+            formerly=tuple(group["formerly"]),
         )
-        for name, one in said["groups"].items()
+        for name, group in data["groups"].items()
     }
     return System(
         name=folder.name,
         folder=folder,
-        kind=said["class"],
+        kind=data["class"],
         groups=groups,
-        answers=said["answers"],
-        secrets=tuple(said["secrets"]),
-        group_sets={name: tuple(parts) for name, parts in said["group_sets"].items()},
-        notes=said["notes"],
-        memory_mb=said["memory_mb"],
-        checked_release=said["checked_release"],
-        pages=said["pages"],
-        releases=said["releases"],
-        instead=tuple(said["instead"]),
-        unauthenticated_ports=tuple(said["unauthenticated_ports"]),
+        answers=data["answers"],
+        secrets=tuple(data["secrets"]),
+        group_sets={name: tuple(parts) for name, parts in data["group_sets"].items()},
+        notes=data["notes"],
+        memory_mb=data["memory_mb"],
+        checked_release=data["checked_release"],
+        pages=data["pages"],
+        releases=data["releases"],
+        instead=tuple(data["instead"]),
+        unauthenticated_ports=tuple(data["unauthenticated_ports"]),
     )

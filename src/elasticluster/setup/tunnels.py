@@ -1,8 +1,7 @@
-"""Connections to the gateway that Ansible's connections to the nodes behind it go through.
+"""Shared SSH connections to the gateway for Ansible runs.
 
-sshd drops connections at random when many begin at the same time (``MaxStartups`` in sshd_config(5)), and
-each of Ansible's forks would begin one. So a few are opened before Ansible starts, one after another, and all
-forks share them.
+If every Ansible fork connected at once, sshd would drop connections at random (``MaxStartups`` in
+sshd_config(5)). Instead, a few connections are opened sequentially in advance and shared by all forks.
 """
 
 from __future__ import annotations
@@ -21,46 +20,46 @@ from elasticluster.engine.reach import targets_of
 from elasticluster.model import SshTarget
 from elasticluster.setup.inventory import nodes_at_hand
 
-_NODES = 100
-"""Nodes that share a connection: each costs the gateway one open file and us two, of 1024 as a rule."""
+_NODES_PER_TUNNEL = 100
+"""Each node uses one file descriptor on the gateway and two locally; the usual limit is 1024."""
 
 _MASTER = {"ControlMaster": "yes", "ControlPersist": "no", "ServerAliveInterval": "10"}
-_TIMEOUT = 20  # seconds for a connection
-_INTERVAL = 0.05  # seconds between two looks
+_TIMEOUT = 20  # seconds to connect
+_INTERVAL = 0.05  # seconds between polls
 
 
 @contextlib.contextmanager
-def tunnels(folder: Path, job: SetupJob, names: Collection[str]) -> Iterator[dict[str, str]]:
-    """Keep connections to the gateway open, as many as are needed.
+def tunnels(run_dir: Path, job: SetupJob, names: Collection[str]) -> Iterator[dict[str, str]]:
+    """Keep enough gateway connections open for the given nodes.
 
-    A connection that fails is no error: Ansible's own attempts then say what is wrong.
+    Connection failures are ignored, because Ansible reports them when it tries to connect.
 
     Yields:
-        by the name of each node behind a gateway, the path of the socket of its connection.
+        the control socket path for each node behind a gateway, by node name.
     """
     nodes = [node for node in nodes_at_hand(job) if not names or node.name in names]
-    behind = [target for target in targets_of(job.cluster, nodes, job.key) if target.via]
+    proxied = [target for target in targets_of(job.cluster, nodes, job.key) if target.via]
     sockets: dict[str, str] = {}
     with contextlib.ExitStack() as stack:
-        for number, start in enumerate(range(0, len(behind), _NODES)):
-            socket = folder / f"gateway{number}"
-            group = behind[start : start + _NODES]
-            if stack.enter_context(_connection(socket, group[0].via, job)):
+        for number, start in enumerate(range(0, len(proxied), _NODES_PER_TUNNEL)):
+            socket = run_dir / f"gateway{number}"
+            group = proxied[start : start + _NODES_PER_TUNNEL]
+            if stack.enter_context(_open_tunnel(socket, group[0].via, job)):
                 sockets |= dict.fromkeys((target.name for target in group), str(socket))
         yield sockets
 
 
 @contextlib.contextmanager
-def _connection(socket: Path, gateway: SshTarget | None, job: SetupJob) -> Iterator[bool]:
+def _open_tunnel(socket: Path, gateway: SshTarget | None, job: SetupJob) -> Iterator[bool]:
     if gateway is None:
         yield False
         return
-    own = {**_MASTER, "ControlPath": quoted(str(socket))}
-    options = connection_options(gateway, job.known_hosts_path, {**UNATTENDED, **own})
+    control = {**_MASTER, "ControlPath": quoted(str(socket))}
+    options = connection_options(gateway, job.known_hosts_path, {**UNATTENDED, **control})
     argv = ["ssh", "-N", *options, destination(gateway)]
-    silent = subprocess.DEVNULL
+    devnull = subprocess.DEVNULL
     environment = {**os.environ, **ENVIRONMENT}
-    with child(argv, env=environment, stdin=silent, stdout=silent, stderr=silent) as master:
+    with child(argv, env=environment, stdin=devnull, stdout=devnull, stderr=devnull) as master:
         deadline = time.monotonic() + _TIMEOUT
         while not socket.exists() and master.poll() is None and time.monotonic() < deadline:
             time.sleep(_INTERVAL)

@@ -1,4 +1,4 @@
-"""The variables of roles: which there are, and what a text in the configuration means."""
+"""Discovery, type conversion and validation of role variables."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _URLS = frozenset({"common_proxy_url", "common_package_mirror", "common_security
 _BAD_CHECKSUM_RE = re.compile(r"https?://[^#]*#(?!(sha256=[0-9a-fA-F]{64}|sha512=[0-9a-fA-F]{128})$)")
 _MOUNT_FIELDS = 4
 _DECIMAL_RE = re.compile(r"(0|-?[1-9][0-9]*)$")
-_TRUTH_RE = re.compile(r"(true|True|TRUE|false|False|FALSE)$")
+_BOOL_RE = re.compile(r"(true|True|TRUE|false|False|FALSE)$")
 _LOOKS_LIKE_JSON = re.compile(r"-?[1-9][0-9]*|0|true|false|\[.*\]|\{.*\}", re.DOTALL)
 
 
@@ -42,18 +42,18 @@ def known_variables(folders: tuple[str, ...] = ()) -> Mapping[str, Mapping[str, 
                 for entry_point in specs.values():
                     options.update(entry_point.get("options", {}))
             except (OSError, ValueError, TypeError, KeyError, AttributeError, yaml.YAMLError) as exc:
-                raise ConfigurationError(f"{path} cannot be read as argument specs: {exc}") from exc
+                raise ConfigurationError(f"Could not read argument specs from {path}: {exc}") from exc
     return options
 
 
 def typed(name: str, value: Json, *, older: bool = True, folders: tuple[str, ...] = ()) -> Json:
-    """Return the value of a variable as its role expects it.
+    """Convert a variable's value to the type that its role declares.
 
-    A variable that no shipped role knows becomes what it looks like: an integer, ``true`` or ``false``, a
-    list or a dictionary; anything else stays text, so that a version ``1.10`` does not become a number.
+    Undeclared variables are parsed as integers, booleans, lists or dictionaries if they look like one.
+    Anything else stays a string, so that a version such as ``1.10`` does not become a float.
 
     Raises:
-        ValueError: the text is not what the role expects; says what that is.
+        ValueError: the value is invalid for this variable.
     """
     if not isinstance(value, str):
         return value
@@ -62,13 +62,13 @@ def typed(name: str, value: Json, *, older: bool = True, folders: tuple[str, ...
     if spec is None:
         return _parse_unknown(value)
     if name in _URLS and value and not _URL_RE.fullmatch(value):
-        raise ValueError("expected http://HOST:PORT or the like, without user and password")
+        raise ValueError("expected a URL such as http://HOST:PORT, without a user name or password")
     converted = _CONVERTERS.get(spec.get("type", "str"), str)(SUCCESSORS.get(name, {}).get(value, value))
     choices = spec.get("choices")
     if choices and converted not in choices:
         raise ValueError(f"expected {', '.join(map(str, choices))}, not '{value}'")
     if name == "common_trusted_networks":
-        _validate_networks(_list(value))
+        _validate_networks(_parse_list(value))
     return converted
 
 
@@ -109,19 +109,19 @@ def _validate_networks(networks: list[Json]) -> None:
 
 
 def set_for_roles(
-    given: Mapping[str, Json], *, older: bool = True, folders: tuple[str, ...] = ()
+    variables: Mapping[str, Json], *, older: bool = True, folders: tuple[str, ...] = ()
 ) -> dict[str, Json]:
-    """Return variables as they are set on a node: typed, and older ones under their present names too."""
-    values = {name: typed(name, value, older=older, folders=folders) for name, value in given.items()}
-    return _under_present_names(given) | values
+    """Convert variables to their declared types, and also set legacy ones under their current names."""
+    values = {name: typed(name, value, older=older, folders=folders) for name, value in variables.items()}
+    return _resolve_aliases(variables) | values
 
 
-def _under_present_names(given: Mapping[str, Json]) -> dict[str, Json]:
-    present = {}
-    for name in filter(OLD.__contains__, given):
-        with contextlib.suppress(ValueError):  # a playbook of the user's may mean something else by the name
-            present[OLD[name]] = typed(name, given[name])
-    return present
+def _resolve_aliases(variables: Mapping[str, Json]) -> dict[str, Json]:
+    resolved = {}
+    for name in filter(OLD.__contains__, variables):
+        with contextlib.suppress(ValueError):  # a custom playbook may use the name differently
+            resolved[OLD[name]] = typed(name, variables[name])
+    return resolved
 
 
 def _parse_unknown(text: str) -> Json:
@@ -137,17 +137,17 @@ def _parse_yaml(text: str) -> Json:
     import yaml
 
     try:
-        return _loader()(text).get_single_data()
+        return _build_loader()(text).get_single_data()
     except yaml.YAMLError:
         raise ValueError("invalid YAML; check its quotes and brackets") from None  # it may hold a secret
 
 
 @cache
-def _loader() -> type[yaml.SafeLoader]:
-    """Return YAML's loader for which ``12:00:00`` is no number to the base of 60, ``0700`` none to that of 8.
+def _build_loader() -> type[yaml.SafeLoader]:
+    """Return a YAML loader that does not read ``12:00:00`` as base 60 or ``0700`` as octal.
 
-    Times and modes are written like this in the files of services. A date stays text too, as JSON has none.
-    So do ``on``, ``off``, ``yes`` and ``no``: services tell them from each other and from ``true``.
+    Service configuration files use these forms for times and modes. Dates also stay strings, since JSON has
+    no date type. So do ``on``, ``off``, ``yes`` and ``no``, which services do not treat as interchangeable.
     """
     import yaml
 
@@ -161,13 +161,13 @@ def _loader() -> type[yaml.SafeLoader]:
         for first, resolvers in yaml.SafeLoader.yaml_implicit_resolvers.items()
     }
     Loader.add_implicit_resolver("tag:yaml.org,2002:int", _DECIMAL_RE, list("-0123456789"))
-    Loader.add_implicit_resolver("tag:yaml.org,2002:bool", _TRUTH_RE, list("tTfF"))
+    Loader.add_implicit_resolver("tag:yaml.org,2002:bool", _BOOL_RE, list("tTfF"))
     return Loader
 
 
-def _integer(text: str) -> int:
+def _parse_int(text: str) -> int:
     if not WHOLE_RE.fullmatch(text):
-        raise ValueError(f"expected a whole number, not '{text}'")
+        raise ValueError(f"expected an integer, not '{text}'")
     return int(text)
 
 
@@ -178,13 +178,13 @@ def _parse_float(text: str) -> float:
     raise ValueError(f"expected a number, not '{text}'")
 
 
-def _boolean(text: str) -> bool:
+def _parse_bool(text: str) -> bool:
     if text.lower() not in TRUTH:
         raise ValueError(f"expected yes or no, not '{text}'")
     return TRUTH[text.lower()]
 
 
-def _list(text: str) -> list[Json]:
+def _parse_list(text: str) -> list[Json]:
     if text.startswith("["):
         value = _parse_yaml(text)
         if isinstance(value, list):
@@ -192,7 +192,7 @@ def _list(text: str) -> list[Json]:
     return [item.strip() for item in text.split(",") if item.strip()]
 
 
-def _dictionary(text: str) -> dict[str, Json]:
+def _parse_dict(text: str) -> dict[str, Json]:
     value: Json = _parse_yaml(text)
     if isinstance(value, dict):
         return value
@@ -202,9 +202,9 @@ def _dictionary(text: str) -> dict[str, Json]:
 _CONVERTERS: Mapping[str, Callable[[str], Json]] = {
     "raw": _parse_unknown,
     "float": _parse_float,
-    "int": _integer,
-    "bool": _boolean,
-    "list": _list,
-    "dict": _dictionary,
+    "int": _parse_int,
+    "bool": _parse_bool,
+    "list": _parse_list,
+    "dict": _parse_dict,
 }
 """Converters by Ansible argument type. Other types, such as ``path``, stay strings."""

@@ -1,4 +1,4 @@
-"""Plays on this computer, with what roles are told of a small cluster."""
+"""Runs plays on localhost with the variables of a small cluster."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ REGISTERED = {
     "stat": {"exists": True},
     "files": [],
 }
-CONTAINER = {  # what the module slurm_facts finds in a container of Debian 13
+CONTAINER = {  # slurm_facts result for a Debian 13 container
     "version": [24, 11],
     "plugins": ["cgroup_v1", "cgroup_v2", "mpi_pmix_v5"],
     "cgroups": "",
@@ -38,7 +38,7 @@ CONTAINER = {  # what the module slurm_facts finds in a container of Debian 13
     "pmix": "/usr/lib/libpmix.so.2",
     "memory": {},
 }
-SAID = {"compute001": {"cpus": 2, "memory_mb": 2048}}  # by the provider; the user has to say the other's
+SAID = {"compute001": {"cpus": 2, "memory_mb": 2048}}  # from the provider; big001 is configured below
 SET: dict[str, dict[str, Any]] = {
     "big001": {
         "slurm_cpus": 4,
@@ -56,10 +56,10 @@ def tasks() -> list[dict[str, Any]]:
 
 
 def cluster(shared_home: str) -> dict[str, Any]:
-    """Return what roles are told of a cluster with a frontend and two workers, each of a kind of its own."""
-    said = {"private_ip": None, "image_user": "debian"}
+    """Return the ``elasticluster`` variable for a frontend and two workers of different kinds."""
+    defaults = {"private_ip": None, "image_user": "debian"}
     return {
-        "nodes": {name: said | {"kind": kind} | SAID.get(name, {}) for name, kind in KINDS.items()},
+        "nodes": {name: defaults | {"kind": kind} | SAID.get(name, {}) for name, kind in KINDS.items()},
         "kinds": {"frontend": ["slurm_master"], "compute": ["slurm_worker"], "big": ["slurm_worker"]},
         "groups": GROUPS,
         "members": GROUPS,
@@ -74,7 +74,7 @@ def cluster(shared_home: str) -> dict[str, Any]:
 
 
 def inventory() -> dict[str, Any]:
-    """Return three nodes that are all this computer, with the variables of all roles."""
+    """Return an inventory of three localhost nodes with every role's variables."""
     variables = {
         "ansible_connection": "local",
         "ansible_python_interpreter": sys.executable,
@@ -92,7 +92,7 @@ def inventory() -> dict[str, Any]:
     for role in ROLES.iterdir():
         for file in role.glob("[dv]*/main.yml"):  # defaults and vars
             variables |= yaml.safe_load(file.read_text(encoding="utf-8"))
-    del variables["slurm_features"]  # a role's defaults are not among `hostvars`, which are asked for it
+    del variables["slurm_features"]  # read through `hostvars`, which excludes role defaults
     variables |= {task["register"]: REGISTERED for task in tasks() if "register" in task}
     variables["slurm_node"] = CONTAINER
     groups = {"slurm_master": ["frontend001"], "slurm_worker": WORKERS}
@@ -105,7 +105,7 @@ def play(folder: Path, *steps: dict[str, Any]) -> subprocess.CompletedProcess[st
     playbook = {"hosts": "all", "gather_facts": False, "tasks": list(steps)}
     (folder / "play.json").write_text(json.dumps([playbook]))
     program = Path(sys.executable).with_name("ansible-playbook")
-    filters = ":".join(map(str, ROLES.glob("*/filter_plugins")))  # these plays are not the roles' own
+    filters = ":".join(map(str, ROLES.glob("*/filter_plugins")))  # these plays run outside the roles
     settings = {"ANSIBLE_FILTER_PLUGINS": filters, "ANSIBLE_LOCAL_TEMP": str(folder), "ANSIBLE_NOCOLOR": "1"}
     return subprocess.run(
         [program, "--inventory=inventory.json", "play.json"],

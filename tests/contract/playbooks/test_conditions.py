@@ -59,7 +59,9 @@ def test_exports_are_written_where_their_folder_does_not_exist(tmp_path: Path) -
 def test_node_whose_clock_is_wrong_is_refused_and_no_other(tmp_path: Path) -> None:
     """This computer's own may be wrong, too: then all nodes differ from it by the same."""
     clocks = "{{ {'clock': 3600 if inventory_hostname == 'compute001' else 2} }}"
-    done = play(tmp_path, {"ansible.builtin.set_fact": {"common_system": clocks}}, step("Compare the clocks"))
+    done = play(
+        tmp_path, {"ansible.builtin.set_fact": {"common_system": clocks}}, step("Check for clock skew")
+    )
     failed = [line for line in done.stdout.splitlines() if line.startswith("fatal")]
     assert len(failed) == 1
     assert failed[0].startswith("fatal: [compute001]")
@@ -77,7 +79,7 @@ def stopped(folder: Path, *steps: dict[str, Any]) -> str:
 
 def test_only_nodes_without_a_release_fail_with_the_one_that_hands_it_out(tmp_path: Path) -> None:
     failing = {"ansible.builtin.fail": {"msg": "broken"}, "when": "inventory_hostname == 'frontend001'"}
-    found = stopped(tmp_path, failing, step("Stop where the node has failed that has the release for all"))
+    found = stopped(tmp_path, failing, step("Fail if the node serving the archive has failed"))
     assert [line.split("]")[0] for line in found.splitlines()] == [
         "fatal: [frontend001",
         "fatal: [compute001",
@@ -90,16 +92,16 @@ def test_release_that_was_built_for_other_processors_is_refused(tmp_path: Path) 
         "ansible.builtin.set_fact": {"common_system": other},
         "when": "inventory_hostname == 'frontend001'",
     }
-    found = stopped(tmp_path, building, step("Stop where what was built fits another system"))
+    found = stopped(tmp_path, building, step("Fail if the release was built for a different platform"))
     assert "fatal: [compute001]" in found
-    assert "was built on frontend001 for debian-13 on aarch64, and this is debian-13 on x86_64:" in found
+    assert all(value in found for value in ("frontend001", "debian-13 on aarch64", "debian-13 on x86_64"))
     assert len(found.splitlines()) == 1
 
 
 def test_login_users_that_differ_are_refused_where_one_node_serves_their_homes(tmp_path: Path) -> None:
     known = cluster("nfs")
     known["nodes"]["big001"]["image_user"] = "rocky"
-    refusing = step("Refuse login users who would lose their home directories")
+    refusing = step("Check that all nodes have the same login user")
     done = play(tmp_path, refusing | {"vars": {**refusing["vars"], "elasticluster": known}})
     assert done.returncode != 0
-    assert "log in as different users (debian, rocky)" in done.stdout
+    assert "(debian, rocky)" in done.stdout

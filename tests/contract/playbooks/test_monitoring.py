@@ -15,7 +15,7 @@ def test_node_that_is_down_stays_known_until_it_leaves(tmp_path: Path) -> None:
     told["groups"] = told["groups"] | {"ganglia_monitor": NODES[:1], "prometheus_node": NODES[:1]}
     told["members"] = told["members"] | {"ganglia_monitor": NODES, "prometheus_node": NODES}
     tasks = yaml.safe_load((ROLES / "ganglia/tasks/master.yml").read_text())
-    (forgetting,) = [task["vars"] for task in tasks if task["name"] == "Forget the nodes that have left"]
+    (forgetting,) = [task["vars"] for task in tasks if task["name"] == "Delete metrics for removed nodes"]
     histories = [{"path": f"/rrds/{name}"} for name in ["__SummaryInfo__", "compute003", *NODES]]
     known = {"elasticluster": told, "ganglia_histories": {"files": histories}, **forgetting}
     template = f"lookup('ansible.builtin.template', '{ROLES}/prometheus/templates/nodes.yml.j2') | from_yaml"

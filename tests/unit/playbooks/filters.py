@@ -1,4 +1,4 @@
-"""Filters of a role, as Ansible finds them."""
+"""Loads a role's filter plugins."""
 
 from __future__ import annotations
 

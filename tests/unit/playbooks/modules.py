@@ -1,4 +1,4 @@
-"""Ansible modules of ours, run as programs, with stand-ins for those of a node."""
+"""Runs the bundled Ansible modules against stub commands."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from typing import Any
 
 
 def run_module(module: Path, node: Path, **options: Any) -> Any:
-    """Return what a module says in a folder whose programs come before the real ones."""
-    done = subprocess.run(
+    """Run a module with the `node` directory first on PATH, and return its result."""
+    result = subprocess.run(
         [sys.executable, "-W", "ignore", module],
         cwd=node,
         env=os.environ | {"PATH": f"{node}:{os.environ['PATH']}"},
@@ -21,5 +21,5 @@ def run_module(module: Path, node: Path, **options: Any) -> Any:
         text=True,
         check=False,
     )
-    assert done.stdout, done.stderr
-    return json.loads(done.stdout)
+    assert result.stdout, result.stderr
+    return json.loads(result.stdout)

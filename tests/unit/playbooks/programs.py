@@ -1,4 +1,4 @@
-"""A folder in which programs stand in for those of a node, before the real ones."""
+"""Stub commands that shadow the real ones on PATH."""
 
 from __future__ import annotations
 
@@ -21,5 +21,5 @@ def on(node: Path, *command: str, home: str = "") -> subprocess.CompletedProcess
 
 
 def told(node: Path) -> list[str]:
-    """Return what the stand-ins were told to do."""
+    """Return the calls that the stubs recorded."""
     return (node / "done").read_text().splitlines() if (node / "done").exists() else []

@@ -84,22 +84,24 @@ def test_service_that_does_not_start_says_why(node: Path, logged: str, why: str)
     (node / "active").unlink()
     (node / "broken").touch()
     (node / "logged").write_text(logged)
-    assert start(node)["msg"] == f"slurmd does not start{why}"
+    summary, separator, detail = start(node)["msg"].partition(":")
+    assert summary.startswith("slurmd ")
+    assert separator + detail == why
 
 
 def test_service_is_waited_for_until_it_answers(node: Path) -> None:
     assert start(node, "sh -c 'test -e asked || { touch asked; exit 1; }'")["changed"] is False
 
 
-def test_service_that_ends_instead_of_answering_says_why(node: Path) -> None:
+def test_service_that_ends_instead_of_answering_says_why(node: Path, snapshot) -> None:
     (node / "logged").write_text("fatal: CLUSTER ID MISMATCH.")
-    said = start(node, "sh -c 'rm active; exit 1'")
-    assert said["msg"] == "slurmd has ended: fatal: CLUSTER ID MISMATCH."
+    result = start(node, "sh -c 'rm active; exit 1'")
+    assert result["msg"] == snapshot("slurmd", "fatal: CLUSTER ID MISMATCH.")
 
 
-def test_command_that_cannot_read_its_configuration_is_not_tried_again(node: Path) -> None:
-    said = start(node, "sh -c 'echo error: key Foo; echo fatal: unable to read; exit 1'")
-    assert said["msg"] == "slurmd cannot be asked: error: key Foo; fatal: unable to read"
+def test_command_that_cannot_read_its_configuration_is_not_tried_again(node: Path, snapshot) -> None:
+    result = start(node, "sh -c 'echo error: key Foo; echo fatal: unable to read; exit 1'")
+    assert result["msg"] == snapshot("slurmd", "error: key Foo; fatal: unable to read")
 
 
 @pytest.mark.parametrize("jobs", ['["app-1"]', "[]", None], ids=["busy", "idle", "down"])

@@ -127,7 +127,7 @@ def test_readmes_have_the_present_options() -> None:
 def test_stale_table_is_found_and_left_alone_by_a_check(checkout: Path) -> None:
     readme = checkout / "src/elasticluster/playbooks/roles/web/README.md"
     before = readme.read_text(encoding="utf-8")
-    said = "src/elasticluster/playbooks/roles/web/README.md: is not what scripts/role-readmes writes\n"
+    said = "src/elasticluster/playbooks/roles/web/README.md: out of date; run scripts/role-readmes\n"
     assert role_readmes(checkout, "--check") == (1, said)
     assert readme.read_text(encoding="utf-8") == before
 

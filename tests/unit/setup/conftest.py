@@ -1,4 +1,4 @@
-"""A small Slurm cluster, as the engine hands it to setup."""
+"""Fixtures for a small Slurm cluster."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ def node(name: str, **changes: Any) -> NodeRecord:
     spec = NodeSpec(
         kind=name.rstrip("0123456789"), image_id="debian-13", image_user="debian", flavor="1cpu-2ram"
     )
-    made = NodeRecord(
+    record = NodeRecord(
         name=name, spec=spec, state=NodeState.REACHABLE, public_ip="127.0.0.1", private_ip="10.0.0.9"
     )
-    return replace(made, **changes)
+    return replace(record, **changes)
 
 
 @pytest.fixture(scope="session")
@@ -45,7 +45,7 @@ def job(cluster: ClusterRecord) -> SetupJob:
         key=KeyPair(name="key", public_path="/keys/id.pub", private_path="/keys/id"),
         known_hosts_path="/state/slurm known_hosts",
         node_vars={
-            one.name: {"cpus": 1, "memory_mb": 2048, "shared_home": "volume"} for one in cluster.nodes
+            member.name: {"cpus": 1, "memory_mb": 2048, "shared_home": "volume"} for member in cluster.nodes
         },
     )
 

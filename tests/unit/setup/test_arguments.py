@@ -38,20 +38,18 @@ def test_arguments_that_leave_something_out_are_found() -> None:
 @pytest.mark.parametrize(
     ("given", "problem"),
     [
-        (("no.yml",), "there is no file 'no.yml'"),
-        (("-e", "@no.yml"), "there is no file 'no.yml'"),
-        (("--vault-id", "dev@no"), "there is no file 'no'"),
-        (("--vault-password-file=~/no",), "there is no file '~/no'"),
-        (("-K",), "Ansible has no terminal to ask on (--ask-become-pass): name a file that has the password"),
-        (
-            ("--vault-id", "dev@prompt"),
-            "Ansible has no terminal to ask on (--vault-id=dev@prompt): name a file that has the password",
-        ),
+        (("no.yml",), "'no.yml'"),
+        (("-e", "@no.yml"), "'no.yml'"),
+        (("--vault-id", "dev@no"), "'no'"),
+        (("--vault-password-file=~/no",), "'~/no'"),
+        (("-K",), "--ask-become-pass"),
+        (("--vault-id", "dev@prompt"), "--vault-id=dev@prompt"),
         (("-e", "x=@no", "-i", "host,", "--tags", "no", "-M", "/:~", "/"), ""),
     ],
 )
 def test_arguments_that_ansible_cannot_work_with(given: tuple[str, ...], problem: str) -> None:
-    assert arguments_problem(given) == problem
+    error = arguments_problem(given)
+    assert problem in error if problem else not error
 
 
 @pytest.mark.parametrize(

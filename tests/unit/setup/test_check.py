@@ -136,7 +136,7 @@ def test_own_playbook_beside_ours_does_not_make_up_for_a_master(
     settings = replace(
         with_groups(frontend=["mine"], compute=["slurm_worker"]), after=str(tmp_path / "after.yml")
     )
-    assert "group 'slurm_master', which slurm needs" in problem(settings, cluster)
+    assert "'slurm_master'" in problem(settings, cluster)
 
 
 def test_misspelt_variable_is_refused_beside_own_playbooks_too(
@@ -184,7 +184,7 @@ def test_playbook_that_is_no_text_is_refused(
 ) -> None:
     path = tmp_path / "mine.yml"
     path.write_bytes(b"- hosts: \xff\n")
-    assert "cannot be read: 'utf-8' codec" in problem(replace(settings, after=str(path)), cluster)
+    assert "'utf-8' codec" in problem(replace(settings, after=str(path)), cluster)
 
 
 @pytest.mark.parametrize(

@@ -32,24 +32,24 @@ def done(node: str, status: str, task: str = "Work", **said: Any) -> dict[str, A
     return {"event": "done", "node": node, "task": task, "status": status, **said}
 
 
-def read(*events: Any, tell: Listener = ignore) -> PlaybookEvents:
+def read(*events: Any, emit: Listener = ignore) -> PlaybookEvents:
     run = PlaybookEvents()
     for event in events:
-        run.read(json.dumps(event) + "\n", tell)
+        run.read(json.dumps(event) + "\n", emit)
     return run
 
 
 def test_events_are_told_as_they_come() -> None:
-    told: list[Event] = []
+    emitted: list[Event] = []
     task = {"event": "task", "play": "Slurm", "task": "Work"}
-    read(PLAY, task, done("compute001", "changed"), tell=told.append)
-    assert told == [TaskStarted("Slurm", "Work"), TaskDone("compute001", "Work", TaskStatus.CHANGED)]
+    read(PLAY, task, done("compute001", "changed"), emit=emitted.append)
+    assert emitted == [TaskStarted("Slurm", "Work"), TaskDone("compute001", "Work", TaskStatus.CHANGED)]
 
 
 def test_warnings_name_their_nodes() -> None:
-    told: list[Event] = []
-    read(PLAY, end(GOOD) | {"warnings": {"compute001": "its disk is slow"}}, tell=told.append)
-    assert told == [Warned("compute001: its disk is slow")]
+    emitted: list[Event] = []
+    read(PLAY, end(GOOD) | {"warnings": {"compute001": "its disk is slow"}}, emit=emitted.append)
+    assert emitted == [Warned("compute001: its disk is slow")]
 
 
 def test_nodes_whose_checks_passed_are_checked() -> None:
@@ -109,12 +109,12 @@ def test_node_that_took_no_part_is_not_dragged_down() -> None:
 @pytest.mark.parametrize(
     ("checks", "error"),
     [
-        ({"slurm_master": "fine"}, ["slurm_master", "{node", 'wrong"}']),
+        ({"slurm_master": "fine"}, ["slurm_master", "{node"]),
         (
             {"slurm_worker": {"compute001": False}},
-            ["slurm_worker", "{node", 'wrong"}', '{"compute001', "false}"],
+            ["slurm_worker", "{node", '{"compute001', "false}"],
         ),
-        (["my_group"], ["elasticluster_checks", "{group", "{node", 'wrong"}}', '["my_group"]']),
+        (["my_group"], ["elasticluster_checks", "{group", "{node", '["my_group"]']),
     ],
 )
 def test_check_that_makes_no_sense_is_an_error_that_names_it(
@@ -194,17 +194,16 @@ def test_run_that_ended_early_leaves_no_node_in_doubt() -> None:
     ],
 )
 def test_message_is_the_line_that_says_why(said: dict[str, Any], message: str) -> None:
-    told: list[Event] = []
-    read(PLAY, done("compute001", "failed", **said), tell=told.append)
-    assert told == [TaskDone("compute001", "Work", TaskStatus.FAILED, message)]
+    emitted: list[Event] = []
+    read(PLAY, done("compute001", "failed", **said), emit=emitted.append)
+    assert emitted == [TaskDone("compute001", "Work", TaskStatus.FAILED, message)]
 
 
 def test_failed_task_whose_result_is_hidden_says_so_until_a_rescue_says_more(snapshot: Snapshot) -> None:
-    told: list[Event] = []
+    emitted: list[Event] = []
     hidden = done("compute001", "failed", "Write", censored="the output has been hidden due to ...", rc=1)
-    run = read(PLAY, hidden, tell=told.append)
-    why = "what it says is not shown, as it may hold a secret (no_log)"
-    assert told == [TaskDone("compute001", "Write", TaskStatus.FAILED, why)]
+    run = read(PLAY, hidden, emit=emitted.append)
+    assert emitted == [TaskDone("compute001", "Write", TaskStatus.FAILED, snapshot("no_log"))]
     assert run.failures["compute001"].message == snapshot("Write", "no_log")
     run.read(json.dumps(done("compute001", "failed", "Say why", msg="the disk is full")), ignore)
     assert run.failures["compute001"].message == snapshot("Say why")

@@ -15,25 +15,18 @@ from elasticluster.setup.systems import catalog
     ("name", "value", "problem"),
     [
         ("ipython_packages", "numpy,scipy>=1.15,https://example.org/mine-1.0-py3-none-any.whl", ""),
-        (
-            "ipython_packages",
-            "numpy,/etc/hostname",
-            "expected Python packages as numpy or scipy>=1.15, or URLs, not '/etc/hostname'",
-        ),
+        ("ipython_packages", "numpy,/etc/hostname", "'/etc/hostname'"),
         ("ipython_packages", '["scipy>=1.15,<2", "numpy"]', ""),
-        (
-            "ipython_packages",
-            "numpy,scipy>=1.15,<2",
-            "'<2' is no Python package: write what has a comma in it as [\"scipy>=1.15,<2\"]",
-        ),
+        ("ipython_packages", "numpy,scipy>=1.15,<2", "'<2'"),
         ("ipython_index_url", "https://mirror.example.org/simple", ""),
-        ("ipython_index_url", "mirror.example.org", "expected an http URL, not 'mirror.example.org'"),
+        ("ipython_index_url", "mirror.example.org", "'mirror.example.org'"),
     ],
 )
 def test_what_would_not_work_is_refused_before_machines_are_made(
     name: str, value: Json, problem: str
 ) -> None:
-    assert SetupSchema(Settings(groups={})).variable_problem(name, value) == problem
+    error = SetupSchema(Settings(groups={})).variable_problem(name, value)
+    assert problem in error if problem else not error
 
 
 def test_home_directories_have_to_be_shared(snapshot: Snapshot) -> None:

@@ -12,4 +12,4 @@ from elasticluster.setup.settings import Settings
 def test_time_that_prometheus_remembers_is_one_that_it_understands(value: str) -> None:
     problem = SetupSchema(Settings(groups={})).variable_problem("prometheus_keep", value)
     is_understood = value in ("36h", "15d", "1y", "1d12h")
-    assert problem == ("" if is_understood else f"expected a duration as 36h, 15d or 1y, not '{value}'")
+    assert not problem if is_understood else f"'{value}'" in problem

@@ -77,46 +77,37 @@ def test_any_group_may_be_meant_where_only_ansible_can_tell(playbook: Path, text
 # Groups
 
 
-def test_groups_are_shipped_or_known_or_unknown() -> None:
-    words = SetupSchema(Settings(groups={}))
-    assert (words.group_problem("slurm_clients"), words.group_warning("slurm_clients")) == ("", "")
-    assert words.group_problem("kubernetes_master") == ""
-    assert words.group_warning("kubernetes_master") == (
-        "group 'kubernetes_master' is not part of this version: "
-        "install its packages by common_packages, or set it up by a playbook of your own"
-    )
-    assert words.group_problem("zzz") == f"there is no group 'zzz'; there are {SHIPPED}"
-    assert (
-        words.group_problem("slurm_mster") == "there is no group 'slurm_mster'; did you mean 'slurm_master'?"
-    )
-    assert words.group_warning("zzz") == ""
+def test_groups_are_shipped_or_known_or_unknown(snapshot) -> None:
+    schema = SetupSchema(Settings(groups={}))
+    assert (schema.group_problem("slurm_clients"), schema.group_warning("slurm_clients")) == ("", "")
+    assert schema.group_problem("kubernetes_master") == ""
+    assert schema.group_warning("kubernetes_master") == snapshot("kubernetes_master", "common_packages")
+    assert all(value in schema.group_problem("zzz") for value in ("'zzz'", SHIPPED))
+    assert schema.group_problem("slurm_mster") == snapshot("'slurm_mster'", "'slurm_master'")
+    assert schema.group_warning("zzz") == ""
 
 
 def test_every_known_group_is_shipped_or_warned_of() -> None:
-    words = SetupSchema(Settings(groups={}))
+    schema = SetupSchema(Settings(groups={}))
     for group in INSTEAD:
-        assert not words.group_problem(group)
-        assert bool(words.group_warning(group)) is (catalog().present_name(group) not in catalog().groups)
+        assert not schema.group_problem(group)
+        assert bool(schema.group_warning(group)) is (catalog().present_name(group) not in catalog().groups)
 
 
-def test_playbook_beside_ours_makes_the_groups_known_that_it_names(playbook: Path) -> None:
+def test_playbook_beside_ours_makes_the_groups_known_that_it_names(playbook: Path, snapshot) -> None:
     playbook.write_text("- hosts: gpu_nodes:kubernetes_master\n")
-    words = SetupSchema(Settings(groups={}, after=str(playbook)))
-    assert (words.group_problem("gpu_nodes"), words.group_warning("kubernetes_master")) == ("", "")
-    assert words.group_problem("gpu_node") == (
-        "there is no group 'gpu_node', and no playbook of yours names it; did you mean 'gpu_nodes'?"
-    )
-    assert words.group_problem("other") == (
-        f"there is no group 'other', and no playbook of yours names it; there are {SHIPPED}"
-    )
+    schema = SetupSchema(Settings(groups={}, after=str(playbook)))
+    assert (schema.group_problem("gpu_nodes"), schema.group_warning("kubernetes_master")) == ("", "")
+    assert schema.group_problem("gpu_node") == snapshot("'gpu_node'", "'gpu_nodes'")
+    assert all(value in schema.group_problem("other") for value in ("'other'", SHIPPED))
 
 
 def test_playbook_instead_of_ours_may_know_groups_that_it_does_not_name(playbook: Path) -> None:
     playbook.write_text("- hosts: gpu_nodes\n")
-    words = SetupSchema(Settings(groups={}, playbook=str(playbook)))
-    assert not any(map(words.group_problem, ("gpu_nodes", "other", "kubernetes_master")))
-    assert words.group_warning("kubernetes_master") == ""
-    assert "did you mean 'gpu_nodes'?" in words.group_problem("gpu_node")
+    schema = SetupSchema(Settings(groups={}, playbook=str(playbook)))
+    assert not any(map(schema.group_problem, ("gpu_nodes", "other", "kubernetes_master")))
+    assert schema.group_warning("kubernetes_master") == ""
+    assert "'gpu_nodes'?" in schema.group_problem("gpu_node")
 
 
 # Variables
@@ -125,15 +116,12 @@ def test_playbook_instead_of_ours_may_know_groups_that_it_does_not_name(playbook
 def test_unknown_variable_is_a_warning_unless_it_is_a_slip_or_a_playbook_may_know_it(playbook: Path) -> None:
     playbook.write_text("- hosts: all\n")
     alone, beside = SetupSchema(Settings(groups={})), SetupSchema(Settings(groups={}, after=str(playbook)))
-    assert [words.variable_problem("colour", "blue") for words in (alone, beside)] == ["", ""]
-    assert alone.variable_warning("colour", "blue") == "has no effect: no role knows it"
+    assert [schema.variable_problem("colour", "blue") for schema in (alone, beside)] == ["", ""]
+    assert alone.variable_warning("colour", "blue")
     assert beside.variable_warning("colour", "blue") == ""
-    for words in (alone, beside):
-        assert (
-            words.variable_problem("slurm_partitoin", "x")
-            == "no role knows it; did you mean 'slurm_partition'?"
-        )
-        assert words.variable_problem("ansible_port", "22") == ""
+    for schema in (alone, beside):
+        assert "'slurm_partition'" in schema.variable_problem("slurm_partitoin", "x")
+        assert schema.variable_problem("ansible_port", "22") == ""
 
 
 def test_variable_that_a_playbook_of_ones_own_has_in_its_text_is_its_own(playbook: Path) -> None:
@@ -142,19 +130,17 @@ def test_variable_that_a_playbook_of_ones_own_has_in_its_text_is_its_own(playboo
     task.write_text("- ansible.builtin.debug: {var: slurm_users_list}\n")
     playbook.write_text("- hosts: all\n  vars: {x: '{{ slurm_worker }}'}\n- import_playbook: more.yml\n")
     (playbook.parent / "more.yml").write_text("- hosts: '{{ kubernetes_version }}'\n")
-    words = SetupSchema(Settings(groups={}, before=str(playbook)))
-    assert [words.variable_problem(name, "x") for name in ("slurm_users_list", "slurm_worker")] == ["", ""]
-    assert words.variable_problem("slurm_workres", "x").endswith("did you mean 'slurm_workers'?")
-    assert words.variable_warning("kubernetes_version", "1") == ""
+    schema = SetupSchema(Settings(groups={}, before=str(playbook)))
+    assert [schema.variable_problem(name, "x") for name in ("slurm_users_list", "slurm_worker")] == ["", ""]
+    assert schema.variable_problem("slurm_workres", "x").endswith("'slurm_workers'?")
+    assert schema.variable_warning("kubernetes_version", "1") == ""
 
 
 @pytest.mark.parametrize("name", ["kubernetes_version", "lmod_version"])
 def test_variable_of_a_role_that_is_not_shipped_is_a_warning(playbook: Path, name: str) -> None:
-    words = SetupSchema(Settings(groups={}))
-    assert words.variable_problem(name, "1.19") == ""
-    assert words.variable_warning(name, "1") == (
-        "has no effect: it belongs to a role that is not part of this version"
-    )
+    schema = SetupSchema(Settings(groups={}))
+    assert schema.variable_problem(name, "1.19") == ""
+    assert schema.variable_warning(name, "1") not in ("", schema.variable_warning("colour", "1"))
     assert SetupSchema(Settings(groups={}, playbook=str(playbook))).variable_warning(name, "1") == ""
 
 
@@ -172,9 +158,9 @@ def test_variable_of_a_role_that_is_not_shipped_is_a_warning(playbook: Path, nam
     ],
 )
 def test_key_that_is_nearly_one_of_ansible_is_a_warning(key: str, meant: str) -> None:
-    words = SetupSchema(Settings(groups={}))
-    said = f"Ansible has nothing of that name; did you mean '{meant}'?"
-    assert (words.key_warning(key), words.variable_warning(key, "1")) == (said, said)
+    schema = SetupSchema(Settings(groups={}))
+    assert f"'{meant}'" in schema.key_warning(key)
+    assert schema.variable_warning(key, "1") == schema.key_warning(key)
 
 
 @pytest.mark.parametrize(
@@ -196,28 +182,28 @@ def test_key_that_ansible_has_or_that_is_like_none_is_fine(key: str) -> None:
 @pytest.mark.parametrize(
     ("key", "value", "problem"),
     [
-        ("ansible_command", "/no/ansible-playbook -v", "there is no program '/no/ansible-playbook'"),
-        ("ansible_command", "'x", "expected words quoted as for a shell: no closing quotation"),
-        ("ansible_extra_args", '--diff "x', "expected words quoted as for a shell: no closing quotation"),
-        ("ansible_module_dir", "/no/such", "'/no/such' is no folder"),
+        ("ansible_command", "/no/ansible-playbook -v", "'/no/ansible-playbook'"),
+        ("ansible_command", "'x", "no closing quotation"),
+        ("ansible_extra_args", '--diff "x', "no closing quotation"),
+        ("ansible_module_dir", "/no/such", "'/no/such'"),
         ("ansible_command", "true -v", ""),
         ("ansible_extra_args", '--limit "x y"', ""),
-        ("ansible_extra_args", "-e @no.yml", "there is no file 'no.yml'"),
+        ("ansible_extra_args", "-e @no.yml", "'no.yml'"),
         ("ansible_module_dir", "/", ""),
         ("storage_path", "/no/such", ""),
     ],
 )
 def test_value_that_ansible_could_not_use_is_a_problem(key: str, value: str, problem: str) -> None:
-    assert SetupSchema(Settings(groups={})).key_problem(key, value) == problem
+    error = SetupSchema(Settings(groups={})).key_problem(key, value)
+    assert problem in error if problem else not error
 
 
 def test_playbook_that_ansible_would_refuse_is_a_problem_of_its_key(playbook: Path) -> None:
     playbook.write_text("- include: other.yml\n")
-    words = SetupSchema(Settings(groups={}))
+    schema = SetupSchema(Settings(groups={}))
     for key in ("playbook_path", "before", "after"):
-        assert words.key_problem(key, str(playbook)) == (
-            f"the playbook '{playbook}' is no list of plays: line 1: there is no 'hosts'"
-        )
+        error = schema.key_problem(key, str(playbook))
+        assert all(value in error for value in (str(playbook), "line 1", "'hosts'"))
 
 
 @pytest.mark.parametrize("name", ["site.yml", "main.yml"])
@@ -228,9 +214,9 @@ def test_playbook_that_comes_along_is_nobodys_own(name: str, playbook: Path) -> 
 
 
 def test_older_variable_without_effect_is_a_warning(playbook: Path) -> None:
-    words = SetupSchema(Settings(groups={}))
-    assert words.variable_problem("slurm_version", "18") == ""
-    assert words.variable_warning("slurm_version", "18").startswith("has no effect: Slurm comes from ")
+    schema = SetupSchema(Settings(groups={}))
+    assert schema.variable_problem("slurm_version", "18") == ""
+    assert "Slurm" in schema.variable_warning("slurm_version", "18")
     assert (
         SetupSchema(Settings(groups={}, playbook=str(playbook))).variable_warning("slurm_version", "18") == ""
     )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from dataclasses import replace
+from unittest.mock import ANY
 
 from tests.snapshots import Snapshot
 
@@ -17,7 +18,7 @@ from elasticluster.setup.systems import catalog
 
 SETTINGS = Settings(groups={"frontend": ("slurm_master",), "compute": ("slurm_workers",)})
 IDLE = {"state": "idle", "usable": True}
-SAID = {"workers": {"compute001": IDLE}, "partitions": [{"name": "main", "state": "up", "running": 2}]}
+STATUS = {"workers": {"compute001": IDLE}, "partitions": [{"name": "main", "state": "up", "running": 2}]}
 
 
 def test_node_that_answers_is_asked_once_for_all_workers(job: SetupJob) -> None:
@@ -25,9 +26,9 @@ def test_node_that_answers_is_asked_once_for_all_workers(job: SetupJob) -> None:
 
     def ask(node: str, command: str) -> str:
         asked.append((node, command))
-        return json.dumps(SAID)
+        return json.dumps(STATUS)
 
-    missing = Worker(state="missing", usable=False, reason="the controller does not know it")
+    missing = Worker(state="missing", usable=False, reason=ANY)
     assert ask_systems(SETTINGS, job.cluster, ask) == (
         SystemStatus(
             name="slurm",

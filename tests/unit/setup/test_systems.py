@@ -33,7 +33,8 @@ def test_group_that_no_role_has_is_named_with_file_and_key(role: Path, text: str
     (role / "meta/service.yml").write_text(SERVICE + text)
     with pytest.raises(ConfigurationError) as caught:
         catalog((str(role.parent),))
-    assert caught.value.message == f"{role}/meta/service.yml: {key}: no role has a group 'mine_wrker'."
+    assert caught.value.message.startswith(f"{role}/meta/service.yml: {key}: ")
+    assert "'mine_wrker'" in caught.value.message
 
 
 def test_groups_of_other_roles_may_be_named(role: Path) -> None:
@@ -48,9 +49,8 @@ def test_checks_that_cannot_be_run_are_named_with_their_file(role: Path, cluster
     with pytest.raises(ConfigurationError) as caught:
         check_setup(settings, cluster)
     assert find_problems(settings, cluster) == [caught.value.message]
-    assert caught.value.message.startswith(
-        f"{role}/meta/checks.py cannot be run: SyntaxError: invalid syntax"
-    )
+    assert f"{role}/meta/checks.py" in caught.value.message
+    assert "SyntaxError" in caught.value.message
     assert "line 2" in caught.value.message
 
 

@@ -1,5 +1,5 @@
 # ruff: noqa: INP001 - Ansible loads it by its path
-"""Ansible module that downloads a file and verifies it, also when it is already there.
+"""Ansible module that downloads and verifies a file. Existing files are verified too.
 
 URLs may contain passwords or signatures, so they appear in no log, message or command line.
 
@@ -153,7 +153,6 @@ def ensure_file(dest: Path, options: dict[str, Any]) -> dict[str, Any]:
 
 
 def main() -> None:
-    """Run the module."""
     options = {
         "dest": {"type": "path", "required": True},
         "urls": {"type": "list", "elements": "str", "required": True, "no_log": True},

@@ -1,13 +1,13 @@
 # ruff: noqa: INP001 - Ansible loads it by its path
-"""Ansible module that writes several text files in one step, which costs about as much as one ``template``.
+"""Ansible module that writes several text files in about the time of one ``template`` task.
 
-A file is replaced at once, never written in part. Folders that are missing are made.
+Files are replaced atomically, and missing directories are created.
 
 Options:
-    files: a list, each with
-        path, owner, group, mode: as for other modules; by default root's, and ``0644``.
-        content: the whole text, neither shown nor logged.
-        validate: command that fails where the new file, ``%s``, is wrong; the old one stays then.
+    files: a list of entries with these keys:
+        path, owner, group, mode: as in other modules; the defaults are root and ``0644``.
+        content: the file's contents, which are never logged.
+        validate: command that checks the new file (``%s``). If it fails, the old file is kept.
 """
 
 from __future__ import annotations
@@ -39,14 +39,14 @@ class UnloggedModule(AnsibleModule):  # type: ignore[misc]
         """Discard the message."""
 
 
-def _text(file: dict[str, Any]) -> str:
-    """Return the text that the file is to have."""
+def _get_content(file: dict[str, Any]) -> str:
+    """Return the desired contents with a trailing newline."""
     text: str = file["content"]
     return text if text.endswith("\n") else text + "\n"
 
 
-def _present(path: str) -> str | None:
-    """Return the text that the file has; None if it is not there or holds no text."""
+def _read_text(path: str) -> str | None:
+    """Return a file's contents, or None if it is missing or not UTF-8."""
     try:
         with open(path, encoding="utf-8") as file:  # noqa: PTH123 - Ansible's way
             return file.read()
@@ -55,41 +55,41 @@ def _present(path: str) -> str | None:
 
 
 def _replace(module: AnsibleModule, file: dict[str, Any]) -> None:
-    """Put a new file in the place of the old one; nobody sees a part of it, or more than the mode allows."""
-    folder = os.path.dirname(file["path"])  # noqa: PTH120
-    os.makedirs(folder, mode=0o755, exist_ok=True)  # noqa: PTH103
-    handle, new = tempfile.mkstemp(prefix=".elasticluster-", dir=folder)
+    """Replace a file atomically, without ever exposing it with looser permissions."""
+    directory = os.path.dirname(file["path"])  # noqa: PTH120
+    os.makedirs(directory, mode=0o755, exist_ok=True)  # noqa: PTH103
+    handle, temp_path = tempfile.mkstemp(prefix=".elasticluster-", dir=directory)
     try:
         with os.fdopen(handle, "w", encoding="utf-8") as stream:
-            stream.write(_text(file))
-        _set_attributes(module, {**file, "path": new})
-        _validate(module, file, new)
-        os.replace(new, file["path"])  # noqa: PTH105
+            stream.write(_get_content(file))
+        _set_attributes(module, {**file, "path": temp_path})
+        _validate(module, file, temp_path)
+        os.replace(temp_path, file["path"])  # noqa: PTH105
     except BaseException:
-        os.unlink(new)  # noqa: PTH108
+        os.unlink(temp_path)  # noqa: PTH108
         raise
     module.set_default_selinux_context(file["path"], changed=False)
 
 
-def _validate(module: AnsibleModule, file: dict[str, Any], new: str) -> None:
-    """Fail where the new file is wrong; what is said of it is said by its final name."""
+def _validate(module: AnsibleModule, file: dict[str, Any], temp_path: str) -> None:
+    """Run the validation command, reporting errors under the file's final path."""
     if not file["validate"]:
         return
-    status, _, wrong = module.run_command(file["validate"].replace("%s", new))
+    status, _, stderr = module.run_command(file["validate"].replace("%s", temp_path))
     if status:
-        module.fail_json(msg=wrong.strip().replace(new, file["path"]) or f"{file['path']} is wrong")
+        module.fail_json(msg=stderr.strip().replace(temp_path, file["path"]) or f"{file['path']} is invalid")
 
 
 def _set_attributes(module: AnsibleModule, file: dict[str, Any]) -> bool:
-    """Set owner, group and mode; return whether one of them was another."""
+    """Set the owner, group and mode, and return whether any changed."""
     changed = module.set_owner_if_different(file["path"], file["owner"], changed=False)
     changed = module.set_group_if_different(file["path"], file["group"], changed)
     return bool(module.set_mode_if_different(file["path"], file["mode"], changed))
 
 
 def _write(module: AnsibleModule, file: dict[str, Any]) -> bool:
-    """Make one file as it should be; return whether it was not."""
-    if _present(file["path"]) == _text(file):
+    """Update a file if necessary, and return whether it changed."""
+    if _read_text(file["path"]) == _get_content(file):
         return _set_attributes(module, file)
     if not module.check_mode:
         _replace(module, file)
@@ -97,7 +97,6 @@ def _write(module: AnsibleModule, file: dict[str, Any]) -> bool:
 
 
 def main() -> None:
-    """Run as Ansible runs a module."""
     files = {"type": "list", "elements": "dict", "required": True, "options": _FILE}
     module = UnloggedModule(argument_spec={"files": files}, supports_check_mode=True)
     written = [file["path"] for file in module.params["files"] if _write(module, file)]

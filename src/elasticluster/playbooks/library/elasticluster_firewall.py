@@ -126,7 +126,6 @@ def delete_rules(module: AnsibleModule) -> bool:
 
 
 def main() -> None:
-    """Run the module."""
     lists = ("ports", "subnets", "trusted")
     module = AnsibleModule(
         {

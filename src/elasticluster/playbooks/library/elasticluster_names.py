@@ -1,12 +1,12 @@
 # ruff: noqa: INP001 - Ansible loads it by its path
-"""Ansible module that lets a node find the others by their names.
+"""Ansible module that configures name resolution between cluster nodes.
 
-It asks the cluster's resolver (dnsmasq) first, or is that. The resolver passes other names on to the servers
-that its node had before; the other nodes go on to theirs where it does not answer.
+One node runs dnsmasq, which forwards external names to that node's original DNS servers. The other nodes
+query dnsmasq first and fall back to their own original servers.
 
 Options:
-    address: of the resolver's node inside the cluster.
-    hosts: on that node, the names of all nodes, as in ``/etc/hosts``.
+    address: private IP address of the resolver node.
+    hosts: all node names in ``/etc/hosts`` format; set only on the resolver node.
 """
 
 from __future__ import annotations
@@ -17,19 +17,19 @@ from pathlib import Path
 from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
 
 HEADER = "# Written by ElastiCluster: do not edit here."
-DOMAIN = "elasticluster.internal"  # nobody else answers for it
+DOMAIN = "elasticluster.internal"  # .internal is reserved for private use
 UNITS = Path("/etc/systemd/system")
-FOLDER = Path("/etc/elasticluster/resolver")
-HOSTS = FOLDER / "hosts"
-OURS = FOLDER / "resolv.conf"
-THEIRS = FOLDER / "resolv.conf.theirs"  # what the node had before
-NOT_APPLIED = Path("/run/elasticluster-resolver")  # a run has begun and not come to its end
+CONFIG_DIR = Path("/etc/elasticluster/resolver")
+HOSTS = CONFIG_DIR / "hosts"
+MANAGED_CONF = CONFIG_DIR / "resolv.conf"
+UPSTREAM_CONF = CONFIG_DIR / "resolv.conf.theirs"  # the node's original resolv.conf
+PENDING_MARKER = Path("/run/elasticluster-resolver")  # left behind by an interrupted run
 
 RESOLV_CONF = Path("/etc/resolv.conf")
 RESOLVED = Path("/run/systemd/resolve")
 RESOLVED_SETTINGS = ("/etc/systemd", "/run/systemd", "/usr/lib/systemd")
-RESOLVED_OURS = Path("/etc/systemd/resolved.conf.d/zz-elasticluster.conf")  # the last that is read holds
-MOST_SERVERS = 3  # that the C library asks
+RESOLVED_DROP_IN = Path("/etc/systemd/resolved.conf.d/zz-elasticluster.conf")  # sorts last to take precedence
+MAX_SERVERS = 3  # limit of the C library's resolver
 
 SERVICE = "elasticluster-resolver.service"
 SERVICE_UNIT = """
@@ -69,9 +69,9 @@ DNS={address}
 Domains={domain}
 """
 
-# DHCP clients and others write their own /etc/resolv.conf whenever they like. What they write is kept for the
-# resolver, which looks at it again by itself. However often they do so, the watch must not give up;
-# where somebody else insists in the same way, the pause leaves the processor to others.
+# DHCP clients can overwrite /etc/resolv.conf at any time. These units save that version for dnsmasq, which
+# rereads it automatically, and restore ours. The start limit is disabled so that the watch never stops; the
+# sleep prevents a busy loop if another program also keeps restoring the file.
 GUARD = "elasticluster-resolv-conf"
 GUARD_PATH = """
 [Unit]
@@ -104,15 +104,14 @@ WantedBy=multi-user.target
 
 
 def systemctl(*arguments: str) -> str:
-    """Run systemctl; return what it says."""
     command = ["systemctl", "--quiet", *arguments]
     return subprocess.run(command, capture_output=True, text=True, check=True).stdout.strip()
 
 
 def enable(name: str, *verb: str) -> None:
-    """Let a unit be started at boot, and do something with it as its file is now.
+    """Enable a unit and optionally run a systemctl command on it.
 
-    All units are read again only where that is needed: it takes its time, and others have written theirs.
+    ``daemon-reload`` is slow and also picks up unrelated units, so it runs only if necessary.
     """
     if systemctl("show", "--property=NeedDaemonReload", "--value", name) == "yes":
         systemctl("daemon-reload")
@@ -121,128 +120,129 @@ def enable(name: str, *verb: str) -> None:
         systemctl(*verb, name)
 
 
-def active(name: str) -> bool:
-    """Return whether a unit is active."""
+def is_active(name: str) -> bool:
     return not subprocess.run(["systemctl", "--quiet", "is-active", name], check=False).returncode
 
 
-def text_of(path: Path) -> str:
-    """Return the text of a file; empty if it is not there."""
+def read_text(path: Path) -> str:
+    """Return a file's contents, or an empty string if it is missing."""
     return path.read_text() if path.exists() else ""
 
 
-def put(path: Path, text: str) -> bool:
-    """Make a file have a text; return whether it had another."""
+def write_file(path: Path, text: str) -> bool:
+    """Update a file if necessary, and return whether it changed."""
     if path.exists() and path.read_text() == text:
         return False
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(text)  # in place: in containers /etc/resolv.conf is a mount
+    path.write_text(text)  # write in place, because /etc/resolv.conf is a bind mount in containers
     return True
 
 
-def unit(template: str, **values: object) -> str:
-    """Return the text of a file of ours."""
+def render(template: str, **values: object) -> str:
     return HEADER + template.format(**values)
 
 
-def words(text: str, keyword: str) -> list[str]:
-    """Return what follows a keyword in a resolv.conf, in all lines that begin with it."""
+def get_values(text: str, keyword: str) -> list[str]:
+    """Return all values of a resolv.conf keyword."""
     lines = [line.split() for line in text.splitlines()]
     return [word for line in lines if line[:1] == [keyword] for word in line[1:]]
 
 
-def behind_resolved() -> bool:
-    """Return whether programs of this node ask systemd-resolved."""
+def uses_resolved() -> bool:
     return RESOLV_CONF.resolve().parent == RESOLVED
 
 
-def serve(address: str, *, again: bool) -> bool:
-    """Be the resolver, with what its file of hosts says now; return whether its settings were others."""
-    if behind_resolved():
-        upstream, servers = RESOLVED / "resolv.conf", "".join(f"server={one}\n" for one in displaced())
+def configure_dnsmasq(address: str, *, force: bool) -> bool:
+    """Configure dnsmasq and reload its hosts file. Return whether the configuration changed."""
+    if uses_resolved():
+        upstream, servers = RESOLVED / "resolv.conf", "".join(f"server={ip}\n" for ip in get_global_servers())
     else:
-        upstream, servers = THEIRS, ""
+        upstream, servers = UPSTREAM_CONF, ""
     values = {"address": address, "hosts": HOSTS, "domain": DOMAIN, "upstream": upstream, "servers": servers}
-    changed = put(FOLDER / "dnsmasq.conf", unit(DNSMASQ_CONF, **values))
-    changed |= put(UNITS / SERVICE, unit(SERVICE_UNIT, folder=FOLDER))
-    if changed or again:
+    changed = write_file(CONFIG_DIR / "dnsmasq.conf", render(DNSMASQ_CONF, **values))
+    changed |= write_file(UNITS / SERVICE, render(SERVICE_UNIT, folder=CONFIG_DIR))
+    if changed or force:
         enable(SERVICE, "restart")
     else:
         systemctl("reload-or-restart", SERVICE)
     return changed
 
 
-def displaced() -> list[str]:
-    """Return the servers that systemd-resolved was told to ask for all links; ours takes their place."""
-    folders = [Path(folder) for folder in RESOLVED_SETTINGS]
-    files = [file for folder in folders for file in sorted(folder.glob("resolved.conf.d/*.conf"))]
+def get_global_servers() -> list[str]:
+    """Return the global systemd-resolved DNS servers, which our drop-in overrides."""
+    directories = [Path(directory) for directory in RESOLVED_SETTINGS]
+    files = [file for directory in directories for file in sorted(directory.glob("resolved.conf.d/*.conf"))]
     texts = [
-        text_of(file) for file in [*(f / "resolved.conf" for f in folders), *files] if file != RESOLVED_OURS
+        read_text(file)
+        for file in [*(f / "resolved.conf" for f in directories), *files]
+        if file != RESOLVED_DROP_IN
     ]
     lines = [line.partition("=") for text in texts for line in text.splitlines()]
     servers = [server for key, _, value in lines if key.strip() == "DNS" for server in value.split()]
-    return [server.split("#")[0] for server in servers]  # a name for TLS may follow
+    return [server.split("#")[0] for server in servers]  # strip the TLS server name
 
 
-def ask_by_resolved(address: str, *, again: bool) -> bool:
-    """Let systemd-resolved ask the resolver for names of the cluster; return whether it did not."""
-    conf = unit(RESOLVED_CONF, address=address, domain=DOMAIN)
-    changed = put(RESOLVED_OURS, conf)
-    if changed or again:
+def configure_resolved(address: str, *, force: bool) -> bool:
+    """Point systemd-resolved at the cluster resolver, and return whether anything changed."""
+    conf = render(RESOLVED_CONF, address=address, domain=DOMAIN)
+    changed = write_file(RESOLVED_DROP_IN, conf)
+    if changed or force:
         systemctl("restart", "systemd-resolved.service")
     return changed
 
 
-def ask_by_file(address: str, *, again: bool) -> bool:
-    """Let /etc/resolv.conf name the resolver first, now and later; return whether it did not."""
-    changed = put(OURS, resolv_conf(address))
-    changed |= put(UNITS / f"{GUARD}.path", unit(GUARD_PATH))
-    changed |= put(UNITS / f"{GUARD}.service", unit(GUARD_SERVICE, header=HEADER, theirs=THEIRS, ours=OURS))
+def configure_resolv_conf(address: str, *, force: bool) -> bool:
+    """Keep the cluster resolver first in /etc/resolv.conf, and return whether anything changed."""
+    changed = write_file(MANAGED_CONF, build_resolv_conf(address))
+    changed |= write_file(UNITS / f"{GUARD}.path", render(GUARD_PATH))
+    changed |= write_file(
+        UNITS / f"{GUARD}.service",
+        render(GUARD_SERVICE, header=HEADER, theirs=UPSTREAM_CONF, ours=MANAGED_CONF),
+    )
     if RESOLV_CONF.is_symlink():
-        RESOLV_CONF.unlink()  # what it led to is somebody else's
-    changed |= put(RESOLV_CONF, OURS.read_text())
-    changed |= not active(f"{GUARD}.path")
-    if changed or again:
+        RESOLV_CONF.unlink()  # the link target belongs to another program
+    changed |= write_file(RESOLV_CONF, MANAGED_CONF.read_text())
+    changed |= not is_active(f"{GUARD}.path")
+    if changed or force:
         enable(f"{GUARD}.service")
         enable(f"{GUARD}.path", "restart")
     return changed
 
 
-def resolv_conf(address: str) -> str:
-    """Return a resolv.conf that names the resolver before the servers that the node had; those are noted."""
-    present = text_of(RESOLV_CONF)
-    if not present.startswith(HEADER):
-        put(THEIRS, present)
-    theirs = text_of(THEIRS)
-    domains = words(theirs, "search") or words(theirs, "domain")
-    servers = [address, *(server for server in words(theirs, "nameserver") if server != address)]
-    options = words(theirs, "options")
+def build_resolv_conf(address: str) -> str:
+    """Save the original resolv.conf and return a version that lists the cluster resolver first."""
+    current = read_text(RESOLV_CONF)
+    if not current.startswith(HEADER):
+        write_file(UPSTREAM_CONF, current)
+    upstream = read_text(UPSTREAM_CONF)
+    domains = get_values(upstream, "search") or get_values(upstream, "domain")
+    servers = [address, *(server for server in get_values(upstream, "nameserver") if server != address)]
+    options = get_values(upstream, "options")
     lines = [
         HEADER,
         f"search {' '.join([DOMAIN, *domains])}",
-        *(f"nameserver {server}" for server in servers[:MOST_SERVERS]),
+        *(f"nameserver {server}" for server in servers[:MAX_SERVERS]),
         *([f"options {' '.join(options)}"] if options else []),
     ]
     return "\n".join(lines) + "\n"
 
 
 def apply(address: str, hosts: str | None) -> bool:
-    """Do what is not done yet; return whether there was something."""
-    again = NOT_APPLIED.exists()
-    NOT_APPLIED.touch()
-    ask = ask_by_resolved if behind_resolved() else ask_by_file
+    """Configure name resolution, and return whether anything changed."""
+    force = PENDING_MARKER.exists()
+    PENDING_MARKER.touch()
+    configure_client = configure_resolved if uses_resolved() else configure_resolv_conf
     if hosts is None:
-        changed = ask(address, again=again)
-    else:  # the servers that the node had are noted first
-        changed = ask("127.0.0.1", again=again)
-        changed |= put(HOSTS, hosts)
-        changed |= serve(address, again=again)
-    NOT_APPLIED.unlink()
-    return changed or again
+        changed = configure_client(address, force=force)
+    else:  # configure the client first, which saves the upstream servers for dnsmasq
+        changed = configure_client("127.0.0.1", force=force)
+        changed |= write_file(HOSTS, hosts)
+        changed |= configure_dnsmasq(address, force=force)
+    PENDING_MARKER.unlink()
+    return changed or force
 
 
 def main() -> None:
-    """Run as Ansible runs a module."""
     options = {"address": {"type": "str", "required": True}, "hosts": {"type": "str"}}
     module = AnsibleModule(argument_spec=options)
     try:

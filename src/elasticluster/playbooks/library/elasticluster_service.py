@@ -1,17 +1,17 @@
 # ruff: noqa: INP001 - Ansible loads it by its path
-"""Ansible module that lets a service run with what its files say now.
+"""Ansible module that keeps a systemd service running with its current configuration.
 
-It enables and starts a service of systemd, or restarts it where one of its files is newer than its start.
-So the next run makes good what an interrupted one left between writing and restarting; a handler would not.
+The service is enabled and started, and restarted if one of its files has changed since it started. Unlike a
+handler, this still restarts the service after an interrupted run.
 
 Options:
-    name: of the service.
-    files: what it reads at its start.
+    name: service name.
+    files: files that the service reads at startup.
     jobs_url, jobs_key: a JSON document, and its entry that lists running jobs. While there are any, a restart
         is deferred to a later run.
-    ready: command that succeeds once the service answers; by default it is enough to have started.
-    timeout: seconds until it has to answer; by default 60.
-    log: file to which it writes its errors, if not to the journal alone.
+    ready: optional command that succeeds once the service is ready.
+    timeout: seconds to wait for `ready` (default 60).
+    log: log file to search for errors, in addition to the journal.
 """
 
 from __future__ import annotations
@@ -27,13 +27,13 @@ from pathlib import Path
 from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
 
 _PROPERTIES = "ActiveState,UnitFileState,NeedDaemonReload,ActiveEnterTimestamp"
-_ENVIRONMENT = {"SYSTEMCTL_SKIP_SYSV": "1"}  # scripts beside units do not count, and take long to enable
-_ERRORS = 3  # that are named: the last ones tell most
+_ENVIRONMENT = {"SYSTEMCTL_SKIP_SYSV": "1"}  # enabling SysV scripts is slow and unnecessary
+_MAX_ERRORS = 3  # number of most recent errors to report
 _PREFIX_RE = r"^(\[[^]]*\] )?({name}: )?"
 
 
 class Service:
-    """A service of systemd, and what it has said since this module began."""
+    """A systemd service and its log output since the module started."""
 
     def __init__(self, module: AnsibleModule) -> None:
         self.module = module
@@ -43,25 +43,25 @@ class Service:
         self.logged = self.log.stat().st_size if self.log.is_file() else 0
 
     def systemctl(self, *arguments: str) -> tuple[int, str]:
-        """Run systemctl; return its exit status and what it printed."""
+        """Run systemctl and return its exit status and output."""
         status, output, _ = self.module.run_command(["systemctl", *arguments], environ_update=_ENVIRONMENT)
         return status, output
 
     def state(self) -> dict[str, str]:
-        """Return what systemd says of the service."""
-        _, said = self.systemctl("show", "--timestamp=us+utc", f"--property={_PROPERTIES}", self.name)
-        return dict(line.split("=", 1) for line in said.splitlines() if "=" in line)
+        """Return the unit's systemd properties."""
+        _, output = self.systemctl("show", "--timestamp=us+utc", f"--property={_PROPERTIES}", self.name)
+        return dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
 
-    def fail(self, problem: str, said: str = "") -> None:
-        """End the module; its message names the last errors among what was said."""
-        news = said or self._news()
-        lines = [line for line in news.splitlines() if line.strip()]
+    def fail(self, problem: str, output: str = "") -> None:
+        """Fail the module, quoting the last errors from `output` or from the service's logs."""
+        log_text = output or self._read_new_logs()
+        lines = [line for line in log_text.splitlines() if line.strip()]
         errors = [line for line in lines if re.search("error|fatal", line, re.IGNORECASE)] or lines
-        plain = dict.fromkeys(re.sub(_PREFIX_RE.format(name=self.name), "", line) for line in errors)
-        why = "; ".join([*plain][-_ERRORS:])
-        self.module.fail_json(msg=f"{self.name} {problem}{': ' if why else ''}{why}", stdout=news)
+        messages = dict.fromkeys(re.sub(_PREFIX_RE.format(name=self.name), "", line) for line in errors)
+        detail = "; ".join([*messages][-_MAX_ERRORS:])
+        self.module.fail_json(msg=f"{self.name} {problem}{': ' if detail else ''}{detail}", stdout=log_text)
 
-    def _news(self) -> str:
+    def _read_new_logs(self) -> str:
         since = f"--since=@{int(self.began)}"
         command = ["journalctl", f"--unit={self.name}", since, "--output=cat", "--no-pager"]
         _, journal, _ = self.module.run_command(command)
@@ -72,10 +72,8 @@ class Service:
 
 def is_older(state: dict[str, str], files: list[str]) -> bool:
     """Return whether the service was started before one of its files was written."""
-    day_and_time = state["ActiveEnterTimestamp"].split(" ", 1)[
-        1
-    ]  # the name of the day depends on the language
-    started = datetime.strptime(day_and_time, "%Y-%m-%d %H:%M:%S.%f UTC").replace(tzinfo=timezone.utc)
+    timestamp = state["ActiveEnterTimestamp"].split(" ", 1)[1]  # drop the locale-dependent weekday
+    started = datetime.strptime(timestamp, "%Y-%m-%d %H:%M:%S.%f UTC").replace(tzinfo=timezone.utc)
     return any(Path(file).stat().st_mtime > started.timestamp() for file in files)
 
 
@@ -98,7 +96,7 @@ def must_defer_restart(service: Service) -> bool:
 
 
 def run(service: Service, files: list[str]) -> bool:
-    """Enable and start the service, or restart it; return whether there was something to do."""
+    """Enable and start or restart the service, and return whether anything changed."""
     state = service.state()
     enabled = state["UnitFileState"] not in ("", "disabled")
     current = state["ActiveState"] == "active" and not is_older(state, files)
@@ -107,9 +105,9 @@ def run(service: Service, files: list[str]) -> bool:
     if not enabled:
         service.systemctl("enable", "--quiet", "--no-reload", service.name)
     if not (enabled and current) or state["NeedDaemonReload"] == "yes":
-        service.systemctl("daemon-reload")  # it does not always notice a new file in a new folder
+        service.systemctl("daemon-reload")  # NeedDaemonReload can miss a new drop-in directory
     if not current and service.systemctl("restart", service.name)[0]:
-        service.fail("does not start")
+        service.fail("failed to start")
     return not (enabled and current)
 
 
@@ -121,16 +119,15 @@ def wait(service: Service, command: str) -> None:
         if not status:
             return
         if service.state()["ActiveState"] != "active":
-            service.fail("has ended")
+            service.fail("exited unexpectedly")
         if "fatal:" in output + errors:  # the command cannot read its own configuration
-            service.fail("cannot be asked", output + errors)
+            service.fail("could not be queried", output + errors)
         if time.monotonic() > deadline:
-            service.fail("does not answer", output + errors)
+            service.fail("is not responding", output + errors)
         time.sleep(0.2)
 
 
 def main() -> None:
-    """Run as Ansible runs a module."""
     options = {
         "name": {"type": "str", "required": True},
         "files": {"type": "list", "elements": "path", "default": []},

@@ -52,7 +52,6 @@ def find_networks(address: str, routes: list[dict[str, Any]]) -> tuple[str, list
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule({"address": {"type": "str", "required": True}}, supports_check_mode=True)
     ip = module.get_bin_path("ip", required=True)
     routes: list[dict[str, Any]] = []

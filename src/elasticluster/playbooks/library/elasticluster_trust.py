@@ -1,17 +1,16 @@
 # ruff: noqa: INP001 - Ansible loads it by its path
-"""Ansible module that lets nodes of a cluster trust each other by SSH, and says who may log in by password.
+"""Ansible module that configures SSH trust between nodes and password authentication.
 
-Puts certificates of the host keys, the cluster's authority and the user's keys into
-``/etc/ssh/elasticluster``, and settings for sshd and ssh beside those of the system: all or nothing, and only
-if sshd can read them.
+Installs host certificates, the cluster CA and user keys in ``/etc/ssh/elasticluster``, along with drop-in
+files for sshd and ssh. All changes are rolled back if sshd rejects the result.
 
 Options:
-    authority: public key that vouches for all nodes of the cluster.
-    certificates: what it has signed of this node's host keys.
-    user: who logs in; root gets no way to other nodes.
-    user_key, user_public: key pair by which the user goes from node to node.
-    passwords: whether users may log in by password; by default as the image has it.
-    others: public keys by which further users log in, by their names.
+    authority: public key of the cluster CA.
+    certificates: this node's host certificates.
+    user: the login user. If this is root, no key pair is installed.
+    user_key, user_public: key pair for logins between nodes.
+    passwords: whether to allow password authentication; defaults to the image's setting.
+    others: public keys of additional users, by user name.
 """
 
 from __future__ import annotations
@@ -24,28 +23,28 @@ from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
 
-FOLDER = Path("/etc/ssh/elasticluster")  # all files in it are ours
-AUTHORITIES = FOLDER / "known_hosts"
-USER_KEY = FOLDER / "%u"  # sshd and ssh put in who logs in, or who calls
-USER_PUBLIC = FOLDER / "%u.pub"
-NOT_TOLD = Path("/run/elasticluster-sshd")  # sshd does not know yet what its files say
+KEY_DIR = Path("/etc/ssh/elasticluster")  # unmanaged files in this directory are deleted
+AUTHORITIES = KEY_DIR / "known_hosts"
+USER_KEY = KEY_DIR / "%u"  # sshd and ssh expand %u to the user name
+USER_PUBLIC = KEY_DIR / "%u.pub"
+RELOAD_MARKER = Path("/run/elasticluster-sshd")  # exists until sshd has been reloaded
 HEADER = "# Written by ElastiCluster: do not edit here."
 
 
-class Side(NamedTuple):
-    """One side of SSH: its configuration, our part of that, and a program that says what holds."""
+class SshConfig(NamedTuple):
+    """The main file, drop-in file and dump command for the SSH client or server configuration."""
 
     main: Path
-    ours: Path
-    says: tuple[str, ...]
+    drop_in: Path
+    dump_command: tuple[str, ...]
 
 
-SERVER = Side(
+SERVER = SshConfig(
     Path("/etc/ssh/sshd_config"),
-    Path("/etc/ssh/sshd_config.d/00-elasticluster.conf"),  # for most settings the first that is read holds
+    Path("/etc/ssh/sshd_config.d/00-elasticluster.conf"),  # most settings use the first value read
     ("/usr/sbin/sshd", "-T"),
 )
-CLIENT = Side(
+CLIENT = SshConfig(
     Path("/etc/ssh/ssh_config"),
     Path("/etc/ssh/ssh_config.d/00-elasticluster.conf"),
     ("ssh", "-G", "-F", "/etc/ssh/ssh_config", "node"),
@@ -53,7 +52,7 @@ CLIENT = Side(
 
 
 class File(NamedTuple):
-    """A file as it is or is to be."""
+    """A file's contents, ownership and mode."""
 
     text: str
     uid: int = 0
@@ -62,16 +61,14 @@ class File(NamedTuple):
 
 
 Files = dict[Path, "File | None"]
-"""Files by path; None for one that is not there, or is to go."""
+"""Files by path. None means that the file is missing or should be deleted."""
 
 
-def output(*command: str, stdin: str = "") -> str:
-    """Return what a program prints; it must not fail."""
+def run_command(*command: str, stdin: str = "") -> str:
     return subprocess.run(command, input=stdin, capture_output=True, text=True, check=True).stdout
 
 
-def present(path: Path) -> File | None:
-    """Return a file as it is; None if it is not there."""
+def read_file(path: Path) -> File | None:
     try:
         status = path.stat()
         return File(path.read_text(), status.st_uid, status.st_gid, status.st_mode & 0o777)
@@ -79,74 +76,79 @@ def present(path: Path) -> File | None:
         return None
 
 
-def put(path: Path, file: File | None) -> None:
-    """Make a file what it is to be; nobody sees a part of it, or more than its mode allows."""
+def write_file(path: Path, file: File | None) -> None:
+    """Replace a file atomically without loosening its permissions, or delete it if `file` is None."""
     if file is None:
         path.unlink(missing_ok=True)
         return
     path.parent.mkdir(mode=0o755, exist_ok=True)
-    new = path.with_name(f".{path.name}.new")
-    new.unlink(missing_ok=True)
-    with open(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w") as stream:  # noqa: PTH123
+    temp_path = path.with_name(f".{path.name}.new")
+    temp_path.unlink(missing_ok=True)
+    with open(os.open(temp_path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w") as stream:  # noqa: PTH123
         stream.write(file.text)
         os.fchown(stream.fileno(), file.uid, file.gid)
         os.fchmod(stream.fileno(), file.mode)
-    new.replace(path)
+    temp_path.replace(path)
 
 
-def certified(text: str) -> list[str]:
-    """Return what a certificate says; signed twice, it says the same and looks different."""
-    return output("ssh-keygen", "-L", "-f", "-", stdin=text).splitlines()[1:]
+def decode_certificate(text: str) -> list[str]:
+    """Return a certificate's fields, which stay the same when it is signed again."""
+    return run_command("ssh-keygen", "-L", "-f", "-", stdin=text).splitlines()[1:]
 
 
-def same(old: File | None, new: File | None) -> bool:
-    """Return whether a file is what it is to be."""
+def is_equivalent(old: File | None, new: File | None) -> bool:
+    """Compare two files, ignoring differences in certificate signatures."""
     if old is None or new is None or old[1:] != new[1:]:
         return old == new
-    return old == new or ("-cert-" in new.text and certified(old.text) == certified(new.text))
+    return old == new or (
+        "-cert-" in new.text and decode_certificate(old.text) == decode_certificate(new.text)
+    )
 
 
-def replace(wanted: Files, before: Files) -> None:
-    """Put those files in place that are not yet; `before` takes up what was there."""
-    for path, file in wanted.items():
-        old = present(path)
-        if not same(old, file):
-            NOT_TOLD.touch()  # should this be interrupted, the next run tells it
-            before.setdefault(path, old)
-            put(path, file)
+def update_files(desired: Files, backup: Files) -> None:
+    """Write the files that differ, saving their previous state in `backup`."""
+    for path, file in desired.items():
+        old = read_file(path)
+        if not is_equivalent(old, file):
+            RELOAD_MARKER.touch()  # if this run is interrupted, the next one reloads sshd
+            backup.setdefault(path, old)
+            write_file(path, file)
 
 
-def effective(side: Side) -> dict[str, list[str]]:
-    """Return what holds on a side: for each keyword, in small letters, the words of all its lines."""
-    found: dict[str, list[str]] = {}
-    for line in output(*side.says).splitlines():
+def get_effective_settings(config: SshConfig) -> dict[str, list[str]]:
+    """Return the effective values of each setting, by lowercase keyword."""
+    settings: dict[str, list[str]] = {}
+    for line in run_command(*config.dump_command).splitlines():
         keyword, _, value = line.partition(" ")
-        found.setdefault(keyword.lower(), []).extend(value.split())
-    return found
+        settings.setdefault(keyword.lower(), []).extend(value.split())
+    return settings
 
 
-def also(side: Side, keyword: str, value: Path) -> list[str]:
-    """Return what holds for a keyword and one value more."""
-    words = [word for word in effective(side).get(keyword.lower(), []) if word not in ("none", str(value))]
+def append_value(config: SshConfig, keyword: str, value: Path) -> list[str]:
+    """Return a keyword's effective values with `value` appended."""
+    words = [
+        word
+        for word in get_effective_settings(config).get(keyword.lower(), [])
+        if word not in ("none", str(value))
+    ]
     return [*words, str(value)]
 
 
-def config(*lines: str) -> File:
-    """Return a file of ours."""
+def build_config(*lines: str) -> File:
     return File("".join(f"{line}\n" for line in (HEADER, *lines)))
 
 
-def server_lines(told: dict[str, Any]) -> list[str]:
-    """Return our part of the configuration of sshd."""
+def server_lines(params: dict[str, Any]) -> list[str]:
+    """Return the lines of the sshd drop-in file."""
     return [
-        f"AuthorizedKeysFile {' '.join(also(SERVER, 'AuthorizedKeysFile', USER_PUBLIC))}",
-        *(f"HostCertificate {path}" for path in certificates(told)),
-        *password_lines(told["passwords"]),
+        f"AuthorizedKeysFile {' '.join(append_value(SERVER, 'AuthorizedKeysFile', USER_PUBLIC))}",
+        *(f"HostCertificate {path}" for path in certificates(params)),
+        *password_lines(params["passwords"]),
     ]
 
 
-def password_lines(allowed: bool | None) -> list[str]:  # noqa: FBT001 - as the user has set it
-    """Return who may log in by password; nothing where the image decides."""
+def password_lines(allowed: bool | None) -> list[str]:  # noqa: FBT001 - module option
+    """Return the password authentication settings; None keeps the image's defaults."""
     if allowed is None:
         return []
     return (
@@ -157,94 +159,98 @@ def password_lines(allowed: bool | None) -> list[str]:  # noqa: FBT001 - as the 
 
 
 def client_lines() -> list[str]:
-    """Return our part of the configuration of ssh."""
+    """Return the lines of the ssh drop-in file."""
     return [
-        f"GlobalKnownHostsFile {' '.join(also(CLIENT, 'GlobalKnownHostsFile', AUTHORITIES))}",
-        *(f"IdentityFile {path}" for path in also(CLIENT, "IdentityFile", USER_KEY)),
+        f"GlobalKnownHostsFile {' '.join(append_value(CLIENT, 'GlobalKnownHostsFile', AUTHORITIES))}",
+        *(f"IdentityFile {path}" for path in append_value(CLIENT, "IdentityFile", USER_KEY)),
     ]
 
 
-def certificates(told: dict[str, Any]) -> dict[Path, File]:
-    """Return the certificates of this node's host keys."""
-    kinds = {line.split("-cert-")[0]: line for line in told["certificates"]}
-    return {FOLDER / f"{kind}-cert.pub": File(f"{line}\n") for kind, line in kinds.items()}
+def certificates(params: dict[str, Any]) -> dict[Path, File]:
+    """Return the host certificate files."""
+    kinds = {line.split("-cert-")[0]: line for line in params["certificates"]}
+    return {KEY_DIR / f"{kind}-cert.pub": File(f"{line}\n") for kind, line in kinds.items()}
 
 
-def user_files(told: dict[str, Any]) -> dict[Path, File]:
-    """Return the key pair of the user."""
-    user = told["user"]
+def user_files(params: dict[str, Any]) -> dict[Path, File]:
+    """Return the login user's key files."""
+    user = params["user"]
     if user == "root":
         return {}
     account = pwd.getpwnam(user)
     return {
-        FOLDER / user: File(told["user_key"], account.pw_uid, account.pw_gid, 0o600),
-        FOLDER / f"{user}.pub": File(f"{told['user_public']} elasticluster\n"),
+        KEY_DIR / user: File(params["user_key"], account.pw_uid, account.pw_gid, 0o600),
+        KEY_DIR / f"{user}.pub": File(f"{params['user_public']} elasticluster\n"),
     }
 
 
-def all_files(told: dict[str, Any]) -> Files:
-    """Return all files as they are to be, those first that others name."""
-    ours = {
-        AUTHORITIES: File(f"@cert-authority * {told['authority']} elasticluster\n"),
-        **certificates(told),
-        **{FOLDER / f"{user}.pub": File(f"{key}\n") for user, key in told["others"].items()},
-        **user_files(told),
+def build_files(params: dict[str, Any]) -> Files:
+    """Return the desired files, with keys ahead of the configuration that refers to them."""
+    managed = {
+        AUTHORITIES: File(f"@cert-authority * {params['authority']} elasticluster\n"),
+        **certificates(params),
+        **{KEY_DIR / f"{user}.pub": File(f"{key}\n") for user, key in params["others"].items()},
+        **user_files(params),
     }
-    left: Files = {path: None for path in FOLDER.glob("*") if path not in ours and not path.is_dir()}
-    settings = {SERVER.ours: config(*server_lines(told)), CLIENT.ours: config(*client_lines())}
-    return {**ours, **settings, **left}
+    stale: Files = {path: None for path in KEY_DIR.glob("*") if path not in managed and not path.is_dir()}
+    settings = {
+        SERVER.drop_in: build_config(*server_lines(params)),
+        CLIENT.drop_in: build_config(*client_lines()),
+    }
+    return {**managed, **settings, **stale}
 
 
-def holds(side: Side) -> bool:
-    """Return whether our part of a configuration is read."""
-    known = effective(side)
-    lines = [line.split() for line in side.ours.read_text().splitlines() if line != HEADER]
-    return all({*words} <= {*known.get(keyword.lower(), ())} for keyword, *words in lines)
+def is_included(config: SshConfig) -> bool:
+    """Return whether the drop-in file's settings are in effect."""
+    settings = get_effective_settings(config)
+    lines = [line.split() for line in config.drop_in.read_text().splitlines() if line != HEADER]
+    return all({*words} <= {*settings.get(keyword.lower(), ())} for keyword, *words in lines)
 
 
-def include(side: Side, before: Files) -> None:
-    """See to it that our part of a configuration is read.
+def ensure_included(config: SshConfig, backup: Files) -> None:
+    """Ensure that the main configuration includes the drop-in file.
 
-    Systems bring a line that includes it. Where somebody has taken that away, a line for our part alone is
-    put in front: others that lie about in its folder do not begin to hold.
+    If the distribution's Include line was removed, prepend one for this file only, so that other files in
+    the directory stay inactive.
     """
-    if holds(side):
+    if is_included(config):
         return
-    main = present(side.main) or File("")
-    replace({side.main: main._replace(text=f"{HEADER}\nInclude {side.ours}\n{main.text}")}, before)
-    if not holds(side):
-        raise ValueError(f"{side.ours} has no effect, although {side.main} includes it")
+    main = read_file(config.main) or File("")
+    update_files(
+        {config.main: main._replace(text=f"{HEADER}\nInclude {config.drop_in}\n{main.text}")}, backup
+    )
+    if not is_included(config):
+        raise ValueError(f"{config.drop_in} has no effect, although {config.main} includes it")
 
 
 def reload() -> None:
-    """Let sshd read its configuration; where each connection has an sshd of its own, that does so anyway."""
+    """Reload sshd if it is running. A per-connection sshd needs no reload."""
     for unit in ("ssh.service", "sshd.service"):
         if not subprocess.run(["systemctl", "is-active", "--quiet", unit], check=False).returncode:
-            output("systemctl", "reload", unit)
+            run_command("systemctl", "reload", unit)
             break
-    NOT_TOLD.unlink()
+    RELOAD_MARKER.unlink()
 
 
-def apply(told: dict[str, Any]) -> bool:
-    """Put all in place, or nothing; return whether there was something to do."""
-    before: Files = {}
+def apply(params: dict[str, Any]) -> bool:
+    """Apply all changes, rolling back on failure, and return whether anything changed."""
+    backup: Files = {}
     try:
-        replace(all_files(told), before)
-        for side in (SERVER, CLIENT):
-            include(side, before)
-        output("/usr/sbin/sshd", "-t")
+        update_files(build_files(params), backup)
+        for config in (SERVER, CLIENT):
+            ensure_included(config, backup)
+        run_command("/usr/sbin/sshd", "-t")
     except BaseException:
-        for path, file in before.items():
-            put(path, file)
+        for path, file in backup.items():
+            write_file(path, file)
         raise
-    if not NOT_TOLD.exists():
+    if not RELOAD_MARKER.exists():
         return False
     reload()
     return True
 
 
 def main() -> None:
-    """Run as Ansible runs a module."""
     text = {"type": "str", "required": True}
     options = {
         "authority": text,

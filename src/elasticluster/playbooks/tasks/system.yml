@@ -1,9 +1,8 @@
 ---
-# Runs one task file of a system's role, on the nodes that it concerns.
-# system: an item of elasticluster.systems; verb: the task file; concerned: whether this node takes part.
-# All nodes come here for each system, so that the systems follow one another in the same order on all of them.
+# Runs the task file `verb` of `system` (an item of elasticluster.systems) on the nodes where `concerned` is true.
+# Every node includes this file for every system, which keeps the systems in the same order on all nodes.
 
-- name: Run tasks of {{ system.name ~ ", " ~ verb }}
+- name: Run role tasks for {{ system.name ~ ", " ~ verb }}
   ansible.builtin.include_role:
     name: "{{ system.name }}"
     tasks_from: "{{ verb }}"

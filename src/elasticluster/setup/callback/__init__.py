@@ -1,1 +1,1 @@
-"""Plugins that Ansible loads by their path."""
+"""Ansible callback plugins, loaded by path."""

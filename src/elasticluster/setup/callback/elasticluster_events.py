@@ -1,7 +1,7 @@
-"""Callback plugin that writes what happens as JSON lines to a file descriptor it was born with.
+"""Callback plugin that writes events as JSON lines to an inherited file descriptor.
 
-Ansible loads this file by its path. It must not import anything of ElastiCluster: the Ansible of a user's
-``ansible_command`` may live in another environment.
+This file must not import ElastiCluster, because a custom ``ansible_command`` may run in a different Python
+environment.
 """
 
 from __future__ import annotations
@@ -21,31 +21,31 @@ name: elasticluster_events
 type: notification
 short_description: writes events as JSON lines to a file descriptor
 description:
-  - Writes one JSON object a line to the file descriptor whose number is in E(ELASTICLUSTER_EVENTS_FD).
-  - Does nothing where that is not set.
+  - Writes one JSON object per line to the file descriptor whose number is in E(ELASTICLUSTER_EVENTS_FD).
+  - Does nothing if that variable is unset.
 requirements:
   - enabled by C(ANSIBLE_CALLBACKS_ENABLED)
 """
 
 _ERROR_KEYS = ("censored", "msg", "stderr", "module_stderr", "stdout", "module_stdout", "rc")
-_LIMIT = 4000  # characters of each text: the end of an output is what tells
+_LIMIT = 4000  # trailing characters to keep per field; errors usually come last
 
 
 _PR_SET_PDEATHSIG = 1  # <linux/prctl.h>
 
 
 def _die_with_parent() -> None:
-    """Let the kernel end this process as soon as its parent has ended."""
+    """Have the kernel kill this process when its parent exits."""
     ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
 
 
 if sys.platform == "linux":
-    # Ansible's workers make sessions of their own: a signal to its process group does not reach them.
+    # Ansible workers start their own sessions, so signals to the process group miss them.
     os.register_at_fork(after_in_child=_die_with_parent)
 
 
 class CallbackModule(CallbackBase):  # type: ignore[misc]
-    """Tells starts of plays and tasks, the end of every task on every node, and the final statistics."""
+    """Reports play and task starts, per-node task results and the final statistics."""
 
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "notification"
@@ -56,8 +56,8 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
         super().__init__(*args, **kwargs)
         self._fd = int(os.environ.get("ELASTICLUSTER_EVENTS_FD", "-1"))
         self._play = ""
-        self._left: dict[str, str] = {}  # plays that have not begun, by Ansible's identity of them
-        self._began: dict[tuple[str, str], float] = {}  # when a task began on a node that is at it
+        self._pending_plays: dict[str, str] = {}  # play UUID -> name
+        self._start_times: dict[tuple[str, str], float] = {}  # keyed by (node, task UUID)
         self.disabled = self._fd < 0
 
     def _write(self, **event: Any) -> None:
@@ -66,48 +66,48 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
             data = data[os.write(self._fd, data) :]
 
     def v2_playbook_on_start(self, playbook: Any) -> None:
-        self._left = {play._uuid: play.get_name() for play in playbook.get_plays()}  # noqa: SLF001 - no other
+        self._pending_plays = {play._uuid: play.get_name() for play in playbook.get_plays()}  # noqa: SLF001
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         self._play = play.get_name()
-        self._left.pop(play._uuid, None)  # noqa: SLF001 - as above
+        self._pending_plays.pop(play._uuid, None)  # noqa: SLF001 - no public ID
         self._write(event="play", play=self._play)
 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:  # noqa: FBT001 - Ansible's
         del is_conditional
-        self._begin(task)
+        self._emit_start(task)
 
     def v2_playbook_on_handler_task_start(self, task: Any) -> None:
-        self._begin(task)
+        self._emit_start(task)
 
     def v2_runner_on_start(self, host: Any, task: Any) -> None:
-        """Note when a task begins on a node: with more nodes than forks, some begin late."""
-        self._began[host.get_name(), task._uuid] = time.monotonic()  # noqa: SLF001 - no other identity
+        """Record per-node start times, which differ when there are more nodes than forks."""
+        self._start_times[host.get_name(), task._uuid] = time.monotonic()  # noqa: SLF001 - no public ID
 
     def v2_runner_on_ok(self, result: Any) -> None:
-        self._done(result, "changed" if result.is_changed() else "ok")
+        self._emit_result(result, "changed" if result.is_changed() else "ok")
         items = result.result.get("results")
         for item in items if isinstance(items, list) else [result.result]:
             if isinstance(item, dict) and (text := item.get("elasticluster_warning")):
                 self._write(event="warning", node=result.host.get_name(), text=text)
 
     def v2_runner_on_skipped(self, result: Any) -> None:
-        self._done(result, "skipped")
+        self._emit_result(result, "skipped")
 
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:  # noqa: FBT001, FBT002
         if ignore_errors:
-            self._done(result, "ok")
+            self._emit_result(result, "ok")
         else:
-            self._done(result, "failed", **_error(result.result))
+            self._emit_result(result, "failed", **_extract_error(result.result))
 
     def v2_runner_on_unreachable(self, result: Any) -> None:
-        self._done(result, "unreachable", **_error(result.result))
+        self._emit_result(result, "unreachable", **_extract_error(result.result))
 
-    def _begin(self, task: Any) -> None:
+    def _emit_start(self, task: Any) -> None:
         step = task._uuid  # noqa: SLF001 - as above
         self._write(event="task", play=self._play, task=task.get_name(), step=step, at=time.monotonic())
 
-    def _done(self, result: Any, status: str, **error: Any) -> None:
+    def _emit_result(self, result: Any, status: str, **error: Any) -> None:
         node, step = result.host.get_name(), result.task._uuid  # noqa: SLF001 - as above
         self._write(
             event="done",
@@ -115,24 +115,24 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
             task=result.task.get_name(),
             status=status,
             step=step,
-            began=self._began.pop((node, step), None),
+            began=self._start_times.pop((node, step), None),
             ended=time.monotonic(),
             **error,
         )
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
-        """Tell the sums, what playbooks brought by ``set_stats``, and the plays that never began.
+        """Report the final statistics, ``set_stats`` data and skipped plays.
 
-        Ansible leaves those out that come after one that failed on all of its nodes.
+        Ansible skips the remaining plays once a play has failed on all of its nodes.
         """
         nodes = {node: stats.summarize(node) for node in stats.processed}
         run = stats.custom.get("_run", {})
-        said = {name: run.get(f"elasticluster_{name}", {}) for name in ("checks", "busy", "warnings")}
-        self._write(event="end", nodes=nodes, left=list(self._left.values()), **said)
+        reports = {name: run.get(f"elasticluster_{name}", {}) for name in ("checks", "busy", "warnings")}
+        self._write(event="end", nodes=nodes, left=list(self._pending_plays.values()), **reports)
 
 
-def _error(result: dict[str, Any]) -> dict[str, Any]:
-    """Return what a failed task said; of a loop, what its first failed item said."""
+def _extract_error(result: dict[str, Any]) -> dict[str, Any]:
+    """Return the error fields of a failed task, or of the first failed item in a loop."""
     failed = [item for item in result.get("results") or [] if isinstance(item, dict) and item.get("failed")]
     source = failed[0] if failed else result
     return {

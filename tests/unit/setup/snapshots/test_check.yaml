@@ -1,5 +1,5 @@
 test_archive_that_is_missing_is_told_though_it_has_a_checksum:
-- …there is no file '/nowhere'…
+- '[setup/slurm]: variable ''hadoop_archive'' (kind frontend, compute): file ''/nowhere'' not found.'
 test_cluster_cannot_do_without_its_master[others0]:
 - '[setup/slurm]: group ''slurm_master'' must have exactly one node, not 0 (of kind frontend).'
 test_cluster_cannot_do_without_its_master[others1]:
@@ -11,13 +11,13 @@ test_every_problem_is_named:
 
   - kind ''compute'' has no groups
 
-  - there is no group ''abc''; there are …
+  - unknown group ''abc''; available groups: condor_master, condor_worker, ganglia_master, ganglia_monitor, glusterfs_client, glusterfs_server, gridengine_master, gridengine_submit, gridengine_worker, hadoop_datanode, hadoop_jobtracker, hadoop_namenode, hadoop_tasktracker, ipython_controller, ipython_engine, mdce_master, mdce_worker, nfs_server, pbspro_client, pbspro_master, pbspro_worker, prometheus_node, prometheus_server, pvfs2_client, pvfs2_data, pvfs2_meta, slurm_master, slurm_pbs, slurm_submit, slurm_worker, spark_master, spark_worker
 
-  - variable ''slurm_mip'' (kind frontend, compute): no role knows it; did you mean ''slurm_mpi''?'
+  - variable ''slurm_mip'' (kind frontend, compute): unknown variable; did you mean ''slurm_mpi''?'
 test_glusterfs_clients_without_a_server_are_refused:
-- '[setup/slurm]: no kind of node is in group ''glusterfs_server'', which glusterfs needs.'
+- '[setup/slurm]: glusterfs requires group ''glusterfs_server'', but no node kind is assigned to it.'
 test_group_of_the_manuals_that_is_not_shipped_is_refused:
-- '[setup/slurm]: group ''kubernetes_master'' is not part of this version: install its packages by common_packages, or set it up by a playbook of your own.'
+- '[setup/slurm]: group ''kubernetes_master'' is not supported in this version: install its packages with common_packages, or use a custom playbook.'
 test_kind_without_nodes_needs_no_groups:
 - …kind 'compute' has no groups…
 test_missing_playbook_is_refused:
@@ -25,13 +25,13 @@ test_missing_playbook_is_refused:
 test_misspelt_variable_is_refused_beside_own_playbooks_too:
 - …did you mean 'slurm_partition'?…
 test_misspelt_variable_is_refused_with_the_nearest:
-- '[setup/slurm]: variable ''slurm_partitoin'' (kind frontend, compute): no role knows it; did you mean ''slurm_partition''?'
+- '[setup/slurm]: variable ''slurm_partitoin'' (kind frontend, compute): unknown variable; did you mean ''slurm_partition''?'
 test_more_replicas_than_workers_are_refused:
 - …hadoop_replication=5 is more than the 2 nodes in group 'hadoop_datanode'…
 test_orangefs_needs_both_kinds_of_servers[pvfs2_data]:
-- '[setup/slurm]: no kind of node is in group ''…'', which orangefs needs.'
+- '[setup/slurm]: orangefs requires group ''pvfs2_data'', but no node kind is assigned to it.'
 test_orangefs_needs_both_kinds_of_servers[pvfs2_meta]:
-- '[setup/slurm]: no kind of node is in group ''…'', which orangefs needs.'
+- '[setup/slurm]: orangefs requires group ''pvfs2_meta'', but no node kind is assigned to it.'
 'test_playbook_that_ansible_would_refuse_is_refused[- hosts: \x00\n-wrong4-after]':
 - '[setup/slurm]: playbook ''…'' cannot be read: unacceptable character #x0000…'
 'test_playbook_that_ansible_would_refuse_is_refused[- hosts: \x00\n-wrong4-before]':
@@ -41,29 +41,29 @@ test_orangefs_needs_both_kinds_of_servers[pvfs2_meta]:
 'test_playbook_that_ansible_would_refuse_is_refused[- hosts: all\n  tasks: [\n-wrong0-after]':
 - '[setup/slurm]: playbook ''…'' cannot be read: line 3: expected the node content, but found …'
 'test_playbook_that_ansible_would_refuse_is_refused[- hosts: all\n- debug:\n-wrong3-after]':
-- '[setup/slurm]: playbook ''…'' is no list of plays: line 2: there is no ''hosts''…'
+- '[setup/slurm]: playbook ''…'' is not a list of plays: line 2: missing ''hosts''.'
 'test_playbook_that_ansible_would_refuse_is_refused[- hosts: all\n- debug:\n-wrong3-before]':
-- '[setup/slurm]: playbook ''…'' is no list of plays: line 2: there is no ''hosts''…'
+- '[setup/slurm]: playbook ''…'' is not a list of plays: line 2: missing ''hosts''.'
 test_playbook_that_ansible_would_refuse_is_refused[-wrong2-after]:
-- '[setup/slurm]: playbook ''…'' is no list of plays…'
+- '[setup/slurm]: playbook ''…'' is not a list of plays.'
 test_playbook_that_ansible_would_refuse_is_refused[-wrong2-before]:
-- '[setup/slurm]: playbook ''…'' is no list of plays…'
+- '[setup/slurm]: playbook ''…'' is not a list of plays.'
 test_playbook_that_ansible_would_refuse_is_refused[-wrong2-playbook]:
-- '[setup/slurm]: playbook ''…'' is no list of plays…'
+- '[setup/slurm]: playbook ''…'' is not a list of plays.'
 test_playbook_that_ansible_would_refuse_is_refused[88a134ba]:
 - '[setup/slurm]: playbook ''…'' cannot be read: line 3: expected the node content, but found …'
 test_playbook_that_ansible_would_refuse_is_refused[8913a6ee]:
 - '[setup/slurm]: playbook ''…'' cannot be read: line 3: expected the node content, but found …'
 test_playbook_that_ansible_would_refuse_is_refused[9f1f3db5]:
-- '[setup/slurm]: playbook ''…'' is no list of plays: line 2: there is no ''hosts''…'
+- '[setup/slurm]: playbook ''…'' is not a list of plays: line 2: missing ''hosts''.'
 'test_playbook_that_ansible_would_refuse_is_refused[hosts: all\n-wrong1-after]':
-- '[setup/slurm]: playbook ''…'' is no list of plays…'
+- '[setup/slurm]: playbook ''…'' is not a list of plays.'
 'test_playbook_that_ansible_would_refuse_is_refused[hosts: all\n-wrong1-before]':
-- '[setup/slurm]: playbook ''…'' is no list of plays…'
+- '[setup/slurm]: playbook ''…'' is not a list of plays.'
 'test_playbook_that_ansible_would_refuse_is_refused[hosts: all\n-wrong1-playbook]':
-- '[setup/slurm]: playbook ''…'' is no list of plays…'
+- '[setup/slurm]: playbook ''…'' is not a list of plays.'
 test_server_that_orangefs_cannot_get_later_is_refused_before_it_is_made:
-- '[setup/slurm]: orangefs keeps the nodes that it was set up with, so compute002 cannot be added: a cluster with more has to be a new one.'
+- '[setup/slurm]: cannot add compute002, because orangefs cannot grow after its first setup: create a larger cluster instead.'
 test_servers_that_do_not_fit_the_replicas_are_refused[variables0-wrong0]:
 - '[setup/slurm]: each file is kept on 3 servers, so group ''glusterfs_server'' must have 3, 6, 9 … nodes, not 2.'
 test_servers_that_do_not_fit_the_replicas_are_refused[variables1-wrong1]:
@@ -79,12 +79,12 @@ test_servers_that_do_not_fit_the_replicas_are_refused[variables5-wrong5]:
 test_servers_that_do_not_fit_the_replicas_are_refused[variables6-wrong6]:
 - '[setup/slurm]: variable ''glusterfs_replicas'' (kind frontend, compute): expected 1 or more, not 0.'
 test_setup_made_in_python_has_no_section:
-- 'The setup provider: ansible_module_dir ''/no/such'' is no folder.'
+- 'The setup provider: ansible_module_dir ''/no/such'' is not a directory.'
 test_two_masters_are_refused:
 - '[setup/slurm]: group ''slurm_master'' must have exactly one node, not 2 (of kind compute).'
 test_unknown_group_is_refused_with_the_nearest:
-- '[setup/slurm]: there is no group ''slurm_client_s''; did you mean ''slurm_clients''?'
+- '[setup/slurm]: unknown group ''slurm_client_s''; did you mean ''slurm_clients''?'
 test_workers_without_a_master_are_refused:
-- '[setup/slurm]: no kind of node is in group ''slurm_master'', which slurm needs.'
+- '[setup/slurm]: slurm requires group ''slurm_master'', but no node kind is assigned to it.'
 test_wrong_value_is_refused:
-- '[setup/slurm]: variable ''slurm_maxjobcount'' (kind frontend, compute): expected a whole number, not ''many''.'
+- '[setup/slurm]: variable ''slurm_maxjobcount'' (kind frontend, compute): expected an integer, not ''many''.'

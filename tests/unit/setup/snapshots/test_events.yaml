@@ -9,9 +9,10 @@ test_failed_check_is_the_failure_of_its_node_only:
 test_failed_task_is_the_failure_of_its_node_with_evidence:
 - 'task ''Work'': E: no space left'
 test_failed_task_whose_result_is_hidden_says_so_until_a_rescue_says_more:
-- 'task ''Write'': what it says is not shown, as it may hold a secret (no_log)'
+- output hidden because it may contain secrets (no_log)
+- 'task ''Write'': output hidden because it may contain secrets (no_log)'
 - 'task ''Say why'': the disk is full'
 test_nodes_left_unchecked_by_the_failure_of_another_say_so:
-- not checked, because the setup of frontend001 failed
+- health check skipped because setup failed on frontend001
 test_plays_that_were_left_out_leave_no_node_configured:
-- 'not run, because a play before failed on all its nodes: Set up Slurm, Check Slurm'
+- 'plays skipped after an earlier play failed on all nodes: Set up Slurm, Check Slurm'

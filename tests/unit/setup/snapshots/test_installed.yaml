@@ -1,2 +1,2 @@
 test_missing_ansible_is_said_before_any_machine_is_made:
-- Ansible, which configures the nodes, is not installed in ….
+- Ansible is not installed in ….

@@ -1,2 +1,2 @@
 test_home_directories_have_to_be_shared:
-- IPython needs home…
+- 'IPython requires shared home directories: remove common_shared_home=none'

@@ -1,20 +1,60 @@
 test_two_systems_share_nodes_unless_both_are_batch_systems[gridengine-htcondor]:
-- …is in groups of 2 batch systems…
+- '[setup/slurm] has 2 problems:
+
+  - kind ''main'' belongs to 2 batch systems, gridengine and htcondor: choose one to avoid oversubscribing the nodes
+
+  - kind ''more'' belongs to 2 batch systems, gridengine and htcondor: choose one to avoid oversubscribing the nodes'
 test_two_systems_share_nodes_unless_both_are_batch_systems[gridengine-matlab]:
-- …is in groups of 2 batch systems…
+- '[setup/slurm] has 2 problems:
+
+  - kind ''main'' belongs to 2 batch systems, gridengine and matlab: choose one to avoid oversubscribing the nodes
+
+  - kind ''more'' belongs to 2 batch systems, gridengine and matlab: choose one to avoid oversubscribing the nodes'
 test_two_systems_share_nodes_unless_both_are_batch_systems[gridengine-pbspro]:
-- …is in groups of 2 batch systems…
+- '[setup/slurm] has 2 problems:
+
+  - kind ''main'' belongs to 2 batch systems, gridengine and pbspro: choose one to avoid oversubscribing the nodes
+
+  - kind ''more'' belongs to 2 batch systems, gridengine and pbspro: choose one to avoid oversubscribing the nodes'
 test_two_systems_share_nodes_unless_both_are_batch_systems[gridengine-slurm]:
-- …is in groups of 2 batch systems…
+- '[setup/slurm] has 2 problems:
+
+  - kind ''main'' belongs to 2 batch systems, gridengine and slurm: choose one to avoid oversubscribing the nodes
+
+  - kind ''more'' belongs to 2 batch systems, gridengine and slurm: choose one to avoid oversubscribing the nodes'
 test_two_systems_share_nodes_unless_both_are_batch_systems[htcondor-matlab]:
-- …is in groups of 2 batch systems…
+- '[setup/slurm] has 2 problems:
+
+  - kind ''main'' belongs to 2 batch systems, htcondor and matlab: choose one to avoid oversubscribing the nodes
+
+  - kind ''more'' belongs to 2 batch systems, htcondor and matlab: choose one to avoid oversubscribing the nodes'
 test_two_systems_share_nodes_unless_both_are_batch_systems[htcondor-pbspro]:
-- …is in groups of 2 batch systems…
+- '[setup/slurm] has 2 problems:
+
+  - kind ''main'' belongs to 2 batch systems, htcondor and pbspro: choose one to avoid oversubscribing the nodes
+
+  - kind ''more'' belongs to 2 batch systems, htcondor and pbspro: choose one to avoid oversubscribing the nodes'
 test_two_systems_share_nodes_unless_both_are_batch_systems[htcondor-slurm]:
-- …is in groups of 2 batch systems…
+- '[setup/slurm] has 2 problems:
+
+  - kind ''main'' belongs to 2 batch systems, htcondor and slurm: choose one to avoid oversubscribing the nodes
+
+  - kind ''more'' belongs to 2 batch systems, htcondor and slurm: choose one to avoid oversubscribing the nodes'
 test_two_systems_share_nodes_unless_both_are_batch_systems[matlab-pbspro]:
-- …is in groups of 2 batch systems…
+- '[setup/slurm] has 2 problems:
+
+  - kind ''main'' belongs to 2 batch systems, matlab and pbspro: choose one to avoid oversubscribing the nodes
+
+  - kind ''more'' belongs to 2 batch systems, matlab and pbspro: choose one to avoid oversubscribing the nodes'
 test_two_systems_share_nodes_unless_both_are_batch_systems[matlab-slurm]:
-- …is in groups of 2 batch systems…
+- '[setup/slurm] has 2 problems:
+
+  - kind ''main'' belongs to 2 batch systems, matlab and slurm: choose one to avoid oversubscribing the nodes
+
+  - kind ''more'' belongs to 2 batch systems, matlab and slurm: choose one to avoid oversubscribing the nodes'
 test_two_systems_share_nodes_unless_both_are_batch_systems[pbspro-slurm]:
-- …is in groups of 2 batch systems…
+- '[setup/slurm] has 2 problems:
+
+  - kind ''main'' belongs to 2 batch systems, pbspro and slurm: choose one to avoid oversubscribing the nodes
+
+  - kind ''more'' belongs to 2 batch systems, pbspro and slurm: choose one to avoid oversubscribing the nodes'

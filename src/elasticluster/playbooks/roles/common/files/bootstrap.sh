@@ -1,13 +1,12 @@
 #!/bin/sh
-# Makes a bare system one that Ansible can work on, and says in JSON which system it is.
-# Arguments: the node's name; why this user runs it; proxy and mirror for packages, and the mirror of security updates;
-# whether SELinux may only complain (yes); the time on the computer that runs this, in seconds since 1970. What is empty
-# stays as the image has it. Does nothing where nothing is missing.
+# Installs the prerequisites for Ansible and prints facts about the OS as JSON. Idempotent.
+# Arguments: node name; the setting that selected this user; package proxy; package mirror; security mirror;
+# yes to make SELinux permissive; Unix time on the control host. Empty arguments keep the image defaults.
 set -eu
 name=$1 why=$2 proxy=$3 mirror=$4 security=$5 selinux=$6 now=$7
 began=$(cut -d. -f1 /proc/uptime)
 if [ "$(id -u)" != 0 ]; then
-  echo "root has to set up a node, but $why is user $(id -un) here, whose uid is $(id -u) and not 0" >&2
+  echo "node setup requires root (uid 0), but $why runs it as user $(id -un) (uid $(id -u))" >&2
   exit 1
 fi
 # shellcheck source=/dev/null
@@ -15,16 +14,16 @@ fi
 if command -v apt-get >/dev/null; then
   family=debian system=$ID-${VERSION_ID-}
 elif command -v dnf >/dev/null; then
-  family=redhat system=redhat-${VERSION_ID%%.*} # the same packages, whoever has rebuilt them
+  family=redhat system=redhat-${VERSION_ID%%.*} # all rebuilds share the same packages
 else
-  echo "$PRETTY_NAME has neither apt nor dnf: choose an image of Debian, Ubuntu or Enterprise Linux" >&2
+  echo "$PRETTY_NAME has neither apt nor dnf: use a Debian, Ubuntu or Enterprise Linux image" >&2
   exit 1
 fi
-# It may still install packages, or be about to reboot. What it could not do is no reason to stop here.
+# cloud-init may still be installing packages or about to reboot. Its errors only cause a warning.
 warning=
 if command -v cloud-init >/dev/null && ! timeout 600 cloud-init status --wait >&2; then
   warning=$(cloud-init status --long 2>&1 | tr -d '\\"' | tr -s '[:cntrl:] ' ' ')
-  case $warning in *"status: error"*) warning="cloud-init has failed: $warning" ;; *) warning= ;; esac
+  case $warning in *"status: error"*) warning="cloud-init failed: $warning" ;; *) warning= ;; esac
 fi
 
 changed=false
@@ -40,11 +39,11 @@ command -v python3 >/dev/null || missing=python3
 command -v sudo >/dev/null || missing="$missing sudo"
 if [ "$family" = debian ]; then
   [ -d /usr/lib/python3/dist-packages/apt ] || missing="$missing python3-apt"
-  # Images come with empty package lists that look new; make them look as old as they are.
+  # Images ship empty package lists with a recent timestamp. Backdate them to force an update.
   ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1 || touch -d @0 /var/lib/apt/lists
 else
   epel="epel-release"
-  # Red Hat's own system has it in no repository of its own.
+  # The RHEL repositories do not include epel-release.
   [ "$ID" != rhel ] || epel=https://dl.fedoraproject.org/pub/epel/epel-release-latest-${VERSION_ID%%.*}.noarch.rpm
   rpm -q --quiet epel-release || missing="$missing $epel"
 fi
@@ -63,20 +62,20 @@ install() {
 if [ -n "$missing" ]; then
   tries=1
   # shellcheck disable=SC2086
-  until said=$(install $missing 2>&1); do
-    echo "$said" >&2
-    # apt waits for whoever installs packages, but not for whoever updates their lists.
-    case $said in *"Could not get lock"*) limit=60 ;; *) limit=2 ;; esac
+  until output=$(install $missing 2>&1); do
+    echo "$output" >&2
+    # apt waits for the dpkg lock, but not for the lock on the package lists.
+    case $output in *"Could not get lock"*) limit=60 ;; *) limit=2 ;; esac
     [ $tries -lt $limit ] || exit 1
     tries=$((tries + 1))
     sleep 5
   done
-  # Packages of EPEL may need the repository that its command turns on.
+  # EPEL packages may depend on the CRB repository.
   if command -v crb >/dev/null; then crb enable >&2 || :; fi
   changed=true
 fi
 if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 8))'; then
-  echo "Ansible needs Python 3.8 or newer, and $PRETTY_NAME has $(python3 --version)" >&2
+  echo "Ansible needs Python 3.8 or newer, but $PRETTY_NAME has $(python3 --version)" >&2
   exit 1
 fi
 [ "$selinux" != yes ] || relax_selinux

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Builds a release from its source and packs it, all or nothing. Arguments: the folder that it is made for, the archive with
-# the source, the archive to make, and the commands that build and install. What they print is in /var/log.
+# Builds a release from source and packs it atomically. Build output is logged in /var/log.
+# Arguments: install prefix, source archive, output archive, and the build and install commands.
 set -eu
 folder=$1 source=$2 result=$3 commands=$4
 log=/var/log/build-$(basename "$folder").log

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Lets firewalld, if it runs, trust the nodes of the cluster and their network: nodes that join later are in it too.
+# Adds the nodes and their subnet to the trusted firewalld zone, if firewalld is running. The subnet covers future nodes.
 # Arguments: the nodes' private addresses.
 set -eu
 systemctl is-active --quiet firewalld || exit 0

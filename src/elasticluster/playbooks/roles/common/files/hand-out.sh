@@ -6,7 +6,7 @@ archive=$1 port=$2 served=/run/elasticluster-archives
 umask 022
 digest=$(sha256sum <"$archive")
 digest=${digest%% *}
-systemctl stop elasticluster-archives 2>/dev/null || : # it may be there for another release
+systemctl stop elasticluster-archives 2>/dev/null || : # it may still be serving another release
 rm -rf "$served"
 mkdir -m 0711 "$served" # the server cannot list it
 ln -s "$archive" "$served/$digest"

@@ -1,13 +1,13 @@
 #!/bin/sh
-# Mounts a file system now and at each boot; says "changed" if it was not so before.
+# Mounts a file system and adds it to fstab. Prints "changed" if anything changed.
 #
-# usage: mount.sh WHAT /MOUNT/POINT TYPE OPTIONS, as in fstab(5)
+# usage: mount.sh DEVICE /MOUNT/POINT TYPE OPTIONS, as in fstab(5)
 set -eu
-what=$1 place=$2 type=$3 options=$4
-line="$what $place $type $options 0 0"
+device=$1 mount_point=$2 type=$3 options=$4
+line="$device $mount_point $type $options 0 0"
 changed=''
 
-let_in() { # usage: let_in HOME HOME-ON-VOLUME: whoever gets in now, in place of earlier clusters
+merge_keys() { # usage: merge_keys HOME HOME-ON-VOLUME; replaces the keys of earlier clusters with the current ones
     now=$1/.ssh/authorized_keys before=$2/.ssh/authorized_keys
     [ -f "$now" ] || return 0
     [ -d "$2/.ssh" ] || mkdir -m 0700 "$2/.ssh"
@@ -20,25 +20,25 @@ let_in() { # usage: let_in HOME HOME-ON-VOLUME: whoever gets in now, in place of
     mv "$before.new" "$before"
 }
 
-take_homes_over() { # the mount would hide them
+migrate_homes() { # copy home directories to the volume before it is mounted over them
     new=$(mktemp -d)
-    mount "$what" "$new"
+    mount "$device" "$new"
     for home in /home/*/; do
-        there=$new/$(basename "$home")
-        if [ ! -e "$there" ]; then
+        target=$new/$(basename "$home")
+        if [ ! -e "$target" ]; then
             partial=$new/.elasticluster-partial # an interrupted copy must not pass for a home directory
             rm -rf "$partial"
             cp -a "${home%/}" "$partial"
             rm -f "$partial/.ssh/authorized_keys"
-            let_in "${home%/}" "$partial"
-            mv "$partial" "$there"
-        elif [ "$(stat -c %u "$there")" != "$(stat -c %u "$home")" ]; then
-            echo "$(basename "$home") has another number on the volume than on this image:" \
-                "choose an image where it is $(stat -c %u "$there"), or another volume" >&2
+            merge_keys "${home%/}" "$partial"
+            mv "$partial" "$target"
+        elif [ "$(stat -c %u "$target")" != "$(stat -c %u "$home")" ]; then
+            echo "$(basename "$home") has a different UID on the volume than in this image:" \
+                "use an image where the UID is $(stat -c %u "$target"), or another volume" >&2
             umount "$new"
             exit 1
         else
-            let_in "${home%/}" "$there"
+            merge_keys "${home%/}" "$target"
         fi
     done
     umount "$new"
@@ -46,39 +46,39 @@ take_homes_over() { # the mount would hide them
 }
 
 # Check before editing fstab, or the next boot would mount a volume that was rejected.
-case $what in UUID=*)
-    if ! mountpoint -q "$place"; then
-        [ "$place" != /home ] || take_homes_over
-    elif ! findmnt --source "$what" --mountpoint "$place" >/dev/null; then
-        echo "Cannot mount $what: another file system is mounted at $place." \
+case $device in UUID=*)
+    if ! mountpoint -q "$mount_point"; then
+        [ "$mount_point" != /home ] || migrate_homes
+    elif ! findmnt --source "$device" --mountpoint "$mount_point" >/dev/null; then
+        echo "Cannot mount $device: another file system is mounted at $mount_point." \
             "Unmount it, or choose another mount point." >&2
         exit 1
     fi
     ;;
 esac
 if ! grep -qxF "$line" /etc/fstab; then
-    sed -i "\\|^[^# ]* $place |d" /etc/fstab
+    sed -i "\\|^[^# ]* $mount_point |d" /etc/fstab
     printf '%s\n' "$line" >>/etc/fstab
     systemctl daemon-reload
     changed=yes
 fi
-if ! mountpoint -q "$place"; then
-    mkdir -p "$place"
-    mount "$place"
+if ! mountpoint -q "$mount_point"; then
+    mkdir -p "$mount_point"
+    mount "$mount_point"
     changed=yes
 fi
-case $what in UUID=*)
+case $device in UUID=*)
     # Open an untouched volume to all users, like /tmp.
-    if [ "$place" != /home ] && [ "$(stat -c %u:%a "$place")" = 0:755 ] &&
-        [ -z "$(find "$place" -mindepth 1 -maxdepth 1 ! -name lost+found)" ]; then
-        chmod 1777 "$place"
+    if [ "$mount_point" != /home ] && [ "$(stat -c %u:%a "$mount_point")" = 0:755 ] &&
+        [ -z "$(find "$mount_point" -mindepth 1 -maxdepth 1 ! -name lost+found)" ]; then
+        chmod 1777 "$mount_point"
     fi
     ;;
 esac
 case ,$options, in *,x-systemd.growfs,*) # systemd grows it only at boot
-    size=$(stat -f -c %b "$place")
-    resize2fs "$(findfs "$what")" >&2
-    [ "$(stat -f -c %b "$place")" = "$size" ] || changed=yes
+    size=$(stat -f -c %b "$mount_point")
+    resize2fs "$(findfs "$device")" >&2
+    [ "$(stat -f -c %b "$mount_point")" = "$size" ] || changed=yes
     ;;
 esac
 [ -z "$changed" ] || echo changed

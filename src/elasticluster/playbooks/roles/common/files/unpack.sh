@@ -1,5 +1,5 @@
 #!/bin/sh
-# Unpacks the archive of a release, whatever its top folder is called, all or nothing.
+# Unpacks a release archive atomically, stripping its top-level directory.
 # Arguments: the directory to create, the link to it, the verified archive, the digest of its source, and "keep" or
 # "delete" for the archive.
 set -eu

@@ -1,114 +1,113 @@
 ---
 argument_specs:
   main:
-    short_description: What all nodes of a cluster have in common
+    short_description: Base configuration for every node
     description:
-      - Makes a bare system one that Ansible can work on, names it, installs packages, and mounts the shared C(/home).
+      - Bootstraps the node for Ansible, sets its host name, installs packages and mounts the shared C(/home).
     options:
       common_packages:
         type: list
         elements: str
         default: []
-        description: Further packages for every node, by their names in the distribution.
+        description: Extra distribution packages to install on every node.
       common_users:
         type: dict
         default: {}
         description:
           - >-
-            Users to make on all nodes beside the one who logs in, each with the number that it has everywhere, as in
-            C({alice: 2001, bob: 2002}). Those that are taken away later stay.
+            Additional users to create on all nodes, with their UIDs, such as C({alice: 2001, bob: 2002}). Removing an entry
+            does not delete the user.
       common_user_keys:
         type: dict
         default: {}
         description:
           - >-
-            Public SSH keys by which these users log in, one for each: C({alice: ssh-ed25519 AAAA… alice}). They may have
-            others in their home directories.
+            One public SSH key per additional user, such as C({alice: ssh-ed25519 AAAA… alice}). Users can add more keys in
+            their home directories.
       common_mounts:
         type: list
         elements: str
         default: []
         description:
           - >-
-            File systems that exist already, to be mounted: lines of C(fstab), as in
+            Existing file systems to mount, given as C(fstab) entries such as
             C(10.0.0.5:/export /data nfs rw,hard,_netdev,nofail).
       common_shared_home:
         type: str
         choices: [volume, nfs, none]
         default: "{{ elasticluster.shared_home }}"
         description:
-          - How C(/home) is shared. V(volume) says that the provider has done it, as it does for containers on one
-            computer. V(nfs) exports it from O(common_home_server). V(none) leaves it alone.
-          - By default as the provider says, else V(nfs).
+          - How C(/home) is shared. V(volume) relies on a volume from the provider, as with local containers. V(nfs) exports
+            it from O(common_home_server). V(none) disables sharing.
+          - By default set by the provider, otherwise V(nfs).
       common_home_server:
         type: str
         default: "{{ elasticluster.home_server }}"
         description:
-          - Name of the node that exports C(/home) by NFS; empty for none.
+          - Name of the node that exports C(/home) over NFS; empty for none.
           - >-
-            By default the one that was chosen at the cluster's first setup: the node in group C(nfs_server), else the
-            master of the first batch or data system, else the node that users log in to.
+            By default chosen at the first setup, in order of preference: the C(nfs_server) node, the controller of the first
+            batch or data system, or the login node.
       common_home_clients:
         type: list
         elements: str
         default: "{{ elasticluster.nodes.keys() | difference([common_home_server]) | sort }}"
         description:
-          - Names of the nodes that mount C(/home) by NFS.
+          - Names of the nodes that mount C(/home) over NFS.
           - By default all other nodes.
       common_roles:
         type: list
         elements: str
         default: "{{ elasticluster.roles }}"
         description:
-          - Without effect, as each role installs its own packages.
+          - Has no effect, because each role installs its own packages.
           - By default the roles in use.
       common_resolver:
         type: str
         choices: [provider, frontend]
         default: "{{ elasticluster.resolver }}"
         description:
-          - Who tells nodes each other's addresses. V(provider) says that its name service does, as that of a container
-            engine. V(frontend) makes the master of the first service do so, by C(dnsmasq); where there is no such node,
-            or its address inside the cluster is not known, nothing is done. A node goes on asking the frontend if this
-            is changed later.
-          - By default as the provider says, else V(frontend).
+          - How node names are resolved. V(provider) uses the provider's DNS, such as Docker's. V(frontend) runs C(dnsmasq) on
+            the first system's controller or the home server, if there is one with a known private IP address. Changing this
+            later does not switch existing nodes away from the frontend.
+          - By default set by the provider, otherwise V(frontend).
       common_proxy_url:
         type: str
         default: ""
         description:
-          - HTTP proxy through which packages come, C(http://HOST:PORT); for the package manager only, from the very
-            first package on. Everybody on the nodes can read it, so it may hold no password.
+          - HTTP proxy for package downloads, including those during bootstrap, as C(http://HOST:PORT). It must not contain
+            a password, because all users on the nodes can read it.
       common_package_mirror:
         type: str
         default: ""
         description:
-          - Where the distribution's own packages come from instead, such as C(http://HOST/debian); other sources, such
-            as EPEL, stay. Nodes that have it keep it if it is taken away later.
+          - Mirror for the distribution's packages, such as C(http://HOST/debian). Other repositories, such as EPEL, are
+            unaffected. Unsetting it does not revert existing nodes.
       common_security_mirror:
         type: str
         default: ""
         description:
-          - The same for the security updates of Debian, which have an archive of their own.
-          - By default O(common_package_mirror) with C(-security) at its end.
+          - Mirror for Debian's separate security archive.
+          - By default O(common_package_mirror) with C(-security) appended.
       common_upgrade_packages:
         type: bool
         default: false
-        description: Whether all that is installed is upgraded at every setup.
+        description: Whether to upgrade all installed packages on every setup.
       common_reboot:
         type: bool
         default: false
         description:
-          - Whether a node is rebooted in its first setup if a kernel was installed since it came up; never a container,
-            which has no kernel of its own. Later kernels wait for a boot that somebody else sees to.
+          - Whether to reboot a node during its first setup if a new kernel was installed. Containers are never rebooted.
+            Later kernel updates require a manual reboot.
       common_disable_selinux:
         type: bool
         default: false
-        description: Whether SELinux only complains (C(permissive)), now and after a boot; not undone if taken away later.
+        description: Whether to switch SELinux to C(permissive) mode permanently. Unsetting it does not revert existing nodes.
       common_ssh_password_auth:
         type: bool
         description:
-          - Whether users may log in by password.
-          - By default as the image has it.
+          - Whether to allow SSH password authentication.
+          - By default the image's setting.
       common_firewall:
         type: bool
         default: true

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The ElastiCluster developers
-  description: What all nodes of a cluster have in common
+  description: Base configuration for every node
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

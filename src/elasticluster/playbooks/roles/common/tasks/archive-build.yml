@@ -1,5 +1,5 @@
 ---
-# Makes an archive of the release that can be unpacked on every node: out of the source, or of what an image has brought.
+# Creates a binary archive for the other nodes, either from source or from a release already installed in the image.
 
 - name: Verify the result of an earlier build
   ansible.builtin.command:
@@ -8,26 +8,26 @@
   changed_when: false
   failed_when: false
 
-- name: Build the release
+- name: Build the release from source
   when: common_built.rc != 0 and inventory_hostname in common_missing_nodes
   block:
-    - name: Install what building needs
+    - name: Install build dependencies
       ansible.builtin.include_tasks: packages.yml
       vars:
         common_install: "{{ common_archive.build_packages }}"
         common_own_packages: []
         common_repositories: {}
 
-    - name: Fetch the source
+    - name: Download the source archive
       ansible.builtin.include_tasks: archive-fetch.yml
 
-    - name: Build it
+    - name: Compile and pack the release
       ansible.builtin.command:
         argv: [sh, -s, "{{ common_release }}", "{{ common_archive_file }}", "{{ common_archive_ready }}", "{{ common_archive.build }}"]
         stdin: "{{ lookup('ansible.builtin.file', 'build-archive.sh') }}"
       changed_when: true
 
-- name: Pack the release that is there # noqa: command-instead-of-module - not cached, as it may come from another source
+- name: Pack the installed release # noqa: command-instead-of-module - not cached, as it may come from another source
   ansible.builtin.command: >-
     tar -czf {{ common_archive_ready | quote }} -C /opt {{ common_release | basename | quote }}
   changed_when: true

@@ -1,7 +1,7 @@
 ---
-# For nodes without a way to the makers' server. What was fetched once is kept for further clusters.
+# Fallback for nodes that cannot reach the upstream server. Downloads are cached for other clusters.
 
-- name: Fetch the archive to the user's computer
+- name: Download the archive to the local host
   elasticluster_download:
     dest: "{{ common_archive_cache }}"
     urls: "{{ common_archive.urls }}"
@@ -15,10 +15,10 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   register: common_fetched_by_user
 
-- name: Say where the archive cannot be had
+- name: Fail if the archive could not be downloaded
   ansible.builtin.fail:
     msg: >-
-      {{ common_archive.name }} {{ common_archive.version }} cannot be fetched, neither by {{ inventory_hostname }} nor by your computer:
+      could not download {{ common_archive.name }} {{ common_archive.version }} on {{ inventory_hostname }} or on the local host:
       {{ common_fetched_by_user.error }}.
-      {{ common_makers }}_archive may name a mirror, or a file on your computer
+      Set {{ common_makers }}_archive to a mirror URL or a local file
   when: common_fetched_by_user.error is defined

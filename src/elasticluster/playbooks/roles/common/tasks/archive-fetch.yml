@@ -10,11 +10,11 @@
   when: common_archive_is_url
   register: common_fetched
 
-- name: Fetch it by way of the computer that ElastiCluster runs on
+- name: Fall back to downloading on the local host
   ansible.builtin.include_tasks: archive-by-user.yml
   when: common_fetched.error is defined
 
-- name: Upload the archive from the user's computer # compares checksums, also with a file that is already there
+- name: Upload the archive from the local host # also verifies the checksum of an existing copy
   ansible.builtin.copy:
     src: "{{ common_archive_cache if common_archive_is_url else common_archive.urls[0] }}"
     dest: "{{ common_archive_file }}"

@@ -1,12 +1,15 @@
 ---
-# For roles whose software is the archive of a release: brings it to /opt/NAME-VERSION, where /opt/NAME leads. One node
-# fetches it for all; where it cannot, the computer does that ElastiCluster runs on. They set `common_archive`:
-#   name, version; urls, of which the first that answers is taken, or one absolute path on the user's computer;
-#   checksum (see the module elasticluster_download); server: the node that hands it to the others;
-#   for source code also build: the text of a shell script, run in the folder of the source with the release's folder as $1
-#   (it installs below $DESTDIR, as `make install` does by itself); build_packages: what only building needs.
+# Installs a release archive in /opt/NAME-VERSION and links /opt/NAME to it. One node downloads the archive for the whole
+# cluster, falling back to the local host. The calling role sets `common_archive`, with these keys:
+#   name, version
+#   urls: URLs to try in order, or one absolute path on the local host
+#   checksum: see the elasticluster_download module
+#   server: the node that serves the archive to the others
+#   build (source archives only): shell script to run in the source directory, with the install prefix as $1.
+#     It must install under $DESTDIR, as `make install` does.
+#   build_packages (source archives only): build dependencies
 
-- name: Look whether the release is there
+- name: Check whether the release is installed
   ansible.builtin.raw: >-
     sh -c {{ lookup("ansible.builtin.file", "find-release.sh") | quote }} find-release
     {{ [common_release, "/opt/" ~ common_archive.name, common_archive_key, common_archive_file | dirname] | map("quote") | join(" ") }}
@@ -35,22 +38,22 @@
   ansible.builtin.include_tasks: archive-{{ "build" if common_archive.build is defined else "fetch" }}.yml
   when: common_hands_out
 
-- name: Hand it to the other nodes for a while
+- name: Serve the archive to the other nodes
   ansible.builtin.script: hand-out.sh {{ common_archive_ready | quote }} {{ common_archive_port }}
   when: inventory_hostname == common_archive.server and common_missing_nodes | difference([inventory_hostname]) | length > 0
   register: common_served
   changed_when: true
 
-- name: Stop where the node has failed that has the release for all
+- name: Fail if the node serving the archive has failed
   ansible.builtin.fail:
-    msg: "not installed, because {{ common_archive_server }} has failed, which hands out {{ common_archive.name }}"
+    msg: "not installed, because setup failed on {{ common_archive_server }}, which serves the {{ common_archive.name }} archive"
   when: common_archive_server not in ansible_play_hosts and inventory_hostname in common_missing_nodes
 
-- name: Stop where what was built fits another system
+- name: Fail if the release was built for a different platform
   ansible.builtin.fail:
     msg: >-
-      {{ common_archive.name }} was built on {{ common_archive_server }} for {{ common_archive_system }}, and this is {{ common_this_system }}:
-      {{ common_makers }}_packages can name packages for nodes of this kind
+      {{ common_archive.name }} was built on {{ common_archive_server }} for {{ common_archive_system }}, but this node runs {{ common_this_system }}:
+      set {{ common_makers }}_packages for this node kind
   when: common_archive.build is defined and inventory_hostname in common_missing_nodes and common_archive_system != common_this_system
 
 - name: Download and verify the archive from the node that serves it # the checksum arrives by SSH
@@ -60,7 +63,7 @@
     checksum: sha256:{{ common_archive_digest }}
   when: inventory_hostname in common_missing_nodes and not common_hands_out
 
-- name: Unpack it
+- name: Unpack the archive
   ansible.builtin.script: >-
     unpack.sh {{ [common_release, "/opt/" ~ common_archive.name, common_archive_ready, common_archive_key] | map("quote") | join(" ") }}
     {{ "keep" if common_hands_out else "delete" }}

@@ -1,7 +1,7 @@
 ---
-# For a system that may have nothing but an SSH server: neither Python nor sudo.
+# Only an SSH server is assumed; Python and sudo may be missing.
 
-- name: Install what Ansible needs
+- name: Install Ansible prerequisites
   ansible.builtin.raw: >-
     {{ common_sudo }} /bin/sh -c {{ common_bootstrap_script | quote }}
     bootstrap {{ common_bootstrap_arguments | map("quote") | join(" ") }}
@@ -9,6 +9,6 @@
   register: common_bootstrap
   changed_when: (common_bootstrap.stdout_lines | last | default("{}") | from_json).changed | default(false)
 
-- name: Remember which system it is
+- name: Store OS facts
   ansible.builtin.set_fact:
     common_system: "{{ common_bootstrap.stdout_lines | last | from_json }}"

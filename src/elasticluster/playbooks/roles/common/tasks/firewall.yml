@@ -20,7 +20,7 @@
   run_once: true
 
 # Only for the first node in a subnet. This precedes the next task, which stores the subnet, so an interrupted run repeats it.
-- name: Admit the new subnet on the existing nodes # noqa: run-once[task]
+- name: Allow the new subnet through the firewall on existing nodes # noqa: run-once[task]
   elasticluster_firewall:
     state: extended
     subnets: "{{ common_subnets }}"
@@ -35,5 +35,5 @@
     ports: "{{ common_ports }}"
     subnets: "{{ common_subnets }}"
     trusted: "{{ common_network.neighbors | default([]) + common_trusted_networks }}"
-    ssh_port: "{{ 22 if common_system.container else ansible_port | default(22) }}" # a container's is forwarded
+    ssh_port: "{{ 22 if common_system.container else ansible_port | default(22) }}" # containers forward to port 22
   when: common_ports | length > 0

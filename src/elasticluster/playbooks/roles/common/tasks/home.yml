@@ -1,15 +1,15 @@
 ---
-- name: Refuse login users who would lose their home directories
+- name: Check that all nodes have the same login user
   ansible.builtin.fail:
     msg: >-
-      kinds of nodes log in as different users ({{ common_logins | join(', ') }}), whose home directories one node is to
-      serve: choose images with the same image_user, or set common_shared_home=none
+      node kinds have different login users ({{ common_logins | join(', ') }}), so a shared /home would hide their home
+      directories: use images with the same image_user, or set common_shared_home=none
   vars:
     common_logins: "{{ elasticluster.nodes.values() | map(attribute='image_user') | unique }}"
   when: common_logins | length > 1
 
 - name: Export the home directories
-  ansible.builtin.blockinfile: # makes the folder too, which a template does not
+  ansible.builtin.blockinfile: # unlike template, this also creates the directory
     path: /etc/exports.d/elasticluster.exports
     create: true
     block: "{{ lookup('ansible.builtin.template', 'home.exports.j2') }}"
@@ -25,12 +25,12 @@
     enabled: true
   when: common_nfs_side == "nfs_server"
 
-- name: Apply the exports before anybody mounts them
+- name: Reload NFS exports
   ansible.builtin.command: exportfs -ra
   changed_when: false
   when: common_nfs_side == "nfs_server"
 
-- name: Let sshd read keys that are on NFS, where SELinux watches
+- name: Allow NFS home directories in SELinux
   ansible.builtin.shell: |
     selinuxenabled || exit 0
     case $(getsebool use_nfs_home_dirs) in *off) setsebool -P use_nfs_home_dirs on && echo changed ;; esac
@@ -38,7 +38,7 @@
   register: common_selinux
   changed_when: common_selinux.stdout == "changed"
 
-- name: Describe the mount
+- name: Install the home.mount unit
   ansible.builtin.template:
     src: home.mount.j2
     dest: /etc/systemd/system/home.mount
@@ -55,7 +55,7 @@
     daemon_reload: true
   when: inventory_hostname in common_home_clients
 
-- name: Mount the volumes of the node that serves them
+- name: Mount shared volumes over NFS
   ansible.builtin.script: mount.sh {{ common_home_address }}:{{ item | quote }} {{ item | quote }} nfs rw,hard,_netdev,nofail
   loop: "{{ common_shared_volumes }}"
   register: common_mounted

@@ -1,12 +1,12 @@
 ---
-- name: Make the node ready for Ansible
+- name: Bootstrap the node for Ansible
   ansible.builtin.import_tasks: bootstrap.yml
 
-- name: Adapt a machine of its own # before packages, whose installation may restart services
+- name: Configure non-container nodes # first, because installing packages may restart services
   ansible.builtin.include_tasks: machine.yml
   when: common_is_new and not common_system.container
 
-- name: Install what all nodes have
+- name: Install common packages
   ansible.builtin.import_tasks: packages.yml
   vars:
     common_install: >-

@@ -1,23 +1,23 @@
 ---
-# For nodes with a kernel and a clock of their own: what images for a single computer have, and clusters cannot live with.
+# Overrides image defaults that break clusters. Not used for containers, which share the host's kernel and clock.
 
-- name: Compare the clocks
+- name: Check for clock skew
   ansible.builtin.fail:
     msg: >-
-      its clock is {{ common_system.clock | abs }} seconds {{ 'ahead of' if common_system.clock > 0 else 'behind' }} this
-      computer's, and others' are not: they would refuse its messages. Let a time service set it (`timedatectl` says
-      whether one does), then run `elasticluster setup`
+      the node's clock is {{ common_system.clock | abs }} seconds {{ 'ahead of' if common_system.clock > 0 else 'behind' }} the
+      local host's and out of sync with the other nodes, which would reject its messages. Enable time synchronization
+      (check with `timedatectl`), then run `elasticluster setup`
   vars:
     common_clocks: "{{ ansible_play_hosts | map('extract', hostvars) | map(attribute='common_system') | map(attribute='clock') }}"
   when: common_system.clock | abs > 60 and common_clocks | max - common_clocks | min > 60
 
-- name: Tell what the image could not do at its first boot
+- name: Report cloud-init errors
   ansible.builtin.set_stats:
     data:
       elasticluster_warnings: "{{ {inventory_hostname: common_system.warning} }}"
   when: common_system.warning != ""
 
-- name: Keep what jobs share when their user logs out, and services running when packages are installed
+- name: Disable IPC cleanup at logout and automatic service restarts # both would disrupt running jobs
   elasticluster_files:
     files:
       - path: /etc/systemd/logind.conf.d/elasticluster.conf
@@ -30,12 +30,12 @@
           # Written by ElastiCluster: do not edit here.
           $nrconf{restart} = 'l'; # it only lists them
 
-- name: Let logind know
+- name: Apply the systemd-logind configuration
   elasticluster_service:
     name: systemd-logind
     files: [/etc/systemd/logind.conf.d/elasticluster.conf]
 
-- name: Let the nodes reach each other where firewalld watches
+- name: Allow cluster traffic in firewalld
   ansible.builtin.script: firewall.sh {{ common_addresses | select | map("quote") | join(" ") }}
   vars:
     common_addresses: "{{ elasticluster.nodes.values() | map(attribute='private_ip') }}"

@@ -1,18 +1,18 @@
 ---
-# Nodes in the group `elasticluster_set_up` only learn who is a member now: jobs that run are not to be disturbed.
+# Nodes in `elasticluster_set_up` only receive the new member list, so that running jobs are not disturbed.
 
-- name: Install
+- name: Install common software
   ansible.builtin.import_tasks: install.yml
 
 - name: Set up the firewall # before any service listens
   ansible.builtin.include_tasks: firewall.yml
   when: common_needs_subnet
 
-- name: Upgrade
+- name: Upgrade packages and reboot if requested
   ansible.builtin.include_tasks: upgrade.yml
   when: common_is_new and (common_upgrade_packages | bool or common_reboot | bool)
 
-- name: Let nodes trust each other by SSH
+- name: Configure SSH trust between nodes
   elasticluster_trust:
     authority: "{{ elasticluster_ssh.authority }}"
     certificates: "{{ elasticluster_host_certificates }}"
@@ -21,10 +21,10 @@
     user_public: "{{ elasticluster_ssh.user_public }}"
     passwords: "{{ common_ssh_password_auth | default(omit) }}"
     others: "{{ common_user_keys }}"
-  # A program that runs setup by itself may have made no keys; a variable must not be without effect then.
+  # API callers may not have generated keys. In that case, fail instead of ignoring common_ssh_password_auth.
   when: common_is_new and (elasticluster_ssh is defined or common_ssh_password_auth is defined)
 
-- name: Let nodes find each other by their names # before anything that looks for one
+- name: Configure name resolution # before any task that resolves node names
   ansible.builtin.include_tasks: names.yml
   when: common_has_resolver
 
@@ -40,6 +40,6 @@
   ansible.builtin.include_tasks: mounts.yml
   when: common_mounts | length > 0
 
-- name: Make the users
+- name: Set up additional users
   ansible.builtin.include_tasks: users.yml
   when: common_users | length > 0

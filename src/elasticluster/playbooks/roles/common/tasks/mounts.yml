@@ -10,7 +10,7 @@
     files: "{{ common_mount_credentials }}"
   when: common_mount_credentials | length > 0
 
-- name: Mount file systems that exist already
+- name: Mount external file systems
   ansible.builtin.script: mount.sh {{ common_mount_fields[item] | map("quote") | join(" ") }}
   loop: "{{ range(common_mounts | length) | list }}" # Ansible logs loop items
   loop_control: {label: "{{ common_mount_fields[item][1:2] | join }}"}

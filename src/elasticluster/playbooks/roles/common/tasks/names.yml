@@ -1,8 +1,8 @@
 ---
-# Also for roles whose system looks up names by addresses: container engines tell other names than the nodes have.
-# They call it with `common_resolver: frontend`, and install `common_software.resolver` on the node that is asked.
+# Also used by roles that need reverse DNS, because container engines return the wrong names. Those roles set
+# `common_resolver: frontend` and install `common_software.resolver` on the resolver node.
 
-- name: Ask the cluster's resolver first
+- name: Configure the cluster DNS resolver
   elasticluster_names:
     address: "{{ common_resolver_address }}"
     hosts: "{{ lookup('ansible.builtin.template', 'hosts.j2') if common_is_resolver else omit }}"

@@ -1,5 +1,5 @@
 ---
-- name: Add the repository of the makers
+- name: Add the upstream repository
   ansible.builtin.include_tasks: repository.yml
   when: common_repository | length > 0
 
@@ -7,7 +7,7 @@
   ansible.builtin.apt:
     name: "{{ common_names }}"
     update_cache: true
-    cache_valid_time: "{{ 0 if common_repository else 3600 }}" # its lists may never have been fetched
+    cache_valid_time: "{{ 0 if common_repository else 3600 }}" # a new repository has no cached lists
     install_recommends: false
     policy_rc_d: 101
     lock_timeout: 300

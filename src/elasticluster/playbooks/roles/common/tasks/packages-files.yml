@@ -1,11 +1,11 @@
 ---
-- name: Make a folder for them
+- name: Create the package cache directory
   ansible.builtin.file:
     path: "{{ common_files_folder }}"
     state: directory
     mode: "0755"
 
-- name: Bring files from the user's computer
+- name: Upload local package files
   ansible.builtin.copy:
     src: "{{ item }}"
     dest: "{{ common_files_folder }}/{{ item | common_name_package }}"
@@ -23,7 +23,7 @@
     common_urls: "{{ common_files | select('search', '://') }}"
   environment: "{{ common_proxy }}"
 
-- name: Install them (apt)
+- name: Install package files (apt)
   ansible.builtin.apt:
     deb: "{{ common_files_folder }}/{{ item }}"
     update_cache: true
@@ -35,10 +35,10 @@
   loop: "{{ common_files | map('common_name_package') }}"
   when: common_system.family == "debian"
 
-- name: Install them (dnf)
+- name: Install package files (dnf)
   ansible.builtin.dnf:
     name: "{{ common_files | map('common_name_package') | map('regex_replace', '^', common_files_folder ~ '/') }}"
-    disable_gpg_check: true # the user has chosen the files themselves
+    disable_gpg_check: true # the user supplied these files explicitly
     install_weak_deps: false
     lock_timeout: 300
   when: common_system.family == "redhat"

@@ -1,5 +1,5 @@
 ---
-- name: Add the repository of the makers
+- name: Add the upstream repository
   ansible.builtin.include_tasks: repository.yml
   when: common_repository | length > 0
 

@@ -1,5 +1,5 @@
 ---
-- name: Install what it takes to know an HTTPS server
+- name: Install CA certificates
   ansible.builtin.apt:
     name: ca-certificates
     update_cache: true
@@ -8,7 +8,7 @@
     lock_timeout: 300
   when: common_system.family == "debian" and common_repository.url | default("") is match("https:")
 
-- name: Fetch the key of the makers
+- name: Download the repository signing key
   ansible.builtin.get_url:
     url: "{{ common_repository.key }}"
     dest: "{{ common_software.makers_key }}"
@@ -16,7 +16,7 @@
     mode: "0644"
   environment: "{{ common_proxy }}"
 
-- name: Name their repository, whose packages are signed with it
+- name: Write the repository configuration
   elasticluster_files:
     files:
       - path: "{{ common_software.makers_repository }}"

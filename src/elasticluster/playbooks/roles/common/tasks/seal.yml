@@ -1,6 +1,6 @@
 ---
-# The last step before an image is made of a node, for nobody can log in after it.
+# Must be the last step before imaging, because it removes SSH access.
 
-- name: Leave nothing that is secret or belongs to this node only
-  ansible.builtin.raw: "{{ lookup('ansible.builtin.file', 'seal.sh') }}" # a module would leave traces of itself
+- name: Remove secrets and node-specific state
+  ansible.builtin.raw: "{{ lookup('ansible.builtin.file', 'seal.sh') }}" # a module would leave files and logs behind
   changed_when: true

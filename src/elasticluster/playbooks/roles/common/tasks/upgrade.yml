@@ -1,5 +1,5 @@
 ---
-- name: Upgrade what is installed (apt) # services that run are restarted, as their packages have it
+- name: Upgrade installed packages (apt) # package scripts may restart running services
   ansible.builtin.apt:
     upgrade: full
     update_cache: true
@@ -12,7 +12,7 @@
   delay: 5
   until: common_apt is succeeded
 
-- name: Upgrade what is installed (dnf)
+- name: Upgrade installed packages (dnf)
   ansible.builtin.dnf:
     name: "*"
     state: latest
@@ -24,8 +24,8 @@
   delay: 5
   until: common_dnf is succeeded
 
-# Not where setup has come further than this once: others may use the node, or what it serves.
-- name: Look for kernels that were installed since the node came up
+# Reboot only during the first setup; after that, the node may be in use.
+- name: Find kernels installed since the last boot
   ansible.builtin.raw: >-
     test -e /etc/ssh/elasticluster ||
     find /boot -maxdepth 1 -name "vmlinuz-*" -newerct "@$(sed -n 's/^btime //p' /proc/stat)"
@@ -33,7 +33,7 @@
   register: common_kernels
   changed_when: false
 
-- name: Boot the new kernel
+- name: Reboot into the new kernel
   ansible.builtin.reboot:
     reboot_timeout: 600
   when: common_reboot and not common_system.container and common_kernels.stdout_lines | length > 0

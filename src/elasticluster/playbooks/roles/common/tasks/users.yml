@@ -1,5 +1,5 @@
 ---
-- name: Make the users, each with one number on all nodes
+- name: Create users with fixed UIDs
   ansible.builtin.user:
     name: "{{ item.key }}"
     uid: "{{ item.value }}"

@@ -1,6 +1,6 @@
 ---
-# By the UUIDs of their file systems: names of devices change from boot to boot.
-- name: Mount the volumes on the node that has them
+# Mount by UUID, because device names can change between boots.
+- name: Mount attached volumes
   ansible.builtin.script:
     cmd: >-
       mount.sh UUID={{ item.value | quote }} {{ item.key | quote }} ext4

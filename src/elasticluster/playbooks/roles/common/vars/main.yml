@@ -3,7 +3,7 @@ common_software: "{{ common_software_by_family[common_system.family] }}"
 common_software_by_family:
   debian:
     ssh: openssh-client
-    resolver: dnsmasq-base # has no service of its own
+    resolver: dnsmasq-base # includes no service unit
     nfs_server: nfs-kernel-server
     nfs_client: nfs-common
     nfs_service: nfs-kernel-server
@@ -15,7 +15,7 @@ common_software_by_family:
     xz: xz-utils
   redhat:
     ssh: openssh-clients
-    resolver: dnsmasq # its own service is not started
+    resolver: dnsmasq # the packaged service is not started
     nfs_server: nfs-utils
     nfs_client: nfs-utils
     nfs_service: nfs-server
@@ -25,21 +25,21 @@ common_software_by_family:
     ps: procps-ng
     ip: iproute
     xz: xz
-common_package_query: # prints the state and the name of each of the packages that follow
+common_package_query: # prints the status and name of each package argument
   debian: dpkg-query --show --showformat='${db:Status-Status} ${Package}\n'
   redhat: rpm --query --queryformat='installed %{NAME}\n'
 common_dpkg_options: force-confdef,force-confold{{ ",force-unsafe-io" if common_system.container else "" }}
 
-# What packages.yml is given beside `common_install`.
-common_repositories: {} # by release, as debian-12: {url, key} and for apt suite; see docs/playbooks.md
+# Optional inputs to packages.yml, and derived values.
+common_repositories: {} # OS release (such as debian-12) -> {url, key}, plus suite for apt; see docs/playbooks.md
 common_own_packages: []
 common_repository: "{{ {} if common_own_packages else common_repositories[common_system.name] | default({}) }}"
-common_makers: "{{ ansible_parent_role_names | first }}" # called like their role
+common_makers: "{{ ansible_parent_role_names | first }}" # name of the calling role
 common_names: "{{ common_own_packages | default(common_install, true) | reject('search', '/') }}"
 common_files: "{{ common_own_packages | select('search', '/') }}"
 common_files_folder: /var/cache/elasticluster
 
-# What archive.yml is given as `common_archive`, and what follows from it.
+# Values derived from `common_archive`, for archive.yml.
 common_release: /opt/{{ common_archive.name }}-{{ common_archive.version }}
 # Cached files are named after a digest of their source, because a URL may contain a signature or any character.
 common_archive_is_url: "{{ common_archive.urls[0] is search('://') }}"
@@ -47,7 +47,7 @@ common_archive_key: >-
   {{ ((common_archive.checksum | lower if common_archive_is_url else "") or common_archive.urls[0] ~ common_archive.version)
      | ansible.builtin.hash("sha256") }}
 common_archive_file: "{{ common_files_folder }}/archives/{{ common_archive.name }}-{{ common_archive_key[:16] }}"
-# What is unpacked: the archive itself, or what was built of it.
+# The file to unpack: either the download or the build output.
 common_archive_ready: >-
   {{ common_archive_file ~ ("-" ~ common_archive.version ~ "-built.tar.gz" if common_archive.build is defined else "") }}
 common_archive_digest: "{{ hostvars[common_archive_server].common_served.stdout_lines | last }}"
@@ -62,7 +62,7 @@ common_archive_port: 8099
 common_missing_nodes: >-
   {{ ansible_play_hosts | map("extract", hostvars) | selectattr("common_missing", "defined")
      | selectattr("common_missing.stdout", "search", common_release | regex_escape) | map(attribute="inventory_hostname") }}
-# A node whose master does not take part in this run fetches the archive itself.
+# If the serving node is not part of this run, each node downloads the archive itself.
 common_archive_server: "{{ common_archive.server if common_archive.server in ansible_play_hosts_all else inventory_hostname }}"
 common_hands_out: "{{ inventory_hostname == common_archive_server and common_missing_nodes | length > 0 }}"
 common_proxy: "{{ {'http_proxy': common_proxy_url, 'https_proxy': common_proxy_url} if common_proxy_url else {} }}"
@@ -79,7 +79,7 @@ common_volumes: "{{ elasticluster.volumes | default({}) }}"
 common_shared_volumes: "{{ common_volumes | difference(['/home']) | sort }}"
 common_volume_server: "{{ common_home_server or elasticluster.nodes | first }}"
 common_nfs_side: "{{ 'nfs_server' if inventory_hostname == common_home_server else 'nfs_client' }}"
-# Others know the resolver by its address: they cannot look up its name.
+# The resolver must be given by IP address, since its name cannot be resolved yet.
 common_resolver_address: "{{ (elasticluster.nodes[elasticluster.name_server] | default({})).private_ip | default('', true) }}"
 common_has_resolver: "{{ common_resolver == 'frontend' and common_resolver_address != '' }}"
 common_is_resolver: "{{ inventory_hostname == elasticluster.name_server }}"
@@ -91,7 +91,7 @@ common_ports: >-
 common_systems_have_ports: "{{ elasticluster.systems | selectattr('unauthenticated_ports') | length > 0 }}"
 common_needs_subnet: "{{ common_systems_have_ports or common_ports | length > 0 }}"
 
-# How root is become before there may be any sudo, and what to blame if somebody else is.
+# Privilege escalation for the bootstrap script, and the setting to report if it does not run as root.
 common_sudo: >-
   {{ "" if elasticluster.image_user_sudo in ["", ansible_user] else
      "id -u " ~ (elasticluster.image_user_sudo | quote) ~ " >/dev/null && sudo -n -u " ~ (elasticluster.image_user_sudo | quote) }}
@@ -99,7 +99,7 @@ common_who: >-
   {{ "image_user_sudo=" ~ elasticluster.image_user_sudo if elasticluster.image_user_sudo else
      "image_user=" ~ ansible_user ~ " with image_sudo=no" }}
 common_bootstrap_script: "{{ query('ansible.builtin.file', 'settings.sh', 'bootstrap.sh') | join('\n') }}"
-common_bootstrap_arguments: # in the order in which bootstrap.sh says it
+common_bootstrap_arguments: # in the order that bootstrap.sh expects
   - "{{ inventory_hostname }}"
   - "{{ common_who }}"
   - "{{ common_proxy_url }}"

@@ -1,8 +1,7 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Mend Ganglia's web pages where that is needed. Argument: their folder.
+# ruff: noqa: INP001, T201 - standalone script
+"""Patch Ganglia's web interface for PHP 8. Usage: ``mend_pages.py DIRECTORY``.
 
-They were written for PHP 5, and some distributions ship them so with PHP 8. Prints the path of each file that
-it changes.
+Some distributions ship the PHP 5 code unchanged with PHP 8. Prints the path of each patched file.
 """
 
 from __future__ import annotations
@@ -13,45 +12,43 @@ from pathlib import Path
 
 _VARIABLE = r"\$[\w>\[\]$-]+"
 CHANGES = (
-    # The function `each` is gone.
+    # `each` was removed.
     (
         rf"while\s*\(list\(({_VARIABLE}),\s*({_VARIABLE})\) = each\(({_VARIABLE})\)\)",
         r"foreach (\3 as \1 => \2)",
     ),
     (rf"while\s*\(list\(({_VARIABLE}),\) = each\(({_VARIABLE})\)\)", r"foreach (array_keys(\2) as \1)"),
     (rf"while\s*\(list\(,\s*({_VARIABLE})\) = each\(({_VARIABLE})\)\)", r"foreach (\2 as \1)"),
-    # A word without quotes is no text any more; inside a text it is, and must have none.
+    # Array keys must now be quoted, except inside string interpolation.
     (r"\[(LOCALTIME|VAL)\](?=[,;])", r"['\1']"),
-    # Functions that handle errors are not told the variables any more.
+    # Error handlers no longer receive the context argument.
     (r"(function \w+error_handler\s*\([^)]*\$context)\s*\)", r"\1 = null)"),
-    # `in_array` wants an array, also where none is set.
+    # `in_array` no longer accepts null.
     (r"in_array\(\$context, \$SKIP_GMETAD_CONTEXTS\)", "in_array($context, $SKIP_GMETAD_CONTEXTS ?? [])"),
-    # Nobody can calculate with text: it is `-nan` while there are no figures yet.
+    # The value is the string `-nan` until metrics arrive, which breaks arithmetic.
     (r"\$avg = \$out\[1\];", "$avg = (float) $out[1];"),
-    # Keys of an array that is handed over as arguments have to be names of parameters.
+    # String keys are now treated as named arguments.
     (
         r"call_user_func_array\(\$funcCompiler, \$params\)",
         "call_user_func_array($funcCompiler, array_values($params))",
     ),
-    # Whatever the PHP: the first page of a single cluster asks for graphs of a cluster without a name.
+    # On any PHP version, the single-cluster front page requests graphs without a cluster name.
     (r"\$clustername = \$source\['NAME'\];", "$clustername = $user['clustername'] = $source['NAME'];"),
 )
-"""What is to be replaced by what: regular expressions that do not match their own result."""
+"""(pattern, replacement) pairs. No pattern matches its replacement, so patching is idempotent."""
 
 
-def mended(text: str) -> str:
-    """Return the text of a file of PHP as it has to be."""
+def patch_source(text: str) -> str:
     for old, new in CHANGES:
         text = re.sub(old, new, text)
     return text
 
 
-def main(folder: str) -> None:
-    """Change all files of PHP below the folder that need it."""
-    for path in sorted(Path(folder).rglob("*.php")):
-        text = path.read_bytes().decode("latin-1")  # whatever they are written in, the rest stays as it is
-        if (new := mended(text)) != text:
-            copy = path.with_suffix(".new")  # an interrupted run leaves no half file
+def main(directory: str) -> None:
+    for path in sorted(Path(directory).rglob("*.php")):
+        text = path.read_bytes().decode("latin-1")  # round-trips any encoding
+        if (new := patch_source(text)) != text:
+            copy = path.with_suffix(".new")  # replace atomically
             copy.write_bytes(new.encode("latin-1"))
             copy.chmod(path.stat().st_mode)
             copy.replace(path)

@@ -1,15 +1,14 @@
 ---
 argument_specs:
   main:
-    short_description: Ganglia, and its web page
+    short_description: Ganglia monitoring with a web interface
     description:
-      - Sets up Ganglia's page on one node, to which all others send the figures of their processors, memory, disks and network.
-        Runs after the role C(common).
+      - Collects CPU, memory, disk and network metrics from all nodes and displays them on the master. Runs after C(common).
     options:
       ganglia_packages:
         type: list
         elements: str
         default: []
         description:
-          - Packages that are installed in place of the distribution's, for a kind of nodes. Each is a name, an C(http) URL, or the
-            absolute path of a file on your computer.
+          - Packages to install instead of the distribution's; can be set per node kind. Each is a package name, an HTTP URL or
+            an absolute local path.

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The ElastiCluster developers
-  description: Ganglia, and its web page
+  description: Ganglia monitoring with a web interface
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

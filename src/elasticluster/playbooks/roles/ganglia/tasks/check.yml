@@ -1,5 +1,5 @@
 ---
-- name: Look whether Ganglia hears from all nodes
+- name: Check that Ganglia receives metrics from all nodes
   ansible.builtin.command:
     argv: "{{ ['python3', '-', '60'] + elasticluster.groups.ganglia_monitor | intersect(ansible_play_hosts) }}"
     stdin: "{{ lookup('ansible.builtin.file', 'check.py') }}"
@@ -7,7 +7,7 @@
   register: ganglia_check
   changed_when: false
 
-- name: Report the checks
+- name: Report Ganglia health check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks: "{{ ganglia_check.stdout | from_json }}"

@@ -1,12 +1,12 @@
 ---
-# gmetad remembers each node until it ends.
+# gmetad keeps removed nodes in memory until it exits.
 
-- name: Stop what keeps the history
+- name: Stop gmetad
   ansible.builtin.systemd_service:
     name: gmetad
     state: stopped
 
-- name: Remove their history
+- name: Delete the RRD files of removed nodes
   ansible.builtin.file:
     path: "{{ ganglia_history }}/{{ item }}"
     state: absent

@@ -1,16 +1,16 @@
 ---
-# The master comes first, so that it is told what a node measures as soon as the monitor of that node starts.
+# Start the master first, so that it receives the metric metadata that each gmond sends at startup.
 
-- name: Install
+- name: Install Ganglia packages
   ansible.builtin.include_tasks: install.yml
   when: ganglia_is_new
 
-- name: Look where the modules of the monitor are
+- name: Find the gmond module directory
   ansible.builtin.raw: find /usr/lib* -maxdepth 3 -name modcpu.so
   register: ganglia_module
   changed_when: false
 
-- name: Write the configuration
+- name: Write the Ganglia configuration
   elasticluster_files:
     files: "{{ ganglia_files + (ganglia_master_files if ganglia_is_master else []) }}"
   vars:
@@ -22,11 +22,11 @@
       - {path: /etc/ganglia/gmetad.conf, content: "{{ lookup('ansible.builtin.template', 'gmetad.conf.j2') }}"}
       - {path: "{{ ganglia_software.web_configuration }}", content: "{{ lookup('ansible.builtin.file', 'apache.conf') }}"}
 
-- name: Set up the master, or tell it which nodes there are now
+- name: Configure the Ganglia master
   ansible.builtin.include_tasks: master.yml
   when: ganglia_is_master
 
-- name: Start the monitor
+- name: Start gmond
   elasticluster_service:
     name: "{{ ganglia_software.monitor }}"
     files: [/etc/ganglia/gmond.conf, "{{ ganglia_monitor_unit }}"]

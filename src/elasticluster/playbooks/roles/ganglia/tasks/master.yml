@@ -1,44 +1,44 @@
 ---
-- name: Start the monitor that hears from all others
+- name: Start gmond on the master
   elasticluster_service:
     name: "{{ ganglia_software.monitor }}"
     files: [/etc/ganglia/hosts, /etc/ganglia/gmond.conf, "{{ ganglia_monitor_unit }}"]
     ready: bash -c '</dev/tcp/127.0.0.1/8649'
 
-- name: Look of which nodes there is a history
+- name: List nodes with stored metrics
   ansible.builtin.find:
     paths: "{{ ganglia_history }}"
     file_type: directory
   register: ganglia_histories
 
-- name: Forget the nodes that have left
+- name: Delete metrics for removed nodes
   ansible.builtin.include_tasks: forget.yml
   when: ganglia_left | length > 0
   vars:
     ganglia_known: "{{ ganglia_histories.files | map(attribute='path') | map('basename') }}"
     ganglia_left: "{{ ganglia_known | difference(ganglia_staying + ['__SummaryInfo__']) }}"
 
-- name: Start what keeps the history
+- name: Start gmetad
   elasticluster_service:
     name: gmetad
     files: [/etc/ganglia/gmetad.conf]
     ready: bash -c '</dev/tcp/127.0.0.1/8652'
 
-- name: Mend the pages, which many distributions ship for older releases of PHP
+- name: Patch the Ganglia web interface for PHP 8
   ansible.builtin.script:
     cmd: mend_pages.py {{ ganglia_software.pages }}
     executable: python3
   register: ganglia_pages
   changed_when: ganglia_pages.stdout != ""
 
-- name: Let the pages keep lists of nodes and metrics
+- name: Create the Ganglia web state directory
   ansible.builtin.file:
     path: /var/lib/ganglia-web/conf
     state: directory
     owner: "{{ ganglia_software.web_user }}"
     mode: "0755"
 
-- name: Let the pages ask for the history, where SELinux watches
+- name: Allow Apache to connect to gmetad in SELinux
   ansible.builtin.shell: |
     selinuxenabled || exit 0
     case $(getsebool httpd_can_network_connect) in *off) setsebool -P httpd_can_network_connect on && echo changed ;; esac

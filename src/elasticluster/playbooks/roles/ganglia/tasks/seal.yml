@@ -1,7 +1,7 @@
 ---
-# For a node of which an image is to be made.
+# Services in a baked image must not start until they are configured.
 
-- name: Let no service start before it is configured
+- name: Disable Ganglia services before imaging
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     enabled: false

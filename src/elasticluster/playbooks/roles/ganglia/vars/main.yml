@@ -3,11 +3,11 @@ ganglia_master: "{{ elasticluster.groups.ganglia_master | first }}"
 ganglia_is_master: "{{ 'ganglia_master' in group_names }}"
 ganglia_is_new: "{{ 'elasticluster_set_up' not in group_names }}"
 ganglia_members: "{{ (elasticluster.groups.ganglia_monitor + elasticluster.groups.ganglia_master) | unique }}"
-ganglia_staying: "{{ elasticluster.members.ganglia_monitor + elasticluster.members.ganglia_master }}" # also those that are down
+ganglia_staying: "{{ elasticluster.members.ganglia_monitor + elasticluster.members.ganglia_master }}" # includes nodes that are down
 ganglia_history: /var/lib/ganglia/rrds/{{ elasticluster.name }}
 ganglia_monitor_unit: /etc/systemd/system/{{ ganglia_software.monitor }}.service.d/elasticluster.conf
 
-# Names of services, and what differs between the packages.
+# Distribution-specific package names, services and paths.
 ganglia_software: "{{ ganglia_software_by_family[common_system.family] }}"
 ganglia_software_by_family:
   debian:

@@ -1,15 +1,15 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Prove that engines work, say which are at work, and take them out of service.
+# ruff: noqa: INP001, T201 - standalone script
+"""Check, list and drain IPython engines.
 
 ``check SECONDS ENGINES``
-    runs a task on each engine that has nothing to do. ENGINES says in JSON how many each node should
-    have. Prints the outcome as JSON: ``{group: {node: "" or what is wrong}}``.
+    runs a task on each idle engine. ENGINES is a JSON object with the expected engine count per node.
+    Prints JSON: ``{group: {node: error message or ""}}``.
 ``busy``
-    prints "busy NODE ENGINE" for each engine at work.
+    prints "busy NODE ENGINE" for each busy engine.
 ``leave SECONDS NODE...``
-    lets the engines of these nodes end after what they were given before. Prints the same after SECONDS.
+    stops these nodes' engines after their queued tasks, and lists those still busy after SECONDS.
 
-Runs on the controller's node, with the Python of its environment, as the user whose engines they are.
+Runs on the controller as the login user, in the cluster's virtual environment.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ from typing import Any, Mapping, Sequence  # noqa: UP035 - as the other programs
 
 import ipyparallel as ipp  # type: ignore[import-not-found]
 
-LEAVES = 42  # exit status of an engine that is not to be started again
+EXIT_DRAINED = 42  # tells systemd not to restart the engine
 
 
 def connect(deadline: float) -> ipp.Client:
-    """Return a client of the controller, which may have just been started."""
+    """Connect to the controller, retrying while it starts up."""
     while True:
         try:
             return ipp.Client(timeout=5)
@@ -37,87 +37,95 @@ def connect(deadline: float) -> ipp.Client:
             time.sleep(0.2)
 
 
-def engines(client: ipp.Client) -> dict[str, list[int]]:
-    """Return the numbers of each node's engines, whose names begin with its own."""
-    found: dict[str, list[int]] = defaultdict(list)
-    for number, name in dict(client._engines).items():  # noqa: SLF001 - nothing else has their names
-        found[name.rsplit(".", 2)[0]].append(number)
-    return found
+def get_engines(client: ipp.Client) -> dict[str, list[int]]:
+    """Return engine IDs by node. Engine names start with the node name."""
+    by_node: dict[str, list[int]] = defaultdict(list)
+    for engine_id, name in dict(client._engines).items():  # noqa: SLF001 - no public API for names
+        by_node[name.rsplit(".", 2)[0]].append(engine_id)
+    return by_node
 
 
-def at_work(client: ipp.Client) -> set[int]:
-    """Return the numbers of engines that have something to do."""
+def get_busy_engines(client: ipp.Client) -> set[int]:
+    """Return the IDs of engines with running or queued tasks."""
     status = client.queue_status()
-    return {number for number in client.ids if status[number]["queue"] or status[number]["tasks"]}
+    return {engine_id for engine_id in client.ids if status[engine_id]["queue"] or status[engine_id]["tasks"]}
 
 
 def find_problems(client: ipp.Client, expected: Mapping[str, int], deadline: float) -> dict[str, str]:
-    """Return what is wrong with the engines of each node; empty if nothing."""
-    there = engines(client)
-    while any(len(there[node]) < count for node, count in expected.items()) and time.monotonic() < deadline:
+    """Map each node to an error message, which is empty if its engines are healthy."""
+    registered = get_engines(client)
+    while (
+        any(len(registered[node]) < count for node, count in expected.items()) and time.monotonic() < deadline
+    ):
         time.sleep(0.2)
-        there = engines(client)
-    busy = at_work(client)
-    asked = {
-        node: [client[number].apply_async(os.getpid) for number in there[node] if number not in busy]
+        registered = get_engines(client)
+    busy = get_busy_engines(client)
+    results = {
+        node: [
+            client[engine_id].apply_async(os.getpid)
+            for engine_id in registered[node]
+            if engine_id not in busy
+        ]
         for node in expected
     }
-    return {node: problem(len(there[node]), count, asked[node], deadline) for node, count in expected.items()}
+    return {
+        node: check_node(len(registered[node]), count, results[node], deadline)
+        for node, count in expected.items()
+    }
 
 
-def problem(there: int, count: int, answers: Sequence[Any], deadline: float) -> str:
-    """Return what is wrong with the engines of a node."""
-    if there < count:
-        return f"{there} of {count} engines have come: `journalctl -u 'ipython-engine@*'` says why"
-    silent = [one for one in answers if not one.wait(max(1, deadline - time.monotonic()))]
-    return f"{len(silent)} of its engines do not answer" if silent else ""
+def check_node(registered: int, count: int, results: Sequence[Any], deadline: float) -> str:
+    """Return an error message if a node's engines are missing or unresponsive."""
+    if registered < count:
+        return f"{registered} of {count} engines registered: see `journalctl -u 'ipython-engine@*'`"
+    unresponsive = [result for result in results if not result.wait(max(1, deadline - time.monotonic()))]
+    return f"{len(unresponsive)} engines are not responding" if unresponsive else ""
 
 
 def check(seconds: str, engines_expected: str) -> None:
-    """Print what is wrong with each node, or nothing."""
     deadline = time.monotonic() + int(seconds)
     expected = json.loads(engines_expected)
-    wrong = ""
+    controller_error = ""
     try:
-        found = find_problems(connect(deadline), expected, deadline)
+        errors = find_problems(connect(deadline), expected, deadline)
     except (OSError, ValueError, ipp.TimeoutError) as error:
-        wrong = f"it does not answer: {error}"
-        found = dict.fromkeys(expected, "the controller does not answer")
-    print(json.dumps({"ipython_controller": {os.uname().nodename: wrong}, "ipython_engine": found}))
+        controller_error = f"the controller is not responding: {error}"
+        errors = dict.fromkeys(expected, "the controller is not responding")
+    print(
+        json.dumps({"ipython_controller": {os.uname().nodename: controller_error}, "ipython_engine": errors})
+    )
 
 
-def busy(client: ipp.Client) -> list[str]:
-    """Return a line for each engine at work."""
-    working = at_work(client)
+def list_busy(client: ipp.Client) -> list[str]:
+    working = get_busy_engines(client)
     return [
-        f"busy {node} engine-{number}"
-        for node, numbers in engines(client).items()
-        for number in numbers
-        if number in working
+        f"busy {node} engine-{engine_id}"
+        for node, engine_ids in get_engines(client).items()
+        for engine_id in engine_ids
+        if engine_id in working
     ]
 
 
-def leave(client: ipp.Client, seconds: int, nodes: list[str]) -> list[str]:
-    """Let engines end, and return a line for each that has not."""
+def drain(client: ipp.Client, seconds: int, nodes: list[str]) -> list[str]:
+    """Stop the nodes' engines and return a line for each one that is still running."""
     deadline = time.monotonic() + max(5, seconds)
     for node in nodes:
-        for number in engines(client)[node]:
-            client[number].apply_async(os._exit, LEAVES)  # comes after what it was given before
+        for engine_id in get_engines(client)[node]:
+            client[engine_id].apply_async(os._exit, EXIT_DRAINED)  # queued behind existing tasks
     while True:
-        there = engines(client)
-        left = [f"busy {node} engine-{number}" for node in nodes for number in there[node]]
-        if not left or time.monotonic() > deadline:
-            return left
+        registered = get_engines(client)
+        remaining = [f"busy {node} engine-{engine_id}" for node in nodes for engine_id in registered[node]]
+        if not remaining or time.monotonic() > deadline:
+            return remaining
         time.sleep(0.2)
 
 
 def main(verb: str, *rest: Any) -> None:
-    """Do what a verb says."""
     if verb == "check":
         check(*rest)
         return
     client = connect(time.monotonic() + 10)
-    print("\n".join(busy(client) if verb == "busy" else leave(client, int(rest[0]), [*rest[1:]])))
+    print("\n".join(list_busy(client) if verb == "busy" else drain(client, int(rest[0]), [*rest[1:]])))
 
 
 if __name__ == "__main__":

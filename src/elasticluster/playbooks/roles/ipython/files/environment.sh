@@ -1,18 +1,18 @@
 #!/bin/sh
-# Makes a virtual environment, anew where it was made for another Python, and installs packages into it.
+# Creates a virtual environment and installs packages. An environment built for another Python is recreated.
 # Arguments: its directory, the Python to use, and the directory with pip.sh and requirements.txt.
 set -eu
 folder=$1 python=$2 settings=$3
 # shellcheck source=/dev/null
 . "$settings/pip.sh"
 if ! "$folder/bin/python" -m pip --version >/dev/null 2>&1; then
-  if [ -e "$folder" ]; then # it holds what the user has installed
+  if [ -e "$folder" ]; then # keep a backup of user-installed packages
     mv -T "$folder" "$(mktemp -d "$folder.old-XXXXXX")"
     echo replaced
   fi
   "$python" -m venv "$folder"
 fi
-# Python compiles a module when it is first used: most of them never are.
+# Skip bytecode compilation, since most modules are never imported.
 status=0
 output=$("$folder/bin/python" -m pip install --no-compile --disable-pip-version-check --no-input --progress-bar=off \
   --requirement "$settings/requirements.txt" 2>&1) || status=$?

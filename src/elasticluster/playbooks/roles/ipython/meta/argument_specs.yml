@@ -1,24 +1,24 @@
 ---
 argument_specs:
   main:
-    short_description: JupyterLab, and an IPython cluster for parallel Python
+    short_description: JupyterLab and an IPython Parallel cluster
     description:
-      - Sets up JupyterLab and a controller on one node, and an engine for each processor of any number of nodes. Runs after the
-        role C(common), which shares the home directories.
+      - Runs JupyterLab and the controller on one node, and one engine per CPU on the engine nodes. Runs after C(common),
+        which shares the home directories.
     options:
       ipython_packages:
         type: list
         elements: str
         default: []
         description:
-          - Python packages that notebooks and engines have, as C(numpy) or C(scipy>=1.15), or C(http) URLs.
+          - Python packages for notebooks and engines, such as C(numpy), C(scipy>=1.15) or an HTTP URL.
       ipython_index_url:
         type: str
         default: ""
         description:
-          - URL of the index that Python packages come from.
-          - By default that of PyPI.
+          - URL of the Python package index.
+          - By default PyPI.
       ipython_check_timeout:
         type: int
         default: 120
-        description: Seconds that it may take to prove that all engines work.
+        description: Timeout for the engine health check, in seconds.

@@ -1,5 +1,5 @@
 # ruff: noqa: INP001 - ElastiCluster loads it by its path
-"""What an IPython cluster would not work with; looked for before any machine is made."""
+"""Validation of IPython settings before any instance is created."""
 
 from __future__ import annotations
 
@@ -8,25 +8,25 @@ from typing import Any
 
 
 def variable_problem(name: str, value: Any) -> str:
-    """Return what is wrong with the value of one of this role's variables; empty if nothing."""
+    """Return an error message if a role variable has an invalid value."""
     if name == "ipython_packages" and isinstance(value, list):
-        return next(filter(None, map(package_problem, map(str, value))), "")
+        return next(filter(None, map(check_requirement, map(str, value))), "")
     if name == "ipython_index_url" and value and not str(value).startswith(("http://", "https://")):
         return f"expected an http URL, not '{value}'"
     return ""
 
 
-def package_problem(package: str) -> str:
-    """Return why pip would not install a package; empty if it may."""
+def check_requirement(package: str) -> str:
+    """Return an error message if `package` is clearly not a pip requirement."""
     if "/" in package and "://" not in package:
-        return f"expected Python packages as numpy or scipy>=1.15, or URLs, not '{package}'"
+        return f"expected Python packages such as numpy or scipy>=1.15, or URLs, not '{package}'"
     if not package[:1].isalnum():
-        return f"'{package}' is no Python package: write what has a comma in it as [\"scipy>=1.15,<2\"]"
+        return f"invalid Python package '{package}': quote entries with commas, as in [\"scipy>=1.15,<2\"]"
     return ""
 
 
 def cluster_problem(_sizes: Mapping[str, int], variables: Mapping[str, Any]) -> str:
-    """Return what is wrong with groups and variables taken together; empty if nothing."""
+    """Return an error message if home directories are not shared."""
     if variables.get("common_shared_home") == "none":
-        return "IPython needs home directories that all nodes share: leave out common_shared_home"
+        return "IPython requires shared home directories: remove common_shared_home=none"
     return ""

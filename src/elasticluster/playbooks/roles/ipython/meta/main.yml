@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The ElastiCluster developers
-  description: JupyterLab, and an IPython cluster for parallel Python
+  description: JupyterLab and an IPython Parallel cluster
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Ask which engines are at work
+- name: List busy IPython engines
   ansible.builtin.command:
     argv: ["{{ ipython_environment }}/bin/python", "-", busy]
     stdin: "{{ lookup('ansible.builtin.file', 'engines.py') }}"
@@ -7,7 +7,7 @@
   register: ipython_busy
   changed_when: false
 
-- name: Report them
+- name: Report busy IPython engines
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

@@ -1,5 +1,5 @@
 ---
-- name: Run a task on each engine
+- name: Run a test task on each IPython engine
   ansible.builtin.command:
     argv: "{{ [ipython_environment ~ '/bin/python', '-', 'check', ipython_check_timeout | string, ipython_expected | to_json] }}"
     stdin: "{{ lookup('ansible.builtin.file', 'engines.py') }}"
@@ -8,11 +8,11 @@
     ipython_expected: >-
       {{ dict(ipython_nodes | zip(ipython_nodes | map("extract", elasticluster.nodes) | map(attribute="cpus", default=1))) }}
   when: ipython_is_controller
-  become: false # as the user who logs in
+  become: false # run as the login user
   register: ipython_check
   changed_when: false
 
-- name: Report the checks
+- name: Report IPython health check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks: "{{ ipython_check.stdout | from_json }}"

@@ -1,7 +1,7 @@
 ---
-- name: Refuse a user whose home directory is not shared
+- name: Check that the login user is not root
   ansible.builtin.fail:
-    msg: "root's home directory is on no other node: choose an image_user that is not root"
+    msg: "root's home directory is not shared between nodes: set image_user to a different user"
   when: ipython_user == "root"
 
 - name: Write the pip settings # in files, because URLs may contain passwords
@@ -20,7 +20,7 @@
   ansible.builtin.command:
     argv: [sh, -s, "{{ ipython_environment }}", "{{ ipython_python }}", /etc/ipython]
     stdin: "{{ lookup('ansible.builtin.file', 'environment.sh') }}"
-  become: false # as the user who logs in, who can add further ones
+  become: false # the login user owns the environment and can add packages
   register: ipython_installed
   changed_when: "'Successfully installed' in ipython_installed.stdout"
 
@@ -33,7 +33,7 @@
       {{ ipython_environment }} no longer worked and was recreated. The old one is in {{ ipython_environment }}.old-*.
   when: "'replaced' in ipython_installed.stdout_lines"
 
-- name: Describe the services
+- name: Write the IPython controller and JupyterLab configuration
   elasticluster_files:
     files:
       - {path: /etc/ipython/controller.py, content: "{{ lookup('ansible.builtin.template', 'controller.py.j2') }}"}
@@ -45,7 +45,7 @@
         owner: "{{ ipython_user }}"
         mode: "0600"
 
-- name: Start the controller
+- name: Start the IPython controller
   elasticluster_service:
     name: ipython-controller
     files: [/etc/systemd/system/ipython-controller.service, /etc/ipython/controller.py]

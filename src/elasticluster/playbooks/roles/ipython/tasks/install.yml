@@ -1,5 +1,5 @@
 ---
-# The rest is in the shared home directory, which no image has.
+# Everything else is installed in the shared home directory, which is not part of a baked image.
 
 - name: Install Python
   ansible.builtin.include_role:

@@ -1,5 +1,5 @@
 ---
-- name: Let engines end once they have done what they were given
+- name: Drain IPython engines
   ansible.builtin.command:
     argv: "{{ [ipython_environment ~ '/bin/python', '-', 'leave', elasticluster_leave.seconds | string] + elasticluster_leave.nodes }}"
     stdin: "{{ lookup('ansible.builtin.file', 'engines.py') }}"
@@ -7,7 +7,7 @@
   register: ipython_busy
   changed_when: true
 
-- name: Report what they are still at work on
+- name: Report IPython engines that are still busy
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

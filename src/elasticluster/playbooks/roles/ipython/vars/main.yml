@@ -4,7 +4,7 @@ ipython_is_engine: "{{ 'ipython_engine' in group_names }}"
 ipython_is_new: "{{ 'elasticluster_set_up' not in group_names }}"
 ipython_controller: "{{ elasticluster.groups.ipython_controller | first }}"
 
-# Everything runs as the user who logs in, from one environment in the home directory, which all nodes share.
+# All services run as the login user, from one virtual environment in the shared home directory.
 ipython_user: "{{ elasticluster.nodes[inventory_hostname].image_user }}"
 ipython_home: /home/{{ ipython_user }}
 ipython_environment: "{{ ipython_home }}/.local/share/ipython-cluster"
@@ -18,7 +18,7 @@ ipython_processors: "{{ elasticluster.nodes[inventory_hostname].cpus | default(1
 ipython_engines: "{{ range(1, ipython_processors | int + 1) | map('regex_replace', '^', 'ipython-engine@') }}"
 
 ipython_proxy: "{{ {'https_proxy': common_proxy_url, 'http_proxy': common_proxy_url} if common_proxy_url | default('') else {} }}"
-# pip uses no http index of a host that it does not trust, and checks no certificate of one that it does.
+# pip requires trusted-host for plain HTTP. Do not set it for HTTPS, where it disables certificate verification.
 ipython_index: >-
   {{ ({'PIP_INDEX_URL': ipython_index_url} if ipython_index_url else {})
      | combine({'PIP_TRUSTED_HOST': ipython_index_url | urlsplit('hostname')} if ipython_index_url is match('http://') else {}) }}

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: A node of its own that serves /home and the volumes
+    short_description: Dedicated NFS server for /home and volumes
     description:
-      - Serves C(/home) and the cluster's volumes by NFS to all other nodes, in place of the master of the first system.
+      - Exports C(/home) and the cluster's volumes from a dedicated node instead of the first system's controller.
     options: {}

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The ElastiCluster developers
-  description: A node of its own that serves files
+  description: Dedicated NFS server for /home and volumes
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -1,6 +1,6 @@
 ---
-# The role common exports what this node has, and mounts it on the others: it does that in every cluster.
-- name: Refuse a server that would serve nothing
+# The common role configures the exports and mounts, as it does for every cluster.
+- name: Check that home directory sharing is enabled
   ansible.builtin.fail:
-    msg: "common_shared_home=none leaves /home alone: remove that, or the group nfs_server"
+    msg: "common_shared_home=none disables sharing of /home: remove either that setting or the nfs_server group"
   when: common_shared_home | default(elasticluster.shared_home) == "none"

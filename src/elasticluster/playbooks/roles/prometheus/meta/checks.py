@@ -1,5 +1,5 @@
 # ruff: noqa: INP001 - ElastiCluster loads it by its path
-"""What Prometheus would not start with; looked for before any machine is made."""
+"""Validation of Prometheus settings before any instance is created."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ DURATION_RE = re.compile(r"(?=\d)(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+m
 
 
 def variable_problem(name: str, value: Any) -> str:
-    """Return what is wrong with the value of one of this role's variables; empty if nothing."""
+    """Return an error message if a role variable has an invalid value."""
     if name == "prometheus_keep" and not DURATION_RE.fullmatch(str(value)):
-        return f"expected a duration as 36h, 15d or 1y, not '{value}'"
+        return f"expected a duration such as 36h, 15d or 1y, not '{value}'"
     return ""

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The ElastiCluster developers
-  description: Prometheus, and a page that shows all nodes
+  description: Prometheus monitoring with a node dashboard
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Look whether Prometheus hears from all nodes
+- name: Check that Prometheus can scrape all nodes
   ansible.builtin.command:
     argv: "{{ ['python3', '-', '60'] + elasticluster.groups.prometheus_node | intersect(ansible_play_hosts) }}"
     stdin: "{{ lookup('ansible.builtin.file', 'check.py') }}"
@@ -7,7 +7,7 @@
   register: prometheus_check
   changed_when: false
 
-- name: Report the checks
+- name: Report Prometheus health check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks: "{{ prometheus_check.stdout | from_json }}"

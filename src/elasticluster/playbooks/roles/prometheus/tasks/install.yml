@@ -1,5 +1,5 @@
 ---
-- name: Install Prometheus, and what tells it of this node
+- name: Install Prometheus and the node exporter
   ansible.builtin.include_role:
     name: common
     tasks_from: packages

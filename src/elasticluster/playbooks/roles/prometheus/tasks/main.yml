@@ -1,12 +1,12 @@
 ---
-- name: Install
+- name: Install Prometheus packages
   ansible.builtin.include_tasks: install.yml
   when: prometheus_is_new
 
-- name: Set up the node
+- name: Configure Prometheus exporters
   ansible.builtin.include_tasks: node.yml
   when: prometheus_is_node and prometheus_is_new
 
-- name: Set up the server, or tell it which nodes there are now
+- name: Configure the Prometheus server
   ansible.builtin.include_tasks: server.yml
   when: prometheus_is_server

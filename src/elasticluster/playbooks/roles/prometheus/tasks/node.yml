@@ -1,9 +1,9 @@
 ---
-- name: Start what tells of this node
+- name: Start the node exporter
   elasticluster_service:
     name: prometheus-node-exporter
 
-- name: Describe what tells of this container
+- name: Install the container metrics collector
   elasticluster_files:
     files:
       - {path: /usr/local/lib/elasticluster/container.sh, content: "{{ lookup('ansible.builtin.file', 'container.sh') }}"}
@@ -11,13 +11,13 @@
         content: "{{ lookup('ansible.builtin.template', 'container.service.j2') }}"
   when: common_system.container
 
-- name: Start it
+- name: Start the container metrics collector
   elasticluster_service:
     name: prometheus-container
     files: [/usr/local/lib/elasticluster/container.sh, /etc/systemd/system/prometheus-container.service]
   when: common_system.container
 
-- name: Describe how the systems of this node are asked
+- name: Install the job and worker metrics collector
   elasticluster_files:
     files:
       - {path: /usr/local/lib/elasticluster/systems.py, content: "{{ lookup('ansible.builtin.file', 'systems.py') }}"}
@@ -26,7 +26,7 @@
         content: "{{ lookup('ansible.builtin.template', 'systems.service.j2') }}"
   when: prometheus_systems | length > 0
 
-- name: Ask them from now on
+- name: Start the job and worker metrics collector
   elasticluster_service:
     name: prometheus-systems
     files: [/usr/local/lib/elasticluster/systems.py, /usr/local/lib/elasticluster/systems.json, /etc/systemd/system/prometheus-systems.service]

@@ -1,12 +1,12 @@
 ---
-- name: Write the configuration, and the page
+- name: Write the Prometheus configuration and dashboard
   elasticluster_files:
     files:
       - {path: /etc/default/prometheus, content: "{{ lookup('ansible.builtin.template', 'default.j2') }}"}
       - {path: /etc/prometheus/prometheus.yml, content: "{{ lookup('ansible.builtin.file', 'prometheus.yml') }}"}
       - {path: /etc/prometheus/rules.yml, content: "{{ lookup('ansible.builtin.file', 'rules.yml') }}"}
       - {path: /etc/prometheus/consoles/nodes.html, content: "{{ lookup('ansible.builtin.file', 'nodes.html') }}"}
-      # It notices by itself when this one changes.
+      # Prometheus reloads this file automatically.
       - {path: /etc/prometheus/nodes.yml, content: "{{ lookup('ansible.builtin.template', 'nodes.yml.j2') }}"}
 
 - name: Start Prometheus
