@@ -1,21 +1,20 @@
-"""Calls and seconds that starting and stopping clusters costs on each cloud, beside a floor.
+"""Measure the API calls and time needed to start and stop clusters, compared with a minimal baseline.
 
-The clouds are the test clouds. On EC2 (moto behind a layer of ours) each call takes 100 ms more, accounts
-have the token buckets that AWS documents, machines take half a minute to boot, and to end. So the seconds
-tell how calls are made, one after the other or at the same time, and how long one waits for tokens; moto's
-own time is in them, a few seconds for 1000 machines. OpenStack's services are the real ones, as quick as
-this computer; Google's are a server of ours, whose machines boot at once.
+All clouds are local test clouds. EC2 is moto behind a proxy that adds 100 ms per call, enforces AWS's
+documented token buckets, and makes instances take 30 seconds to boot or terminate. Its timings therefore
+reflect concurrency and throttling, plus moto's own overhead (a few seconds for 1000 instances). OpenStack
+runs the real services locally. Google is a stand-in server whose instances boot immediately.
 
-`start` is the engine's: checks, security group, key pair, one frontend and the other nodes as a second
-kind, until all run; connecting to them is pretended. It looks every five seconds whether they do. The floor
-is a program for this one purpose that makes no call that is not needed: like any that may be run twice,
-each verb first lists what machines there are; then it asks what the image and the flavor are, and on
-OpenStack whether the quotas suffice, as machines beyond them are refused one by one; it makes group, rules,
-key pair and machines, and waits as often. Its `stop` knows group and key by heart. Both wait with the
-group's removal until the machines are gone.
+`start` runs the engine's preflight checks, creates the security group, key pair, one frontend and the compute
+nodes, and polls every five seconds until all are running. SSH is simulated.
 
-Some calls are counted apart: those that tell SSH host keys can be made for single machines only and belong
-to connecting; on OpenStack also the listings while one waits, as their number depends on this computer.
+The baseline ("floor") makes only the necessary calls. To be safe to rerun, each of its commands first lists
+the existing instances. Its `start` looks up the image and flavor (and the quotas on OpenStack, which rejects
+excess instances one by one), creates the same resources, and polls at the same interval. Its `stop` does not
+need to look up the group or key. Both wait for termination before deleting the group.
+
+Host key requests are counted separately, because they are per instance and part of connecting. So are
+OpenStack polling calls, whose number depends on the speed of the host.
 """
 
 from __future__ import annotations
@@ -61,20 +60,20 @@ LATENCY, BOOT, SHUTDOWN, INTERVAL = 0.1, 30.0, 30.0, 5.0
 FLAVOR = "t3.micro"
 BATCH, PAGE = 500, 1000
 SSH_FROM = "192.0.2.1/32"
-PER_CALL = 20  # servers, as Nova finds hosts for all of a call or for none
+PER_CALL = 20  # servers per request; Nova schedules all of them or none
 _BLOB = b"\0\0\0\x0bssh-ed25519\0\0\0\x20" + bytes(32)
 CONSOLE = console("machine", [f"ssh-ed25519 {base64.b64encode(_BLOB).decode()}"])
 
 
 @dataclass(frozen=True)
 class Cost:
-    """What something took.
+    """The cost of one operation.
 
     Attributes:
-        calls: calls of the API.
+        calls: number of API calls.
         seconds: wall time.
-        actions: how many calls of each action.
-        apart: calls that tell host keys.
+        actions: number of calls by action.
+        apart: calls counted separately, such as host key requests.
     """
 
     calls: int
@@ -84,12 +83,12 @@ class Cost:
 
 
 def cost(calls: Callable[[], list[str]], work: Callable[[], object], apart: re.Pattern[str]) -> Cost:
-    """Do something, and return what it took.
+    """Run an operation and measure its cost.
 
     Args:
-        calls: returns the calls of the cloud since it was last asked.
-        work: what to do.
-        apart: matches the calls that are counted apart.
+        calls: returns the API calls made since it was last called.
+        work: the operation.
+        apart: matches the calls to count separately.
     """
     calls()
     began = time.monotonic()
@@ -105,7 +104,7 @@ def cost(calls: Callable[[], list[str]], work: Callable[[], object], apart: re.P
 
 @dataclass
 class Ec2Floor:
-    """A program that makes the calls of EC2 that are needed, and no other."""
+    """Baseline that makes only the necessary EC2 calls."""
 
     client: Any
     public_key: bytes
@@ -113,7 +112,7 @@ class Ec2Floor:
     ids: tuple[str, ...] = ()
 
     def start(self, nodes: int) -> None:
-        """Make a frontend and the other nodes; return when all run."""
+        """Create the nodes and wait until all are running."""
         self._states()
         self.client.describe_images(ImageIds=[DEBIAN])
         self.client.describe_instance_types(InstanceTypes=[FLAVOR])
@@ -151,7 +150,7 @@ class Ec2Floor:
         return {one["State"]["Name"] for one in found if one["InstanceId"] in self.ids}
 
     def _patiently(self, call: Callable[..., Any], **arguments: Any) -> Any:
-        """Make a call, again while it is throttled or machines are not gone yet."""
+        """Call the API, retrying while throttled or while instances are still terminating."""
         while True:
             try:
                 return call(**arguments)
@@ -163,13 +162,13 @@ class Ec2Floor:
 
 @dataclass
 class OpenStackFloor:
-    """A program that makes the calls of OpenStack that are needed, and no other."""
+    """Baseline that makes only the necessary OpenStack calls."""
 
     project: Project
     public_key: bytes
 
     def start(self, nodes: int) -> None:
-        """Make a frontend and the other nodes; return when all run."""
+        """Create the nodes and wait until all are running."""
         api = self._login()
         self._states(api)
         image = next(api.image.images(name=IMAGE))
@@ -177,8 +176,8 @@ class OpenStackFloor:
         network = next(one for one in api.network.networks() if one.name == self.project.network)
         api.compute.get_limits()
         api.network.get(f"/quotas/{self.project.id}/details.json")
-        # Names are not unique: what a killed program has made is looked for.
-        assert not [one for one in api.network.security_groups() if one.name == "floor"]  # noqa: S101 - a look
+        # Names are not unique, so check for leftovers from an interrupted run.
+        assert not [one for one in api.network.security_groups() if one.name == "floor"]  # noqa: S101 - lookup
         group = api.network.create_security_group(name="floor").id
         for rule in (
             {"ethertype": "IPv4", "remote_ip_prefix": SSH_FROM, "protocol": "tcp", "port_range_min": 22},
@@ -235,14 +234,14 @@ class OpenStackFloor:
 
 @dataclass
 class GoogleFloor:
-    """A program that makes the calls of Google that are needed, and no other."""
+    """Baseline that makes only the necessary Compute Engine calls."""
 
     url: str
     rules: tuple[str, ...] = ("ssh", "inside", "others")
     zone: str = "zones/us-central1-a"
 
     def start(self, nodes: int) -> None:
-        """Make a frontend and the other nodes; return when all run."""
+        """Create the nodes and wait until all are running."""
         self._states()
         for what in ("global/networks/default", "regions/us-central1", f"{self.zone}/machineTypes/e2-small"):
             self._call("GET", what)
@@ -296,7 +295,7 @@ class GoogleFloor:
 
 
 def batches(count: int, most: int) -> list[int]:
-    """Return how many to make with each call."""
+    """Split a count into batch sizes."""
     return [min(most, count - done) for done in range(0, count, most)]
 
 
@@ -305,7 +304,7 @@ def batches(count: int, most: int) -> list[int]:
 
 @dataclass
 class Ours:
-    """The engine with a provider, and nothing behind it to connect to."""
+    """The real engine and provider, with simulated SSH."""
 
     provider: Callable[[], AbstractCloudProvider]
     image: str
@@ -314,7 +313,7 @@ class Ours:
     store: MemoryStore = field(default_factory=MemoryStore)
 
     def start(self, nodes: int) -> None:
-        """Start a cluster; return when all its machines run."""
+        """Start a cluster and wait until all its instances are running."""
         made_of: Any = {"image_id": self.image, "image_user": "admin", "flavor": self.flavor}
         frontend, compute = (NodeSpec(kind=kind, **made_of) for kind in ("frontend", "compute"))
         names = [NodeRecord(name=f"compute{i:04d}", spec=compute) for i in range(1, nodes)]
@@ -339,12 +338,12 @@ class Ours:
         stop_cluster(self.store.load(self.name), self._tools())
 
     def _tools(self) -> Context:
-        """Return what a command has to work with: each is a new process."""
+        """Create a fresh context, as each command would in its own process."""
         return Context(provider=self.provider(), prober=FakeNetwork(), setup=FakeSetup(), store=self.store)
 
 
 def measure_ec2(sizes: Sequence[int]) -> Iterator[tuple[int, dict[str, Cost]]]:
-    """Return what each verb of each program costs, by the number of nodes."""
+    """Yield each cluster size with the start and stop costs of ElastiCluster and the baseline."""
     apart = re.compile("GetConsoleOutput")
     with Ec2Server(written=CONSOLE) as server:
 
@@ -363,13 +362,12 @@ def measure_ec2(sizes: Sequence[int]) -> Iterator[tuple[int, dict[str, Cost]]]:
             for name, program in programs.items():
                 server.reset()
                 server.set(latency=LATENCY, boot_seconds=BOOT, shutdown_seconds=SHUTDOWN)
-                server.set(token_bucket="aws")  # noqa: S106 - no password
+                server.set(token_bucket="aws")  # noqa: S106 - not a password
                 found |= both(name, program, nodes, calls, apart)
             yield nodes, found
 
 
 def measure_openstack(sizes: Sequence[int]) -> Iterator[tuple[int, dict[str, Cost]]]:
-    """Return the same for OpenStack."""
     apart = re.compile(r"GET \S*/servers/detail|POST \S*/servers/[^/]+/action")
     with OpenStackCloud() as cloud:
 
@@ -390,7 +388,6 @@ def measure_openstack(sizes: Sequence[int]) -> Iterator[tuple[int, dict[str, Cos
 
 
 def measure_google(sizes: Sequence[int]) -> Iterator[tuple[int, dict[str, Cost]]]:
-    """Return the same for Google Compute Engine."""
     apart = re.compile("getGuestAttributes")
     with GoogleServer(public="198.18.0.0/16") as server, logged_in(server):
         server.console = CONSOLE
@@ -415,18 +412,17 @@ MEASURES = {"ec2": measure_ec2, "openstack": measure_openstack, "google": measur
 def both(
     name: str, program: Any, nodes: int, calls: Callable[[], list[str]], apart: re.Pattern[str]
 ) -> dict[str, Cost]:
-    """Return what the verbs of a program cost."""
+    """Measure one implementation's start and stop."""
     start = cost(calls, lambda: program.start(nodes), apart)
     return {f"start, {name}": start, f"stop, {name}": cost(calls, program.stop, apart)}
 
 
 def total(found: dict[str, Cost], who: str) -> int:
-    """Return the calls of both verbs."""
+    """Return the combined number of start and stop calls."""
     return sum(found[f"{verb}, {who}"].calls for verb in ("start", "stop"))
 
 
 def new_key() -> bytes:
-    """Return a new public key."""
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder, "key")
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(path)], check=True)
@@ -434,7 +430,7 @@ def new_key() -> bytes:
 
 
 def main() -> None:
-    """Measure, print a table, write the result, and end with 1 if a goal is missed."""
+    """Run the benchmark, print and save the results, and exit with status 1 if a target is missed."""
     layout = argparse.RawDescriptionHelpFormatter
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=layout)
     parser.add_argument("nodes", nargs="*", type=int, help="sizes of clusters")

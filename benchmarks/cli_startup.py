@@ -1,9 +1,9 @@
-"""Time and memory of `elasticluster --help`, of `elasticluster list`, and of the first use of each provider.
+"""Measure the time and memory of `--help`, `list` and each provider's first API call.
 
-`list` has ten stored clusters, of which one has 1000 nodes. The floor is an interpreter that does nothing.
-The first use of a provider is all that its first call loads and does; a server on loopback refuses that call
-at once. Its floors are an import of the cloud's SDK, and the same call by hand with that SDK. Nothing is
-asserted: the figures depend on the machine, so they are shown beside the floors and the budget.
+`list` reads ten stored clusters, one of which has 1000 nodes. Its baseline ("floor") is an empty Python
+program. A provider's first call includes all its imports, and a loopback server rejects it immediately. Its
+baselines are importing the SDK and making the same call directly. Results depend on the hardware, so they are
+printed with the baselines and budget but not asserted.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ BUDGET_SECONDS = 0.15
 BUDGET_MB = 40
 LARGE, SMALL, SMALL_CLUSTERS = 1000, 3, 9
 HEAVIEST = 8
-FEWER = 4  # runs of a provider: they take longer
+FEWER = 4  # provider measurements are slower, so they get fewer runs
 
 SDKS = {
     "docker": (
@@ -57,17 +57,17 @@ SDKS = {
         {"auth_url": "{url}", "username": "a", "password": "b", "project_name": "c"},
     ),
 }
-"""For each provider: how its SDK is imported, a first call by hand, and the keys of its section."""
+"""Each provider's SDK import, equivalent direct SDK call and configuration keys."""
 
 
 @dataclass(frozen=True)
 class Figures:
-    """What some runs of a command took.
+    """Statistics over several runs of a command.
 
     Attributes:
-        best: seconds of wall time of the quickest run.
-        median: seconds of wall time of the middle one.
-        peak: largest resident set, in MB.
+        best: minimum wall time, in seconds.
+        median: median wall time, in seconds.
+        peak: peak resident set size, in MB.
     """
 
     best: float
@@ -96,7 +96,7 @@ def cluster(name: str, size: int) -> ClusterRecord:
 
 
 def node(name: str, kind: str, number: int) -> NodeRecord:
-    """Return a ready node with everything that is remembered of one."""
+    """Return a fully populated record of a ready node."""
     return NodeRecord(
         name=name,
         spec=NodeSpec(kind=kind, image_id="debian-13", image_user="debian", flavor="2cpu-4ram"),
@@ -111,7 +111,7 @@ def node(name: str, kind: str, number: int) -> NodeRecord:
 
 
 def store_clusters(storage: Path) -> None:
-    """Write the ten clusters as the program itself does."""
+    """Store the ten sample clusters."""
     store = DiskStore(storage)
     store.save(cluster("large", LARGE))
     for number in range(SMALL_CLUSTERS):
@@ -122,9 +122,9 @@ def measure(command: list[str], statement: str, runs: int) -> Figures:
     """Run a command several times, after one run that warms the caches.
 
     Args:
-        command: what users type.
-        statement: the same in Python, to look at its memory from inside.
-        runs: how often.
+        command: the command line to time.
+        statement: equivalent Python code, used to measure memory in-process.
+        runs: number of timed runs.
     """
     wall_seconds(command)
     seconds = [wall_seconds(command) for _ in range(runs)]
@@ -132,7 +132,7 @@ def measure(command: list[str], statement: str, runs: int) -> Figures:
 
 
 def wall_seconds(command: list[str]) -> float:
-    """Return the seconds that a command takes, which has to succeed."""
+    """Time a command, which must succeed."""
     begin = time.perf_counter()
     subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, check=True)
     return time.perf_counter() - begin
@@ -141,7 +141,7 @@ def wall_seconds(command: list[str]) -> float:
 def peak_megabytes(statement: str) -> float:
     """Return the largest resident set of an interpreter that runs a statement, in MB (Linux only).
 
-    The process looks at itself: what the kernel tells a parent includes the parent's own size.
+    The process measures itself, because the figure reported to a parent includes the parent's own size.
     """
     code = f"try:\n {statement}\nfinally:\n open(2, 'w').write(open('/proc/self/status').read())"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
@@ -150,7 +150,7 @@ def peak_megabytes(statement: str) -> float:
 
 
 def heaviest_imports(command: list[str]) -> list[str]:
-    """Return the lines of ``python -X importtime`` for the imports that cost most by themselves."""
+    """Return the ``python -X importtime`` lines with the highest self time."""
     module = [sys.executable, "-X", "importtime", "-m", "elasticluster", *command[1:]]
     report = subprocess.run(module, capture_output=True, text=True, check=True).stderr
     found = re.findall(r"^import time: +(\d+) \| +\d+ \| +(\S+)$", report, flags=re.MULTILINE)
@@ -159,24 +159,23 @@ def heaviest_imports(command: list[str]) -> list[str]:
 
 
 class Refusal(http.server.BaseHTTPRequestHandler):
-    """Answers every call with: you may not."""
+    """Responds to every request with HTTP 403."""
 
     def do_GET(self) -> None:
-        """Refuse."""
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        self.send_response(403)  # keystoneauth waits for itself for ever after a 401
+        self.send_response(403)  # keystoneauth deadlocks after a 401
         self.send_header("Content-Length", "0")
         self.end_headers()
 
-    do_POST = do_GET  # noqa: N815 - as the standard library calls it
+    do_POST = do_GET  # noqa: N815 - name required by http.server
 
-    def log_message(self, format: str, *args: object) -> None:  # noqa: A002 - as there
-        """Say nothing."""
+    def log_message(self, format: str, *args: object) -> None:  # noqa: A002 - inherited signature
+        """Suppress request logging."""
 
 
 @contextmanager
 def refusing() -> Iterator[str]:
-    """Run a server that refuses every call; yield its address without scheme."""
+    """Run a server that rejects every request; yield its host and port."""
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Refusal)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     try:
@@ -186,7 +185,7 @@ def refusing() -> Iterator[str]:
 
 
 def first_uses(runs: int, floor: Figures) -> None:
-    """Print what the first use of each provider takes, below what its SDK takes."""
+    """Print the cost of each provider's first call and its SDK baselines."""
     with refusing() as address:
         urls = {"url": f"http://{address}", "engine": f"tcp://{address}"}
         for name, (sdk, call, section) in SDKS.items():
@@ -213,13 +212,12 @@ def report(title: str, figures: Figures, floor: Figures) -> None:
 
 
 def main() -> None:
-    """Run as a program."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("runs", type=int, nargs="?", default=20, help="how often each command is run (20)")
     runs = parser.parse_args().runs
     with tempfile.TemporaryDirectory() as home:
         os.environ["HOME"] = home
-        # An installed package is compiled once; without this a checkout may be compiled in every run.
+        # Cache bytecode as an installed package would, so that runs do not include compilation.
         os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
         store_clusters(Path(home, ".elasticluster", "storage"))
         commands = (["elasticluster", "--help"], ["elasticluster", "list"])

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs the packages given as arguments on a Debian node, in one transaction, and starts no service of theirs.
+# Install the given packages on a Debian node in one transaction, without starting their services.
 set -eu
 export DEBIAN_FRONTEND=noninteractive
 printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d

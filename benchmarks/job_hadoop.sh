@@ -1,5 +1,5 @@
 #!/bin/sh
-# Counts the words of a file by MapReduce on YARN, and prints them and the nodes that there are.
+# Run a MapReduce word count on YARN, then print the result and the node list.
 set -eu
 echo to be or not to be | hdfs dfs -put - words
 yarn jar /opt/hadoop/share/hadoop/mapreduce/hadoop-mapreduce-examples-*.jar wordcount words counted >&2

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs a job on each of three nodes with one processor, all at the same time, and prints where they ran.
+# Run one job on each of three single-CPU nodes concurrently, and print the host names.
 set -eu
 until condor_q >/dev/null 2>&1; do sleep 0.1; done
 cat >job.sub <<'END'

@@ -1,13 +1,12 @@
-"""Time a local three-node Slurm, from nothing to the end of a job on both compute nodes, beside the floor.
+"""Time a local three-node Slurm cluster from start to first completed job, compared with a baseline.
 
-Two ways to the same cluster, taken in turn on the same machine with the same node image and packages:
-`elasticluster start`, and the floor (benchmarks/floor), plain shell written by hand. Each of them without and
-with accounting, and from a bare image and from one with the packages in it (`elasticluster bake`; for the
-floor an image made here). The clock starts with the command, so that the product's own checks count, too.
+Alternates between `elasticluster start` and a minimal shell script (benchmarks/floor) on the same host, with
+the same node image and packages. Each runs with and without accounting, from both a bare image and one with
+the packages preinstalled (`elasticluster bake`, or an equivalent image for the baseline). Timing covers the
+whole command, including preflight checks, and a job on both compute nodes.
 
-One start of each template comes first. It builds the node image, tells the packages that the floor has to
-install, and is not counted. Should the nodes of both ways differ in their packages, the figures would mean
-nothing, and the benchmark ends there.
+An untimed first start of each template builds the node image and determines the baseline's packages. The
+benchmark aborts if the two clusters end up with different packages.
 """
 
 from __future__ import annotations
@@ -46,21 +45,21 @@ frontend_nodes=1
 compute_nodes=2
 ssh_to=frontend
 """
-BY_HAND = {"plain": 10.8, "accounting": 19.5}  # seconds, from SSH up to the end of the job, machine idle
-GOALS = {("bare", True): 2.0, ("baked", True): 4.0}  # times the floor
+BY_HAND = {"plain": 10.8, "accounting": 19.5}  # seconds from SSH availability to job completion, idle host
+GOALS = {("bare", True): 2.0, ("baked", True): 4.0}  # maximum ratio to the baseline
 JOB = "timeout 60 srun -N2 hostname"
 FRONTEND, WORKER = "frontend001", "compute001"
 
 
 @dataclass(frozen=True)
 class Recipe:
-    """What the floor is made of, for the frontend and for a worker.
+    """Baseline inputs for the frontend and the workers.
 
     Attributes:
-        bare: the product's node image, without packages of its own.
-        images: to boot from.
-        packages: to install, by name.
-        installed: lines ``NAME VERSION`` of the product's nodes, which the floor's have to equal.
+        bare: ElastiCluster's node image, without cluster software.
+        images: images to boot.
+        packages: names of the packages to install.
+        installed: ``NAME VERSION`` lines from ElastiCluster's nodes, which the baseline must match.
     """
 
     bare: str
@@ -71,7 +70,7 @@ class Recipe:
 
 @dataclass(frozen=True)
 class Row:
-    """The seconds of one combination, of each round."""
+    """Per-round timings for one combination, in seconds."""
 
     image: str
     accounting: bool
@@ -80,18 +79,18 @@ class Row:
 
     @property
     def medians(self) -> tuple[float, float]:
-        """Of the floor, and of the product."""
+        """Median times of the baseline and ElastiCluster."""
         return statistics.median(self.floor_seconds), statistics.median(self.elasticluster_seconds)
 
     @property
     def ratio(self) -> float:
-        """Of the medians: how many times the floor the product takes."""
+        """ElastiCluster's median time divided by the baseline's."""
         below, above = self.medians
         return round(above / below, 2)
 
 
 def configure(home: Path) -> None:
-    """Add a template without and one with accounting to the configuration that every new user gets."""
+    """Add templates with and without accounting to the default configuration."""
     quiet("elasticluster", "list-templates")
     with (home / ".elasticluster" / "config").open("a", encoding="utf-8") as config:
         for accounting, name in TEMPLATES.items():
@@ -101,10 +100,7 @@ def configure(home: Path) -> None:
 
 @contextmanager
 def started(name: str, job: str = JOB) -> Iterator[float]:
-    """Start a cluster of the product and run a job that prints where it ran; destroy it in the end.
-
-    Gives the seconds until the job has ended.
-    """
+    """Start a cluster, run a job and yield the elapsed seconds; destroy the cluster on exit."""
     begin = time.monotonic()
     try:
         quiet("elasticluster", "start", name)
@@ -119,7 +115,7 @@ def started(name: str, job: str = JOB) -> Iterator[float]:
 
 
 def recipe(name: str, job: str = JOB) -> Recipe:
-    """Start a cluster of the product from a bare image, and look what is on its nodes."""
+    """Start a cluster from a bare image and record the packages on its nodes."""
     with started(name, job):
         frontend, worker = containers(name)
         image = image_of(frontend)
@@ -139,12 +135,11 @@ def containers(name: str) -> tuple[str, str]:
 
 
 def image_of(container: str) -> str:
-    """Return the image that a container was made from."""
     return quiet("docker", "inspect", "--format", "{{.Image}}", container).strip()
 
 
 def asked_for(image: str, container: str) -> tuple[str, ...]:
-    """Return the packages that somebody has asked for on a node, without those of its image."""
+    """Return the packages explicitly installed on a node, excluding those in its image."""
     command = ("apt-mark", "showmanual")
     before = quiet("docker", "run", "--rm", image, *command).split()
     return tuple(sorted({*quiet("docker", "exec", container, *command).split()} - {*before}))
@@ -157,7 +152,7 @@ def installed(container: str) -> frozenset[str]:
 
 
 def floor(parts: Recipe, *more: str, script: str = "floor") -> float:
-    """Time the shell script; it prints the seconds itself, so that cleaning up does not count."""
+    """Run the baseline script and return the time it reports, which excludes cleanup."""
     frontend, worker = (" ".join(names) for names in parts.packages)
     options = [*more, "-f", frontend, "-w", worker]
     with tempfile.TemporaryDirectory() as folder:
@@ -175,7 +170,7 @@ def floor(parts: Recipe, *more: str, script: str = "floor") -> float:
 
 @contextmanager
 def baked_floor(name: str, bare: Recipe) -> Iterator[Recipe]:
-    """Make images for the floor that have the packages in them; remove them in the end."""
+    """Build temporary baseline images with the packages preinstalled."""
     tags = tuple(f"floor-{os.getpid()}:{name}-{node}" for node in ("frontend", "worker"))
     try:
         for tag, image, packages in zip(tags, bare.images, bare.packages, strict=True):
@@ -186,7 +181,7 @@ def baked_floor(name: str, bare: Recipe) -> Iterator[Recipe]:
 
 
 def commit_image(image: str, tag: str, packages: tuple[str, ...]) -> None:
-    """Make an image of another one with packages installed."""
+    """Build an image by installing packages on top of a base image."""
     container = tag.replace(":", "-")
     script = (HERE / "install.sh").read_text(encoding="utf-8")
     try:
@@ -198,7 +193,7 @@ def commit_image(image: str, tag: str, packages: tuple[str, ...]) -> None:
 
 @contextmanager
 def baked_product(name: str) -> Iterator[None]:
-    """Let a template boot from images of its own; remove them in the end."""
+    """Bake a template's images and delete them on exit."""
     try:
         quiet("elasticluster", "bake", name)
         yield
@@ -207,7 +202,7 @@ def baked_product(name: str) -> Iterator[None]:
 
 
 def product(name: str, image: str, bare: str) -> float:
-    """Time a start, and make sure that the nodes were made from an image of the kind that is named."""
+    """Time a start and verify that the nodes booted the expected type of image."""
     with started(name) as seconds:
         found = {image_of(container) for container in containers(name)}
         if found != {bare} if image == "bare" else bare in found:
@@ -216,7 +211,7 @@ def product(name: str, image: str, bare: str) -> float:
 
 
 def in_turn(image: str, recipes: dict[bool, Recipe], rounds: int) -> list[Row]:
-    """Take floor and product in turn, without and with accounting."""
+    """Alternate between the baseline and ElastiCluster, with and without accounting."""
     rows = [Row(image, accounting, [], []) for accounting in recipes]
     for number in range(1, rounds + 1):
         for one in rows:
@@ -232,7 +227,7 @@ def in_turn(image: str, recipes: dict[bool, Recipe], rounds: int) -> list[Row]:
 
 
 def measure(rounds: int) -> list[Row]:
-    """Take all four combinations, the bare images first: a baked one is used as soon as it is there."""
+    """Measure all four combinations. Bare images go first, because baked images are used automatically."""
     print("warm-up: building the node image, looking at the packages", flush=True)
     recipes = {accounting: recipe(name) for accounting, name in TEMPLATES.items()}
     rows = in_turn("bare", recipes, rounds)
@@ -249,7 +244,7 @@ def measure(rounds: int) -> list[Row]:
 
 
 def judge(rows: list[Row]) -> bool:
-    """Print the medians and the ratios; return whether those with a goal are within it."""
+    """Print the medians and ratios; return whether all targets are met."""
     print("image  template        floor   elasticluster  ratio")
     for one in rows:
         below, above = one.medians
@@ -265,7 +260,6 @@ def judge(rows: list[Row]) -> bool:
 
 
 def main() -> int:
-    """Run as a program."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("rounds", type=int, nargs="?", default=3, help="how often each way is taken (3)")
     rounds = parser.parse_args().rounds

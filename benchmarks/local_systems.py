@@ -1,8 +1,7 @@
-"""Time a local three-node cluster of Hadoop and of each batch system but Slurm, beside the same by hand.
+"""Time local three-node Grid Engine, HTCondor and Hadoop clusters against their baselines.
 
-As ``local_slurm.py`` does it for Slurm: `elasticluster start` and a job on both workers, in turn with a shell
-script (``benchmarks/floor_SYSTEM``) that does the same with nothing to spare, from the same node image and
-with the same packages.
+Like ``local_slurm.py``, this alternates between `elasticluster start` followed by a job on both workers, and
+a minimal shell script (``benchmarks/floor_SYSTEM``) with the same node image and packages.
 """
 
 from __future__ import annotations
@@ -16,8 +15,8 @@ from pathlib import Path
 from local_slurm import floor, recipe, started
 from measurement import HERE, context, new_user, quiet, verdict, write
 
-GOAL = 2.0  # times the floor
-JOBS = {  # a job on each node that runs some; it prints their names
+GOAL = 2.0  # maximum ratio to the baseline
+JOBS = {  # each command runs a job on every execution node and prints the node names
     "gridengine": "qsub -sync y -N job -t 1-2 -b y hostname >/dev/null; cat job.o*",
     "hadoop": (HERE / "job_hadoop.sh").read_text(encoding="utf-8"),
     "htcondor": (HERE / "job_htcondor.sh").read_text(encoding="utf-8"),
@@ -25,7 +24,7 @@ JOBS = {  # a job on each node that runs some; it prints their names
 
 
 def measure(system: str, rounds: int) -> dict[str, object]:
-    """Take the product and the floor in turn; a first start, which may build the image, does not count."""
+    """Alternate between ElastiCluster and the baseline, after an untimed start that may build the image."""
     parts = recipe(system, JOBS[system])
     product, by_hand = [], []
     for number in range(1, rounds + 1):
@@ -41,7 +40,7 @@ def measure(system: str, rounds: int) -> dict[str, object]:
 
 
 def use_archive(home: Path) -> None:
-    """Take Hadoop from an archive on this computer, and leave Spark out, which the floor does not have."""
+    """Install Hadoop from a local archive, and disable Spark to match the baseline."""
     archive = quiet(sys.executable, str(HERE.parent / "tests/e2e/apache/archives.py"), "hadoop").strip()
     os.environ["HADOOP_ARCHIVE"] = archive
     folder = home / ".elasticluster/config.d"
@@ -51,14 +50,13 @@ def use_archive(home: Path) -> None:
 
 
 def main() -> int:
-    """Run as a program."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("systems", nargs="*", default=[*JOBS], help=f"of {', '.join(JOBS)} (all)")
     parser.add_argument("--rounds", type=int, default=3, help="how often each way is taken (3)")
     arguments = parser.parse_args()
     result = context()
     with new_user() as home:
-        quiet("elasticluster", "list-templates")  # writes the configuration, which has a template for each
+        quiet("elasticluster", "list-templates")  # creates the default configuration and its templates
         if "hadoop" in arguments.systems:
             use_archive(home)
         rows = [measure(system, arguments.rounds) for system in arguments.systems]

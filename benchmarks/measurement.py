@@ -1,4 +1,4 @@
-"""What the benchmarks share: running commands, what figures depend on, where they are written."""
+"""Shared benchmark helpers for running commands and recording results."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ RESULTS = HERE / "results"
 
 @dataclass(frozen=True)
 class Run:
-    """A command that has succeeded.
+    """The result of a successful command.
 
     Attributes:
-        output: what it printed, errors among it.
-        wall_seconds: from its start to its end.
-        cpu_seconds: of the command and of those of its children that it has waited for.
+        output: combined stdout and stderr.
+        wall_seconds: elapsed time.
+        cpu_seconds: CPU time of the command and the children it waited for.
     """
 
     output: str
@@ -35,7 +35,7 @@ class Run:
 
 
 def run(*command: str) -> Run:
-    """Run a command, or end with what it said if it fails."""
+    """Run and time a command; exit with its output if it fails."""
     begin = time.monotonic()
     with tempfile.TemporaryFile("w+", encoding="utf-8") as output:
         process = subprocess.Popen(
@@ -52,7 +52,7 @@ def run(*command: str) -> Run:
 
 
 def quiet(*command: str) -> str:
-    """Return what a command prints to standard output, or end with what it said if it fails."""
+    """Return a command's stdout; exit with its output if it fails."""
     done = subprocess.run(command, capture_output=True, text=True, stdin=subprocess.DEVNULL, check=False)
     if done.returncode:
         sys.exit(f"{' '.join(command)}: exit {done.returncode}\n{done.stdout}{done.stderr}")
@@ -61,9 +61,9 @@ def quiet(*command: str) -> str:
 
 @contextlib.contextmanager
 def new_user() -> Iterator[Path]:
-    """Let commands run as a user who has no files yet; return the home directory.
+    """Run commands with an empty temporary home directory, and yield its path.
 
-    Told to end (SIGTERM), the program first destroys what it has made.
+    SIGTERM triggers normal cleanup before the program exits.
     """
     signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
     before = os.environ["HOME"]
@@ -76,7 +76,7 @@ def new_user() -> Iterator[Path]:
 
 
 def commit() -> str:
-    """Return the commit that is measured, ``unknown`` outside a git checkout or without git."""
+    """Return the current Git commit, or ``unknown`` if it cannot be determined."""
     git = ["git", "-C", str(HERE), "describe", "--always", "--dirty", "--abbrev=12"]
     try:
         return subprocess.run(git, capture_output=True, text=True, check=True).stdout.strip()
@@ -85,7 +85,7 @@ def commit() -> str:
 
 
 def context() -> dict[str, object]:
-    """Return what the figures depend on."""
+    """Describe the environment in which the benchmark ran."""
     return {
         "date": time.strftime("%Y-%m-%d"),
         "commit": commit(),
@@ -97,7 +97,7 @@ def context() -> dict[str, object]:
 
 
 def write(name: str, result: Mapping[str, object]) -> None:
-    """Write a result of today, and say where."""
+    """Save a result and print its path."""
     RESULTS.mkdir(exist_ok=True)
     path = RESULTS / f"{name}-{result['date']}.json"
     path.write_text(json.dumps(result, indent=1) + "\n", encoding="utf-8")
@@ -105,7 +105,7 @@ def write(name: str, result: Mapping[str, object]) -> None:
 
 
 def verdict(what: str, figure: float, goal: float) -> bool:
-    """Print whether a figure is within its goal, and return it."""
+    """Print and return whether a measurement meets its target."""
     met = figure <= goal
     print(f"{what}: {figure:.2f}, goal <= {goal:g}: {'met' if met else 'MISSED'}")
     return met

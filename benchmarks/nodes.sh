@@ -1,6 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# What the floors of all systems share: nodes as containers, straight through the engine. Sourced by them, after they
-# have set `workers`.
+# Container helpers shared by the baseline scripts. Set `workers` before sourcing this file.
 
 here=$(dirname "$0")
 id=floor-$$
@@ -17,7 +16,7 @@ trap clean EXIT
 
 on() { docker exec -i "$id-$1" "${@:2}"; }
 
-all() { # all COMMAND...: at the same time, with the name of each worker
+all() { # all COMMAND...: run in parallel, once per worker name
   local pids=() name pid
   for name in "${names[@]:1}"; do
     "$@" "$name" &
@@ -26,7 +25,7 @@ all() { # all COMMAND...: at the same time, with the name of each worker
   for pid in "${pids[@]}"; do wait "$pid"; done
 }
 
-boot() { # boot NODE IMAGE: a container with its own cgroup tree and systemd as its first process
+boot() { # boot NODE IMAGE: start a container with its own cgroup tree and systemd as PID 1
   docker run --detach --name "$id-$1" --hostname "$1" --network "$id" --network-alias "$1" --volume "$id-home:/home" \
     --cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add SYS_PTRACE --cap-add SYS_NICE \
     --security-opt seccomp=unconfined --security-opt apparmor=unconfined --cgroupns private --env container=docker \
@@ -36,12 +35,12 @@ boot() { # boot NODE IMAGE: a container with its own cgroup tree and systemd as 
 
 booted() { on "$1" sh -c 'until systemctl list-units >/dev/null 2>&1; do sleep 0.05; done' </dev/null; }
 
-trust() { # trust NODE: the key by which the nodes trust each other
+trust() { # trust NODE: install the shared authentication key
   on "$1" sh -c 'umask 077 && base64 -d >/etc/munge/munge.key && chown munge: /etc/munge/munge.key' <<<"$key"
 }
 
 tell_packages() { # tell_packages NODE
-  # shellcheck disable=SC2016 # the dollars are for dpkg
+  # shellcheck disable=SC2016 # dpkg expands these variables
   on "$1" dpkg-query --show --showformat='${Package} ${Version}\n' </dev/null >"$report/$1"
 }
 
@@ -51,7 +50,7 @@ begin() {
   docker network create "$id" >/dev/null
 }
 
-finish() { # tell the seconds, and the packages if they are asked for
+finish() { # print the elapsed seconds and, if requested, save the package lists
   local end name
   end=$(date +%s.%N)
   if [ -n "$report" ]; then

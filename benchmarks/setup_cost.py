@@ -1,13 +1,12 @@
-"""What configuring a local Slurm cluster costs: the first time, again with nothing to do, and one node more.
+"""Measure the cost of an initial Slurm setup, a no-op setup, and adding one node.
 
-For each size a new cluster is made, set up, set up again, and then grows by one node and shrinks again a few
-times. Adding one node should cost the same however large the cluster is.
+For each size, a local cluster is created, set up twice, and then repeatedly grown and shrunk by one node. The
+cost of adding a node should not depend on the cluster size.
 
-The counts are those of `elasticluster list-nodes --timings`. A *task step* is one task of a playbook, however
-many nodes run it. A *host-task* is one step on one node; one that was skipped there counts too, as it costs
-nearly as much. The *controller's CPU seconds* are those of the `elasticluster` command and of Ansible below
-it; SSH's master processes, which outlive it, are not in it. A node that is added is made as well: its wall
-time is that of the whole command, a boot included.
+Counts come from `elasticluster list-nodes --timings`. A *task step* is one playbook task, regardless of how
+many nodes run it. A *host-task* is one step on one node, including skipped steps, which cost nearly as much.
+*Controller CPU seconds* cover `elasticluster` and Ansible, but not the SSH master processes that outlive
+them. The wall time for adding a node includes creating and booting it.
 """
 
 from __future__ import annotations
@@ -31,15 +30,15 @@ GOAL = 1.2
 
 @dataclass(frozen=True)
 class Cost:
-    """What one command took.
+    """The cost of one command.
 
     Attributes:
-        nodes: how many nodes Ansible worked on.
-        steps: task steps.
-        host_tasks: task steps, each on each of its nodes.
-        changed: those that changed something.
-        cpu_seconds: of the command and its children.
-        wall_seconds: of the command.
+        nodes: number of nodes that Ansible ran on.
+        steps: number of task steps.
+        host_tasks: task steps summed over all nodes.
+        changed: number of host-tasks that reported a change.
+        cpu_seconds: CPU time of the command and its children.
+        wall_seconds: elapsed time.
     """
 
     nodes: int
@@ -51,7 +50,7 @@ class Cost:
 
 
 def cost(done: Run) -> Cost:
-    """Return what the last command took: the counts are those of its trace."""
+    """Return the cost of the last command, using the counts in its trace."""
     listed = json.loads(quiet("elasticluster", "list-nodes", "--timings", "--json", CLUSTER))
     hosts = [host for step in listed["timings"]["steps"] for host in step["hosts"]]
     return Cost(
@@ -65,13 +64,13 @@ def cost(done: Run) -> Cost:
 
 
 def middle(costs: Sequence[Cost]) -> Cost:
-    """Return the median of each figure by itself."""
+    """Return the median of each field."""
     rows = [asdict(one) for one in costs]
     return Cost(**{name: statistics.median(row[name] for row in rows) for name in rows[0]})
 
 
 def configure(home: Path) -> None:
-    """Write the configuration that every new user gets, with smaller nodes."""
+    """Write the default configuration with smaller nodes."""
     quiet("elasticluster", "list-templates")
     path = home / ".elasticluster" / "config"
     text = path.read_text(encoding="utf-8")
@@ -79,7 +78,7 @@ def configure(home: Path) -> None:
 
 
 def measure(workers: int, repeats: int) -> dict[str, Cost]:
-    """Return what the three ways cost on a new cluster, which is destroyed afterwards."""
+    """Measure the three operations on a temporary cluster."""
     try:
         quiet("elasticluster", "start", CLUSTER, "--no-setup", "--nodes", f"{workers}:compute")
         setups = [cost(run("elasticluster", "setup", CLUSTER)) for _ in range(2)]
@@ -95,7 +94,7 @@ def measure(workers: int, repeats: int) -> dict[str, Cost]:
 
 
 def show(workers: int, costs: dict[str, Cost]) -> None:
-    """Print one row for each way."""
+    """Print one row per operation."""
     for way, one in costs.items():
         print(
             f"{workers:7} {way:14} {one.nodes:6g} {one.steps:6g} {one.host_tasks:11g} {one.changed:8g}"
@@ -121,7 +120,6 @@ def judge(costs: dict[int, dict[str, Cost]]) -> bool:
 
 
 def main() -> int:
-    """Run as a program."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("workers", type=int, nargs="*", default=[2, 5, 10], help="sizes (2 5 10)")
     parser.add_argument("--repeats", type=int, default=3, help="how often a node is added (3); medians count")

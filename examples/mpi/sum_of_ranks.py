@@ -1,10 +1,10 @@
 #!/usr/bin/python3
-"""Add up the ranks of all processes by MPI, without a compiler and without further packages.
+"""Sum the ranks of all MPI processes, without needing a compiler or extra packages.
 
     srun --mpi=pmix -N2 -n4 python3 sum_of_ranks.py
 
-Each process says where it runs and what the sum is; it fails if that is wrong or it is alone. Programs in C
-or Fortran want the variable `slurm_mpi_compiler`; Python programs rather use mpi4py than the library by hand.
+Each process prints its host and the sum, and fails if the sum is wrong or it is the only process.
+For real programs, use mpi4py, or set `slurm_mpi_compiler` to build C and Fortran code.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import ctypes
 import platform
 import sys
 
-mpi = ctypes.CDLL("libmpi.so.40", mode=ctypes.RTLD_GLOBAL)  # of Open MPI; its plugins look for its symbols
+mpi = ctypes.CDLL("libmpi.so.40", mode=ctypes.RTLD_GLOBAL)  # Open MPI's plugins need these symbols
 
 
 def handle(name: str) -> ctypes.c_void_p:

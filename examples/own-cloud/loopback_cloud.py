@@ -1,4 +1,4 @@
-"""A cloud on one's own computer whose machines are SSH servers on ports of 127.0.0.1."""
+"""Example cloud provider whose instances are SSH servers on 127.0.0.1."""
 
 from __future__ import annotations
 
@@ -36,10 +36,10 @@ Subsystem sftp internal-sftp
 
 
 class LoopbackCloud(AbstractCloudProvider):
-    """Starts and stops SSH servers; each has a folder, whose name is the machine's id.
+    """Starts and stops SSH servers, each in a directory named after its instance ID.
 
     Args:
-        folder: where these folders are.
+        folder: parent of the instance directories.
     """
 
     polling_interval = 0.2
@@ -60,7 +60,7 @@ class LoopbackCloud(AbstractCloudProvider):
         node_name: str | None = None,
         **kwargs: Any,
     ) -> str:
-        """Start an SSH server that lets the key in; return its id."""
+        """Start an SSH server that accepts the key, and return its instance ID."""
         instance_id = f"{node_name}-{uuid.uuid4().hex[:8]}"
         home = self.folder / instance_id
         home.mkdir(parents=True, mode=0o700)
@@ -70,28 +70,28 @@ class LoopbackCloud(AbstractCloudProvider):
         (home / "port").write_text(f"{port}")
         (home / "config").write_text(SSHD_CONFIG.format(home=home, port=port, max_sessions=max_sessions))
         if os.geteuid() == 0:
-            Path("/run/sshd").mkdir(mode=0o755, exist_ok=True)  # the server of root needs it
+            Path("/run/sshd").mkdir(mode=0o755, exist_ok=True)  # required when sshd runs as root
         run(sshd(), "-f", str(home / "config"), "-E", str(home / "log"))
-        for _ in range(100):  # it goes into the background before it has written down its process
+        for _ in range(100):  # sshd daemonizes before writing its PID file
             if self.is_instance_running(instance_id):
                 return instance_id
             time.sleep(0.05)
         raise InstanceError(f"sshd did not start: {(home / 'log').read_text()}")
 
     def stop_instance(self, instance_id: str) -> None:
-        """End an SSH server and remove its files."""
+        """Stop an SSH server and delete its files."""
         home = self._home(instance_id)
         process = self._process(instance_id)
         if process:
-            os.kill(process, signal.SIGKILL)  # at SIGTERM it would remove files, too, while we do
+            os.kill(process, signal.SIGKILL)  # with SIGTERM, sshd's cleanup would race with ours
         shutil.rmtree(home)
 
     def get_ips(self, instance_id: str) -> list[str]:
-        """Return the one address that there is, with the port."""
+        """Return the server's loopback address and port."""
         return [f"127.0.0.1:{(self._home(instance_id) / 'port').read_text()}"]
 
     def is_instance_running(self, instance_id: str) -> bool:
-        """Return whether the server runs."""
+        """Return whether the server is running."""
         return self._process(instance_id) is not None
 
     def _home(self, instance_id: str) -> Path:
@@ -101,7 +101,7 @@ class LoopbackCloud(AbstractCloudProvider):
         return home
 
     def _process(self, instance_id: str) -> int | None:
-        """Return the process that the server has written down, if it is that server and runs."""
+        """Return the PID from the server's PID file, if that process is still the server."""
         home = self._home(instance_id)
         try:
             process = int((home / "pid").read_text())
@@ -112,14 +112,14 @@ class LoopbackCloud(AbstractCloudProvider):
 
 
 def free_port() -> int:
-    """Return a port that nobody uses at the moment."""
+    """Return an unused TCP port."""
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         return int(probe.getsockname()[1])
 
 
 def sshd() -> str:
-    """Return the path of the SSH server, which it wants to be started by."""
+    """Return the absolute path of sshd, which cannot be started by a relative path."""
     found = shutil.which("sshd", path=os.environ.get("PATH", "") + ":/usr/sbin:/usr/local/sbin")
     if not found:
         raise InstanceError("There is no sshd on this computer.", hint="Install OpenSSH's server.")
@@ -127,7 +127,7 @@ def sshd() -> str:
 
 
 def run(*command: str) -> None:
-    """Run a program; what it complains about becomes an error of ElastiCluster."""
+    """Run a program and convert a failure to an ElastiCluster error."""
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode:
         raise InstanceError(f"{command[0]} failed: {done.stderr.strip()}")

@@ -1,4 +1,4 @@
-"""A command of one's own: ``elasticluster addresses CLUSTER``."""
+"""Example command: ``elasticluster addresses CLUSTER``."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A repository of one's own: clusters in a table of an SQLite database."""
+"""Example repository that stores clusters in a SQLite table."""
 
 from __future__ import annotations
 
@@ -14,11 +14,10 @@ from elasticluster.exceptions import ClusterNotFound
 
 
 class TableRepository(AbstractClusterRepository):
-    """Remembers each cluster in a row.
+    """Stores one cluster per row.
 
     Args:
-        storage_path: folder of the database. ElastiCluster keeps the files there that a repository has no
-            place for: generated keys and known hosts.
+        storage_path: directory for the database, generated keys and known-hosts files.
     """
 
     def __init__(self, storage_path: str) -> None:
@@ -45,7 +44,7 @@ class TableRepository(AbstractClusterRepository):
         return [self.from_document(json.loads(row[0])) for row in rows]
 
     def delete(self, cluster: Cluster) -> None:
-        """Forget a cluster."""
+        """Delete a cluster's record."""
         with self._table() as table:
             table.execute("DELETE FROM clusters WHERE name = ?", (cluster.name,))
 
@@ -53,7 +52,7 @@ class TableRepository(AbstractClusterRepository):
     def _table(self) -> Iterator[sqlite3.Connection]:
         folder = Path(self.storage_path).expanduser()
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        os.close(os.open(folder / "clusters.db", os.O_CREAT, 0o600))  # for your eyes only
+        os.close(os.open(folder / "clusters.db", os.O_CREAT, 0o600))  # the database contains secrets
         with closing(sqlite3.connect(folder / "clusters.db")) as database, database:
             database.execute("CREATE TABLE IF NOT EXISTS clusters (name TEXT PRIMARY KEY, document TEXT)")
             yield database

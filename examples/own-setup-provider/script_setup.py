@@ -1,4 +1,4 @@
-"""A setup provider that runs a shell script on every node, by SSH."""
+"""A setup provider that runs a shell script on every node over SSH."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ log = logging.getLogger("elasticluster.script")
 
 
 class ScriptSetup(AbstractSetupProvider):
-    """Runs a script; its arguments are the name of the node and the groups of its kind.
+    """Runs a script with the node's name and groups as arguments.
 
     Args:
         script: path of the script.
-        groups: groups of each kind of node, from the keys ``KIND_groups``.
+        groups: groups by node kind, from the ``KIND_groups`` keys.
     """
 
     HUMAN_READABLE_NAME = "a script of your own"
@@ -30,12 +30,12 @@ class ScriptSetup(AbstractSetupProvider):
         self.groups = groups or {}
 
     def setup_cluster(self, cluster: Any, extra_args: Sequence[str] = ()) -> bool:
-        """Run the script on every node; return whether it ended well everywhere."""
+        """Run the script on every node; return whether all runs succeeded."""
         failed = [node.name for node in cluster.get_all_nodes() if not self._set_up(node)]
         return not failed
 
     def cleanup(self, cluster: Any = None) -> None:
-        """Remove nothing, as nothing is kept."""
+        """Do nothing; this provider keeps no state."""
 
     def _set_up(self, node: Any) -> bool:
         ssh = node.connect()

@@ -1,12 +1,12 @@
 ---
-# Runs before the playbooks of ElastiCluster. Slurm wants a user to have the same number on all nodes. `/home` is the
-# frontend's, or shared already: so home directories are made there.
+# Runs before the bundled playbooks. Slurm requires each user to have the same UID on all nodes.
+# `/home` is shared, so home directories are created only on the frontend.
 
-- name: Make people's accounts
+- name: Set up cluster users
   hosts: all
   gather_facts: false
   tasks:
-    - name: Make the accounts
+    - name: Create user accounts
       ansible.builtin.user:
         name: "{{ item.key }}"
         uid: "{{ item.value }}"

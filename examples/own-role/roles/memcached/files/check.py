@@ -1,6 +1,6 @@
 """Store a value on each server and read it back. Arguments: port, names of the servers.
 
-Prints what is wrong with each, as JSON: ``{"cache001": "", "cache002": "Connection refused"}``.
+Prints each server's error as JSON: ``{"cache001": "", "cache002": "Connection refused"}``.
 """
 
 import json
@@ -14,7 +14,7 @@ REQUEST = b"set %s 0 60 %d\r\n%s\r\nget %s\r\nquit\r\n" % (KEY, len(VALUE), VALU
 
 
 def wrong(server: str, port: int) -> str:
-    """Return what is wrong with a server; empty if it works."""
+    """Return a server's error message, or an empty string if it works."""
     try:
         with socket.create_connection((server, port), SECONDS) as connection:
             connection.sendall(REQUEST)

@@ -1,4 +1,4 @@
-"""Print ``busy NODE clients`` for each server with other clients than us.
+"""Print ``busy NODE clients`` for each server that has connected clients.
 
 Arguments: port, names of the servers.
 """
@@ -8,11 +8,11 @@ import socket
 import sys
 
 SECONDS = 10
-OURS = 2  # the connection that asks, and the one on which the server listens
+OURS = 2  # this script's connection and the server's listening socket
 
 
 def clients(server: str, port: int) -> int:
-    """Return how many others are connected to a server."""
+    """Return the number of clients connected to a server, excluding this script."""
     with socket.create_connection((server, port), SECONDS) as connection:
         connection.sendall(b"stats\r\nquit\r\n")
         with connection.makefile("rb") as answer:
@@ -22,6 +22,6 @@ def clients(server: str, port: int) -> int:
 
 if __name__ == "__main__":
     for name in sys.argv[2:]:
-        with contextlib.suppress(OSError):  # one that does not answer serves nobody
+        with contextlib.suppress(OSError):  # an unreachable server has no clients
             if clients(name, int(sys.argv[1])) > 0:
                 print(f"busy {name} clients")

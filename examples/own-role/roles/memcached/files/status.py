@@ -1,4 +1,4 @@
-"""Print how the servers are, as JSON; runs on the first of them."""
+"""Print the service status as JSON. Runs on the first server."""
 
 import json
 import subprocess

@@ -1,13 +1,13 @@
 ---
 argument_specs:
   main:
-    short_description: A cache in memory that the other nodes use over the network
+    short_description: In-memory cache shared over the network
     options:
       memcached_memory_mb:
         type: int
         default: 64
-        description: Megabytes that a server keeps in memory.
+        description: Cache size per server, in MB.
       memcached_port:
         type: int
         default: 11211
-        description: Port on which it listens.
+        description: TCP port to listen on.

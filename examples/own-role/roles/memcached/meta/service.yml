@@ -1,5 +1,5 @@
 ---
-# What ElastiCluster has to know of this system; docs/playbooks.md describes the format.
+# Describes this system to ElastiCluster; see docs/playbooks.md for the format.
 class: data
 groups:
   memcached:

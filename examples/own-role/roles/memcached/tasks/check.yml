@@ -1,5 +1,5 @@
 ---
-# One node asks all servers, over the network as users do. A node that nothing is said of is not "ready".
+# One node tests all servers over the network. Nodes missing from the report are not marked as ready.
 
 - name: Store a value on every server and read it back
   ansible.builtin.command:
@@ -9,7 +9,7 @@
   register: memcached_check
   changed_when: false
 
-- name: Report the check
+- name: Report memcached check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks:

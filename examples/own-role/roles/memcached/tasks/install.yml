@@ -1,5 +1,5 @@
 ---
-# Brings the software and configures nothing: `elasticluster bake` runs this alone.
+# Install only, without configuring: `elasticluster bake` runs this file on its own.
 
 - name: Install memcached
   ansible.builtin.apt:
@@ -7,4 +7,4 @@
     update_cache: true
     cache_valid_time: 3600
     install_recommends: false
-    policy_rc_d: 101 # it is not started before it is configured
+    policy_rc_d: 101 # do not start the service until it is configured

@@ -1,15 +1,15 @@
 ---
-# Asked again and again until no server in `elasticluster_leave.nodes` is busy. A server that would take data with it
-# that is nowhere else could say "refused NODE WHY" here, and would stay.
+# Polled until no server in `elasticluster_leave.nodes` is busy. To block a removal that would lose data,
+# a role can report "refused NODE WHY" here.
 
-- name: Ask which of the servers that are to leave have clients
+- name: Check departing memcached servers for clients
   ansible.builtin.command:
     argv: "{{ ['python3', '-', memcached_port | string] + elasticluster_leave.nodes }}"
     stdin: "{{ lookup('ansible.builtin.file', 'clients.py') }}"
   register: memcached_clients
   changed_when: false
 
-- name: Report them
+- name: Report busy memcached servers
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

@@ -1,5 +1,5 @@
 ---
-- name: Install
+- name: Run memcached installation tasks
   ansible.builtin.import_tasks: install.yml
 
 - name: Configure memcached
