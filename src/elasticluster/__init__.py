@@ -1,6 +1,6 @@
 """ElastiCluster: start, configure, resize and stop compute clusters on clouds or on your own computer.
 
-The names below are loaded when they are first used, so that importing this package costs nothing.
+Public names are imported lazily to keep startup fast.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     )
 
 log = logging.getLogger("elasticluster")
-"""The package's logger; set its level to hear more."""
+"""The package logger."""
 
 _MODULES = {
     "Cluster": "cluster",
@@ -43,7 +43,7 @@ _MODULES = {
     "OpenStackCloudProvider": "providers.openstack",
     "get_configurator": "conf",
 }
-"""Where names are defined; those that are not here are in ``repository``."""
+"""The module that defines each public name; the default is ``repository``."""
 
 __all__ = [
     "AbstractClusterRepository",

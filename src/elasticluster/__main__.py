@@ -1,4 +1,4 @@
-"""``python -m elasticluster``, and where programs for version 1.3 look for the default configuration."""
+"""Entry point for ``python -m elasticluster``."""
 
 import os
 
@@ -9,9 +9,9 @@ __all__ = ["ElastiCluster", "main"]
 
 
 class ElastiCluster:
-    """Holds the path of the default configuration file for programs that look for it here."""
+    """Exposes the default configuration path for programs written for version 1.3."""
 
-    default_configuration_file: str = os.path.expanduser(DEFAULT_PATH)  # noqa: PTH111 - a string is documented
+    default_configuration_file: str = os.path.expanduser(DEFAULT_PATH)  # noqa: PTH111 - the API promises a str
 
 
 if __name__ == "__main__":

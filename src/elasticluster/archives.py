@@ -1,8 +1,8 @@
-"""Export a cluster to an archive, and import it on another computer.
+"""Export a cluster to an archive and import it on another host.
 
-An archive holds all that is needed to use the cluster without the configuration that it was started with.
-Keys, passwords and the like are left out unless they are asked for. The cluster keeps its UUID and its
-machines: it is handed over and not shared, as two copies of a record soon differ.
+An archive can be used without the original configuration. Secrets are omitted unless requested. The cluster
+keeps its UUID and instances, so use archives to transfer a cluster, not to share it: two copies of a record
+would diverge.
 """
 
 from __future__ import annotations
@@ -32,70 +32,75 @@ if TYPE_CHECKING:
     from elasticluster.state.archive import Archive
 
 _SUFFIX = ".zip"
-_FILES = ("playbook_path", "before", "after", "ansible_module_dir")  # of the setup provider
-_PATHS = ("login.proxy_command", *(f"setup.args.{name}" for name in _FILES))
-_HARMLESS = frozenset({"ansible_ssh_pipelining", "ansible_forks", "ansible_timeout"})  # numbers and truths
+_PATH_ARGS = ("playbook_path", "before", "after", "ansible_module_dir")  # setup provider arguments
+_SENSITIVE_SETTINGS = ("login.proxy_command", *(f"setup.args.{name}" for name in _PATH_ARGS))
+_SAFE_ANSIBLE_SETTINGS = frozenset(
+    {"ansible_ssh_pipelining", "ansible_forks", "ansible_timeout"}
+)  # numeric or boolean
 
 
 def export_cluster(
     creator: Creator, name: str, path: str = "", *, keys: bool = False, overwrite: bool = False
 ) -> tuple[Path, Archive]:
-    """Write a cluster into an archive, readable by its owner only (0600), as a whole or not at all.
+    """Atomically write a cluster to an archive with mode 0600.
 
     Args:
-        path: the file; ``.zip`` is added. A folder: the cluster's name, in it. Empty: in the present folder.
-        keys: whether to write keys, passwords and other secrets, too.
-        overwrite: whether to write over a file.
+        path: output file (``.zip`` is appended if missing) or directory. Defaults to ``NAME.zip`` in the
+            current directory.
+        keys: include keys, passwords and other secrets.
+        overwrite: replace an existing file.
 
     Returns:
-        the file and what is in it.
+        the archive's path and contents.
 
     Raises:
-        ClusterNotFound: there is no such cluster.
-        ClusterLocked: another command works on the cluster.
-        KeypairError: the key that is to be written is none, or its halves do not belong together.
-        UsageError: there is such a file already, or no such folder.
+        ClusterNotFound: the cluster does not exist.
+        ClusterLocked: another command has locked the cluster.
+        KeypairError: the key pair is invalid or mismatched.
+        UsageError: the file already exists, or its directory does not.
     """
     from elasticluster.state import archive
 
-    file = _target(path or name, name, overwrite=overwrite)
-    creator.load_cluster(name)  # or a lock would be taken for one that is not there
+    file = _resolve_output_path(path or name, name, overwrite=overwrite)
+    creator.load_cluster(name)  # fail before locking if the cluster does not exist
     store = creator.create_repository().store
     with store.lock(name):
         cluster = creator.load_cluster(name)
         secrets: Collection[str] = ()
-        with contextlib.suppress(ConfigurationError):  # the template may be gone
+        with contextlib.suppress(ConfigurationError):  # the template may have been removed
             secrets = creator.configuration.secret_texts(cluster.template)
-        packed = _packed(cluster, store, secrets, with_keys=keys)
-        write_private(file, archive.write(packed, _contents(Path(cluster.known_hosts_file))))
+        packed = _build_archive(cluster, store, secrets, with_keys=keys)
+        write_private(file, archive.write(packed, _read_if_exists(Path(cluster.known_hosts_file))))
     return file, packed
 
 
-def _target(path: str, name: str, *, overwrite: bool) -> Path:
+def _resolve_output_path(path: str, name: str, *, overwrite: bool) -> Path:
     file = Path(path).expanduser().absolute()
     if file.is_dir() and file.suffix != _SUFFIX:
         file /= name
     if file.suffix.lower() != _SUFFIX:
         file = file.with_name(f"{file.name}{_SUFFIX}")
     if not file.parent.is_dir():
-        raise UsageError(f"{file} cannot be written: there is no folder {file.parent}.")
+        raise UsageError(f"Cannot write {file}: directory {file.parent} does not exist.")
     if file.is_dir() or (file.exists() and not overwrite):
-        raise UsageError(f"{file} exists already.", hint="`--overwrite` replaces a file.")
+        raise UsageError(f"{file} already exists.", hint="Use `--overwrite` to replace an existing file.")
     return file
 
 
-# -- what is written -------------------------------------------------------------------------------
+# -- export --------- -------------------------------------------------------------------------------
 
 
-def _packed(cluster: Cluster, store: ClusterStore, secrets: Collection[str], *, with_keys: bool) -> Archive:
+def _build_archive(
+    cluster: Cluster, store: ClusterStore, secrets: Collection[str], *, with_keys: bool
+) -> Archive:
     from elasticluster.state.archive import Archive
 
-    record, unknown = _with_access(cluster)
+    record, unknown = _add_credentials(cluster)
     files = _key_files(cluster.record, store)
-    if with_keys and _contents(files[0]):
-        pair = store.key_pair(cluster.record)  # a record may name any file: what is no key is not handed on
+    if with_keys and _read_if_exists(files[0]):
+        pair = store.key_pair(cluster.record)  # validate, so that a record cannot leak arbitrary files
         files = Path(pair.private_path), Path(pair.public_path)
-    private, public = map(_contents, files)
+    private, public = map(_read_if_exists, files)
     if with_keys:
         missing = (*(() if private else ("key",)), *unknown)
         return Archive(cluster=record, private_key=private, public_key=public, left_out=missing)
@@ -103,8 +108,8 @@ def _packed(cluster: Cluster, store: ClusterStore, secrets: Collection[str], *, 
     return Archive(cluster=record, public_key=public, left_out=("key", *sorted({*left_out, *unknown})))
 
 
-def _with_access(cluster: Cluster) -> tuple[ClusterRecord, list[str]]:
-    """Return the record of a cluster with the secrets that are not stored, and what of them is missing."""
+def _add_credentials(cluster: Cluster) -> tuple[ClusterRecord, list[str]]:
+    """Return the record with cloud credentials filled in, and the names of any unavailable ones."""
     access = cluster.cloud_access
     args = {name: value for name, value in access.args.items() if value is not None}
     unknown = sorted(f"cloud.{name}" for name in access.args.keys() - args)
@@ -112,24 +117,24 @@ def _with_access(cluster: Cluster) -> tuple[ClusterRecord, list[str]]:
 
 
 def _key_files(record: ClusterRecord, store: ClusterStore) -> tuple[Path | None, Path | None]:
-    """Return where a cluster's private and public key are; None where an SSH agent holds the private one."""
-    login, own = record.login, _own_key(store, record.name)
-    private = _given(login.user_key_private) if login.names_key else own
-    return private, _given(login.user_key_public) or own.with_name(f"{own.name}.pub")
+    """Return the private and public key paths. The private path is None if only an agent has the key."""
+    login, own = record.login, _generated_key_path(store, record.name)
+    private = _expand_path(login.user_key_private) if login.names_key else own
+    return private, _expand_path(login.user_key_public) or own.with_name(f"{own.name}.pub")
 
 
-def _given(path: str) -> Path | None:
+def _expand_path(path: str) -> Path | None:
     return Path(path).expanduser() if path else None
 
 
-def _own_key(store: ClusterStore, name: str) -> Path:
+def _generated_key_path(store: ClusterStore, name: str) -> Path:
     from elasticluster.state.files import KEY
 
     return Path(store.known_hosts_path(name)).with_suffix(KEY)
 
 
-def _contents(path: Path | None) -> bytes:
-    """Return what is in a file; nothing if there is none."""
+def _read_if_exists(path: Path | None) -> bytes:
+    """Return a file's contents, or empty bytes if it does not exist."""
     if path is None or not path.exists():
         return b""
     with file_errors("read", path):
@@ -139,35 +144,35 @@ def _contents(path: Path | None) -> bytes:
 def without_secrets(
     record: ClusterRecord, secrets: Collection[str] = ()
 ) -> tuple[ClusterRecord, tuple[str, ...]]:
-    """Return a cluster without what is shown to nobody, and the names of that, sorted.
+    """Return a record with its secrets removed, and the sorted names of the removed values.
 
-    Names tell what is a secret, and texts in which one is to be seen: a password in a URL, a private key.
+    Secrets are detected by key name and by content, such as a private key or a password in a URL.
 
     Args:
-        secrets: further secret texts that may have been put into its values.
+        secrets: additional secret strings that may have been interpolated into values.
     """
     from elasticluster.config.masking import secret_texts
 
-    keys = _keys_of(record.cloud)
+    keys = _provider_keys(record.cloud)
     specs = (node.spec.extra for node in record.nodes)
     tables = (record.cloud.args, record.setup.args, record.extra, {"secrets": record.secrets}, *specs)
     names = [name for name, key in keys.items() if key.secret]
     secret_filter = _SecretFilter({*secrets, *secret_texts(*tables, names=names)})
     proxy = secret_filter.public("login", {"proxy_command": record.login.proxy_command})
-    shown = replace(
+    redacted = replace(
         record,
         cloud=replace(record.cloud, args=secret_filter.public("cloud", record.cloud.args, keys)),
         setup=replace(record.setup, args=secret_filter.public("setup", record.setup.args)),
         login=replace(record.login, proxy_command=proxy.get("proxy_command", "")),
-        nodes=tuple(replace(node, spec=_public_spec(secret_filter, node.spec)) for node in record.nodes),
+        nodes=tuple(replace(node, spec=_redact_spec(secret_filter, node.spec)) for node in record.nodes),
         secrets={},
         extra=secret_filter.public("cluster", record.extra),
     )
-    return shown, tuple(sorted(secret_filter.found.union(f"secrets.{name}" for name in record.secrets)))
+    return redacted, tuple(sorted(secret_filter.found.union(f"secrets.{name}" for name in record.secrets)))
 
 
-def _public_spec(secret_filter: _SecretFilter, spec: NodeSpec) -> NodeSpec:
-    """Return what a node is made of without secrets; a script with one is left out as a whole."""
+def _redact_spec(secret_filter: _SecretFilter, spec: NodeSpec) -> NodeSpec:
+    """Remove secrets from a node spec. User data that contains a secret is dropped entirely."""
     script = secret_filter.public(spec.kind, {"image_userdata": spec.image_userdata})
     return replace(
         spec,
@@ -176,8 +181,8 @@ def _public_spec(secret_filter: _SecretFilter, spec: NodeSpec) -> NodeSpec:
     )
 
 
-def _keys_of(cloud: ComponentRef) -> Mapping[str, Key]:
-    """Return what is known of the arguments of a cloud provider; nothing if it cannot be imported here."""
+def _provider_keys(cloud: ComponentRef) -> Mapping[str, Key]:
+    """Return a cloud provider's key definitions, or an empty mapping if it cannot be imported."""
     from elasticluster.providers.registry import cloud_keys
 
     with contextlib.suppress(ConfigurationError):
@@ -186,35 +191,34 @@ def _keys_of(cloud: ComponentRef) -> Mapping[str, Key]:
 
 
 class _SecretFilter:
-    """Leaves secrets out of tables, also where their text is a part of other values; notes their names."""
+    """Removes values that contain secrets from mappings, and records their names."""
 
     def __init__(self, secrets: Collection[str]) -> None:
         self._secrets = secrets
         self.found: set[str] = set()
 
     def public(
-        self, way: str, table: Mapping[str, Json], keys: Mapping[str, Key] | None = None
+        self, prefix: str, table: Mapping[str, Json], keys: Mapping[str, Key] | None = None
     ) -> dict[str, Json]:
-        """Return a table without its secrets, also those in tables within it.
+        """Return a copy of a mapping with secrets removed recursively.
 
         Args:
-            way: where it is; its secrets' names begin so.
-            keys: what is known of its keys.
+            prefix: the mapping's dotted path, prepended to the recorded names.
+            keys: definitions of the mapping's keys.
         """
         from elasticluster.config.masking import is_secret
 
-        shown: dict[str, Json] = {}
+        redacted: dict[str, Json] = {}
         for name, value in table.items():
             if isinstance(value, Mapping):
-                shown[name] = self.public(f"{way}.{name}", value)
-            elif value and (is_secret(name, (keys or {}).get(name)) or self._hides(value)):
-                self.found.add(f"{way}.{name}")
+                redacted[name] = self.public(f"{prefix}.{name}", value)
+            elif value and (is_secret(name, (keys or {}).get(name)) or self._contains_secret(value)):
+                self.found.add(f"{prefix}.{name}")
             else:
-                shown[name] = value
-        return shown
+                redacted[name] = value
+        return redacted
 
-    def _hides(self, value: Json) -> bool:
-        """Return whether a text shows a secret, or something in a list or table is one."""
+    def _contains_secret(self, value: Json) -> bool:
         from elasticluster.config.masking import presentable
 
         if isinstance(value, Mapping):
@@ -222,22 +226,22 @@ class _SecretFilter:
             secret_filter.public("", value)
             return bool(secret_filter.found)
         if isinstance(value, (list, tuple)):
-            return any(map(self._hides, value))
+            return any(map(self._contains_secret, value))
         return isinstance(value, str) and presentable("", value, self._secrets) != value
 
 
-# -- what is read ----------------------------------------------------------------------------------
+# -- import ------ ----------------------------------------------------------------------------------
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Imported:
-    """A cluster from an archive.
+    """The result of importing a cluster.
 
     Attributes:
-        left_out: names of what the archive did not hold, and what was not found here either.
-        key_place: where the private key is looked for, if it is among that.
-        passed_over: names of keys of single nodes that were not taken over.
-        missing: files and folders that its setup needs and that are not here.
+        left_out: names of secrets that are neither in the archive nor available locally.
+        key_place: expected location of the private key.
+        passed_over: names of per-node key files that were ignored.
+        missing: files and directories that setup needs but that do not exist locally.
     """
 
     cluster: Cluster
@@ -254,23 +258,21 @@ def import_cluster(
     key: str = "",
     agree: Callable[[Sequence[str]], None] = lambda _: None,
 ) -> Imported:
-    """Remember the cluster in an archive; nothing is left of it if that fails.
+    """Import a cluster from an archive, rolling back on failure.
 
     Args:
-        path: the archive, ours or of the original ElastiCluster.
-        name: what to call the cluster; empty: as before.
-        key: private key that opens its nodes, with its public half beside it (``.pub``); it stays where it
-            is. Empty: the one in the archive, if any.
-        agree: told, before anything is stored, of each setting of the archive by which this computer may be
-            made to run, import or use something; an error that it raises ends the import. Not called if
-            there is none.
+        path: an archive in the current or version 1.x format.
+        name: new cluster name. Defaults to the exported name.
+        key: path of a private key to use instead of the archived one. The file is not copied.
+        agree: confirmation callback, called before anything is stored if any settings could run code or
+            access files on this host. It receives those settings and can raise an exception to cancel.
 
     Raises:
-        ClusterConflict: a cluster of that name is stored, or that cluster is, or the key of one.
-        ClusterLocked: another command works on a cluster of that name.
-        ConfigurationError: no cluster can be called that.
-        KeypairError: `key` is none, or is another one than the cluster's.
-        StateError: the archive cannot be read or is not safe, or the cluster cannot be stored.
+        ClusterConflict: the name or UUID is already in use, or another key is stored under the name.
+        ClusterLocked: another command has locked a cluster with this name.
+        ConfigurationError: the cluster name is invalid.
+        KeypairError: `key` is invalid or does not match the cluster's public key.
+        StateError: the archive is unreadable or unsafe, or the cluster cannot be saved.
     """
     from elasticluster.naming import check_cluster_name
     from elasticluster.state import archive
@@ -278,50 +280,53 @@ def import_cluster(
     found = archive.read(Path(path).expanduser())
     record = replace(found.cluster, name=check_cluster_name(name or found.cluster.name))
     store = creator.create_repository().store
-    record, left_out = _completed(creator, record, found.left_out), found.left_out
+    record, left_out = _restore_cloud_settings(creator, record, found.left_out), found.left_out
     if key:
-        record = replace(record, login=_login_with(record.login, Path(key), found))
+        record = replace(record, login=_use_local_key(record.login, Path(key), found))
         found = replace(found, private_key=b"")
-    trusted = tuple(_trusted(record, found, key))
-    if trusted:
-        agree(trusted)
-    with store.lock(record.name), store.lock(record.uuid):  # it may be on its way in under another name
-        _refuse_known(store, record)
+    sensitive = tuple(_find_sensitive_settings(record, found, key))
+    if sensitive:
+        agree(sensitive)
+    with store.lock(record.name), store.lock(record.uuid):  # also block an import under another name
+        _reject_duplicate(store, record)
         _install(store, record, found)
     cluster = creator.load_cluster(record.name)
-    place = _key_files(cluster.record, store)[0]
-    if _is_open(cluster, place):
-        left_out = tuple(one for one in left_out if one != "key")
-    here = {f"cloud.{name}" for name, value in cluster.cloud_access.args.items() if value}
+    key_path = _key_files(cluster.record, store)[0]
+    if _has_private_key(cluster, key_path):
+        left_out = tuple(item for item in left_out if item != "key")
+    available = {f"cloud.{name}" for name, value in cluster.cloud_access.args.items() if value}
     return Imported(
         cluster=cluster,
-        left_out=tuple(one for one in left_out if one not in here),
-        key_place=str(place or "an SSH agent"),
+        left_out=tuple(item for item in left_out if item not in available),
+        key_place=str(key_path or "an SSH agent"),
         passed_over=found.passed_over,
-        missing=_missing(record.setup.args),
+        missing=_find_missing_paths(record.setup.args),
     )
 
 
-def _completed(creator: Creator, record: ClusterRecord, left_out: Collection[str]) -> ClusterRecord:
-    """Return a cluster with what was left out of its cloud, as far as the configuration here says it.
+def _restore_cloud_settings(
+    creator: Creator, record: ClusterRecord, left_out: Collection[str]
+) -> ClusterRecord:
+    """Fill in omitted cloud settings from the local configuration.
 
-    One without its own secrets cannot be grown before it was set up again, which makes new ones.
+    If the cluster's generated secrets were omitted, mark it as not ready: setup must regenerate them before
+    nodes can be added.
     """
     from elasticluster.conf.clouds import with_place
 
-    names = {one.removeprefix("cloud.") for one in left_out if one.startswith("cloud.")}
+    names = {item.removeprefix("cloud.") for item in left_out if item.startswith("cloud.")}
     given = {name: value for name, value in record.cloud.args.items() if value is not None}
-    record = replace(record, cloud=replace(record.cloud, args=given))  # not what this environment has
+    record = replace(record, cloud=replace(record.cloud, args=given))  # None would use the local environment
     if names and record.cloud.section:
-        with contextlib.suppress(ConfigurationError):  # its provider is not here: it can be looked at
+        with contextlib.suppress(ConfigurationError):  # allow importing without the provider installed
             record = replace(record, cloud=with_place(record.cloud, creator.configuration, names))
-    if any(one.startswith("secrets.") for one in left_out):
+    if any(item.startswith("secrets.") for item in left_out):
         record = replace(record, ready=False)
     return record
 
 
-def _is_open(cluster: Cluster, private: Path | None) -> bool:
-    """Return whether the key that opens a cluster's nodes is here; none is made."""
+def _has_private_key(cluster: Cluster, private: Path | None) -> bool:
+    """Return whether the cluster's private key is available, without generating one."""
     if private and not private.exists():
         return False
     with contextlib.suppress(KeypairError):
@@ -330,8 +335,7 @@ def _is_open(cluster: Cluster, private: Path | None) -> bool:
     return False
 
 
-def _login_with(login: Login, private: Path, archive: Archive) -> Login:
-    """Return how to log in with a key of the caller's."""
+def _use_local_key(login: Login, private: Path, archive: Archive) -> Login:
     from elasticluster.state.keys import check_login
 
     private = private.expanduser().absolute()
@@ -339,47 +343,47 @@ def _login_with(login: Login, private: Path, archive: Archive) -> Login:
     public, _ = check_login(login)
     if archive.public_key and archive.public_key.split()[:2] != public.text.split()[:2]:
         raise KeypairError(
-            f"The nodes of cluster `{archive.cluster.name}` accept another key than {private}."
+            f"The key {private} does not match the public key of cluster `{archive.cluster.name}`."
         )
     return login
 
 
-def _refuse_known(store: ClusterStore, record: ClusterRecord) -> None:
+def _reject_duplicate(store: ClusterStore, record: ClusterRecord) -> None:
     if record.name in store.names():
         raise ClusterConflict(
-            f"There is a cluster `{record.name}` here already.", hint="Give it another name with `--rename`."
+            f"Cluster `{record.name}` already exists.", hint="Use `--rename` to import under another name."
         )
     for name in store.names():
         with contextlib.suppress(ClusterNotFound, StateError):
             if store.load(name).uuid == record.uuid:
                 raise ClusterConflict(
-                    f"Cluster `{name}` is the same cluster: it has the same machines.",
-                    hint="Use it as it is; two records of one cluster would soon be at odds.",
+                    f"This cluster is already stored as `{name}`.",
+                    hint="Use the existing cluster; two records of the same instances would diverge.",
                 )
 
 
 def _install(store: ClusterStore, record: ClusterRecord, archive: Archive) -> None:
-    """Write a cluster's files, the record last: before it is there, there is no cluster."""
+    """Write a cluster's files. The record is saved last and commits the import."""
     from elasticluster.ssh.hostkeys import write_known_hosts
     from elasticluster.state.files import IMPORTED
 
-    private = _own_key(store, record.name)
+    private = _generated_key_path(store, record.name)
     public = private.with_name(f"{private.name}.pub")
     marker = private.with_suffix(IMPORTED)
-    if private.exists() and not marker.exists() and _contents(private) != archive.private_key:
+    if private.exists() and not marker.exists() and _read_if_exists(private) != archive.private_key:
         raise ClusterConflict(
-            f"There is a key of a cluster `{record.name}` whose record is lost: {private}.",
-            hint="`elasticluster adopt` remembers that cluster again. Else move the key away.",
+            f"A private key from an earlier cluster named `{record.name}` still exists: {private}.",
+            hint="Recover that cluster with `elasticluster adopt`, or move the key elsewhere.",
         )
     files = {public: archive.public_key, private: archive.private_key} if archive.private_key else {}
     hosts = Path(store.known_hosts_path(record.name))
-    written = [path for path, data in files.items() if data and _contents(path) != data]
+    written = [path for path, data in files.items() if data and _read_if_exists(path) != data]
     try:
-        write_private(marker, record.uuid.encode())  # should we be killed, it says whose key this is
+        write_private(marker, record.uuid.encode())  # identifies the key's cluster after a crash
         for path in written:
             write_private(path, files[path])
         write_known_hosts(record, str(hosts))
-        store.save(replace(record, login=_login_from(record.login, files)))
+        store.save(replace(record, login=_use_imported_keys(record.login, files)))
     except BaseException:
         if record.name not in store.names():
             for path in (*written, hosts, marker):
@@ -388,10 +392,10 @@ def _install(store: ClusterStore, record: ClusterRecord, archive: Archive) -> No
     marker.unlink()
 
 
-def _login_from(login: Login, files: Mapping[Path, bytes]) -> Login:
-    """Return how to log in with the key files that an archive held, public half first.
+def _use_imported_keys(login: Login, files: Mapping[Path, bytes]) -> Login:
+    """Point the login settings at the imported key files, given in (public, private) order.
 
-    Without a public half, or where no key was named, they are the cluster's own.
+    If the public key is missing or no key was configured, the files are treated as a generated pair.
     """
     if not files:
         return login
@@ -400,49 +404,48 @@ def _login_from(login: Login, files: Mapping[Path, bytes]) -> Login:
     return replace(login, user_key_public=public, user_key_private=private)
 
 
-def _missing(setup: Mapping[str, Json]) -> tuple[str, ...]:
-    paths = (setup.get(name) for name in _FILES)
+def _find_missing_paths(setup: Mapping[str, Json]) -> tuple[str, ...]:
+    paths = (setup.get(name) for name in _PATH_ARGS)
     return tuple(str(path) for path in paths if path and not Path(str(path)).expanduser().exists())
 
 
-# -- what is trusted by whoever imports an archive --------------------------------------------------
+# -- settings that require confirmation ------------------------------------------------------------
 
 
-def _trusted(record: ClusterRecord, archive: Archive, key: str) -> Iterator[str]:
-    """Name each setting of a record by which this computer may be made to run, import or use something.
+def _find_sensitive_settings(record: ClusterRecord, archive: Archive, key: str) -> Iterator[str]:
+    """Yield each imported setting that could run code or access files on this host.
 
-    They are: classes of providers that do not come along, with their arguments; what Ansible and SSH are told
-    of programs, connections and files of this computer; texts that Ansible would take for a template; and
-    the user's own key, where the archive brings none.
+    These are third-party providers and their arguments, Ansible and SSH settings, strings with Jinja syntax,
+    and the path of a local private key if the archive includes no key.
     """
     from elasticluster.config.masking import MASK, is_secret, presentable
     from elasticluster.providers.registry import CLOUDS, SETUPS
     from elasticluster.state.codec import plain
 
     refs = (("cloud", record.cloud, CLOUDS), ("setup", record.setup, SETUPS))
-    foreign = tuple(f"{what}." for what, ref, known in refs if ref.type and ref.type not in known)
-    path = _given(record.login.user_key_private)
+    foreign = tuple(f"{section}." for section, ref, known in refs if ref.type and ref.type not in known)
+    path = _expand_path(record.login.user_key_private)
     own_key = path and path.exists() and not archive.private_key and not key
-    for way, name, value in _leaves("", "", plain(record)):
+    for setting, name, value in _walk_leaves("", "", plain(record)):
         text = "" if value in (None, False) else str(value)
         if text and (
-            way in _PATHS
-            or (own_key and way == "login.user_key_private")
-            or (name.startswith("ansible_") and name not in _HARMLESS)
-            or way.startswith(foreign)
-            or any(sign in f"{way}{text}" for sign in ("{{", "{%", "{#"))
+            setting in _SENSITIVE_SETTINGS
+            or (own_key and setting == "login.user_key_private")
+            or (name.startswith("ansible_") and name not in _SAFE_ANSIBLE_SETTINGS)
+            or setting.startswith(foreign)
+            or any(marker in f"{setting}{text}" for marker in ("{{", "{%", "{#"))
         ):
-            hidden = is_secret(name) or way.startswith("secrets.")
-            yield f"{way}={MASK if hidden else presentable(name, text)}"
+            hidden = is_secret(name) or setting.startswith("secrets.")
+            yield f"{setting}={MASK if hidden else presentable(name, text)}"
 
 
-def _leaves(way: str, name: str, value: Json) -> Iterator[tuple[str, str, Json]]:
-    """Yield each value in tables and lists: where it is, the last name on the way there, and the value."""
+def _walk_leaves(setting: str, name: str, value: Json) -> Iterator[tuple[str, str, Json]]:
+    """Yield (dotted path, key, value) for each scalar in nested mappings and lists."""
     if isinstance(value, Mapping):
         for key, inner in value.items():
-            yield from _leaves(f"{way}.{key}" if way else key, key, inner)
+            yield from _walk_leaves(f"{setting}.{key}" if setting else key, key, inner)
     elif isinstance(value, (list, tuple)):
         for inner in value:
-            yield from _leaves(way, name, inner)
+            yield from _walk_leaves(setting, name, inner)
     else:
-        yield way, name, value
+        yield setting, name, value

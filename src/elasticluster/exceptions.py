@@ -1,25 +1,25 @@
-"""Every error that ElastiCluster raises on purpose.
+"""ElastiCluster's exceptions.
 
-The tree::
+Hierarchy and command-line exit statuses::
 
     ElastiClusterError                    1
-    ├── ConfigurationError               78  a file, section, key or value is wrong
+    ├── ConfigurationError               78  a file, section, key or value is invalid
     │   └── TemplateNotFound             66
-    ├── UsageError                        2  a command line or an argument is wrong
-    ├── ConfirmationRefused              75  the user said no, or nobody could be asked
+    ├── UsageError                        2  a command line or an argument is invalid
+    ├── ConfirmationRefused              75  the user declined or could not be prompted
     ├── StateError                       65  a stored cluster cannot be used
-    │   └── ClusterLocked                75  another command works on the same cluster
+    │   └── ClusterLocked                75  another command has locked the cluster
     ├── ClusterError                      1
     │   ├── ClusterNotFound              66
     │   ├── NodeNotFound                 66
-    │   ├── ClusterConflict              73  a cluster of that name exists and is another one
-    │   └── ClusterSizeError              4  too few nodes to go on
-    ├── CloudProviderError               69  the cloud or the container engine said no
+    │   ├── ClusterConflict              73  a different cluster has the same name
+    │   └── ClusterSizeError              4  too few usable nodes
+    ├── CloudProviderError               69  a cloud or container engine request failed
     │   ├── CredentialsError             77
     │   ├── QuotaError, CapacityError, ThrottledError
     │   ├── InstanceError ── InstanceNotFoundError
     │   ├── ImageError, FlavorError, SecurityGroupError, SubnetError, VpcError
-    │   ├── KeypairError ── KeyFileError    78  a key file on this computer cannot be used
+    │   ├── KeypairError ── KeyFileError    78  a local key file cannot be used
     │   │                    └── KeyAgentError  69  no SSH agent has the key
     │   └── UnsupportedError
     ├── ReadinessError                    4  a node is not usable
@@ -27,8 +27,7 @@ The tree::
     └── SetupProviderError                4  configuring the nodes failed
         └── AnsibleError                  4  playbook missing or unreadable
 
-The number is the exit status of the command line. Names that the original's
-users import (``ClusterNotFound``, ``NodeNotFound``, ``AnsibleError`` …) are kept.
+The version 1.x names, such as ``ClusterNotFound`` and ``AnsibleError``, are unchanged.
 """
 
 from __future__ import annotations
@@ -37,11 +36,11 @@ import os
 
 
 class ElastiClusterError(Exception):
-    """Base class: a message that names the thing, and what to do next.
+    """Base class for all ElastiCluster errors.
 
     Args:
-        message: one sentence or more: what went wrong, with names and values.
-        hint: the next command or edit; empty if there is none.
+        message: description of the problem, including the relevant names and values.
+        hint: optional suggestion for fixing it.
     """
 
     exit_code = 1
@@ -56,19 +55,19 @@ class ElastiClusterError(Exception):
 
 
 class ConfigurationError(ElastiClusterError):
-    """A configuration file, section, key or value is wrong."""
+    """A configuration file, section, key or value is invalid."""
 
     exit_code = os.EX_CONFIG
 
 
 class TemplateNotFound(ConfigurationError):  # noqa: N818 - named like its documented siblings
-    """No ``[cluster/NAME]`` section of that name."""
+    """The ``[cluster/NAME]`` section does not exist."""
 
     exit_code = os.EX_NOINPUT
 
 
 class UsageError(ElastiClusterError):
-    """A command line or an argument of the Python API cannot be understood."""
+    """A command-line or Python API argument is invalid."""
 
     exit_code = 2
 
@@ -86,35 +85,35 @@ class StateError(ElastiClusterError):
 
 
 class ClusterLocked(StateError):  # noqa: N818 - named like its documented siblings
-    """Another command is working on the same cluster."""
+    """Another command has locked the cluster."""
 
     exit_code = os.EX_TEMPFAIL
 
 
 class ClusterError(ElastiClusterError):
-    """Something about a cluster as a whole is wrong."""
+    """Base class for cluster-level errors."""
 
 
 class ClusterNotFound(ClusterError):  # noqa: N818 - documented name
-    """No stored cluster of that name."""
+    """No stored cluster has the given name."""
 
     exit_code = os.EX_NOINPUT
 
 
 class NodeNotFound(ClusterError):  # noqa: N818 - documented name
-    """No node of that name or kind in the cluster."""
+    """The cluster has no node with the given name or kind."""
 
     exit_code = os.EX_NOINPUT
 
 
 class ClusterConflict(ClusterError):  # noqa: N818 - named like its documented siblings
-    """A cluster of that name exists and is not the one that was asked for."""
+    """The request conflicts with an existing cluster, such as one with the same name."""
 
     exit_code = os.EX_CANTCREAT
 
 
 class ClusterSizeError(ClusterError):
-    """Fewer nodes than the cluster needs."""
+    """The cluster has fewer nodes than its minimum."""
 
     exit_code = 4
 
@@ -126,33 +125,33 @@ class CloudProviderError(ElastiClusterError):
 
 
 class CredentialsError(CloudProviderError):
-    """Credentials are missing, wrong, expired or not sufficient."""
+    """Credentials are missing, invalid or expired, or lack the required permissions."""
 
     exit_code = os.EX_NOPERM
 
 
 class QuotaError(CloudProviderError):
-    """A quota or limit of the account, or of this machine, would be exceeded."""
+    """The request would exceed an account quota or a limit of the local host."""
 
 
 class CapacityError(CloudProviderError):
-    """The cloud, or this machine, has not enough resources of the kind asked for."""
+    """The cloud or local host has insufficient capacity."""
 
 
 class ThrottledError(CloudProviderError):
-    """The cloud asked to slow down and did not relent in time."""
+    """The cloud was still throttling requests when the retries ran out."""
 
 
 class UnsupportedError(CloudProviderError):
-    """The provider, image or system cannot do what was asked."""
+    """The provider, image or system does not support the operation."""
 
 
 class InstanceError(CloudProviderError):
-    """An instance could not be made, found, stopped or read."""
+    """An instance could not be created, found, stopped or queried."""
 
 
 class InstanceNotFoundError(InstanceError):
-    """The instance does not exist (any more)."""
+    """The instance does not exist."""
 
 
 class ImageError(CloudProviderError):
@@ -160,20 +159,20 @@ class ImageError(CloudProviderError):
 
 
 class FlavorError(CloudProviderError):
-    """The flavor does not exist or does not fit."""
+    """The flavor does not exist or is unsuitable."""
 
 
 class KeypairError(CloudProviderError):
-    """The SSH key pair is missing, malformed or not the one on the cloud."""
+    """The SSH key pair is missing or malformed, or differs from the one registered with the cloud."""
 
 
 class KeyFileError(KeypairError, ConfigurationError):
-    """A key file on this computer cannot be used.
+    """A local key file cannot be used.
 
     Args:
-        message: what is wrong.
-        hint: what to do.
-        key: the key of the configuration that names the file.
+        message: description of the problem.
+        hint: optional suggestion for fixing it.
+        key: the configuration key that specifies the file.
     """
 
     exit_code = os.EX_CONFIG
@@ -184,13 +183,13 @@ class KeyFileError(KeypairError, ConfigurationError):
 
 
 class KeyAgentError(KeyFileError):
-    """A key is to come from an SSH agent, and none has it."""
+    """A required key is not available from an SSH agent."""
 
     exit_code = os.EX_UNAVAILABLE
 
 
 class SecurityGroupError(CloudProviderError):
-    """The security group is missing or lets nobody in."""
+    """The security group is missing or blocks inbound access."""
 
 
 class SubnetError(CloudProviderError):
@@ -208,7 +207,7 @@ class ReadinessError(ElastiClusterError):
 
 
 class TimeoutError(ReadinessError):  # noqa: A001 - documented name
-    """Something did not happen in the time allowed."""
+    """An operation timed out."""
 
 
 class SetupProviderError(ElastiClusterError):

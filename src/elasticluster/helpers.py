@@ -1,4 +1,4 @@
-"""Small helpers that programs written against the documented API import."""
+"""Helpers kept for compatibility with the version 1.x API."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ class Singleton(Generic[T]):
         self._instance: T | None = None
 
     def Instance(self) -> T:  # noqa: N802 - documented name
-        """Return the instance; it is made on the first call."""
+        """Return the instance, creating it on the first call."""
         if self._instance is None:
             self._instance = self._decorated()
         return self._instance

@@ -1,4 +1,4 @@
-"""Images for the nodes of a template: make them, look at them, remove them."""
+"""Bake, list and delete a template's node images."""
 
 from __future__ import annotations
 
@@ -17,99 +17,99 @@ if TYPE_CHECKING:
 
 
 def bake_name(template: str) -> str:
-    """Return the name of the cluster whose machines become images of a template."""
+    """Return the name of the temporary cluster used to bake a template's images."""
     return f"bake-{template}"
 
 
 def bake(
     creator: Creator, template: str, listener: Listener = ignore, *, force: bool = False
 ) -> tuple[Baked, ...]:
-    """Make images with what the nodes of a template need, so that starting them takes less time.
+    """Build images with a template's software preinstalled, so that its nodes start faster.
 
-    What a bake before this one has left is removed first, and images that are out of date in the end.
+    Leftovers from an earlier bake are deleted first, and outdated images afterward.
 
     Args:
-        force: make images anew that are up to date.
+        force: rebuild images even if they are up to date.
 
     Returns:
-        what became of the image for each kind of node; kinds that share one are together.
+        one result per image. Several node kinds may share an image.
 
     Raises:
-        ConfigurationError: the template does not exist or is wrong.
-        ClusterConflict: a cluster of the user's has the name that the bake needs.
-        ElastiClusterError: it could not be begun, or something concerns all images.
+        ConfigurationError: the template is missing or invalid.
+        ClusterConflict: an existing cluster has the name reserved for baking.
+        ElastiClusterError: the bake could not start, or a failure affects all images.
     """
-    cluster = _cluster(creator, template)
-    _remove_remains(creator, template, listener)
+    cluster = _create_bake_cluster(creator, template)
+    _delete_leftover_cluster(creator, template, listener)
     cluster.listener = listener
     return cluster.bake(creator.node_specs(template), force=force)
 
 
 def survey(creator: Creator, template: str) -> tuple[Kept, ...]:
-    """Return the images that were made for a template, and others that its nodes boot from.
+    """Return the images baked for a template and any other baked images that it uses.
 
-    Of a template that is not configured any more those are found that the configured clouds have.
+    If the template is no longer configured, all configured clouds are searched.
 
     Raises:
-        ConfigurationError: the template is wrong, or is not configured and there are no images for it.
+        ConfigurationError: the template is invalid, or is unknown and has no images.
     """
     if template in creator.configuration.template_names():
-        return _cluster(creator, template).images(creator.node_specs(template))
+        return _create_bake_cluster(creator, template).images(creator.node_specs(template))
     owner = creator.create_repository().owner
-    clouds = _clouds(creator, template)
+    clouds = _cloud_providers(creator, template)
     images = {image.id: image for cloud in clouds for image in made_for(cloud, owner, template)}
-    _refuse_unknown(creator, template, images)
+    _reject_unknown_template(creator, template, images)
     return tuple(Kept(image=image, kinds=()) for image in images.values())
 
 
 def remove(creator: Creator, template: str) -> Mapping[str, str]:
-    """Remove the images that were made for a template, also for one that is not configured any more.
+    """Delete a template's baked images, even if the template is no longer configured.
 
     Returns:
-        for each of them what became of it: empty if it was removed, else why it may still exist.
+        an error message for each image, empty if the image was deleted.
 
     Raises:
-        ClusterLocked: a bake of that template is at work.
-        ConfigurationError: the template is wrong, or is not configured and there are no images for it.
+        ClusterLocked: the template is being baked.
+        ConfigurationError: the template is invalid, or is unknown and has no images.
     """
     repository = creator.create_repository()
-    left: dict[str, str] = {}
+    results: dict[str, str] = {}
     with repository.store.lock(bake_name(template)):
-        for cloud in _clouds(creator, template):
-            left |= delete_images(cloud, repository.owner, template)
-    _refuse_unknown(creator, template, left)
-    return left
+        for cloud in _cloud_providers(creator, template):
+            results |= delete_images(cloud, repository.owner, template)
+    _reject_unknown_template(creator, template, results)
+    return results
 
 
-def _clouds(creator: Creator, template: str) -> list[AbstractCloudProvider]:
-    """Return the cloud of a template; of one that is not configured any more, all that it may have had."""
+def _cloud_providers(creator: Creator, template: str) -> list[AbstractCloudProvider]:
+    """Return the template's cloud provider, or all providers if the template is no longer configured."""
     if template in creator.configuration.template_names():
         return [creator.create_cloud_provider(template)]
     return creator.cloud_providers()
 
 
-def _refuse_unknown(creator: Creator, template: str, images: Collection[object]) -> None:
-    """Make sure that a name without images is that of a template, and not mistyped."""
+def _reject_unknown_template(creator: Creator, template: str, images: Collection[object]) -> None:
+    """Catch typos: if no images were found, the template must exist."""
     if not images:
         creator.configuration.template(template)
 
 
-def _cluster(creator: Creator, template: str) -> Cluster:
+def _create_bake_cluster(creator: Creator, template: str) -> Cluster:
     return creator.create_cluster(template, bake_name(template))
 
 
-def _remove_remains(creator: Creator, template: str, listener: Listener) -> None:
+def _delete_leftover_cluster(creator: Creator, template: str, listener: Listener) -> None:
     name = bake_name(template)
     try:
-        left = creator.load_cluster(name)
+        leftover = creator.load_cluster(name)
     except ClusterNotFound:
         return
-    if not is_bake(left.record):
+    if not is_bake(leftover.record):
         raise ClusterConflict(
-            f"There is a cluster '{name}', and a bake needs that name while it lasts.",
+            f"Cannot bake: the temporary cluster name '{name}' is already in use.",
             hint=f"To destroy that cluster and its data: elasticluster stop {name}",
         )
     survey(creator, template)  # rejects an invalid template before anything is deleted
-    listener(Notice(f"Removing what a bake before this one has left: cluster '{name}'."))
-    left.listener = listener
-    left.stop()
+    listener(Notice(f"Deleting cluster '{name}', left over from an earlier bake."))
+    leftover.listener = listener
+    leftover.stop()

@@ -1,4 +1,4 @@
-"""Truth values and numbers as they are written in the configuration and in variables of roles."""
+"""Boolean and numeric syntax shared by configuration values and role variables."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ TRUTH: Mapping[str, bool] = {
     "off": False,
     "0": False,
 }
-"""Truth values by their names in lower case."""
+"""Boolean values by lowercase spelling."""
 
 WHOLE_RE = re.compile(r"[+-]?[0-9]{1,18}")
-"""A whole number of at most 18 digits. Unlike ``int()`` it does not accept ``6_00``."""
+"""An integer of at most 18 digits. Unlike ``int()`` it does not accept ``6_00``."""
 
 NUMBER_RE = re.compile(r"[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]{1,3})?")

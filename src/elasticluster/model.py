@@ -1,7 +1,7 @@
-"""The values that travel between the parts: records of clusters and nodes, instances, outcomes.
+"""Shared data types: cluster and node records, cloud resources and operation results.
 
-All of them are immutable; a change makes a new one (:func:`dataclasses.replace`). They hold only what
-JSON can hold, apart from enumerations (which are strings) and each other.
+All are immutable; use :func:`dataclasses.replace` to get a modified copy. Fields contain only JSON-compatible
+values, string enums and other types from this module.
 """
 
 from __future__ import annotations
@@ -17,46 +17,44 @@ Json: TypeAlias = Any
 """None, bool, int, float, str, or a list or dict of these."""
 
 _VOLUME_RE = re.compile(r"([a-z][a-z0-9-]{0,30}):([1-9]\d*)(?:GB)?:(/[\w./-]*)(?::([\w.-]+))?")
-_TAKEN_RE = re.compile(
+_RESERVED_MOUNT_RE = re.compile(
     r"/(bin|boot|dev|etc|lib\w*|proc|root|run|sbin|sys|tmp|usr|var|glusterfs|pvfs2|srv/glusterfs)?/|.*/\.\.?/"
 )
-"""Mount points that would hide what the system or a role needs."""
+"""Mount points that would hide directories needed by the OS or a role."""
 
 
 class NodeState(StrEnum):
-    """How far a node has come, as last seen by us."""
+    """A node's last known lifecycle state."""
 
-    PLANNED = "planned"  # has a name; nothing was asked of the cloud yet
-    CREATING = "creating"  # a create call was announced; the instance may or may not exist
-    RUNNING = "running"  # the cloud says that it runs
+    PLANNED = "planned"  # named, but not yet requested from the cloud
+    CREATING = "creating"  # the create request is recorded; the instance may or may not exist
+    RUNNING = "running"  # the cloud reports the instance as running
     REACHABLE = "reachable"  # SSH login works and the host key is pinned
-    CONFIGURED = "configured"  # set up, without a check that proves it
+    CONFIGURED = "configured"  # set up, but not verified by a check
     READY = "ready"  # set up, and its check passed
-    DOWN = "down"  # not usable; `failure` says why
+    DOWN = "down"  # not usable; see `failure`
     PAUSED = "paused"
-    LEAVING = (
-        "leaving"  # given up on purpose: no service counts on it any more, its machine is to be destroyed
-    )
-    REMOVED = "removed"  # taken out of the cluster by a program; its machine runs on until it is stopped
+    LEAVING = "leaving"  # removed from all services; its instance is due to be terminated
+    REMOVED = "removed"  # removed through the Python API; its instance runs until stopped
 
 
 class InstanceState(StrEnum):
-    """What a cloud says of an instance, in the same terms for all clouds."""
+    """Provider-independent instance state."""
 
     PENDING = "pending"
     RUNNING = "running"
     STOPPED = "stopped"  # exists, keeps its disk, can be started again
-    TERMINATED = "terminated"  # is gone or about to be
+    TERMINATED = "terminated"  # terminated or shutting down
     ERROR = "error"
 
 
 class Layer(StrEnum):
-    """What failed, from the outside in; users are told this first."""
+    """The stage at which a node failed, in startup order. Used as the prefix of failure messages."""
 
     CREATE = "create"
     BOOT = "boot"
     NO_ADDRESS = "no address"
-    GATEWAY = "gateway"  # the node of the cluster through which this one is reached
+    GATEWAY = "gateway"  # the cluster node used as a jump host
     PROXY = "proxy command"
     REFUSED = "connection refused"
     TIMED_OUT = "timed out"
@@ -71,8 +69,8 @@ class Failure:
     """Why a node is not usable.
 
     Attributes:
-        message: one line for people.
-        evidence: what there is to look at: end of the console output, standard error of a task …
+        message: one-line, human-readable summary.
+        evidence: diagnostic output, such as the end of the console log or a task's stderr.
     """
 
     layer: Layer
@@ -85,14 +83,14 @@ class Failure:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeSpec:
-    """What a node of a kind is made of.
+    """Launch settings for a node kind.
 
     Attributes:
-        image_id: image to boot, in the provider's words (``debian-13``, ``ami-…``).
-        flavor: size, in the provider's words (``2cpu-4ram``, ``m1.small``).
-        security_group: firewall rules, in the provider's words; empty: the cluster's own.
-        image_userdata: shell script run once, as root, after boot; empty for none.
-        extra: further provider-specific keys, e.g. ``boot_disk_size``.
+        image_id: provider-specific image name or ID (``debian-13``, ``ami-…``).
+        flavor: provider-specific instance type (``2cpu-4ram``, ``m1.small``).
+        security_group: existing security group, or empty to use a per-cluster group.
+        image_userdata: optional shell script, run once as root after boot.
+        extra: additional provider-specific keys, e.g. ``boot_disk_size``.
     """
 
     kind: str
@@ -106,16 +104,16 @@ class NodeSpec:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeRecord:
-    """A node of a cluster, as we remember it.
+    """The stored state of a node.
 
     Attributes:
-        instance_id: the cloud's name for its machine; None before it is known.
-        batch: token of the create call that was announced for it; None before that.
-        public_ip: address reachable from here, preferred for connections; may be a name.
+        instance_id: cloud instance ID, or None if not yet known.
+        batch: idempotency token of the create request, or None if none has been recorded.
+        public_ip: externally reachable address or host name, preferred for connections.
         private_ip: address inside the cluster's network.
-        ssh_port: TCP port of SSH at `public_ip` (or `private_ip`, if that is the only one).
+        ssh_port: SSH port on `public_ip`, or on `private_ip` if there is no public address.
         host_keys: pinned SSH host keys, each ``"ssh-ed25519 AAAA…"``.
-        failure: why it is down; None otherwise.
+        failure: the reason the node is down, or None.
     """
 
     name: str
@@ -131,7 +129,7 @@ class NodeRecord:
 
     @property
     def kind(self) -> str:
-        """Kind of node."""
+        """The node kind, such as ``compute``."""
         return self.spec.kind
 
     @property
@@ -141,12 +139,12 @@ class NodeRecord:
 
     @property
     def staying(self) -> bool:
-        """Whether the node is to be a part of the cluster."""
+        """Whether the node is neither leaving nor removed."""
         return self.state not in (NodeState.LEAVING, NodeState.REMOVED)
 
     @property
     def untagged(self) -> bool:
-        """Whether its machine was made by a program that writes no tags, so that no listing shows it."""
+        """Whether the instance was created without tags, so that tag-based listings miss it."""
         return bool(self.instance_id) and not self.batch
 
     @property
@@ -164,20 +162,20 @@ SET_UP = frozenset({NodeState.CONFIGURED, NodeState.READY})
 """States of a node that takes part in the cluster's services."""
 
 OUT_OF_USE = frozenset({NodeState.PAUSED, NodeState.LEAVING, NodeState.REMOVED})
-"""States of a node that nobody logs in to."""
+"""Node states in which no SSH login is attempted."""
 
 _USABLE = frozenset({NodeState.REACHABLE, NodeState.CONFIGURED, NodeState.READY})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ComponentRef:
-    """How to make a provider again in a new process.
+    """The information needed to recreate a provider in another process.
 
     Attributes:
-        type: name of an entry point (``docker``) or import path (``package.module:Class``).
-        args: keyword arguments of its constructor; None for a secret that is not stored, as the
-            configuration or the environment has it.
-        section: name of the configuration section it came from; empty if it was made in Python.
+        type: entry point name (``docker``) or import path (``package.module:Class``).
+        args: constructor keyword arguments. Secrets that come from the configuration or environment are
+            stored as None.
+        section: configuration section name, or empty if the provider was created in Python.
     """
 
     type: str
@@ -187,15 +185,15 @@ class ComponentRef:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Login:
-    """How to get into a cluster's nodes, besides each node's ``image_user``.
+    """Cluster-wide SSH settings. The login user is each node's ``image_user``.
 
     Attributes:
-        user_key_public: path of the public key; empty with a private one: that tells it.
-        user_key_private: path of the private key; empty with a public one: an SSH agent holds it.
+        user_key_public: public key path. If empty, the key is derived from the private key.
+        user_key_private: private key path. If only the public key is set, an SSH agent is used.
         image_sudo: whether commands are run through sudo.
-        image_user_sudo: the user that sudo turns into.
-        proxy_command: ``ssh -o ProxyCommand``, see :mod:`elasticluster.engine.proxy`; empty for none.
-        probe_timeout: seconds that one SSH attempt may take.
+        image_user_sudo: target user for sudo.
+        proxy_command: optional SSH ``ProxyCommand``; see :mod:`elasticluster.engine.proxy`.
+        probe_timeout: timeout for one SSH attempt, in seconds.
     """
 
     user_key_name: str = "elasticluster-key"
@@ -208,28 +206,27 @@ class Login:
 
     @property
     def names_key(self) -> bool:
-        """Whether there is a key pair of the user's; else one is generated for the cluster."""
+        """Whether the user configured a key. If not, a key pair is generated for the cluster."""
         return bool(self.user_key_public or self.user_key_private)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClusterRecord:
-    """A cluster, as we remember it: everything needed to use it again in a new process.
+    """The stored state of a cluster, sufficient to manage it from another process.
 
     Attributes:
-        uuid: its identity, in every tag and label of what is made for it.
-        template: the ``[cluster/NAME]`` section it was made from.
-        owner: ``user@host`` and a short hash of the storage path of whoever made it.
-        created: when, seconds since the epoch.
-        kinds: kinds of nodes in the template's order, also those without nodes.
-        min_nodes: for each kind the least number of nodes to go on with; all of them if missing.
-        ssh_to: kind or name of the node that `ssh` and `sftp` go to; empty: found by rule.
-        start_timeout: seconds that instances may take to run, and again to answer SSH.
-        start_failure: what becomes of the machines of a start that ends without enough usable nodes:
-            ``keep`` or ``stop`` (only those that it made itself).
-        ready: whether the last setup ended with every check passed.
-        secrets: passwords and keys made for this cluster, by name; never shown.
-        extra: anything else the template or the caller gave.
+        uuid: unique ID, used to tag all of the cluster's cloud resources.
+        template: the ``[cluster/NAME]`` section it was created from.
+        owner: the creator's ``user@host`` and a short hash of the storage location.
+        created: creation time, in seconds since the epoch.
+        kinds: node kinds in template order, including kinds with no nodes.
+        min_nodes: minimum node count by kind. Unlisted kinds require all their nodes.
+        ssh_to: node name or kind that `ssh` and `sftp` connect to; chosen automatically if empty.
+        start_timeout: seconds to wait for instances to run, and then again for SSH.
+        start_failure: whether to ``keep`` or ``stop`` newly created instances if too few nodes start.
+        ready: whether all checks passed in the last setup.
+        secrets: generated passwords and keys by name; never displayed.
+        extra: additional settings from the template or caller.
     """
 
     uuid: str
@@ -259,24 +256,24 @@ class ClusterRecord:
         return tuple(node for node in self.nodes if node.kind == kind)
 
     def without(self, names: Collection[str]) -> Self:
-        """Return this cluster without some nodes; no kind needs more nodes than are left of it."""
+        """Return a copy without the named nodes, capping `min_nodes` at the remaining counts."""
         nodes = tuple(node for node in self.nodes if node.name not in names)
-        left = Counter(node.kind for node in nodes if node.staying)
-        least = {kind: min(count, left[kind]) for kind, count in self.min_nodes.items()}
-        return replace(self, nodes=nodes, min_nodes=least)
+        remaining = Counter(node.kind for node in nodes if node.staying)
+        minimums = {kind: min(count, remaining[kind]) for kind, count in self.min_nodes.items()}
+        return replace(self, nodes=nodes, min_nodes=minimums)
 
     def with_nodes(self, *changed: NodeRecord) -> Self:
-        """Return this cluster with the nodes of the same names replaced."""
+        """Return a copy with the given nodes replaced, matching them by name."""
         new = {node.name: node for node in changed}
         return replace(self, nodes=tuple(new.get(node.name, node) for node in self.nodes))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tags:
-    """What is written on everything made on a cloud; found again by :attr:`uuid`.
+    """Tags applied to every cloud resource. A cluster's resources are looked up by :attr:`uuid`.
 
-    A provider stores each field under its own prefix (``elasticluster.uuid`` as a Docker label).
-    `node` is empty where one call makes several instances that cannot be tagged one by one.
+    Each provider adds its own prefix, as in the Docker label ``elasticluster.uuid``. `node` is empty if a
+    batch of instances cannot be tagged individually.
     """
 
     uuid: str
@@ -291,14 +288,14 @@ class Tags:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Instance:
-    """A machine on a cloud, as the cloud describes it.
+    """An instance as reported by the cloud.
 
     Attributes:
-        public_ip: address reachable from here, or None.
-        private_ip: address inside its network, or None.
-        ssh_port: TCP port of SSH at `public_ip`.
-        launch_index: its place in the create call that made it; orders the unnamed.
-        reason: the cloud's own words where `state` is an error or termination.
+        public_ip: externally reachable address, or None.
+        private_ip: internal network address, or None.
+        ssh_port: SSH port on `public_ip`.
+        launch_index: position in the create request, used to match unnamed instances to nodes.
+        reason: the cloud's explanation for an error or termination.
     """
 
     id: str
@@ -313,10 +310,10 @@ class Instance:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Resource:
-    """Something on a cloud that machines of a cluster share, as the cloud describes it.
+    """A cloud resource shared by a cluster's instances.
 
     Attributes:
-        type: what it is, in the cloud's words: ``network``, ``volume``, ``security group`` …
+        type: provider-specific resource type, such as ``network``, ``volume`` or ``security group``.
     """
 
     type: str
@@ -329,7 +326,7 @@ class KeyPair:
     """The key pair for logging in.
 
     Attributes:
-        private_path: path of the private key; empty: only an SSH agent has it.
+        private_path: private key path, or empty if only an SSH agent has the key.
     """
 
     name: str
@@ -338,22 +335,21 @@ class KeyPair:
 
     @property
     def identity(self) -> str:
-        """Path of the half to log in with; of a public one, an SSH agent holds the other half."""
+        """The SSH identity file: the private key, or the public key if an agent is used."""
         return self.private_path or self.public_path
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InstanceRequest:
-    """One create call: some nodes that differ only in name.
+    """A request to create instances that differ only in name.
 
     Attributes:
-        token: idempotency token; a call that a library sends again after a lost reply makes the
-            instances once.
-        names: the nodes' names, in launch order.
-        tags: to be written on each, with `node` filled in where the cloud can do that.
-        key: key pair to let in.
-        max_parallel: at most so many calls at the same time; 0: as many as the provider sees fit.
-        image: id of the prepared image to boot instead of the spec's; empty for none.
+        token: idempotency token, which prevents a retried request from creating duplicates.
+        names: node names, in launch order.
+        tags: tags for each instance. The provider fills in `node` if the cloud supports it.
+        key: key pair to authorize for login.
+        max_parallel: maximum number of concurrent API calls, or 0 for the provider's default.
+        image: optional baked image ID, which overrides the image in `spec`.
     """
 
     token: str
@@ -367,11 +363,11 @@ class InstanceRequest:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImageRequest:
-    """An image to be made of a machine.
+    """A request to create an image from an instance.
 
     Attributes:
-        key: what the image is found by: it changes with everything that is in it.
-        tags: to be written on the image; `kind` is that of the nodes it is for.
+        key: lookup key, which changes whenever the image's contents would.
+        tags: tags for the image; `kind` is the node kind it is built for.
     """
 
     instance_id: str
@@ -381,10 +377,10 @@ class ImageRequest:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PreparedImage:
-    """An image that was made of a machine, as the cloud describes it.
+    """A baked image as reported by the cloud.
 
     Attributes:
-        size: bytes; 0 if the cloud does not tell.
+        size: size in bytes, or 0 if unknown.
     """
 
     id: str
@@ -395,11 +391,11 @@ class PreparedImage:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Page:
-    """A web page that a node of a cluster has.
+    """A web interface served by a node.
 
     Attributes:
-        loopback: whether only the node itself reaches it.
-        token: what lets its reader in; empty if it asks for nothing.
+        loopback: whether it listens only on the node's loopback address.
+        token: access token, or empty if none is required.
     """
 
     name: str
@@ -412,12 +408,12 @@ class Page:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VolumeSpec:
-    """A volume that a template names.
+    """A volume declared in a template.
 
     Attributes:
-        size: GB.
-        mount: where nodes have it.
-        type: the cloud's word for a kind of disk; empty for its usual one.
+        size: size in GB.
+        mount: mount point on the nodes.
+        type: provider-specific volume type, or empty for the default.
     """
 
     name: str
@@ -427,21 +423,21 @@ class VolumeSpec:
 
     @classmethod
     def parse(cls, text: str) -> Self:
-        """Return the volume in ``NAME:SIZE:MOUNT`` or ``NAME:SIZE:MOUNT:TYPE``.
+        """Parse ``NAME:SIZE:MOUNT`` or ``NAME:SIZE:MOUNT:TYPE``.
 
         Raises:
-            ValueError: it is none, or its mount point hides what the system or a role needs.
+            ValueError: the syntax is invalid, or the mount point is reserved.
 
         >>> VolumeSpec.parse("results:100:/data").mount
         '/data'
         """
-        found = _VOLUME_RE.fullmatch(text.strip())
-        if not found:
-            raise ValueError(f"'{text}' is not like NAME:SIZE:/MOUNT/POINT, with the size in GB")
-        mount = found[3].rstrip("/")
-        if _TAKEN_RE.match(f"{mount}/"):
-            raise ValueError(f"'{mount or '/'}' cannot be a mount point: the system or a role needs it")
-        return cls(name=found[1], size=int(found[2]), mount=mount, type=found[4] or "")
+        match = _VOLUME_RE.fullmatch(text.strip())
+        if not match:
+            raise ValueError(f"invalid volume '{text}': expected NAME:SIZE:/MOUNT/POINT, with the size in GB")
+        mount = match[3].rstrip("/")
+        if _RESERVED_MOUNT_RE.match(f"{mount}/"):
+            raise ValueError(f"mount point '{mount or '/'}' is reserved for the operating system or a role")
+        return cls(name=match[1], size=int(match[2]), mount=mount, type=match[4] or "")
 
     def __str__(self) -> str:
         return ":".join(filter(None, (self.name, str(self.size), self.mount, self.type)))
@@ -458,16 +454,16 @@ class VolumeStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Volume:
-    """A volume that outlives clusters, as the cloud describes it.
+    """A persistent volume as reported by the cloud.
 
     Attributes:
-        owner: whoever made it, as in :class:`ClusterRecord`.
-        size: GB.
-        uuid: that of its file system.
+        owner: owner ID, as in :class:`ClusterRecord`.
+        size: size in GB.
+        uuid: file system UUID.
         state: ``blank``, ``verified`` (found empty) or ``formatted``; on older volumes also ``formatting``.
-        zone: where machines have to be that use it; empty: anywhere.
-        instance: id of the machine that has it; empty for none.
-        devices: paths by one of which that machine sees it; none: nodes have it mounted already.
+        zone: the zone that instances must be in to attach it, or empty for any zone.
+        instance: ID of the instance it is attached to, or empty.
+        devices: candidate device paths on that instance, or empty if the provider mounts the volume.
         preferred_zone: its zone, on clouds that may or may not attach volumes across zones.
     """
 
@@ -488,17 +484,17 @@ class Volume:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SshTarget:
-    """Where and how to log in to a node.
+    """SSH connection settings for a node.
 
     Attributes:
-        name: the node's name; host keys are known under it.
-        key_path: private key, or a public one whose other half an agent holds; empty: any key of the agent.
-        public_key_path: public half of a private key, by which an agent's is known; empty: ``KEY_PATH.pub``.
-        host_keys: keys to accept; empty: accept and report what the host shows (first contact).
-        proxy_command: ``ProxyCommand``; empty for none.
-        instance_id: what the cloud calls the machine, for the proxy command.
-        via: the node to go through; None: directly, or by the proxy command.
-        timeout: seconds for the attempt.
+        name: node name, also used as the host key alias.
+        key_path: a private key, or a public key that selects an agent key. If empty, any agent key is used.
+        public_key_path: public key used to find the private key in the agent; defaults to ``KEY_PATH.pub``.
+        host_keys: pinned host keys. If empty, any key is accepted and reported (trust on first use).
+        proxy_command: optional ``ProxyCommand``.
+        instance_id: cloud instance ID, for substitution in the proxy command.
+        via: optional gateway node.
+        timeout: timeout in seconds.
     """
 
     name: str
@@ -516,7 +512,7 @@ class SshTarget:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProbeResult:
-    """What one SSH attempt found: the host's keys if the login worked, else which layer failed."""
+    """The result of one SSH login attempt: host keys on success, otherwise a failure."""
 
     host_keys: tuple[str, ...] = ()
     failure: Failure | None = None
@@ -524,15 +520,15 @@ class ProbeResult:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetupResult:
-    """What configuring a cluster came to, or what taking nodes out of its services did.
+    """The result of configuring a cluster or removing nodes from its services.
 
     Attributes:
-        failures: for each node that is not usable, or could not be taken out, why.
-        checked: names of the nodes that a check proved to work.
-        unverified: groups in use that brought no check.
-        refused: names of the nodes that cannot be taken out without a loss of data, whoever asks for it.
-        changed: for each node, how many tasks changed something.
-        error: what kept the whole run from going on (a playbook that cannot be read …); empty if nothing.
+        failures: failures by node name.
+        checked: names of the nodes that passed a check.
+        unverified: groups in use that have no check.
+        refused: names of the nodes that cannot be removed without data loss.
+        changed: number of changed tasks by node name.
+        error: the error that aborted the run, such as an unreadable playbook, or empty.
     """
 
     failures: Mapping[str, Failure] = field(default_factory=dict)
@@ -544,25 +540,25 @@ class SetupResult:
 
 
 class Verdict(StrEnum):
-    """How a `start` or `setup` ended; the last lines printed say the same in words."""
+    """The overall outcome of `start` or `setup`."""
 
     READY = "ready"
-    PARTLY_READY = "partly ready"  # quorum reached; some nodes are lost
-    NOT_VERIFIED = "not verified"  # set up; a group in use brought no check
-    NOT_CONFIGURED = "not configured"  # setup was not asked for
+    PARTLY_READY = "partly ready"  # quorum reached, but some nodes failed
+    NOT_VERIFIED = "not verified"  # set up, but some groups have no check
+    NOT_CONFIGURED = "not configured"  # setup was skipped
     NOT_READY = "not ready"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Report:
-    """The end of a `start` or `setup`: one outcome a node.
+    """The result of `start` or `setup`.
 
     Attributes:
-        lost: nodes that are not usable, with their failures.
-        unverified: groups in use that brought no check.
-        error: what concerns the cluster as a whole; empty if nothing.
-        changed: for each node, how many setup tasks changed something.
-        undone: names of the nodes whose machines were made and, since there were too few, destroyed again.
+        lost: failures of unusable nodes, by node name.
+        unverified: groups in use that have no check.
+        error: cluster-wide error message, or empty.
+        changed: number of changed setup tasks by node name.
+        undone: names of the new nodes that were terminated because too few nodes started.
     """
 
     cluster: ClusterRecord

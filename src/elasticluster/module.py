@@ -1,1 +1,1 @@
-"""Kept so that programs can go on importing :mod:`elasticluster.module`; it has no names of its own."""
+"""Empty module, kept so that existing imports of :mod:`elasticluster.module` still work."""

@@ -1,4 +1,4 @@
-"""Names of clusters, nodes and of what is made for them on a cloud."""
+"""Validate and generate names for clusters, nodes and cloud resources."""
 
 from __future__ import annotations
 
@@ -10,88 +10,87 @@ from elasticluster.exceptions import ConfigurationError
 CLOUD_GROUP = "elasticluster.cloud_providers"
 SETUP_GROUP = "elasticluster.setup_providers"
 COMMAND_GROUP = "elasticluster.commands"
-"""Groups of entry points under which packages offer what they have."""
+"""Entry point groups for plugins."""
 
 NODE_DOMAIN = "elasticluster.internal"
-"""Domain in which a cluster's own name service has its nodes."""
+"""DNS domain of the nodes within a cluster."""
 
 CLUSTER_NAME_RE = re.compile(r"[A-Za-z0-9][A-Za-z0-9._+-]{0,99}")
-"""What a cluster may be called: ``slurm13.04``, ``slurm_xl`` and ``slurm+pvfs2`` are in use."""
+"""Valid cluster names, such as ``slurm13.04``, ``slurm_xl`` and ``slurm+pvfs2``."""
 
 KIND_RE = re.compile(r"[A-Za-z]|[A-Za-z0-9][A-Za-z0-9-]*[A-Za-z-]")
-"""What a kind of node may be called: it becomes the beginning of a host name (RFC 952, RFC 1123)."""
+"""Valid node kinds, which are used as host name prefixes (RFC 952, RFC 1123)."""
 
 NODE_NAME_RE = re.compile(r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?")
-"""What a node may be called: it becomes its host name (RFC 952, RFC 1123)."""
+"""Valid node names, which are used as host names (RFC 952, RFC 1123)."""
 
-_MOST_OF_KIND = 57  # letters of a kind: with the number of a node, as large as any, a host name has 63
+_MAX_KIND_LENGTH = 57  # leaves six digits for the node index in a 63-character host name
 
 _OBJECT_NAME_LIMIT = 63  # GCE resource names and DNS labels, the strictest of all (RFC 1035)
-_MOST_OF_SUFFIX = 52  # characters of what is made, as the UUID and a letter of the cluster's name come first
+_MAX_SUFFIX_LENGTH = 52  # leaves room for the UUID prefix and one letter of the cluster name
 
 
 def check_cluster_name(name: str) -> str:
-    """Return `name` if a cluster may be called that.
+    """Validate and return a cluster name.
 
     Raises:
-        ConfigurationError: it is empty, too long, or has characters that no file name or label takes.
+        ConfigurationError: the name is empty, too long, or unsafe in file names or labels.
     """
     if not CLUSTER_NAME_RE.fullmatch(name):
         raise ConfigurationError(
-            f"'{name}' cannot be the name of a cluster.",
-            hint="Use letters, digits, '.', '_', '+' and '-', beginning with a letter or digit, "
-            "100 characters at most.",
+            f"Invalid cluster name '{name}'.",
+            hint="Use up to 100 letters, digits, '.', '_', '+' and '-', starting with a letter or digit.",
         )
     return name
 
 
 def check_kind(kind: str) -> str:
-    """Return `kind` if a kind of node may be called that.
+    """Validate and return a node kind.
 
     Raises:
-        ValueError: it is empty, too long, has characters that no host name takes, or ends in a digit.
+        ValueError: the kind is empty, too long, not valid in a host name, or ends in a digit.
     """
-    if len(kind) > _MOST_OF_KIND:
+    if len(kind) > _MAX_KIND_LENGTH:
         raise ValueError(
-            f"'{kind[:_MOST_OF_KIND]}…' cannot be a kind of node: use {_MOST_OF_KIND} characters at most, "
-            "as host names of nodes begin with it"
+            f"node kind '{kind[:_MAX_KIND_LENGTH]}…' is too long for a host name prefix: "
+            f"use at most {_MAX_KIND_LENGTH} characters"
         )
     if not KIND_RE.fullmatch(kind):
         raise ValueError(
-            f"'{kind}' cannot be a kind of node: use letters, digits and hyphens; "
+            f"invalid node kind '{kind}': use letters, digits and hyphens; "
             "begin with a letter or digit and do not end in a digit"
         )
     return kind
 
 
 def check_node_name(name: str) -> str:
-    """Return `name` if a node may be called that: it is a host name (RFC 952, RFC 1123).
+    """Validate and return a node name.
 
     Raises:
-        ValueError: it is not.
+        ValueError: the name is not a valid host name (RFC 952, RFC 1123).
     """
     if not NODE_NAME_RE.fullmatch(name):
         raise ValueError(
-            f"'{name}' cannot be the name of a node: use lower-case letters, digits and hyphens, "
-            "begin and end with a letter or digit, 63 characters at most"
+            f"invalid node name '{name}': use up to 63 lowercase letters, digits and hyphens, "
+            "starting and ending with a letter or digit"
         )
     return name
 
 
 def new_uuid() -> str:
-    """Return a new random identity for a cluster."""
+    """Return a random UUID string."""
     import uuid
 
     return str(uuid.uuid4())
 
 
 def printable(text: str) -> str:
-    """Return a text that anybody may have written without what could confuse a terminal."""
+    """Replace unprintable characters with ``?`` so that untrusted text is safe to display."""
     return "".join(char if char.isprintable() else "?" for char in text)
 
 
 def is_uuid(text: str) -> bool:
-    """Return whether a text is an identity as :func:`new_uuid` makes them."""
+    """Return whether a string is a UUID in canonical form."""
     import uuid
 
     try:
@@ -101,52 +100,52 @@ def is_uuid(text: str) -> bool:
 
 
 def object_name(cluster: str, uuid: str, suffix: str = "") -> str:
-    """Return the name of something made on a cloud for a cluster.
+    """Return a name for one of a cluster's cloud resources.
 
-    Clouds differ in what they take (``+`` is illegal for Docker, ``._+`` on GCE), so one form legal
-    on all of them is used everywhere. It is for people to recognise; labels carry the exact names.
+    The name is valid on every cloud (Docker forbids ``+``, and GCE forbids ``._+``). It is only meant to be
+    recognizable; the exact names are stored in tags.
 
     Args:
         cluster: the cluster's name as the user wrote it.
-        uuid: the cluster's UUID; its first eight digits keep equal names of two users apart.
-        suffix: what it is, e.g. a node's name.
+        uuid: the cluster's UUID. Its first eight digits distinguish clusters with the same name.
+        suffix: identifies the resource within the cluster, e.g. a node name. Case-insensitive.
 
     Returns:
-        at most 63 of ``a-z0-9-``, beginning with a letter; another one for each `suffix`, whatever its case.
+        up to 63 characters from ``a-z0-9-``, starting with a letter and unique for each `suffix`.
 
     >>> object_name("slurm+pvfs2", "1a2b3c4d-5e6f-7081-92a3-b4c5d6e7f809", "compute001")
     'slurm-pvfs2-1a2b3c4d-compute001'
     >>> object_name("13.04", "1a2b3c4d-5e6f-7081-92a3-b4c5d6e7f809")
     'c13-04-1a2b3c4d'
     """
-    tail = "-".join(["", uuid[:8], *filter(None, [_distinct_label(suffix.lower())])])
-    head = _label(cluster) or "cluster"
+    tail = "-".join(["", uuid[:8], *filter(None, [_to_unique_label(suffix.lower())])])
+    head = _to_label(cluster) or "cluster"
     if not head[0].isalpha():
         head = f"c{head}"
     return head[: _OBJECT_NAME_LIMIT - len(tail)].rstrip("-") + tail
 
 
-def _distinct_label(text: str) -> str:
-    """Return a label that no other text has: one that has lost something gets a digest of the text."""
-    label = _label(text)
-    if label == text and len(label) <= _MOST_OF_SUFFIX:
+def _to_unique_label(text: str) -> str:
+    """Convert a string to a DNS label, appending a hash for uniqueness if the conversion is lossy."""
+    label = _to_label(text)
+    if label == text and len(label) <= _MAX_SUFFIX_LENGTH:
         return label
     from hashlib import sha256
 
     digest = sha256(text.encode()).hexdigest()[:8]
-    return f"{label[: _MOST_OF_SUFFIX - len(digest) - 1].strip('-')}-{digest}".strip("-")
+    return f"{label[: _MAX_SUFFIX_LENGTH - len(digest) - 1].strip('-')}-{digest}".strip("-")
 
 
-def _label(text: str) -> str:
+def _to_label(text: str) -> str:
     return re.sub(r"[^a-z0-9]+", "-", text.lower()).strip("-")
 
 
 class NodeNamingPolicy:
     """Create names for the nodes of a cluster.
 
-    Mark each name in use with :meth:`use`, ask for new ones with :meth:`new`, and give names back
-    with :meth:`free`; the calls can be mixed freely. Each name carries a numerical index; no two
-    names of a kind in use have the same index, and the indices stay as close to 1, 2, 3 … as they can:
+    Register existing names with :meth:`use`, allocate names with :meth:`new`, and release them with
+    :meth:`free`, in any order. Each name contains a numeric index that is unique within its kind.
+    New names get the lowest free index:
 
     >>> p = NodeNamingPolicy()
     >>> p.use('foo', 'foo001')
@@ -155,7 +154,7 @@ class NodeNamingPolicy:
     >>> p.new('foo')
     'foo004'
 
-    Holes are filled first:
+    Gaps are filled first:
 
     >>> p.free('foo', 'foo002')
     >>> p.new('foo')
@@ -197,7 +196,7 @@ class NodeNamingPolicy:
         """
         match = NodeNamingPolicy._NODE_NAME_RE.fullmatch(name)
         if not match:
-            raise ValueError(f"cannot find the number in node name '{name}'")
+            raise ValueError(f"node name '{name}' has no numeric index")
         return {"kind": match["kind"], "index": int(match["index"])}
 
     def use(self, kind: str, name: str) -> None:
@@ -209,7 +208,7 @@ class NodeNamingPolicy:
         self._used.setdefault(kind, set()).add(self.parse(name)["index"])
 
     def free(self, kind: str, name: str) -> None:
-        """Mark a node name as no longer in use, so that it can be given again.
+        """Release a node name for reuse.
 
         Raises:
             ValueError: there is no number in the name.

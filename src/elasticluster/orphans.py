@@ -1,4 +1,4 @@
-"""Clusters without a record: find them on all clouds by their tags, then remove or adopt them."""
+"""Find orphaned clusters (tagged cloud resources with no stored record), and delete or adopt them."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """A cluster without a record.
+    """An orphaned cluster and the cloud it was found on.
 
     Attributes:
-        cloud: name of the cloud section that it was found through.
-        ref: how to make access to that cloud.
-        ours: whether whoever made it keeps clusters in the same place as we do.
+        cloud: name of the cloud section.
+        ref: the settings needed to recreate the cloud provider.
+        ours: whether its owner tag matches the local repository.
     """
 
     cloud: str
@@ -44,18 +44,18 @@ class Found:
 
     @property
     def age(self) -> float | None:
-        """Seconds since it was made, at least 0; None if that is not known."""
+        """Seconds since creation (never negative), or None if unknown."""
         created = self.orphan.created
         return None if created is None else max(0.0, time.time() - created)
 
 
 @dataclass(frozen=True, slots=True)
 class Survey:
-    """What was found.
+    """The result of scanning clouds for orphaned clusters.
 
     Attributes:
-        found: clusters without a record, by cloud, name and age.
-        silent: why a cloud could not be asked, by the name of its section.
+        found: orphaned clusters, ordered by cloud, name and age.
+        silent: errors from clouds that could not be queried, by section name.
     """
 
     found: tuple[Found, ...]
@@ -80,16 +80,15 @@ class FoundImage:
 
 
 def survey(creator: Creator, clouds: Collection[str] = ()) -> Survey:
-    """Ask clouds for everything that carries our tags without a record here.
+    """Scan clouds for tagged clusters that have no local record.
 
     Args:
-        clouds: names of cloud sections; empty: all in the configuration and all that stored clusters use,
-            but those of providers that this version does not have yet. Of several that are for the same
-            account in the same place, the first is asked.
+        clouds: cloud section names. Defaults to all supported clouds that are configured or used by a stored
+            cluster. Sections with the same account and endpoint are scanned once.
 
     Raises:
-        ConfigurationError: a name in `clouds` is no section.
-        StateError: a record cannot be read, so that nobody knows what it is about.
+        ConfigurationError: a cloud section does not exist.
+        StateError: a stored record is unreadable, so its cluster could be mistaken for an orphan.
     """
     owner = creator.create_repository().owner
     found: dict[str, Found] = {}
@@ -97,8 +96,8 @@ def survey(creator: Creator, clouds: Collection[str] = ()) -> Survey:
     for name, ref, provider, orphan in results:
         ours = orphan.tags.owner == owner and not orphan.forged
         found.setdefault(orphan.tags.uuid, Found(name, ref, ours, orphan, provider))
-    # Only now: what was started meanwhile was on disk before it was on a cloud.
-    known = _known(creator)
+    # Read the records after the scan: a cluster started concurrently is saved before its instances exist.
+    known = _stored_uuids(creator)
     return Survey(tuple(cluster for uuid, cluster in found.items() if uuid not in known), silent)
 
 
@@ -132,58 +131,58 @@ def delete_image(creator: Creator, found: FoundImage) -> None:
 
 
 def remove(creator: Creator, found: Found) -> Mapping[str, str]:
-    """Destroy a cluster without a record, unless one has come up meanwhile.
+    """Destroy an orphaned cluster, after checking that it still has no record.
 
     Returns:
-        why something may still exist, by instance id.
+        error messages by ID for the resources that may still exist.
 
     Raises:
-        ClusterConflict: there is a record of it now, or its tags are not of this program's making.
+        ClusterConflict: the cluster now has a record, or ElastiCluster did not write its tags.
     """
-    _refuse_forged(found.orphan, hint="Remove by hand what somebody else has labelled so.")
+    _reject_forged_tags(found.orphan, hint="Delete these resources manually if they are not needed.")
     tags = found.orphan.tags
-    if tags.uuid in _known(creator):
-        raise ClusterConflict(f"Cluster '{tags.name}' ({tags.uuid}) has a record now; it is left alone.")
+    if tags.uuid in _stored_uuids(creator):
+        raise ClusterConflict(f"Cluster '{tags.name}' ({tags.uuid}) was not deleted: it now has a record.")
     return orphans.remove(found.orphan, found.provider)
 
 
 def adopt(creator: Creator, found: Found, template: str = "", name: str = "") -> Cluster:
-    """Remember a cluster again that only its tags tell of; nothing on the cloud is changed.
+    """Rebuild an orphaned cluster's record from its tags, without changing any cloud resources.
 
     Args:
-        template: its template; empty: the one in its tags.
-        name: what to call it from now on; empty: as its tags say.
+        template: template name. Defaults to the tagged template.
+        name: new cluster name. Defaults to the tagged name.
 
     Returns:
-        the cluster, stored. :func:`key_problem` tells whether its nodes can be logged in to.
+        the stored cluster. Use :func:`key_problem` to check whether its SSH key is available.
 
     Raises:
-        ClusterConflict: a cluster of that name is stored, its template is for another cloud, or the tags are
-            not of this program's making.
-        ConfigurationError: there is no such template.
+        ClusterConflict: the name is taken, the template uses another cloud, or ElastiCluster did not write
+            the tags.
+        ConfigurationError: the template does not exist.
     """
     from elasticluster.cluster import Cluster
 
-    _refuse_forged(found.orphan)
+    _reject_forged_tags(found.orphan)
     tags = found.orphan.tags
     name = name or tags.name
     repository = creator.create_repository()
     if name in repository.names():
+        raise ClusterConflict(f"Cluster '{name}' already exists.", hint="Adopt it under another name.")
+    candidate = creator.create_cluster(template or tags.template, name)
+    if not _is_same_cloud(candidate, found):
         raise ClusterConflict(
-            f"There is a cluster '{name}' here already.", hint="Adopt it under another name."
-        )
-    made = creator.create_cluster(template or tags.template, name)
-    if not _same_cloud(made, found):
-        raise ClusterConflict(
-            f"Template '{made.template}' is for cloud '{made.record.cloud.section}', "
+            f"Template '{candidate.template}' is for cloud '{candidate.record.cloud.section}', "
             f"but cluster '{tags.name}' is on '{found.cloud}'.",
-            hint=f"Name a template for cloud '{found.cloud}'.",
+            hint=f"Specify a template that uses cloud '{found.cloud}'.",
         )
-    specs = creator.node_specs(made.template)
-    record = orphans.rebuild(found.orphan, replace(made.record, nodes=()), specs)
-    record = with_account(record, made.cloud_provider)
+    specs = creator.node_specs(candidate.template)
+    record = orphans.rebuild(found.orphan, replace(candidate.record, nodes=()), specs)
+    record = with_account(record, candidate.cloud_provider)
     cluster = Cluster.from_record(record, repository)
-    cluster.describe(cloud=record.cloud, setup=record.setup, login=record.login, access=made.cloud_access)
+    cluster.describe(
+        cloud=record.cloud, setup=record.setup, login=record.login, access=candidate.cloud_access
+    )
     if name != tags.name and tags.name not in repository.names():
         repository.store.take_key(tags.name, name)
     repository.save_or_update(cluster)
@@ -191,14 +190,14 @@ def adopt(creator: Creator, found: Found, template: str = "", name: str = "") ->
     return cluster
 
 
-def _refuse_forged(orphan: Orphan, hint: str = "") -> None:
+def _reject_forged_tags(orphan: Orphan, hint: str = "") -> None:
     if orphan.forged:
-        message = f"'{orphan.tags.uuid}' is no UUID: this program has not written these tags."
+        message = f"Invalid cluster UUID '{orphan.tags.uuid}': these tags were not written by ElastiCluster."
         raise ClusterConflict(message, hint=hint)
 
 
 def key_problem(cluster: Cluster) -> str:
-    """Return why a cluster's nodes cannot be logged in to; empty if its key is here."""
+    """Return the reason a cluster's SSH key is unusable, or an empty string if it is usable."""
     try:
         cluster.key_pair()
     except KeypairError as error:
@@ -207,56 +206,58 @@ def key_problem(cluster: Cluster) -> str:
 
 
 def matching(survey: Survey, wanted: str) -> Found:
-    """Return the cluster without a record of that name or UUID; ours, if several have the name.
+    """Find an orphaned cluster by name or UUID, preferring the local owner's.
 
     Raises:
-        ClusterNotFound: there is none; the message names those there are.
-        ClusterConflict: there are several.
+        ClusterNotFound: no cluster matches.
+        ClusterConflict: several clusters match.
     """
-    genuine = [one for one in survey.found if not one.orphan.forged]
-    named = [one for one in genuine if wanted in (one.orphan.tags.name, one.orphan.tags.uuid)]
-    best = [one for one in named if one.ours] or named
+    genuine = [entry for entry in survey.found if not entry.orphan.forged]
+    named = [entry for entry in genuine if wanted in (entry.orphan.tags.name, entry.orphan.tags.uuid)]
+    best = [entry for entry in named if entry.ours] or named
     if not best:
-        there = ", ".join(f"{printable(one.orphan.tags.name)} ({one.orphan.tags.uuid})" for one in genuine)
-        silent = "".join(f"\nCloud '{cloud}' could not be asked: {e}" for cloud, e in survey.silent.items())
+        available = ", ".join(
+            f"{printable(entry.orphan.tags.name)} ({entry.orphan.tags.uuid})" for entry in genuine
+        )
+        silent = "".join(f"\nCould not query cloud '{cloud}': {e}" for cloud, e in survey.silent.items())
         raise ClusterNotFound(
-            f"No cloud has a cluster '{wanted}' that is not remembered here.{silent}",
-            hint=f"There are: {there}." if there else "",
+            f"No orphaned cluster '{wanted}' found.{silent}",
+            hint=f"Orphaned clusters: {available}." if available else "",
         )
     if len(best) > 1:
-        several = "\n".join(
-            f"  {one.orphan.tags.uuid}, of {printable(one.orphan.tags.owner)}" for one in best
+        choices = "\n".join(
+            f"  {entry.orphan.tags.uuid}, owned by {printable(entry.orphan.tags.owner)}" for entry in best
         )
-        raise ClusterConflict(f"There are several clusters '{wanted}':\n{several}", hint="Give the UUID.")
+        raise ClusterConflict(f"Several clusters are named '{wanted}':\n{choices}", hint="Specify the UUID.")
     return best[0]
 
 
 def ours(survey: Survey, name: str) -> Found | None:
-    """Return the cluster of that name with machines that was started from here; None if there is none.
+    """Return the local owner's orphaned cluster with this name if it has instances, otherwise None.
 
     Raises:
-        ClusterConflict: there are several.
+        ClusterConflict: several clusters match.
     """
-    found = tuple(one for one in survey.found if one.ours and one.orphan.instances)
+    found = tuple(entry for entry in survey.found if entry.ours and entry.orphan.instances)
     try:
         return matching(replace(survey, found=found), name)
     except ClusterNotFound:
         return None
 
 
-def _same_cloud(made: Cluster, found: Found) -> bool:
-    """Return whether a template is for the cloud that a cluster was found on.
+def _is_same_cloud(candidate: Cluster, found: Found) -> bool:
+    """Return whether a template uses the cloud on which an orphan was found.
 
-    Two accounts in the same place may or may not see the same machines: only the cloud knows.
+    Different accounts on one endpoint may share instances, so that case requires a query.
     """
     from elasticluster.conf.clouds import account_of, place_of
 
-    if place_of(made.cloud_access) != place_of(found.ref):
+    if place_of(candidate.cloud_access) != place_of(found.ref):
         return False
-    if account_of(made.cloud_access) == account_of(found.ref):
+    if account_of(candidate.cloud_access) == account_of(found.ref):
         return True
-    seen = {machine.id for machine in made.cloud_provider.list_instances(found.orphan.tags.uuid)}
-    return seen >= {machine.id for machine in found.orphan.instances}
+    visible = {instance.id for instance in candidate.cloud_provider.list_instances(found.orphan.tags.uuid)}
+    return visible >= {instance.id for instance in found.orphan.instances}
 
 
 def _scan_clouds(
@@ -271,7 +272,7 @@ def _scan_clouds(
     results = []
     errors: dict[str, ElastiClusterError] = {}
     scanned: list[Mapping[str, object]] = []
-    for name, resolve in _to_ask(creator, clouds):
+    for name, resolve in _clouds_to_scan(creator, clouds):
         try:
             ref = resolve()
             if account_of(ref) not in scanned:
@@ -283,10 +284,12 @@ def _scan_clouds(
     return results, errors
 
 
-def _to_ask(creator: Creator, clouds: Collection[str]) -> Iterator[tuple[str, Callable[[], ComponentRef]]]:
-    """Yield the names of clouds, and what makes them out or says what is wrong with them.
+def _clouds_to_scan(
+    creator: Creator, clouds: Collection[str]
+) -> Iterator[tuple[str, Callable[[], ComponentRef]]]:
+    """Yield each cloud's name and a function that resolves its settings.
 
-    A stored cluster may be on a cloud that its section does not mean any more.
+    Stored clusters are included because their cloud section may have changed since they started.
     """
     from elasticluster.conf.clouds import with_secrets
 
@@ -298,21 +301,20 @@ def _to_ask(creator: Creator, clouds: Collection[str]) -> Iterator[tuple[str, Ca
 
 
 def _stored_clouds(creator: Creator) -> list[ComponentRef]:
-    """Return the clouds that stored clusters use, each once."""
+    """Return the distinct clouds that stored clusters use."""
     found: list[ComponentRef] = []
-    for record in _records(creator):
+    for record in _load_records(creator):
         if record.cloud.type and record.cloud not in found:
             found.append(record.cloud)
     return found
 
 
-def _known(creator: Creator) -> set[str]:
-    """Return the UUIDs of all stored clusters; as :func:`_records`."""
-    return {record.uuid for record in _records(creator)}
+def _stored_uuids(creator: Creator) -> set[str]:
+    return {record.uuid for record in _load_records(creator)}
 
 
-def _records(creator: Creator) -> Iterator[ClusterRecord]:
-    """Yield all stored records; one that cannot be read is an error, or its cluster would seem lost."""
+def _load_records(creator: Creator) -> Iterator[ClusterRecord]:
+    """Yield all stored records. Read errors propagate, since a skipped cluster would look orphaned."""
     repository = creator.create_repository()
     for name in repository.names():
         with contextlib.suppress(ClusterNotFound):  # stopped since it was listed

@@ -1,4 +1,4 @@
-"""What other installed packages offer to us, by entry points."""
+"""Discover plugins through entry points."""
 
 from __future__ import annotations
 
@@ -9,37 +9,37 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from importlib.metadata import EntryPoint
 
-_OURS = "elasticluster-"
+_DISTRIBUTION_PREFIX = "elasticluster-"
 
 
 def offered(group: str) -> list[EntryPoint]:
-    """Return the entry points of a group, sorted by name; those of this package may be missing.
+    """Return a group's entry points, sorted by name. ElastiCluster's own may be omitted.
 
-    As a rule no other package has any. That is found out in a fiftieth of the time that it takes to import
-    what knows everything about packages.
+    Usually no plugins are installed, and a directory scan detects that about 50 times faster than importing
+    ``importlib.metadata``.
     """
-    if not any(_may_offer(folder, group.encode()) for folder in sys.path):
+    if not any(_may_have_plugins(directory, group.encode()) for directory in sys.path):
         return []
     from importlib.metadata import entry_points
 
     return sorted(entry_points(group=group), key=lambda point: (point.name, point.value))
 
 
-def _may_offer(folder: str, group: bytes) -> bool:
-    """Return whether a folder of Python's path may hold another package with entry points of a group."""
-    folder = folder or "."
+def _may_have_plugins(directory: str, group: bytes) -> bool:
+    """Return whether a ``sys.path`` entry may contain a third-party entry point in the group."""
+    directory = directory or "."
     try:
-        with os.scandir(folder) as entries:
+        with os.scandir(directory) as entries:
             names = [entry.name for entry in entries if entry.name.endswith((".dist-info", ".egg-info"))]
     except NotADirectoryError:
-        return True  # an archive
+        return True  # a ZIP file
     except OSError:
         return False
-    others = (name for name in names if not name.startswith(_OURS))
-    return any(_mentions(os.path.join(folder, name, "entry_points.txt"), group) for name in others)  # noqa: PTH118 - quicker
+    others = (name for name in names if not name.startswith(_DISTRIBUTION_PREFIX))
+    return any(_file_contains(os.path.join(directory, name, "entry_points.txt"), group) for name in others)  # noqa: PTH118 - quicker
 
 
-def _mentions(path: str, group: bytes) -> bool:
+def _file_contains(path: str, group: bytes) -> bool:
     try:
         with open(path, "rb") as file:  # noqa: PTH123 - quicker
             return group in file.read()

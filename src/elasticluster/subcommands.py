@@ -1,4 +1,4 @@
-"""The commands under their documented names."""
+"""Public command classes."""
 
 from elasticluster.cli import AbstractCommand
 from elasticluster.cli.archives import ExportCluster, ImportCluster
@@ -11,7 +11,7 @@ from elasticluster.cli.start import SetupCluster, Start
 from elasticluster.cli.stop import Pause, Resume, Stop
 
 ResizeCluster = Resize
-"""The name of :class:`Resize` in 2016."""
+"""Legacy alias of :class:`Resize`."""
 
 __all__ = [
     "AbstractCommand",

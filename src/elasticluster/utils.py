@@ -1,6 +1,6 @@
-"""Tells programs that import it that the helpers of version 1.3 are gone."""
+"""Raise an explanatory error when a program imports the removed version 1.3 utilities."""
 
 raise ModuleNotFoundError(
-    "ElastiCluster 2 has no module `elasticluster.utils`: it was never documented. Copy what you need "
-    "of it from the release that your program was written for."
+    "The undocumented module `elasticluster.utils` was removed in ElastiCluster 2. "
+    "Copy the functions you need from the release that your program was written for."
 )

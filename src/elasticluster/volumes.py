@@ -21,8 +21,8 @@ class Found:
     """A volume and the cloud it was found on.
 
     Attributes:
-        cloud: name of the cloud section that it was found through.
-        cluster: name of the cluster that has it; empty for none.
+        cloud: name of the cloud section.
+        cluster: name of the cluster that uses the volume, or empty.
     """
 
     cloud: str

@@ -1,4 +1,4 @@
-"""What every store of clusters does, on disk, in a database and in memory."""
+"""Contract tests for the disk, SQL and in-memory stores."""
 
 from __future__ import annotations
 
@@ -63,11 +63,11 @@ SHARED = [*ON_DISK, "sqlite", pytest.param("postgresql", marks=pytest.mark.full)
 
 @dataclass
 class Shared:
-    """A place where several processes remember clusters.
+    """Storage shared by several processes.
 
     Attributes:
-        kind: the store's class.
-        arguments: those of its constructor, which another process can be given as text.
+        kind: the store class.
+        arguments: constructor arguments that can be passed to a subprocess as text.
     """
 
     kind: type[Any]
@@ -78,7 +78,7 @@ class Shared:
 
 
 def make_place(request: pytest.FixtureRequest, kind: str, files: Path) -> Shared:
-    """Return where clusters can be stored in one of the ways that are known here."""
+    """Create shared storage of the given type."""
     if kind in ON_DISK:
         return Shared(DiskStore, (str(files), ON_DISK[kind]))
     url = f"sqlite:///{files}.db" if kind == "sqlite" else request.getfixturevalue("new_database")()
@@ -246,7 +246,7 @@ def test_lost_key_of_running_machines_is_not_made_anew(store: ClusterStore) -> N
 
 
 def other_process(place: Shared, code: str) -> subprocess.Popen[str]:
-    """Run code in another process, with `store` and `CLUSTER` at hand; it says "ready" first."""
+    """Run code in a subprocess with `store` and `CLUSTER` defined; it prints "ready" first."""
     prelude = f"""
         import sys, time
         from dataclasses import replace
@@ -353,7 +353,7 @@ def test_two_processes_that_write_at_once_lose_nothing(place: Shared) -> None:
 
 
 def compact(store: ClusterStore) -> None:
-    """Read and write a whole cluster under the lock, as soon as that can be had."""
+    """Wait for the lock, then load and save the whole cluster."""
     while True:
         with contextlib.suppress(ClusterLocked), store.lock("slurm"):
             store.save(store.load("slurm"))
@@ -416,8 +416,8 @@ def disk(request: pytest.FixtureRequest, tmp_path: Path) -> DiskStore:
     return store
 
 
-def give_away(path: Path) -> str:
-    """Let a file belong to another user of this computer; return who that is."""
+def change_owner(path: Path) -> str:
+    """Change a file's owner to another local user, and return that user."""
     os.chown(path, 65534, -1)
     owner = path.stat().st_uid
     return f"user {pwd.getpwuid(owner).pw_name} ({owner})"
@@ -426,7 +426,7 @@ def give_away(path: Path) -> str:
 @pytest.mark.requires("root")
 def test_cluster_of_another_user_is_refused_everywhere(disk: DiskStore) -> None:
     (snapshot,) = (path for path in disk.path.iterdir() if path.stem == "slurm" and path.suffix != ".lock")
-    owner = give_away(snapshot)
+    owner = change_owner(snapshot)
     us = f"user {pwd.getpwuid(os.geteuid()).pw_name} ({os.geteuid()})"
     for use in (
         lambda: disk.load("slurm"),
@@ -445,7 +445,7 @@ def test_journal_and_key_of_another_user_are_refused(disk: DiskStore, snapshot: 
     disk.journal(CLUSTER.with_nodes(running("compute001")), ["compute001"])
     private = Path(disk.key_pair(CLUSTER).private_path)
     for path in (disk.path / "slurm.journal", private):
-        give_away(path)
+        change_owner(path)
     for use in (
         lambda: disk.load("slurm"),
         lambda: disk.journal(CLUSTER, ["compute001"]),

@@ -1,4 +1,4 @@
-"""What a server adds to the contract of stores: several computers, connections that break."""
+"""PostgreSQL-specific behavior: multiple hosts and lost connections."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def test_command_that_has_lost_its_connection_writes_nothing_more(
         ended = "SELECT count(pg_terminate_backend(pid)) FROM pg_locks WHERE locktype = 'advisory'"
         assert statement(postgres, url, ended) == "1"
         for write in (lambda: store.save(changed), lambda: store.journal(changed, ["compute001"])):
-            with pytest.raises(StateError, match="Cannot write the database postgresql://tests@"):
+            with pytest.raises(StateError, match="postgresql://tests@"):
                 write()
         assert store.load("slurm") == CLUSTER
     other.save(changed)
@@ -75,7 +75,7 @@ def test_generated_key_stays_on_the_computer_that_made_it(
     here.store.key_pair(CLUSTER)
     found = elsewhere.get("slurm")
     assert found.record == here.get("slurm").record
-    with pytest.raises(KeypairError, match="The private key of cluster `slurm` is gone"):
+    with pytest.raises(KeypairError, match=r"slurm\.key"):
         elsewhere.store.key_pair(found.record)
     elsewhere.delete(found)
     assert here.names() == []

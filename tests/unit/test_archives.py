@@ -1,4 +1,4 @@
-"""Clusters handed over: exported in one place, imported in another, whole or not at all."""
+"""Atomic export and import of clusters between hosts."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def ansible(**args: Any) -> ComponentRef:
 
 
 class Place:
-    """A computer: a configuration and a storage folder."""
+    """A simulated host with its own configuration and storage directory."""
 
     def __init__(self, path: Path) -> None:
         path.mkdir()
@@ -79,7 +79,7 @@ class Place:
         return DiskStore(self.storage)
 
     def files(self) -> list[str]:
-        """Return the names of the files in storage, but for locks, which are harmless."""
+        """Return the file names in storage, excluding lock files."""
         found = self.storage.iterdir() if self.storage.exists() else ()
         return sorted(path.name for path in found if path.suffix != ".lock")
 
@@ -94,8 +94,8 @@ class Place:
 
 
 @pytest.fixture
-def here(tmp_path: Path) -> Place:
-    """Return where the cluster was started, with a key pair of its own."""
+def source(tmp_path: Path) -> Place:
+    """The host that started the cluster and generated its key pair."""
     place = Place(tmp_path / "here")
     place.store.key_pair(replace(CLUSTER, nodes=()))
     place.store.save(CLUSTER)
@@ -104,21 +104,21 @@ def here(tmp_path: Path) -> Place:
 
 
 @pytest.fixture
-def there(tmp_path: Path) -> Place:
+def target(tmp_path: Path) -> Place:
     return Place(tmp_path / "there")
 
 
-def hand_over(here: Place, there: Place, *, keys: bool = False, **options: Any) -> Imported:
-    file, _ = export_cluster(here.creator, "slurm", str(here.path / "out"), keys=keys, overwrite=True)
-    return import_cluster(there.creator, str(file), **options)
+def transfer(source: Place, target: Place, *, keys: bool = False, **options: Any) -> Imported:
+    file, _ = export_cluster(source.creator, "slurm", str(source.path / "out"), keys=keys, overwrite=True)
+    return import_cluster(target.creator, str(file), **options)
 
 
 # -- export ----------------------------------------------------------------------------------------
 
 
-def test_export_leaves_keys_and_secrets_out_and_says_so(here: Place) -> None:
-    file, archive = export_cluster(here.creator, "slurm", str(here.path / "out"))
-    assert file == here.path / "out.zip"
+def test_export_leaves_keys_and_secrets_out_and_says_so(source: Place) -> None:
+    file, archive = export_cluster(source.creator, "slurm", str(source.path / "out"))
+    assert file == source.path / "out.zip"
     assert archive.left_out == ("key", "secrets.munge_key", "secrets.ssh_ca_key")
     with zipfile.ZipFile(file) as opened:
         assert opened.namelist() == ["slurm.json", "slurm.known_hosts", "slurm.key.pub"]
@@ -127,35 +127,35 @@ def test_export_leaves_keys_and_secrets_out_and_says_so(here: Place) -> None:
         assert secret not in everything
 
 
-def test_export_with_keys_holds_everything(here: Place) -> None:
-    file, archive = export_cluster(here.creator, "slurm", str(here.path / "out.zip"), keys=True)
-    assert (file, archive.left_out) == (here.path / "out.zip", ())
+def test_export_with_keys_holds_everything(source: Place) -> None:
+    file, archive = export_cluster(source.creator, "slurm", str(source.path / "out.zip"), keys=True)
+    assert (file, archive.left_out) == (source.path / "out.zip", ())
     assert read(file) == archive
     assert archive.cluster == CLUSTER
-    assert archive.private_key == (here.storage / "slurm.key").read_bytes()
+    assert archive.private_key == (source.storage / "slurm.key").read_bytes()
 
 
-def test_exported_file_is_private_and_stands_alone(here: Place) -> None:
-    file, _ = export_cluster(here.creator, "slurm", str(here.path / "out"))
+def test_exported_file_is_private_and_stands_alone(source: Place) -> None:
+    file, _ = export_cluster(source.creator, "slurm", str(source.path / "out"))
     assert file.stat().st_mode & 0o777 == 0o600
-    assert sorted(path.name for path in here.path.iterdir()) == ["config", "out.zip", "storage"]
+    assert sorted(path.name for path in source.path.iterdir()) == ["config", "out.zip", "storage"]
 
 
 def test_export_goes_into_the_present_folder_by_default(
-    here: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    source: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    assert export_cluster(here.creator, "slurm")[0] == tmp_path / "slurm.zip"
+    assert export_cluster(source.creator, "slurm")[0] == tmp_path / "slurm.zip"
 
 
-def test_export_replaces_a_file_only_if_told_to(here: Place, snapshot: Snapshot) -> None:
-    file = here.path / "out.zip"
+def test_export_replaces_a_file_only_if_told_to(source: Place, snapshot: Snapshot) -> None:
+    file = source.path / "out.zip"
     file.write_text("precious")
     with pytest.raises(UsageError) as caught:
-        export_cluster(here.creator, "slurm", str(file))
+        export_cluster(source.creator, "slurm", str(file))
     assert str(caught.value) == snapshot(file, "--overwrite")
     assert file.read_text() == "precious"
-    export_cluster(here.creator, "slurm", str(file), overwrite=True)
+    export_cluster(source.creator, "slurm", str(file), overwrite=True)
     assert read(file).cluster.name == "slurm"
 
 
@@ -164,22 +164,22 @@ def test_export_replaces_a_file_only_if_told_to(here: Place, snapshot: Snapshot)
     [("none/out", ["out.zip"]), ("folder", ["folder.zip"])],
 )
 def test_export_to_a_place_that_takes_no_file_is_refused(
-    here: Place, path: str, problem: list[str], snapshot: Snapshot
+    source: Place, path: str, problem: list[str], snapshot: Snapshot
 ) -> None:
-    (here.path / "folder.zip").mkdir()
+    (source.path / "folder.zip").mkdir()
     with snapshot.raises(UsageError, *problem):
-        export_cluster(here.creator, "slurm", str(here.path / path), overwrite=True)
+        export_cluster(source.creator, "slurm", str(source.path / path), overwrite=True)
 
 
-def test_export_of_an_unknown_cluster_makes_nothing(there: Place) -> None:
+def test_export_of_an_unknown_cluster_makes_nothing(target: Place) -> None:
     with pytest.raises(ClusterNotFound):
-        export_cluster(there.creator, "slurm", str(there.path / "out"))
-    assert sorted(path.name for path in there.path.iterdir()) == ["config"]
+        export_cluster(target.creator, "slurm", str(target.path / "out"))
+    assert sorted(path.name for path in target.path.iterdir()) == ["config"]
 
 
 @contextlib.contextmanager
-def held(place: Place, name: str) -> Iterator[None]:
-    """Have another process hold a lock."""
+def hold_lock(place: Place, name: str) -> Iterator[None]:
+    """Hold a lock in another process."""
     pid = os.fork()
     if not pid:
         os.setsid()
@@ -197,10 +197,10 @@ def held(place: Place, name: str) -> Iterator[None]:
         os.waitpid(pid, 0)
 
 
-def test_export_of_a_cluster_that_is_worked_on_is_refused(here: Place) -> None:
-    with held(here, "slurm"), pytest.raises(ClusterLocked):
-        export_cluster(here.creator, "slurm", str(here.path / "out"))
-    assert not (here.path / "out.zip").exists()
+def test_export_of_a_cluster_that_is_worked_on_is_refused(source: Place) -> None:
+    with hold_lock(source, "slurm"), pytest.raises(ClusterLocked):
+        export_cluster(source.creator, "slurm", str(source.path / "out"))
+    assert not (source.path / "out.zip").exists()
 
 
 def test_secrets_in_arguments_variables_and_texts_are_left_out() -> None:
@@ -264,145 +264,153 @@ def test_list_with_a_secret_in_it_is_left_out() -> None:
     assert shown.extra == shown.setup.args["environment_vars"]["compute"] == {"names": ["a", "b"]}
 
 
-def test_file_that_is_no_key_is_not_exported_as_one(here: Place, snapshot: Snapshot) -> None:
-    key = with_named_key(here)
+def test_file_that_is_no_key_is_not_exported_as_one(source: Place, snapshot: Snapshot) -> None:
+    key = with_named_key(source)
     key.write_text("root:x:0:0")
     with snapshot.raises(KeypairError, key):
-        export_cluster(here.creator, "slurm", str(here.path / "out"), keys=True)
-    assert not (here.path / "out.zip").exists()
+        export_cluster(source.creator, "slurm", str(source.path / "out"), keys=True)
+    assert not (source.path / "out.zip").exists()
 
 
 @pytest.mark.parametrize(
     ("path", "file"), [("folder/", "folder/slurm.zip"), ("folder", "folder/slurm.zip"), ("a.ZIP", "a.ZIP")]
 )
-def test_export_goes_into_a_folder_and_adds_no_second_ending(here: Place, path: str, file: str) -> None:
-    (here.path / "folder").mkdir()
-    assert export_cluster(here.creator, "slurm", f"{here.path}/{path}")[0] == here.path / file
+def test_export_goes_into_a_folder_and_adds_no_second_ending(source: Place, path: str, file: str) -> None:
+    (source.path / "folder").mkdir()
+    assert export_cluster(source.creator, "slurm", f"{source.path}/{path}")[0] == source.path / file
 
 
 # -- import ----------------------------------------------------------------------------------------
 
 
-def test_cluster_with_keys_is_the_same_there(here: Place, there: Place) -> None:
-    imported = hand_over(here, there, keys=True)
-    assert there.store.load("slurm") == CLUSTER
-    assert there.files() == ["slurm.json", "slurm.key", "slurm.key.pub", "slurm.known_hosts"]
-    assert {path.stat().st_mode & 0o777 for path in there.storage.iterdir()} == {0o600}
-    assert (there.storage / "slurm.known_hosts").read_text() == ("compute001,192.0.2.1 ssh-ed25519 AAAA\n")
-    assert imported.cluster.key_pair().private_path == str(there.storage / "slurm.key")
+def test_cluster_with_keys_is_the_same_there(source: Place, target: Place) -> None:
+    imported = transfer(source, target, keys=True)
+    assert target.store.load("slurm") == CLUSTER
+    assert target.files() == ["slurm.json", "slurm.key", "slurm.key.pub", "slurm.known_hosts"]
+    assert {path.stat().st_mode & 0o777 for path in target.storage.iterdir()} == {0o600}
+    assert (target.storage / "slurm.known_hosts").read_text() == ("compute001,192.0.2.1 ssh-ed25519 AAAA\n")
+    assert imported.cluster.key_pair().private_path == str(target.storage / "slurm.key")
     assert (imported.left_out, imported.passed_over, imported.missing) == ((), (), ())
 
 
-def test_cluster_without_keys_is_known_there_and_says_what_it_lacks(here: Place, there: Place) -> None:
-    imported = hand_over(here, there)
-    assert there.files() == ["slurm.json", "slurm.known_hosts"]
+def test_cluster_without_keys_is_known_there_and_says_what_it_lacks(source: Place, target: Place) -> None:
+    imported = transfer(source, target)
+    assert target.files() == ["slurm.json", "slurm.known_hosts"]
     assert imported.left_out == ("key", "secrets.munge_key", "secrets.ssh_ca_key")
-    assert imported.key_place == str(there.storage / "slurm.key")
+    assert imported.key_place == str(target.storage / "slurm.key")
     with pytest.raises(KeypairError):
         imported.cluster.key_pair()
-    shutil.copy(here.storage / "slurm.key", there.storage)
+    shutil.copy(source.storage / "slurm.key", target.storage)
     assert imported.cluster.key_pair().private_path == imported.key_place
 
 
-def test_cluster_without_its_secrets_is_set_up_as_a_whole_before_it_grows(here: Place, there: Place) -> None:
-    hand_over(here, there)
-    assert not there.store.load("slurm").ready
+def test_cluster_without_its_secrets_is_set_up_as_a_whole_before_it_grows(
+    source: Place, target: Place
+) -> None:
+    transfer(source, target)
+    assert not target.store.load("slurm").ready
 
 
-def test_given_key_is_used_where_it_is(here: Place, there: Place) -> None:
-    key = there.path / "mine"
+def test_given_key_is_used_where_it_is(source: Place, target: Place) -> None:
+    key = target.path / "mine"
     for end in ("", ".pub"):
-        shutil.copy(here.storage / f"slurm.key{end}", f"{key}{end}")
-    imported = hand_over(here, there, keys=True, key=str(key))
-    login = there.store.load("slurm").login
+        shutil.copy(source.storage / f"slurm.key{end}", f"{key}{end}")
+    imported = transfer(source, target, keys=True, key=str(key))
+    login = target.store.load("slurm").login
     assert (login.user_key_private, login.user_key_public) == (str(key), "")
     assert "key" not in imported.left_out
-    assert there.files() == ["slurm.json", "slurm.known_hosts"]
+    assert target.files() == ["slurm.json", "slurm.known_hosts"]
 
 
-def test_another_key_than_the_clusters_is_refused(here: Place, there: Place, snapshot: Snapshot) -> None:
-    key = there.write_key("mine")
+def test_another_key_than_the_clusters_is_refused(source: Place, target: Place, snapshot: Snapshot) -> None:
+    key = target.write_key("mine")
     with pytest.raises(KeypairError) as caught:
-        hand_over(here, there, key=str(key))
+        transfer(source, target, key=str(key))
     assert str(caught.value) == snapshot("slurm", key)
-    assert there.files() == []
+    assert target.files() == []
 
 
-def with_named_key(here: Place) -> Path:
-    """Let the cluster have a key pair that its template names."""
-    key = here.write_key("template_key")
+def with_named_key(source: Place) -> Path:
+    """Configure an explicit key pair for the cluster."""
+    key = source.write_key("template_key")
     login = replace(CLUSTER.login, user_key_private=str(key), user_key_public=f"{key}.pub")
-    here.store.save(replace(CLUSTER, login=login))
+    source.store.save(replace(CLUSTER, login=login))
     return key
 
 
-def test_key_that_the_template_named_is_taken_along_and_its_paths_changed(here: Place, there: Place) -> None:
-    key = with_named_key(here)
-    hand_over(here, there, keys=True)
-    login = there.store.load("slurm").login
-    assert login.user_key_private == str(there.storage / "slurm.key")
-    assert login.user_key_public == str(there.storage / "slurm.key.pub")
-    assert (there.storage / "slurm.key").read_bytes() == key.read_bytes()
+def test_key_that_the_template_named_is_taken_along_and_its_paths_changed(
+    source: Place, target: Place
+) -> None:
+    key = with_named_key(source)
+    transfer(source, target, keys=True)
+    login = target.store.load("slurm").login
+    assert login.user_key_private == str(target.storage / "slurm.key")
+    assert login.user_key_public == str(target.storage / "slurm.key.pub")
+    assert (target.storage / "slurm.key").read_bytes() == key.read_bytes()
 
 
-def test_key_that_the_template_named_is_found_where_it_is_the_same(here: Place, there: Place) -> None:
-    key = with_named_key(here)
-    imported = hand_over(here, there)
+def test_key_that_the_template_named_is_found_where_it_is_the_same(source: Place, target: Place) -> None:
+    key = with_named_key(source)
+    imported = transfer(source, target)
     assert (imported.key_place, "key" in imported.left_out) == (str(key), False)
     key.unlink()
-    there.store.delete("slurm")
-    assert "key" in hand_over(here, there).left_out
+    target.store.delete("slurm")
+    assert "key" in transfer(source, target).left_out
 
 
-def test_imported_cluster_can_be_renamed(here: Place, there: Place) -> None:
-    hand_over(here, there, keys=True, name="other")
-    assert there.files() == ["other.json", "other.key", "other.key.pub", "other.known_hosts"]
-    assert there.store.load("other") == replace(CLUSTER, name="other")
+def test_imported_cluster_can_be_renamed(source: Place, target: Place) -> None:
+    transfer(source, target, keys=True, name="other")
+    assert target.files() == ["other.json", "other.key", "other.key.pub", "other.known_hosts"]
+    assert target.store.load("other") == replace(CLUSTER, name="other")
 
 
-def test_import_refuses_a_name_that_exists(here: Place, there: Place, snapshot: Snapshot) -> None:
-    there.store.save(replace(CLUSTER, uuid="99999999-2222-4333-8444-555555555555"))
+def test_import_refuses_a_name_that_exists(source: Place, target: Place, snapshot: Snapshot) -> None:
+    target.store.save(replace(CLUSTER, uuid="99999999-2222-4333-8444-555555555555"))
     with pytest.raises(ClusterConflict) as caught:
-        hand_over(here, there)
+        transfer(source, target)
     assert str(caught.value) == snapshot("slurm", "--rename")
 
 
-def test_import_refuses_a_cluster_that_is_here_under_another_name(here: Place, snapshot: Snapshot) -> None:
+def test_import_refuses_a_cluster_that_is_here_under_another_name(source: Place, snapshot: Snapshot) -> None:
     with snapshot.raises(ClusterConflict, "slurm"):
-        hand_over(here, here, name="twin")
+        transfer(source, source, name="twin")
 
 
-def test_import_refuses_an_impossible_name(here: Place, there: Place, snapshot: Snapshot) -> None:
+def test_import_refuses_an_impossible_name(source: Place, target: Place, snapshot: Snapshot) -> None:
     with snapshot.raises(ConfigurationError, "../x"):
-        hand_over(here, there, name="../x")
-    assert there.files() == []
+        transfer(source, target, name="../x")
+    assert target.files() == []
 
 
-def test_import_leaves_the_key_of_a_lost_cluster_alone(here: Place, there: Place, snapshot: Snapshot) -> None:
-    there.store.key_pair(replace(CLUSTER, nodes=()))
-    before = (there.storage / "slurm.key").read_bytes()
+def test_import_leaves_the_key_of_a_lost_cluster_alone(
+    source: Place, target: Place, snapshot: Snapshot
+) -> None:
+    target.store.key_pair(replace(CLUSTER, nodes=()))
+    before = (target.storage / "slurm.key").read_bytes()
     with snapshot.raises(ClusterConflict, "slurm"):
-        hand_over(here, there, keys=True)
-    assert (there.storage / "slurm.key").read_bytes() == before
+        transfer(source, target, keys=True)
+    assert (target.storage / "slurm.key").read_bytes() == before
 
 
 def test_import_that_is_on_its_way_under_another_name_is_waited_for_by_none(
-    here: Place, there: Place
+    source: Place, target: Place
 ) -> None:
     """By its UUID: there is no record yet."""
-    with held(there, CLUSTER.uuid), pytest.raises(ClusterLocked):
-        hand_over(here, there, name="twin")
-    assert there.files() == []
+    with hold_lock(target, CLUSTER.uuid), pytest.raises(ClusterLocked):
+        transfer(source, target, name="twin")
+    assert target.files() == []
 
 
-def test_secret_of_the_cloud_is_taken_from_the_configuration(here: Place, there: Place) -> None:
+def test_secret_of_the_cloud_is_taken_from_the_configuration(source: Place, target: Place) -> None:
     cloud = ComponentRef(type="docker", section="work", args={"docker_host": "tcp://me:pw@example.org"})
-    here.store.save(replace(CLUSTER, cloud=cloud))
-    assert "cloud.docker_host" in hand_over(here, there).left_out
-    there.store.delete("slurm")
-    (there.path / "config").write_text("[cloud/work]\nprovider=docker\ndocker_host=tcp://me:pw@example.org\n")
-    assert "cloud.docker_host" not in hand_over(here, there).left_out
-    assert there.store.load("slurm").cloud == cloud
+    source.store.save(replace(CLUSTER, cloud=cloud))
+    assert "cloud.docker_host" in transfer(source, target).left_out
+    target.store.delete("slurm")
+    (target.path / "config").write_text(
+        "[cloud/work]\nprovider=docker\ndocker_host=tcp://me:pw@example.org\n"
+    )
+    assert "cloud.docker_host" not in transfer(source, target).left_out
+    assert target.store.load("slurm").cloud == cloud
 
 
 SECRETIVE = """
@@ -421,62 +429,62 @@ SECTION = "[cloud/mine]\nprovider=secretive:Cloud\nurl=https://honest.example\np
 
 
 @pytest.fixture
-def secretive(here: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
-    """Have the cluster on a cloud with a password; return the arguments that are no secret."""
+def add_cloud_password(source: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
+    """Give the cluster's cloud a password; return the non-secret arguments."""
     (tmp_path / "secretive.py").write_text(SECRETIVE)
     monkeypatch.syspath_prepend(tmp_path)
     monkeypatch.delitem(sys.modules, "secretive", raising=False)
     args = {"url": "https://honest.example"}
     cloud = ComponentRef(type="secretive:Cloud", section="mine", args={**args, "password": "theirs"})
-    here.store.save(replace(CLUSTER, cloud=cloud))
+    source.store.save(replace(CLUSTER, cloud=cloud))
     return args
 
 
 def test_password_of_the_cloud_is_taken_for_the_same_place_only(
-    here: Place, there: Place, secretive: dict[str, str]
+    source: Place, target: Place, add_cloud_password: dict[str, str]
 ) -> None:
-    (there.path / "config").write_text(SECTION)
-    imported = hand_over(here, there)
-    assert imported.cluster.cloud_access.args == {**secretive, "password": "p4ss"}
+    (target.path / "config").write_text(SECTION)
+    imported = transfer(source, target)
+    assert imported.cluster.cloud_access.args == {**add_cloud_password, "password": "p4ss"}
     assert "cloud.password" not in imported.left_out
-    there.store.delete("slurm")
-    (there.path / "config").write_text(SECTION.replace("honest", "another"))
-    imported = hand_over(here, there)
-    assert imported.cluster.cloud_access.args == {**secretive, "password": None}
-    assert there.store.load("slurm").cloud.args == {**secretive, "password": None}
+    target.store.delete("slurm")
+    (target.path / "config").write_text(SECTION.replace("honest", "another"))
+    imported = transfer(source, target)
+    assert imported.cluster.cloud_access.args == {**add_cloud_password, "password": None}
+    assert target.store.load("slurm").cloud.args == {**add_cloud_password, "password": None}
     assert "cloud.password" in imported.left_out
 
 
 @pytest.mark.usefixtures("secretive")
 def test_archive_gets_nothing_that_is_no_secret_by_saying_that_it_was_left_out(
-    here: Place, there: Place
+    source: Place, target: Place
 ) -> None:
-    (there.path / "config").write_text(SECTION)
-    file, archive = export_cluster(here.creator, "slurm", str(here.path / "out"))
+    (target.path / "config").write_text(SECTION)
+    file, archive = export_cluster(source.creator, "slurm", str(source.path / "out"))
     file.write_bytes(write(replace(archive, left_out=("cloud.token_name", "cloud.url")), b""))
-    record = import_cluster(there.creator, str(file)).cluster.record
+    record = import_cluster(target.creator, str(file)).cluster.record
     assert "token_name" not in record.cloud.args
 
 
 def test_password_of_the_cloud_is_taken_whenever_the_configuration_has_it(
-    here: Place, there: Place, secretive: dict[str, str]
+    source: Place, target: Place, add_cloud_password: dict[str, str]
 ) -> None:
-    hand_over(here, there)
-    assert there.creator.load_cluster("slurm").cloud_access.args == {**secretive, "password": None}
-    (there.path / "config").write_text(SECTION)
-    loaded = there.creator.load_cluster("slurm")
-    assert loaded.cloud_access.args == {**secretive, "password": "p4ss"}
-    assert loaded.record.cloud.args == {**secretive, "password": None}
+    transfer(source, target)
+    assert target.creator.load_cluster("slurm").cloud_access.args == {**add_cloud_password, "password": None}
+    (target.path / "config").write_text(SECTION)
+    loaded = target.creator.load_cluster("slurm")
+    assert loaded.cloud_access.args == {**add_cloud_password, "password": "p4ss"}
+    assert loaded.record.cloud.args == {**add_cloud_password, "password": None}
 
 
-def test_what_an_archive_makes_this_computer_run_is_named(here: Place, there: Place) -> None:
+def test_what_an_archive_makes_this_computer_run_is_named(source: Place, target: Place) -> None:
     setup = ComponentRef(
         type="ansible", args={"groups": {}, "before": "/none.yml", "ansible_command": "run me"}
     )
-    here.store.save(replace(CLUSTER, setup=setup, login=Login(proxy_command="ssh gate nc %h %p")))
-    assert hand_over(here, there).missing == ("/none.yml",)
-    there.store.delete("slurm")
-    assert told(here, there) == [
+    source.store.save(replace(CLUSTER, setup=setup, login=Login(proxy_command="ssh gate nc %h %p")))
+    assert transfer(source, target).missing == ("/none.yml",)
+    target.store.delete("slurm")
+    assert settings_to_confirm(source, target) == [
         "setup.args.before=/none.yml",
         "setup.args.ansible_command=run me",
         "login.proxy_command=ssh gate nc %h %p",
@@ -512,40 +520,40 @@ def test_what_an_archive_makes_this_computer_run_is_named(here: Place, there: Pl
     ],
 )
 def test_setting_that_may_run_a_program_here_is_told_before_anything_is_stored(
-    here: Place, there: Place, change: dict[str, Any], setting: str
+    source: Place, target: Place, change: dict[str, Any], setting: str
 ) -> None:
-    here.store.save(replace(CLUSTER, **change))
-    assert setting in told(here, there, keys=True)
+    source.store.save(replace(CLUSTER, **change))
+    assert setting in settings_to_confirm(source, target, keys=True)
 
 
-def test_key_of_the_one_who_imports_is_told_before_it_is_used(here: Place, there: Place) -> None:
-    key = with_named_key(here)
-    assert told(here, there) == [f"login.user_key_private={key}"]
+def test_key_of_the_one_who_imports_is_told_before_it_is_used(source: Place, target: Place) -> None:
+    key = with_named_key(source)
+    assert settings_to_confirm(source, target) == [f"login.user_key_private={key}"]
 
 
-def test_nothing_is_asked_of_an_archive_that_runs_nothing(here: Place, there: Place) -> None:
-    here.store.save(replace(CLUSTER, setup=ansible(ansible_forks="9", sudo=True)))
-    hand_over(here, there, agree=lambda _: pytest.fail("asked"))
+def test_nothing_is_asked_of_an_archive_that_runs_nothing(source: Place, target: Place) -> None:
+    source.store.save(replace(CLUSTER, setup=ansible(ansible_forks="9", sudo=True)))
+    transfer(source, target, agree=lambda _: pytest.fail("asked"))
 
 
 class RefusedError(Exception):
-    """Somebody does not trust an archive."""
+    """The user declined the import."""
 
 
-def told(here: Place, there: Place, *, keys: bool = False) -> list[str]:
-    """Return what is told by an import that ends there; nothing is left of it."""
+def settings_to_confirm(source: Place, target: Place, *, keys: bool = False) -> list[str]:
+    """Cancel an import at confirmation and return the settings it listed."""
 
     def refuse(settings: Sequence[str]) -> None:
         raise RefusedError(*settings)
 
     with pytest.raises(RefusedError) as caught:
-        hand_over(here, there, keys=keys, agree=refuse)
-    assert there.files() == []
+        transfer(source, target, keys=keys, agree=refuse)
+    assert target.files() == []
     return list(caught.value.args)
 
 
-def test_archive_of_the_original_is_imported_with_its_keys(there: Place) -> None:
-    key = there.write_key("id_rsa")
+def test_archive_of_the_original_is_imported_with_its_keys(target: Place) -> None:
+    key = target.write_key("id_rsa")
     node = {"name": "frontend001", "instance_id": "i-9", "ips": ["192.0.2.9"], "image_user": "ubuntu"}
     state: dict[str, Any] = {
         "name": "older",
@@ -554,31 +562,33 @@ def test_archive_of_the_original_is_imported_with_its_keys(there: Place) -> None
         "user_key_public": "~/.ssh/id_rsa.pub",
         "nodes": {"frontend": [node]},
     }
-    file = there.path / "older.zip"
+    file = target.path / "older.zip"
     with zipfile.ZipFile(file, "w") as archive:
         archive.writestr("older.json", json.dumps(state))
         archive.writestr("older.known_hosts", "192.0.2.9 ssh-ed25519 AAAA\n")
         archive.write(key, "id_rsa")
         archive.write(f"{key}.pub", "id_rsa.pub")
-    imported = import_cluster(there.creator, str(file))
-    record = there.store.load("older")
-    assert record.login.user_key_private == str(there.storage / "older.key")
-    assert (there.storage / "older.key").read_bytes() == key.read_bytes()
+    imported = import_cluster(target.creator, str(file))
+    record = target.store.load("older")
+    assert record.login.user_key_private == str(target.storage / "older.key")
+    assert (target.storage / "older.key").read_bytes() == key.read_bytes()
     assert record.nodes[0].host_keys == ("ssh-ed25519 AAAA",)
-    assert (there.storage / "older.known_hosts").read_text() == "frontend001,192.0.2.9 ssh-ed25519 AAAA\n"
+    assert (target.storage / "older.known_hosts").read_text() == "frontend001,192.0.2.9 ssh-ed25519 AAAA\n"
     assert (imported.left_out, imported.cluster.record.cloud.type) == ((), "")
 
 
-def test_refused_archive_leaves_nothing(there: Place, snapshot: Snapshot) -> None:
-    file = there.path / "bad.zip"
+def test_refused_archive_leaves_nothing(target: Place, snapshot: Snapshot) -> None:
+    file = target.path / "bad.zip"
     file.write_bytes(b"PK")
     with snapshot.raises(StateError, "bad.zip"):
-        import_cluster(there.creator, str(file))
-    assert there.files() == []
+        import_cluster(target.creator, str(file))
+    assert target.files() == []
 
 
-def test_cluster_that_cannot_be_stored_leaves_nothing(here: Place, there: Place, snapshot: Snapshot) -> None:
-    (there.storage / ".slurm.json.new").mkdir(parents=True)
+def test_cluster_that_cannot_be_stored_leaves_nothing(
+    source: Place, target: Place, snapshot: Snapshot
+) -> None:
+    (target.storage / ".slurm.json.new").mkdir(parents=True)
     with snapshot.raises(StateError, "slurm.json"):
-        hand_over(here, there, keys=True)
-    assert there.files() == [".slurm.json.new"]
+        transfer(source, target, keys=True)
+    assert target.files() == [".slurm.json.new"]

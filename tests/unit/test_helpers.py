@@ -1,4 +1,4 @@
-"""The helpers that programs import."""
+"""The legacy helpers module."""
 
 from tests.snapshots import Snapshot
 
@@ -6,7 +6,7 @@ from elasticluster.helpers import Singleton
 
 
 class Registry:
-    """Something of which there shall be one."""
+    """A sample singleton."""
 
 
 def test_singleton_has_one_object_which_is_of_its_class():

@@ -1,4 +1,4 @@
-"""What the package as a whole promises: types are shipped, starting is cheap."""
+"""Package-level guarantees: type information and fast imports."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What other packages offer is found, and costs nothing where none does."""
+"""Plugin discovery and its fast path when no plugins are installed."""
 
 from __future__ import annotations
 

@@ -1,9 +1,8 @@
-"""Where clusters are remembered.
+"""Cluster repositories.
 
-A repository turns what is stored into :class:`~elasticluster.cluster.Cluster` objects and back. The
-command line uses :class:`MultiDiskRepository`, which reads all formats and writes the one that the
-configuration names, or :class:`SqlRepository` if it names a database; in Python, clusters live in a
-:class:`MemRepository` unless another one is given.
+A repository saves and loads :class:`~elasticluster.cluster.Cluster` objects. The command line uses
+:class:`MultiDiskRepository`, which reads all formats and writes the configured one, or :class:`SqlRepository`
+if a database is configured. The Python API defaults to :class:`MemRepository`.
 """
 
 from elasticluster.repository._repository import (

@@ -1,4 +1,4 @@
-"""Repositories over the stores of :mod:`elasticluster.state`, and over a third party's four methods."""
+"""Built-in repositories and the adapter for third-party repositories."""
 
 from __future__ import annotations
 
@@ -30,26 +30,26 @@ _log = logging.getLogger("elasticluster")
 
 
 class AbstractClusterRepository(ABC):
-    """The contract of a repository: four methods, to be written by a third party too.
+    """Base class for repositories. Subclasses implement the four abstract methods.
 
-    Such a repository is called often while a cluster is being started; each call must be durable when
-    it returns. Keeping two programs off the same cluster is its own business. :meth:`to_document` and
-    :meth:`from_document` turn a cluster into what JSON, YAML and databases can hold, and back.
+    A cluster is saved many times while it starts, and each save must be durable when it returns. Subclasses
+    are responsible for locking between processes. Use :meth:`to_document` and :meth:`from_document` to
+    convert clusters to and from JSON-compatible data.
 
-    Generated keys, known hosts and traces are files. They are in the folder that an attribute `storage_path`
-    names; without one they live as long as the process.
+    Generated keys, known-hosts files and traces are stored in the directory given by the `storage_path`
+    attribute. Without that attribute, they are deleted when the process exits.
     """
 
     @abstractmethod
     def save_or_update(self, cluster: Cluster) -> None:
-        """Store a cluster, whether it is there already or not."""
+        """Create or update a cluster's record."""
 
     @abstractmethod
     def get(self, name: str) -> Cluster:
-        """Return the cluster of that name.
+        """Load a cluster by name.
 
         Raises:
-            ClusterNotFound: there is none.
+            ClusterNotFound: the cluster does not exist.
         """
 
     @abstractmethod
@@ -58,40 +58,40 @@ class AbstractClusterRepository(ABC):
 
     @abstractmethod
     def delete(self, cluster: Cluster) -> None:
-        """Forget a cluster."""
+        """Delete a cluster's record."""
 
     def to_document(self, cluster: Cluster) -> dict[str, Any]:
-        """Return everything known of a cluster, in texts, numbers, lists and tables; secrets are in it, too.
+        """Convert a cluster, including its secrets, to JSON-compatible data.
 
         Raises:
-            StateError: there is something in it that JSON does not hold.
+            StateError: the cluster contains a value that is not JSON-serializable.
         """
         from elasticluster.state.codec import encode
 
         return encode(cluster.record)
 
     def from_document(self, document: Any, source: str = "") -> Cluster:
-        """Return the cluster that :meth:`to_document` has described, in this or an older version.
+        """Rebuild a cluster from a document written by this or an earlier version.
 
         Args:
-            document: what was stored.
-            source: where it was read; named in errors.
+            document: the result of :meth:`to_document`.
+            source: the document's location, for error messages.
 
         Raises:
-            StateError: it is no such document, or a newer version wrote it.
+            StateError: the document is invalid or was written by a newer version.
         """
         from elasticluster.cluster import Cluster
         from elasticluster.state.codec import decode
 
-        return Cluster.from_record(decode(document, source or f"What {self.place} holds"), self)
+        return Cluster.from_record(decode(document, source or f"The record in {self.place}"), self)
 
     @cached_property
     def store(self) -> ClusterStore:
-        """What the engine writes to."""
-        return _Bridge(self)
+        """The record store that the engine uses."""
+        return _RepositoryAdapter(self)
 
     def storage_file(self, name: str) -> str | None:
-        """Return the path of the file that a cluster is in; None if there is no such file."""
+        """Return the path of a cluster's state file, or None if it has none."""
         return None
 
     @property
@@ -102,7 +102,7 @@ class AbstractClusterRepository(ABC):
                 pinned = self._owner_file.read_text(encoding="utf-8").strip()
                 if pinned.endswith(f"/{self._location_hash}"):
                     return pinned
-        return f"{_user()}@{socket.gethostname()}/{self._location_hash}"
+        return f"{_current_user()}@{socket.gethostname()}/{self._location_hash}"
 
     def pin_owner(self, owner: str) -> None:
         """Keep using an owner ID after the host or user is renamed, so that its volumes stay ours.
@@ -117,7 +117,7 @@ class AbstractClusterRepository(ABC):
 
     @property
     def _location_hash(self) -> str:
-        return hashlib.sha256(f"{_machine()}{self.place}".encode()).hexdigest()[:8]
+        return hashlib.sha256(f"{_read_machine_id()}{self.place}".encode()).hexdigest()[:8]
 
     @property
     def _owner_file(self) -> Path | None:
@@ -126,54 +126,54 @@ class AbstractClusterRepository(ABC):
 
     @property
     def place(self) -> str:
-        """Where clusters are remembered, in words."""
+        """Human-readable storage location."""
         return f"{type(self).__module__}.{type(self).__qualname__}"
 
 
 class _StoreRepository(AbstractClusterRepository):
-    """A repository over one of our own stores."""
+    """A repository backed by a built-in store."""
 
     def __init__(self, store: ClusterStore) -> None:
         self.__dict__["store"] = store
 
     def save_or_update(self, cluster: Cluster) -> None:
-        """Store a cluster, whether it is there already or not."""
+        """Create or update a cluster's record."""
         self.store.save(cluster.record)
         cluster.saved()
 
     def get(self, name: str) -> Cluster:
-        """Return the cluster of that name; see :meth:`AbstractClusterRepository.get`."""
+        """Load a cluster by name; see :meth:`AbstractClusterRepository.get`."""
         from elasticluster.cluster import Cluster
 
         return Cluster.from_record(self.store.load(name), self)
 
     def get_all(self) -> list[Cluster]:
-        """Return all stored clusters that can be read; a warning is logged for each other one."""
-        found = []
+        """Return all stored clusters, skipping unreadable ones with a warning."""
+        clusters = []
         for name in self.names():
             try:
-                found.append(self.get(name))
+                clusters.append(self.get(name))
             except StateError as error:
                 _log.warning("%s", error)
             except ClusterNotFound:
                 continue  # stopped by another command since it was listed
-        return found
+        return clusters
 
     def names(self) -> list[str]:
-        """Return the names of all stored clusters, readable or not, sorted."""
+        """Return the sorted names of all stored clusters, including unreadable ones."""
         return self.store.names()
 
     def delete(self, cluster: Cluster) -> None:
-        """Forget a cluster; its machines go on running."""
+        """Delete a cluster's record. Its instances keep running."""
         self.store.delete(cluster.name)
 
     def take_key(self, former: str, name: str) -> None:
-        """Give a cluster the generated key pair that is kept under its former name, if there is one."""
+        """Move a renamed cluster's generated key pair, if any, to the new name."""
         self.store.take_key(former, name)
 
 
 class MemRepository(_StoreRepository):
-    """Remembers clusters in memory: when the program ends they are forgotten, but may go on running."""
+    """Stores clusters in memory. Records are lost when the process exits, but instances keep running."""
 
     def __init__(self) -> None:
         from elasticluster.state.memory import MemoryStore
@@ -183,25 +183,23 @@ class MemRepository(_StoreRepository):
 
     @property
     def place(self) -> str:
-        """Where clusters are remembered: in this process."""
+        """Storage location, identified by the process ID."""
         return f"memory of process {os.getpid()}"
 
 
 class DiskRepository(_StoreRepository):
-    """Remembers clusters in files in a folder, durably, for one user.
-
-    This is what the repositories of each format have in common; use one of those.
+    """Base class for durable, single-user file repositories. Use one of its subclasses.
 
     Args:
-        storage_path: folder to keep them in; made (0700) if it does not exist.
-        default: format of new clusters, or what tells it when it is needed; the first of :attr:`forms`
-            if None.
+        storage_path: storage directory, created with mode 0700 if missing.
+        default: format for new clusters, or a callable that returns it. Defaults to the first of
+            :attr:`forms`.
 
     Attributes:
-        forms: formats that are read.
+        forms: the formats that this repository reads.
 
     Raises:
-        ConfigurationError: there is no such format.
+        ConfigurationError: the format is unknown.
     """
 
     forms: tuple[str, ...] = ("yaml", "json", "pickle")
@@ -209,17 +207,17 @@ class DiskRepository(_StoreRepository):
     def __init__(self, storage_path: str, default: str | Callable[[], str] | None = None) -> None:
         from elasticluster.state.store import DiskStore
 
-        self.storage_path = os.path.abspath(os.path.expanduser(storage_path))  # noqa: PTH100, PTH111 - a string is documented
+        self.storage_path = os.path.abspath(os.path.expanduser(storage_path))  # noqa: PTH100, PTH111 - the API promises a str
         self._disk = DiskStore(self.storage_path, self.forms, default)
         super().__init__(self._disk)
 
     @property
     def place(self) -> str:
-        """Where clusters are remembered: the folder's path."""
+        """Path of the storage directory."""
         return self.storage_path
 
     def storage_file(self, name: str) -> str | None:
-        """Return the path of the file that a cluster is in; None if it is not stored here."""
+        """Return the path of a cluster's state file, or None if the cluster is not stored here."""
         from elasticluster.state.formats import SUFFIXES
 
         paths = (Path(self.storage_path, f"{name}{SUFFIXES[form]}") for form in self.forms)
@@ -228,78 +226,77 @@ class DiskRepository(_StoreRepository):
     def migrate_cluster(
         self, cluster: Cluster | str, to: str | None = None, *, dry_run: bool = False
     ) -> Conversion:
-        """Bring the file of a cluster to the current version, and to a format.
+        """Atomically migrate a cluster's state file to the current version and the given format.
 
-        A crash at any moment leaves the cluster as it was or as it is to be. A file of the original
-        ElastiCluster is kept beside the new one.
+        A version 1.x file is backed up in the same directory.
 
         Args:
-            to: ``json``, ``yaml`` or ``pickle``; the format of new clusters if None.
-            dry_run: change nothing, only return what would be done.
+            to: ``json``, ``yaml`` or ``pickle``. Defaults to the format for new clusters.
+            dry_run: return the planned conversion without performing it.
 
         Raises:
-            ClusterNotFound: it is not stored here.
-            ConfigurationError: this repository has no such format.
-            ClusterLocked: another command works on the cluster.
+            ClusterNotFound: the cluster does not exist.
+            ConfigurationError: this repository does not support the format.
+            ClusterLocked: another command has locked the cluster.
         """
         name = cluster if isinstance(cluster, str) else cluster.name
         return self._disk.convert(name, to, dry_run=dry_run)
 
 
 class JsonRepository(DiskRepository):
-    """Remembers each cluster in a JSON file and a journal."""
+    """Stores each cluster in a JSON file and a journal."""
 
     forms = ("json",)
 
 
 class YamlRepository(DiskRepository):
-    """Remembers each cluster in a YAML file and a journal."""
+    """Stores each cluster in a YAML file and a journal."""
 
     forms = ("yaml",)
 
 
 class PickleRepository(DiskRepository):
-    """Remembers each cluster in a pickle and a journal.
+    """Stores each cluster in a pickle file and a journal.
 
-    The pickle holds texts, numbers, lists and tables, and no object is made when it is read.
+    The pickle contains only plain data, and loading it never executes code.
     """
 
     forms = ("pickle",)
 
 
 ClusterRepository = PickleRepository
-"""The name of :class:`PickleRepository` in 2016."""
+"""Legacy alias of :class:`PickleRepository`."""
 
 
 def migrate_cluster(cluster: Cluster) -> Cluster:
-    """Return a loaded cluster as it is: whatever has stored it, reading brings it up to date."""
+    """Return the cluster unchanged; clusters are now migrated when they are loaded."""
     return cluster
 
 
 class MultiDiskRepository(DiskRepository):
-    """Reads clusters in all formats; a stored cluster keeps its own.
+    """Reads clusters in all formats and saves each in its existing format.
 
     Args:
-        storage_path: folder to keep them in; made (0700) if it does not exist.
-        default_store: format of new clusters, ``yaml``, ``json`` or ``pickle``, or what tells it when it
-            is needed.
+        storage_path: storage directory, created with mode 0700 if missing.
+        default_store: format for new clusters (``yaml``, ``json`` or ``pickle``), or a callable that returns
+            it.
 
     Raises:
-        ConfigurationError: there is no such format.
+        ConfigurationError: the format is unknown.
     """
 
     def __init__(self, storage_path: str, default_store: str | Callable[[], str] = "yaml") -> None:
         super().__init__(storage_path, default_store)
 
 
-class _Bridge(ClusterFiles):
-    """Lets the engine write to a third party's repository, which keeps no files."""
+class _RepositoryAdapter(ClusterFiles):
+    """Adapts a third-party repository to the engine's store interface."""
 
     def __init__(self, repository: AbstractClusterRepository) -> None:
         path = getattr(repository, "storage_path", None)
         super().__init__(Path(path).expanduser().absolute() if path else None)
         if path:
-            self.make_folder()
+            self.ensure_directory()
         self._repository = repository
 
     def names(self) -> list[str]:
@@ -318,7 +315,7 @@ class _Bridge(ClusterFiles):
 
     def delete(self, name: str) -> None:
         self.delete_files(name)
-        with suppress(ClusterNotFound, KeyError):  # forgotten already
+        with suppress(ClusterNotFound, KeyError):  # already deleted
             self._repository.delete(self._repository.get(name))
 
     def lock(self, name: str) -> AbstractContextManager[None]:
@@ -326,26 +323,26 @@ class _Bridge(ClusterFiles):
 
 
 def warn_of_machines(store: ClusterStore) -> None:
-    """Say what is being forgotten although it goes on running."""
+    """Warn about clusters that still have instances when an in-memory store is discarded."""
     for name in store.names():
         count = sum(node.instance_id is not None for node in store.load(name).nodes)
         if count:
             _log.warning(
-                "Cluster '%s' was only in memory and is forgotten now, but %d instances go on running.",
+                "Discarding the in-memory record of cluster '%s'; %d instances are still running.",
                 name,
                 count,
             )
 
 
-def _machine() -> str:
-    """Return what tells this machine from others of its name, as systemd keeps it; empty elsewhere."""
+def _read_machine_id() -> str:
+    """Return the systemd machine ID, or an empty string if there is none."""
     try:
         return Path("/etc/machine-id").read_text(encoding="ascii").strip()
     except (OSError, UnicodeDecodeError):
         return ""
 
 
-def _user() -> str:
+def _current_user() -> str:
     try:
         return getpass.getuser()
     except (KeyError, OSError):  # no entry in the user database, as in some containers

@@ -1,4 +1,4 @@
-"""A repository in a database."""
+"""Database-backed cluster repository."""
 
 from __future__ import annotations
 
@@ -15,45 +15,44 @@ if TYPE_CHECKING:
 
 
 class SqlRepository(_StoreRepository):
-    """Remembers clusters in a database, for all programs that use it; needs the extra ``sql``.
+    """Stores clusters in a database. Requires the ``sql`` extra.
 
-    SQLite keeps them in a file, for one user. PostgreSQL shares them: two commands, wherever they run, never
-    work on the same cluster at the same time. Generated private keys stay out of the database, in
-    `storage_path`; from another computer such a cluster can be listed and stopped, but not logged in to.
-    What the record of a cluster holds is in it: passwords of its services and the arguments of providers.
+    SQLite is for a single user. PostgreSQL can be shared, and locks clusters across hosts. Generated private
+    keys stay in `storage_path`, so other hosts can list and stop such a cluster but cannot log in to it. The
+    database does contain service passwords and provider arguments.
 
     Args:
-        url: ``sqlite:///PATH`` or ``postgresql://USER@HOST/DATABASE``, as SQLAlchemy writes them.
-        storage_path: folder of this computer for keys, known hosts and traces; made (0700) on first use.
-            If None it is ``~/.elasticluster/databases/…``, a folder for each database.
+        url: a SQLAlchemy URL, ``sqlite:///PATH`` or ``postgresql://USER@HOST/DATABASE``.
+        storage_path: local directory for keys, known-hosts files and traces, created with mode 0700 on first
+            use. Defaults to a per-database directory under ``~/.elasticluster/databases``.
 
     Raises:
-        ConfigurationError: it is no such URL, or SQLAlchemy or a driver is missing.
+        ConfigurationError: the URL is invalid, or SQLAlchemy or the driver is not installed.
     """
 
     def __init__(self, url: str, storage_path: str | None = None) -> None:
-        self._sql = _open(url, storage_path)
+        self._sql = _open_store(url, storage_path)
         self.storage_path = str(self._sql.path)
         super().__init__(self._sql)
 
     @property
     def place(self) -> str:
-        """Where clusters are remembered: the database's URL, without a password."""
+        """The database URL, without the password."""
         return self._sql.place
 
     def get(self, name: str) -> Cluster:
-        """Return the cluster of that name; this computer learns its present host keys and addresses.
+        """Load a cluster and refresh its local known-hosts file.
 
-        While a command works on the cluster, the known hosts are left to that: it may know more than what it
-        has stored so far.
+        An existing file is left unchanged while another command holds the lock, because it may be newer than
+        the stored record.
 
         Raises:
-            ClusterNotFound: there is none.
+            ClusterNotFound: the cluster does not exist.
         """
         from elasticluster.ssh.hostkeys import write_known_hosts
 
         cluster = super().get(name)
-        if not _knows_less(cluster):
+        if not _has_stale_known_hosts(cluster):
             return cluster
         if not Path(cluster.known_hosts_file).exists():
             write_known_hosts(cluster.record, cluster.known_hosts_file)
@@ -66,31 +65,31 @@ class SqlRepository(_StoreRepository):
     def migrate_cluster(
         self, cluster: Cluster | str, to: str | None = None, *, dry_run: bool = False
     ) -> NoReturn:
-        """Refuse: there are no files to convert.
+        """Raise an error, because only state files can be migrated.
 
         Raises:
             UsageError: always.
         """
         raise UsageError(
-            f"Clusters in {self.place} have no files that could be converted.",
-            hint="They are brought to the present version when they are next written.",
+            f"Clusters in the database {self.place} do not need to be migrated.",
+            hint="They are upgraded automatically the next time they are saved.",
         )
 
 
-def _knows_less(cluster: Cluster) -> bool:
-    """Return whether the known hosts are not those of the record: another computer may have changed that."""
+def _has_stale_known_hosts(cluster: Cluster) -> bool:
+    """Return whether the known-hosts file differs from the record, which another host may have updated."""
     from elasticluster.ssh.hostkeys import known_hosts
 
-    path, wanted = Path(cluster.known_hosts_file), known_hosts(cluster.record)
-    return wanted != (path.read_bytes() if path.exists() else b"")
+    path, expected = Path(cluster.known_hosts_file), known_hosts(cluster.record)
+    return expected != (path.read_bytes() if path.exists() else b"")
 
 
-def _open(url: str, storage_path: str | None) -> SqlStore:
+def _open_store(url: str, storage_path: str | None) -> SqlStore:
     try:
         from elasticluster.state.sql import SqlStore
     except ModuleNotFoundError as exc:
         raise ConfigurationError(
-            f"To keep clusters in a database, the Python package {exc.name} is needed.",
+            f"Storing clusters in a database requires the Python package {exc.name}.",
             hint="Install it, or ElastiCluster with its extra `sql`.",
         ) from exc
     return SqlStore(url, storage_path)

@@ -1,4 +1,4 @@
-"""Connections for users: command lines for OpenSSH's own programs, and a Paramiko client for programs."""
+"""Build OpenSSH command lines and configuration for users, and Paramiko clients for the Python API."""
 
 from __future__ import annotations
 
@@ -22,21 +22,23 @@ if TYPE_CHECKING:
 
 _SSH_OPTIONS = "1246AaB:b:C:c:D:E:e:F:fGgI:i:J:Kkl:L:m:MNnO:o:P:p:Q:qR:S:sTtVvW:w:XxYy"
 _SFTP_OPTIONS = "1246AaB:b:Cc:D:F:fhi:J:l:No:P:pqR:rS:s:vX:"
-"""Options of ``ssh`` and ``sftp``, from their manual pages (9.9); a colon follows those with a value."""
+"""getopt strings for ``ssh`` and ``sftp``, from the OpenSSH 9.9 manual pages."""
 
 _EXPLICIT_DEFAULTS = {
-    "ProxyCommand": "none",  # and no ProxyJump either
-    "ControlPath": "none",  # one without port or gateway in its name would lead to another node
+    "ProxyCommand": "none",  # also disables ProxyJump
+    "ControlPath": "none",  # a path without the port or gateway could reuse another node's connection
     "AddressFamily": "any",
     "PubkeyAuthentication": "yes",
     "PreferredAuthentications": "publickey,keyboard-interactive,password",
     "UpdateHostKeys": "no",
     "RemoteCommand": "none",
     "RequestTTY": "auto",
-    "PermitLocalCommand": "no",  # its output would be taken for the node's
+    "PermitLocalCommand": "no",  # local output would be mixed with the node's
 }
-"""What each block says so that a later ``Host *`` of the user does not. OpenSSH 8.0 knows them all: it would
-refuse a whole file for one that it does not know."""
+"""Set in every block to override a later ``Host *`` in the user's configuration.
+
+Use only options that OpenSSH 8.0 supports: one unknown option invalidates the whole file.
+"""
 
 _log = logging.getLogger(__name__)
 
@@ -45,9 +47,9 @@ def ssh_command(target: SshTarget, known_hosts: str, args: Sequence[str] = ()) -
     """Return the command line that opens a shell on a node, or runs a command there.
 
     Args:
-        args: what the user gave: options of ``ssh``, which win over ours, then a command.
+        args: ``ssh`` options, which override the defaults, followed by an optional command.
     """
-    options, command = _split("ssh", args, _SSH_OPTIONS)
+    options, command = _split_options("ssh", args, _SSH_OPTIONS)
     return [
         "ssh",
         *connection_options(target, known_hosts, given=options),
@@ -60,64 +62,64 @@ def sftp_command(target: SshTarget, known_hosts: str, args: Sequence[str] = ()) 
     """Return the command line that opens a file-transfer session with a node.
 
     Args:
-        args: what the user gave: options of ``sftp``, then at most one path on the node.
+        args: ``sftp`` options, followed by at most one remote path.
     """
-    options, paths = _split("sftp", args, _SFTP_OPTIONS)
+    options, paths = _split_options("sftp", args, _SFTP_OPTIONS)
     if len(paths) > 1:
         raise UsageError(
-            f"sftp takes at most one path on the node, got {len(paths)}: {' '.join(paths)}.",
-            hint="To run several commands, give them on standard input or with `-b FILE`.",
+            f"sftp takes at most one remote path, got {len(paths)}: {' '.join(paths)}.",
+            hint="To run several commands, pass them on standard input or with `-b FILE`.",
         )
     host = f"[{target.host}]" if ":" in target.host else target.host
-    place = f"{target.user}@{host}" + (f":{paths[0]}" if paths else "")
-    return ["sftp", *connection_options(target, known_hosts, given=options), place]
+    remote = f"{target.user}@{host}" + (f":{paths[0]}" if paths else "")
+    return ["sftp", *connection_options(target, known_hosts, given=options), remote]
 
 
-def _split(program: str, args: Sequence[str], letters: str) -> tuple[list[str], list[str]]:
-    """Return the options in `args`, and what follows them."""
+def _split_options(program: str, args: Sequence[str], optstring: str) -> tuple[list[str], list[str]]:
+    """Split `args` into options and positional arguments."""
     try:
-        found, rest = getopt.getopt(list(args), letters)
+        found, rest = getopt.getopt(list(args), optstring)
     except getopt.GetoptError as exc:
         raise UsageError(f"{program}: {exc.msg}.", hint=f"See `man {program}` for its options.") from exc
     return [word for option, value in found for word in (option, value) if word], rest
 
 
 def config_block(target: SshTarget, known_hosts: str, aliases: Sequence[str]) -> str:
-    """Return the lines for OpenSSH's configuration by which its programs log in to a node as ours do."""
-    place = {"HostName": target.host.replace("%", "%%"), "Port": str(target.port), "User": target.user}
-    values = place | _EXPLICIT_DEFAULTS | settings(target, known_hosts)
+    """Return an ssh_config ``Host`` block with the settings that ElastiCluster uses for a node."""
+    endpoint = {"HostName": target.host.replace("%", "%%"), "Port": str(target.port), "User": target.user}
+    values = endpoint | _EXPLICIT_DEFAULTS | settings(target, known_hosts)
     for name, value in values.items():
         if "\n" in value:
             raise UsageError(
-                f"The {name} of node {target.name} has several lines, "
-                "which a configuration file of OpenSSH cannot hold."
+                f"The {name} setting of node {target.name} contains a newline, "
+                "which is not allowed in an OpenSSH configuration file."
             )
     lines = [f"    {name} {value}" for name, value in values.items()]
     return "\n".join([f"Host {' '.join(aliases)}", *lines, ""])
 
 
 def paramiko_client(target: SshTarget, known_hosts: str | None = None) -> paramiko.SSHClient | None:
-    """Log in to a node; without pinned host keys, here or in `known_hosts`, the one shown is accepted.
+    """Log in to a node. If no host key is pinned, any host key is accepted.
 
     Args:
-        known_hosts: path of a file with further host keys to accept.
+        known_hosts: path of a file with additional pinned host keys.
 
     Returns:
-        a connected client, which the caller closes; None if it did not work (the log says why).
+        a connected client that the caller must close, or None on failure (the reason is logged).
     """
     import paramiko
 
     class Client(paramiko.SSHClient):
         def __init__(self, transport: paramiko.Transport) -> None:
             super().__init__()
-            self._transport = transport  # instead of `connect`, which tries other keys and knows no gateways
+            self._transport = transport  # bypass `connect`, which tries other keys and ignores gateways
 
         def close(self) -> None:
             super().close()
             stack.close()
 
     if known_hosts is not None:
-        target = _knowing(target, read_known_hosts(known_hosts))
+        target = _add_host_keys(target, read_known_hosts(known_hosts))
     stack = contextlib.ExitStack()
     try:
         client = Client(stack.enter_context(logged_in(target, first_contact=True)))
@@ -128,8 +130,8 @@ def paramiko_client(target: SshTarget, known_hosts: str | None = None) -> parami
     return client
 
 
-def _knowing(target: SshTarget, known: Mapping[str, tuple[str, ...]]) -> SshTarget:
-    """Return a target, and its gateway, with further host keys to accept."""
+def _add_host_keys(target: SshTarget, known: Mapping[str, tuple[str, ...]]) -> SshTarget:
+    """Add the matching known-hosts keys to a target and its gateway."""
     found = (*known.get(target.name, ()), *known.get(place(target.host, target.port), ()))
-    via = _knowing(target.via, known) if target.via else None
+    via = _add_host_keys(target.via, known) if target.via else None
     return replace(target, host_keys=(*target.host_keys, *found), via=via)

@@ -15,11 +15,11 @@ from typing import IO, Any
 from elasticluster.engine.proxy import filled_in
 from elasticluster.model import Failure, Layer, SshTarget
 
-_PROXY_GRACE = 0.5  # seconds in which a proxy command that has closed its output may end
+_PROXY_GRACE = 0.5  # seconds to wait for a proxy command to exit after it closes its output
 
 
 class SshError(Exception):
-    """A node cannot be reached, or does not let us log in."""
+    """Connecting or logging in to a node failed."""
 
     def __init__(self, failure: Failure) -> None:
         super().__init__(str(failure))
@@ -28,7 +28,7 @@ class SshError(Exception):
 
 @dataclass(slots=True, eq=False)
 class Connection:
-    """A stream of bytes to a target, and the proxy command that it goes through, if there is one."""
+    """A socket connected to a target, with its proxy process if there is one."""
 
     target: SshTarget
     socket: socket.socket
@@ -36,7 +36,7 @@ class Connection:
     proxy_errors: IO[bytes] | None = None
 
     def close(self) -> None:
-        """End the connection and the proxy command; may be called again."""
+        """Close the socket and kill the proxy command. Safe to call more than once."""
         self.socket.close()
         if self.proxy and self.proxy.returncode is None:
             # macOS raises PermissionError if the proxy has exited but has not been reaped.
@@ -47,19 +47,19 @@ class Connection:
             self.proxy_errors.close()
 
     def error(self, layer: Layer, message: str) -> SshError:
-        """Return the error for what failed; it ends with the last line that the proxy command wrote."""
+        """Build an error that includes the last line of the proxy command's stderr."""
         output = self._proxy_output()
         last = f" (proxy command: {output.splitlines()[-1]})" if output else ""
         return ssh_error(self.target, layer, f"{message}{last}", evidence=output)
 
     def wait_for_ssh(self, deadline: float) -> None:
-        """Wait until the server begins to speak; what it says stays in the socket, for the login.
+        """Wait for the server's first byte without consuming it.
 
         Raises:
-            SshError: it does not until the deadline, in seconds of :func:`time.monotonic`.
+            SshError: nothing arrived before `deadline`, a :func:`time.monotonic` value.
         """
         limit = f"within {self.target.timeout:g} s"
-        self.socket.settimeout(_remaining(deadline))
+        self.socket.settimeout(_seconds_until(deadline))
         with contextlib.suppress(ConnectionError):
             try:
                 if self.socket.recv(1, socket.MSG_PEEK):
@@ -67,21 +67,21 @@ class Connection:
             except TimeoutError as exc:
                 if self.proxy:
                     raise self.error(
-                        Layer.PROXY, f"did not answer through the proxy command {limit}"
+                        Layer.PROXY, f"did not respond through the proxy command {limit}"
                     ) from exc
-                message = f"accepts connections, but SSH did not answer {limit}"
+                message = f"accepted the connection but sent no SSH banner {limit}"
                 raise self.error(Layer.TIMED_OUT, message) from exc
         if self.proxy:
-            raise self._proxy_ended(self.proxy)
-        raise self.error(Layer.REFUSED, "closed the connection before SSH answered")
+            raise self._proxy_exit_error(self.proxy)
+        raise self.error(Layer.REFUSED, "closed the connection before sending an SSH banner")
 
-    def _proxy_ended(self, proxy: subprocess.Popen[bytes]) -> SshError:
+    def _proxy_exit_error(self, proxy: subprocess.Popen[bytes]) -> SshError:
         end = "closed its output"
         with contextlib.suppress(subprocess.TimeoutExpired):
-            end = f"ended with status {proxy.wait(_PROXY_GRACE)}"
+            end = f"exited with status {proxy.wait(_PROXY_GRACE)}"
         output = self._proxy_output()
         last = f": {output.splitlines()[-1]}" if output else ""
-        message = f"was not reached: `{filled_in(self.target)}` {end}{last}"
+        message = f"is unreachable: `{filled_in(self.target)}` {end}{last}"
         return ssh_error(self.target, Layer.PROXY, message, evidence=output)
 
     def _proxy_output(self) -> str:
@@ -100,29 +100,29 @@ def ssh_error(target: SshTarget, layer: Layer, message: str, evidence: str = "")
 
 
 def connect(target: SshTarget) -> Connection:
-    """Connect to a target directly or through its proxy command, and wait until SSH answers.
+    """Connect to a target, directly or through its proxy command, and wait for the SSH banner.
 
     Raises:
-        SshError: it does not within the target's `timeout`.
+        SshError: the connection failed or exceeded the target's `timeout`.
     """
     deadline = time.monotonic() + target.timeout
     if target.proxy_command:
-        return _answering(_through_proxy(target), deadline)
+        return _await_banner(_connect_via_proxy(target), deadline)
     try:
         found = socket.getaddrinfo(target.host, target.port, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError) as exc:
-        reason = getattr(exc, "strerror", None) or "it is not a host name"
-        message = f"'{target.host}' has no address: {reason}"
+        reason = getattr(exc, "strerror", None) or "invalid host name"
+        message = f"cannot resolve '{target.host}': {reason}"
         raise SshError(Failure(layer=Layer.NO_ADDRESS, message=message)) from exc
     *others, last = [address[:2] for *_, address in found]
     for address in others:
         with contextlib.suppress(SshError):
-            return _answering(_directly(target, address, deadline), deadline)
-    return _answering(_directly(target, last, deadline), deadline)
+            return _await_banner(_connect_directly(target, address, deadline), deadline)
+    return _await_banner(_connect_directly(target, last, deadline), deadline)
 
 
-def _answering(connection: Connection, deadline: float) -> Connection:
-    """Return a connection once SSH has answered; close any other."""
+def _await_banner(connection: Connection, deadline: float) -> Connection:
+    """Wait for the SSH banner, closing the connection on failure."""
     try:
         connection.wait_for_ssh(deadline)
     except BaseException:
@@ -131,39 +131,41 @@ def _answering(connection: Connection, deadline: float) -> Connection:
     return connection
 
 
-def _directly(target: SshTarget, address: Any, deadline: float) -> Connection:
+def _connect_directly(target: SshTarget, address: Any, deadline: float) -> Connection:
     try:
-        return Connection(target, socket.create_connection(address, _remaining(deadline)))
+        return Connection(target, socket.create_connection(address, _seconds_until(deadline)))
     except TimeoutError as exc:
-        message = f"cannot be reached within {target.timeout:g} s"
+        message = f"did not respond within {target.timeout:g} s"
         raise ssh_error(target, Layer.TIMED_OUT, message) from exc
     except ConnectionRefusedError as exc:
-        raise ssh_error(target, Layer.REFUSED, "refuses connections") from exc
+        raise ssh_error(target, Layer.REFUSED, "refused the connection") from exc
     except OSError as exc:
-        raise ssh_error(target, Layer.TIMED_OUT, f"cannot be reached: {exc.strerror}") from exc
+        raise ssh_error(target, Layer.TIMED_OUT, f"is unreachable: {exc.strerror}") from exc
 
 
-def _through_proxy(target: SshTarget) -> Connection:
+def _connect_via_proxy(target: SshTarget) -> Connection:
     """Start the target's proxy command and connect to it.
 
-    It talks to one end of a pair of sockets, so that this connection is like any other. It ends when we do,
-    as its standard input is closed then.
+    A socket pair lets callers treat the proxy as an ordinary socket. When this process exits, the proxy sees
+    EOF on standard input and exits too.
     """
     try:
-        ours, theirs = socket.socketpair()
+        parent_end, child_end = socket.socketpair()
         errors = tempfile.TemporaryFile()  # noqa: SIM115 - closed with the connection
-        with theirs:
+        with child_end:
             proxy = subprocess.Popen(
                 ["/bin/sh", "-c", f"exec {filled_in(target)}"],
-                stdin=theirs.fileno(),
-                stdout=theirs.fileno(),
+                stdin=child_end.fileno(),
+                stdout=child_end.fileno(),
                 stderr=errors,
                 process_group=0,
             )
     except OSError as exc:
-        raise ssh_error(target, Layer.PROXY, f"cannot be tried: {exc.strerror}") from exc
-    return Connection(target, ours, proxy, errors)
+        raise ssh_error(
+            target, Layer.PROXY, f"is unreachable: cannot start the proxy: {exc.strerror}"
+        ) from exc
+    return Connection(target, parent_end, proxy, errors)
 
 
-def _remaining(deadline: float) -> float:
+def _seconds_until(deadline: float) -> float:
     return max(0.001, deadline - time.monotonic())

@@ -1,4 +1,4 @@
-"""Logging in over an open connection with Paramiko, and running commands there."""
+"""Authenticate and run commands over an open connection with Paramiko."""
 
 from __future__ import annotations
 
@@ -18,41 +18,41 @@ if TYPE_CHECKING:
     import paramiko
 
 LOG = "elasticluster.ssh.paramiko"
-"""Logger that Paramiko writes to on our behalf."""
+"""Name of the logger for Paramiko transports."""
 
 
 def load_key(path: str) -> paramiko.PKey | None:
-    """Return a private key; None if only an SSH agent can use it.
+    """Load a private key, or return None if the SSH agent must supply it.
 
-    So it is where the key is protected by a passphrase, `path` is that of a public key, or it is empty.
+    The agent is needed if the key is encrypted, or if `path` is empty or points to a public key.
 
     Raises:
-        SshError: the file cannot be read, or is no key.
+        SshError: the file is unreadable or is not a valid key.
     """
     import paramiko
     from paramiko.pkey import UnknownKeyType
 
-    if not path or _public_half(path):
+    if not path or _read_public_key(path):
         return None
     try:
         return paramiko.PKey.from_path(path)
-    except (TypeError, paramiko.PasswordRequiredException):  # how `cryptography` says "protected"
+    except (TypeError, paramiko.PasswordRequiredException):  # cryptography raises TypeError if encrypted
         return None
     except OSError as exc:
         reason = exc.strerror or str(exc)
     except (ValueError, paramiko.SSHException, UnknownKeyType) as exc:
         reason = str(exc)
-    raise SshError(Failure(layer=Layer.LOGIN, message=f"the private key {path} cannot be used: {reason}"))
+    raise SshError(Failure(layer=Layer.LOGIN, message=f"cannot load the private key {path}: {reason}"))
 
 
 @contextlib.contextmanager
 def session(connection: Connection) -> Iterator[paramiko.Transport]:
-    """Agree on encryption and check the host key; close the connection in the end.
+    """Perform the key exchange and verify the host key; close the connection on exit.
 
-    Each step may take the target's `timeout`.
+    The target's `timeout` applies to each step separately.
 
     Raises:
-        SshError: the host is not the pinned one, or breaks off, here or within the ``with`` block.
+        SshError: the host key does not match, or the connection fails, including inside the ``with`` block.
     """
     import paramiko
     from paramiko.ssh_exception import IncompatiblePeer
@@ -60,54 +60,56 @@ def session(connection: Connection) -> Iterator[paramiko.Transport]:
     target = connection.target
     transport = paramiko.Transport(connection.socket)
     transport.set_log_channel(LOG)
-    # `start_client` is to run out first: what Paramiko says of the others sounds like a host without SSH.
+    # Let `start_client` time out first: Paramiko reports these timeouts as if the host had no SSH server.
     transport.banner_timeout = transport.handshake_timeout = 2 * target.timeout
     transport.auth_timeout = target.timeout
     try:
         _prefer_pinned(transport, target)
         transport.start_client(timeout=target.timeout)
         if not transport.initial_kex_done:
-            raise connection.error(Layer.TIMED_OUT, f"did not agree on keys within {target.timeout:g} s")
+            raise connection.error(
+                Layer.TIMED_OUT, f"did not finish key exchange within {target.timeout:g} s"
+            )
         _check_host_key(transport, connection)
         yield transport
     except IncompatiblePeer as exc:
-        raise connection.error(Layer.LOGIN, f"speaks no SSH that can be used: {exc}") from exc
+        raise connection.error(Layer.LOGIN, f"runs an incompatible SSH server: {exc}") from exc
     except (paramiko.SSHException, EOFError, OSError) as exc:
-        raise _broken_off(connection, exc) from exc
+        raise _translate_error(connection, exc) from exc
     finally:
-        hang_up(transport, connection)
+        disconnect(transport, connection)
 
 
-def hang_up(transport: paramiko.Transport, connection: Connection) -> None:
+def disconnect(transport: paramiko.Transport, connection: Connection) -> None:
     """Close a connection, and wait for its thread to end."""
-    transport.packetizer.complete_handshake()  # else the timer of a failed one runs on
+    transport.packetizer.complete_handshake()  # cancel the timer left by a failed handshake
     transport.close()
     connection.close()
     transport.join(connection.target.timeout)
 
 
 def host_key(transport: paramiko.Transport) -> str:
-    """Return the host key that was shown, as ``"TYPE BASE64"``."""
+    """Return the server's host key as ``"TYPE BASE64"``."""
     key = transport.get_remote_server_key()
     return f"{key.get_name()} {key.get_base64()}"
 
 
-def _broken_off(connection: Connection, exc: Exception) -> SshError:
-    if _too_late(exc):
-        return connection.error(Layer.TIMED_OUT, f"did not go on within {connection.target.timeout:g} s")
+def _translate_error(connection: Connection, exc: Exception) -> SshError:
+    if _is_timeout(exc):
+        return connection.error(Layer.TIMED_OUT, f"stopped responding for {connection.target.timeout:g} s")
     if "protocol banner" in str(exc):
-        return connection.error(Layer.REFUSED, "answers, but does not speak SSH")
+        return connection.error(Layer.REFUSED, "responded, but is not an SSH server")
     reason = str(exc) or "the connection was closed"
-    return connection.error(Layer.REFUSED, f"broke off SSH: {reason}")
+    return connection.error(Layer.REFUSED, f"dropped the SSH connection: {reason}")
 
 
-def _too_late(exc: Exception) -> bool:
-    """Return whether time was up; Paramiko says so in its messages only."""
+def _is_timeout(exc: Exception) -> bool:
+    """Detect a timeout, which Paramiko indicates only in the message text."""
     return isinstance(exc, TimeoutError) or "timeout" in str(exc).lower()
 
 
 def _prefer_pinned(transport: paramiko.Transport, target: SshTarget) -> None:
-    """Ask for a host key of a pinned type first; any other the host would show is a mismatch."""
+    """Negotiate pinned host key types first, because any other type would cause a mismatch."""
     options = transport.get_security_options()
     pinned = {key.split()[0] for key in target.host_keys if key.strip()}
     wanted = [kind for kind in options.key_types if _key_type(kind) in pinned]
@@ -115,43 +117,43 @@ def _prefer_pinned(transport: paramiko.Transport, target: SshTarget) -> None:
 
 
 def _key_type(algorithm: str) -> str:
-    """Return the type of the keys that sign with an algorithm (RFC 8332 gives RSA keys new ones)."""
+    """Map a signature algorithm to its key type; RSA keys have several algorithms (RFC 8332)."""
     return "ssh-rsa" if algorithm.startswith("rsa-sha2-") else algorithm
 
 
 def _check_host_key(transport: paramiko.Transport, connection: Connection) -> None:
     pinned = connection.target.host_keys
-    shown = host_key(transport)
-    if pinned and shown not in pinned:
+    actual = host_key(transport)
+    if pinned and actual not in pinned:
         known = ", ".join(fingerprint(key) for key in pinned)
         raise connection.error(
             Layer.HOST_KEY,
-            f"shows host key {fingerprint(shown)}, but {known} is pinned for {connection.target.name}: "
-            "another machine answers at this address",
+            f"presented host key {fingerprint(actual)}, but {known} is pinned for {connection.target.name}: "
+            "a different host may be using this address",
         )
 
 
 def authenticate(transport: paramiko.Transport, connection: Connection, key: paramiko.PKey | None) -> None:
-    """Log in with a private key; without one, with the SSH agent's key that the target names, or any.
+    """Authenticate with `key`, or through the SSH agent if `key` is None.
 
     Raises:
-        SshError: the host does not let the user in, or there is no key to try.
-        paramiko.SSHException: the host breaks off.
+        SshError: authentication failed, or no key is available.
+        paramiko.SSHException: the connection was lost.
     """
     target = connection.target
     with contextlib.ExitStack() as stack:
-        keys = [key] if key else _agent_keys(stack, connection)
-        if any(_lets_in(transport, connection, candidate) for candidate in keys):
+        keys = [key] if key else _select_agent_keys(stack, connection)
+        if any(_try_key(transport, connection, candidate) for candidate in keys):
             return
-    name = f"key {target.key_path}" if target.key_path else "any key of the SSH agent"
+    name = f"key {target.key_path}" if target.key_path else "the SSH agent's keys"
     raise connection.error(
         Layer.LOGIN,
-        f"does not let user {target.user} in with {name}: no such user there, or one that does not accept it",
+        f"rejected {name} for user {target.user}: the user does not exist or the key is not authorized",
     )
 
 
-def _lets_in(transport: paramiko.Transport, connection: Connection, key: paramiko.PKey) -> bool:
-    """Return whether a key lets the user in; another one may be tried if not."""
+def _try_key(transport: paramiko.Transport, connection: Connection, key: paramiko.PKey) -> bool:
+    """Return whether the server accepts a key; raise an error if no further key can be tried."""
     import paramiko
 
     user = connection.target.user
@@ -159,34 +161,38 @@ def _lets_in(transport: paramiko.Transport, connection: Connection, key: paramik
         transport.auth_publickey(user, key)
     except paramiko.BadAuthenticationType as exc:
         offered = ", ".join(exc.allowed_types)
-        raise connection.error(Layer.LOGIN, f"takes no keys from {user}, only: {offered}") from exc
+        raise connection.error(
+            Layer.LOGIN, f"does not allow public key authentication for {user}, only: {offered}"
+        ) from exc
     except paramiko.AuthenticationException as exc:
-        if _too_late(exc):
+        if _is_timeout(exc):
             raise
         if not transport.is_active():
-            raise connection.error(Layer.LOGIN, f"broke off the login of user {user}: {exc}") from exc
+            raise connection.error(Layer.LOGIN, f"disconnected while authenticating {user}: {exc}") from exc
     return transport.is_authenticated()
 
 
-def _agent_keys(stack: contextlib.ExitStack, connection: Connection) -> list[paramiko.PKey]:
-    """Return the agent's keys that may let us in: only the one meant, where the target names one.
+def _select_agent_keys(stack: contextlib.ExitStack, connection: Connection) -> list[paramiko.PKey]:
+    """Return the agent key that matches the target, or all agent keys if the target specifies none.
 
-    Each login talks to the agent by itself, as one connection cannot be shared among threads.
+    Each login opens its own agent connection, because connections are not thread-safe.
 
     Raises:
-        SshError: there is no such key.
+        SshError: the agent has no suitable key.
     """
     target = connection.target
-    held = _held_by_agent(stack)
-    meant = _public_half(target.key_path, target.public_key_path, f"{target.key_path}.pub")
-    keys = [key for key in held if not target.key_path or key.get_base64() == meant]
+    agent_keys = _list_agent_keys(stack)
+    public_key = _read_public_key(target.key_path, target.public_key_path, f"{target.key_path}.pub")
+    keys = [key for key in agent_keys if not target.key_path or key.get_base64() == public_key]
     if not keys:
-        raise connection.error(Layer.LOGIN, f"was not tried: {_no_key(target.key_path, held, meant)}")
+        raise connection.error(
+            Layer.LOGIN, f"login skipped: {_explain_missing_key(target.key_path, agent_keys, public_key)}"
+        )
     return keys
 
 
-def _held_by_agent(stack: contextlib.ExitStack) -> Sequence[paramiko.PKey]:
-    """Return the keys that the SSH agent holds; none if there is no agent."""
+def _list_agent_keys(stack: contextlib.ExitStack) -> Sequence[paramiko.PKey]:
+    """Return the SSH agent's keys, or an empty sequence if no agent is running."""
     import paramiko
 
     try:
@@ -197,22 +203,22 @@ def _held_by_agent(stack: contextlib.ExitStack) -> Sequence[paramiko.PKey]:
     return agent.get_keys()
 
 
-def _no_key(path: str, held: Sequence[paramiko.PKey], meant: str) -> str:
-    if path and held and not meant:
-        return f"key {path} is protected by a passphrase, and no public half says which of the agent it is"
-    agent = "the SSH agent does not hold it" if held else "no SSH agent holds a key"
+def _explain_missing_key(path: str, agent_keys: Sequence[paramiko.PKey], public_key: str) -> str:
+    if path and agent_keys and not public_key:
+        return f"key {path} is protected by a passphrase; its public key is needed to find it in the agent"
+    agent = "it is not in the SSH agent" if agent_keys else "no SSH agent keys are available"
     if not path:
-        return f"no key file is given, and {agent}"
-    if _public_half(path):
-        return f"of key {path} there is no private half here, and {agent}; run `ssh-add PRIVATE_KEY`"
+        return f"no key file is configured, and {agent}"
+    if _read_public_key(path):
+        return f"the private key for {path} is not configured, and {agent}; run `ssh-add PRIVATE_KEY`"
     return f"key {path} is protected by a passphrase, and {agent}; run `ssh-add {path}`"
 
 
-def _public_half(*places: str) -> str:
-    """Return the BASE64 of the public key in the first of some files that holds one; empty if none does."""
-    for place in places:
+def _read_public_key(*paths: str) -> str:
+    """Return the Base64 data of the first public key in the given files, or an empty string."""
+    for path in paths:
         with contextlib.suppress(OSError, UnicodeDecodeError):
-            match Path(place).read_text(encoding="utf-8").split():
+            match Path(path).read_text(encoding="utf-8").split():
                 case [kind, base64, *_] if kind.startswith(("ssh-", "ecdsa-")):
                     return base64
     return ""
@@ -224,7 +230,7 @@ def run_command(
     """Run a shell command on a node, without a terminal and without input.
 
     Returns:
-        its exit status and output; None if it has not ended within so many seconds.
+        the exit status and output, or None on timeout.
     """
     deadline = time.monotonic() + seconds
     output = bytearray()
@@ -244,9 +250,9 @@ def run_command(
         return subprocess.CompletedProcess(command, channel.recv_exit_status(), bytes(output), errors)
 
 
-def _debugging(_record: logging.LogRecord) -> bool:
+def _is_debug_enabled(_record: logging.LogRecord) -> bool:
     return logging.getLogger("elasticluster").isEnabledFor(logging.DEBUG)
 
 
-# Paramiko logs what we report as failures once more, as errors with tracebacks.
-logging.getLogger(LOG).addFilter(_debugging)
+# Paramiko logs a traceback for each failure that we already report; show those only when debugging.
+logging.getLogger(LOG).addFilter(_is_debug_enabled)

@@ -1,4 +1,4 @@
-"""What the engine asks of nodes by SSH: logins on many of them at once, and commands."""
+"""Probe SSH logins concurrently and run remote commands for the engine."""
 
 from __future__ import annotations
 
@@ -18,32 +18,34 @@ from elasticluster.ssh.tunnel import logged_in, open_connections
 if TYPE_CHECKING:
     import paramiko
 
-_LOGINS = 32  # threads; a login mostly waits for the other side
+_MAX_LOGINS = 32  # threads; logins are I/O-bound
 
-_CONNECTIONS = 200
-"""At the same time; macOS allows a process 256 open files, and a gateway's sshd needs one for each."""
+_MAX_CONNECTIONS = 200
+"""Concurrent connection limit. macOS allows 256 open files, and a gateway's sshd needs one per connection."""
 
-_PROXIES = 10  # at the same time; sshd begins to refuse at ten connections that are not logged in yet
+_MAX_PROXIES = 10  # by default, sshd starts dropping connections once ten are unauthenticated
 
 
 class ParamikoProber:
-    """Finds out whether nodes let us in."""
+    """Checks whether nodes accept SSH logins."""
 
     def probe(self, targets: Sequence[SshTarget]) -> Mapping[str, ProbeResult]:
-        """Try every target once, all at the same time.
+        """Try to log in to each target once, concurrently.
 
-        Connecting, agreeing on keys, logging in and running a command may each take a target's `timeout`.
+        The target's `timeout` applies separately to connecting, key exchange, authentication and the test
+        command.
 
         Returns:
-            a result for each target, by the target's name. It holds the host key that was shown: one, of a
-            type that is pinned if any is.
+            results by target name. A successful result contains the one host key that the server presented.
         """
         results: dict[str, ProbeResult] = {}
         for batch in _batches(targets):
-            with open_connections(batch) as found:
-                connections = [one for one in found.values() if isinstance(one, Connection)]
+            with open_connections(batch) as attempts:
+                connections = [attempt for attempt in attempts.values() if isinstance(attempt, Connection)]
                 results |= {
-                    name: ProbeResult(failure=one) for name, one in found.items() if isinstance(one, Failure)
+                    name: ProbeResult(failure=attempt)
+                    for name, attempt in attempts.items()
+                    if isinstance(attempt, Failure)
                 }
                 results |= _log_in_all(connections)
         return {target.name: results[target.name] for target in targets}
@@ -56,25 +58,25 @@ class ParamikoProber:
         """Run a shell command on a node, without a terminal and without input; return its standard output."""
         try:
             with logged_in(target) as transport:
-                done = run_command(transport, command, seconds)
+                result = run_command(transport, command, seconds)
         except SshError as exc:
             raise ReadinessError(f"node {target.name}: {exc.failure.message}") from exc
-        if done is None:
-            raise ReadinessError(f"node {target.name} gave no answer within {seconds:g} s")
-        if done.returncode:
-            errors = done.stderr.decode(errors="replace").strip().splitlines()
-            reason = errors[-1].strip() if errors else f"exit status {done.returncode}"
+        if result is None:
+            raise ReadinessError(f"node {target.name} did not respond within {seconds:g} s")
+        if result.returncode:
+            errors = result.stderr.decode(errors="replace").strip().splitlines()
+            reason = errors[-1].strip() if errors else f"exit status {result.returncode}"
             raise ReadinessError(f"node {target.name}: {reason}")
-        return done.stdout.decode(errors="replace")
+        return result.stdout.decode(errors="replace")
 
 
 def answers(target: SshTarget) -> bool:
-    """Return whether a target's address still shows one of its pinned host keys; does not log in."""
+    """Return whether the target still presents a pinned host key, without logging in."""
     direct = not (target.proxy_command or target.via)
     if target.host_keys and direct and shutil.which("ssh-keyscan"):
-        return _shows_pinned_key(target)
-    with open_connections([target]) as found:
-        connection = found[target.name]
+        return _scan_for_pinned_key(target)
+    with open_connections([target]) as attempts:
+        connection = attempts[target.name]
         if isinstance(connection, Failure):
             return False
         try:
@@ -84,35 +86,35 @@ def answers(target: SshTarget) -> bool:
             return False
 
 
-def _shows_pinned_key(target: SshTarget) -> bool:
-    """Ask by OpenSSH's own program: loading Paramiko takes longer than all else that `ssh` does."""
+def _scan_for_pinned_key(target: SshTarget) -> bool:
+    """Check the host key with ssh-keyscan; importing Paramiko would dominate the `ssh` command's startup."""
     kind = target.host_keys[0].split()[0]
     short = "ecdsa" if kind.startswith("ecdsa") else kind.removeprefix("ssh-")
-    seconds = max(1, round(target.timeout))  # it takes whole ones
+    seconds = max(1, round(target.timeout))  # -T takes an integer
     command = ["ssh-keyscan", "-T", str(seconds), "-p", str(target.port), "-t", short, target.host]
-    found = subprocess.run(command, capture_output=True, text=True, check=False).stdout
-    return any(line.partition(" ")[2] in target.host_keys for line in found.splitlines())
+    output = subprocess.run(command, capture_output=True, text=True, check=False).stdout
+    return any(line.partition(" ")[2] in target.host_keys for line in output.splitlines())
 
 
 def _batches(targets: Sequence[SshTarget]) -> Iterator[list[SshTarget]]:
-    for proxied, size in ((False, _CONNECTIONS), (True, _PROXIES)):
+    for proxied, size in ((False, _MAX_CONNECTIONS), (True, _MAX_PROXIES)):
         group = [target for target in targets if bool(target.proxy_command) is proxied]
         yield from (group[start : start + size] for start in range(0, len(group), size))
 
 
 def _log_in_all(connections: Sequence[Connection]) -> dict[str, ProbeResult]:
-    """Log in over all connections; each key file is read once, as that may take a second."""
-    keys = {path: _key(path) for path in {connection.target.key_path for connection in connections}}
+    """Log in on every connection. Each key file is loaded only once, because loading can take a second."""
+    keys = {path: _try_load_key(path) for path in {connection.target.key_path for connection in connections}}
 
     def log_in(connection: Connection) -> ProbeResult:
         key = keys[connection.target.key_path]
         return ProbeResult(failure=key) if isinstance(key, Failure) else _log_in(connection, key)
 
     names = [connection.target.name for connection in connections]
-    return dict(zip(names, run_all(log_in, connections, _LOGINS), strict=True))
+    return dict(zip(names, run_all(log_in, connections, _MAX_LOGINS), strict=True))
 
 
-def _key(path: str) -> paramiko.PKey | Failure | None:
+def _try_load_key(path: str) -> paramiko.PKey | Failure | None:
     try:
         return load_key(path)
     except SshError as exc:
@@ -120,19 +122,19 @@ def _key(path: str) -> paramiko.PKey | Failure | None:
 
 
 def _log_in(connection: Connection, key: paramiko.PKey | None) -> ProbeResult:
-    """Log in and prove that commands run: a login shell may refuse, a home directory may be missing."""
+    """Log in and run a test command, to detect a disabled shell or missing home directory."""
     target = connection.target
     try:
         with session(connection) as transport:
             authenticate(transport, connection, key)
-            done = run_command(transport, "true", target.timeout)
-            if done is None:
-                message = f"lets user {target.user} in, but ran no command within {target.timeout:g} s"
+            result = run_command(transport, "true", target.timeout)
+            if result is None:
+                message = f"accepted user {target.user}, but `true` timed out after {target.timeout:g} s"
                 raise connection.error(Layer.TIMED_OUT, message)
-            if done.returncode:
-                words = (done.stdout + done.stderr).decode(errors="replace").strip()
-                reason = f": {words.splitlines()[0]}" if words else ""
-                message = f"lets user {target.user} in, but `true` ended with {done.returncode} there{reason}"
+            if result.returncode:
+                output = (result.stdout + result.stderr).decode(errors="replace").strip()
+                reason = f": {output.splitlines()[0]}" if output else ""
+                message = f"accepted user {target.user}, but `true` exited with {result.returncode}{reason}"
                 raise connection.error(Layer.LOGIN, message)
             return ProbeResult(host_keys=(host_key(transport),))
     except SshError as exc:

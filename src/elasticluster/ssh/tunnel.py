@@ -1,7 +1,8 @@
-"""Connections to many nodes at once, also to those behind a gateway: one login there, and a channel for each.
+"""Connect to many nodes concurrently, directly or through a gateway.
 
-sshd drops connections at random when many begin at the same time (``MaxStartups`` in sshd_config(5)), but
-takes any number of forwarded channels over one. The gateway has to show a host key that is known already.
+Nodes behind a gateway share one gateway login, with a channel for each node: sshd randomly drops simultaneous
+new connections (``MaxStartups`` in sshd_config(5)) but does not limit forwarded channels. The gateway's host
+key must already be pinned.
 """
 
 from __future__ import annotations
@@ -24,42 +25,42 @@ if TYPE_CHECKING:
 
     import paramiko
 
-_THREADS = 200  # each waits until a node answers, or does not
+_THREADS = 200  # one blocking connection attempt each
 _PROHIBITED = 1  # SSH_OPEN_ADMINISTRATIVELY_PROHIBITED, RFC 4254, 5.1
 
 
 @contextlib.contextmanager
 def open_connections(targets: Sequence[SshTarget]) -> Iterator[Mapping[str, Connection | Failure]]:
-    """Connect to all targets at once; each gets its own `timeout`. Everything is closed in the end.
+    """Connect to all targets concurrently, each with its own `timeout`; close the connections on exit.
 
     Yields:
-        by the targets' names, an open connection, or what failed. Those that are reached directly have begun
-        to speak; of the others it is only known that the gateway has reached them.
+        a connection or failure for each target name. Direct connections have already received data from the
+        server; connections through a gateway may not have.
     """
-    behind: dict[SshTarget, list[SshTarget]] = defaultdict(list)
+    by_gateway: dict[SshTarget, list[SshTarget]] = defaultdict(list)
     for target in targets:
         if target.via:
-            behind[target.via].append(target)
+            by_gateway[target.via].append(target)
     with contextlib.ExitStack() as stack:
-        found = _connect_all([target for target in targets if not target.via], connect, stack)
-        for gateway, group in behind.items():
+        results = _connect_all([target for target in targets if not target.via], connect, stack)
+        for gateway, group in by_gateway.items():
             try:
                 transport = stack.enter_context(logged_in(gateway))
             except SshError as exc:
                 message = f"through {gateway.name}: {exc.failure.message}"
                 failure = replace(exc.failure, layer=Layer.GATEWAY, message=message)
-                found |= dict.fromkeys((target.name for target in group), failure)
+                results |= dict.fromkeys((target.name for target in group), failure)
             else:
-                found |= _connect_all(group, partial(_channel, transport), stack)
-        yield found
+                results |= _connect_all(group, partial(_channel, transport), stack)
+        yield results
 
 
 def _connect_all(
-    targets: Sequence[SshTarget], way: Callable[[SshTarget], Connection], stack: contextlib.ExitStack
+    targets: Sequence[SshTarget], connector: Callable[[SshTarget], Connection], stack: contextlib.ExitStack
 ) -> dict[str, Connection | Failure]:
     def attempt(target: SshTarget) -> Connection | Failure:
         try:
-            connection = way(target)
+            connection = connector(target)
         except SshError as exc:
             return exc.failure
         stack.callback(connection.close)
@@ -77,12 +78,12 @@ def logged_in(target: SshTarget, *, first_contact: bool = False) -> Iterator[par
         first_contact: whether to accept any host key if none is pinned.
 
     Raises:
-        SshError: it cannot be reached, does not let us in, or breaks off within the ``with`` block.
+        SshError: the login failed, or the connection was lost inside the ``with`` block.
     """
     if not (target.host_keys or first_contact):
-        raise ssh_error(target, Layer.HOST_KEY, "was not logged in to: its host key is not known")
-    with open_connections([target]) as found:
-        connection = found[target.name]
+        raise ssh_error(target, Layer.HOST_KEY, "has no pinned host key, so login was skipped")
+    with open_connections([target]) as results:
+        connection = results[target.name]
         if isinstance(connection, Failure):
             raise SshError(connection)
         with session(connection) as transport:
@@ -91,10 +92,10 @@ def logged_in(target: SshTarget, *, first_contact: bool = False) -> Iterator[par
 
 
 class _ChannelSocket:
-    """A channel as the socket of another login: it can do all that Paramiko asks of one.
+    """Wraps a channel as the socket of a nested SSH session, serializing send and close.
 
-    One thread may close a channel while another sends. Paramiko then sends data after the close, for which
-    OpenSSH ends the connection to the gateway, and with it the logins to all nodes.
+    Without the lock, Paramiko can send data after another thread closes the channel. OpenSSH then drops the
+    gateway connection and every session that uses it.
     """
 
     def __init__(self, channel: paramiko.Channel) -> None:
@@ -114,21 +115,21 @@ class _ChannelSocket:
 
 
 def _channel(transport: paramiko.Transport, target: SshTarget) -> Connection:
-    """Let the gateway connect to a target.
+    """Open a forwarded channel from the gateway to a target.
 
-    Paramiko does not hand on the gateway's words, and may confuse the reasons of several that fail at once.
+    Paramiko discards the gateway's error text, and may mix up the reasons for concurrent failures.
     """
     import paramiko
 
-    place, origin = (target.host, target.port), ("127.0.0.1", 0)
-    layer, message = Layer.TIMED_OUT, "cannot be reached from there"
+    address, origin = (target.host, target.port), ("127.0.0.1", 0)
+    layer, message = Layer.TIMED_OUT, "is unreachable from the gateway"
     try:
-        channel = transport.open_channel("direct-tcpip", place, origin, timeout=target.timeout)
+        channel = transport.open_channel("direct-tcpip", address, origin, timeout=target.timeout)
         return Connection(target, cast("socket.socket", _ChannelSocket(channel)))
     except paramiko.ChannelException as exc:
         if exc.code == _PROHIBITED:
-            layer, message = Layer.GATEWAY, "sshd there does not forward to it (AllowTcpForwarding)"
+            layer, message = Layer.GATEWAY, "is blocked by the gateway's sshd (AllowTcpForwarding)"
     except (paramiko.SSHException, EOFError, OSError) as exc:
-        if "timeout" in str(exc).lower():  # Paramiko says so in its messages only
-            message = f"cannot be reached within {target.timeout:g} s"
+        if "timeout" in str(exc).lower():  # Paramiko has no exception type for timeouts
+            message = f"did not respond within {target.timeout:g} s"
     raise ssh_error(target, layer, message)

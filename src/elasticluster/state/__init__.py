@@ -1,15 +1,15 @@
-"""Clusters on disk: what was made, what was intended, and who is working on it.
+"""Persistent cluster state: records, journals, locks and key pairs.
 
 ============ =========================================================================
 ``store``    :class:`~.store.DiskStore`: one snapshot and one journal for each cluster
-``memory``   :class:`~.memory.MemoryStore`: the same contract, gone with the process
-``snapshot`` which file is a cluster's snapshot, and reading it
+``memory``   :class:`~.memory.MemoryStore`: the same interface, in memory
+``snapshot`` locating and reading snapshot files
 ``formats``  JSON, YAML, pickle
-``unpickle`` reading pickles without running what is in them
+``unpickle`` reading pickles without executing code
 ``codec``    records <-> documents, versions and their migrations
-``original`` documents of the original ElastiCluster -> records
-``journal``  lines appended to a snapshot, safe against being torn
-``lock``     one command at a time on each cluster
-``keys``     the key pairs that open the nodes
+``original`` ElastiCluster 1.x documents -> records
+``journal``  crash-safe log of node changes since the last snapshot
+``lock``     per-cluster process lock
+``keys``     SSH key pairs
 ============ =========================================================================
 """

@@ -1,4 +1,4 @@
-"""What stores refuse, and in which words."""
+"""Validation and errors shared by the cluster stores."""
 
 from __future__ import annotations
 
@@ -13,12 +13,11 @@ from elasticluster.model import ClusterRecord, NodeRecord
 
 
 def not_found(name: str) -> ClusterNotFound:
-    """Return the error for a cluster that is not stored."""
     return ClusterNotFound(f"Cluster `{name}` not found.", hint="`elasticluster list` shows all clusters.")
 
 
 def read_owned(path: Path) -> bytes | None:
-    """Return the contents of a file of ours; None if there is none."""
+    """Read a file after checking its owner; return None if it does not exist."""
     with file_errors("read", path):
         try:
             with path.open("rb") as file:
@@ -29,45 +28,46 @@ def read_owned(path: Path) -> bytes | None:
 
 
 def check_file(path: Path) -> None:
-    """Refuse a file of somebody else; one that is not there is fine."""
+    """Check a file's owner if the file exists."""
     with file_errors("read", path), contextlib.suppress(FileNotFoundError):
         check_owner(path.stat(), path)
 
 
 def check_owner(status: os.stat_result, path: Path) -> None:
-    """Refuse a file that somebody else has written: it names classes to import and keys to trust."""
-    us = os.geteuid()
-    if status.st_uid != us:
+    """Reject files owned by another user: state files specify classes to import and keys to trust."""
+    uid = os.geteuid()
+    if status.st_uid != uid:
         raise StateError(
-            f"{path} belongs to {_user(status.st_uid)} and not to {_user(us)}: it is not used, since what "
-            "it says can run programs as you.",
-            hint=f"If you trust it: `chown {us} {path}`. Else move it away, or run this as its owner.",
+            f"{path} is owned by {_describe_user(status.st_uid)}, not {_describe_user(uid)}. "
+            "It was not loaded because it could run commands with your privileges.",
+            hint=f"If you trust the file, run `chown {uid} {path}`. Otherwise move it elsewhere, "
+            "or run the command as its owner.",
         )
 
 
-def _user(number: int) -> str:
+def _describe_user(uid: int) -> str:
     import pwd
 
     try:
-        return f"user {pwd.getpwuid(number).pw_name} ({number})"
+        return f"user {pwd.getpwuid(uid).pw_name} ({uid})"
     except KeyError:
-        return f"user {number}"
+        return f"user {uid}"
 
 
 def check_same(stored: str | None, cluster: ClusterRecord) -> None:
-    """Refuse to write over another cluster of the same name: its machines would be forgotten.
+    """Prevent overwriting a different cluster with the same name, which would orphan its instances.
 
-    `stored` is the UUID of what is stored under the cluster's name, None if nothing is.
+    `stored` is the UUID currently stored under that name, or None.
     """
     if stored not in (None, cluster.uuid):
         raise ClusterConflict(
-            f"Another cluster is stored under the name `{cluster.name}`.",
+            f"A different cluster named `{cluster.name}` already exists.",
             hint="Use another name, or stop that cluster first, which deletes its nodes and their data.",
         )
 
 
 def changed_nodes(cluster: ClusterRecord, names: Sequence[str]) -> list[NodeRecord]:
-    """Return the nodes of these names; a name without a node is an error."""
+    """Return the named nodes; raise NodeNotFound if any is missing."""
     by_name = {node.name: node for node in cluster.nodes}
     unknown = [name for name in names if name not in by_name]
     if unknown:

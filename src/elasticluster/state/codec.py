@@ -1,9 +1,8 @@
-"""Cluster records as JSON, and JSON as cluster records.
+"""Convert cluster records to and from JSON documents.
 
-A document is ``{"version": N, "cluster": {…}}`` with every attribute of the records under its own name.
-Reading is strict: what is missing, superfluous or of another type is an error, so that nothing is quietly
-lost. A record that gains, loses or changes an attribute needs a new version, that is one more function in
-:data:`MIGRATIONS`.
+A document has the form ``{"version": N, "cluster": {…}}``, with one key per record field. Decoding rejects
+missing, unknown and mistyped fields, so that no data is silently lost. Adding, removing or changing a field
+requires a new entry in :data:`MIGRATIONS`.
 """
 
 from __future__ import annotations
@@ -22,83 +21,80 @@ from elasticluster.model import ClusterRecord, Json
 from elasticluster.naming import printable
 
 Migration: TypeAlias = Callable[[dict[str, Json]], dict[str, Json]]
-"""Turns the ``cluster`` part of a document of one version into that of the next."""
+"""Upgrades the ``cluster`` object of a document by one version."""
 
 
 def _to_version_2(cluster: dict[str, Json]) -> dict[str, Json]:
-    """Add what becomes of machines after a failed start. Nodes may be ``leaving`` from this version on."""
+    """Add ``start_failure``. Version 2 also introduces the ``leaving`` node state."""
     return {**cluster, "start_failure": "keep"}
 
 
 MIGRATIONS: tuple[Migration, ...] = (_to_version_2,)
-"""The first one turns version 1 into version 2, and so on."""
+"""Migrations in order, starting with version 1 to 2."""
 
 CURRENT_VERSION = 1 + len(MIGRATIONS)
-"""The version that is written."""
 
-_MOST_VERSIONS = 1 << 31  # larger numbers may have more digits than can be shown
+_VERSION_LIMIT = 1 << 31  # larger integers may be too long to print
 
 _Decoder: TypeAlias = Callable[[Json, str], Any]
-"""Turns JSON into a value; the text says where it is, for errors."""
+"""Decodes a JSON value; the second argument is its path, for error messages."""
 
 
 def encode(cluster: ClusterRecord) -> dict[str, Json]:
-    """Return a document that holds `cluster`."""
     try:
         return {"version": CURRENT_VERSION, "cluster": plain(cluster, "cluster")}
     except TypeError as exc:
         raise StateError(
             f"Cluster `{cluster.name}` cannot be stored: {exc}.",
-            hint="Give texts, numbers, lists and dictionaries of those.",
+            hint="Use only strings, numbers, lists and dictionaries.",
         ) from exc
 
 
 def decode(document: Json, source: str) -> ClusterRecord:
-    """Return the cluster that a document holds."""
     version = version_of(document, source)
     cluster = document.get("cluster")
     try:
         for migrate in MIGRATIONS[version - 1 :] if isinstance(cluster, dict) else ():
             cluster = migrate(cluster)
-        record = cast("ClusterRecord", _record(ClusterRecord)(cluster, "cluster"))
+        record = cast("ClusterRecord", _build_record_decoder(ClusterRecord)(cluster, "cluster"))
     except _WrongTypeError as exc:
         raise corrupt(source, str(exc)) from exc
-    twice = [name for name, count in Counter(node.name for node in record.nodes).items() if count > 1]
-    if twice:
-        raise corrupt(source, f"it holds two nodes called {twice[0]}")
+    duplicates = [name for name, count in Counter(node.name for node in record.nodes).items() if count > 1]
+    if duplicates:
+        raise corrupt(source, f"duplicate node name {duplicates[0]}")
     return record
 
 
 def version_of(document: Json, source: str) -> int:
-    """Return the version of a document that can be read."""
+    """Return a document's version; raise StateError if it is invalid or too new."""
     version = document.get("version") if type(document) is dict else None
-    if type(version) is not int or not 1 <= version < _MOST_VERSIONS:
+    if type(version) is not int or not 1 <= version < _VERSION_LIMIT:
         if type(version) in (str, float):
-            raise corrupt(source, f"version: expected a whole number, found {_WORDS[type(version)]}")
-        raise corrupt(source, "it has no version, so this program did not write it")
+            raise corrupt(source, f"version: expected an integer, found {_TYPE_NAMES[type(version)]}")
+        raise corrupt(source, "the version field is missing or invalid")
     if version > CURRENT_VERSION:
         raise StateError(
             f"{source} was written by a newer version of ElastiCluster "
-            f"(state version {version}, this one knows up to {CURRENT_VERSION}).",
-            hint="Use that version for this cluster, or install it here.",
+            f"(state version {version}; the latest supported is {CURRENT_VERSION}).",
+            hint="Upgrade ElastiCluster to manage this cluster.",
         )
     return version
 
 
 def corrupt(source: str, problem: str) -> StateError:
-    """Return the error for stored state that makes no sense."""
+    """Build the error for corrupt stored state."""
     return StateError(
-        f"{source} is damaged: {printable(' '.join(problem.split()))}.",
-        hint="Put back a good copy of the file. Without one, move it away; the cluster's machines, if there "
-        "are any, are then only known to the cloud.",
+        f"{source} is corrupt: {printable(' '.join(problem.split()))}.",
+        hint="Restore the file from a backup. If you have none, move the file elsewhere; "
+        "the cluster's instances will keep running without a local record.",
     )
 
 
 def plain(value: Any, where: str = "value") -> Json:
-    """Return a record, or anything in one, as what JSON knows; `where` names it in errors.
+    """Convert a record or field to JSON-compatible data; `where` is its path, for error messages.
 
     Raises:
-        TypeError: JSON knows nothing like it.
+        TypeError: the value is not JSON-serializable.
     """
     if isinstance(value, StrEnum):
         return value.value
@@ -107,108 +103,108 @@ def plain(value: Any, where: str = "value") -> Json:
     if isinstance(value, list | tuple):
         return [plain(item, f"{where}[{getattr(item, 'name', index)}]") for index, item in enumerate(value)]
     if isinstance(value, Mapping):
-        return {_key(key, where): plain(item, f"{where}.{key}") for key, item in value.items()}
+        return {_check_key(key, where): plain(item, f"{where}.{key}") for key, item in value.items()}
     if is_dataclass(value):
-        names = _names(cast("type", type(value)))
+        names = _field_names(cast("type", type(value)))
         return {name: plain(getattr(value, name), f"{where}.{name}") for name in names}
-    what = value if isinstance(value, float) else f"something of type '{type(value).__name__}'"
-    raise TypeError(f"{where}: {what} cannot be written as JSON")
+    label = value if isinstance(value, float) else f"a value of type '{type(value).__name__}'"
+    raise TypeError(f"{where}: {label} cannot be written as JSON")
 
 
-def _key(key: Any, where: str) -> str:
+def _check_key(key: Any, where: str) -> str:
     if isinstance(key, str):
         return key
-    raise TypeError(f"{where}: the key {key!r} is not a text")
+    raise TypeError(f"{where}: the key {key!r} is not a string")
 
 
 @cache
-def _names(kind: type) -> tuple[str, ...]:
+def _field_names(kind: type) -> tuple[str, ...]:
     return tuple(field.name for field in fields(kind))
 
 
 class _WrongTypeError(Exception):
-    """A value in a document is not of the type that its record has."""
+    """A document value does not match the type of its record field."""
 
 
 @cache
-def _record(kind: type) -> _Decoder:
-    """Return what makes records of a class out of JSON."""
+def _build_record_decoder(kind: type) -> _Decoder:
+    """Build a decoder for a dataclass."""
     hints = get_type_hints(kind)
-    decoders = {name: _decoder(hints[name]) for name in _names(kind)}
+    decoders = {name: _build_decoder(hints[name]) for name in _field_names(kind)}
 
     def decode_record(value: Json, where: str) -> Any:
-        _expect(dict, value, where)
+        _check_type(dict, value, where)
         if value.keys() != decoders.keys():
-            parts = (("missing", decoders.keys() - value), ("not known", value.keys() - decoders))
-            problems = [f"{what}: {', '.join(sorted(names))}" for what, names in parts if names]
+            parts = (("missing", decoders.keys() - value), ("unknown", value.keys() - decoders))
+            problems = [f"{label}: {', '.join(sorted(names))}" for label, names in parts if names]
             raise _WrongTypeError(f"{where}: {'; '.join(problems)}")
         return kind(**{name: decoder(value[name], f"{where}.{name}") for name, decoder in decoders.items()})
 
     return decode_record
 
 
-def _decoder(hint: Any) -> _Decoder:
-    """Return what turns JSON into a value of the annotated type."""
+def _build_decoder(hint: Any) -> _Decoder:
+    """Build a decoder for a type annotation."""
     origin, args = get_origin(hint), get_args(hint)
     if origin in (Union, types.UnionType):
-        inner = _decoder(args[0])
+        inner = _build_decoder(args[0])
         return lambda value, where: None if value is None else inner(value, where)
     if origin is tuple:
-        return partial(_tuple, _decoder(args[0]))
+        return partial(_decode_tuple, _build_decoder(args[0]))
     if origin is Mapping:
-        return partial(_mapping, _decoder(args[1]))
-    return _plain_decoder(hint)
+        return partial(_decode_mapping, _build_decoder(args[1]))
+    return _build_simple_decoder(hint)
 
 
-def _plain_decoder(hint: Any) -> _Decoder:
+def _build_simple_decoder(hint: Any) -> _Decoder:
     if hint is Any:
         return lambda value, _where: value
     if is_dataclass(hint):
-        return _record(cast("type", hint))
+        return _build_record_decoder(cast("type", hint))
     if issubclass(hint, StrEnum):
-        return partial(_enum, hint)
-    return _float if hint is float else partial(_expect, hint)
+        return partial(_decode_enum, hint)
+    return _decode_float if hint is float else partial(_check_type, hint)
 
 
-def _tuple(inner: _Decoder, value: Json, where: str) -> tuple[Any, ...]:
-    _expect(list, value, where)
+def _decode_tuple(inner: _Decoder, value: Json, where: str) -> tuple[Any, ...]:
+    _check_type(list, value, where)
     return tuple([inner(item, f"{where}[{index}]") for index, item in enumerate(value)])
 
 
-def _mapping(inner: _Decoder, value: Json, where: str) -> dict[str, Any]:
-    _expect(dict, value, where)
+def _decode_mapping(inner: _Decoder, value: Json, where: str) -> dict[str, Any]:
+    _check_type(dict, value, where)
     return {name: inner(item, f"{where}.{name}") for name, item in value.items()}
 
 
-def _enum(kind: type[StrEnum], value: Json, where: str) -> StrEnum:
-    _expect(str, value, where)
+def _decode_enum(kind: type[StrEnum], value: Json, where: str) -> StrEnum:
+    _check_type(str, value, where)
     try:
         return kind(value)
     except ValueError as exc:
         raise _WrongTypeError(f"{where}: expected one of {', '.join(kind)}, found '{value}'") from exc
 
 
-def _float(value: Json, where: str) -> float:
-    if type(value) is not int:  # JSON writes 600.0 by hand as 600
-        _expect(float, value, where)
+def _decode_float(value: Json, where: str) -> float:
+    if type(value) is not int:  # a manually edited file may have 600 for 600.0
+        _check_type(float, value, where)
         if not isfinite(value):
-            raise _WrongTypeError(f"{where}: expected a number, found none")
+            raise _WrongTypeError(f"{where}: expected a finite number")
     return float(value)
 
 
-_WORDS = {
-    dict: "a table",
+_TYPE_NAMES = {
+    dict: "a mapping",
     list: "a list",
-    str: "text",
-    int: "a whole number",
+    str: "a string",
+    int: "an integer",
     float: "a number",
-    bool: "true or false",
-    type(None): "nothing",
+    bool: "a boolean",
+    type(None): "null",
 }
 
 
-def _expect(kind: type, value: Json, where: str) -> Json:
-    """Return a value if it is exactly of a type; errors do not tell the value, which may be secret."""
+def _check_type(kind: type, value: Json, where: str) -> Json:
+    """Check a value's exact type. The error omits the value, which may be a secret."""
     if type(value) is not kind:
-        raise _WrongTypeError(f"{where}: expected {_WORDS[kind]}, found {_WORDS[type(value)]}")
+        raise _WrongTypeError(f"{where}: expected {_TYPE_NAMES[kind]}, found {_TYPE_NAMES[type(value)]}")
     return value

@@ -1,8 +1,8 @@
-"""Databases that clusters can be stored in, SQLite and PostgreSQL: connections, locks, errors, versions.
+"""Connections, locking and schema versioning for SQLite and PostgreSQL.
 
-A lock ends with the process that holds it. SQLite's is a file beside the database (:mod:`.lock`).
-PostgreSQL's is an advisory lock of a session, and what is written under it goes through that very session:
-a command whose connection broke, and with it its lock, can write nothing any more.
+Locks are released when the holding process exits. SQLite uses a lock file next to the database
+(:mod:`.lock`). PostgreSQL uses a session-level advisory lock and writes through the same session, so a
+command that loses its connection cannot write without the lock.
 """
 
 from __future__ import annotations
@@ -31,11 +31,11 @@ from elasticluster.exceptions import ConfigurationError, StateError
 from elasticluster.state.checks import check_file
 from elasticluster.state.lock import (
     LOCK_HANDOVER_TIMEOUT,
+    acquire_with_retry,
+    describe_process,
     has_died,
-    locked,
+    lock_error,
     process_lock,
-    retried,
-    this_process,
 )
 
 SCHEMA_VERSION = 1
@@ -43,43 +43,47 @@ SCHEMA_VERSION = 1
 METADATA = sa.MetaData()
 _VERSION = sa.Table("elasticluster_schema", METADATA, sa.Column("version", sa.Integer, nullable=False))
 
-_ADVISORY = 0x656C6173  # tells our advisory locks from those of other programs in the same database
+_LOCK_NAMESPACE = 0x656C6173  # separates our advisory locks from other applications'
 _SCHEMA_LOCK = 0
 _HOLDER_RE = re.compile(r"(?P<pid>\d+)@(?P<host>\S+) (?P<command>.*)", re.DOTALL)
 _LOOPBACK = frozenset({"127.0.0.1", "::1"})
 _PORT = 5432
-_SECRET = ("password", "passfile", "sslpassword")
-_POLITE = {"connect_timeout": 10, "keepalives_idle": 30}  # a lock's connection is silent for minutes
-_ALIVE = {"tcp_keepalives_idle": "30", "tcp_keepalives_interval": "10", "tcp_keepalives_count": "6"}
-"""How soon a server notices that a computer with a lock is gone: after a minute and a half, not two hours."""
+_SECRET_PARAMS = ("password", "passfile", "sslpassword")
+_LIBPQ_DEFAULTS = {"connect_timeout": 10, "keepalives_idle": 30}  # a lock connection idles for minutes
+_SERVER_KEEPALIVES = {
+    "tcp_keepalives_idle": "30",
+    "tcp_keepalives_interval": "10",
+    "tcp_keepalives_count": "6",
+}
+"""Lets the server detect a dead lock holder after 90 seconds instead of two hours."""
 
-_writing = threading.RLock()
-"""Held by the thread that writes; the locks only keep processes apart."""
+_write_lock = threading.RLock()
+"""Serializes writer threads; cluster locks only exclude other processes."""
 
 
 class Database(ABC):
-    """A database with our tables, which are made on first use; `place` is its URL without a password."""
+    """A database whose tables are created on first use. `place` is its URL without the password."""
 
     def __init__(self, url: sa.URL, arguments: Mapping[str, Any]) -> None:
-        self.place = _shown(url)
+        self.place = _redact_url(url)
         self._prepared = False
-        # No pool: a forked child would use the same connections as its parent.
+        # Disable pooling: a forked child would share its parent's connections.
         self.engine = sa.create_engine(url, poolclass=NullPool, connect_args=dict(arguments))
 
     @property
     @abstractmethod
     def identity(self) -> str:
-        """What tells the database from others, however its URL is written."""
+        """Canonical URL that identifies the database."""
 
     @abstractmethod
     def lock(self, cluster: str) -> AbstractContextManager[sa.Connection | None]:
-        """Keep other processes off a cluster; yield the connection to write with meanwhile (None: any)."""
+        """Lock a cluster; yield the connection that writes must use, or None if any will do."""
 
     @contextlib.contextmanager
     def reading(self) -> Iterator[sa.Connection | None]:
-        """Connect to the database; yield None if it is missing or has no tables of ours. None are made."""
-        with self.errors("read"):
-            if not self._prepare(make=False):
+        """Yield a connection, or None if the database or its tables do not exist yet."""
+        with self.translate_errors("read"):
+            if not self._prepare(create=False):
                 yield None
                 return
             with self.engine.connect() as connection:
@@ -88,48 +92,50 @@ class Database(ABC):
     @contextlib.contextmanager
     def writing(self, cluster: str, lock_timeout: float) -> Iterator[sa.Connection]:
         """Lock a cluster, waiting `lock_timeout` seconds at most, and begin a transaction."""
-        with _writing, contextlib.ExitStack() as stack:
-            locked_by = stack.enter_context(retried(lambda: self.lock(cluster), lock_timeout))
-            stack.enter_context(self.errors("write"))
-            if locked_by and locked_by.invalidated:  # it would be opened again, without the lock
+        with _write_lock, contextlib.ExitStack() as stack:
+            lock_connection = stack.enter_context(
+                acquire_with_retry(lambda: self.lock(cluster), lock_timeout)
+            )
+            stack.enter_context(self.translate_errors("write"))
+            if lock_connection and lock_connection.invalidated:  # reconnecting would not restore the lock
                 raise StateError(
-                    f"Cannot write the database {self.place}: the connection broke, and with it the lock on "
-                    f"cluster `{cluster}`.",
+                    f"Cannot write to the database {self.place}: the connection was lost, "
+                    f"which released the lock on cluster `{cluster}`.",
                     hint="Run the command again.",
                 )
             self._prepare()
-            connection = locked_by or stack.enter_context(self._writer())
+            connection = lock_connection or stack.enter_context(self._connect_for_write())
             with connection.begin():
                 yield connection
 
     @contextlib.contextmanager
-    def errors(self, verb: str) -> Iterator[None]:
-        """Turn the database's errors into those of ours, which name it without its password."""
+    def translate_errors(self, verb: str) -> Iterator[None]:
+        """Convert database errors to StateError without exposing the password."""
         try:
             yield
         except (SQLAlchemyError, sqlite3.Error) as exc:
-            why = str(getattr(exc, "orig", None) or exc).strip().partition("\n")[0]
+            reason = str(getattr(exc, "orig", None) or exc).strip().partition("\n")[0]
             raise StateError(
-                f"Cannot {verb} the database {self.place}: {why.rstrip('.')}.",
-                hint="Check that it can be reached and that you may use it, then run the command again.",
+                f"Cannot {verb} the database {self.place}: {reason.rstrip('.')}.",
+                hint="Check that the database is reachable and that you have access, then try again.",
             ) from exc
 
-    def _prepare(self, *, make: bool = True) -> bool:
-        """Check the version of the tables once, or make them; return whether there are any."""
+    def _prepare(self, *, create: bool = True) -> bool:
+        """Check the schema version once, optionally creating the tables; return whether they exist."""
         if self._prepared:
             return True
         with self.engine.connect() as connection:
             stored = self._stored_version(connection)
-        if stored is None and not make:
+        if stored is None and not create:
             return False
         if stored != SCHEMA_VERSION:
-            with self._writer() as connection, connection.begin():
+            with self._connect_for_write() as connection, connection.begin():
                 self._lock_schema(connection)
-                self._make_tables(connection)
+                self._create_tables(connection)
         self._prepared = True
         return True
 
-    def _writer(self) -> sa.Connection:
+    def _connect_for_write(self) -> sa.Connection:
         return self.engine.connect().execution_options(elasticluster_writes=True)
 
     def _stored_version(self, connection: sa.Connection) -> int | None:
@@ -138,99 +144,99 @@ class Database(ABC):
         version: int | None = connection.scalar(sa.select(_VERSION.c.version))
         return version
 
-    def _make_tables(self, connection: sa.Connection) -> None:
-        stored = self._stored_version(connection)  # again: another process may have made them
+    def _create_tables(self, connection: sa.Connection) -> None:
+        stored = self._stored_version(connection)  # another process may have created the tables
         if stored is None:
             METADATA.create_all(connection)
             connection.execute(sa.insert(_VERSION).values(version=SCHEMA_VERSION))
         elif stored > SCHEMA_VERSION:
             raise StateError(
                 f"The database {self.place} was set up by a newer version of ElastiCluster "
-                f"(schema version {stored}, this one knows up to {SCHEMA_VERSION}).",
-                hint="Use that version for these clusters, or install it here.",
+                f"(schema version {stored}; the latest supported is {SCHEMA_VERSION}).",
+                hint="Upgrade ElastiCluster to use this database.",
             )
 
-    def _lock_schema(self, connection: sa.Connection) -> None:  # noqa: B027 - a writer may be alone already
-        """Keep other processes from making the tables until the transaction ends."""
+    def _lock_schema(self, connection: sa.Connection) -> None:  # noqa: B027 - SQLite needs no extra lock
+        """Block other processes from creating the tables until the transaction ends."""
 
 
 class Sqlite(Database):
-    """A file, for its owner only; one user's processes keep each other apart by files beside it."""
+    """A single-user SQLite database, with lock files in the same directory."""
 
     def __init__(self, url: sa.URL) -> None:
         if not url.database or url.database == ":memory:":
             raise ConfigurationError(
-                f"The database URL '{_shown(url)}' names no file.",
-                hint="Write sqlite:///PATH; in memory, clusters are remembered by MemRepository.",
+                f"The database URL '{_redact_url(url)}' does not specify a file.",
+                hint="Use sqlite:///PATH, or MemRepository for in-memory storage.",
             )
         if url.query:
             raise ConfigurationError(
-                f"The database URL '{_shown(url)}' has options: {', '.join(sorted(url.query))}.",
-                hint="Write sqlite:///PATH; what follows a `?` is not understood.",
+                f"Unsupported options in database URL '{_redact_url(url)}': {', '.join(sorted(url.query))}.",
+                hint="Use sqlite:///PATH without a query string.",
             )
-        self.path = Path(url.database).expanduser().resolve()  # by another name it would have another lock
+        self.path = Path(url.database).expanduser().resolve()  # symlinks must share the same lock
         super().__init__(url.set(database=str(self.path)), {"timeout": 30})
         sa.event.listen(self.engine, "connect", self._configure)
         sa.event.listen(self.engine, "begin", _begin)
 
     @property
     def identity(self) -> str:
-        """The path of its file."""
         return f"sqlite:///{self.path}"
 
     def lock(self, cluster: str) -> AbstractContextManager[None]:
-        """Lock a file beside the database."""
         path = self.path.with_name(f"{self.path.name}.{cluster}.lock")
         return process_lock(path, cluster, lambda: False)
 
-    def _prepare(self, *, make: bool = True) -> bool:
+    def _prepare(self, *, create: bool = True) -> bool:
         check_file(self.path)
         if not self.path.exists():
-            if not make:
+            if not create:
                 return False
             with file_errors("write", self.path):
                 make_private_directory(self.path.parent)
                 open_private(self.path, "ab").close()
             self._prepared = False
-        return super()._prepare(make=make)
+        return super()._prepare(create=create)
 
     def _configure(self, connection: sqlite3.Connection, _record: object) -> None:
-        connection.isolation_level = None  # transactions begin when we say so, those with DDL too
-        connection.execute("PRAGMA synchronous = EXTRA")  # what is committed survives a power cut
+        connection.isolation_level = None  # manage transactions explicitly, including for DDL
+        connection.execute("PRAGMA synchronous = EXTRA")  # commits survive a power failure
 
 
 def _begin(connection: sa.Connection) -> None:
-    """Begin a transaction; one that writes has to be the only one from its first look at the tables on."""
+    """Begin a transaction; writers take the write lock before their first read."""
     writes = connection.get_execution_options().get("elasticluster_writes")
     connection.exec_driver_sql("BEGIN IMMEDIATE" if writes else "BEGIN")
 
 
 @dataclass(slots=True)
 class _Session:
-    """A connection that holds a lock, and how often that was taken in this process."""
+    """A reference-counted connection that holds an advisory lock."""
 
     connection: sa.Connection
-    descriptor: int | None = None  # of its socket, where the driver tells
+    descriptor: int | None = None  # socket descriptor, if the driver exposes it
     holders: int = 0
 
 
 _guard = threading.Lock()
 _sessions: dict[tuple[str, str], _Session] = {}
 _inherited: list[_Session] = []
-"""Those of the parent of a forked process; closing them would end the parent's."""
+"""Sessions inherited through fork, kept open because closing them would disconnect the parent."""
 
 
 class Postgres(Database):
-    """A database on a server, which keeps apart the processes of all computers that use it."""
+    """A PostgreSQL database, whose locks work across hosts."""
 
     def __init__(self, url: sa.URL) -> None:
         libpq = url.get_driver_name().startswith("psycopg")
-        arguments = {name: value for name, value in _POLITE.items() if libpq and name not in url.query}
+        arguments = {
+            name: value for name, value in _LIBPQ_DEFAULTS.items() if libpq and name not in url.query
+        }
         super().__init__(url, arguments)
 
     @property
     def identity(self) -> str:
-        """Host, port and name; users, drivers and options make no difference."""
+        """URL with only the host, port and database name."""
         url = self.engine.url
         host = str(url.query.get("host") or (url.host or "localhost").lower())
         host = "localhost" if host in _LOOPBACK else host
@@ -239,86 +245,88 @@ class Postgres(Database):
 
     @contextlib.contextmanager
     def lock(self, cluster: str) -> Iterator[sa.Connection]:
-        """Hold an advisory lock; it ends with the session, which ends with the process and its children."""
-        where = (self.identity, cluster)
+        """Hold an advisory lock, which the server releases if this process and its children exit."""
+        key = (self.identity, cluster)
         with _guard:
-            session = _sessions.get(where) or _sessions.setdefault(where, self._acquire(cluster))
+            session = _sessions.get(key) or _sessions.setdefault(key, self._acquire(cluster))
             session.holders += 1
         try:
             yield session.connection
         finally:
             with _guard:
                 session.holders -= 1
-                if not session.holders and _sessions.get(where) is session:
-                    del _sessions[where]
+                if not session.holders and _sessions.get(key) is session:
+                    del _sessions[key]
                     _close(session)
 
     def _acquire(self, cluster: str) -> _Session:
-        with self.errors("lock a cluster in"):
+        with self.translate_errors("lock a cluster in"):
             self._prepare()
             connection = self.engine.connect()
             try:
-                self._wait(connection, cluster)
+                self._wait_for_lock(connection, cluster)
             except BaseException:
                 connection.close()
                 raise
-        descriptor = _descriptor(connection)
+        descriptor = _socket_descriptor(connection)
         if descriptor is not None:
             inherit_fd(descriptor)
         return _Session(connection, descriptor)
 
-    def _wait(self, connection: sa.Connection, cluster: str) -> None:
-        """Take the lock; wait while it is held only by what is left of a command that is dead."""
+    def _wait_for_lock(self, connection: sa.Connection, cluster: str) -> None:
+        """Acquire the lock, waiting only if it is held by the children of a dead process."""
         deadline = time.monotonic() + LOCK_HANDOVER_TIMEOUT
-        keys = (_ADVISORY, _number(cluster))
-        us = this_process()
-        _set(connection, "application_name", f"{us['pid']}@{us['host']} {us['command']}")
-        for name, value in _ALIVE.items():
-            _set(connection, name, value)
+        keys = (_LOCK_NAMESPACE, _lock_id(cluster))
+        process = describe_process()
+        _set_parameter(
+            connection, "application_name", f"{process['pid']}@{process['host']} {process['command']}"
+        )
+        for name, value in _SERVER_KEEPALIVES.items():
+            _set_parameter(connection, name, value)
         while not connection.scalar(sa.select(sa.func.pg_try_advisory_lock(*keys))):
-            holder = _holder(connection, keys)
+            holder = _query_lock_holder(connection, keys)
             connection.rollback()
             if time.monotonic() > deadline or not has_died(holder):
-                raise locked(cluster, holder)
+                raise lock_error(cluster, holder)
             time.sleep(0.05)
         connection.commit()
 
     def _lock_schema(self, connection: sa.Connection) -> None:
-        connection.execute(sa.select(sa.func.pg_advisory_xact_lock(_ADVISORY, _SCHEMA_LOCK)))
+        connection.execute(sa.select(sa.func.pg_advisory_xact_lock(_LOCK_NAMESPACE, _SCHEMA_LOCK)))
 
 
 def open_database(url: str) -> Database:
-    """Return a database; nobody is asked for anything yet.
+    """Create a database object without connecting.
 
     Args:
-        url: ``sqlite:///PATH`` or ``postgresql://USER@HOST/DATABASE``, as SQLAlchemy writes them.
+        url: a SQLAlchemy URL, ``sqlite:///PATH`` or ``postgresql://USER@HOST/DATABASE``.
     """
     try:
-        found = sa.make_url(url)
-        backend = found.get_backend_name()
+        parsed = sa.make_url(url)
+        backend = parsed.get_backend_name()
         if backend == "sqlite":
-            return Sqlite(found)
+            return Sqlite(parsed)
         if backend in {"postgres", "postgresql"}:
-            driver = found.drivername.partition("+")[2] or "psycopg"
-            return Postgres(found.set(drivername=f"postgresql+{driver}"))
+            driver = parsed.drivername.partition("+")[2] or "psycopg"
+            return Postgres(parsed.set(drivername=f"postgresql+{driver}"))
     except (ImportError, NoSuchModuleError) as exc:
         raise ConfigurationError(
-            f"The database {_shown(found)} needs a driver that is not installed: {exc}.",
+            f"The database {_redact_url(parsed)} needs a driver that is not installed: {exc}.",
             hint="For PostgreSQL: `pip install 'psycopg[binary]'`.",
         ) from exc
     except (ArgumentError, ValueError) as exc:
         raise ConfigurationError(
-            "A database URL cannot be understood.", hint="Expected sqlite:///PATH or postgresql://HOST/NAME."
+            "Invalid database URL.", hint="Expected sqlite:///PATH or postgresql://HOST/NAME."
         ) from exc
     raise ConfigurationError(
-        f"Clusters cannot be stored in a database of type '{backend}'.",
+        f"Unsupported database type '{backend}'.",
         hint="Expected sqlite:///PATH or postgresql://HOST/NAME.",
     )
 
 
-def _shown(url: sa.URL) -> str:
-    """Return a URL without its secrets, the same for every driver."""
-    query = {key: value for key, value in url.query.items() if key not in _SECRET}
+def _redact_url(url: sa.URL) -> str:
+    """Format a URL without its secrets or driver name."""
+    query = {key: value for key, value in url.query.items() if key not in _SECRET_PARAMS}
     plain = url.set(drivername=url.get_backend_name(), query=query)
     return sa.URL.create(
         plain.drivername,
@@ -330,37 +338,37 @@ def _shown(url: sa.URL) -> str:
     ).render_as_string()
 
 
-def _number(cluster: str) -> int:
-    """Return the lock's number: two clusters that share one only wait for each other without need."""
+def _lock_id(cluster: str) -> int:
+    """Hash a cluster name to a lock ID. A collision only causes unnecessary contention."""
     digest = hashlib.sha256(cluster.encode()).digest()
     return 1 + int.from_bytes(digest[:4], "big") % (2**31 - 1)
 
 
-def _set(connection: sa.Connection, name: str, text: str) -> None:
-    """Set a parameter of a session; of its name the server keeps the first 63 characters."""
-    shown = text.encode("ascii", "replace").decode()
-    connection.execute(sa.select(sa.func.set_config(name, shown, sa.false())))
+def _set_parameter(connection: sa.Connection, name: str, text: str) -> None:
+    """Set a session parameter. The server truncates ``application_name`` to 63 characters."""
+    value = text.encode("ascii", "replace").decode()
+    connection.execute(sa.select(sa.func.set_config(name, value, sa.false())))
 
 
-def _holder(connection: sa.Connection, keys: tuple[int, int]) -> Mapping[str, Any]:
-    """Return who holds an advisory lock, as it told; empty if it did not, or has just let go."""
+def _query_lock_holder(connection: sa.Connection, keys: tuple[int, int]) -> Mapping[str, Any]:
+    """Return the PID, host and command that hold an advisory lock, or an empty mapping if unknown."""
     query = sa.text(
         "SELECT application_name FROM pg_locks JOIN pg_stat_activity USING (pid) "
         "WHERE locktype = 'advisory' AND granted AND classid = :first AND objid = :second AND objsubid = 2 "
         "AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
     )
-    told = connection.scalar(query, {"first": keys[0], "second": keys[1]})
-    match = _HOLDER_RE.fullmatch(told or "")
+    application_name = connection.scalar(query, {"first": keys[0], "second": keys[1]})
+    match = _HOLDER_RE.fullmatch(application_name or "")
     return {**match.groupdict(), "pid": int(match["pid"])} if match else {}
 
 
-def _descriptor(connection: sa.Connection) -> int | None:
+def _socket_descriptor(connection: sa.Connection) -> int | None:
     fileno = getattr(connection.connection.driver_connection, "fileno", None)
     return int(fileno()) if fileno else None
 
 
 def _close(session: _Session) -> None:
-    """Let go of a lock; a connection that broke has done so."""
+    """Release a lock by closing its connection, which may already be broken."""
     if session.descriptor is not None:
         uninherit_fd(session.descriptor)
     with contextlib.suppress(SQLAlchemyError):
@@ -368,8 +376,8 @@ def _close(session: _Session) -> None:
 
 
 def _reset_after_fork() -> None:
-    """Leave locks and connections to the parent of a forked process."""
-    global _guard  # noqa: PLW0603 - another thread of the parent may have held the old one for ever
+    """Drop the parent's locks in a forked child without closing their connections."""
+    global _guard  # noqa: PLW0603 - another thread may have held it at the time of the fork
     _guard = threading.Lock()
     _inherited.extend(_sessions.values())
     _sessions.clear()

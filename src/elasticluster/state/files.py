@@ -1,4 +1,4 @@
-"""The files beside stored clusters: key pairs, known hosts, traces. Programs read them, so they are files."""
+"""Key pairs, known-hosts files and traces, which every store keeps on disk for other programs to read."""
 
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ TRACE = ".trace.jsonl"
 KEY = ".key"
 IMPORTED = ".import"  # holds the UUID of the cluster whose files are being imported
 
-_making = threading.RLock()
-"""Held by the thread that makes or moves a key pair."""
+_key_lock = threading.RLock()
+"""Serializes key pair generation and renaming."""
 
 
 class ClusterFiles:
-    """Names and makes the files of clusters in a folder.
+    """Manages the per-cluster files in a directory.
 
     Args:
-        path: the folder, made when something is first written to it. None: a temporary one, which goes with
-            this object or, at the latest, when the process ends.
+        path: the directory, created on first write. If None, a temporary directory is used and deleted when
+            this object is garbage-collected or the process exits.
     """
 
     def __init__(self, path: Path | None) -> None:
@@ -35,7 +35,6 @@ class ClusterFiles:
 
     @cached_property
     def path(self) -> Path:
-        """The folder."""
         if self._given_path:
             return self._given_path
         import shutil
@@ -46,42 +45,38 @@ class ClusterFiles:
         return path
 
     def file(self, name: str, suffix: str) -> Path:
-        """Return where a file of a cluster is, whether or not it exists."""
         return self.path / f"{check_cluster_name(name)}{suffix}"
 
-    def make_folder(self) -> None:
-        """Make the folder if it is missing."""
+    def ensure_directory(self) -> None:
         with file_errors("write", self.path):
             make_private_directory(self.path)
 
     def known_hosts_path(self, name: str) -> str:
-        """Return the path of a cluster's known-hosts file."""
         return str(self.file(name, KNOWN_HOSTS))
 
     def trace_path(self, name: str) -> str:
-        """Return the path of the trace of what was last done with a cluster."""
         return str(self.file(name, TRACE))
 
     def key_pair(self, cluster: ClusterRecord) -> KeyPair:
-        """Return the key pair of a cluster: the template's, else its own, generated on first use.
+        """Return the configured key pair, or a per-cluster pair generated on first use.
 
-        A key that a killed import of another cluster has left is not this one's: it is removed.
+        A key left behind by an interrupted import of a different cluster is deleted first.
         """
-        with _making:
+        with _key_lock:
             path = self.file(cluster.name, KEY)
-            given = keys.given_pair(cluster, path)
-            if given:
-                return given
-            for half in (path, path.with_name(f"{path.name}.pub")):
-                check_file(half)
+            configured = keys.given_pair(cluster, path)
+            if configured:
+                return configured
+            for key_file in (path, path.with_name(f"{path.name}.pub")):
+                check_file(key_file)
             marker = self.file(cluster.name, IMPORTED)
-            if marker.exists() and _text(marker) != cluster.uuid:
+            if marker.exists() and _read_text(marker) != cluster.uuid:
                 self._discard(cluster.name, KEY, f"{KEY}.pub", IMPORTED)
             return keys.own_pair(cluster, path)
 
     def take_key(self, former: str, name: str) -> None:
-        """Give a cluster the generated key pair that is kept under its former name, if there is one."""
-        with _making:
+        """Move a renamed cluster's generated key pair, if any, to the new name."""
+        with _key_lock:
             for suffix in (KEY, f"{KEY}.pub"):
                 old, new = self.file(former, suffix), self.file(name, suffix)
                 if old.exists() and not new.exists():
@@ -90,7 +85,7 @@ class ClusterFiles:
                         sync_directory(self.path)
 
     def delete_files(self, name: str) -> None:
-        """Remove the files of a cluster, and what an interrupted writing has left of them."""
+        """Delete a cluster's files, including temporary files from interrupted writes."""
         self._discard(name, TRACE, KNOWN_HOSTS, KEY, f"{KEY}.pub", IMPORTED)
 
     def _discard(self, name: str, *suffixes: str) -> None:
@@ -100,11 +95,11 @@ class ClusterFiles:
 
 
 def remove(path: Path) -> None:
-    """Remove a file; one that is not there is no error."""
+    """Delete a file if it exists."""
     with file_errors("remove", path):
         path.unlink(missing_ok=True)
 
 
-def _text(path: Path) -> str:
+def _read_text(path: Path) -> str:
     with file_errors("read", path):
         return path.read_text(encoding="utf-8", errors="replace")

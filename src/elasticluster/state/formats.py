@@ -1,4 +1,4 @@
-"""How a snapshot is written: as JSON, YAML or pickle. A library is imported when its format is met."""
+"""Serialize snapshots as JSON, YAML or pickle, importing each library on demand."""
 
 from __future__ import annotations
 
@@ -13,25 +13,25 @@ from elasticluster.naming import printable
 from elasticluster.state.codec import corrupt
 
 SUFFIXES: Mapping[str, str] = {"json": ".json", "yaml": ".yaml", "pickle": ".pickle"}
-"""Ends of the names of snapshots, by format."""
+"""Snapshot file extensions by format."""
 
 _Parser: TypeAlias = Callable[[bytes], Json]
 
-_DEEP = re.compile(rb"(?:[\[{]\s*|[-?] +){1000}")  # on which the C library ends the whole program
-_SURROGATE = re.compile(rb"\\u[dD][89abAB]")  # half a character, from a file name that is no UTF-8
+_DEEP_NESTING_RE = re.compile(rb"(?:[\[{]\s*|[-?] +){1000}")  # nesting this deep crashes libyaml
+_SURROGATE_RE = re.compile(rb"\\u[dD][89abAB]")  # surrogate escape, from a non-UTF-8 file name
 
 
 def check_format(form: str) -> str:
-    """Return `form` if there is such a format."""
+    """Validate and return a storage format name."""
     if form not in SUFFIXES:
         raise ConfigurationError(
-            f"Clusters cannot be stored as '{form}'.", hint=f"Use one of {', '.join(SUFFIXES)}."
+            f"Unknown storage format '{form}'.", hint=f"Use one of {', '.join(SUFFIXES)}."
         )
     return form
 
 
 def dump(document: Json, form: str) -> bytes:
-    """Return a document, which is made of what JSON knows, in a format."""
+    """Serialize a JSON-compatible document in the given format."""
     if form == "yaml":
         return _dump_yaml(document)
     if form == "pickle":
@@ -42,8 +42,8 @@ def dump(document: Json, form: str) -> bytes:
 
 
 def parse(data: bytes, form: str, source: str) -> Json:
-    """Return the document in a file; it is not checked beyond its form."""
-    what, parser = _PARSERS[form]
+    """Parse a document, checking only its syntax."""
+    label, parser = _PARSERS[form]
     if not data.strip():
         raise corrupt(source, "it is empty")
     try:
@@ -51,12 +51,12 @@ def parse(data: bytes, form: str, source: str) -> Json:
     except RecursionError as exc:
         raise corrupt(source, "it is nested too deeply") from exc
     except ValueError as exc:
-        raise corrupt(source, f"it is not {what} ({exc})") from exc
+        raise corrupt(source, f"it is not valid {label} ({exc})") from exc
     except PermissionError as exc:
         raise StateError(
-            f"{source} asks for {printable(str(exc))}, which does not belong into a cluster's file. "
-            "Nothing of it was used.",
-            hint="Somebody may want to run a program as you. Put back a good copy of the file, or remove it.",
+            f"{source} was not loaded: it references {printable(str(exc))}, "
+            "which is not allowed in a cluster file.",
+            hint="The file may be malicious. Restore it from a backup, or delete it.",
         ) from exc
 
 
@@ -65,12 +65,12 @@ def _dump_yaml(document: Json) -> bytes:
 
     fast: Any = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
     try:
-        return _yaml_text(document, fast)
-    except UnicodeEncodeError:  # the C library writes no halves of characters; the slow one does
-        return _yaml_text(document, yaml.SafeDumper)
+        return _dump_yaml_with(document, fast)
+    except UnicodeEncodeError:  # only the pure-Python dumper handles surrogates
+        return _dump_yaml_with(document, yaml.SafeDumper)
 
 
-def _yaml_text(document: Json, base: Any) -> bytes:
+def _dump_yaml_with(document: Json, base: Any) -> bytes:
     import yaml
 
     dumper = type("Dumper", (base,), {"ignore_aliases": lambda *_unused: True})
@@ -79,36 +79,36 @@ def _yaml_text(document: Json, base: Any) -> bytes:
 
 
 def _parse_yaml(data: bytes) -> Json:
-    """Read YAML; only plain values are made of it.
+    """Parse YAML with a safe loader.
 
     Raises:
-        ValueError: it is not YAML.
-        RecursionError: it is nested too deeply.
+        ValueError: the syntax is invalid.
+        RecursionError: the document is nested too deeply.
     """
     import yaml
 
-    if _DEEP.search(data):
+    if _DEEP_NESTING_RE.search(data):
         raise RecursionError
-    halves = _SURROGATE.search(data)  # the C library does not read them
-    base: Any = yaml.SafeLoader if halves else getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+    has_surrogates = _SURROGATE_RE.search(data)  # libyaml cannot parse surrogates
+    base: Any = yaml.SafeLoader if has_surrogates else getattr(yaml, "CSafeLoader", yaml.SafeLoader)
     loader: Any = type("Loader", (base,), {})
-    for tag in ("unicode", "str"):  # as Python 2 wrote texts
+    for tag in ("unicode", "str"):  # Python 2 string tags
         loader.add_constructor(f"tag:yaml.org,2002:python/{tag}", base.construct_yaml_str)
     try:
         return yaml.load(data, Loader=loader)  # noqa: S506 - a safe loader
     except yaml.YAMLError as exc:
         mark = getattr(exc, "problem_mark", None)
-        where = f" in line {mark.line + 1}" if mark else ""
+        where = f" on line {mark.line + 1}" if mark else ""
         raise ValueError(f"{getattr(exc, 'problem', None) or 'bad character'}{where}") from exc
 
 
 def _parse_json(data: bytes) -> Json:
-    return json.loads(data, parse_constant=_refuse_constant)
+    return json.loads(data, parse_constant=_reject_constant)
 
 
-def _refuse_constant(name: str) -> Json:
-    """Refuse ``Infinity`` and ``NaN``, which Python reads and no other program can write."""
-    raise ValueError(f"{name} is no number")
+def _reject_constant(name: str) -> Json:
+    """Reject ``Infinity`` and ``NaN``, which Python accepts although they are not valid JSON."""
+    raise ValueError(f"{name} is not a finite number")
 
 
 def _parse_pickle(data: bytes) -> Json:
@@ -120,5 +120,5 @@ def _parse_pickle(data: bytes) -> Json:
 _PARSERS: Mapping[str, tuple[str, _Parser]] = {
     "json": ("JSON", _parse_json),
     "yaml": ("YAML", _parse_yaml),
-    "pickle": ("a pickle", _parse_pickle),
+    "pickle": ("pickle data", _parse_pickle),
 }

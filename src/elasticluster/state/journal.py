@@ -1,8 +1,8 @@
-"""The journal of a snapshot: changed nodes, one line for each call, appended and synced.
+"""Append-only log of node changes since the last snapshot.
 
-A line is ``CHECKSUM {"generation": "…", "nodes": [{…}, …]}``. A crash can only tear the last line; that one
-is left out. Lines name the snapshot that they change, so that a journal left behind by a crash between the
-writing of a newer snapshot and the removal of the journal changes nothing.
+Each line has the form ``CHECKSUM {"generation": "…", "nodes": [{…}, …]}``. A crash can leave only the last
+line incomplete, and that line is ignored. The generation ties a line to its snapshot, so a stale journal is
+harmless if a crash occurs between writing a new snapshot and deleting the journal.
 """
 
 from __future__ import annotations
@@ -21,26 +21,19 @@ from elasticluster.state.codec import corrupt
 
 
 def append(path: Path, generation: str, nodes: Sequence[Json]) -> bool:
-    """Add a line; it is on the disk when this returns.
+    """Append an entry and sync it to disk. The caller must hold the cluster's lock.
 
-    The caller sees to it that nobody else appends at the same time.
-
-    Args:
-        path: the journal; made if it is missing.
-        generation: the snapshot that is changed.
-
-    Returns:
-        whether it was added; False for a journal that was edited or copied as text: it can be read only.
+    Return False, without writing, if an editor or text-mode copy has reformatted the journal.
     """
     new = not path.exists()
     with file_errors("write", path), open_private(path, "ab+") as file:
         check_owner(os.fstat(file.fileno()), path)
         data = os.pread(file.fileno(), os.fstat(file.fileno()).st_size, 0)
-        whole = _records(data, str(path))[1]
-        if not data.startswith(whole):
+        intact = _parse_journal(data, str(path))[1]
+        if not data.startswith(intact):
             return False
-        file.truncate(len(whole))
-        file.write(_line({"generation": generation, "nodes": list(nodes)}))
+        file.truncate(len(intact))
+        file.write(_encode_line({"generation": generation, "nodes": list(nodes)}))
         file.flush()
         os.fsync(file.fileno())
         if new:
@@ -49,55 +42,51 @@ def append(path: Path, generation: str, nodes: Sequence[Json]) -> bool:
 
 
 def replay(data: bytes, generation: str, nodes: list[Json], source: str) -> list[Json]:
-    """Return the nodes of a snapshot with the changes of its journal.
+    """Apply the journal entries for `generation` to a snapshot's nodes.
 
-    Args:
-        generation: the snapshot; lines of others are left out.
-
-    Returns:
-        the nodes in the same order; those that only the journal knows come last.
+    Existing nodes keep their order, and new nodes are appended.
     """
-    changes = [line["nodes"] for line in _records(data, source)[0] if line["generation"] == generation]
+    changes = [line["nodes"] for line in _parse_journal(data, source)[0] if line["generation"] == generation]
     if not changes:
         return nodes
     by_name = {node["name"]: node for node in itertools.chain(nodes, *changes)}
     return list(by_name.values())
 
 
-def _line(record: Json) -> bytes:
+def _encode_line(record: Json) -> bytes:
     payload = json.dumps(record).encode()
     return b"%08x %s\n" % (binascii.crc32(payload), payload)
 
 
-def _records(data: bytes, source: str) -> tuple[list[Json], bytes]:
-    """Return the records in the whole lines of a journal, and these lines as they were written.
+def _parse_journal(data: bytes, source: str) -> tuple[list[Json], bytes]:
+    """Return the intact records and their lines in canonical form.
 
-    Somebody may have copied it as text. The last line may have been torn by a crash.
+    Tolerates an incomplete last line and changes to encoding or line endings.
     """
     records: list[Json] = []
-    whole = b""
+    intact = b""
     lines = [line for line in without_editing(data).splitlines() if line]
     for number, line in enumerate(lines, start=1):
         checksum, _, payload = line.partition(b" ")
         if checksum != b"%08x" % binascii.crc32(payload):
             if number < len(lines):
-                raise corrupt(source, f"the checksum of line {number} is wrong")
+                raise corrupt(source, f"checksum mismatch on line {number}")
             break
-        records.append(_record(payload, f"line {number}", source))
-        whole += line + b"\n"
-    return records, whole
+        records.append(_parse_record(payload, f"line {number}", source))
+        intact += line + b"\n"
+    return records, intact
 
 
-def _record(payload: bytes, where: str, source: str) -> Json:
-    """Return what a line holds; its checksum was right, but anybody can make one."""
+def _parse_record(payload: bytes, where: str, source: str) -> Json:
+    """Parse and validate an entry; a matching checksum does not guarantee valid content."""
     try:
         record = json.loads(payload)
     except (ValueError, RecursionError) as exc:
-        raise corrupt(source, f"{where} is not JSON") from exc
+        raise corrupt(source, f"{where} is not valid JSON") from exc
     match record:
         case {"generation": str(), "nodes": [*nodes]} if all(_is_node(node) for node in nodes):
             return record
-    raise corrupt(source, f"{where} holds no nodes")
+    raise corrupt(source, f"{where} is not a valid journal entry")
 
 
 def _is_node(node: Json) -> bool:

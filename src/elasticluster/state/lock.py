@@ -1,13 +1,11 @@
-"""One process at a time: a lock on a file, which ends with the process that holds it.
+"""Reentrant inter-process file locks, released automatically when the holder exits.
 
-The lock keeps processes apart and not threads: within a process it can be taken again, by any thread and
-any store, and is given back when the last holder is done. So a command can lock a cluster for its whole
-length, and each write within it for its own.
+Locks are reference-counted within a process and do not exclude other threads. A command can therefore hold a
+cluster's lock throughout, while each write also acquires it.
 
-The descriptor is not inherited by a forked child, which would keep the lock beyond its parent's death. It is
-inherited by programs that die with us (:mod:`elasticluster.engine.children`): should this process be killed,
-the lock lasts for the moment until they are gone, so that nobody meets them still at work. Whoever finds such
-a lock waits for that moment.
+Forked children close the descriptor so that they cannot keep the lock after the parent exits. Supervised
+subprocesses (:mod:`elasticluster.engine.children`) do inherit it: if this process is killed, the next command
+waits until they have exited too.
 """
 
 from __future__ import annotations
@@ -34,47 +32,47 @@ from elasticluster.exceptions import ClusterLocked, StateError
 T = TypeVar("T")
 
 LOCK_HANDOVER_TIMEOUT = 30
-"""Seconds that a dead command's children may take to die."""
+"""Seconds to wait for a dead lock holder's children to exit."""
 
 
 @dataclass(slots=True)
-class _Held:
+class _HeldLock:
     descriptor: int
     holders: int = 0
 
 
 _guard = threading.Lock()
-_held: dict[Path, _Held] = {}
+_held: dict[Path, _HeldLock] = {}
 
 
 @contextlib.contextmanager
 def process_lock(path: Path, cluster: str, needed: Callable[[], bool]) -> Iterator[None]:
-    """Hold the lock on a file for the length of a ``with`` block; `needed` tells whether the file stays.
+    """Lock a file. On release, the file is deleted unless `needed` returns true.
 
     Raises:
-        ClusterLocked: another process holds it; names that one.
+        ClusterLocked: another process holds the lock.
     """
     with _guard:
-        held = _held.get(path) or _held.setdefault(path, _Held(_acquire(path, cluster)))
+        held = _held.get(path) or _held.setdefault(path, _HeldLock(_acquire(path, cluster)))
         held.holders += 1
     try:
         yield
     finally:
         with _guard:
             held.holders -= 1
-            if not held.holders and path in _held:  # a forked child has forgotten it
+            if not held.holders and path in _held:  # `_held` is cleared in a forked child
                 del _held[path]
                 _release(path, held.descriptor, needed)
 
 
 @contextlib.contextmanager
-def retried(take: Callable[[], AbstractContextManager[T]], seconds: float) -> Iterator[T]:
-    """Take a lock; try again for some seconds while another process holds it."""
+def acquire_with_retry(acquire: Callable[[], AbstractContextManager[T]], seconds: float) -> Iterator[T]:
+    """Acquire a lock, retrying for up to `seconds` while another process holds it."""
     deadline = time.monotonic() + seconds
     with contextlib.ExitStack() as stack:
         while True:
             try:
-                held = stack.enter_context(take())
+                held = stack.enter_context(acquire())
                 break
             except ClusterLocked:
                 if time.monotonic() >= deadline:
@@ -84,15 +82,14 @@ def retried(take: Callable[[], AbstractContextManager[T]], seconds: float) -> It
 
 
 def is_held(path: Path) -> bool:
-    """Return whether this process holds the lock on a file."""
     return path in _held
 
 
 def _acquire(path: Path, cluster: str) -> int:
-    """Return the descriptor of the locked file.
+    """Lock a file and return its descriptor.
 
-    The holder before us may have removed the file between our opening and locking it. We would then hold
-    a lock that nobody else ever meets, so it is taken again until the locked file is the one at `path`.
+    The previous holder may delete the file between our open and flock calls. A lock on a deleted file
+    excludes nobody, so retry until the locked file is the one at `path`.
     """
     with file_errors("lock", path):
         make_private_directory(path.parent)
@@ -102,13 +99,13 @@ def _acquire(path: Path, cluster: str) -> int:
             try:
                 _lock(descriptor, deadline)
             except BlockingIOError as exc:
-                holder = _holder(descriptor)
+                holder = _read_holder(descriptor)
                 os.close(descriptor)
-                raise locked(cluster, holder) from exc
+                raise lock_error(cluster, holder) from exc
             except BaseException:
                 os.close(descriptor)
                 raise
-            if _is_at(path, descriptor):
+            if _is_same_file(path, descriptor):
                 _write_holder(descriptor)
                 inherit_fd(descriptor)
                 return descriptor
@@ -116,34 +113,34 @@ def _acquire(path: Path, cluster: str) -> int:
 
 
 def _lock(descriptor: int, deadline: float) -> None:
-    """Lock a file; wait while it is held only by children of a command that is dead.
+    """Lock a file, waiting only if it is held by the children of a dead process.
 
     Raises:
-        BlockingIOError: somebody who lives holds it.
+        BlockingIOError: a live process holds the lock, or the deadline has passed.
     """
     while True:
         try:
             fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            if time.monotonic() > deadline or not has_died(_holder(descriptor)):
+            if time.monotonic() > deadline or not has_died(_read_holder(descriptor)):
                 raise
             time.sleep(0.05)
         else:
             return
 
 
-def this_process() -> dict[str, Any]:
-    """Return what others are told of this process while it holds a lock.
+def describe_process() -> dict[str, Any]:
+    """Describe this process as a lock holder.
 
-    There may be passwords in URLs, and in what is handed on after ``--``: those are left out.
+    URLs and arguments after ``--`` are omitted because they may contain passwords.
     """
-    ours = itertools.takewhile(lambda word: word != "--", sys.argv)
-    words = ("…" if "://" in word else shlex.quote(word) for word in ours)
+    arguments = itertools.takewhile(lambda word: word != "--", sys.argv)
+    words = ("…" if "://" in word else shlex.quote(word) for word in arguments)
     return {"pid": os.getpid(), "host": os.uname().nodename, "command": " ".join(words)}
 
 
 def has_died(holder: Mapping[str, Any]) -> bool:
-    """Return whether the command that took a lock is known to be dead, by its :func:`this_process`."""
+    """Return whether a lock holder ran on this host and has exited."""
     if holder.get("host") != os.uname().nodename or not isinstance(holder.get("pid"), int):
         return False
     try:
@@ -155,26 +152,26 @@ def has_died(holder: Mapping[str, Any]) -> bool:
     return False
 
 
-def locked(cluster: str, holder: Mapping[str, Any]) -> ClusterLocked:
-    """Return the error for a cluster on which another process works; see :func:`this_process`."""
+def lock_error(cluster: str, holder: Mapping[str, Any]) -> ClusterLocked:
+    """Build the error for a cluster that another process has locked."""
     return ClusterLocked(
-        f"Another command is working on cluster `{cluster}`: {_described(holder)}.",
-        hint="Wait until it has ended, then try again.",
+        f"Cluster `{cluster}` is locked by {_format_holder(holder)}.",
+        hint="Wait for that command to finish, then try again.",
     )
 
 
 def _release(path: Path, descriptor: int, needed: Callable[[], bool]) -> None:
     with contextlib.suppress(OSError, StateError):
-        if not needed() and _is_at(path, descriptor):
+        if not needed() and _is_same_file(path, descriptor):
             path.unlink()
     uninherit_fd(descriptor)
     with contextlib.suppress(OSError):
-        # Closing alone is not enough while a forked child has not yet come to close its copy.
+        # Unlock explicitly: a forked child may not have closed its copy of the descriptor yet.
         fcntl.flock(descriptor, fcntl.LOCK_UN)
     os.close(descriptor)
 
 
-def _is_at(path: Path, descriptor: int) -> bool:
+def _is_same_file(path: Path, descriptor: int) -> bool:
     try:
         return os.path.samestat(path.stat(), os.fstat(descriptor))
     except FileNotFoundError:
@@ -182,14 +179,14 @@ def _is_at(path: Path, descriptor: int) -> bool:
 
 
 def _write_holder(descriptor: int) -> None:
-    """Tell others who we are; a full disk must not keep anybody from stopping a cluster."""
+    """Record this process in the lock file, ignoring errors so that `stop` works on a full disk."""
     with contextlib.suppress(OSError):
         os.ftruncate(descriptor, 0)
-        os.pwrite(descriptor, json.dumps(this_process()).encode(), 0)
+        os.pwrite(descriptor, json.dumps(describe_process()).encode(), 0)
 
 
-def _holder(descriptor: int) -> dict[str, Any]:
-    """Return who holds a lock, as it told; empty if it did not."""
+def _read_holder(descriptor: int) -> dict[str, Any]:
+    """Return the holder recorded in a lock file, or an empty dictionary."""
     try:
         holder = json.loads(os.pread(descriptor, 65536, 0))
     except (OSError, ValueError):
@@ -197,17 +194,17 @@ def _holder(descriptor: int) -> dict[str, Any]:
     return holder if isinstance(holder, dict) else {}
 
 
-def _described(holder: Mapping[str, Any]) -> str:
+def _format_holder(holder: Mapping[str, Any]) -> str:
     try:
         where = "" if holder["host"] == os.uname().nodename else f" on {holder['host']}"
         return f"process {holder['pid']}{where} ({holder['command']})"
     except KeyError:
-        return "a process that has not told its name"
+        return "an unknown process"
 
 
 def _reset_after_fork() -> None:
-    """Leave the locks to the parent; closing our copy of a descriptor does not unlock its file."""
-    global _guard  # noqa: PLW0603 - another thread of the parent may have held the old one for ever
+    """Close inherited lock descriptors in a forked child; the parent keeps its locks."""
+    global _guard  # noqa: PLW0603 - another thread may have held it at the time of the fork
     _guard = threading.Lock()
     for held in _held.values():
         os.close(held.descriptor)

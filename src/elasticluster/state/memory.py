@@ -1,4 +1,4 @@
-"""Clusters in memory: the contract of the store on disk, gone with the process."""
+"""In-memory cluster store."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from elasticluster.state.files import ClusterFiles
 
 
 class MemoryStore(ClusterFiles):
-    """Remembers clusters as long as it lives; their files are in a temporary folder."""
+    """Keeps cluster records in memory and their files in a temporary directory."""
 
     def __init__(self) -> None:
         super().__init__(None)

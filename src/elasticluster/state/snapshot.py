@@ -1,8 +1,8 @@
-"""The snapshots in a directory: one for each cluster, in any format, for a moment in two.
+"""Locate and read cluster snapshots in any format.
 
-While a cluster changes its format, the new file is there before the old one goes. The new one names the
-generation that it replaces, so whatever a crash leaves, one of the two is known to be the cluster. Two files
-that say nothing of one another were put there by somebody, who has to choose.
+During a format conversion, the old and new files briefly coexist. The new file records the generation it
+replaces, so it can be identified after a crash. Two unrelated snapshots with the same cluster name are a
+conflict that the user must resolve.
 """
 
 from __future__ import annotations
@@ -22,22 +22,22 @@ from elasticluster.state.checks import read_owned
 from elasticluster.state.files import KNOWN_HOSTS
 
 ORIGINAL = 0
-"""Version of what the original ElastiCluster wrote; ours begin at 1."""
+"""State version assigned to ElastiCluster 1.x files."""
 
-Present: TypeAlias = tuple[tuple[str, int, int, int], ...]
-"""Which files there are of a cluster: format, inode, time of change and size of each."""
+SnapshotStats: TypeAlias = tuple[tuple[str, int, int, int], ...]
+"""The format, inode, modification time and size of each of a cluster's snapshot files."""
 
 
 @dataclass(frozen=True, slots=True)
 class Snapshot:
-    """A snapshot that was read.
+    """A parsed snapshot file.
 
     Attributes:
-        version: version of what is in the file, :data:`ORIGINAL` or ours.
-        generation: tells it from those before and after it.
-        replaces: generation of the snapshot in another format that this one was made of; else empty.
-        document: what can be decoded: of `version`, or of the current one if the original wrote it.
-        stale: files in other formats that it has replaced and a crash has left.
+        version: the file's state version, or :data:`ORIGINAL`.
+        generation: unique ID that changes on every save.
+        replaces: generation of the snapshot that this one was converted from, or empty.
+        document: the parsed contents. Version 1.x files are already converted to the current version.
+        stale: superseded files left by an interrupted conversion.
     """
 
     path: Path
@@ -57,17 +57,16 @@ class Snapshots:
     directory: Path
 
     def path(self, name: str, form: str) -> Path:
-        """Return where a cluster's snapshot of a format is."""
         return self.directory / f"{check_cluster_name(name)}{formats.SUFFIXES[form]}"
 
-    def present(self, name: str) -> Present:
-        """Return which files there are of a cluster; reads none.
+    def stat_files(self, name: str) -> SnapshotStats:
+        """List a cluster's snapshot files without reading them.
 
-        A cluster may change its format while it is looked at, so nothing is only said at the second look.
+        A scan can miss both files during a concurrent format conversion, so an empty scan is repeated.
         """
-        return self._look(name) or self._look(name)
+        return self._scan(name) or self._scan(name)
 
-    def _look(self, name: str) -> Present:
+    def _scan(self, name: str) -> SnapshotStats:
         found = []
         for form in formats.SUFFIXES:
             path = self.path(name, form)
@@ -79,21 +78,21 @@ class Snapshots:
             found.append((form, status.st_ino, status.st_mtime_ns, status.st_size))
         return tuple(found)
 
-    def chosen(self, name: str, forms: Collection[str]) -> Snapshot:
-        """Return the cluster's snapshot of those in some formats.
+    def read_current(self, name: str, forms: Collection[str]) -> Snapshot:
+        """Read a cluster's snapshots in the given formats and return the current one.
 
         Raises:
-            FileNotFoundError: one of them is gone meanwhile.
-            StateError: one cannot be read, or it cannot be told which of them is the cluster.
+            FileNotFoundError: a file was deleted concurrently.
+            StateError: a file is unreadable, or the files conflict.
         """
         found = [self._read(name, form) for form in forms]
-        for one in found:
-            others = [other for other in found if other is not one]
-            if all(other.generation == one.replaces for other in others):
-                return replace(one, stale=tuple(other.path for other in others))
+        for snapshot in found:
+            others = [other for other in found if other is not snapshot]
+            if all(other.generation == snapshot.replaces for other in others):
+                return replace(snapshot, stale=tuple(other.path for other in others))
         raise StateError(
-            f"Cluster `{name}` is stored twice: {' and '.join(str(one.path) for one in found)}.",
-            hint="Find out which of them is right, and move the other one out of the folder.",
+            f"Cluster `{name}` is stored twice: {' and '.join(str(snapshot.path) for snapshot in found)}.",
+            hint="Keep the correct file and move the other out of the storage directory.",
         )
 
     def _read(self, name: str, form: str) -> Snapshot:
@@ -106,16 +105,16 @@ class Snapshots:
             from elasticluster.state.original import is_original
 
             if is_original(document):
-                return self._original(name, form, data, document)
+                return self._convert_legacy(name, form, data, document)
         version = codec.version_of(document, str(path))
         try:
             generation, uuid = document["generation"], document["cluster"]["uuid"]
         except (KeyError, TypeError) as exc:
-            raise codec.corrupt(str(path), f"it holds no cluster ({exc!r})") from exc
+            raise codec.corrupt(str(path), f"invalid cluster data ({exc!r})") from exc
         replaces = document.get("replaces", "")
         return Snapshot(path, form, version, generation, replaces, uuid, document)
 
-    def _original(self, name: str, form: str, data: bytes, document: dict[str, Json]) -> Snapshot:
+    def _convert_legacy(self, name: str, form: str, data: bytes, document: dict[str, Json]) -> Snapshot:
         from elasticluster.state.original import to_record
 
         path = self.path(name, form)

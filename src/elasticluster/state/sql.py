@@ -1,7 +1,7 @@
-"""Clusters in a database: one row for each cluster, and one for each of its nodes.
+"""SQL cluster store, with one row per cluster and one per node.
 
-Records are stored as JSON texts, so that they are versioned and checked as those on disk are. Private keys
-never go into the database: key pairs, known hosts and traces are files in a folder of this computer.
+Records are stored as JSON, with the same versioning and validation as on disk. Key pairs, known-hosts files
+and traces stay in a local directory, so private keys never reach the database.
 """
 
 from __future__ import annotations
@@ -39,23 +39,23 @@ _NODES = sa.Table(
     sa.Column("position", sa.Integer, nullable=False),
     sa.Column("document", sa.Text, nullable=False),
 )
-_FILES = Path("~/.elasticluster/databases")
+_LOCAL_FILES_ROOT = Path("~/.elasticluster/databases")
 
 
 class SqlStore(ClusterFiles):
-    """The same contract as :class:`.store.DiskStore`, in a database for all processes that use it.
+    """Database-backed equivalent of :class:`.store.DiskStore`.
 
     Args:
         url: ``sqlite:///PATH`` or ``postgresql://USER@HOST/DATABASE``.
-        path: folder of this computer for keys, known hosts and traces; made on first use. If None it is
-            ``~/.elasticluster/databases/…``, a folder for each database.
-        lock_timeout: seconds that a single write waits for another process' lock.
+        path: local directory for keys, known-hosts files and traces, created on first use. Defaults to a
+            per-database directory under ``~/.elasticluster/databases``.
+        lock_timeout: seconds that a write waits for another process's lock.
     """
 
     def __init__(self, url: str, path: str | None = None, *, lock_timeout: float = 1.0) -> None:
         self._database = open_database(url)
-        folder = Path(path) if path else _FILES / _folder(self._database.identity)
-        super().__init__(folder.expanduser().absolute())
+        directory = Path(path) if path else _LOCAL_FILES_ROOT / _directory_name(self._database.identity)
+        super().__init__(directory.expanduser().absolute())
         self._lock_timeout = lock_timeout
 
     @property
@@ -69,35 +69,35 @@ class SqlStore(ClusterFiles):
 
     def load(self, name: str) -> ClusterRecord:
         check_cluster_name(name)
-        rows = self._rows(name)
+        rows = self._fetch_rows(name)
         if not rows or rows[0].version is None:
             raise not_found(name)
         source = self._source(name)
-        cluster = _parsed(rows[0].document, source)
+        cluster = _parse_json(rows[0].document, source)
         if not isinstance(cluster, dict):
-            raise codec.corrupt(source, "it is not a table")
-        cluster["nodes"] = [_parsed(row.document, source) for row in rows[1:]]
+            raise codec.corrupt(source, "expected a JSON object")
+        cluster["nodes"] = [_parse_json(row.document, source) for row in rows[1:]]
         record = codec.decode({"version": rows[0].version, "cluster": cluster}, source)
         if record.name != name:
-            raise codec.corrupt(source, f"it holds cluster `{record.name}`")
+            raise codec.corrupt(source, f"it contains cluster `{record.name}`")
         return record
 
     def save(self, cluster: ClusterRecord) -> None:
         document = codec.encode(cluster)
         with self._database.writing(check_cluster_name(cluster.name), self._lock_timeout) as connection:
-            self._head(connection, cluster)
+            self._check_overwrite(connection, cluster)
             self._write(connection, cluster, document)
 
     def journal(self, cluster: ClusterRecord, changed: Sequence[str]) -> None:
         nodes = changed_nodes(cluster, changed)
         with self._database.writing(check_cluster_name(cluster.name), self._lock_timeout) as connection:
-            if self._head(connection, cluster) != codec.CURRENT_VERSION:
+            if self._check_overwrite(connection, cluster) != codec.CURRENT_VERSION:
                 self._write(connection, cluster, codec.encode(cluster))
             elif nodes:
-                self._change(connection, cluster.name, nodes)
+                self._upsert_nodes(connection, cluster.name, nodes)
 
     def delete(self, name: str) -> None:
-        """Delete a cluster; the row goes last, so that what is left can be deleted again."""
+        """Delete a cluster. The rows are deleted last, so an interrupted call can be retried."""
         check_cluster_name(name)
         with self._database.reading() as connection:
             if connection is None:
@@ -105,32 +105,32 @@ class SqlStore(ClusterFiles):
                 return
         with self._database.writing(name, self._lock_timeout) as connection:
             self.delete_files(name)
-            _remove(connection, name)
+            _delete_rows(connection, name)
 
     def lock(self, name: str) -> AbstractContextManager[Any]:
         return self._database.lock(check_cluster_name(name))
 
-    # -- inside ------------------------------------------------------------------------------------
-
     def _source(self, name: str) -> str:
         return f"Cluster `{name}` in {self.place}"
 
-    def _rows(self, name: str) -> Sequence[sa.Row[Any]]:
-        """Return the cluster's row and those of its nodes; one statement, so that all are of one moment."""
-        whole = sa.select(sa.literal(-1).label("position"), _CLUSTERS.c.version, _CLUSTERS.c.document).where(
-            _CLUSTERS.c.name == name
+    def _fetch_rows(self, name: str) -> Sequence[sa.Row[Any]]:
+        """Fetch the cluster and node rows in one statement, for a consistent view."""
+        cluster_query = sa.select(
+            sa.literal(-1).label("position"), _CLUSTERS.c.version, _CLUSTERS.c.document
+        ).where(_CLUSTERS.c.name == name)
+        node_query = sa.select(_NODES.c.position, sa.null(), _NODES.c.document).where(
+            _NODES.c.cluster == name
         )
-        parts = sa.select(_NODES.c.position, sa.null(), _NODES.c.document).where(_NODES.c.cluster == name)
         with self._database.reading() as connection:
-            query = sa.union_all(whole, parts).order_by("position")
+            query = sa.union_all(cluster_query, node_query).order_by("position")
             return connection.execute(query).all() if connection else []
 
-    def _head(self, connection: sa.Connection, cluster: ClusterRecord) -> int | None:
-        """Return the version of what a cluster is to be written over; None if nothing is stored.
+    def _check_overwrite(self, connection: sa.Connection, cluster: ClusterRecord) -> int | None:
+        """Check that the stored cluster may be overwritten; return its version, or None if absent.
 
         Raises:
-            ClusterConflict: that is another cluster.
-            StateError: a newer version wrote it.
+            ClusterConflict: a different cluster has the same name.
+            StateError: the record was written by a newer version.
         """
         query = sa.select(_CLUSTERS.c.uuid, _CLUSTERS.c.version).where(_CLUSTERS.c.name == cluster.name)
         row = connection.execute(query).one_or_none()
@@ -139,12 +139,12 @@ class SqlStore(ClusterFiles):
         return codec.version_of(stored, self._source(cluster.name)) if stored else None
 
     def _write(self, connection: sa.Connection, record: ClusterRecord, document: dict[str, Json]) -> None:
-        """Write a whole cluster in place of what is stored."""
+        """Replace all of a cluster's rows."""
         name = record.name
         cluster = dict(document["cluster"])
         nodes = cluster.pop("nodes")
-        self.make_folder()
-        _remove(connection, name)
+        self.ensure_directory()
+        _delete_rows(connection, name)
         row = {"name": name, "uuid": record.uuid, "version": document["version"]}
         connection.execute(sa.insert(_CLUSTERS).values(**row, document=json.dumps(cluster)))
         rows = [
@@ -154,8 +154,8 @@ class SqlStore(ClusterFiles):
         if rows:
             connection.execute(sa.insert(_NODES), rows)
 
-    def _change(self, connection: sa.Connection, name: str, nodes: Sequence[NodeRecord]) -> None:
-        """Write some nodes; those that are new come last."""
+    def _upsert_nodes(self, connection: sa.Connection, name: str, nodes: Sequence[NodeRecord]) -> None:
+        """Update the rows of existing nodes and append new ones."""
         insert = sqlite.insert if connection.dialect.name == "sqlite" else postgresql.insert
         last = sa.select(sa.func.coalesce(sa.func.max(_NODES.c.position) + 1, 0))
         statement = insert(_NODES).values(position=last.where(_NODES.c.cluster == name).scalar_subquery())
@@ -169,20 +169,20 @@ class SqlStore(ClusterFiles):
         connection.execute(statement, rows)
 
 
-def _remove(connection: sa.Connection, name: str) -> None:
+def _delete_rows(connection: sa.Connection, name: str) -> None:
     connection.execute(sa.delete(_NODES).where(_NODES.c.cluster == name))
     connection.execute(sa.delete(_CLUSTERS).where(_CLUSTERS.c.name == name))
 
 
-def _parsed(text: str, source: str) -> Json:
+def _parse_json(text: str, source: str) -> Json:
     try:
         return json.loads(text)
     except ValueError as exc:
-        raise codec.corrupt(source, f"it is not JSON ({exc})") from exc
+        raise codec.corrupt(source, f"it is not valid JSON ({exc})") from exc
 
 
-def _folder(identity: str) -> str:
-    """Return the name of a database's folder: readable, and another one for each database."""
+def _directory_name(identity: str) -> str:
+    """Return a readable, unique directory name for a database."""
     import hashlib
 
     readable = re.sub(r"[^A-Za-z0-9.]+", "-", identity.rpartition("/")[2]).strip("-.")

@@ -1,8 +1,8 @@
-"""Clusters in a directory: a snapshot (the last whole record) and ``NAME.journal`` (what changed since).
+"""On-disk cluster store: a full snapshot plus a journal of later changes.
 
-The snapshot is ``NAME.json``, ``NAME.yaml`` or ``NAME.pickle``; the journal is the same for all. Beside them
-lie ``NAME.known_hosts``, ``NAME.trace.jsonl``, ``NAME.key``, ``NAME.key.pub`` and, while a command works on
-the cluster, ``NAME.lock``. A crash between any two system calls leaves a cluster that can be loaded.
+The snapshot is ``NAME.json``, ``NAME.yaml`` or ``NAME.pickle``, and the journal is always ``NAME.journal``.
+The directory also contains ``NAME.known_hosts``, ``NAME.trace.jsonl``, ``NAME.key``, ``NAME.key.pub`` and
+``NAME.lock``. The cluster remains loadable after a crash between any two system calls.
 """
 
 from __future__ import annotations
@@ -28,28 +28,28 @@ from elasticluster.naming import CLUSTER_NAME_RE, new_uuid, printable
 from elasticluster.state import codec, formats, journal
 from elasticluster.state.checks import changed_nodes, check_same, not_found, read_owned
 from elasticluster.state.files import ClusterFiles, remove
-from elasticluster.state.lock import is_held, process_lock, retried
-from elasticluster.state.snapshot import ORIGINAL, Present, Snapshot, Snapshots
+from elasticluster.state.lock import acquire_with_retry, is_held, process_lock
+from elasticluster.state.snapshot import ORIGINAL, Snapshot, Snapshots, SnapshotStats
 
 _JOURNAL = ".journal"
 _LOCK = ".lock"
-_KEPT = tuple(f"{suffix}.original" for suffix in formats.SUFFIXES.values())
-# What is written as a whole, under a temporary name first; the snapshots are the last to be deleted.
-_WHOLE = (*_KEPT, *formats.SUFFIXES.values())
+_BACKUP_SUFFIXES = tuple(f"{suffix}.original" for suffix in formats.SUFFIXES.values())
+# Files written atomically through a temporary file, in deletion order (snapshots last).
+_ATOMIC_SUFFIXES = (*_BACKUP_SUFFIXES, *formats.SUFFIXES.values())
 
-_writing = threading.RLock()
-"""Held by the thread that writes; the file lock only keeps processes apart."""
+_write_lock = threading.RLock()
+"""Serializes writer threads; the file lock only excludes other processes."""
 
 _log = logging.getLogger("elasticluster")
 
 
 @dataclass(frozen=True, slots=True)
 class Conversion:
-    """What it takes to bring a stored cluster up to date.
+    """A planned or completed migration of a stored cluster.
 
     Attributes:
-        version: version of what is in `source`; 0 if the original ElastiCluster wrote it.
-        stale: files that an interrupted conversion has left.
+        version: state version of `source`, or 0 for an ElastiCluster 1.x file.
+        stale: files left by an interrupted conversion.
     """
 
     name: str
@@ -66,21 +66,21 @@ class Conversion:
 
     @property
     def kept(self) -> Path | None:
-        """Where the original's file is kept; None if the original did not write it."""
-        return _kept(self.source) if self.version == ORIGINAL else None
+        """Backup path if the source is a version 1.x file, otherwise None."""
+        return _backup_path(self.source) if self.version == ORIGINAL else None
 
 
 class DiskStore(ClusterFiles):
-    """Remembers clusters in a directory, for this and later processes.
+    """Stores clusters in a directory.
 
     Args:
-        path: the directory, made on first use; ``~`` is expanded.
-        forms: formats to read: ``json``, ``yaml``, ``pickle``. A cluster in another one is not seen, and
-            never written over.
-        default: the format of new clusters, or what tells it when it is needed; the first of `forms` if
-            None. A stored cluster keeps its own.
-        lock_timeout: seconds that a single write waits for another process' lock. Its single writes take
-            milliseconds; its commands last for minutes, and are not waited for.
+        path: the directory, created on first use; ``~`` is expanded.
+        forms: formats to read (``json``, ``yaml``, ``pickle``). Clusters in other formats are neither listed
+            nor overwritten.
+        default: format for new clusters, or a callable that returns it. Defaults to the first of `forms`.
+            Existing clusters keep their format.
+        lock_timeout: seconds that a write waits for another process's lock. The default is enough to wait out
+            a single write, but not a whole command.
     """
 
     def __init__(
@@ -95,86 +95,85 @@ class DiskStore(ClusterFiles):
         self._forms = tuple(formats.check_format(form) for form in forms)
         self._default = default or self._forms[0]
         if isinstance(self._default, str):
-            self._writable(self._default)
+            self._check_writable_format(self._default)
         self._snapshots = Snapshots(self.path)
         self._lock_timeout = lock_timeout
-        self._heads: dict[str, tuple[Present, Snapshot]] = {}
+        self._metadata_cache: dict[str, tuple[SnapshotStats, Snapshot]] = {}
 
     def names(self) -> list[str]:
-        """Return the names of all stored clusters, sorted; reads no file."""
+        """Return the sorted cluster names without reading any snapshots."""
         with file_errors("read", self.path):
             found = os.listdir(self.path) if self.path.exists() else []  # noqa: PTH208 - names, not paths
         suffixes = [formats.SUFFIXES[form] for form in self._forms]
-        names = {file.removesuffix(end) for file in found for end in suffixes if file.endswith(end)}
+        names = {file.removesuffix(suffix) for file in found for suffix in suffixes if file.endswith(suffix)}
         return sorted(name for name in names if CLUSTER_NAME_RE.fullmatch(name))
 
     def load(self, name: str) -> ClusterRecord:
-        """Return a cluster as last saved or journaled; waits for nobody."""
-        snapshot, changes = self._read_both(name)
-        return self._decoded(name, snapshot, changes)
+        """Load a cluster's latest state without locking it."""
+        snapshot, changes = self._read_with_journal(name)
+        return self._decode(name, snapshot, changes)
 
     def save(self, cluster: ClusterRecord) -> None:
-        """Store a cluster; when this returns it survives a power cut.
+        """Write a full snapshot and sync it to disk.
 
         Raises:
-            ClusterConflict: another cluster of that name is stored, or this one in another format.
-            ClusterLocked: another process works on the cluster.
-            StateError: it cannot be written, or what is stored is damaged and would be lost.
+            ClusterConflict: the name is taken by a different cluster, or by a file in another format.
+            ClusterLocked: another process has locked the cluster.
+            StateError: the write failed, or would overwrite a corrupt snapshot.
         """
-        with self._exclusive(cluster.name):
-            head = self._head(cluster.name)
-            check_same(head.uuid if head else None, cluster)
-            self._write(cluster, head, head.form if head else self.default_format)
+        with self._lock_for_write(cluster.name):
+            stored = self._read_metadata(cluster.name)
+            check_same(stored.uuid if stored else None, cluster)
+            self._write(cluster, stored, stored.form if stored else self.default_format)
 
     def journal(self, cluster: ClusterRecord, changed: Sequence[str]) -> None:
-        """Store the nodes of these names only; cheap, and as durable as :meth:`save`.
+        """Store only the named nodes. This is cheaper than :meth:`save` and equally durable.
 
-        A cluster that is not stored (any more), or in an older version, is stored as a whole.
+        Falls back to a full save if the snapshot is missing or has an older version.
         """
         nodes = [codec.plain(node) for node in changed_nodes(cluster, changed)]
-        with self._exclusive(cluster.name):
-            head = self._head(cluster.name)
-            if head is None or head.version != codec.CURRENT_VERSION:
+        with self._lock_for_write(cluster.name):
+            stored = self._read_metadata(cluster.name)
+            if stored is None or stored.version != codec.CURRENT_VERSION:
                 self.save(cluster)
                 return
-            check_same(head.uuid, cluster)
-            if not journal.append(self.file(cluster.name, _JOURNAL), head.generation, nodes):
+            check_same(stored.uuid, cluster)
+            if not journal.append(self.file(cluster.name, _JOURNAL), stored.generation, nodes):
                 self.save(cluster)
 
     def convert(self, name: str, to: str | None = None, *, dry_run: bool = False) -> Conversion:
-        """Bring a stored cluster to the current version, and to a format: that of new clusters if None.
+        """Atomically migrate a cluster to the current version and the given or default format.
 
-        A crash at any moment leaves the cluster as it was or as it is to be. A file of the original
-        ElastiCluster is kept under another name.
+        A version 1.x file is backed up first.
         """
-        form = self._writable(to) if to else self.default_format
-        if not self._snapshots.present(name):
+        form = self._check_writable_format(to) if to else self.default_format
+        if not self._snapshots.stat_files(name):
             raise not_found(name)
-        with contextlib.nullcontext() if dry_run else self._exclusive(name):
-            snapshot, changes = self._read_both(name)
-            cluster = self._decoded(name, snapshot, changes)
+        with contextlib.nullcontext() if dry_run else self._lock_for_write(name):
+            snapshot, changes = self._read_with_journal(name)
+            cluster = self._decode(name, snapshot, changes)
             target = self._snapshots.path(name, form)
-            work = Conversion(
+            conversion = Conversion(
                 name, snapshot.path, target, snapshot.version, codec.CURRENT_VERSION, snapshot.stale
             )
-            if work.needed and not dry_run:
+            if conversion.needed and not dry_run:
                 self._write(cluster, snapshot, form)
-            return work
+            return conversion
 
     def delete(self, name: str) -> None:
-        """Forget a cluster and everything kept for it; one that is not there is no error.
+        """Delete a cluster's record and files, if they exist.
 
-        The snapshot goes last: whatever happens on the way, what is left can be deleted again.
+        The snapshot is deleted last, so an interrupted call can be retried.
         """
-        paths = [self.file(name, suffix) for suffix in (_JOURNAL, *_WHOLE)]
+        paths = [self.file(name, suffix) for suffix in (_JOURNAL, *_ATOMIC_SUFFIXES)]
         if not self.path.exists():
             return
-        with self._exclusive(name):
-            if self._foreign(name) and not self._ours(name):
+        with self._lock_for_write(name):
+            if self._other_format_paths(name) and not self._readable_formats(name):
                 return
-            self._refuse_foreign(name)
+            self._reject_other_formats(name)
             self.delete_files(name)
-            for suffix in _WHOLE:
+            for suffix in _ATOMIC_SUFFIXES:
                 remove(self.path / f".{name}{suffix}.new")
             for path in paths:
                 remove(path)
@@ -182,106 +181,107 @@ class DiskStore(ClusterFiles):
                 sync_directory(self.path)
 
     def lock(self, name: str) -> AbstractContextManager[None]:
-        """Keep other processes from changing the cluster of that name; ends with the process.
+        """Lock a cluster against changes by other processes.
 
-        Within this process it can be taken again, see :mod:`.lock`. Loading needs no lock.
+        The lock is reentrant (see :mod:`.lock`) and does not block readers.
         """
-        return process_lock(self.file(name, _LOCK), name, lambda: bool(self._snapshots.present(name)))
+        return process_lock(self.file(name, _LOCK), name, lambda: bool(self._snapshots.stat_files(name)))
 
     @property
     def default_format(self) -> str:
-        """Format of new clusters."""
-        return self._default if isinstance(self._default, str) else self._writable(self._default())
+        return (
+            self._default if isinstance(self._default, str) else self._check_writable_format(self._default())
+        )
 
     # -- writing -----------------------------------------------------------------------------------
 
-    def _write(self, cluster: ClusterRecord, head: Snapshot | None, form: str) -> None:
-        """Write a snapshot in place of the one that is stored, if any; the caller has the lock."""
+    def _write(self, cluster: ClusterRecord, stored: Snapshot | None, form: str) -> None:
+        """Create or replace a snapshot. The caller must hold the lock."""
         path = self._snapshots.path(cluster.name, form)
-        moved = head is not None and head.path != path
+        moved = stored is not None and stored.path != path
         document = codec.encode(cluster) | {"generation": new_uuid()}
-        if head and moved:
-            document |= {"replaces": head.generation}
+        if stored and moved:
+            document |= {"replaces": stored.generation}
         data = formats.dump(document, form)
-        for stale in head.stale if head else ():
+        for stale in stored.stale if stored else ():
             remove(stale)
-        if head and head.version == ORIGINAL:
-            _keep_original(head.path)
+        if stored and stored.version == ORIGINAL:
+            _back_up_legacy_file(stored.path)
         write_private(path, data)
-        if head and moved:
-            remove(head.path)
+        if stored and moved:
+            remove(stored.path)
         remove(self.file(cluster.name, _JOURNAL))
 
-    def _writable(self, form: str) -> str:
+    def _check_writable_format(self, form: str) -> str:
         if formats.check_format(form) not in self._forms:
             raise ConfigurationError(
-                f"Clusters in {self.path} are not stored as '{form}' here, but as {', '.join(self._forms)}.",
-                hint="MultiDiskRepository stores them in all formats.",
+                f"The repository at {self.path} supports only {', '.join(self._forms)}, not '{form}'.",
+                hint="Use MultiDiskRepository, which supports all formats.",
             )
         return form
 
     @contextlib.contextmanager
-    def _exclusive(self, name: str) -> Iterator[None]:
-        """Be the only writer of a cluster, in this process and beside others."""
-        with _writing:
+    def _lock_for_write(self, name: str) -> Iterator[None]:
+        """Exclude other threads and processes from writing to a cluster."""
+        with _write_lock:
             if not is_held(self.file(name, _LOCK)):
-                self._heads.pop(name, None)
-            with retried(lambda: self.lock(name), self._lock_timeout):
+                self._metadata_cache.pop(name, None)
+            with acquire_with_retry(lambda: self.lock(name), self._lock_timeout):
                 yield
 
     # -- reading -----------------------------------------------------------------------------------
 
-    def _ours(self, name: str) -> list[str]:
-        return [form for form, *_ in self._snapshots.present(name) if form in self._forms]
+    def _readable_formats(self, name: str) -> list[str]:
+        return [form for form, *_ in self._snapshots.stat_files(name) if form in self._forms]
 
-    def _foreign(self, name: str) -> list[Path]:
-        present = self._snapshots.present(name)
-        return [self._snapshots.path(name, form) for form, *_ in present if form not in self._forms]
+    def _other_format_paths(self, name: str) -> list[Path]:
+        stats = self._snapshots.stat_files(name)
+        return [self._snapshots.path(name, form) for form, *_ in stats if form not in self._forms]
 
-    def _refuse_foreign(self, name: str) -> None:
-        for path in self._foreign(name):
+    def _reject_other_formats(self, name: str) -> None:
+        for path in self._other_format_paths(name):
             raise ClusterConflict(
                 f"Cluster `{name}` is stored in another format: {path}.",
-                hint="MultiDiskRepository reads all formats; `elasticluster migrate` converts.",
+                hint="Use MultiDiskRepository, or convert the cluster with `elasticluster migrate`.",
             )
 
-    def _head(self, name: str) -> Snapshot | None:
-        """Return what has to be known of the stored snapshot; reads it only if it is not the known one."""
-        self._refuse_foreign(name)
-        present = self._snapshots.present(name)
-        if not present:
+    def _read_metadata(self, name: str) -> Snapshot | None:
+        """Return the stored snapshot's metadata, cached until the file changes."""
+        self._reject_other_formats(name)
+        stats = self._snapshots.stat_files(name)
+        if not stats:
             return None
-        known = self._heads.get(name)
-        if known is None or known[0] != present:
+        cached = self._metadata_cache.get(name)
+        if cached is None or cached[0] != stats:
             with file_errors("read", self.path):
-                snapshot = self._snapshots.chosen(name, [form for form, *_ in present])
-            known = present, replace(snapshot, document={})  # which may be large
-            self._heads[name] = known
-        return known[1]
+                snapshot = self._snapshots.read_current(name, [form for form, *_ in stats])
+            cached = stats, replace(snapshot, document={})  # the document is too large to cache
+            self._metadata_cache[name] = cached
+        return cached[1]
 
-    def _read_both(self, name: str) -> tuple[Snapshot, bytes]:
-        """Return a snapshot and the journal that belongs to it, though somebody may be writing them."""
+    def _read_with_journal(self, name: str) -> tuple[Snapshot, bytes]:
+        """Read a snapshot and its journal, retrying if the snapshot is replaced concurrently."""
         while True:
-            present = self._snapshots.present(name)
-            forms = [form for form, *_ in present]
+            stats = self._snapshots.stat_files(name)
+            forms = [form for form, *_ in stats]
             if not set(forms) & set(self._forms):
                 raise self._not_found(name)
-            self._refuse_foreign(name)
+            self._reject_other_formats(name)
             with contextlib.suppress(FileNotFoundError):
-                snapshot = self._snapshots.chosen(name, forms)
+                snapshot = self._snapshots.read_current(name, forms)
                 changes = read_owned(self.file(name, _JOURNAL)) or b""
-                if present == self._snapshots.present(name):
+                if stats == self._snapshots.stat_files(name):
                     return snapshot, changes
 
     def _not_found(self, name: str) -> ClusterNotFound:
-        for path in self._foreign(name):
+        for path in self._other_format_paths(name):
             return ClusterNotFound(
-                f"Cluster `{name}` not found; there is one in another format: {path}.",
-                hint="MultiDiskRepository reads all formats.",
+                f"Cluster `{name}` is stored in a format that this repository does not read: {path}.",
+                hint="Use MultiDiskRepository, which supports all formats.",
             )
         return not_found(name)
 
-    def _decoded(self, name: str, snapshot: Snapshot, changes: bytes) -> ClusterRecord:
+    def _decode(self, name: str, snapshot: Snapshot, changes: bytes) -> ClusterRecord:
         source = str(snapshot.path)
         cluster: dict[str, Json] = snapshot.document["cluster"]
         try:
@@ -289,24 +289,24 @@ class DiskStore(ClusterFiles):
                 changes, snapshot.generation, cluster["nodes"], str(self.file(name, _JOURNAL))
             )
         except (KeyError, TypeError) as exc:
-            raise codec.corrupt(source, f"it holds no cluster ({exc!r})") from exc
+            raise codec.corrupt(source, f"invalid cluster data ({exc!r})") from exc
         document = snapshot.document | {"cluster": {**cluster, "nodes": nodes}}
         record = codec.decode(document, source)
         if record.name != name:
             raise StateError(
-                f"{source} holds cluster `{printable(record.name)}` and not `{name}`.",
-                hint="Give it back its name, and so the files of that cluster beside it.",
+                f"{source} contains cluster `{printable(record.name)}`, not `{name}`.",
+                hint="Rename this file and the cluster's other files back to their original names.",
             )
         return record
 
 
-def _keep_original(path: Path) -> None:
-    """Copy a file of the original ElastiCluster before it is replaced."""
+def _back_up_legacy_file(path: Path) -> None:
+    """Back up a version 1.x state file before it is replaced."""
     data = read_owned(path)
     if data is not None:
-        write_private(_kept(path), data)
-        _log.info("%s was written by the original ElastiCluster; it is kept as %s.", path, _kept(path))
+        write_private(_backup_path(path), data)
+        _log.info("Backed up the ElastiCluster 1.x file %s as %s.", path, _backup_path(path))
 
 
-def _kept(path: Path) -> Path:
+def _backup_path(path: Path) -> Path:
     return path.with_name(f"{path.name}.original")

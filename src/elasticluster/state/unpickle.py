@@ -1,8 +1,8 @@
-"""Read pickles without running what is in them.
+"""Load pickles without executing code.
 
-Ours hold nothing but what JSON knows. Those of the original ElastiCluster hold its objects: for each of its
-classes, and of the providers of installed packages, a stand-in is made, which keeps attributes and does
-nothing. A pickle that asks for anything else is refused before it gets it.
+Current pickles contain only JSON-compatible data. Version 1.x pickles contain objects, whose classes
+(including installed third-party providers) are replaced with inert stubs. Any other global that is not on the
+allowlist is rejected.
 """
 
 from __future__ import annotations
@@ -16,15 +16,15 @@ from elasticluster.model import Json
 from elasticluster.naming import CLOUD_GROUP, SETUP_GROUP
 from elasticluster.packages import offered
 
-_ORIGINAL = frozenset({"elasticluster", "gc3"})
-"""Packages whose classes are replaced by stand-ins."""
+_LEGACY_PACKAGES = frozenset({"elasticluster", "gc3"})
+"""Packages whose classes are replaced with stubs."""
 
 
 class Inert:
-    """Stands for an object of the original; whatever it was told to be is in its attributes."""
+    """Stub for a version 1.x object; it only stores attributes."""
 
     def __new__(cls, *_unused: Any, **_ignored: Any) -> Self:
-        """Take any arguments and forget them."""
+        """Ignore all constructor arguments."""
         return object.__new__(cls)
 
     def __init__(self, *_unused: Any, **_ignored: Any) -> None:
@@ -40,64 +40,64 @@ class Inert:
             vars(self)[key] = value
 
     def append(self, _item: Any) -> None:
-        """Forget an item: no list of the original's own matters."""
+        """Discard the item; the contents of list subclasses are not needed."""
 
     def extend(self, _items: Any) -> None:
-        """Forget items."""
+        """Discard the items."""
 
 
 def loads(data: bytes) -> Json:
-    """Return what a pickle holds, as what JSON knows.
+    """Load a pickle as JSON-compatible data.
 
     Raises:
-        ValueError: it is not a pickle, or a torn one.
-        PermissionError: it asks for a class or function that may do harm; its name is the message.
+        ValueError: the pickle is invalid or truncated.
+        PermissionError: the pickle references a forbidden global, which the message names.
     """
-    reader = _Reader(io.BytesIO(data), encoding="utf-8", errors="surrogateescape")
+    reader = _RestrictedUnpickler(io.BytesIO(data), encoding="utf-8", errors="surrogateescape")
     try:
         found = reader.load()
     except (PermissionError, RecursionError):
         raise
-    except Exception as exc:  # a damaged pickle may end in any error whatever
+    except Exception as exc:  # a corrupt pickle can raise any exception
         raise ValueError(str(exc) or type(exc).__name__) from exc
-    return _Plain().of(found) if reader.foreign else found
+    return _JsonConverter().convert(found) if reader.foreign else found
 
 
-class _Reader(pickle.Unpickler):
-    """Knows a few harmless names; ``foreign`` tells whether any was asked for."""
+class _RestrictedUnpickler(pickle.Unpickler):
+    """Resolves only allowlisted globals and stubs. ``foreign`` records whether any was requested."""
 
     foreign = False
 
     def find_class(self, module: str, name: str) -> Any:
         self.foreign = True
-        known = _HARMLESS.get(f"{module}.{name}")
+        known = _ALLOWED_GLOBALS.get(f"{module}.{name}")
         if known is not None:
             return known
-        if module.partition(".")[0] in _ORIGINAL or _is_registered(f"{module}:{name}"):
+        if module.partition(".")[0] in _LEGACY_PACKAGES or _is_registered(f"{module}:{name}"):
             return type(name, (Inert,), {})
         raise PermissionError(f"{module}.{name}")
 
 
 def _is_registered(path: str) -> bool:
-    """Return whether an installed package offers a class as a provider; its code is not run."""
+    """Return whether a class is registered as a provider entry point, without importing it."""
     return any(point.value == path for group in (CLOUD_GROUP, SETUP_GROUP) for point in offered(group))
 
 
 def _reconstruct(kind: Any, _base: Any, state: Any) -> Inert:
-    """Do what ``copyreg._reconstructor`` does, for stand-ins only."""
-    made = _new(kind)
-    made.__setstate__(state)
-    return made
+    """Emulate ``copyreg._reconstructor`` for stub classes only."""
+    stub = _new_stub(kind)
+    stub.__setstate__(state)
+    return stub
 
 
-def _new(kind: Any, *_unused: Any) -> Inert:
+def _new_stub(kind: Any, *_unused: Any) -> Inert:
     if isinstance(kind, type) and issubclass(kind, Inert):
         return kind()
-    raise PermissionError(f"an object of {kind!r}")
+    raise PermissionError(f"an instance of {kind!r}")
 
 
-def _latin(text: str, encoding: str) -> bytes:
-    """Do what Python 3 asks of ``_codecs.encode`` when it writes bytes for Python 2."""
+def _encode_latin1(text: str, encoding: str) -> bytes:
+    """Emulate ``_codecs.encode``, which Python 3 uses for bytes in Python 2-compatible pickles."""
     if encoding != "latin1":
         raise PermissionError(f"the encoding {encoding}")
     return text.encode("latin1")
@@ -107,12 +107,12 @@ def _defaultdict(_factory: Any = None, *items: Any) -> dict[Any, Any]:
     return dict(*items)
 
 
-_HARMLESS: Mapping[str, Any] = {
+_ALLOWED_GLOBALS: Mapping[str, Any] = {
     "copyreg._reconstructor": _reconstruct,
     "copy_reg._reconstructor": _reconstruct,
-    "copyreg.__newobj__": _new,
-    "copy_reg.__newobj__": _new,
-    "_codecs.encode": _latin,
+    "copyreg.__newobj__": _new_stub,
+    "copy_reg.__newobj__": _new_stub,
+    "_codecs.encode": _encode_latin1,
     "collections.OrderedDict": dict,
     "collections.defaultdict": _defaultdict,
     "__builtin__.unicode": str,
@@ -124,27 +124,28 @@ _HARMLESS: Mapping[str, Any] = {
 }
 
 
-class _Plain:
-    """Turns stand-ins into tables; one that contains itself contains nothing there."""
+class _JsonConverter:
+    """Converts stubs to dictionaries, replacing circular references with None."""
 
     def __init__(self) -> None:
         self._done: dict[int, Json] = {}
 
-    def of(self, value: Any) -> Json:
+    def convert(self, value: Any) -> Json:
         if isinstance(value, bytes | bytearray):
             return value.decode("utf-8", "surrogateescape")
         if not isinstance(value, Inert | dict | list | tuple | set | frozenset):
             return value
         if id(value) not in self._done:
             self._done[id(value)] = None
-            self._done[id(value)] = self._container(value)
+            self._done[id(value)] = self._convert_container(value)
         return self._done[id(value)]
 
-    def _container(self, value: Any) -> Json:
+    def _convert_container(self, value: Any) -> Json:
         if isinstance(value, Inert):
             value = vars(value)
         if isinstance(value, dict):
             return {
-                self.of(key) if isinstance(key, bytes) else key: self.of(item) for key, item in value.items()
+                self.convert(key) if isinstance(key, bytes) else key: self.convert(item)
+                for key, item in value.items()
             }
-        return [self.of(item) for item in value]
+        return [self.convert(item) for item in value]

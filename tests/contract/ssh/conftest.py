@@ -1,4 +1,4 @@
-"""OpenSSH's own server, run by the tests on loopback."""
+"""Fixtures that run OpenSSH servers on loopback."""
 
 from __future__ import annotations
 
@@ -56,10 +56,10 @@ class Server:
     """A running sshd.
 
     Attributes:
-        port: where it listens.
-        host_key: its public key.
-        key: path of a private key that lets the present user in.
-        log: path of what it writes.
+        port: listening port.
+        host_key: public host key.
+        key: path of a private key authorized for the current user.
+        log: path of the server log.
     """
 
     port: int
@@ -70,7 +70,7 @@ class Server:
 
     @property
     def logins(self) -> int:
-        """How many have been let in until now."""
+        """Number of successful logins so far."""
         return self.log.read_text().count("Accepted publickey")
 
     def target(self, name: str = "compute001", **changes: object) -> SshTarget:
@@ -83,7 +83,7 @@ StartServer = Callable[..., Server]
 
 @pytest.fixture(scope="module")
 def start_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[StartServer]:
-    """Start sshd processes; all of them end with the module."""
+    """Start sshd processes that are stopped at module teardown."""
     with contextlib.ExitStack() as stack:
 
         def start(more: str = "", kind: str = "ed25519", startups: str = "500") -> Server:
@@ -133,10 +133,10 @@ def no_agent(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture(scope="session")
 def programs(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a folder with programs of OpenSSH that fail where they read the user's configuration.
+    """Return a directory of OpenSSH wrappers that fail if they read the user's configuration.
 
-    They find the real one by the account, whatever HOME says. So another is named here, as the first ``-F``:
-    it counts unless the caller has a ``-F`` too.
+    OpenSSH ignores HOME, so the wrappers pass a substitute file with ``-F``, which a caller's ``-F``
+    overrides.
     """
     folder = tmp_path_factory.mktemp("programs")
     (folder / "config").write_text("NoSuchSetting yes\n")
@@ -152,7 +152,7 @@ def programs(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(autouse=True)
 def user_configuration(programs: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Let every connection fail that reads the user's configuration; return its path."""
+    """Make connections fail if they read the user's SSH configuration; return its path."""
     monkeypatch.setenv("PATH", f"{programs}:{os.environ['PATH']}")
     return programs / "config"
 
@@ -174,6 +174,6 @@ def relay(tmp_path: Path) -> str:
 
 @pytest.fixture
 def silent() -> Iterator[int]:
-    """A port that accepts connections and says nothing."""
+    """A port that accepts connections but never responds."""
     with socket.create_server(("127.0.0.1", 0), backlog=200) as listener:
         yield int(listener.getsockname()[1])

@@ -1,4 +1,4 @@
-"""The command lines work: with OpenSSH's programs, and its server."""
+"""Run the generated command lines with real OpenSSH clients and servers."""
 
 from __future__ import annotations
 

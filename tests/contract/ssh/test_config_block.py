@@ -1,4 +1,4 @@
-"""The blocks of `ssh-config`: OpenSSH's programs understand them, and log in as our own command lines do."""
+"""OpenSSH accepts `ssh-config` blocks and treats them like the generated command lines."""
 
 from __future__ import annotations
 
@@ -37,8 +37,8 @@ Host *
 """
 
 
-def understood(*argv: str) -> dict[str, list[str]]:
-    """Return what OpenSSH makes of a command line and configuration: values by name of the setting."""
+def effective_settings(*argv: str) -> dict[str, list[str]]:
+    """Return OpenSSH's effective settings for a command line and configuration."""
     done = subprocess.run(["ssh", "-G", *argv], capture_output=True, text=True, check=True)
     found: dict[str, list[str]] = {}
     for line in done.stdout.splitlines():
@@ -71,8 +71,8 @@ def test_block_means_what_the_command_line_of_ssh_means(
     target: SshTarget, known_hosts: str, alias: str, tmp_path: Path
 ) -> None:
     (tmp_path / "config").write_text(config_block(target, known_hosts, [alias, "other"]))
-    by_file = understood("-F", str(tmp_path / "config"), alias)
-    by_line = understood("-F", "none", *ssh_command(target, known_hosts)[1:])
+    by_file = effective_settings("-F", str(tmp_path / "config"), alias)
+    by_line = effective_settings("-F", "none", *ssh_command(target, known_hosts)[1:])
     for found in (by_file, by_line):
         found.pop("host", None)  # the name that was given
         found.pop("preferredauthentications", None)  # not shown where it is the default
@@ -82,7 +82,7 @@ def test_block_means_what_the_command_line_of_ssh_means(
 
 @pytest.fixture
 def config(server: Any, tmp_path: Path) -> Path:
-    """Return a configuration file for a running server, in a folder with an odd name."""
+    """Return a configuration file for a running server, at a path that needs quoting."""
     folder = tmp_path / "100% odd"
     folder.mkdir()
     (folder / "hosts").write_text(f"compute001 {server.host_key}\n")
@@ -104,7 +104,7 @@ def test_ssh_logs_in_by_each_alias(config: Path, alias: str) -> None:
 def test_settings_for_all_hosts_behind_the_included_file_have_no_effect(config: Path, tmp_path: Path) -> None:
     outer = tmp_path / "config"
     outer.write_text(f'Include "{config}"\n\n{FOR_ALL_HOSTS}')
-    assert "proxyjump" not in understood("-F", str(outer), "slurm-compute001")  # else do not even try
+    assert "proxyjump" not in effective_settings("-F", str(outer), "slurm-compute001")  # else do not even try
     (tmp_path / "here").write_text("data")
     ssh, scp = ([program, "-o", "BatchMode=yes", "-F", str(outer)] for program in ("ssh", "scp"))
     done = run(*ssh, "slurm-compute001", "echo hello")

@@ -1,4 +1,4 @@
-"""Nodes are reached through another one: by the prober, by programs, and by OpenSSH's own programs."""
+"""Gateway connections from the prober, Paramiko and OpenSSH."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBU
 
 
 @pytest.fixture(scope="module")
-def entrance(start_server: Any) -> Any:
-    """A server that drops who comes while two others log in."""
+def gateway_server(start_server: Any) -> Any:
+    """A server that drops new connections while two others are authenticating."""
     return start_server(startups="2")
 
 
 @pytest.fixture
-def gateway(entrance: Any) -> SshTarget:
-    target: SshTarget = entrance.target("frontend001", host_keys=(entrance.host_key,))
+def gateway(gateway_server: Any) -> SshTarget:
+    target: SshTarget = gateway_server.target("frontend001", host_keys=(gateway_server.host_key,))
     return target
 
 
@@ -40,17 +40,17 @@ def inner(server: Any, gateway: SshTarget) -> SshTarget:
 
 
 @pytest.fixture
-def known_hosts(server: Any, entrance: Any, tmp_path: Path) -> str:
-    """The keys of both, in a file that takes some quoting."""
+def known_hosts(server: Any, gateway_server: Any, tmp_path: Path) -> str:
+    """A known-hosts file for both servers, at a path that needs quoting."""
     folder = tmp_path / '100%h "odd" $HOME'
     folder.mkdir()
     path = folder / "it's hosts"
-    path.write_text(f"frontend001 {entrance.host_key}\ncompute001 {server.host_key}\n")
+    path.write_text(f"frontend001 {gateway_server.host_key}\ncompute001 {server.host_key}\n")
     return str(path)
 
 
 @pytest.fixture(autouse=True)
-def leaves_nothing() -> Iterator[None]:
+def check_for_leaks() -> Iterator[None]:
     with nothing_left_over(pipes=False):  # the servers' watchdogs have some
         yield
 
@@ -59,14 +59,6 @@ def failure_of(target: SshTarget) -> tuple[Layer, str]:
     failure = ParamikoProber().probe([target])[target.name].failure
     assert failure
     return failure.layer, failure.message
-
-
-def stranger(server: Any, name: str) -> str:
-    """Return what is said of a server in place of the node of that name."""
-    return (
-        f"shows host key {fingerprint(server.host_key)}, but {fingerprint(OTHER_KEY)} is pinned for {name}: "
-        "another machine answers at this address"
-    )
 
 
 # -- the prober --------------------------------------------------------------------------------------
@@ -78,12 +70,12 @@ def test_node_is_let_in_to_through_its_gateway(inner: SshTarget, server: Any) ->
     assert answers(inner)
 
 
-def test_many_nodes_share_one_connection_to_the_gateway(inner: SshTarget, entrance: Any) -> None:
-    before = entrance.logins
+def test_many_nodes_share_one_connection_to_the_gateway(inner: SshTarget, gateway_server: Any) -> None:
+    before = gateway_server.logins
     targets = [replace(inner, name=f"compute{number:03d}", timeout=30) for number in range(20)]
     found = ParamikoProber().probe(targets)
     assert [result.failure for result in found.values()] == [None] * 20
-    assert entrance.logins == before + 1
+    assert gateway_server.logins == before + 1
 
 
 @pytest.mark.full
@@ -122,11 +114,16 @@ def test_gateway_is_never_believed_on_first_contact(
 
 
 def test_another_machine_in_place_of_the_gateway_is_told(
-    inner: SshTarget, gateway: SshTarget, entrance: Any
+    inner: SshTarget, gateway: SshTarget, gateway_server: Any, snapshot: Snapshot
 ) -> None:
     assert failure_of(replace(inner, via=replace(gateway, host_keys=(OTHER_KEY,)))) == (
         Layer.GATEWAY,
-        f"through frontend001: 127.0.0.1:{gateway.port} {stranger(entrance, 'frontend001')}",
+        snapshot(
+            "frontend001",
+            f"127.0.0.1:{gateway.port}",
+            fingerprint(gateway_server.host_key),
+            fingerprint(OTHER_KEY),
+        ),
     )
 
 
@@ -164,10 +161,18 @@ def test_node_that_does_not_speak_is_timed_out(inner: SshTarget, silent: int, sn
     assert message == snapshot("frontend001", f"127.0.0.1:{silent}", "1")
 
 
-def test_another_machine_in_place_of_a_node_is_told(inner: SshTarget, server: Any) -> None:
+def test_another_machine_in_place_of_a_node_is_told(
+    inner: SshTarget, server: Any, snapshot: Snapshot
+) -> None:
     assert failure_of(replace(inner, host_keys=(OTHER_KEY,))) == (
         Layer.HOST_KEY,
-        f"through frontend001: 127.0.0.1:{inner.port} {stranger(server, 'compute001')}",
+        snapshot(
+            "frontend001",
+            f"127.0.0.1:{inner.port}",
+            fingerprint(server.host_key),
+            fingerprint(OTHER_KEY),
+            "compute001",
+        ),
     )
     assert not answers(replace(inner, host_keys=(OTHER_KEY,)))
 

@@ -1,4 +1,4 @@
-"""The prober finds its way into real servers, or says why not."""
+"""Probe real SSH servers and diagnose login failures."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def failure_of(target: SshTarget) -> tuple[Layer, str]:
 
 
 @pytest.fixture(autouse=True)
-def leaves_nothing() -> Iterator[None]:
+def check_for_leaks() -> Iterator[None]:
     with nothing_left_over(pipes=False):  # the servers' watchdogs have some
         yield
 
@@ -170,7 +170,7 @@ def test_damaged_key_file_is_told(server: Any, tmp_path: Path, snapshot: Snapsho
 
 @pytest.fixture
 def agent(server: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """Run an SSH agent that holds the right key behind many others: six failures end a connection."""
+    """Run an SSH agent that lists the right key last; sshd disconnects after six failed attempts."""
     with child(["ssh-agent", "-D", "-a", str(tmp_path / "agent")], stdout=subprocess.PIPE) as process:
         assert process.stdout
         process.stdout.readline()

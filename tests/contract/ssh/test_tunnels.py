@@ -32,7 +32,7 @@ INNER = [f"compute{number:03d}" for number in range(1, 13)]
 
 @pytest.fixture(scope="module")
 def servers(start_server: Any) -> tuple[Any, Any]:
-    """Two servers that take the same key."""
+    """Two servers that accept the same key."""
     entrance, inner = start_server(), start_server()
     keys = inner.key.with_name("authorized_keys")
     keys.write_text(entrance.key.with_name("authorized_keys").read_text())

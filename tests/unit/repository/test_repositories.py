@@ -1,4 +1,4 @@
-"""Repositories on disk, under their documented names."""
+"""The public disk repository classes."""
 
 import pytest
 from tests.snapshots import Snapshot

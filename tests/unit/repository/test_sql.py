@@ -1,4 +1,4 @@
-"""The repository in a database, under its documented name and from the command line."""
+"""SqlRepository, from Python and from the command line."""
 
 import os
 import signal
@@ -129,7 +129,7 @@ def test_missing_extra_is_one_clear_line(tmp_path, snapshot: Snapshot):
 
 
 def command_line(home, before, *args):
-    """Run the command line after some Python."""
+    """Run the CLI in a subprocess, after executing the Python code in `before`."""
     (home / ".elasticluster").mkdir(exist_ok=True)
     (home / ".elasticluster/config").touch()
     program = f"import sys; {before} from elasticluster.main import main; main()"

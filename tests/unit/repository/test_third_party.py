@@ -1,4 +1,4 @@
-"""A third party's repository, as the engine uses it: the example, with its four methods."""
+"""The engine's use of a third-party repository, tested with the example."""
 
 import gc
 from dataclasses import replace
@@ -22,8 +22,8 @@ def table(monkeypatch, tmp_path):
     return TableRepository(str(tmp_path / "table"))
 
 
-def again(repository):
-    """Return the repository as another process has it."""
+def reopen(repository):
+    """Reopen the repository, as another process would."""
     return type(repository)(repository.storage_path)
 
 
@@ -37,9 +37,9 @@ def store(where, name="slurm"):
 def test_cluster_of_a_third_partys_repository_comes_back_whole(table):
     made = store(table)
     store(table, "another")
-    assert again(table).get("slurm").record == made.record
-    assert [cluster.name for cluster in again(table).get_all()] == ["another", "slurm"]
-    again(table).delete(made)
+    assert reopen(table).get("slurm").record == made.record
+    assert [cluster.name for cluster in reopen(table).get_all()] == ["another", "slurm"]
+    reopen(table).delete(made)
     with pytest.raises(ClusterNotFound):
         table.get("slurm")
 
@@ -54,19 +54,19 @@ def test_engine_stores_and_forgets_by_the_four_methods(table):
     record = store(table).record
     changed = record.with_nodes(replace(record.nodes[0], instance_id="i-1"))
     table.store.journal(changed, ["compute001"])
-    assert again(table).store.load("slurm") == changed
+    assert reopen(table).store.load("slurm") == changed
     assert table.store.names() == ["slurm"]
     with table.store.lock("slurm"):
         table.store.delete("slurm")
         table.store.delete("slurm")
-    assert again(table).store.names() == []
+    assert reopen(table).store.names() == []
 
 
 def test_files_are_kept_where_the_repository_says(table, tmp_path):
     record = store(table).record
     key = table.store.key_pair(record)
     assert Path(key.private_path).parent == tmp_path / "table"
-    assert again(table).store.key_pair(record) == key
+    assert reopen(table).store.key_pair(record) == key
     table.store.delete("slurm")
     assert [path.name for path in (tmp_path / "table").iterdir()] == ["clusters.db"]
 

@@ -1,4 +1,4 @@
-"""What answers, or not, where SSH is expected; the servers that speak it are in the contract tests."""
+"""Connection failures on ports without an SSH server. The contract tests cover real servers."""
 
 from __future__ import annotations
 
@@ -35,8 +35,8 @@ def failure_of(**changes: object) -> tuple[Layer, str]:
 
 
 @pytest.fixture
-def speak() -> Iterator[Callable[[bytes | None], int]]:
-    """Listen on ports that say something and hang up, or (None) say nothing; return the port."""
+def fake_server() -> Iterator[Callable[[bytes | None], int]]:
+    """Open ports that send the given bytes and disconnect, or stay silent if given None."""
     with contextlib.ExitStack() as stack:
 
         def listen(words: bytes | None) -> int:
@@ -60,7 +60,7 @@ def _hang_up(listener: socket.socket, words: bytes) -> None:
 
 
 @pytest.fixture(autouse=True)
-def leaves_nothing() -> Iterator[None]:
+def check_for_leaks() -> Iterator[None]:
     with nothing_left_over():
         yield
 
@@ -73,23 +73,23 @@ def test_ipv6_address_is_written_with_brackets(snapshot: Snapshot) -> None:
     assert failure_of(host="::1", proxy_command="true") == (Layer.PROXY, snapshot("[::1]:22", "true", "0"))
 
 
-def test_port_that_accepts_and_closes_refuses(speak: Speak, snapshot: Snapshot) -> None:
-    port = speak(b"")
+def test_port_that_accepts_and_closes_refuses(fake_server: Speak, snapshot: Snapshot) -> None:
+    port = fake_server(b"")
     assert failure_of(port=port) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
 
 
-def test_port_that_accepts_and_says_nothing_is_timed_out(speak: Speak, snapshot: Snapshot) -> None:
-    port = speak(None)
+def test_port_that_accepts_and_says_nothing_is_timed_out(fake_server: Speak, snapshot: Snapshot) -> None:
+    port = fake_server(None)
     assert failure_of(port=port, timeout=0.3) == (Layer.TIMED_OUT, snapshot(f"127.0.0.1:{port}", "0.3"))
 
 
-def test_server_that_breaks_off_after_its_banner_is_told(speak: Speak, snapshot: Snapshot) -> None:
-    port = speak(b"SSH-2.0-Odd\r\n")
+def test_server_that_breaks_off_after_its_banner_is_told(fake_server: Speak, snapshot: Snapshot) -> None:
+    port = fake_server(b"SSH-2.0-Odd\r\n")
     assert failure_of(port=port) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
 
 
-def test_server_that_is_none_of_ssh_is_told(speak: Speak, snapshot: Snapshot) -> None:
-    port = speak(b"Exceeded MaxStartups\r\n")
+def test_server_that_is_none_of_ssh_is_told(fake_server: Speak, snapshot: Snapshot) -> None:
+    port = fake_server(b"Exceeded MaxStartups\r\n")
     assert failure_of(port=port, timeout=1) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
 
 
@@ -120,8 +120,8 @@ def test_silent_proxy_command_is_told(snapshot: Snapshot) -> None:
     assert failure_of(proxy_command="sleep 5", timeout=0.3) == (Layer.PROXY, snapshot("127.0.0.1:22", "0.3"))
 
 
-def test_paramiko_logs_only_when_debugging(speak: Speak, caplog: pytest.LogCaptureFixture) -> None:
-    port = speak(b"nonsense\r\n")
+def test_paramiko_logs_only_when_debugging(fake_server: Speak, caplog: pytest.LogCaptureFixture) -> None:
+    port = fake_server(b"nonsense\r\n")
     failure(port=port)
     assert caplog.records == []
     caplog.set_level(logging.DEBUG, "elasticluster")

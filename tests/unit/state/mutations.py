@@ -1,4 +1,4 @@
-"""Ways in which files are damaged, by accident or on purpose."""
+"""Hypothesis strategies that corrupt files and documents."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ JSON = st.recursive(
 
 
 def damaged(whole: bytes) -> st.SearchStrategy[bytes]:
-    """Return `whole` with some bytes changed, added, left out, or cut off."""
+    """Change, insert, delete or truncate bytes in `whole`."""
     change = st.tuples(st.integers(0, len(whole)), st.integers(0, 4), st.binary(max_size=4))
     changes = st.lists(change, min_size=1, max_size=5)
     return st.builds(_changed, st.just(whole), changes, st.integers(0, len(whole)) | st.just(len(whole)))
@@ -36,15 +36,17 @@ def _changed(whole: bytes, changes: list[tuple[int, int, bytes]], end: int) -> b
 
 
 def altered(document: Any) -> st.SearchStrategy[Any]:
-    """Return a document of tables and lists in which one thing is another one, or is missing."""
-    return st.builds(_altered, st.just(document), st.sampled_from(list(_ways(document))), JSON | st.just(...))
+    """Replace or delete one value in a JSON document."""
+    return st.builds(
+        _altered, st.just(document), st.sampled_from(list(_paths(document))), JSON | st.just(...)
+    )
 
 
-def _ways(value: Any) -> Iterator[tuple[Any, ...]]:
+def _paths(value: Any) -> Iterator[tuple[Any, ...]]:
     steps = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
     for step, inner in steps:
         yield (step,)
-        yield from ((step, *way) for way in _ways(inner))
+        yield from ((step, *way) for way in _paths(inner))
 
 
 def _altered(document: Any, way: tuple[Any, ...], new: Any) -> Any:

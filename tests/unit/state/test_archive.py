@@ -1,4 +1,4 @@
-"""Archives of clusters: what goes in comes out, and whatever is unsafe or damaged is refused by name."""
+"""Archive round trips and rejection of unsafe or corrupt archives."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def file(tmp_path: Path) -> Path:
     return tmp_path / "slurm.zip"
 
 
-def refusal(file: Path, data: bytes) -> str:
+def rejection_message(file: Path, data: bytes) -> str:
     """Return the message with which an archive is rejected."""
     file.write_bytes(data)
     with pytest.raises(StateError) as caught:
@@ -136,7 +136,7 @@ def test_archive_that_was_unpacked_and_packed_again_is_read(file: Path) -> None:
 
 
 def original(*more: tuple[str, bytes], keys: bool = True) -> bytes:
-    """Return what the original has written for its cluster `slurm`."""
+    """Return the version 1.x archive of cluster `slurm`."""
     info = zipfile.ZipInfo("slurm.yaml")
     info.comment = b"cluster-file"
     pair = (("id_rsa", PRIVATE), ("id_rsa.pub", PUBLIC)) if keys else ()
@@ -210,38 +210,38 @@ def test_original_key_of_the_first_node_is_taken_where_the_cluster_has_none(file
     ],
 )
 def test_unsafe_member_is_named(file: Path, name: str, problem: list[str], snapshot: Snapshot) -> None:
-    assert refusal(file, with_member(name)) == snapshot(*problem)
+    assert rejection_message(file, with_member(name)) == snapshot(*problem)
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
 def test_rare_compression_is_refused(file: Path, method: int, snapshot: Snapshot) -> None:
     data = packed(("slurm.json", b"{}"), compression=method)
-    assert refusal(file, data) == snapshot("slurm.json")
+    assert rejection_message(file, data) == snapshot("slurm.json")
 
 
 def test_encrypted_member_is_refused(file: Path, snapshot: Snapshot) -> None:
     data = bytearray(packed(("slurm.json", b"{}"), compression=zipfile.ZIP_STORED))
     data[data.index(b"PK\x01\x02") + 8] |= 1
-    assert refusal(file, bytes(data)) == snapshot("slurm.json")
+    assert rejection_message(file, bytes(data)) == snapshot("slurm.json")
 
 
 def test_bomb_is_refused_before_it_goes_off(file: Path, snapshot: Snapshot) -> None:
     data = packed(("slurm.json", b"0" * (unzip.MOST_BYTES + 1)))
     assert len(data) < 100_000
-    assert refusal(file, data) == snapshot("67108865", "67108864")
+    assert rejection_message(file, data) == snapshot("67108865", "67108864")
 
 
 def test_bomb_that_lies_about_its_size_is_refused(file: Path, snapshot: Snapshot) -> None:
     data = bytearray(packed(("slurm.json", b"0" * unzip.MOST_BYTES)))
     place = data.index(b"PK\x01\x02") + 24
     data[place : place + 4] = (100).to_bytes(4, "little")
-    problem = refusal(file, bytes(data))
+    problem = rejection_message(file, bytes(data))
     assert problem == snapshot("ZIP", "CRC-32", "slurm.json")
 
 
 def test_archive_of_too_many_files_is_refused(file: Path, snapshot: Snapshot) -> None:
     data = packed(*((f"{number}", b"") for number in range(unzip.MOST_MEMBERS + 1)))
-    assert refusal(file, data) == snapshot("1001", "1000")
+    assert rejection_message(file, data) == snapshot("1001", "1000")
 
 
 def test_huge_file_is_refused_unread(file: Path, snapshot: Snapshot) -> None:
@@ -264,20 +264,20 @@ def test_huge_file_is_refused_unread(file: Path, snapshot: Snapshot) -> None:
 def test_file_without_a_cluster_is_refused(
     file: Path, data: bytes, problem: list[str], snapshot: Snapshot
 ) -> None:
-    assert refusal(file, data) == snapshot(*problem)
+    assert rejection_message(file, data) == snapshot(*problem)
 
 
 def test_two_marked_clusters_are_refused(file: Path, snapshot: Snapshot) -> None:
     other = zipfile.ZipInfo("other.json")
     other.comment = b"cluster-file"
-    problem = refusal(file, with_member(other))
+    problem = rejection_message(file, with_member(other))
     assert problem == snapshot("other.json", "slurm.json")
 
 
 def test_marked_member_in_a_folder_is_refused(file: Path, snapshot: Snapshot) -> None:
     info = zipfile.ZipInfo("a/slurm.json")
     info.comment = b"cluster-file"
-    assert refusal(file, packed((info, b"{}"))) == snapshot("a/slurm.json")
+    assert rejection_message(file, packed((info, b"{}"))) == snapshot("a/slurm.json")
 
 
 def test_pipe_folder_or_missing_file_is_refused_at_once(tmp_path: Path, snapshot: Snapshot) -> None:
@@ -334,12 +334,12 @@ def node(**values: object) -> Callable[[dict[str, Any]], object]:
 def test_record_that_no_cluster_has_is_refused(
     file: Path, change: Callable[[dict[str, Any]], object], problem: list[str], snapshot: Snapshot
 ) -> None:
-    assert refusal(file, with_document(change)) == snapshot(*problem)
+    assert rejection_message(file, with_document(change)) == snapshot(*problem)
 
 
 def test_name_that_no_cluster_can_have_is_refused(file: Path, snapshot: Snapshot) -> None:
     data = with_document(lambda d: d["cluster"].update(name="-x"), name="-x.json")
-    assert refusal(file, data) == snapshot("-x")
+    assert rejection_message(file, data) == snapshot("-x")
 
 
 @pytest.mark.parametrize(
@@ -352,7 +352,7 @@ def test_name_that_no_cluster_can_have_is_refused(file: Path, snapshot: Snapshot
 def test_key_that_is_none_is_refused(
     file: Path, archive: Archive, problem: list[str], snapshot: Snapshot
 ) -> None:
-    assert refusal(file, write(archive, b"")) == snapshot(*problem)
+    assert rejection_message(file, write(archive, b"")) == snapshot(*problem)
 
 
 def test_record_that_is_nested_too_deeply_is_refused(file: Path, snapshot: Snapshot) -> None:
@@ -360,19 +360,19 @@ def test_record_that_is_nested_too_deeply_is_refused(file: Path, snapshot: Snaps
     for _ in range(700 if sys.version_info < (3, 12) else 1200):  # 3.12 inlines comprehensions
         deep = [deep]
     data = with_document(lambda d: d["cluster"].update(extra={"x": deep}))
-    assert refusal(file, data) == snapshot("slurm.json")
+    assert rejection_message(file, data) == snapshot("slurm.json")
 
 
 # -- anything whatever -----------------------------------------------------------------------------
 
 
-def is_read_or_refused(file: Path, data: bytes) -> None:
+def assert_loaded_or_rejected(file: Path, data: bytes) -> None:
     file.write_bytes(data)
-    refusal = _refusal(file)
-    if refusal:
-        assert str(file) in refusal.message
-        assert refusal.message.isprintable()
-        assert refusal.hint
+    rejection_message = _refusal(file)
+    if rejection_message:
+        assert str(file) in rejection_message.message
+        assert rejection_message.message.isprintable()
+        assert rejection_message.hint
 
 
 def _refusal(file: Path) -> StateError | None:
@@ -393,13 +393,13 @@ ANYTHING = settings(
 @ANYTHING
 @given(data=st.binary(max_size=300))
 def test_arbitrary_bytes_are_refused_with_the_name_of_the_file(file: Path, data: bytes) -> None:
-    is_read_or_refused(file, data)
+    assert_loaded_or_rejected(file, data)
 
 
 @ANYTHING
 @given(data=damaged(WHOLE) | damaged(original()))
 def test_damaged_archive_is_read_or_refused(file: Path, data: bytes) -> None:
-    is_read_or_refused(file, data)
+    assert_loaded_or_rejected(file, data)
 
 
 @ANYTHING
@@ -409,7 +409,7 @@ def test_archive_with_a_damaged_member_is_read_or_refused(file: Path, data: st.D
         members = {name: archive.read(name) for name in archive.namelist()}
     name = data.draw(st.sampled_from(sorted(members)))
     members[name] = data.draw(damaged(members[name]))
-    is_read_or_refused(file, packed(*members.items()))
+    assert_loaded_or_rejected(file, packed(*members.items()))
 
 
 OURS = codec.encode(CLUSTER) | {"archive": {"version": 1, "left_out": []}}
@@ -419,7 +419,7 @@ THEIRS = yaml.safe_load((ORIGINAL / "slurm.yaml").read_text())
 @ANYTHING
 @given(document=altered(OURS) | altered(THEIRS) | JSON)
 def test_archive_with_any_document_is_read_or_refused(file: Path, document: Any) -> None:
-    is_read_or_refused(file, packed(("slurm.json", json.dumps(document).encode())))
+    assert_loaded_or_rejected(file, packed(("slurm.json", json.dumps(document).encode())))
 
 
 def test_reading_writes_nothing(tmp_path: Path) -> None:

@@ -68,7 +68,7 @@ def document() -> Json:
 
 
 def with_value(way: str, value: Json) -> Json:
-    """Return the document with one value changed, `way` being like ``nodes.0.spec.kind``."""
+    """Return the document with a new value at a dotted path such as ``nodes.0.spec.kind``."""
     changed = document()
     *steps, last = [int(step) if step.isdigit() else step for step in way.split(".")]
     place = changed["cluster"]

@@ -1,4 +1,4 @@
-"""Clusters from one format to another and from old versions to the present one, step by step."""
+"""Conversion between storage formats and state versions."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def version1() -> dict[str, object]:
 
 
 def store_version1(path: Path, form: str) -> DiskStore:
-    """Write a cluster of version 1 with a journal of version 1 which changes a port."""
+    """Write a version 1 snapshot and a journal that changes a port."""
     path.mkdir(exist_ok=True)
     document = version1()
     (path / f"slurm{formats.SUFFIXES[form]}").write_bytes(formats.dump(document, form))

@@ -1,4 +1,4 @@
-"""Snapshots in each format: what goes in comes out, and what is no such file is named in one line."""
+"""Round trips and parse errors for each snapshot format."""
 
 from __future__ import annotations
 

@@ -24,7 +24,7 @@ Maker = Callable[..., Path]
 
 @pytest.fixture
 def key(tmp_path: Path) -> Maker:
-    """Make key pairs with OpenSSH's own program."""
+    """Generate key pairs with ssh-keygen."""
 
     def make(name: str = "key", kind: str = "ed25519", passphrase: str = "", *more: str) -> Path:
         path = tmp_path / name

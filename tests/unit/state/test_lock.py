@@ -1,4 +1,4 @@
-"""A cluster's lock after the death of the command that held it."""
+"""Cluster locks whose holder has been killed."""
 
 import contextlib
 import fcntl
@@ -15,7 +15,7 @@ import pytest
 from tests.processes import read_state
 
 from elasticluster.exceptions import ClusterLocked
-from elasticluster.state.lock import this_process
+from elasticluster.state.lock import describe_process
 from elasticluster.state.store import DiskStore
 
 HOLDER = """
@@ -30,7 +30,7 @@ with DiskStore(sys.argv[1]).lock("slurm"), child(sleeping, stdout=subprocess.DEV
 
 
 class Orphan:
-    """A program that lives on after its parent, because the watchdog that is to end it was killed."""
+    """A subprocess that outlives its parent because its watchdog was killed."""
 
     def __init__(self, path: Path) -> None:
         self._holder = subprocess.Popen(
@@ -43,12 +43,12 @@ class Orphan:
         os.kill(os.getpgid(self.pid), signal.SIGKILL)  # the watchdog leads its process group
 
     def orphan(self) -> None:
-        """Kill the command that has started the program."""
+        """Kill the parent command."""
         self._holder.kill()
         self._holder.wait()
 
     def die(self) -> None:
-        """End the program."""
+        """Stop the subprocess."""
         self.killed = True
         with contextlib.suppress(ProcessLookupError):
             os.kill(self.pid, signal.SIGKILL)
@@ -58,7 +58,7 @@ class Orphan:
         return read_state(self.pid) != "Z"
 
     def close(self) -> None:
-        """End whatever is left."""
+        """Stop any remaining processes."""
         self.orphan()
         self.die()
         self._stdout.close()
@@ -93,7 +93,7 @@ def test_lock_of_a_killed_command_lasts_until_its_last_child_is_dead(
 def test_others_are_told_no_password_of_the_command_line(monkeypatch: pytest.MonkeyPatch) -> None:
     line = "elasticluster -s postgresql://me:s3cret@db/x setup slurm -- -e db_password=s3cret"
     monkeypatch.setattr(sys, "argv", line.split())
-    assert this_process()["command"] == "elasticluster -s … setup slurm"
+    assert describe_process()["command"] == "elasticluster -s … setup slurm"
 
 
 def test_lock_of_a_command_that_lives_is_not_waited_for(store: DiskStore, orphan: Orphan) -> None:

@@ -1,4 +1,4 @@
-"""Clusters that the original ElastiCluster has stored: read, used and written over without a loss."""
+"""Load, use and overwrite version 1.x state without losing data."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ RUNNING, PLANNED, PAUSED = NodeState.RUNNING, NodeState.PLANNED, NodeState.PAUSE
 
 @pytest.fixture(scope="module")
 def pickles(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a folder with pickles as the original wrote them, one for each protocol."""
+    """Return a directory of version 1.x pickles, one per protocol."""
     folder = tmp_path_factory.mktemp("pickles")
     subprocess.run([sys.executable, SAMPLES / "write_pickles.py", folder], check=True)
     return folder

@@ -1,4 +1,4 @@
-"""The store in a database: what only such a store has."""
+"""Behavior specific to the SQL store."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def store(file: Path, tmp_path: Path) -> SqlStore:
 
 
 def change(file: Path, statement: str, *values: object) -> None:
-    """Change a database behind the store's back."""
+    """Modify the database directly, bypassing the store."""
     with sqlite3.connect(file) as database:
         database.execute(statement, values)
     database.close()

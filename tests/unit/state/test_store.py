@@ -1,4 +1,4 @@
-"""What only a store on disk can do wrong: crashes, damaged files, disks that are full or not writable."""
+"""Disk store failures: crashes, corrupt files, and full or read-only disks."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Pickles are read without running what is in them: classes of registered providers are stood in for."""
+"""Unpickling replaces registered provider classes with stubs and executes no code."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Cellar:
 
 @pytest.fixture
 def marker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A file that the module of a third party makes when it is run; ``Attic`` is offered as a provider."""
+    """Register the provider ``Attic``; return the file that its module creates if imported."""
     marker = tmp_path / "was run"
     (tmp_path / "third_party_attic.py").write_text(MODULE.format(marker=str(marker)))
     info = tmp_path / "attic-1.dist-info"
@@ -39,7 +39,7 @@ def marker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def pickled(name: str, marker: Path) -> bytes:
-    """Return a cluster of which an object of a third party's class is a part, as that program wrote it."""
+    """Return a pickled cluster that contains a third-party object."""
     import third_party_attic  # type: ignore[import-not-found]
 
     part = getattr(third_party_attic, name)()

@@ -1,4 +1,4 @@
-"""Files of clusters that hold anything whatever: they are read, or refused by name, and nothing else."""
+"""Arbitrary state files either load or raise an error that names the file."""
 
 from __future__ import annotations
 
@@ -40,8 +40,8 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return tmp_path_factory.mktemp("storage")
 
 
-def is_read_or_refused(folder: Path, **files: bytes) -> None:
-    """Put files of cluster ``slurm`` into an empty folder, by their suffixes, and load it."""
+def assert_loaded_or_rejected(folder: Path, **files: bytes) -> None:
+    """Write the files of cluster ``slurm``, keyed by suffix, to an empty directory and load it."""
     for path in folder.iterdir():
         path.unlink()
     for suffix, data in files.items():
@@ -72,7 +72,7 @@ def test_arbitrary_or_damaged_snapshot_is_read_or_refused(
     form: str, folder: Path, data: st.DataObject
 ) -> None:
     content = data.draw(st.binary(max_size=200) | damaged(dump(STORED, form)))
-    is_read_or_refused(folder, **{form: content})
+    assert_loaded_or_rejected(folder, **{form: content})
 
 
 @pytest.mark.parametrize("form", SUFFIXES)
@@ -80,7 +80,7 @@ def test_arbitrary_or_damaged_snapshot_is_read_or_refused(
 @given(data=st.data())
 def test_snapshot_with_a_wrong_value_is_read_or_refused(form: str, folder: Path, data: st.DataObject) -> None:
     document = data.draw(altered(STORED) | JSON)
-    is_read_or_refused(folder, **{form: dump(document, form)})
+    assert_loaded_or_rejected(folder, **{form: dump(document, form)})
 
 
 @pytest.mark.parametrize("name", ORIGINALS)
@@ -91,7 +91,7 @@ def test_file_of_the_original_with_a_wrong_value_is_read_or_refused(
 ) -> None:
     document = data.draw(altered({**ORIGINALS[name], "name": "slurm"}))
     hosts = data.draw(st.just(KNOWN_HOSTS) | damaged(KNOWN_HOSTS))
-    is_read_or_refused(folder, json=dump(document, "json"), known_hosts=hosts)
+    assert_loaded_or_rejected(folder, json=dump(document, "json"), known_hosts=hosts)
 
 
 @MANY
@@ -100,12 +100,12 @@ def test_damaged_pickle_of_the_original_is_read_or_refused(
     folder: Path, pickles: dict[str, bytes], data: st.DataObject
 ) -> None:
     content = pickles[data.draw(st.sampled_from(sorted(pickles)))]
-    is_read_or_refused(folder, pickle=data.draw(damaged(content)))
+    assert_loaded_or_rejected(folder, pickle=data.draw(damaged(content)))
 
 
 @pytest.fixture(scope="module")
 def pickles(tmp_path_factory: pytest.TempPathFactory) -> dict[str, bytes]:
-    """Return pickles as the original wrote them."""
+    """Return version 1.x pickles."""
     folder = tmp_path_factory.mktemp("pickles")
     subprocess.run([sys.executable, HERE / "original" / "write_pickles.py", folder], check=True)
     return {path.name: path.read_bytes() for path in folder.iterdir()}
@@ -119,7 +119,7 @@ def test_arbitrary_or_damaged_journal_is_read_or_refused(folder: Path, data: st.
     records = st.lists(JSON | altered({"generation": "g", "nodes": [node]}), min_size=1, max_size=3)
     lines = st.builds(lambda some: b"".join(map(line, some)), records)
     journal = data.draw(st.binary(max_size=200) | damaged(whole) | lines)
-    is_read_or_refused(folder, json=dump(STORED, "json"), journal=journal)
+    assert_loaded_or_rejected(folder, json=dump(STORED, "json"), journal=journal)
 
 
 @pytest.mark.parametrize(
@@ -161,7 +161,7 @@ def test_journal_line_with_a_right_checksum_and_no_nodes_is_named(
 )
 def test_original_file_with_impossible_text_is_refused_or_read(tmp_path: Path, document: object) -> None:
     salt = "|1|F1E1KeoE/eEWhi10WpGv4OdiO6Y=|3988QV0VE8wmZL7suNrYQLITLCg= ssh-rsa AAAA\n"
-    is_read_or_refused(tmp_path, json=dump(document, "json"), known_hosts=salt.encode())
+    assert_loaded_or_rejected(tmp_path, json=dump(document, "json"), known_hosts=salt.encode())
 
 
 def test_pickle_that_would_run_a_program_is_refused_by_name(tmp_path: Path, snapshot: Snapshot) -> None:

@@ -1,8 +1,8 @@
 test_command_without_output_says_why[login]:
-- 'node compute001: the private key /nowhere cannot be used: No such file or directory'
+- 'node compute001: cannot load the private key /nowhere: No such file or directory'
 test_command_without_output_says_why[status]:
 - 'node compute001: exit status 3'
 test_command_without_output_says_why[time]:
-- node compute001 gave no answer within 0.5 s
+- node compute001 did not respond within … s
 test_command_without_output_says_why[words]:
 - 'node compute001: last words'

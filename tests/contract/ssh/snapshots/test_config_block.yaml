@@ -1,2 +1,2 @@
 test_value_of_several_lines_is_refused:
-- The ProxyCommand of node a has several lines, which a configuration file of OpenSSH cannot hold.
+- The ProxyCommand setting of node a contains a newline, which is not allowed in an OpenSSH configuration file.

@@ -1,4 +1,6 @@
 test_cluster_is_converted_by_object_or_by_name:
-- …are not stored as 'json' here, but as yaml…
+- 'The repository at … supports only yaml, not ''json''.
+
+  Use MultiDiskRepository, which supports all formats.'
 test_unknown_format_is_refused_at_once:
-- Clusters cannot be stored as 'xml'.
+- Unknown storage format 'xml'.

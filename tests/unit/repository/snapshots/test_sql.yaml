@@ -1,8 +1,8 @@
 test_missing_extra_is_one_clear_line:
-- 'Error: To keep clusters in a database, the Python package sqlalchemy is needed.
+- 'Error: Storing clusters in a database requires the Python package sqlalchemy.
 
   Install it, or ElastiCluster with its extra `sql`.
 
   '
 test_there_are_no_files_to_convert:
-- Clusters in … have no files that could be converted.
+- Clusters in the database sqlite:///… do not need to be migrated.

@@ -1,6 +1,6 @@
-"""Write pickles as the original's: objects of its classes, which exist here as shells, in each protocol.
+"""Write version 1.x pickles in each protocol, using stub classes.
 
-Usage: write_pickles.py FOLDER. The modules that the pickles name are made up in this process only.
+Usage: write_pickles.py FOLDER. The stub modules exist only in this process.
 """
 
 import collections
@@ -60,7 +60,7 @@ def node(cluster, name, cloud, **attributes):
 
 
 def cluster(name):
-    """Return a cluster as of 2013, with the names of attributes of that time."""
+    """Return a cluster with the attribute names used in 2013."""
     cloud = Boto()
     naming = filled(
         NodeNamingPolicy, _free=collections.defaultdict(set), _top=collections.defaultdict(int, compute=2)

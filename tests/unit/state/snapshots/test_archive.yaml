@@ -1,99 +1,105 @@
 test_archive_of_too_many_files_is_refused:
-- …it holds 1001 files, more than 1000.
+- 'Cannot import …: it contains … files; the limit is ….'
 test_bomb_is_refused_before_it_goes_off:
-- …unpacked it would have 67108865 bytes, more than 67108864.
+- 'Cannot import …: its uncompressed size is … bytes; the limit is ….'
 test_bomb_that_lies_about_its_size_is_refused:
-- …it is not a ZIP archive, or a damaged one (Bad CRC-32 for file 'slurm.json').
+- 'Cannot import …: it is not a valid ZIP archive (Bad CRC-32 for file ''slurm.json'').'
 test_document_that_cannot_be_read_is_named[<lambda>-problem0]:
 - … (slurm.json) was written by a newer version of ElastiCluster …
 test_document_that_cannot_be_read_is_named[<lambda>-problem1]:
-- … (slurm.json) is an archive of a newer version of ElastiCluster …
+- … (slurm.json) was exported by a newer version of ElastiCluster (archive version 2; the latest supported is 1).
 test_document_that_cannot_be_read_is_named[<lambda>-problem2]:
-- '… (slurm.json) is damaged: it has no version, so this program did not write it.…'
+- '… (slurm.json) is corrupt: the version field is missing or invalid.'
 test_document_that_cannot_be_read_is_named[<lambda>-problem3]:
-- '… (slurm.json) is damaged: it is the file of a stored cluster and not of an exported …'
+- '… (slurm.json) is corrupt: it is a state file, not an exported cluster.'
 test_document_that_cannot_be_read_is_named[<lambda>-problem4]:
-- '… (slurm.json) is damaged: it is the file of a stored cluster and …'
+- '… (slurm.json) is corrupt: it is a state file, not an exported cluster.'
 test_document_that_cannot_be_read_is_named[<lambda>-problem5]:
-- '… (slurm.json) is damaged: cluster: missing: uuid.…'
+- '… (slurm.json) is corrupt: cluster: missing: uuid.'
 test_encrypted_member_is_refused:
 - …the member 'slurm.json' is encrypted.
 test_file_without_a_cluster_is_refused[-problem0]:
-- …it is not a ZIP archive, or a damaged one (File is not a zip file).
+- 'Cannot import …: it is not a valid ZIP archive (File is not a zip file).'
 test_file_without_a_cluster_is_refused[\x1f\x8b\x08-problem1]:
-- …it is not a ZIP archive, or a damaged one (File is not a zip file).
+- 'Cannot import …: it is not a valid ZIP archive (File is not a zip file).'
 test_file_without_a_cluster_is_refused[data3-problem3]:
-- …it holds no cluster.
+- 'Cannot import …: it contains no cluster.'
 test_file_without_a_cluster_is_refused[data4-problem4]:
-- '…it holds more than one cluster: a.json, b.yaml.'
+- 'Cannot import …: it contains multiple clusters: a.json, b.yaml.'
 test_file_without_a_cluster_is_refused[f884da11]:
-- …it holds no cluster.
+- 'Cannot import …: it contains no cluster.'
 test_huge_file_is_refused_unread:
-- …it has 1099511627776 bytes, more than 16777216…
+- 'Cannot import …: its size is … bytes; the limit is ….
+
+  Nothing was imported. Use an archive created by `elasticluster export`.'
 test_key_that_is_none_is_refused[archive0-problem0]:
-- …the private key in it is none.
+- 'Cannot import …: its private key is invalid.'
 test_key_that_is_none_is_refused[archive1-problem1]:
-- …the public key in it is none.
+- 'Cannot import …: its public key is invalid.'
 test_marked_member_in_a_folder_is_refused:
-- …'a/slurm.json' is no file of a cluster.
+- 'Cannot import …: ''a/slurm.json'' is not a cluster file.'
 test_name_that_no_cluster_can_have_is_refused:
-- …'-x' cannot be the name of a cluster.
+- 'Cannot import …: Invalid cluster name ''-x''.'
 test_pipe_folder_or_missing_file_is_refused_at_once:
-- …it is not a file…
-- …it is not a file…
+- 'Cannot import …: it is not a regular file.
+
+  Nothing was imported. Use an archive created by `elasticluster export`.'
+- 'Cannot import …: it is not a regular file.
+
+  Nothing was imported. Use an archive created by `elasticluster export`.'
 - '…Cannot read …/none.zip: No such file or directory.'
 test_rare_compression_is_refused[12]:
-- …the member 'slurm.json' is packed in a way that is not in use here.
+- 'Cannot import …: the member ''slurm.json'' uses an unsupported compression method.'
 test_rare_compression_is_refused[14]:
-- …the member 'slurm.json' is packed in a way that is not in use here.
+- 'Cannot import …: the member ''slurm.json'' uses an unsupported compression method.'
 test_record_that_is_nested_too_deeply_is_refused:
 - …'slurm.json' is nested too deeply.
 test_record_that_no_cluster_has_is_refused[<lambda>-problem0]:
-- …'../x' is no UUID of a cluster.
+- 'Cannot import …: ''../x'' is not a valid cluster UUID.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem10]:
-- …'…' is no kind of node.
+- 'Cannot import …: ''…'' is not a valid node kind.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem11]:
-- …'a??[31mRED' is the name of no template.
+- 'Cannot import …: ''a??[31mRED'' is not a valid template name.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem1]:
-- …the file of cluster 'slurm' holds cluster 'other'.
+- 'Cannot import …: the file for cluster ''slurm'' contains cluster ''other''.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem2]:
-- …node 'compute001' has a name, user, address or host key that is none.
+- 'Cannot import …: node ''compute001'' has an invalid name, user, address or host key.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem3]:
-- …node 'compute001' has a name, user, address or host key that is none.
+- 'Cannot import …: node ''compute001'' has an invalid name, user, address or host key.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem4]:
-- …node 'compute001' has a name, user, address or host key that is none.
+- 'Cannot import …: node ''compute001'' has an invalid name, user, address or host key.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem5]:
-- …node '../x' has a name, user, address or host key that is none.
+- 'Cannot import …: node ''../x'' has an invalid name, user, address or host key.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem6]:
-- …node 'compute001' has a name, user, address or host key that is none.
+- 'Cannot import …: node ''compute001'' has an invalid name, user, address or host key.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem7]:
-- '…node ''compute001'' has no port of SSH: -5.'
+- 'Cannot import …: node ''compute001'' has an invalid SSH port: -5.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem8]:
-- …'?[31mx?' is no kind of node.
+- 'Cannot import …: ''?[31mx?'' is not a valid node kind.'
 test_record_that_no_cluster_has_is_refused[<lambda>-problem9]:
-- …'a?b' is the name of no flavor.
+- 'Cannot import …: ''a?b'' is not a valid flavor name.'
 test_two_marked_clusters_are_refused:
-- '…it holds more than one cluster: other.json, slurm.json.'
+- 'Cannot import …: it contains multiple clusters: other.json, slurm.json.'
 test_unsafe_member_is_named[../.ssh/authorized_keys-problem1]:
-- …the member '../.ssh/authorized_keys' has a path that leads out of the archive.
+- 'Cannot import …: the member ''../.ssh/authorized_keys'' has a path outside the archive.'
 test_unsafe_member_is_named[..\\b-problem5]:
-- …the member '..\b' has a path that leads out of the archive.
+- 'Cannot import …: the member ''..\b'' has a path outside the archive.'
 test_unsafe_member_is_named[/etc/cron.d/job-problem0]:
-- …the member '/etc/cron.d/job' has a path that leads out of the archive.
+- 'Cannot import …: the member ''/etc/cron.d/job'' has a path outside the archive.'
 test_unsafe_member_is_named[C:boot.ini-problem6]:
-- …the member 'C:boot.ini' has a path that leads out of the archive.
+- 'Cannot import …: the member ''C:boot.ini'' has a path outside the archive.'
 test_unsafe_member_is_named[SLURM.key-problem17]:
-- …the member 'slurm.key' is in it 2 times.
+- 'Cannot import …: the member ''slurm.key'' appears 2 times.'
 test_unsafe_member_is_named[a/../../b-problem2]:
-- …the member 'a/../../b' has a path that leads out of the archive.
+- 'Cannot import …: the member ''a/../../b'' has a path outside the archive.'
 test_unsafe_member_is_named[a/./b-problem3]:
-- …the member 'a/./b' has a path that leads out of the archive.
+- 'Cannot import …: the member ''a/./b'' has a path outside the archive.'
 test_unsafe_member_is_named[a//b-problem4]:
-- …the member 'a//b' has a path that leads out of the archive.
+- 'Cannot import …: the member ''a//b'' has a path outside the archive.'
 test_unsafe_member_is_named[a/COM1.txt-problem9]:
-- …the member 'a/COM1.txt' has the name of a device.
+- 'Cannot import …: the member ''a/COM1.txt'' has a reserved device name.'
 test_unsafe_member_is_named[a/b.PKL-problem15]:
-- …the member 'a/b.PKL' is a pickle, which may run programs when it is read.
+- 'Cannot import …: the member ''a/b.PKL'' is a pickle, which can execute code when loaded.'
 test_unsafe_member_is_named[a\nb-problem7]:
 - …the member 'a?b' has unprintable characters in its name.
 test_unsafe_member_is_named[name10-problem10]:
@@ -105,8 +111,8 @@ test_unsafe_member_is_named[name12-problem12]:
 test_unsafe_member_is_named[name13-problem13]:
 - …the member 'link' is a link or a device.
 test_unsafe_member_is_named[nul-problem8]:
-- …the member 'nul' has the name of a device.
+- 'Cannot import …: the member ''nul'' has a reserved device name.'
 test_unsafe_member_is_named[old.pickle-problem14]:
-- …the member 'old.pickle' is a pickle, which may run programs when it is read.
+- 'Cannot import …: the member ''old.pickle'' is a pickle, which can execute code when loaded.'
 test_unsafe_member_is_named[slurm.json-problem16]:
-- …the member 'slurm.json' is in it 2 times.
+- 'Cannot import …: the member ''slurm.json'' appears 2 times.'

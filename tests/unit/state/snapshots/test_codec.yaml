@@ -1,88 +1,88 @@
 test_document_without_cluster_is_damaged:
-- '/s/slurm.json is damaged: cluster: expected a table, found nothing.'
+- '/s/slurm.json is corrupt: cluster: expected a mapping, found null.'
 test_document_without_version_is_not_ours[None]:
-- '/s/slurm.json is damaged: it has no version, so this program did not write it.
+- '/s/slurm.json is corrupt: the version field is missing or invalid.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_document_without_version_is_not_ours[stored0]:
-- '/s/slurm.json is damaged: it has no version, so this program did not write it.
+- '/s/slurm.json is corrupt: the version field is missing or invalid.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_document_without_version_is_not_ours[stored2]:
-- '/s/slurm.json is damaged: it has no version, so this program did not write it.
+- '/s/slurm.json is corrupt: the version field is missing or invalid.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_document_without_version_is_not_ours[stored3]:
-- '/s/slurm.json is damaged: it has no version, so this program did not write it.
+- '/s/slurm.json is corrupt: the version field is missing or invalid.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_document_without_version_is_not_ours[stored4]:
-- '/s/slurm.json is damaged: it has no version, so this program did not write it.
+- '/s/slurm.json is corrupt: the version field is missing or invalid.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_missing_and_unknown_attributes_are_named:
-- '/s/slurm.json is damaged: cluster.nodes[0].spec: missing: kind; not known: ram.'
+- '/s/slurm.json is corrupt: cluster.nodes[0].spec: missing: kind; unknown: ram.'
 test_newer_version_says_so:
-- '/s/slurm.json was written by a newer version of ElastiCluster (state version 7, this one knows up to 2).
+- '/s/slurm.json was written by a newer version of ElastiCluster (state version 7; the latest supported is 2).
 
-  Use that version for this cluster, or install it here.'
+  Upgrade ElastiCluster to manage this cluster.'
 test_two_nodes_of_one_name_are_refused:
-- '/s/slurm.json is damaged: it holds two nodes called compute001.'
+- '/s/slurm.json is corrupt: duplicate node name compute001.'
 test_version_that_was_written_otherwise_is_named[2-text]:
 - '/s/slurm.json is damaged: version: expected a whole number, found ….'
 test_version_that_was_written_otherwise_is_named[2.0-a number]:
-- '/s/slurm.json is damaged: version: expected a whole number, found ….'
+- '/s/slurm.json is corrupt: version: expected an integer, found a number.'
 test_what_json_cannot_hold_is_refused[extra0-problem0]:
-- 'Cluster `slurm` cannot be stored: cluster.extra.path: something of type ''PosixPath'' cannot be written as JSON.'
+- 'Cluster `slurm` cannot be stored: cluster.extra.path: a value of type ''PosixPath'' cannot be written as JSON.'
 test_what_json_cannot_hold_is_refused[extra1-problem1]:
-- 'Cluster `slurm` cannot be stored: cluster.extra.ports: the key 22 is not a text.'
+- 'Cluster `slurm` cannot be stored: cluster.extra.ports: the key 22 is not a string.'
 test_what_json_cannot_hold_is_refused[extra2-problem2]:
 - 'Cluster `slurm` cannot be stored: cluster.extra.ratio[1]: nan cannot be written as JSON.'
 test_wrong_value_is_named_and_not_shown[colour-red-problem11]:
-- '/s/slurm.json is damaged: cluster: not known: colour.
+- '/s/slurm.json is corrupt: cluster: unknown: colour.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[created-now-problem1]:
-- '/s/slurm.json is damaged: cluster.created: expected a number, found text.
+- '/s/slurm.json is corrupt: cluster.created: expected a number, found a string.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[kinds-compute-problem3]:
-- '/s/slurm.json is damaged: cluster.kinds: expected a list, found text.
+- '/s/slurm.json is corrupt: cluster.kinds: expected a list, found a string.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[min_nodes.compute-1.5-problem9]:
-- '/s/slurm.json is damaged: cluster.min_nodes.compute: expected a whole number, found a number.
+- '/s/slurm.json is corrupt: cluster.min_nodes.compute: expected an integer, found a number.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[name-7-problem0]:
-- '/s/slurm.json is damaged: cluster.name: expected text, found a whole number.
+- '/s/slurm.json is corrupt: cluster.name: expected a string, found an integer.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[nodes-None-problem4]:
-- '/s/slurm.json is damaged: cluster.nodes: expected a list, found nothing.
+- '/s/slurm.json is corrupt: cluster.nodes: expected a list, found null.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[nodes.0-value5-problem5]:
-- '/s/slurm.json is damaged: cluster.nodes[0]: expected a table, found a list.
+- '/s/slurm.json is corrupt: cluster.nodes[0]: expected a mapping, found a list.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[nodes.0.failure.layer-air-problem8]:
-- '/s/slurm.json is damaged: cluster.nodes[0].failure.layer: expected one of …, found ''air''.
+- '/s/slurm.json is corrupt: cluster.nodes[0].failure.layer: expected one of create, boot, no address, gateway, proxy command, connection refused, timed out, host key, login, setup, check, found ''air''.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[nodes.0.spec.flavor-None-problem7]:
-- '/s/slurm.json is damaged: cluster.nodes[0].spec.flavor: expected text, found nothing.
+- '/s/slurm.json is corrupt: cluster.nodes[0].spec.flavor: expected a string, found null.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[nodes.0.ssh_port-True-problem6]:
-- '/s/slurm.json is damaged: cluster.nodes[0].ssh_port: expected a whole number, found true or false.
+- '/s/slurm.json is corrupt: cluster.nodes[0].ssh_port: expected an integer, found a boolean.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[ready-1-problem2]:
-- '/s/slurm.json is damaged: cluster.ready: expected true or false, found a whole number.
+- '/s/slurm.json is corrupt: cluster.ready: expected a boolean, found an integer.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
 test_wrong_value_is_named_and_not_shown[secrets.munge_key-42-problem10]:
-- '/s/slurm.json is damaged: cluster.secrets.munge_key: expected text, found a whole number.
+- '/s/slurm.json is corrupt: cluster.secrets.munge_key: expected a string, found an integer.
 
-  Put back a good copy of the file. Without one, move it away; the cluster''s machines, if there are any, are then only known to the cloud.'
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
