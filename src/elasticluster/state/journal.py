@@ -20,25 +20,41 @@ from elasticluster.state.checks import check_owner
 from elasticluster.state.codec import corrupt
 
 
-def append(path: Path, generation: str, nodes: Sequence[Json]) -> bool:
-    """Append an entry and sync it to disk. The caller must hold the cluster's lock.
+class Writer:
+    """Appends to a journal, validating it only if it has changed since this writer's last append."""
 
-    Return False, without writing, if an editor or text-mode copy has reformatted the journal.
-    """
-    new = not path.exists()
-    with file_errors("write", path), open_private(path, "ab+") as file:
-        check_owner(os.fstat(file.fileno()), path)
-        data = os.pread(file.fileno(), os.fstat(file.fileno()).st_size, 0)
-        intact = _parse_journal(data, str(path))[1]
-        if not data.startswith(intact):
-            return False
-        file.truncate(len(intact))
-        file.write(_encode_line({"generation": generation, "nodes": list(nodes)}))
-        file.flush()
-        os.fsync(file.fileno())
-        if new:
-            sync_directory(path.parent)
-    return True
+    def __init__(self, path: Path) -> None:
+        self._path = path
+        self._last_signature: tuple[int, ...] | None = None
+
+    def append(self, generation: str, nodes: Sequence[Json]) -> bool:
+        """Append an entry and sync it to disk. The caller must hold the cluster's lock.
+
+        Return False, without writing, if an editor or text-mode copy has reformatted the journal.
+        """
+        path = self._path
+        expected, self._last_signature = self._last_signature, None  # a failed append forces validation
+        new = not path.exists()
+        with file_errors("write", path), open_private(path, "ab+") as file:
+            status = os.fstat(file.fileno())
+            check_owner(status, path)
+            if _stat_signature(status) != expected:
+                data = os.pread(file.fileno(), status.st_size, 0)
+                intact = _parse_journal(data, str(path))[1]
+                if not data.startswith(intact):
+                    return False
+                file.truncate(len(intact))
+            file.write(_encode_line({"generation": generation, "nodes": list(nodes)}))
+            file.flush()
+            os.fsync(file.fileno())
+            if new:
+                sync_directory(path.parent)
+            self._last_signature = _stat_signature(os.fstat(file.fileno()))
+        return True
+
+
+def _stat_signature(status: os.stat_result) -> tuple[int, ...]:
+    return status.st_ino, status.st_size, status.st_mtime_ns, status.st_ctime_ns
 
 
 def replay(data: bytes, generation: str, nodes: list[Json], source: str) -> list[Json]:
@@ -64,7 +80,6 @@ def _parse_journal(data: bytes, source: str) -> tuple[list[Json], bytes]:
     Tolerates an incomplete last line and changes to encoding or line endings.
     """
     records: list[Json] = []
-    intact = b""
     lines = [line for line in without_editing(data).splitlines() if line]
     for number, line in enumerate(lines, start=1):
         checksum, _, payload = line.partition(b" ")
@@ -73,8 +88,7 @@ def _parse_journal(data: bytes, source: str) -> tuple[list[Json], bytes]:
                 raise corrupt(source, f"checksum mismatch on line {number}")
             break
         records.append(_parse_record(payload, f"line {number}", source))
-        intact += line + b"\n"
-    return records, intact
+    return records, b"".join(line + b"\n" for line in lines[: len(records)])
 
 
 def _parse_record(payload: bytes, where: str, source: str) -> Json:

@@ -99,6 +99,7 @@ class DiskStore(ClusterFiles):
         self._snapshots = Snapshots(self.path)
         self._lock_timeout = lock_timeout
         self._metadata_cache: dict[str, tuple[SnapshotStats, Snapshot]] = {}
+        self._journals: dict[str, journal.Writer] = {}
 
     def names(self) -> list[str]:
         """Return the sorted cluster names without reading any snapshots."""
@@ -138,7 +139,10 @@ class DiskStore(ClusterFiles):
                 self.save(cluster)
                 return
             check_same(stored.uuid, cluster)
-            if not journal.append(self.file(cluster.name, _JOURNAL), stored.generation, nodes):
+            writer = self._journals.setdefault(
+                cluster.name, journal.Writer(self.file(cluster.name, _JOURNAL))
+            )
+            if not writer.append(stored.generation, nodes):
                 self.save(cluster)
 
     def convert(self, name: str, to: str | None = None, *, dry_run: bool = False) -> Conversion:
@@ -185,7 +189,10 @@ class DiskStore(ClusterFiles):
 
         The lock is reentrant (see :mod:`.lock`) and does not block readers.
         """
-        return process_lock(self.file(name, _LOCK), name, lambda: bool(self._snapshots.stat_files(name)))
+        path = self.file(name, _LOCK)
+        if not is_held(path):
+            self._journals.pop(name, None)  # another process may have written to it
+        return process_lock(path, name, lambda: bool(self._snapshots.stat_files(name)))
 
     @property
     def default_format(self) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import json
 import os
 import subprocess
@@ -10,12 +11,14 @@ import textwrap
 from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
+from unittest import mock
 
 import pytest
 from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import ClusterLocked, ClusterNotFound, StateError
 from elasticluster.model import ClusterRecord, ComponentRef, NodeRecord, NodeSpec, NodeState
+from elasticluster.state import journal
 from elasticluster.state.codec import CURRENT_VERSION
 from elasticluster.state.store import DiskStore
 
@@ -122,6 +125,40 @@ def test_journal_with_a_torn_tail_can_be_loaded_and_continued(store: DiskStore, 
         file.write(tail)
     assert ports(DiskStore(store.path)) == [1, 22, 22]
     store.journal(with_ports(1, 2, 22), ["compute002"])
+    assert ports(DiskStore(store.path)) == [1, 2, 22]
+
+
+def test_journal_is_parsed_once_per_lock(store: DiskStore) -> None:
+    for existing in (0, 20):
+        with (
+            mock.patch.object(journal, "_parse_record", wraps=journal._parse_record) as parse,
+            store.lock("slurm"),
+        ):
+            for port in range(1, 21):
+                store.journal(with_ports(port, 22, 22), ["compute001"])
+        assert parse.call_count == existing
+        assert ports(store) == [20, 22, 22]
+
+
+def test_failed_append_is_repaired_under_the_same_lock(store: DiskStore) -> None:
+    def tear_last_line(descriptor: int) -> None:
+        os.ftruncate(descriptor, os.fstat(descriptor).st_size - 10)
+        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+
+    with store.lock("slurm"):
+        store.journal(with_ports(1, 22, 22), ["compute001"])
+        with mock.patch("os.fsync", tear_last_line), pytest.raises(StateError):
+            store.journal(with_ports(1, 2, 22), ["compute002"])
+        store.journal(with_ports(1, 22, 3), ["compute003"])
+    assert ports(DiskStore(store.path)) == [1, 22, 3]
+
+
+def test_journal_changed_under_the_same_lock_is_validated_again(store: DiskStore) -> None:
+    with store.lock("slurm"):
+        store.journal(with_ports(1, 22, 22), ["compute001"])
+        with (store.path / "slurm.journal").open("ab") as file:
+            file.write(b"incomplete")
+        store.journal(with_ports(1, 2, 22), ["compute002"])
     assert ports(DiskStore(store.path)) == [1, 2, 22]
 
 
