@@ -90,6 +90,6 @@ def _open_store(url: str, storage_path: str | None) -> SqlStore:
     except ModuleNotFoundError as exc:
         raise ConfigurationError(
             f"Storing clusters in a database requires the Python package {exc.name}.",
-            hint="Install it, or ElastiCluster with its extra `sql`.",
+            hint="Run `pip install '.[sql]'` in the ElastiCluster source checkout.",
         ) from exc
     return SqlStore(url, storage_path)
