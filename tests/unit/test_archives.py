@@ -433,7 +433,7 @@ def add_cloud_password(source: Place, tmp_path: Path, monkeypatch: pytest.Monkey
     """Give the cluster's cloud a password; return the non-secret arguments."""
     (tmp_path / "secretive.py").write_text(SECRETIVE)
     monkeypatch.syspath_prepend(tmp_path)
-    monkeypatch.delitem(sys.modules, "secretive", raising=False)
+    monkeypatch.delitem(sys.modules, "add_cloud_password", raising=False)
     args = {"url": "https://honest.example"}
     cloud = ComponentRef(type="secretive:Cloud", section="mine", args={**args, "password": "theirs"})
     source.store.save(replace(CLUSTER, cloud=cloud))
@@ -455,7 +455,7 @@ def test_password_of_the_cloud_is_taken_for_the_same_place_only(
     assert "cloud.password" in imported.left_out
 
 
-@pytest.mark.usefixtures("secretive")
+@pytest.mark.usefixtures("add_cloud_password")
 def test_archive_gets_nothing_that_is_no_secret_by_saying_that_it_was_left_out(
     source: Place, target: Place
 ) -> None:

@@ -1,16 +1,40 @@
 test_journal_and_key_of_another_user_are_refused[json]:
-- …belongs to user …
-- …belongs to user …
-- …belongs to user …
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
 test_journal_and_key_of_another_user_are_refused[multi]:
-- …belongs to user …
-- …belongs to user …
-- …belongs to user …
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
 test_journal_and_key_of_another_user_are_refused[pickle]:
-- …belongs to user …
-- …belongs to user …
-- …belongs to user …
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
 test_journal_and_key_of_another_user_are_refused[yaml]:
-- …belongs to user …
-- …belongs to user …
-- …belongs to user …
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
+- '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
+
+  If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'

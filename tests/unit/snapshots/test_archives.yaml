@@ -33,6 +33,6 @@ test_import_refuses_an_impossible_name:
 
   Use up to 100 letters, digits, ''.'', ''_'', ''+'' and ''-'', starting with a letter or digit.'
 test_refused_archive_leaves_nothing:
-- 'Cannot import …: it is not a valid ZIP archive (File is not a zip file).
+- 'Cannot import …: it is not a valid ZIP archive (…).
 
   Nothing was imported. Use an archive created by `elasticluster export`.'

@@ -5,4 +5,4 @@ test_module_that_cannot_work_any_more_says_so[providers.libcloud_provider-messag
 test_module_that_cannot_work_any_more_says_so[providers.opennebula-message2]:
 - …has no OpenNebulaCloudProvider yet, the provider for OpenNebula…
 test_module_that_cannot_work_any_more_says_so[utils-message3]:
-- '…has no module `elasticluster.utils`: it was never documented…'
+- '…The undocumented module `elasticluster.utils` was removed…'

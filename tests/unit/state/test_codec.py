@@ -147,7 +147,7 @@ def test_document_without_version_is_not_ours(stored: Json, snapshot: Snapshot) 
     assert str(caught.value) == snapshot("/s/slurm.json")
 
 
-@pytest.mark.parametrize(("version", "found"), [("2", "text"), (2.0, "a number")])
+@pytest.mark.parametrize(("version", "found"), [("2", "string"), (2.0, "a number")])
 def test_version_that_was_written_otherwise_is_named(version: Json, found: str, snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         decode({"version": version}, "/s/slurm.json")

@@ -28,8 +28,8 @@ test_newer_version_says_so:
   Upgrade ElastiCluster to manage this cluster.'
 test_two_nodes_of_one_name_are_refused:
 - '/s/slurm.json is corrupt: duplicate node name compute001.'
-test_version_that_was_written_otherwise_is_named[2-text]:
-- '/s/slurm.json is damaged: version: expected a whole number, found ….'
+test_version_that_was_written_otherwise_is_named[2-string]:
+- '/s/slurm.json is corrupt: version: expected an integer, found a string.'
 test_version_that_was_written_otherwise_is_named[2.0-a number]:
 - '/s/slurm.json is corrupt: version: expected an integer, found a number.'
 test_what_json_cannot_hold_is_refused[extra0-problem0]:

@@ -32,4 +32,4 @@ test_url_that_cannot_be_used_is_refused_at_once[sqlite://-message0]:
 test_url_that_cannot_be_used_is_refused_at_once[sqlite:///:memory:-message1]:
 - The database URL 'sqlite:///%3Amemory%3A' does not specify a file.
 test_url_that_cannot_be_used_is_refused_at_once[sqlite:///x.db?mode=ro-message2]:
-- 'The database URL ''sqlite:///x.db?mode=ro'' has unsupported options: mode.'
+- 'Unsupported options in database URL ''sqlite:///x.db?mode=ro'': mode.'
