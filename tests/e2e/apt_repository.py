@@ -1,4 +1,4 @@
-"""A signed repository of one package for apt, made on the spot and served by HTTP."""
+"""Builds a signed, single-package apt repository and serves it over HTTP."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Description: says its version
 
 
 def package(folder: Path, name: str, version: str) -> Path:
-    """Return a new package whose program, called like it, says its version."""
+    """Build a package containing one program, `name`, which prints its version."""
     tree = folder / f"{name}_{version}_all"
     (tree / "usr/bin").mkdir(parents=True)
     (tree / "DEBIAN").mkdir()
@@ -35,7 +35,7 @@ def package(folder: Path, name: str, version: str) -> Path:
 
 
 def repository(folder: Path, deb: Path) -> None:
-    """Make a repository of a package, with the public half of a new key as ``key.asc``."""
+    """Create a repository for a package, signed with a new key that is published as ``key.asc``."""
     (folder / deb.name).write_bytes(deb.read_bytes())
     control = subprocess.run(["dpkg-deb", "--field", deb], check=True, capture_output=True, text=True).stdout
     lists = folder / SUITE / "main/binary-all"
@@ -74,11 +74,11 @@ def _sign(folder: Path, release: str) -> None:
 
 @contextlib.contextmanager
 def served(folder: Path, address: str) -> Iterator[str]:
-    """Serve a folder at an address of this computer; return its URL."""
+    """Serve a directory on a local address and yield its URL."""
 
     class Handler(SimpleHTTPRequestHandler):
         def log_message(self, *_args: object) -> None:
-            """Say nothing."""
+            """Suppress request logging."""
 
     with ThreadingHTTPServer((address, 0), functools.partial(Handler, directory=str(folder))) as server:
         thread = threading.Thread(target=server.serve_forever)

@@ -1,4 +1,4 @@
-"""A real browser without a window, driven by WebDriver's protocol."""
+"""A headless browser controlled through WebDriver."""
 
 from __future__ import annotations
 
@@ -22,11 +22,7 @@ ARGUMENTS = (
 
 
 class Browser:
-    """A browser's window.
-
-    Args:
-        session: address of its session.
-    """
+    """A browser window, identified by its WebDriver session URL."""
 
     def __init__(self, session: str) -> None:
         self._session = session
@@ -35,7 +31,7 @@ class Browser:
         call(f"{self._session}/url", {"url": address})
 
     def click(self, path: str) -> None:
-        """Click on the first element of an XPath that can be clicked on."""
+        """Click the first clickable element that matches an XPath."""
 
         def clicked() -> bool:
             found = call(f"{self._session}/elements", {"using": "xpath", "value": path})
@@ -50,7 +46,7 @@ class Browser:
         wait_for(clicked, 60)
 
     def run(self, script: str) -> Any:
-        """Return what a script returns that runs in the page."""
+        """Run a script in the page and return its result."""
         return call(f"{self._session}/execute/sync", {"script": script, "args": []})
 
     def close(self) -> None:
@@ -67,7 +63,7 @@ def call(address: str, body: Any = None, method: str = "POST") -> Any:
 
 @contextmanager
 def browser(profile: Path) -> Iterator[Browser]:
-    """Run a browser that keeps all that it has in a folder."""
+    """Run a browser with its own profile directory."""
     arguments = [*ARGUMENTS, f"--user-data-dir={profile}"]
     if os.geteuid() == 0:  # it would not start
         arguments.append("--no-sandbox")

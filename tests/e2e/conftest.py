@@ -1,4 +1,4 @@
-"""Homes of their own for users who know nothing of each other, and the residue they may leave: none."""
+"""Fixtures for isolated test users, with a check for leaked resources."""
 
 import json
 import os
@@ -24,7 +24,7 @@ global_var_slurm_mpi=no
 
 @dataclass
 class User:
-    """Somebody at a keyboard, with a home directory."""
+    """Runs the CLI with a private home directory."""
 
     home: Path
 
@@ -32,7 +32,7 @@ class User:
         return os.environ | {"HOME": str(self.home), "TMPDIR": str(self.home / "tmp")}
 
     def run(self, *args, stdin="", timeout=600):
-        """Run a command to its end."""
+        """Run a command to completion."""
         command = [sys.executable, "-m", "elasticluster", *args]
         return subprocess.run(
             command,
@@ -45,47 +45,47 @@ class User:
         )
 
     def begin(self, *args, **popen):
-        """Begin a command and do not wait for it."""
+        """Start a command in the background."""
         command = [sys.executable, "-m", "elasticluster", *args]
         return subprocess.Popen(command, env=self.environment(), text=True, **popen)
 
     def ok(self, *args, **options):
-        """Run a command that must succeed; return what it printed."""
+        """Run a command that must succeed and return its stdout."""
         result = self.run(*args, **options)
         assert result.returncode == 0, f"{args}: {result.returncode}\n{result.stdout}\n{result.stderr}"
         return result.stdout
 
     def ssh(self, command, cluster="slurm"):
-        """Run a shell command on the frontend; return what it printed."""
+        """Run a shell command on the frontend and return its stdout."""
         return self.ok("ssh", cluster, "--", command)
 
     def uuids(self):
-        """Return the UUIDs of the clusters that are stored here."""
+        """Return the UUIDs of this user's stored clusters."""
         files = (self.home / ".elasticluster/storage").glob("*.json")
         return [json.loads(file.read_text())["cluster"]["uuid"] for file in files]
 
     def configure(self, text):
-        """Write a configuration file of one's own; nothing else counts."""
+        """Replace the entire configuration."""
         self.spend()
         folder = self.home / ".elasticluster"
         folder.mkdir(exist_ok=True)
         (folder / "config").write_text(text)
 
     def spare(self):
-        """Leave out of the default template what takes half of the time and what few tests are about."""
+        """Disable accounting and MPI, which take half the startup time and matter to few tests."""
         deploy_default(self.home / ".elasticluster/config")
         folder = self.home / ".elasticluster/config.d"
         folder.mkdir()
         (folder / "sparing.conf").write_text(SPARING)
 
     def spend(self):
-        """Have all that the default template has."""
+        """Undo :meth:`spare`."""
         (self.home / ".elasticluster/config.d/sparing.conf").unlink(missing_ok=True)
 
 
 @pytest.fixture(scope="session")
 def engine():
-    """Return a client of the container engine."""
+    """Yield a Docker client."""
     client = docker.from_env()
     client.ping()
     yield client
@@ -94,7 +94,7 @@ def engine():
 
 @pytest.fixture(scope="module")
 def gateway(engine):
-    """Return an address of this computer that containers of all networks reach."""
+    """Yield a host address that containers on any network can reach."""
     network = engine.networks.create(f"test-{uuid.uuid4().hex[:8]}", driver="bridge")
     network.reload()
     yield network.attrs["IPAM"]["Config"][0]["Gateway"]
@@ -103,7 +103,7 @@ def gateway(engine):
 
 @pytest.fixture(scope="session")
 def new_user(engine, tmp_path_factory):
-    """Make users; whatever is left of their clusters at the end is removed, and is an error."""
+    """Yield a user factory. Teardown deletes any leaked resources and then fails."""
     users = []
 
     def make(name="user"):
@@ -120,13 +120,13 @@ def new_user(engine, tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def user(new_user):
-    """Return a user whose home is empty, but for what spares time."""
+    """Return a new user whose default template omits accounting and MPI."""
     return new_user()
 
 
 @pytest.fixture
 def residue(engine):
-    """Return a function from a cluster's UUID to the names of what the engine has of it."""
+    """Return a function that lists a cluster's containers, networks and volumes, given its UUID."""
     return lambda uuid: _residue(engine, uuid)
 
 
@@ -138,12 +138,12 @@ def _residue(engine, uuid):
 
 
 def _is_probe(path):
-    """Return whether Python has looked by this file whether it may write; killed meanwhile, it leaves it."""
+    """Return whether this is `tempfile`'s writability probe, which a killed process can leave behind."""
     return path.is_file() and len(path.name) == 8 and path.read_bytes() in (b"", b"blat")
 
 
 def _clean_up(engine, user):
-    """Remove whatever is left of a user's clusters, stored or not, and return its names."""
+    """Delete a user's remaining Docker resources; return their names and any leaked temporary files."""
     owner = JsonRepository(str(user.home / ".elasticluster/storage")).owner
     ours = {"label": f"elasticluster.owner={owner}"}
     left = [str(path) for path in (user.home / "tmp").iterdir() if not _is_probe(path)]

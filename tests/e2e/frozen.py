@@ -6,7 +6,7 @@ from elasticluster.repository import JsonRepository
 
 
 class Frozen:
-    """Freezes the init of a user's node as soon as the engine has started it, so that it never comes up."""
+    """Sends SIGSTOP to a node's init process as soon as it starts, so that the node never boots."""
 
     def __init__(self, engine, user, node):
         owner = JsonRepository(str(user.home / ".elasticluster/storage")).owner

@@ -1,4 +1,4 @@
-"""Images that tests start from."""
+"""Base images for end-to-end tests."""
 
 from __future__ import annotations
 
@@ -44,20 +44,19 @@ RUN apt-get -qq update \\
 
 
 def bare_image(client: APIClient, release: str = "trixie") -> str:
-    """Return a Debian image with an init and an SSH server and nothing else: no Python, no sudo."""
+    """Return a Debian image with only systemd and sshd: no Python, no sudo."""
     return _debian(client, release, BARE_PACKAGES)
 
 
 def minimal_image(client: APIClient, release: str = "trixie") -> str:
-    """Return a Debian image like those for single programs: not even an init."""
+    """Return a minimal Debian image without an init system."""
     return _debian(client, release, ())
 
 
 def slurm_image(client: APIClient, release: str = "debian-13") -> str:
-    """Return a node's image with the packages of Slurm and its accounting, none of them configured.
+    """Return a cached node image with Slurm and accounting packages installed but not configured.
 
-    For tests whose subject is what comes after: the packages are most of the time of a start. That they are
-    installed, also on a node that joins, is the subject of others. It is built once, and kept.
+    Package installation dominates startup time and is covered by other tests.
     """
     base = ensure(Engine(), release)
     recipe = _WITH_SLURM.format(base=base, packages=" ".join(SLURM_PACKAGES))
@@ -65,13 +64,13 @@ def slurm_image(client: APIClient, release: str = "debian-13") -> str:
 
 
 def mpi_image(client: APIClient) -> str:
-    """Return the image that has the packages for MPI as well."""
+    """Return the Slurm image with MPI added."""
     base = slurm_image(client)
     return built(client, f"{base}_mpi", _WITH_MORE.format(base=base, packages=" ".join(MPI_PACKAGES)))
 
 
 def glusterfs_image(client: APIClient) -> str:
-    """Return the image that has the packages of Slurm and of GlusterFS."""
+    """Return the Slurm image with GlusterFS added."""
     base = slurm_image(client)
     return built(
         client, f"{base}_glusterfs", _WITH_MORE.format(base=base, packages=" ".join(GLUSTERFS_PACKAGES))
@@ -79,14 +78,14 @@ def glusterfs_image(client: APIClient) -> str:
 
 
 def java_image(client: APIClient) -> str:
-    """Return a node's image with Java, as the roles of Hadoop and Spark install it."""
+    """Return a node image with the Java packages that the Hadoop and Spark roles install."""
     base = ensure(Engine(), "debian-13")
     recipe = _WITH_MORE.format(base=base, packages=" ".join(JAVA_PACKAGES))
     return built(client, f"elasticluster/test:java_{base.partition(':')[2]}", recipe)
 
 
 def release_image(client: APIClient, base: str, archive: Path) -> str:
-    """Return an image that has a release of Apache as well, unpacked as the roles do it."""
+    """Return `base` with an Apache release unpacked where the roles expect it."""
     folder = archive.name.partition(".t")[0]
     name, version = folder.split("-")[:2]
     recipe = _WITH_RELEASE.format(
@@ -96,7 +95,7 @@ def release_image(client: APIClient, base: str, archive: Path) -> str:
 
 
 def built(client: APIClient, reference: str, recipe: str, *files: Path) -> str:
-    """Return the reference of an image that is built if it is not there, with files that its recipe names."""
+    """Build an image unless it exists, with `files` as the build context; return its reference."""
     with Path(__file__).open("rb") as lock:  # several processes run tests
         fcntl.flock(lock, fcntl.LOCK_EX)
         try:
@@ -112,7 +111,7 @@ def built(client: APIClient, reference: str, recipe: str, *files: Path) -> str:
 
 
 def _debian(client: APIClient, release: str, packages: tuple[str, ...]) -> str:
-    """Return an image made once, from mmdebstrap's mirror, and kept under a name that tells what is in it."""
+    """Return a cached mmdebstrap image, tagged with its release and packages."""
     repository, tag = "elasticluster/test", "_".join([release, *packages])
     try:
         client.inspect_image(f"{repository}:{tag}")  # type: ignore[no-untyped-call]

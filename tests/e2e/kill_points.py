@@ -1,15 +1,12 @@
-"""The real command line under an observer, which writes down the moments at which it might be killed.
+"""Runs the real CLI, recording the points at which it can be killed.
 
-``python kill_points.py LOG POINT COMMAND...`` runs a command and appends the names of the moments that it
-comes through to the file LOG, one a line. At the one called POINT it kills its own process with SIGKILL; with
-an empty POINT it goes to its end.
+``python kill_points.py LOG POINT COMMAND...`` appends the name of each kill point it passes to LOG and
+sends itself SIGKILL at POINT. With an empty POINT, the command runs to completion.
 
-The moments are those before and after every call of the cloud's and the setup's port, every call that changes
-something on the engine or the cloud, every fsync, every start of a program, and every event of a phase or a
-task. Each such function is wrapped in one that tells of the call and does nothing else. Names count within a
-phase (``create: before POST containers/create 2``), so that the same run has the same names. How often a
-machine is looked at while it boots is a matter of chance; of such calls only the first of a phase is a
-moment.
+There is a kill point before and after every provider method, mutating API request, fsync, subprocess
+launch, and phase or task event. Points are numbered within each phase
+(``create: before POST containers/create 2``), so their names are stable across runs. The number of
+polling calls varies, so only the first in each phase counts.
 """
 
 from __future__ import annotations
@@ -45,15 +42,15 @@ _NAMED_RE = re.compile(r"(?<=/)[^/]*(slurm|[0-9a-f]{12})[^/]*")  # of containers
 
 
 Seen = Callable[[str, Mapping[str, Any]], None]
-"""Is told of a call: ``before`` or ``after``, and the arguments by name."""
+"""Callback that receives ``before`` or ``after`` and the arguments of the call."""
 
 
 class Observer:
-    """Notes moments, and is dead from one of them on.
+    """Logs kill points and kills the process at one of them.
 
     Args:
-        log: path of a file; the name of each moment is appended to it.
-        dies_at: name of the moment of death; empty: never.
+        log: file to which each point's name is appended.
+        dies_at: the point at which to die; empty to run to completion.
     """
 
     def __init__(self, log: str, dies_at: str) -> None:
@@ -65,7 +62,7 @@ class Observer:
         self._wrappers: set[object] = set()
 
     def watch(self) -> None:
-        """Look at the calls from now on."""
+        """Install the wrappers."""
         for name in registry.CLOUDS:
             self._watch_port(CloudProvider, registry.cloud_class(name))
         self._watch_port(SetupProvider, SetupPort)
@@ -133,12 +130,12 @@ class Observer:
 
 
 def _caller() -> str:
-    """Return the name of the function that has called one that is wrapped."""
+    """Return the name of the wrapped function's caller."""
     return sys._getframe(3).f_code.co_name
 
 
 def _place(url: str) -> str:
-    """Return what a request is about, without the ids that differ from run to run."""
+    """Return a request's path with run-specific IDs masked."""
     return _NAMED_RE.sub("*", _VERSION_RE.sub("", url))
 
 

@@ -1,10 +1,11 @@
-"""Commands that are killed wherever they can die, and what has to be true afterwards; for any cloud.
+"""Provider-independent crash recovery checks.
 
-The moments are found by watching one whole run of a command, see `kill_points.py`. Then the command is run
-once or twice for each of them, as a process of its own, and killed there with SIGKILL.
+One complete run of a command discovers its kill points (see `kill_points.py`). The command is then rerun
+in a separate process, once or twice per point, and killed there with SIGKILL.
 """
 
 import json
+import os
 import re
 import shutil
 import signal
@@ -25,8 +26,8 @@ MISSED = 0.05  # part of the moments that a later run may go past: chance decide
 SOON = 15  # seconds that the children of a killed command may take to be gone
 EMPTY = {"slurm.lock", ".slurm.json.new"}  # what is left of a cluster that is not, or no more, recorded
 CHANGES = r" after (fsync|start of a program|[A-Z])"
-"""Moments after a change outside of the process: of a file, a program, or the cloud (by an action of EC2,
-or a method of HTTP). Killed at another one, a command leaves what it would have left at the last of these."""
+"""Kill points that follow a side effect: a file write, a subprocess, an EC2 action or an HTTP request.
+Killing a command anywhere else leaves the same state as at the last such point."""
 
 SETTLED = ("reachable", "configured", "ready")
 
@@ -42,16 +43,16 @@ FORGET = ("rm", "-r", ".elasticluster/storage")  # not one of ours
 
 @dataclass(frozen=True)
 class Command:
-    """A command that is killed.
+    """A command to kill.
 
     Attributes:
         words: its arguments.
-        before: commands that bring a new cluster to where it begins.
-        least: how many moments it has at least.
-        sample: at how many of them `scripts/test` kills it; `--full` kills it at all.
-        then: how it goes on: one run for each.
-        in_turn: one run for each moment, which goes on in one of these ways: the next moments in the others.
-        always: regular expression of moments that `scripts/test` leaves out in no case.
+        before: commands that put a new cluster into the required state.
+        least: minimum number of kill points expected.
+        sample: number of points to test without `--full`.
+        then: recovery commands, each tested in a separate run.
+        in_turn: test each point once, alternating between the recovery commands.
+        always: regular expression for points to test even if they are not sampled.
     """
 
     words: tuple[str, ...]
@@ -67,13 +68,13 @@ class Command:
 
 
 class Cloud(Protocol):
-    """What is asked of the other side."""
+    """Lists the resources that actually exist on the cloud."""
 
     def nodes(self, owner: str) -> list[str]:
-        """Return the ids of all instances of an owner, sorted."""
+        """Return the sorted IDs of an owner's instances."""
 
     def everything(self, owner: str) -> list[str]:
-        """Return the names of all that an owner has."""
+        """Return the names of all of an owner's resources."""
 
 
 Launch = Callable[..., subprocess.CompletedProcess[str]]
@@ -82,7 +83,7 @@ Launch = Callable[..., subprocess.CompletedProcess[str]]
 def launched(
     words: tuple[str, ...], environment: dict[str, str], *watched: str
 ) -> subprocess.CompletedProcess[str]:
-    """Run a command to its end, watched if there is a log and a moment of death."""
+    """Run a command, under the observer if `watched` gives a log path and a kill point."""
     program = [str(KILLER), *watched] if watched else ["-m", "elasticluster"]
     return subprocess.run(
         [sys.executable, *program, *words],
@@ -97,12 +98,7 @@ def launched(
 
 @dataclass
 class Keyboard:
-    """Somebody who types commands, some of which are killed.
-
-    Attributes:
-        user: who.
-        launch: runs a command.
-    """
+    """Runs a user's commands through `launch`, optionally killing them."""
 
     user: Any
     launch: Launch = launched
@@ -115,7 +111,7 @@ class Keyboard:
         return self.launch(words, self.user.environment())
 
     def ok(self, *words: str) -> str:
-        """Run a command that must succeed; return what it printed."""
+        """Run a command that must succeed and return its stdout."""
         if words == FORGET:
             shutil.rmtree(self.user.home / FORGET[-1])
             return ""
@@ -124,7 +120,7 @@ class Keyboard:
         return done.stdout
 
     def kill(self, point: str, words: tuple[str, ...]) -> tuple[int, list[str]]:
-        """Run a command that is killed at a moment; return its exit status and the moments so far."""
+        """Kill a command at `point`; return its exit status and the points it reached."""
         log = self.user.home / "moments"
         log.unlink(missing_ok=True)
         done = self.launch(words, self.user.environment(), str(log), point)
@@ -133,13 +129,13 @@ class Keyboard:
 
 
 def spread(points, count):
-    """Return at most so many of some points, evenly spread."""
+    """Return up to `count` evenly spaced points."""
     count = min(count, len(points))
     return [points[(2 * i + 1) * len(points) // (2 * count)] for i in range(count)]
 
 
 def processes(user):
-    """Return the command lines of all live processes of a user, by id."""
+    """Return the command lines of a user's running processes, by PID."""
     mine, found = f"HOME={user.home}".encode(), {}
     for folder in Path("/proc").iterdir():
         try:
@@ -151,7 +147,7 @@ def processes(user):
 
 
 def soon_nothing(look, seconds=SOON):
-    """Return what `look` still returns after a while; nothing as soon as that is so."""
+    """Poll `look` until its result is empty or the timeout expires; return the last result."""
     deadline = time.monotonic() + seconds
     while (left := look()) and time.monotonic() < deadline:
         time.sleep(0.1)
@@ -163,7 +159,7 @@ def names_in(folder):
 
 
 def left_over(cloud, keyboard):
-    """Return what a user has left anywhere, after `stop`."""
+    """Return the resources, files and processes that remain after `stop`."""
     home = keyboard.user.home
     here = {
         "on the cloud": cloud.everything(keyboard.owner),
@@ -175,7 +171,7 @@ def left_over(cloud, keyboard):
 
 
 def start_again(cloud, keyboard, command):
-    """Let `start` carry on, and check that cloud and record agree; return what is wrong."""
+    """Rerun `start` and return any discrepancies between the cloud and the record."""
     keyboard.ok(*START)
     nodes = json.loads(keyboard.ok("list-nodes", "--json", "slurm"))["nodes"]
     unsettled = {node["name"]: node["state"] for node in nodes if node["state"] not in SETTLED}
@@ -186,13 +182,13 @@ def start_again(cloud, keyboard, command):
 
 
 def survive(cloud, keyboard, command, point, then):
-    """Kill a command, go on with another one, stop; return whether it was killed there and what is wrong."""
+    """Kill a command, recover and clean up; return whether it was killed, and any problems."""
     for words in command.before:
         keyboard.ok(*words)
     status, _ = keyboard.kill(point, command.words)
     wrong = start_again(cloud, keyboard, command) if then == START else {}
     last = keyboard.run(*(GC if then == GC else STOP))
-    recorded = "There is no cluster 'slurm'" not in last.stderr
+    recorded = not (last.returncode == os.EX_NOINPUT and "'slurm'" in last.stderr)
     if recorded and last.returncode:
         wrong["last"] = last.stderr
     left = left_over(cloud, keyboard)
@@ -202,7 +198,7 @@ def survive(cloud, keyboard, command, point, then):
 
 
 def cases_of(command, points):
-    """Return pairs of a moment and how to go on."""
+    """Yield (kill point, recovery command) pairs."""
     for number, point in enumerate(points):
         for which, then in enumerate(command.then):
             # Before and after one call, and the next call, go on in different ways.
@@ -211,15 +207,12 @@ def cases_of(command, points):
 
 
 def try_all(cloud, keyboards, command, most, *, at_a_time, capsys):
-    """Kill a command at its points, or at so many of them; check what is left, print how many there were.
+    """Kill a command at each selected point, check for leaks and print a summary.
 
     Args:
-        cloud: the other side.
-        keyboards: makes somebody who has a template `slurm`, and knows of nobody else.
-        command: the command.
-        most: at how many of its points.
-        at_a_time: how many users there are at the same time.
-        capsys: pytest's fixture of that name.
+        keyboards: factory for isolated users who have a `slurm` template.
+        most: maximum number of points to sample.
+        at_a_time: number of concurrent runs.
     """
     keyboard = keyboards()
     for words in command.before:

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""Stands in for the commands of MATLAB Parallel Server, each by its name, on nodes that share /home.
+"""Fake MATLAB Parallel Server commands, selected by program name. State lives in the shared /home.
 
-It refuses what MathWorks' documentation does not have: other options, a step before the one that it needs,
-hosts without an address, two workers of one name on a host. Nodes in the folder `busy` run a task.
+Rejects usage that MathWorks does not document: unknown options, steps out of order, unresolvable hosts
+and duplicate worker names on a host. Nodes listed in the `busy` directory are running a task.
 """
 
 import json
@@ -33,7 +33,7 @@ HERE = socket.gethostname()
 
 
 def options(command, words):
-    """Return the options by name; end at one that there is not."""
+    """Parse options into a dict; exit on an unknown option."""
     found, words = {}, [*words]
     while words:
         name = words.pop(0)
@@ -44,7 +44,7 @@ def options(command, words):
 
 
 def definition(path):
-    """Return what the file of definitions sets, as the shell reads it."""
+    """Source the definition file in a shell and return its settings."""
     script = '. "$0"; for name in HOSTNAME MJSUSER CHECKPOINTBASE LOGBASE; do eval "echo \\$$name"; done'
     done = subprocess.run(["sh", "-c", script, path], capture_output=True, text=True, check=True)
     return done.stdout.splitlines()

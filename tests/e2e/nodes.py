@@ -1,4 +1,4 @@
-"""The containers that are the nodes of a cluster."""
+"""Looks up the container behind a node."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from docker import DockerClient
 
 
 def container(engine: DockerClient, user: Any, node: str) -> Any:
-    """Return the container of a node, running or not, of the only cluster that a user has."""
+    """Return a node's container, running or not. The user must have only one cluster."""
     labels = [f"elasticluster.uuid={user.uuids()[0]}", f"elasticluster.node={node}"]
     (found,) = engine.containers.list(all=True, filters={"label": labels})
     return found

@@ -1,4 +1,4 @@
-"""A cluster with a playbook of the user's own: it is up in seconds, and nothing is installed on it."""
+"""A cluster with a custom playbook that installs nothing, so it starts in seconds."""
 
 import json
 import time
@@ -47,7 +47,7 @@ compute_nodes=1
 
 
 def write(user, playbook=NOTHING, **cluster):
-    """Write a playbook and a configuration; keys given here take the place of those above."""
+    """Write a playbook and a configuration. Keyword arguments override cluster settings."""
     path = user.home / "mine.yml"
     path.write_text(playbook)
     lines = CONFIG.format(playbook=path).splitlines()
@@ -57,7 +57,7 @@ def write(user, playbook=NOTHING, **cluster):
 
 
 def nodes(user, *options, cluster="slurm"):
-    """Return what `list-nodes` says, by the nodes' names."""
+    """Return the `list-nodes` entries by node name."""
     listed = json.loads(user.ok("list-nodes", "--json", *options, cluster))["nodes"]
     return {node["name"]: node for node in listed}
 
@@ -68,7 +68,7 @@ def ids(user, cluster="slurm"):
 
 
 def wait_for(look, seconds=120):
-    """Return what `look` returns, as soon as there is something."""
+    """Poll `look` and return its first truthy result."""
     deadline = time.monotonic() + seconds
     while not (found := look()):
         assert time.monotonic() < deadline

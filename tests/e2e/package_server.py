@@ -1,4 +1,4 @@
-"""A small HTTP proxy for package managers, and mirror of Debian, that remembers what it was asked for."""
+"""A combined HTTP proxy and Debian mirror that records its requests."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ HANDED_ON = ("If-Modified-Since", "Range", "If-Range")
 
 @dataclass
 class PackageServer:
-    """A server that runs.
+    """A running server.
 
     Attributes:
-        url: where it listens; its mirror is at ``/debian`` and ``/debian-security``.
-        proxied: paths on this server that it was asked for as a proxy.
-        others: all else that it was asked for.
+        url: base URL; the mirrors are at ``/debian`` and ``/debian-security``.
+        proxied: mirror paths that were requested through the proxy.
+        others: all other requests.
     """
 
     url: str
@@ -34,7 +34,7 @@ class PackageServer:
     others: list[str] = field(default_factory=list)
 
     def origin(self, asked: str) -> str:
-        """Return where a page is had from."""
+        """Record a request and return its upstream URL."""
         if not asked.startswith(f"{self.url}/"):
             self.others.append(asked)
             return asked
@@ -46,7 +46,7 @@ class PackageServer:
 
 @contextlib.contextmanager
 def package_server(address: str) -> Iterator[PackageServer]:
-    """Run a server at an address of this computer."""
+    """Run a server on a local address."""
 
     class Handler(BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"
@@ -62,7 +62,7 @@ def package_server(address: str) -> Iterator[PackageServer]:
             self.wfile.write(body)
 
         def log_message(self, *_args: object) -> None:
-            """Say nothing."""
+            """Suppress request logging."""
 
     with ThreadingHTTPServer((address, 0), Handler) as listener:
         server = PackageServer(f"http://{address}:{listener.server_port}")
@@ -76,7 +76,7 @@ def package_server(address: str) -> Iterator[PackageServer]:
 
 
 def _fetched(url: str, headers: Any) -> tuple[int, Any, bytes]:
-    """Return status, headers and content of a page."""
+    """Fetch a URL and return the status, headers and body."""
     asked = {name: headers[name] for name in HANDED_ON if headers[name]}
     try:
         request = urllib.request.Request(url, headers=asked)  # noqa: S310 - of Debian's archives

@@ -1,4 +1,4 @@
-"""Web pages of a cluster, as its user gets them: by `elasticluster open`."""
+"""Access to a cluster's web pages through `elasticluster open`."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 
 
 def listening(port: int) -> list[str]:
-    """Return the addresses of this computer where somebody listens on a port."""
+    """Return the local addresses that are listening on a port."""
     command = ["ss", "--no-header", "--listening", "--tcp", "--numeric", f"sport = :{port}"]
     done = subprocess.run(command, capture_output=True, text=True, check=True)
     return [line.split()[3] for line in done.stdout.splitlines()]
@@ -19,7 +19,7 @@ def listening(port: int) -> list[str]:
 
 @contextmanager
 def page(user: Any, *command: str) -> Iterator[str]:
-    """Give a command that opens a page; return its address, which only this computer reaches."""
+    """Run an `open` command and yield its URL, checking that the tunnel listens only on loopback."""
     opened = user.begin(*command, stdout=subprocess.PIPE)
     try:
         address = opened.stdout.readline().strip()

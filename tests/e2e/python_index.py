@@ -1,4 +1,4 @@
-"""An index of Python packages for containers, which may have no way to PyPI."""
+"""A Python package index for containers that may not be able to reach PyPI."""
 
 from __future__ import annotations
 
@@ -19,15 +19,12 @@ GLIBC = (17, 24, 27, 28, 31, 34)  # that packages may be made for
 
 class Quiet(SimpleHTTPRequestHandler):
     def log_message(self, *_args: object) -> None:
-        """Say nothing."""
+        """Suppress request logging."""
 
 
 @contextmanager
 def python_index(address: str, *packages: str) -> Iterator[str]:
-    """Serve packages, with all that they need, at an address of this computer; return the index's URL.
-
-    They are fetched once, and kept.
-    """
+    """Serve cached packages and their dependencies on a local address; yield the index URL."""
     folder = CACHE / "-".join([PYTHON, *packages])
     if not folder.is_dir():
         _fetch(folder, packages)
@@ -38,7 +35,7 @@ def python_index(address: str, *packages: str) -> Iterator[str]:
 
 
 def _fetch(folder: Path, packages: tuple[str, ...]) -> None:
-    """Make a folder for each package, as an index has them; listed by the server, they are its pages."""
+    """Download wheels into one directory per package, so that directory listings serve as the index."""
     new = folder.with_suffix(".new")
     platforms = [f"--platform=manylinux_2_{release}_x86_64" for release in GLIBC]
     options = ["--quiet", "--only-binary=:all:", f"--python-version={PYTHON}", *platforms, f"--dest={new}"]

@@ -1,4 +1,4 @@
-"""A container engine of a test's own, beside the computer's: it can be stopped, killed and started again."""
+"""A private Docker daemon that tests can stop, kill and restart."""
 
 import contextlib
 import os
@@ -27,9 +27,9 @@ address = "{folder}/run/containerd.sock"
 
 
 class SecondEngine:
-    """A dockerd with a containerd, as a system runs them: the second one outlives the first.
+    """Separate dockerd and containerd processes, so that containerd outlives dockerd as it normally does.
 
-    Names are short: the path of a socket has room for 107 characters. A boot would find `run` empty.
+    Names are short because socket paths are limited to 107 characters. `run` is emptied by a power cut.
     """
 
     def __init__(self):
@@ -43,7 +43,7 @@ class SecondEngine:
         (self.folder / "containerd.toml").write_text(CONTAINERD.format(folder=self.folder))
 
     def start(self):
-        """Start what does not run, and wait until the engine answers."""
+        """Start the daemons and wait until the engine responds."""
         (self.folder / "run").mkdir(exist_ok=True)
         if not Path(f"/run/netns/{self._space}").exists():
             subprocess.run([*AS_ROOT, "ip", "netns", "add", self._space], check=True)
@@ -66,15 +66,15 @@ class SecondEngine:
         return contextlib.closing(docker.DockerClient(base_url=self.url))
 
     def stop(self):
-        """Stop the engine as a system does: it stops its containers."""
+        """Shut the engine down gracefully, which stops its containers."""
         self._end("dockerd", signal.SIGTERM)
 
     def kill(self):
-        """Kill the engine; its containers go on."""
+        """Kill the engine, leaving its containers running."""
         self._end("dockerd", signal.SIGKILL)
 
     def cut_power(self):
-        """Kill everything at once, and empty what is empty after a boot."""
+        """Simulate a power failure: kill all processes and clear the runtime directory."""
         inits = [str(one.attrs["State"]["Pid"]) for one in self._containers()]
         self.kill()
         self._end("containerd", signal.SIGKILL)
@@ -134,7 +134,7 @@ class SecondEngine:
             process.wait()
 
     def _left(self):
-        """Return the numbers of the processes that were started with a path of ours."""
+        """Return the PIDs of processes whose command line mentions this engine's directory."""
         found, mine = [], f"{self.folder}/".encode()
         for folder in Path("/proc").iterdir():
             with contextlib.suppress(OSError):
@@ -154,7 +154,7 @@ class SecondEngine:
 
 
 class Inside(User):
-    """A user whose commands run where the second engine publishes its ports."""
+    """A user whose commands run in the second engine's network namespace."""
 
     def __init__(self, home, engine):
         super().__init__(home)

@@ -1,4 +1,4 @@
-"""A template `slurm` for nodes on this computer and the playbooks that come with the program."""
+"""A `slurm` template that uses Docker and the bundled playbooks."""
 
 TEMPLATE = """
 [cloud/local]
@@ -25,5 +25,5 @@ frontend_nodes=1
 
 
 def configure(user, release, *, setup, cluster):
-    """Write the template, with further lines in two of its sections; other sections may follow the last."""
+    """Write the template with extra setup and cluster lines. `cluster` may also append sections."""
     user.configure(TEMPLATE.format(release=release, setup=setup, cluster=cluster))

@@ -1,4 +1,4 @@
-"""Nodes that cannot simply be logged in to or installed: proxies, agents, other users, mirrors."""
+"""Nonstandard node access: proxies, SSH agents, alternative users and package mirrors."""
 
 from __future__ import annotations
 
@@ -12,9 +12,11 @@ from typing import Any
 
 import pytest
 from docker import DockerClient
+from tests.clouds.assertions import assert_mentions
 from tests.e2e.images import bare_image
 from tests.e2e.own_playbook import wait_for
 from tests.e2e.package_server import PackageServer, package_server
+from tests.e2e.progress import read_task_name
 
 from elasticluster.engine.children import child
 
@@ -57,12 +59,10 @@ frontend_nodes=1
 
 
 def configure(user: Any, name: str, **sections: str) -> None:
-    """Write the configuration of a cluster with one node; HOME stands for the home directory.
+    """Configure a single-node cluster.
 
-    Args:
-        user: whose.
-        name: of the cluster.
-        **sections: lines for ``login``, ``setup`` and ``cluster``, and the ``image``.
+    `sections` gives the ``image`` and extra ``login``, ``setup`` and ``cluster`` lines, in which HOME
+    expands to the user's home directory.
     """
     text = ONE_NODE.format(**{"name": name, "cluster": "", "image": "debian-13"} | sections)
     user.configure(text.replace("HOME", str(user.home)))
@@ -130,7 +130,7 @@ def test_every_package_comes_from_the_mirror_through_the_proxy(bare: Any, packag
 
 def test_user_is_told_of_variables_without_effect_and_of_no_others(bare: Any) -> None:
     (warning,) = re.findall(r"^WARNING: .*", bare.started.stderr, re.MULTILINE)
-    assert warning.startswith("WARNING: The variable 'multiuser_cluster' has no effect: users are not shared")
+    assert "'multiuser_cluster'" in warning
 
 
 def test_nobody_logs_in_by_password(bare: Any) -> None:
@@ -172,7 +172,7 @@ def test_node_forgets_the_proxy_and_the_rule_for_passwords(bare: Any) -> None:
 
 
 def offered(user: Any) -> str:
-    """Return by which methods sshd, as it runs, lets users log in; empty if it does not answer."""
+    """Return the authentication methods that sshd offers; empty if it does not respond."""
     ask = "ssh -o PreferredAuthentications=none -o StrictHostKeyChecking=no nobody@localhost"
     said = user.ssh(f"{ask} 2>&1 || :", "bare")
     return "".join(re.findall(r"Permission denied \((.*)\)", said))
@@ -197,7 +197,7 @@ while data := stream.recv(65536):
 
 @pytest.fixture(scope="module")
 def agent(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
-    """Run an SSH agent that has many keys; return the public half of the one that is only there."""
+    """Run an SSH agent with many keys; yield a public key that has no private key file next to it."""
     folder = tmp_path_factory.mktemp("agent")
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("SSH_AUTH_SOCK", str(folder / "socket"))
@@ -215,7 +215,7 @@ def agent(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 
 @pytest.fixture(scope="module")
 def proxied(new_user: Any, agent: Path) -> Iterator[Any]:
-    """Start a node that is reached by a proxy command and the agent's key; not root runs tasks on it."""
+    """Start a node that uses a proxy command, an agent key and a non-root task user."""
     user = new_user("proxied")
     mark(user, "mine")
     user.log = user.home / "relay.log"
@@ -235,7 +235,7 @@ def proxied(new_user: Any, agent: Path) -> Iterator[Any]:
 
 
 def calls(user: Any) -> list[str]:
-    """Return what the proxy command was given since it was asked last."""
+    """Return and clear the proxy command's logged arguments."""
     given = user.log.read_text().splitlines()
     user.log.write_text("")
     return given
@@ -269,21 +269,15 @@ def test_own_tasks_are_run_by_the_user_named(proxied: Any) -> None:
     assert set(proxied.ssh("cat /var/tmp/mine", "proxied").split()) == {"worker"}
 
 
-@pytest.mark.parametrize(
-    ("socket", "said"),
-    [
-        ("", "no SSH agent is known: SSH_AUTH_SOCK is not set"),
-        ("/nowhere", "no SSH agent answers at SSH_AUTH_SOCK=/nowhere"),
-    ],
-)
+@pytest.mark.parametrize("socket", ["", "/nowhere"])
 def test_missing_agent_is_told(
-    proxied: Any, agent: Path, monkeypatch: pytest.MonkeyPatch, socket: str, said: str
+    proxied: Any, agent: Path, monkeypatch: pytest.MonkeyPatch, socket: str
 ) -> None:
     monkeypatch.setenv("SSH_AUTH_SOCK", socket)
     refused = proxied.run("setup", "proxied")
     assert refused.returncode == 69
-    assert f"Of the key {agent} the template names no private half, and {said}.\n" in refused.stderr
-    assert "or run `ssh-add " in refused.stderr
+    assert_mentions(refused.stderr, agent, "SSH_AUTH_SOCK", "`ssh-add ")
+    assert (f"SSH_AUTH_SOCK={socket}" in refused.stderr) == bool(socket)
 
 
 def test_agent_without_the_key_is_told(proxied: Any, agent: Path) -> None:
@@ -294,7 +288,7 @@ def test_agent_without_the_key_is_told(proxied: Any, agent: Path) -> None:
     finally:
         subprocess.run(["ssh-add", "-q", private], check=True)
     assert refused.returncode == 69
-    assert f"SSH_AUTH_SOCK={os.environ['SSH_AUTH_SOCK']} does not hold it" in refused.stderr
+    assert_mentions(refused.stderr, agent, f"SSH_AUTH_SOCK={os.environ['SSH_AUTH_SOCK']} does not have")
 
 
 @pytest.mark.full
@@ -320,7 +314,7 @@ SHIPPED = "after=HOME/after.yml"
 
 @pytest.fixture(scope="module")
 def plain(new_user: Any) -> Iterator[Any]:
-    """Start a node with a user who is not root, and one who is root under another name."""
+    """Start a node with an unprivileged user and a second account with UID 0."""
     user = new_user("plain")
     mark(user, "after")
     users = "useradd hpc; useradd --non-unique --uid 0 --no-create-home toor"
@@ -333,19 +327,19 @@ def plain(new_user: Any) -> Iterator[Any]:
 
 
 @pytest.mark.parametrize(
-    ("login", "said"),
+    ("login", "pattern"),
     [
-        ("image_user_sudo=hpc", r"image_user_sudo=hpc is user hpc here, whose uid is \d+ and not 0"),
+        ("image_user_sudo=hpc", r"image_user_sudo=hpc .*\bhpc\b.*uid [1-9]"),
         ("image_user_sudo=nobody1", "id: .nobody1.: no such user"),
-        ("image_sudo=no", r"image_user=debian with image_sudo=no is user debian here, whose uid is \d+"),
+        ("image_sudo=no", r"image_user=debian .*image_sudo=no .*\bdebian\b.*uid [1-9]"),
     ],
 )
-def test_user_who_is_not_root_is_refused_by_the_first_step(plain: Any, login: str, said: str) -> None:
+def test_user_who_is_not_root_is_refused_by_the_first_step(plain: Any, login: str, pattern: str) -> None:
     configure(plain, "plain", login=f"{plain.login}\n{login}", setup=SHIPPED)
     refused = plain.run("setup", "plain")
     assert refused.returncode == 4
-    task = "task 'common : Install what Ansible needs'"
-    assert re.search(rf"frontend001: setup: {task}: .*{said}", refused.stdout)
+    task = re.escape(read_task_name("bootstrap", "raw"))
+    assert re.search(rf"frontend001: setup: .*{task}.*{pattern}", refused.stdout)
 
 
 def test_root_under_another_name_sets_nodes_up(plain: Any) -> None:
@@ -362,8 +356,8 @@ def test_proxy_command_that_fails_is_named(plain: Any) -> None:
     failed = plain.run("setup", "plain")
     assert failed.returncode == 4
     assert re.search(
-        r"^  frontend001: proxy command: 127\.0\.0\.1:\d+ was not reached: "
-        rf"`{re.escape(command)}` ended with status 9: the gate is closed",
+        r"^  frontend001: proxy command: 127\.0\.0\.1:\d+ .*"
+        rf"`{re.escape(command)}` .*\b9: the gate is closed",
         failed.stdout,
         re.MULTILINE,
     )

@@ -1,8 +1,9 @@
-"""What users do wrong and what goes wrong, each with the message that they see."""
+"""Error reporting for user mistakes and infrastructure failures."""
 
 import contextlib
 import json
 import os
+import re
 import socket
 import subprocess
 import sys
@@ -27,7 +28,7 @@ FAILING = """
 
 @pytest.fixture
 def user(new_user):
-    """Somebody with a playbook of his own, whose cluster is stopped in the end."""
+    """Yield a user whose clusters are destroyed on teardown."""
     made = new_user()
     yield made
     made.run("stop", "--yes", "--force", "slurm")
@@ -39,7 +40,7 @@ def states(user):
 
 
 def refused(user, result):
-    """Check that a `start` was refused with one clear message and left nothing; return the message."""
+    """Check that `start` failed cleanly and stored no cluster; return its stderr."""
     assert result.returncode not in (0, 1), result.stderr
     assert "Traceback" not in result.stderr
     assert user.ok("list") == "No clusters found.\n"
@@ -77,7 +78,8 @@ def test_engine_on_another_machine(user, closed_port):
     environment = user.environment() | {"DOCKER_HOST": f"tcp://127.0.0.2:{closed_port}"}
     command = [sys.executable, "-m", "elasticluster", "start", "slurm"]
     result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False, timeout=60)
-    assert "another machine" in result.stderr
+    assert result.returncode == os.EX_UNAVAILABLE
+    assert "127.0.0.1" in result.stderr  # a mere connection error would not name it
     assert "127.0.0.2" in refused(user, result)
 
 
@@ -127,7 +129,7 @@ def test_start_timeout_too_short_keeps_the_nodes_for_the_next_start(user, residu
     result = user.run("start", "slurm")
     assert result.returncode == 4
     assert "Your cluster `slurm` is not ready:\n" in result.stdout
-    assert "within 0.05 s" in result.stdout or "given up after 0.05 s" in result.stdout
+    assert re.search(r"^  \w+001: .*\b0\.05 s", result.stdout, re.MULTILINE)
     (uuid,) = user.uuids()
     assert len(residue(uuid)) == 4
     write(user)
@@ -189,7 +191,7 @@ def test_names_that_clouds_do_not_take(user, residue):
 
 
 class Proxy:
-    """An engine that can be taken away: passes everything on to the real one until it is closed."""
+    """Forwards connections to the Docker socket until closed, to simulate an outage."""
 
     def __init__(self, path):
         self.path = path

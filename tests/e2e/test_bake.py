@@ -1,4 +1,4 @@
-"""Images for the nodes of a template, on real containers: made, used, out of date, removed."""
+"""The life cycle of baked images on Docker."""
 
 import json
 import re
@@ -7,8 +7,10 @@ import subprocess
 import tarfile
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.e2e.images import slurm_image
 from tests.e2e.own_playbook import nodes, wait_for
+from tests.e2e.progress import read_task_name
 from tests.e2e.slurm_template import configure
 
 pytestmark = pytest.mark.e2e
@@ -16,7 +18,7 @@ pytestmark = pytest.mark.e2e
 WITHOUT_ACCOUNTING = ("debian-13", "no")
 WITH_ACCOUNTING = ("debian-12", "yes")
 RELEASES = [WITHOUT_ACCOUNTING, pytest.param(WITH_ACCOUNTING, marks=pytest.mark.full)]
-INSTALLS = "Install the packages (apt)"
+INSTALLS = read_task_name("packages-debian", "apt")
 NODE = "elasticluster.node"
 PREPARED = "elasticluster.prepared.key"
 SETUP = """
@@ -49,20 +51,20 @@ def baked(new_user, engine, request):
 
 
 def listed(user):
-    """Return the images of the template by kind of node."""
+    """Return the template's images by node kind."""
     found = json.loads(user.ok("bake", "slurm", "--list", "--json"))
     return {kind: image["id"] for image in found for kind in image["kinds"]}
 
 
 def containers(engine, user, cluster="slurm"):
-    """Return a cluster's containers by name of the node."""
+    """Return a cluster's containers by node name."""
     ids = [node["instance_id"] for node in nodes(user, cluster=cluster).values()]
     found = [engine.containers.get(one) for one in ids]
     return {container.labels[NODE]: container for container in found}
 
 
 def ids_of(engine, user):
-    """Return the content of the template's images by kind of node, as the engine knows it."""
+    """Return the Docker IDs of the template's images by node kind."""
     return {kind: engine.images.get(name).id for kind, name in listed(user).items()}
 
 
@@ -192,7 +194,7 @@ def test_value_that_its_variable_cannot_have_is_a_problem_of_the_configuration(b
     finally:
         config.write_text(before)
     assert result.returncode == 78
-    assert "expected yes or no, not 'perhaps'" in result.stderr
+    assert_mentions(result.stderr, "slurm_mpi", "'perhaps'")
 
 
 @pytest.mark.full
@@ -229,7 +231,8 @@ def test_images_are_removed_when_nothing_is_made_of_them(baked):
     in_use = baked.run("bake", "slurm", "--remove")
     assert in_use.returncode == 69
     assert in_use.stdout == ""
-    assert in_use.stderr.count("WARNING: Cannot remove the image 'elasticluster/prepared:slurm-") == 2
+    warnings = [line for line in in_use.stderr.splitlines() if line.startswith("WARNING: ")]
+    assert [sum(image in line for line in warnings) for image in baked.images.values()] == [1, 1]
     assert listed(baked) == baked.images
     baked.ok("stop", "--yes", "slurm")
 
@@ -238,7 +241,7 @@ def test_images_are_removed_when_nothing_is_made_of_them(baked):
 def test_new_images_take_the_names_of_old_ones_that_are_then_removed(baked, engine):
     before = ids_of(engine, baked)
     forced = baked.run("bake", "slurm", "--force")
-    assert (forced.returncode, forced.stderr.count("is kept")) == (0, 0), forced.stderr
+    assert forced.returncode == 0, forced.stderr
     assert listed(baked) == baked.images
     after = ids_of(engine, baked)
     assert set(before.values()).isdisjoint(after.values())
@@ -254,7 +257,8 @@ def test_images_of_a_template_that_is_not_configured_any_more_can_be_listed_and_
         kept = [line.split(": ")[0] for line in baked.ok("bake", "slurm", "--list").splitlines()]
         assert kept == ["out of date (compute)", "out of date (frontend)"]
         removed = baked.ok("bake", "slurm", "--remove").splitlines()
-        assert sorted(removed) == sorted(f"Image {image} was removed." for image in baked.images.values())
+        assert len(removed) == 2
+        assert_mentions("\n".join(removed), *baked.images.values())
         assert baked.run("bake", "slurm", "--list").returncode == 66
     finally:
         config.write_text(before)

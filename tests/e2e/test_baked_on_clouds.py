@@ -1,4 +1,4 @@
-"""Images for nodes, made and booted on each cloud; pause and resume on the way."""
+"""Bakes and boots images on each cloud, then pauses and resumes the cluster."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from tests.clouds.google.programs import google_with_machines, section
 from tests.clouds.openstack import guests
 from tests.clouds.openstack.cloud import FLAVOR, IMAGE
 from tests.clouds.template import ON_MACHINES, account
+from tests.e2e.progress import read_task_name
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
@@ -40,7 +41,7 @@ frontend_nodes=1
 compute_nodes=1
 """
 Given = tuple[Mapping[str, str], Callable[[], Any]]
-"""What fills in the template, and what tells what there is on the cloud."""
+"""Template values, and a function that lists the cloud's resources."""
 
 
 def lines(header: str, keys: Mapping[str, str]) -> str:
@@ -84,7 +85,7 @@ def test_nodes_boot_from_images_that_were_made_of_nodes(new_user: Any, cloud: An
         assert user.ok("list") == "No clusters found.\n"
         started = user.run("start", "slurm", "-v")
         assert started.stdout.endswith("Your cluster `slurm` is ready!\n"), started.stderr
-        assert "Install the packages" not in started.stderr
+        assert read_task_name("packages-debian", "apt") not in started.stderr
         user.ok("pause", "--yes", "slurm")
         assert user.ok("resume", "slurm").endswith("Your cluster `slurm` is ready!\n")
         assert user.ssh("srun hostname").strip() == "compute001"

@@ -1,6 +1,6 @@
-"""The wall clock jumps by days, both ways, between commands and while one runs: nothing is judged by it.
+"""Commands tolerate wall clock jumps of many days in either direction.
 
-The commands and all they start run under libfaketime; the clock that only goes forward is left as it is.
+Commands and their children run under libfaketime; the monotonic clock is unaffected.
 """
 
 import json

@@ -1,4 +1,4 @@
-"""Nodes in containers, as a user's cluster gets them."""
+"""The Docker provider against a real engine."""
 
 from __future__ import annotations
 
@@ -16,7 +16,14 @@ from tests.clouds.assertions import assert_mentions
 from tests.e2e.images import bare_image, minimal_image
 
 from elasticluster.engine.events import Event, Notice
-from elasticluster.exceptions import FlavorError, ImageError, InstanceError, KeypairError
+from elasticluster.exceptions import (
+    FlavorError,
+    ImageError,
+    InstanceError,
+    InstanceNotFoundError,
+    KeypairError,
+    QuotaError,
+)
 from elasticluster.model import (
     ClusterRecord,
     ComponentRef,
@@ -36,7 +43,7 @@ USERDATA = "id -un; date +%s%N; echo made-by-userdata >/root/mark; sleep 1; echo
 
 
 class Nodes:
-    """A cluster of nodes made by the provider, without the rest of the engine."""
+    """Creates nodes directly through the provider."""
 
     def __init__(self, key: KeyPair) -> None:
         self.provider = DockerProvider()
@@ -58,7 +65,7 @@ class Nodes:
         )
 
     def start(self, request: InstanceRequest) -> list[Instance]:
-        """Make nodes and wait until they have their identity."""
+        """Create nodes and wait for their host keys."""
         self.provider.preflight(self.record, [request], self.told.append)
         self.provider.prepare(self.record, self.key)
         created = self.provider.create_instances(request)
@@ -72,7 +79,7 @@ class Nodes:
         return [found[one] for one in ids]
 
     def run(self, instance: Instance, command: str, user: str = "debian") -> str:
-        """Run a command on a node by SSH, trusting no host key but the one that the provider told."""
+        """Run a command over SSH, trusting only the host keys that the provider reports."""
         known = Path(self.key.private_path).with_name(instance.id)
         keys = self.provider.host_keys([instance.id])[instance.id]
         known.write_text("".join(f"[127.0.0.1]:{instance.ssh_port} {key}\n" for key in keys))
@@ -89,7 +96,7 @@ class Nodes:
 
 
 def ssh(arguments: list[str]) -> str:
-    """Return what a command printed; empty if the login did not work, and "-" if it printed nothing."""
+    """Return a command's output, "-" if there was none, or "" if the login failed."""
     done = subprocess.run(["ssh", *arguments], capture_output=True, text=True, check=False, timeout=60)
     if done.returncode == 255 and "Host key verification failed" not in done.stderr:
         return ""
@@ -97,7 +104,7 @@ def ssh(arguments: list[str]) -> str:
 
 
 def wait_for(look: Any, seconds: float = 30) -> Any:
-    """Return the first result that is true."""
+    """Poll `look` and return its first truthy result."""
     deadline = time.monotonic() + seconds
     while not (result := look()):
         assert time.monotonic() < deadline, "waited in vain"
@@ -223,12 +230,14 @@ def test_ids_are_those_that_docker_ps_prints(engine: APIClient, nodes: Nodes, pa
 
 def test_pause_of_a_missing_container_is_an_error_of_its_own(nodes: Nodes) -> None:
     errors = nodes.provider.pause_instances(["no-such-container"])
-    assert str(errors["no-such-container"]) == "There is no machine 'no-such-container'."
+    assert isinstance(errors["no-such-container"], InstanceNotFoundError)
+    assert_mentions(str(errors["no-such-container"]), "'no-such-container'")
 
 
 def test_resume_of_a_missing_container_is_an_error_of_its_own(nodes: Nodes) -> None:
     errors = nodes.provider.resume_instances(["no-such-container"])
-    assert str(errors["no-such-container"]) == "There is no machine 'no-such-container'."
+    assert isinstance(errors["no-such-container"], InstanceNotFoundError)
+    assert_mentions(str(errors["no-such-container"]), "'no-such-container'")
 
 
 def test_same_create_call_twice_makes_the_nodes_once(few: Nodes) -> None:
@@ -392,5 +401,5 @@ def test_missing_public_key_fails_the_node_and_leaves_no_container(few: Nodes) -
 def test_too_many_nodes_for_this_machine_are_refused(few: Nodes) -> None:
     limit = int(Path("/proc/sys/fs/inotify/max_user_instances").read_text(encoding="ascii"))
     names = [f"x{number:05d}" for number in range(limit)]
-    with pytest.raises(Exception, match=f"this machine allows {limit}"):
+    with pytest.raises(QuotaError, match=rf"inotify.*\b{limit}\b"):
         few.provider.preflight(few.record, [few.request(*names)], few.told.append)

@@ -1,6 +1,7 @@
-"""The container engine, or the whole computer, goes down and comes up again under a cluster."""
+"""Clusters recover from a restart of the container engine or the host."""
 
 import os
+import re
 import subprocess
 
 import pytest
@@ -17,7 +18,7 @@ KEPT = "kept on its own disk"
 
 @pytest.fixture(scope="module")
 def second(engine):
-    """Start an engine of our own that has the node image already."""
+    """Start a private engine with the node image preloaded."""
     tag = images.ensure(Engine(), "debian-13")
     made = SecondEngine()
     try:
@@ -31,7 +32,7 @@ def second(engine):
 
 @pytest.fixture(scope="module")
 def cluster(new_user, second):
-    """Start a cluster there, with something on a node's disk that a new machine would not have."""
+    """Start a cluster and write a marker file that would be lost if its node were replaced."""
     user = Inside(new_user("restart").home, second)
     write(user)
     try:
@@ -43,7 +44,7 @@ def cluster(new_user, second):
 
 
 def away(user):
-    """Check what users are told while the engine does not run."""
+    """Check how commands behave while the engine is down."""
     assert "  name:           slurm\n" in user.ok("list")
     assert sorted(nodes(user)) == ["compute001", "frontend001"]
     for command in (["list-nodes", "--update", "slurm"], ["setup", "slurm"], ["start", "slurm"]):
@@ -54,13 +55,13 @@ def away(user):
 
 
 def down_then_up_again(user):
-    """Check that nodes which do not run are named, and that `start` starts the same ones again."""
+    """Check that stopped nodes are reported and that `start` restarts the same instances."""
     before, ports = ids(user), {name: node["ssh_port"] for name, node in nodes(user).items()}
     result = user.run("ssh", "slurm", "--", "hostname")
     assert result.returncode == 4, result.stderr
-    assert result.stderr.endswith("\nBring it up with: elasticluster start slurm\n")
+    assert result.stderr.endswith(": elasticluster start slurm\n")
     for name, node in nodes(user, "--update").items():
-        assert node["failure"] == f"boot: its instance {before[name]} has stopped"
+        assert re.fullmatch(rf"boot: .*{before[name]}.* stopped", node["failure"])
     user.ok("start", "slurm")
     assert ids(user) == before
     assert all(node["failure"] is None for node in nodes(user).values())

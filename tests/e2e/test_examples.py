@@ -1,4 +1,4 @@
-"""The examples do what their READMEs say: the commands there are run as they stand."""
+"""Runs the commands in each example's README verbatim."""
 
 from __future__ import annotations
 
@@ -29,18 +29,18 @@ sudo systemctl restart memcached
 
 
 def blocks(example: str, language: str) -> list[str]:
-    """Return the blocks of code in an example's README, in their order."""
+    """Return the code blocks in an example's README."""
     readme = (ROOT / "examples" / example / "README.md").read_text(encoding="utf-8")
     return re.findall(rf"^```{language}\n(.*?)^```$", readme, flags=re.MULTILINE | re.DOTALL)
 
 
 def commands(example: str) -> list[str]:
-    """Return the commands of an example's README, in their order."""
+    """Return the shell commands in an example's README."""
     return [line for block in blocks(example, "sh") for line in block.splitlines()]
 
 
 def typed(user: Any, command: str) -> subprocess.CompletedProcess[str]:
-    """Let a user type a command in the folder of the checkout."""
+    """Run a shell command from the root of the checkout."""
     path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     return subprocess.run(
         ["bash", "-c", command],
@@ -55,7 +55,7 @@ def typed(user: Any, command: str) -> subprocess.CompletedProcess[str]:
 
 
 def follow(user: Any, lines: Sequence[str]) -> list[str]:
-    """Type commands that must succeed; return what each printed."""
+    """Run commands that must succeed and return the stdout of each."""
     done = [(line, typed(user, line)) for line in lines]
     assert [(line, one.stderr) for line, one in done if one.returncode] == []
     return [one.stdout for _, one in done]
@@ -63,7 +63,7 @@ def follow(user: Any, lines: Sequence[str]) -> list[str]:
 
 @pytest.fixture
 def somebody(new_user: Any) -> Iterator[Any]:
-    """Return a user whose clusters are stopped at the end, however that comes."""
+    """Yield a user whose clusters are destroyed on teardown."""
     user = new_user("example")
     yield user
     for record in (user.home / ".elasticluster/storage").glob("*.json"):
@@ -121,7 +121,7 @@ PACKAGES = ("own-cloud", "own-setup-provider", "own-command")
 
 @pytest.fixture(scope="module")
 def packages(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Install the examples that are packages, by the first command of their READMEs, away from our own."""
+    """Install the example packages into a temporary directory."""
     folder = tmp_path_factory.mktemp("packages")
     first = [commands(example)[0] for example in PACKAGES]
     assert first == [f"python -m pip install ./examples/{example}" for example in PACKAGES]
@@ -139,7 +139,7 @@ def equipped(somebody: Any, packages: Path, monkeypatch: pytest.MonkeyPatch) -> 
 
 
 def run_python(user: Any, program: str) -> str:
-    """Let a user run a program; return what it printed."""
+    """Run Python code in a subprocess and return its stdout."""
     command = [sys.executable, "-c", program]
     done = subprocess.run(
         command, env=user.environment(), cwd=user.home, capture_output=True, text=True, check=False

@@ -1,4 +1,4 @@
-"""Ganglia on two nodes in containers of Debian 12, and a user at a browser."""
+"""Ganglia and its web interface on two Debian 12 containers."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def nodes_on(address: str) -> list[str]:
 
 
 def figures(address: str, node: str) -> list[float]:
-    """Return what there is in the graph of a node's free memory, which is never 0."""
+    """Return the data points of a node's free memory graph, which are never 0."""
     said = read(f"{address}graph.php?c=ganglia&h={node}&m=mem_free&r=hour&json=1")
     return [float(value) for value in re.findall(r"\[([\d.]+),\d+\]", said)]
 

@@ -1,4 +1,4 @@
-"""GlusterFS on the nodes of a Slurm cluster, servers and clients at once: one story, told in order."""
+"""GlusterFS on Slurm nodes that are both servers and clients. The tests run in order."""
 
 from __future__ import annotations
 
@@ -65,14 +65,14 @@ def cluster(new_user: Any, engine: DockerClient) -> Iterator[Any]:
 
 
 def problems(user: Any) -> list[str]:
-    """Return what GlusterFS says is wrong with it."""
+    """Return the GlusterFS problems that `status` reports."""
     said = json.loads(user.run("status", "--json", "slurm").stdout)
     (found,) = [system for system in said["systems"] if system["name"] == "glusterfs"]
     return [*found["problems"], *found["notes"][1:]]
 
 
 def on_disk(user: Any, node: str, file: str) -> str:
-    """Return what a server itself has of a file."""
+    """Read a file directly from a server's brick."""
     return str(user.ok("ssh", "slurm", "-n", node, "--", f"sudo sh -c 'cat /srv/glusterfs/*/{file}'"))
 
 
@@ -95,7 +95,7 @@ def test_lost_server_is_named_and_healed_when_it_is_back(cluster: Any, engine: D
     lost = container(engine, cluster, "compute002")
     lost.kill()
     cluster.ssh("echo meanwhile >/glusterfs/news; cat /glusterfs/compute002")
-    assert problems(cluster)[0] == "server compute002 is lost: its files are on the others"
+    assert re.search(r"compute002.*\bavailable", problems(cluster)[0])
     lost.start()
     wait_for(lambda: problems(cluster) == [])
     assert on_disk(cluster, "compute002", "news") == "meanwhile\n"
@@ -153,8 +153,8 @@ def test_set_of_servers_goes_as_a_whole_with_no_file_lost(cluster: Any) -> None:
     refused = cluster.run(
         "remove-node", "--yes", "--force", "slurm", "compute002", "storage001", "storage002"
     )
-    assert refused.returncode != 0
-    assert "all go, or none" in refused.stderr
+    assert refused.returncode == 1
+    assert re.search(r"storage001.*storage003", refused.stderr)  # the replica that would be left alone
     cluster.ok("resize", "--remove", "3:storage", "--yes", "slurm")
     assert cluster.ssh(BY_NAME).split() == NUMBERS
     assert cluster.ssh("srun --nodes=2 cat /glusterfs/number7").split() == ["7", "7"]

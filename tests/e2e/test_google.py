@@ -1,4 +1,4 @@
-"""Slurm on Google Compute Engine, from the API to a job: as shipped, and without any public address."""
+"""Slurm on Google Compute Engine, with and without public addresses."""
 
 from __future__ import annotations
 
@@ -98,7 +98,7 @@ def test_cluster_without_public_addresses_is_used_through_a_tunnel(
 
 @contextmanager
 def writing(google: GoogleServer, file: Path) -> Iterator[None]:
-    """Keep a file with the private addresses of machines, for a ``with`` block."""
+    """Keep a JSON file of the instances' private addresses up to date in the background."""
     end = threading.Event()
 
     def write() -> None:

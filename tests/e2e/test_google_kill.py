@@ -1,6 +1,6 @@
-"""Killed at any moment on Google, a command leaves nothing that cannot be carried on with or removed.
+"""Commands killed at any point on Google can be resumed or cleaned up.
 
-The machines are one that has all their addresses, and nothing is set up on them: it is about the cloud.
+Only the cloud API matters here, so one machine answers for all instances and setup is skipped.
 """
 
 import threading
@@ -43,7 +43,7 @@ def server():
 
 @pytest.fixture
 def keyboards(new_user, server, monkeypatch):
-    """Make users with a template of two nodes on Google, from any thread."""
+    """Yield a thread-safe factory for users with a two-node Google template."""
     guard = threading.Lock()
     monkeypatch.setenv("PYTHONPATH", str(ROOT))  # where the setup provider is found
     with several("google", USERS) as launch:

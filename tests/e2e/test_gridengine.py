@@ -1,4 +1,4 @@
-"""A real Grid Engine cluster in containers, from its packages on: one story, told in order."""
+"""Installs and uses Grid Engine in containers. The tests run in order."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ import pytest
 from docker import DockerClient
 from tests.e2e.images import mpi_image
 from tests.e2e.own_playbook import wait_for
+from tests.e2e.progress import wait_for_drain
 
 pytestmark = pytest.mark.e2e
 
@@ -49,7 +50,7 @@ UNTIL_TOLD = "until test -e {0}; do sleep 0.2; done; hostname >{0}.ran"
 
 @pytest.fixture(scope="module")
 def cluster(new_user: Any, engine: DockerClient) -> Iterator[Any]:
-    """Start a cluster whose nodes have Open MPI, which takes most of the time, and nothing of Grid Engine."""
+    """Start a cluster from an image without Grid Engine. Open MPI is preinstalled to save time."""
     user = new_user("gridengine")
     user.configure(CONFIGURATION.format(image=mpi_image(engine.api)))
     user.started = user.ok("start", "grid", timeout=1200)
@@ -58,18 +59,18 @@ def cluster(new_user: Any, engine: DockerClient) -> Iterator[Any]:
 
 
 def ssh(user: Any, command: str, stdin: str = "") -> str:
-    """Run a shell command on the submit host; return what it printed."""
+    """Run a shell command on the submit host and return its stdout."""
     return user.ok("ssh", "grid", "--", command, stdin=stdin)
 
 
 def begin(user: Any, name: str, *options: str) -> None:
-    """Submit a job that runs until it is told to end, and wait until it runs."""
+    """Submit a job that runs until :func:`end` is called, and wait for it to start."""
     ssh(user, f"qsub -N {name} -cwd -o /dev/null -j y {' '.join(options)}", stdin=UNTIL_TOLD.format(name))
     wait_for(lambda: name in ssh(user, "qstat -s r"))
 
 
 def end(user: Any, name: str) -> str:
-    """Let the job end; return the name of the node that it ran on."""
+    """Let a job finish and return the node it ran on."""
     ssh(user, f"touch {name}; timeout 30 sh -c 'until test -s {name}.ran; do sleep 0.2; done'")
     return ssh(user, f"cat {name}.ran").strip()
 
@@ -146,9 +147,7 @@ def test_node_joins_and_another_goes_while_jobs_run(cluster: Any) -> None:
     begin(cluster, "going", "-q '*@compute002'")
     command = ["remove-node", "--yes", "grid", "compute002"]
     shrinking = cluster.begin(*command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    for line in shrinking.stdout:
-        if "Waiting for job" in line:
-            break
+    wait_for_drain(shrinking, "compute002")
     assert workers(cluster) == {"compute001": "busy", "compute002": "disabled", "compute003": "idle"}
     assert end(cluster, "going") == "compute002"
     shrinking.communicate(timeout=90)

@@ -1,6 +1,6 @@
-"""HDFS, YARN and Spark in containers, on the same nodes: one story, told in order.
+"""HDFS, YARN and Spark on the same containers. The tests run in order.
 
-The start itself proves that each worker stores a block, runs a container of YARN, and a task of Spark alone.
+`start` itself verifies that each worker stores a block and runs a YARN container and a standalone Spark task.
 """
 
 from __future__ import annotations
@@ -92,7 +92,7 @@ EXAMPLES = "/opt/hadoop/share/hadoop/mapreduce/hadoop-mapreduce-examples-*.jar"
 
 @pytest.fixture(scope="module")
 def cluster(new_user: Any, engine: Any) -> Iterator[Any]:
-    """Start a cluster that installs Hadoop from an archive; its image brings Spark, as a baked one does."""
+    """Start a cluster that installs Hadoop from an archive and has Spark preinstalled, as if baked."""
     user = new_user("hadoop")
     image = release_image(engine.api, java_image(engine.api), archives.spark())
     user.configure(CONFIGURATION.format(archive=archives.hadoop(), image=image))
@@ -209,7 +209,7 @@ def test_worker_joins_and_another_goes_without_losing_a_block(cluster: Any) -> N
     )
     assert re.findall(r"\t *(\d+)", report) == ["0", "0"]
     shown = cluster.ok("status", "hadoop")
-    assert re.search(r"^HDFS has used \d+\.\d of \d+\.\d GB$", shown, re.MULTILINE)
+    assert re.search(r"^HDFS .* \d+\.\d of \d+\.\d GB$", shown, re.MULTILINE)
     assert "compute001" not in shown
 
 
@@ -245,8 +245,8 @@ def test_masters_on_nodes_of_their_own_get_the_software_without_internet(
             on(user, "worker001", "hdfs dfs -put - words", stdin=WORDS)
             assert on(user, "jobs001", "hdfs dfs -stat %r words; hdfs dfs -cat words") == f"2\n{WORDS}"
             refused = user.run("remove-node", "--yes", "--force", "hadoop", "worker002", timeout=300)
-            assert refused.returncode != 0
-            assert "HDFS keeps 2 replicas, more than DataNodes would stay (1)" in refused.stderr
+            assert refused.returncode == 1
+            assert re.search(r"HDFS.*\b2 replicas.*\b1\b", refused.stderr)
             assert workers(user) == dict.fromkeys(("worker001", "worker002"), "idle")
         finally:
             user.run("stop", "--yes", "--force", "hadoop")

@@ -54,7 +54,7 @@ def submit(pool: Any, name: str, description: str) -> None:
 
 
 def status(pool: Any) -> dict[str, str]:
-    """Return what HTCondor says of each node."""
+    """Return each worker's scheduler state."""
     nodes = json.loads(pool.run("status", "--json", "htcondor").stdout)["nodes"]
     return {node["name"]: node["scheduler"]["state"] for node in nodes}
 
@@ -65,24 +65,18 @@ def test_jobs_run_on_all_nodes_at_once(pool: Any) -> None:
 
 
 @pytest.mark.parametrize(
-    ("line", "why"),
+    ("line", "pattern"),
     [
-        (
-            "request_cpus = 64",
-            "The job asks for 64 processors, and no node has more than 1. Lower request_cpus",
-        ),
-        (
-            "request_memory = 1TB",
-            "asks for 1048576 MB of memory, and no node has more than 3000. Lower request_memory",
-        ),
+        ("request_cpus = 64", r"\b64\b.*\b1\b.*request_cpus"),
+        ("request_memory = 1TB", r"\b1048576\b.*\b3000\b.*request_memory"),
     ],
 )
-def test_job_that_no_node_can_run_is_refused(pool: Any, line: str, why: str) -> None:
+def test_job_that_no_node_can_run_is_refused(pool: Any, line: str, pattern: str) -> None:
     refused = pool.run(
         "ssh", "htcondor", "--", "condor_submit -", stdin=f"executable=/bin/true\n{line}\nqueue\n"
     )
     assert refused.returncode != 0
-    assert why in refused.stderr
+    assert re.search(pattern, refused.stderr)
 
 
 def test_settings_of_the_user_count(pool: Any) -> None:

@@ -1,4 +1,4 @@
-"""What users install: the source distribution and the wheel, away from the checkout."""
+"""Builds the sdist and wheel and tests them outside the checkout."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ GENERATED = {"__pycache__", ".ansible"}
 
 
 def run(*command: str | Path, cwd: Path, home: Path | None = None) -> str:
-    """Run a program that has to succeed; return its standard output."""
+    """Run a command that must succeed and return its stdout."""
     env = {name: value for name, value in os.environ.items() if name not in {"PYTHONPATH", "VIRTUAL_ENV"}}
     if home:
         env["HOME"] = str(home)
@@ -27,7 +27,7 @@ def run(*command: str | Path, cwd: Path, home: Path | None = None) -> str:
 
 @pytest.fixture(scope="module")
 def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Folder with the sdist, and the wheel that was built from the sdist."""
+    """Build the sdist, then the wheel from it; return their directory."""
     folder = tmp_path_factory.mktemp("dist")
     run(sys.executable, "-m", "build", "--outdir", folder, ROOT, cwd=folder)
     return folder
@@ -35,7 +35,7 @@ def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def installed(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The bin folder of a fresh environment, outside the checkout, with the wheel in it."""
+    """Install the wheel into a fresh virtual environment and return its bin directory."""
     env = tmp_path_factory.mktemp("installed")
     run(sys.executable, "-m", "venv", "--without-pip", env, cwd=env)
     (wheel,) = built.glob("*.whl")
@@ -56,7 +56,7 @@ def for_one_user(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def package_files() -> set[str]:
-    """Every file of the package that belongs to the project."""
+    """Return the package's files, excluding generated ones."""
     source = ROOT / "src"
     paths = (path.relative_to(source) for path in source.rglob("*") if path.is_file())
     return {path.as_posix() for path in paths if not GENERATED & set(path.parts)}

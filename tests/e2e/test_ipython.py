@@ -1,8 +1,9 @@
-"""JupyterLab and engines beside Slurm, on two nodes in containers, and a user at a browser."""
+"""JupyterLab and IPython engines alongside Slurm, tested with a real browser."""
 
 from __future__ import annotations
 
 import json
+import os
 import re
 import subprocess
 from collections.abc import Iterator
@@ -146,6 +147,6 @@ def test_open_ends_when_its_cluster_is_stopped(cluster: Any, residue: Any) -> No
     assert opened.stdout.readline().startswith("http://127.0.0.1:")
     cluster.ok("stop", "--yes", "ipython")
     _, said = opened.communicate(timeout=60)
-    assert said.splitlines()[-1] == "Error: The cluster 'ipython' was stopped."
-    assert opened.returncode != 0
+    assert "'ipython'" in said.splitlines()[-1]
+    assert opened.returncode == os.EX_NOINPUT
     assert residue(uuid) == []

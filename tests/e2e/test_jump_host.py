@@ -1,6 +1,7 @@
-"""Nodes that have no public address are reached through the frontend, from the first login to the last."""
+"""Nodes without a public address are reached through the frontend."""
 
 import json
+import re
 import subprocess
 import sys
 
@@ -51,7 +52,7 @@ with cluster.get_node_by_name("compute002").connect() as client:
 
 @pytest.fixture
 def user(new_user, monkeypatch):
-    """Return somebody whose cloud gives public addresses to frontends only."""
+    """Yield a user whose cloud gives public addresses only to frontends."""
     user = new_user("inner")
     own_playbook.write(user, PLAYBOOK, compute_nodes=2)
     config = user.home / ".elasticluster/config"
@@ -63,7 +64,7 @@ def user(new_user, monkeypatch):
 
 
 def logins(engine, node):
-    """Return from which addresses somebody has logged in to a node."""
+    """Return the source addresses of a node's SSH logins."""
     container = engine.containers.get(node["instance_id"])
     journal = container.exec_run(["journalctl", "--no-pager", "-o", "cat"]).output.decode()
     return [line.split(" from ")[1].split()[0] for line in journal.splitlines() if "Accepted pub" in line]
@@ -73,7 +74,7 @@ def logins(engine, node):
 def test_cluster_is_used_through_its_frontend(user, engine):
     started = user.run("start", "slurm")
     assert started.returncode == 0, started.stdout + started.stderr
-    assert "accepted on first contact, 2 of them through frontend001." in started.stdout + started.stderr
+    assert re.search(r"first contact.*\b2\b.*frontend001", started.stdout + started.stderr)
     _look_around(user)
     before = nodes(user)["frontend001"]
 
@@ -113,7 +114,7 @@ def _look_around(user):
 
 
 def _without_frontend(user, engine, now):
-    """Those behind a frontend that is gone say so, all at once."""
+    """Check that every worker reports a gateway failure while the frontend's sshd is down."""
     frontend = engine.containers.get(now["frontend001"]["instance_id"])
     frontend.exec_run(["systemctl", "stop", "ssh.socket", "ssh.service"])
     port = now["frontend001"]["ssh_port"]

@@ -1,7 +1,4 @@
-"""Killed at any moment, a command leaves nothing that `start` cannot carry on with and `stop` cannot remove.
-
-Here on the container engine; see `killing.py`.
-"""
+"""Commands killed at any point on Docker can be resumed or cleaned up; see `killing.py`."""
 
 import signal
 import subprocess
@@ -41,7 +38,7 @@ COMMANDS = [
 
 
 class Engine:
-    """What the container engine has of a user."""
+    """Lists a user's Docker resources."""
 
     def __init__(self, client):
         self._client = client
@@ -65,7 +62,7 @@ def cloud(engine):
 
 @pytest.fixture
 def users(new_user):
-    """Make users with a configuration of their own, from any thread; stop their clusters in the end."""
+    """Yield a thread-safe user factory; destroy the users' clusters on teardown."""
     made, guard = [], threading.Lock()
 
     def make(playbook=NOTHING):
@@ -83,7 +80,7 @@ def users(new_user):
 
 @pytest.fixture(scope="module")
 def launch():
-    """Return what runs commands in processes that are forked, several at a time."""
+    """Yield a function that runs commands concurrently in forked processes."""
     with several("docker", USERS) as run:
         yield run
 
@@ -132,11 +129,11 @@ MOMENTS = [0.3, *(pytest.param(seconds, marks=pytest.mark.full) for seconds in (
 
 
 class Watcher:
-    """Looks at the process table again and again for playbooks of one user.
+    """Polls the process table for a user's Ansible runs.
 
     Attributes:
-        seen: the runs of Ansible that there were; a fork belongs to the run of its parent.
-        together: those of which a process was alive together with one of another.
+        seen: all runs observed; a forked worker belongs to its parent's run.
+        together: the runs that overlapped with another.
     """
 
     def __init__(self, user):
@@ -162,7 +159,7 @@ class Watcher:
                 self.together += [run for run in now if run in again][1:]
 
     def _runs(self):
-        """Return the runs of Ansible that live, by the private folder that each of their processes knows."""
+        """Return the active Ansible runs, identified by their SSH control directory."""
         runs = []
         for folder in Path("/proc").glob("[0-9]*"):
             try:

@@ -1,4 +1,4 @@
-"""The main job: a real Slurm cluster in containers on this computer, from nothing to nothing."""
+"""The full life cycle of a Slurm cluster in local containers."""
 
 import configparser
 import json
@@ -27,9 +27,9 @@ srun hostname
 
 @pytest.fixture(scope="module", params=RELEASES)
 def cluster(new_user, engine, request):
-    """Start the template that every new user gets, with no edit but the image.
+    """Start the default template, changing only the image.
 
-    That of Debian 13 has the packages; that they are installed is the subject of the tour.
+    The Debian 13 image has the packages preinstalled; the tour test covers their installation.
     """
     user = new_user(request.param)
     user.spend()

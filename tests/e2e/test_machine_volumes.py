@@ -1,4 +1,4 @@
-"""Volumes on a virtual machine with real disks: formatted, mounted, and there again in the next cluster."""
+"""Volumes on a virtual machine are formatted, mounted and reused by the next cluster."""
 
 from __future__ import annotations
 

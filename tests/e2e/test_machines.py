@@ -1,6 +1,6 @@
-"""Slurm on virtual machines, which have what containers lack: a kernel, cgroups, NFS, a boot. One story.
+"""Slurm on two virtual machines, covering what containers cannot: cgroups, NFS and reboots.
 
-One of the two is the frontend, and runs jobs too.
+The frontend also runs jobs. The tests run in order.
 """
 
 from __future__ import annotations
@@ -63,7 +63,7 @@ BOOT = 900  # seconds that a machine may take: its processor is emulated
 
 
 def wait_for(look: Callable[[], bool], seconds: float = 120) -> None:
-    """Ask seldom: each login costs a second of an emulated processor."""
+    """Poll slowly: each login takes a second of emulated CPU time."""
     deadline = time.monotonic() + seconds
     while not look():
         assert time.monotonic() < deadline

@@ -1,6 +1,6 @@
-"""The role `matlab` with a stand-in for MATLAB, which checks that its commands are called as documented.
+"""The `matlab` role, against a fake MATLAB that validates how it is called.
 
-Beside it Prometheus, whose page has to follow the cluster: here nodes join and leave with little work.
+Also checks that the Prometheus page tracks membership, since this cluster is cheap to resize.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ from urllib.request import urlopen
 import pytest
 from tests.e2e.own_playbook import wait_for
 from tests.e2e.pages import page
+from tests.e2e.progress import wait_for_drain
 
 pytestmark = pytest.mark.e2e
 
@@ -78,7 +79,7 @@ def workers(cluster: Any) -> dict[str, str]:
 
 
 def measured(address: str) -> list[str]:
-    """Return the nodes on the page of all nodes that are idle and have three measured shares."""
+    """Return the nodes that the overview page shows as idle, with all three usage meters."""
     with urlopen(address, timeout=30) as answer:  # noqa: S310 - ours
         rows = answer.read().decode().split("<tr>")[2:]
     measured = [row for row in rows if row.count("<meter") == 3 and "<td>idle" in row]
@@ -111,9 +112,7 @@ def test_node_joins_and_another_goes_after_its_task(cluster: Any) -> None:
     assert workers(cluster) == {"frontend001": "idle", "worker001": "busy", "worker002": "idle"}
     command = ["remove-node", "--yes", "matlab", "worker001"]
     shrinking = cluster.begin(*command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    for line in shrinking.stdout:
-        if "Waiting for" in line:
-            break
+    wait_for_drain(shrinking, "worker001")
     cluster.ok("ssh", "matlab", "--", "rm /home/.matlab/busy/worker001")
     said = shrinking.communicate(timeout=90)[0]
     assert shrinking.returncode == 0, said
@@ -132,8 +131,8 @@ def test_more_workers_start_but_where_the_service_is_not(cluster: Any) -> None:
     cluster.ok("ssh", "matlab", "--", "sudo rm /home/.matlab/services/worker002")
     said = cluster.run("start", "matlab")
     assert said.returncode == 4, said
-    why = "1 of its workers are missing: startworker: mjs is not running on worker002"
-    assert why in said.stdout + said.stderr
+    pattern = r"\b1 .*startworker: mjs is not running on worker002"
+    assert re.search(pattern, said.stdout + said.stderr)
     found = cluster.ok(
         "ssh", "matlab", "--", "cd /home/.matlab/workers; ls frontend001 | wc -l; ls worker002 | wc -l"
     )

@@ -1,4 +1,4 @@
-"""A real Slurm cluster in containers grows and shrinks while it runs jobs: one story, told in order."""
+"""Resizes a Slurm cluster while it runs jobs. The tests run in order."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from docker import DockerClient
 from tests.e2e.images import slurm_image
 from tests.e2e.nodes import container
 from tests.e2e.own_playbook import ids, nodes
+from tests.e2e.progress import wait_for_drain
 from tests.e2e.slurm_template import configure
 
 pytestmark = pytest.mark.e2e
@@ -28,7 +29,7 @@ UNTIL_TOLD = "sh -c 'until test -e {0}; do sleep 0.2; done; hostname'"
 
 @pytest.fixture(scope="module", params=RELEASES)
 def cluster(new_user: Any, engine: DockerClient, request: pytest.FixtureRequest) -> Iterator[Any]:
-    """Start a cluster with accounting, of a base that has Slurm's packages."""
+    """Start a cluster with accounting, from an image with Slurm preinstalled."""
     user = new_user(request.param)
     base = slurm_image(engine.api, request.param)
     configure(user, base, setup="global_var_slurm_mpi=no", cluster="compute_nodes=2\nssh_to=frontend")
@@ -38,7 +39,7 @@ def cluster(new_user: Any, engine: DockerClient, request: pytest.FixtureRequest)
 
 
 class Job:
-    """A job of `srun` that runs until it is told to end."""
+    """An `srun` job that runs until :meth:`end` is called."""
 
     def __init__(self, user: Any, name: str, *options: str) -> None:
         self.user, self.name = user, name
@@ -47,18 +48,18 @@ class Job:
         wait_for(lambda: name in user.ssh("squeue --noheader --states=RUNNING --format=%j"))
 
     def end(self) -> tuple[int, list[str]]:
-        """Let it end; return its exit status, and the names of the nodes that it ran on."""
+        """Let the job finish; return its exit status and the nodes it ran on."""
         self.user.ssh(f"touch {self.name}")
         return self.finished()
 
     def finished(self) -> tuple[int, list[str]]:
-        """Wait for its end."""
+        """Wait for the job to finish."""
         printed, _ = self.process.communicate(timeout=60)
         return self.process.returncode, sorted(printed.split())
 
 
 def states(user: Any) -> dict[str, str]:
-    """Return what Slurm says of each worker."""
+    """Return each worker's scheduler state."""
     lines = user.ssh("sinfo --noheader --Node --format='%N %T'").splitlines()
     return dict(line.split() for line in lines)
 
@@ -96,10 +97,7 @@ def test_node_at_work_goes_when_its_job_has_ended(cluster: Any) -> None:
     going = Job(cluster, "going", "--nodelist=compute003")
     command = ["resize", "--remove", "1:compute", "--yes", "slurm"]
     shrinking = cluster.begin(*command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    for line in shrinking.stdout:
-        if "Waiting for job" in line:
-            break
-    assert "compute003" in line
+    wait_for_drain(shrinking, "compute003")
     assert states(cluster) == {"compute001": "allocated", "compute003": "draining"}
     assert going.end() == (0, ["compute003"])
     shrinking.communicate(timeout=90)
@@ -148,8 +146,7 @@ def test_master_is_not_removed_and_nothing_happens(cluster: Any, words: list[str
     before = nodes(cluster)
     refused = cluster.run(*words)
     assert refused.returncode == 1
-    assert "Cluster 'slurm' cannot do without frontend001. " in refused.stderr
-    assert "group 'slurm_master' must have exactly one node, not 0" in refused.stderr
+    assert re.search(r"frontend001.*'slurm_master'.*\b0\b", refused.stderr, re.DOTALL)
     assert "elasticluster stop slurm" in refused.stderr
     assert nodes(cluster) == before
     assert cluster.ssh("srun hostname").split() == ["compute001"]
@@ -177,7 +174,7 @@ def test_last_worker_is_removed_only_after_a_question_and_the_next_of_its_name_r
 
 @contextlib.contextmanager
 def addresses_taken(engine: DockerClient, user: Any, image: Any, count: int) -> Iterator[None]:
-    """Give the lowest free addresses of a cluster's network, which nodes had before, to somebody else."""
+    """Occupy the lowest free addresses on a cluster's network, forcing nodes to get new ones."""
     (network,) = engine.networks.list(filters={"label": f"elasticluster.uuid={user.uuids()[0]}"})
     guests: list[Any] = []
     try:

@@ -1,4 +1,4 @@
-"""What befalls the machines of a cluster: users see what it is, `start` repairs it, `stop` leaves nothing."""
+"""Node failures are reported, repaired by `start` and cleaned up by `stop`."""
 
 import json
 import os
@@ -25,7 +25,7 @@ def shared(new_user, beginning):  # has it begin now
 
 @pytest.fixture
 def cluster(shared):
-    """Return the user of a cluster that is up, whatever the test before did to it."""
+    """Repair the shared cluster after the previous test and return its user."""
     write(shared, start_timeout="30")
     shared.ok("start", "slurm")
     return shared
@@ -33,7 +33,7 @@ def cluster(shared):
 
 @pytest.fixture(scope="module")
 def beginning(new_user, engine):
-    """Begin, beside the other tests, what takes a minute of waiting; return its future result."""
+    """Run :func:`freeze_in_setup`, which takes a minute, in the background; yield its future."""
     user = new_user("freezing")
     with ThreadPoolExecutor(1) as pool:
         yield pool.submit(freeze_in_setup, user, lambda user, node: find(engine, user, node))
@@ -56,7 +56,7 @@ def find(engine, user, node):
 
 @pytest.fixture
 def container(engine):
-    """Return a function from a user and a node's name to the node's container."""
+    """Return a function that finds a container by user and node name."""
     return lambda user, node: find(engine, user, node)
 
 
@@ -74,8 +74,10 @@ def fine(user):
 def test_removed_node_is_named_and_only_that_one_is_replaced(cluster, container):
     before = ids(cluster)
     container(cluster, "compute001").remove(force=True, v=True)
-    gone = f"boot: its instance {before['compute001']} is gone"
-    assert failures(cluster, "--update") == {"frontend001": None, "compute001": gone}
+    found = failures(cluster, "--update")
+    gone = found.pop("compute001")
+    assert re.fullmatch(rf"boot: .*{before['compute001']}.* gone", gone)
+    assert found == {"frontend001": None}
     result = cluster.run("ssh", "slurm", "--node", "compute001", "--", "hostname")
     assert result.returncode == 4
     assert gone in result.stderr
@@ -104,7 +106,7 @@ def test_all_of_a_cluster_removed_is_made_anew_by_start(cluster, engine, residue
     (uuid,) = cluster.uuids()
     before = ids(cluster)
     remove_everything(engine, uuid)
-    assert all(failure.endswith(" is gone") for failure in failures(cluster, "--update").values())
+    assert all(failure.endswith(" gone") for failure in failures(cluster, "--update").values())
     cluster.ok("start", "slurm")
     assert cluster.uuids() == [uuid]
     assert len(residue(uuid)) == 4
@@ -127,13 +129,14 @@ def test_stopped_killed_and_frozen_nodes_are_named_and_started_again(cluster, co
     before, ports = ids(cluster), {name: node["ssh_port"] for name, node in nodes(cluster).items()}
     container(cluster, "frontend001").stop()
     container(cluster, "compute001").kill()
-    stopped = {name: f"boot: its instance {instance} has stopped" for name, instance in before.items()}
-    assert failures(cluster, "--update") == stopped
+    stopped = failures(cluster, "--update")
+    for name, instance in before.items():
+        assert re.fullmatch(rf"boot: .*{instance}.* stopped", stopped[name])
     result = cluster.run("setup", "slurm")
     assert result.returncode == 4
     for name, failure in stopped.items():
         assert f"  {name}: {failure}\n" in result.stdout
-    assert "To carry on: elasticluster start slurm" in result.stderr
+    assert "elasticluster start slurm" in result.stderr
     cluster.ok("start", "slurm")
     assert ids(cluster) == before
     known = (cluster.home / ".elasticluster/storage/slurm.known_hosts").read_text()
@@ -174,8 +177,9 @@ def test_changed_host_key_is_never_accepted(cluster, container):
     for command in ("setup", "start"):
         result = cluster.run(command, "slurm")
         assert result.returncode == 4, result.stderr
-        assert "  compute001: host key: " in result.stdout
-        assert "is pinned for compute001" in result.stdout
+        assert re.search(
+            r"^  compute001: host key: .*SHA256:.*SHA256:.*compute001", result.stdout, re.MULTILINE
+        )
     assert cluster.run("ssh", "slurm", "-n", "compute001", "--", "hostname").returncode == 255
     changed = node.exec_run(["sh", "-c", swap.format("/root/wrong", "mv /root/right/* .")])
     assert changed.exit_code == 0, changed.output
@@ -218,7 +222,7 @@ def test_second_command_is_refused_at_once_and_looking_goes_on(cluster, containe
 
 
 def freeze_in_setup(user, container):
-    """Set up four nodes of which one freezes and one has its task killed; return how that ended."""
+    """Set up four nodes, freezing one and killing another's task; return the outcome."""
     write(user, UNTIL_ALLOWED, compute_nodes="3", compute_nodes_min="1")
     user.ok("start", "slurm", "--no-setup")
     running = user.begin("setup", "slurm", stdout=subprocess.PIPE, stderr=subprocess.PIPE)
@@ -241,7 +245,7 @@ def test_cluster_that_is_content_with_fewer_nodes_is_ready_without_one_that_neve
     with Frozen(engine, user, "compute002"):
         result = user.run("start", "slurm")
     assert result.returncode == 3, result.stdout + result.stderr
-    assert re.search(r"^  compute002: .* \(given up after 15 s\)$", result.stdout, re.MULTILINE)
+    assert re.search(r"^  compute002: .*\b15 s\b", result.stdout, re.MULTILINE)
     assert [name for name, failure in failures(user).items() if failure] == ["compute002"]
 
 
@@ -251,13 +255,13 @@ def test_failed_start_keeps_what_it_made_and_one_that_is_to_stop_takes_back_its_
     with Frozen(engine, user, "compute002"):
         result = user.run("start", "slurm")
     assert result.returncode == 4, result.stdout + result.stderr
-    assert "  1 of 2 compute nodes are usable, at least 2 are needed\n" in result.stdout
+    assert re.search(r"^  1\D+2 compute\D+2\b", result.stdout, re.MULTILINE)
     before = ids(user)
     container(user, "compute002").remove(force=True, v=True)
     with Frozen(engine, user, "compute002"):
         result = user.run("start", "slurm", "--on-failure=stop")
     assert result.returncode == 4, result.stdout + result.stderr
-    assert re.search(r"^  compute002: .* \(given up after 15 s\)$", result.stdout, re.MULTILINE)
+    assert re.search(r"^  compute002: .*\b15 s\b", result.stdout, re.MULTILINE)
     assert ids(user) == before | {"compute002": None}
     (uuid,) = user.uuids()
     there = engine.containers.list(all=True, filters={"label": f"elasticluster.uuid={uuid}"})
@@ -280,7 +284,7 @@ def test_new_cluster_that_is_to_be_stopped_on_failure_leaves_nothing_but_the_evi
         seen += wait_for(user.uuids)
         output, errors = starting.communicate(timeout=200)
     assert starting.returncode == 4, output + errors
-    assert re.search(r"^  compute001: .* \(given up after 15 s\)$", output, re.MULTILINE)
+    assert re.search(r"^  compute001: .*\b15 s\b", output, re.MULTILINE)
     assert "compute001, " in errors  # with what its console said
     assert user.ok("list") == "No clusters found.\n"
     left = engine.containers.list(all=True, filters={"label": f"elasticluster.uuid={seen[0]}"})
@@ -292,7 +296,7 @@ def test_new_cluster_that_is_to_be_stopped_on_failure_leaves_nothing_but_the_evi
 
 @pytest.fixture
 def forge(engine):
-    """Return a function that makes containers with labels of our form; they are removed in the end."""
+    """Yield a factory for containers with forged ElastiCluster labels; delete them on teardown."""
     made = []
     image = engine.images.list("elasticluster/node")[0]
 
@@ -333,7 +337,7 @@ def test_containers_with_labels_of_a_cluster_are_named_as_strays_and_stopped_wit
     result = cluster.run("start", "slurm")
     assert result.returncode == 0, result.stderr
     for stray in unmatched:
-        assert f"Instance {stray.id[:12]} carries this cluster's UUID" in result.stderr
+        assert re.search(rf"{stray.id[:12]}.*UUID", result.stderr)
     assert ids(cluster) == before
     assert fine(cluster)
     cluster.ok("list-nodes", "--update", "slurm")

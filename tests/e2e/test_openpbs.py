@@ -1,7 +1,6 @@
-"""A real cluster of OpenPBS in containers, from its source on: one story, told in order.
+"""Builds and uses OpenPBS in containers. The tests run in order.
 
-It needs the archive of the release that the role ``pbspro`` has by default. The environment variable
-``ELASTICLUSTER_TEST_OPENPBS`` has its path.
+Set ``ELASTICLUSTER_TEST_OPENPBS`` to the source archive of the ``pbspro`` role's default release.
 """
 
 from __future__ import annotations
@@ -18,6 +17,7 @@ import yaml
 from docker import APIClient, DockerClient
 from tests.e2e.images import built
 from tests.e2e.own_playbook import wait_for
+from tests.e2e.progress import wait_for_drain
 from tests.e2e.test_members import addresses_taken
 
 from elasticluster.providers.docker.client import Engine
@@ -76,7 +76,7 @@ UNTIL_TOLD = "until test -e {0}; do sleep 0.2; done; hostname >{0}.ran"
 
 
 def image(client: APIClient) -> str:
-    """Return an image with the packages that OpenPBS needs, which are half of the time, and nothing of it."""
+    """Return an image with OpenPBS's dependencies preinstalled, which halves the setup time."""
     base = ensure(Engine(), "debian-13")
     own = yaml.safe_load((PLAYBOOKS / "roles/pbspro/vars/main.yml").read_text())["pbspro_build_packages"]
     recipe = WITH_PACKAGES.format(base=base, packages=" ".join([*PACKAGES, *own]))
@@ -85,7 +85,7 @@ def image(client: APIClient) -> str:
 
 @pytest.fixture(scope="module")
 def cluster(new_user: Any, engine: DockerClient) -> Iterator[Any]:
-    """Start a cluster whose nodes have nothing of OpenPBS."""
+    """Start a cluster that builds OpenPBS from source."""
     user = new_user("openpbs")
     user.configure(CONFIGURATION.format(archive=ARCHIVE, image=image(engine.api)))
     user.started = user.run("start", "openpbs", timeout=1800)
@@ -94,18 +94,18 @@ def cluster(new_user: Any, engine: DockerClient) -> Iterator[Any]:
 
 
 def ssh(user: Any, command: str, stdin: str = "") -> str:
-    """Run a shell command on the frontend; return what it printed."""
+    """Run a shell command on the frontend and return its stdout."""
     return user.ok("ssh", "openpbs", "--", command, stdin=stdin)
 
 
 def begin(user: Any, name: str, node: str) -> None:
-    """Submit a job that runs on a node until it is told to end, and wait until it runs."""
+    """Submit a job that runs until :func:`end` is called, and wait for it to start."""
     ssh(user, f"qsub -N {name} -j oe -o /dev/null -l select=host={node}", stdin=UNTIL_TOLD.format(name))
     wait_for(lambda: name in ssh(user, "qstat -r"))
 
 
 def end(user: Any, name: str) -> str:
-    """Let the job end; return the name of the node that it ran on."""
+    """Let a job finish and return the node it ran on."""
     ssh(user, f"touch {name}; timeout 30 sh -c 'until test -s {name}.ran; do sleep 0.2; done'")
     return ssh(user, f"cat {name}.ran").strip()
 
@@ -137,9 +137,7 @@ def test_node_joins_and_another_goes_while_jobs_run(cluster: Any) -> None:
     begin(cluster, "going", "compute002")
     command = ["remove-node", "--yes", "openpbs", "compute002"]
     shrinking = cluster.begin(*command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    for line in shrinking.stdout:
-        if "Waiting for job" in line:
-            break
+    wait_for_drain(shrinking, "compute002")
     assert workers(cluster) == {"compute001": "busy", "compute002": "offline", "compute003": "idle"}
     assert end(cluster, "going") == "compute002"
     shrinking.communicate(timeout=90)

@@ -1,9 +1,10 @@
-"""OrangeFS on virtual machines: its client is a part of the kernel, which containers share. One story."""
+"""OrangeFS, on virtual machines because its client is a kernel module. The tests run in order."""
 
 from __future__ import annotations
 
 import json
 import os
+import re
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -85,7 +86,7 @@ def test_client_reads_what_another_one_has_written(cluster: Any) -> None:
 def test_status_tells_how_full_it_is(cluster: Any) -> None:
     (system,) = json.loads(cluster.ok("status", "--json", "orangefs"))["systems"]
     assert (system["problems"], system["error"]) == ([], None)
-    assert system["notes"][0].startswith("OrangeFS has used ")
+    assert re.fullmatch(r"OrangeFS .*\d GB", system["notes"][0])
 
 
 def test_files_are_there_again_after_a_boot(cluster: Any) -> None:

@@ -1,4 +1,4 @@
-"""Where the software of a role comes from: its makers' repository, what the user names, or its source."""
+"""Roles install software from a vendor repository, user-supplied packages or source code."""
 
 from __future__ import annotations
 
@@ -106,7 +106,7 @@ def write_roles(folder: Path, url: str) -> None:
 
 
 def write_source(folder: Path) -> None:
-    """Publish a release of source code, and its checksum beside it."""
+    """Publish a source archive and its checksum file."""
     (folder / "Makefile").write_text(MAKEFILE)
     archive = folder / "built-1.0.tar.gz"
     with tarfile.open(archive, "w:gz") as packed:
@@ -116,7 +116,7 @@ def write_source(folder: Path) -> None:
 
 @pytest.fixture(scope="module")
 def cluster(new_user: Any, gateway: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
-    """Start nodes that have the package from different places, and one that is told of another key."""
+    """Start one node per package source, and one with the wrong signing key checksum."""
     made, given = (tmp_path_factory.mktemp(name) for name in ("made", "given"))
     repository(made, package(given, "greeter", "1.0"))
     file = package(given, "greeter", "2.0")

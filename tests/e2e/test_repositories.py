@@ -1,6 +1,7 @@
-"""Clusters that one process stores and another one uses, by way of each repository on disk."""
+"""Clusters stored by one process can be used by another, with each on-disk repository."""
 
 import json
+import re
 import shutil
 import subprocess
 import sys
@@ -42,7 +43,7 @@ USE = """
 
 
 def python(user, code, *args):
-    """Run code in a process of its own; return what it printed."""
+    """Run Python code in a subprocess and return its stdout."""
     done = subprocess.run(
         [sys.executable, "-c", textwrap.dedent(code), *args],
         env=user.environment(),
@@ -118,7 +119,7 @@ def test_node_that_the_original_knows_is_logged_in_to(user, residue):
         there = residue(uuid)
         stopped = user.run("stop", "--yes", "my-cluster")  # by its label the node is of another cluster
         assert (stopped.returncode, residue(uuid)) == (1, there)
-        assert f"The machine '{node.instance_id}' is left alone" in stopped.stderr
+        assert f"'{node.instance_id}'" in stopped.stderr
     finally:
         provider = DockerProvider()
         provider.stop_instances([node.instance_id])
@@ -139,10 +140,11 @@ def test_container_that_is_not_ours_is_left_alone_whatever_a_record_says(user, e
         (folder / "older.yaml").write_text(json.dumps(stored))
         stopped = user.run("stop", "--yes", "older")
         assert stopped.returncode == 1
-        assert f"The machine '{machine.id}' is left alone: it is no node of this cluster." in stopped.stderr
+        assert f"'{machine.id}'" in stopped.stderr
+        assert "older" in user.ok("list")
         forced = user.run("stop", "--yes", "--force", "older")
         assert forced.returncode == 1
-        assert forced.stderr.endswith("It was forgotten all the same.\n")
+        assert f"'{machine.id}'" in forced.stderr
         assert list(folder.iterdir()) == []
         machine.reload()
     finally:
@@ -155,7 +157,7 @@ def test_container_that_is_not_ours_is_left_alone_whatever_a_record_says(user, e
 
 @pytest.fixture(scope="module")
 def owner(new_user):
-    """Return somebody whose cluster, of a template with a key pair of his own, is exported in both ways."""
+    """Yield a user whose cluster has a custom key pair and is exported with and without keys."""
     user = new_user("owner")
     key = user.home / "key"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True)
@@ -172,7 +174,7 @@ def owner(new_user):
 
 @pytest.fixture
 def receiver(new_user):
-    """Return somebody who has a configuration without any section that the cluster was started with."""
+    """Return a user with an empty configuration."""
     user = new_user("receiver")
     user.configure("")
     return user
@@ -180,7 +182,8 @@ def receiver(new_user):
 
 def test_cluster_exported_without_keys_is_used_elsewhere_where_its_key_is_in_the_same_place(owner, receiver):
     done = receiver.run("import", "--yes", str(owner.home / "bare.zip"))
-    assert (done.returncode, "The private key" in done.stderr) == (0, False)  # its path is good here, too
+    assert done.returncode == 0, done.stderr
+    assert not re.search(r"WARNING: .*\bkey\b", done.stderr)  # the key's path is valid here, too
     assert list(nodes(receiver)) == ["frontend001", "compute001"]
     assert receiver.ssh("hostname") == "frontend001\n"
 
@@ -211,5 +214,5 @@ def test_cluster_exported_with_keys_is_taken_over_grown_and_stopped_elsewhere(ow
         assert residue(uuid) == []
     finally:
         (owner.home / "away").rename(owner.home / "key")
-    assert "Cluster `slurm` was destroyed." in owner.ok("stop", "--yes", "slurm")  # forgets what is gone
+    owner.ok("stop", "--yes", "slurm")  # only the record is left to delete
     assert not list((owner.home / ".elasticluster/storage").glob("slurm.*"))

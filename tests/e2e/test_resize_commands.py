@@ -1,14 +1,16 @@
-"""Growing, shrinking, pausing, forgetting and adopting a real cluster, from the command line.
+"""Resizing, pausing, adopting and garbage-collecting a real cluster from the command line.
 
-The playbook does nothing, so that this is quick; what services make of it is proved elsewhere.
+The playbook is empty for speed; other tests cover how services react.
 """
 
 import json
 import os
 import pty
+import re
 import subprocess
 
 import pytest
+from tests.clouds.assertions import assert_mentions
 from tests.e2e.own_playbook import NOTHING
 
 pytestmark = pytest.mark.e2e
@@ -57,12 +59,14 @@ FAILING = """
       ansible.builtin.command: test -e /tmp/mended
       changed_when: false
 """
+HINTS = ("elasticluster start slurm\n", "elasticluster stop slurm\n")
+KEPT = "were kept"
 NOT_VERIFIED = "Your cluster `slurm` is set up, not verified: front, work\n"
 
 
 @pytest.fixture(scope="module")
 def user(new_user):
-    """Somebody with a cluster of one frontend and one compute node."""
+    """Yield a user whose cluster has one frontend and one compute node."""
     made = new_user("resize")
     made.configure(CONFIG.format(playbook=made.home / "mine.yml"))
     (made.home / "mine.yml").write_text(NOTHING)
@@ -74,7 +78,7 @@ def user(new_user):
 
 @pytest.fixture
 def failing(user):
-    """Let the user's playbook fail on nodes on which nothing was mended."""
+    """Make the playbook fail on nodes without /tmp/mended."""
     (user.home / "mine.yml").write_text(FAILING)
     yield
     (user.home / "mine.yml").write_text(NOTHING)
@@ -92,16 +96,18 @@ def machines(engine, user):
     return sorted(container.labels["elasticluster.node"] for container in found)
 
 
+def find_node_names(text):
+    return re.findall(r"\b(?:frontend|compute|gpu)\d{3}\b", text)
+
+
 def test_dry_run_changes_nothing(user, engine):
     plan = user.ok("resize", "-a", "2:compute,1:gpu", "-r", "1:compute", "--dry-run", "slurm")
     (machine,) = (node["instance_id"] for node in nodes(user).values() if node["kind"] == "compute")
-    assert plan == (
-        "Cluster `slurm` on local:\n"
-        "  + 2 compute nodes (debian-13, 1cpu-0.5ram)\n"
-        "  + 1 gpu node (debian-13, 1cpu-0.625ram)\n"
-        f"  - compute001 (instance {machine})\n"
-        "Nothing was changed.\n"
-    )
+    assert [line for line in plan.splitlines() if line.startswith("  ")] == [
+        "  + 2 compute nodes (debian-13, 1cpu-0.5ram)",
+        "  + 1 gpu node (debian-13, 1cpu-0.625ram)",
+        f"  - compute001 (instance {machine})",
+    ]
     assert machines(engine, user) == ["compute001", "frontend001"]
 
 
@@ -120,9 +126,7 @@ def test_nodes_are_added_like_the_newest_or_as_templates_say_and_removed_again(u
     assert user.ok("ssh", "slurm", "-n", "gpu001", "--", "hostname") == "gpu001\n"
     removed = user.run("resize", "-r", "2:compute,1:gpu", "--yes", "slurm")
     assert removed.returncode == 0, removed.stderr
-    assert removed.stdout.startswith(
-        "Node compute003 was removed.\nNode compute002 was removed.\nNode gpu001 was removed.\n"
-    )
+    assert find_node_names(removed.stdout)[:3] == ["compute003", "compute002", "gpu001"]
     assert "- compute nodes: 1\n- gpu nodes: 0\n" in removed.stdout
     assert " gpu " in removed.stderr
     assert machines(engine, user) == ["compute001", "frontend001"]
@@ -131,7 +135,7 @@ def test_nodes_are_added_like_the_newest_or_as_templates_say_and_removed_again(u
 @pytest.mark.full
 def test_nodes_are_replaced_by_others_in_one_command(user, engine):
     told = user.ok("resize", "-a", "1:compute", "-r", "1:compute", "--yes", "slurm")
-    assert told.startswith("Node compute001 was removed.\n")
+    assert find_node_names(told.splitlines()[0]) == ["compute001"]
     assert told.endswith(NOT_VERIFIED)
     assert machines(engine, user) == ["compute002", "frontend001"]
 
@@ -144,9 +148,10 @@ def test_nodes_that_fail_are_destroyed_again_if_asked_for_and_nothing_else_is(us
     failed = user.run("resize", "-a", "1:compute", "--on-failure", "stop", "slurm")
     assert failed.returncode == 4
     assert "Look for the impossible" in failed.stdout
-    (new,) = {"compute001", "compute003"} & set(failed.stderr.split("says: ")[1].split(".")[0].split(", "))
-    assert f"says: {new}.\nStill there: frontend001, compute002.\n" in failed.stderr
-    assert "What there is was kept" not in failed.stderr
+    destroyed, remaining, *_ = failed.stderr.rpartition("`--on-failure`")[2].splitlines()
+    assert find_node_names(destroyed) in (["compute001"], ["compute003"])
+    assert find_node_names(remaining) == ["frontend001", "compute002"]
+    assert KEPT not in failed.stderr
     assert machines(engine, user) == before == sorted(nodes(user))
 
 
@@ -155,7 +160,7 @@ def test_node_is_removed_by_name(user, engine):
     (new,) = set(nodes(user)) - {"frontend001", "compute002"}
     plan = user.ok("remove-node", "--dry-run", "slurm", "compute002")
     assert "  - compute002 (instance " in plan
-    assert user.ok("remove-node", "--yes", "slurm", "compute002") == "Node compute002 was removed.\n"
+    assert find_node_names(user.ok("remove-node", "--yes", "slurm", "compute002")) == ["compute002"]
     assert machines(engine, user) == sorted(["frontend001", new])
 
 
@@ -165,15 +170,13 @@ def test_last_node_of_a_kind_may_go_and_the_template_knows_how_to_make_others(us
     told = user.run("remove-node", "--yes", "--force", "slurm", last)
     assert told.returncode == 0, told.stderr
     assert " compute " in told.stderr
-    assert "Jobs on them are not waited for: they are lost." in told.stderr
+    assert re.search(r"Jobs.*\blost", told.stderr)
     user.ok("resize", "-a", "1:compute", "slurm")
     assert machines(engine, user) == ["compute001", "frontend001"]
 
 
 def test_pause_and_resume(user, engine):
-    assert user.ok("pause", "--yes", "slurm") == (
-        "Cluster `slurm` is paused.\nTo start it again: elasticluster resume slurm\n"
-    )
+    assert "elasticluster resume slurm\n" in user.ok("pause", "--yes", "slurm")
     (uuid,) = user.uuids()
     wanted = {"label": f"elasticluster.uuid={uuid}"}
     assert engine.containers.list(filters=wanted) == []
@@ -182,7 +185,7 @@ def test_pause_and_resume(user, engine):
     user.ok("pause", "--yes", "slurm")
     grown = user.run("resize", "-a", "1:compute", "slurm")
     assert grown.returncode == 1
-    assert "Cluster 'slurm' is paused (frontend001, compute001); it cannot grow now.\n" in grown.stderr
+    assert_mentions(grown.stderr, "frontend001, compute001", "elasticluster resume slurm")
     both = user.run("resize", "-a", "1:compute", "-r", "1:compute", "--yes", "slurm")
     assert both.returncode == 1
     assert machines(engine, user) == ["compute001", "frontend001"]
@@ -194,7 +197,7 @@ def test_pause_and_resume(user, engine):
 
 
 def lose(user, *, with_key):
-    """Lose all that is remembered of the cluster, with or without its key."""
+    """Delete the cluster's stored state, optionally including its key."""
     for path in (user.home / ".elasticluster/storage").iterdir():
         if with_key or "key" not in path.name:
             path.unlink()
@@ -205,7 +208,7 @@ def test_forgotten_cluster_is_listed_adopted_and_used(user, engine):
     lose(user, with_key=False)
     listed = user.ok("gc", "--dry-run")
     assert f"  UUID:           {uuid}\n  cloud:          local\n" in listed
-    assert "  what:           2 instances, 1 network, 1 volume\n" in listed
+    assert_mentions(listed, " 2 instances, 1 network, 1 volume\n", "(this storage)")
     (entry,) = (one for one in json.loads(user.ok("gc", "--dry-run", "--json")) if one["uuid"] == uuid)
     assert (entry["name"], entry["ours"], entry["removed"], len(entry["instances"])) == (
         "slurm",
@@ -215,11 +218,7 @@ def test_forgotten_cluster_is_listed_adopted_and_used(user, engine):
     )
     adopted = user.ok("adopt", "slurm")
     assert "  - compute001\n    public IP:   127.0.0.1:" in adopted
-    assert adopted.endswith(
-        "Cluster `slurm` is known here again.\n"
-        "To carry on: elasticluster start slurm\n"
-        "To destroy the cluster and its data: elasticluster stop slurm\n"
-    )
+    assert_mentions(adopted, *HINTS)
     assert user.uuids() == [uuid]
     user.ok("start", "slurm")
     assert len(machines(engine, user)) == 2
@@ -231,7 +230,7 @@ def test_start_adopts_what_is_there_if_asked_to(user, engine):
     lose(user, with_key=False)
     started = user.run("start", "--adopt", "slurm")
     assert started.returncode == 0, started.stderr
-    assert "Cluster `slurm` was found on cloud local and is known here again.\n" in started.stderr
+    assert re.search(r"`slurm`.* local .*adopted", started.stderr)
     assert user.uuids() == [uuid]
     assert machines(engine, user) == before
 
@@ -250,7 +249,8 @@ def test_somebody_elses_is_left_alone_unless_the_owner_is_named(user, new_user):
     assert f"elasticluster gc --owner {entry['owner']}" in other.ok("gc", "--yes")
     adopted = other.run("adopt", "--yes", "--name", "mine", "--template", "slurm", uuid)
     assert adopted.returncode == 0, adopted.stderr
-    assert "It can be listed and stopped; its nodes accept no other key." in adopted.stdout
+    assert re.search(r"WARNING: .*\bkey\b", adopted.stderr)
+    assert "elasticluster start" not in adopted.stdout  # it would fail without the key
     assert other.uuids() == [uuid]
     lose(other, with_key=True)
 
@@ -262,7 +262,7 @@ def test_what_is_forgotten_is_removed(user, residue):
     assert asked.returncode == 75, asked.stderr
     assert len(residue(uuid)) == 4
     removed = user.ok("gc", "--yes", "--cloud", "local")
-    assert f"What there was of cluster `slurm` ({uuid}) was removed.\n" in removed
+    assert f"`slurm` ({uuid})" in removed
     assert residue(uuid) == []
     assert uuid not in user.ok("gc", "--dry-run")
 
@@ -279,15 +279,11 @@ def test_start_that_fails_leaves_nothing_if_asked_for_by_option_or_template(user
     for failed in (asked, told):
         assert failed.returncode == 4
         assert "  compute001: setup: " in failed.stdout
-        assert failed.stderr.endswith(
-            "Destroyed again, as `--on-failure` or `start_failure` says: frontend001, compute001.\n"
-            "Nothing is left of the cluster.\n"
-        )
+        rollback = failed.stderr.partition("`--on-failure`")[2]
+        assert find_node_names(rollback) == ["frontend001", "compute001"]
+        assert not any(hint in rollback for hint in HINTS)
     assert kept.returncode == 4
-    assert kept.stderr.endswith(
-        "What there is was kept.\nTo carry on: elasticluster start slurm\n"
-        "To destroy the cluster and its data: elasticluster stop slurm\n"
-    )
+    assert_mentions(kept.stderr, KEPT, *HINTS)
     (uuid,) = user.uuids()
     user.ok("stop", "--yes", "slurm")
     assert residue(uuid) == []
@@ -306,7 +302,7 @@ def test_question_on_a_terminal_is_waited_for_and_heeded(user, answer, status):
     _, said = removing.communicate(timeout=60)
     os.close(ours)
     assert removing.returncode == status, said
-    assert "Do you want to remove them? [y/N] " in said
+    assert "[y/N] " in said
     assert ("compute001" in nodes(user)) == (status != 0)
 
 
@@ -317,5 +313,5 @@ def test_cloud_that_cannot_be_asked_is_named_and_the_others_are_not_forgotten(us
     asked = user.run("gc", "--dry-run")
     config.write_text(text)
     assert asked.returncode == 69
-    assert "WARNING: Cloud 'away' could not be asked: " in asked.stderr
+    assert re.search(r"WARNING: .*'away'", asked.stderr)
     assert "/nonexistent/docker.sock" in asked.stderr

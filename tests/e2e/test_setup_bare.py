@@ -1,4 +1,4 @@
-"""A base image with nothing but an SSH server becomes a cluster all the same, as the documents show."""
+"""The documented Slurm setup works on an image that has only an SSH server."""
 
 from __future__ import annotations
 
@@ -114,7 +114,7 @@ def test_setup_of_some_nodes_is_no_proof_for_all(bare: Any) -> None:
 
 
 def changed(user: Any) -> list[int]:
-    """Run a setup; return how many steps changed something on compute001, compute002 and frontend001."""
+    """Run setup; return the changed task counts for compute001, compute002 and frontend001."""
     again = user.run("setup", "-v", "bare")
     assert again.returncode == 0, again.stderr
     return [int(count) for count in re.findall(r"changed=(\d+)", again.stdout + again.stderr)]

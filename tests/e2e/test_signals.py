@@ -1,4 +1,4 @@
-"""Real signals to real commands: what is said, what is on disk, and how it goes on."""
+"""Output, stored state and recovery after a command receives a signal."""
 
 import os
 import pty
@@ -18,7 +18,7 @@ SOON = 15  # seconds that the children of a command that has ended may take to b
 
 @pytest.fixture
 def user(new_user):
-    """Somebody whose playbook never ends, and whose cluster is stopped in the end."""
+    """Yield a user whose playbook hangs; destroy the cluster on teardown."""
     made = new_user("signals")
     write(made, WAITING)
     yield made
@@ -27,7 +27,7 @@ def user(new_user):
 
 
 class Begun:
-    """A command that has been begun, read up to a line of its progress."""
+    """A background command whose progress output can be awaited."""
 
     def __init__(self, user, *words, **popen):
         self.heard = ""
@@ -36,7 +36,7 @@ class Begun:
         )
 
     def hear(self, line):
-        """Wait until a line is said."""
+        """Read stderr until `line` appears."""
         for said in self.process.stderr:
             self.heard += said
             if line in said:
@@ -44,13 +44,13 @@ class Begun:
         raise AssertionError(f"it has never said {line!r}, but: {self.heard}")
 
     def end(self, timeout=60):
-        """Return the exit status, and everything that was said."""
+        """Wait for the command to exit; return its status and complete stderr."""
         _, said = self.process.communicate(timeout=timeout)
         return self.process.returncode, self.heard + said
 
 
 def heed_signals():
-    """A test run in the background ignores Ctrl-C, and what it starts would, too."""
+    """Restore default signal handling: a backgrounded test run passes on an ignored SIGINT."""
     for number in (signal.SIGINT, signal.SIGHUP, signal.SIGTERM):
         signal.signal(number, signal.SIG_DFL)
 
@@ -161,7 +161,7 @@ def test_interrupt_on_a_terminal_leaves_the_cursor_on(user, residue):
 
 
 def begin_on_terminal(user):
-    """Begin a start on a terminal of its own; return it and the terminal's other end."""
+    """Run `start` on a pseudo-terminal; return the process and the master descriptor."""
     ours, theirs = pty.openpty()
     command = [sys.executable, "-m", "elasticluster", "start", "slurm"]
     started = subprocess.Popen(

@@ -71,7 +71,7 @@ GREEDY = "import time; memory = bytearray(b'x') * (300 << 20); time.sleep(60)"
 
 @pytest.fixture(scope="module", params=BASES)
 def cluster(new_user: Any, engine: DockerClient, request: pytest.FixtureRequest) -> Iterator[Any]:
-    """Start a cluster with two kinds of workers and a submit host, which `ssh` goes to."""
+    """Start a cluster with two kinds of workers and a submit host as the login node."""
     user = new_user("features")
     configure(user, request.param(engine.api), setup=SETUP, cluster=NODES_OF_KINDS)
     user.started = user.run("start", "-v", "slurm", timeout=1200)
@@ -223,7 +223,7 @@ NUMBER = "cut -d'|' -f2 /var/lib/slurm/slurmctld/clustername"
 
 @pytest.fixture(scope="module")
 def plain(new_user: Any, engine: DockerClient) -> Iterator[Any]:
-    """Start a cluster without accounting, of a base that has the packages, and a job in it."""
+    """Start a cluster without accounting and run a long job on it."""
     user = new_user("plain")
     user.base = slurm_image(engine.api)
     configure(user, user.base, setup=PLAIN, cluster="compute_nodes=1")
@@ -237,7 +237,7 @@ def plain(new_user: Any, engine: DockerClient) -> Iterator[Any]:
 
 
 def set_up(user: Any, setup: str) -> Any:
-    """Set the cluster up with other variables."""
+    """Rerun setup with different variables."""
     configure(user, user.base, setup=setup, cluster="compute_nodes=1")
     return user.run("setup", "slurm")
 
@@ -246,16 +246,16 @@ def set_up(user: Any, setup: str) -> Any:
 @pytest.mark.parametrize(
     ("variable", "why"),
     [
-        ("slurm_cluster_name=other", "the cluster is called 'elasticluster' in Slurm since its first start"),
-        ("slurm_partition=other", "jobs would be lost with their partition: partition main with job {job};"),
+        ("slurm_cluster_name=other", "'elasticluster'.*'other'"),
+        ("slurm_partition=other", r"partition main\b.*job {job}\b"),
     ],
 )
 def test_change_that_would_end_jobs_or_the_controller_is_refused(plain: Any, variable: str, why: str) -> None:
     look = "cat /etc/slurm/slurm.conf; squeue --noheader --states=R --format=%i"
     before = plain.ssh(look)
     refused = set_up(plain, f"{PLAIN}global_var_{variable}\n")
-    assert refused.returncode != 0
-    assert why.format(job=plain.job) in refused.stderr
+    assert refused.returncode == 4
+    assert re.search(why.format(job=plain.job), refused.stderr)
     assert plain.ssh(look) == before
 
 

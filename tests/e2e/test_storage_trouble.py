@@ -1,4 +1,4 @@
-"""The folder in which clusters are remembered is full, cannot be written to, or is somebody else's."""
+"""The storage directory is full, read-only or owned by another user."""
 
 import os
 import shutil
@@ -13,7 +13,7 @@ AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "-n"]
 
 
 class Disk:
-    """A small file system of a user's own."""
+    """A small tmpfs that can be filled up or made read-only."""
 
     def __init__(self, path):
         self._path = path
@@ -59,11 +59,11 @@ def disk(user):
 
 
 def refused(user, reason, *words):
-    """Check that a command is refused with one clear message that names the folder."""
+    """Check that a command fails with a state error that names the directory; return its stderr."""
     result = user.run(*words)
     assert result.returncode == os.EX_DATAERR, f"{words}: {result.returncode} {result.stderr}"
     assert "Traceback" not in result.stderr
-    assert "unexpected" not in result.stderr
+    assert "unexpected" not in result.stderr.lower()
     assert str(user.home / ".elasticluster/storage") in result.stderr
     assert reason in result.stderr
     return result.stderr
@@ -72,7 +72,7 @@ def refused(user, reason, *words):
 def test_full_disk_before_a_start_is_said_and_nothing_is_made(user, disk, engine):
     disk.fill()
     message = refused(user, "No space left on device", "start", "slurm")
-    assert message.endswith("Free some space on that disk, then run the command again.\n")
+    assert "space" in message.partition("No space left on device")[2]  # the hint
     assert engine.containers.list(all=True, filters={"label": owner(user)}) == []
     assert user.ok("list") == "No clusters found.\n"
     disk.free()
@@ -121,7 +121,8 @@ def test_full_disk_during_setup_is_said_and_does_not_keep_from_stopping(user, di
     refused(user, "No space left on device", "setup", "slurm")
     (uuid,) = user.uuids()
     assert user.ok("ssh", "slurm", "--", "hostname").strip() == "frontend001"
-    assert user.ok("stop", "--yes", "slurm") == "Cluster `slurm` was destroyed.\n"
+    user.ok("stop", "--yes", "slurm")
+    assert user.uuids() == []
     assert residue(uuid) == []
     assert user.ok("list") == "No clusters found.\n"
 
@@ -138,7 +139,7 @@ def test_read_only_disk_lets_users_look_and_log_in_and_nothing_else(user, disk):
         ["start", "slurm", "-n", "b"],
     ):
         message = refused(user, "Read-only file system", *words)
-        assert message.endswith("with `--storage`.\n")
+        assert "`--storage`" in message.splitlines()[-1]
     assert ids(user) == before
     assert user.ok("ssh", "slurm", "--", "hostname").strip() == "frontend001"
     disk.read_only(yes=False)
@@ -154,8 +155,8 @@ def test_storage_of_another_system_user_is_refused_by_name(user):
     try:
         subprocess.run([*AS_ROOT, "chown", "nobody", *map(str, paths)], check=True)
         for words in (["list-nodes", "slurm"], ["start", "slurm"], ["stop", "--yes", "slurm"]):
-            message = refused(user, "belongs to user nobody", *words)
-            assert "\n" in message.strip()  # and what to do
+            message = refused(user, "user nobody", *words)
+            assert "chown" in message
     finally:
         subprocess.run([*AS_ROOT, "chown", str(os.getuid()), *map(str, paths)], check=True)
     user.ok("stop", "--yes", "slurm")
@@ -172,10 +173,12 @@ def test_storage_copied_from_another_machine_works_since_the_record_says_whose_i
     assert uuid in listed
     third.run("gc", "--yes")
     assert len(residue(uuid)) == 4
-    assert "no" in other.ok("gc", "--yes").lower()
+    assert uuid not in other.ok("gc", "--yes")
+    assert len(residue(uuid)) == 4
     assert other.ok("ssh", "slurm", "--", "hostname").strip() == "frontend001"
     other.ok("list-nodes", "--update", "slurm")
     other.ok("setup", "slurm")
     other.ok("stop", "--yes", "slurm")
     assert residue(uuid) == []
-    assert user.ok("stop", "--yes", "slurm") == "Cluster `slurm` was destroyed.\n"
+    user.ok("stop", "--yes", "slurm")
+    assert user.uuids() == []

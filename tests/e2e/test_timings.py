@@ -1,4 +1,4 @@
-"""Where the time of a real start went, as `list-nodes --timings` tells it."""
+"""`list-nodes --timings` after a real start."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""Nodes know each other: by SSH through the cluster's authority, by name through the frontend. One story."""
+"""SSH certificate trust and name resolution between nodes. The tests run in order."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ LOOK = 'sudo sh -c \'cat /proc/[0-9]*/cmdline | tr "\\0" " "\' >>/var/tmp/seen; 
 
 @pytest.fixture(scope="module", params=RELEASES)
 def cluster(new_user: Any, engine: DockerClient, request: pytest.FixtureRequest) -> Iterator[Any]:
-    """Start a cluster whose names come from the frontend, of a base that has Slurm's packages."""
+    """Start a Slurm cluster that uses the frontend as its DNS resolver."""
     user = new_user(request.param)
     setup = SETUP.format(home=user.home)
     base = slurm_image(engine.api, request.param)
@@ -63,7 +63,7 @@ def on(user: Any, node: str, command: str) -> str:
 
 
 def fails(user: Any, node: str, command: str) -> str:
-    """Run a command that must fail; return what it said."""
+    """Run a command that must fail and return its output."""
     done = user.run("ssh", "slurm", "-n", node, "--", command)
     assert done.returncode != 0, done.stdout
     return done.stdout + done.stderr
@@ -74,7 +74,7 @@ def addresses(user: Any) -> dict[str, str]:
 
 
 def get_around(user: Any) -> None:
-    """Go from every node to every node, by name and by address."""
+    """Check SSH between every pair of nodes, by name and by address."""
     known = addresses(user)
     loop = f"for place in {' '.join([*known, *known.values()])}; do {STRICT} $place hostname; done"
     for start in known:
@@ -82,7 +82,7 @@ def get_around(user: Any) -> None:
 
 
 def set_up_again(user: Any, *options: str) -> tuple[dict[str, str], str]:
-    """Run setup; return how many steps changed something on each node, and all that was printed."""
+    """Run setup; return the changed task count per node and the output."""
     done = user.run("setup", "-v", *options, "slurm")
     assert done.returncode == 0, done.stdout + done.stderr
     said = done.stdout + done.stderr
@@ -94,7 +94,7 @@ def look_up(user: Any, node: str, name: str) -> str:
 
 
 def secrets(user: Any) -> dict[str, str]:
-    """Return a line of each secret, one from its middle: keys begin and end alike."""
+    """Return the middle line of each secret, since keys share their first and last lines."""
     (path,) = (user.home / ".elasticluster/storage").glob("*.json")
     found = json.loads(path.read_text())["cluster"]["secrets"]
     assert {*ALWAYS} <= found.keys()
@@ -202,7 +202,7 @@ def test_second_setup_changes_nothing_and_shows_no_secret(cluster: Any) -> None:
 
 
 def watch(seen: set[str], done: threading.Event) -> None:
-    """Note the command lines of all programs on this computer."""
+    """Collect the command lines of all local processes until `done` is set."""
     while not done.wait(0.05):
         for process in Path("/proc").iterdir():
             with contextlib.suppress(OSError):  # it has ended, or is none
@@ -263,7 +263,7 @@ def test_setup_stops_where_sshd_could_not_read_its_configuration(cluster: Any) -
     )
     said = cluster.run("setup", "slurm")
     assert said.returncode != 0
-    assert "Let nodes trust each other by SSH': /usr/sbin/sshd: " in said.stdout
+    assert re.search(r"compute002: setup: .*: /usr/sbin/sshd: ", said.stdout)
     assert "Badly formatted port number" in said.stdout
     on(cluster, "compute002", "sudo mv /root/sshd_config /etc/ssh/")
 

@@ -1,4 +1,4 @@
-"""Twenty Slurm nodes on this computer, of which one never comes up: nineteen work, and that one is named."""
+"""A twenty-node Slurm cluster in which one node never boots."""
 
 import re
 import sys
@@ -56,9 +56,6 @@ def test_one_of_twenty_is_one_too_few_where_no_minimum_is_given(user, engine):
     with Frozen(engine, user, BROKEN):
         result = user.run("start", "slurm", "--no-setup", timeout=600)
     assert result.returncode == 4, result.stdout[-3000:] + result.stderr[-3000:]
-    assert (
-        f"  {WORKERS - 1} of {WORKERS} compute nodes are usable, at least {WORKERS} are needed\n"
-        in result.stdout
-    )
+    assert re.search(rf"^  {WORKERS - 1}\D+{WORKERS} compute\D+{WORKERS}\b", result.stdout, re.MULTILINE)
     assert re.findall(r"^  (compute\d+): ", result.stdout, re.MULTILINE) == [BROKEN]
     assert set(nodes(user)) == before

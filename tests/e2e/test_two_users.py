@@ -1,4 +1,4 @@
-"""Two people who know nothing of each other, on one engine, with clusters of the same name."""
+"""Two independent users run clusters with the same name on one engine."""
 
 import pytest
 from tests.e2e.own_playbook import write

@@ -1,4 +1,4 @@
-"""Killed at any call about a volume, a program leaves one volume, or none if it was to be removed."""
+"""A process killed during any volume operation never duplicates or leaks the volume."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ def test_volume_is_there_once_wherever_a_program_was_killed(
         (machine,) = Orders(cloud, tmp_path).new(names=("worker001",)).bring_up(provider)
 
         def run(verb: str, point: str = "") -> list[str]:
-            """Run the program, killed at a point if there is one; return the moments that it came through."""
+            """Run the program, killing it at `point` if given; return the points it reached."""
             log.unlink(missing_ok=True)
             words = [str(log), point, verb, provider_name, json.dumps(keys(cloud)), machine.id]
             done = subprocess.run(

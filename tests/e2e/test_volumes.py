@@ -1,4 +1,4 @@
-"""Data that outlives clusters, in containers: written by one, read by the next, removed by its name."""
+"""Persistent volumes on Docker: written by one cluster, read by the next, then deleted."""
 
 from __future__ import annotations
 

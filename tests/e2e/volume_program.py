@@ -1,4 +1,4 @@
-"""Uses a volume as the engine does, and dies on the way if told so: see ``kill_points.py``.
+"""Performs the engine's volume operations under the observer from ``kill_points.py``.
 
 ``python volume_program.py LOG POINT use|remove PROVIDER KEYS MACHINE``
 """

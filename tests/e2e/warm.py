@@ -1,7 +1,7 @@
-"""Commands in processes that have their imports behind them: each is a fork of one that has.
+"""A fork server that runs commands without paying for imports each time.
 
-``python -m tests.e2e.warm CLOUD`` reads requests, one JSON object a line, and answers each with the exit
-status of the fork that did it (negative: the signal that killed it).
+``python -m tests.e2e.warm CLOUD`` reads one JSON request per line and replies with the child's exit
+status, or the negated signal number if it was killed.
 """
 
 from __future__ import annotations
@@ -33,11 +33,7 @@ ROOT = Path(__file__).parents[2]
 
 
 class Warm:
-    """The process that forks; one command at a time.
-
-    Args:
-        cloud: name of the provider that commands use.
-    """
+    """A fork server for the provider named `cloud`. Runs one command at a time."""
 
     def __init__(self, cloud: str) -> None:
         self._cloud = cloud
@@ -57,14 +53,7 @@ class Warm:
     def run(
         self, words: tuple[str, ...], environment: Mapping[str, str], *watched: str
     ) -> subprocess.CompletedProcess[str]:
-        """Run a command to its end.
-
-        Args:
-            words: its arguments.
-            environment: its environment.
-            *watched: path of the log and name of the moment of death, as for ``kill_points.py``; none: nobody
-                looks.
-        """
+        """Run a command, under the observer if `watched` gives a log path and a kill point."""
         folder = Path(environment["HOME"])
         files = {name: folder / f"{name}-{threading.get_ident()}" for name in ("stdout", "stderr")}
         request = {
@@ -85,7 +74,7 @@ class Warm:
 
 @contextmanager
 def several(cloud: str, count: int) -> Iterator[Callable[..., subprocess.CompletedProcess[str]]]:
-    """Return what runs commands as :meth:`Warm.run` does, so many at a time, from any thread."""
+    """Yield a thread-safe :meth:`Warm.run` backed by a pool of `count` servers."""
     free: queue.SimpleQueue[Warm] = queue.SimpleQueue()
 
     def run(
@@ -104,7 +93,7 @@ def several(cloud: str, count: int) -> Iterator[Callable[..., subprocess.Complet
 
 
 def _serve(cloud: str) -> dict[str, Any] | None:
-    """Fork for each request; return it in the fork, and None at the end."""
+    """Fork for each request. Return the request in the child, and None in the parent at EOF."""
     _import_everything(cloud)
     gc.collect()
     gc.freeze()  # a fork's collections would look at all of it again, and copy its pages
@@ -118,7 +107,7 @@ def _serve(cloud: str) -> dict[str, Any] | None:
 
 
 def _import_everything(cloud: str) -> None:
-    """Import what a command on a cloud imports while it runs."""
+    """Preload the modules that commands import lazily."""
     import paramiko  # noqa: F401
     import rich.console  # noqa: F401
     import voluptuous  # noqa: F401
@@ -173,11 +162,11 @@ _SDKS = {
     "google": _use_google_auth,
     "openstack": _use_openstacksdk,
 }
-"""What makes a client of a cloud, without a word to it: the rest is imported only then."""
+"""Functions that trigger each SDK's lazy imports without contacting a cloud."""
 
 
 def _become(request: dict[str, Any]) -> None:
-    """Be a command, in the fork."""
+    """Run the requested command in the child."""
 
     os.environ.clear()
     os.environ.update(request["environment"])
@@ -198,12 +187,12 @@ def _become(request: dict[str, Any]) -> None:
 
 
 _STATUS: list[int] = []
-"""Of a fork, the status that it ends with."""
+"""The exit status in a child; empty in the parent."""
 
 
 @atexit.register  # early, so it is called after what a command registers
 def _vanish() -> None:
-    """End a fork without taking its modules apart: that would copy them all."""
+    """Exit a child without interpreter teardown, which would copy all its shared pages."""
     if _STATUS:
         sys.stdout.flush()
         sys.stderr.flush()

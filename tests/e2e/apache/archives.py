@@ -1,7 +1,7 @@
-"""Archives in the form of Apache's releases, with the real classes of Hadoop and Spark.
+"""Builds archives laid out like Apache's releases from the real Hadoop and Spark jars.
 
-The classes come from Maven Central and from the Python package index. They are fetched once, and kept in
-``.cache`` of the checkout. ``python tests/e2e/apache/archives.py [hadoop] [spark]`` prints where they are.
+The jars come from Maven Central and PyPI and are cached in the checkout's ``.cache`` directory.
+``python tests/e2e/apache/archives.py [hadoop] [spark]`` prints the archive paths.
 """
 
 from __future__ import annotations
@@ -58,12 +58,12 @@ def hadoop() -> Path:
 
 
 def spark() -> Path:
-    """Return an archive like ``spark-VERSION-bin-hadoop3.tgz``, without what few programs need."""
+    """Return an archive like ``spark-VERSION-bin-hadoop3.tgz``, without rarely used libraries."""
     return _made(f"spark-{SPARK}-bin-hadoop3.tgz", _fill_spark)
 
 
 def _made(name: str, fill: Callable[[Path], None]) -> Path:
-    """Return the archive of that name; it is made if it is not there, or older than what it is made by."""
+    """Return a cached archive, rebuilding it if it is missing or older than its sources."""
     archive = CACHE / name
     CACHE.mkdir(parents=True, exist_ok=True)
     with (CACHE / f".{name}.lock").open("w") as lock:  # several processes run tests
@@ -100,7 +100,7 @@ def _fill_hadoop(release: Path) -> None:
 
 
 def _fill_spark(release: Path) -> None:
-    """Take what the package ``pyspark`` has: a whole release, but for the folder of its Python part."""
+    """Rearrange the ``pyspark`` source package, which contains all of Spark, into the release layout."""
     with tempfile.TemporaryDirectory(dir=release.parent) as folder:
         options = ["--quiet", "--no-deps", "--no-binary=:all:", f"--dest={folder}"]
         subprocess.run([sys.executable, "-m", "pip", "download", *options, f"pyspark=={SPARK}"], check=True)
