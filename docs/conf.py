@@ -1,7 +1,7 @@
-"""How Sphinx builds the manual: ``sphinx-build -c docs . build/site``.
+"""Sphinx configuration: ``sphinx-build -c docs . build/site``.
 
-The source folder is the whole checkout, so that files that people read there (HACKING.md, the READMEs of
-roles and examples) are pages of the site as they are, and links between them hold in both places.
+The source directory is the whole checkout, so relative links to role and example READMEs work both in the
+repository and on the site.
 """
 
 from importlib.metadata import version as version_of
@@ -18,7 +18,7 @@ root_doc = "docs/index"
 include_patterns = [
     "docs/**",
     "CHANGELOG.md",
-    "HACKING.md",
+    "CONTRIBUTING.md",
     "examples/*/README.md",
     "src/elasticluster/playbooks/roles/*/README.md",
 ]
@@ -29,22 +29,21 @@ myst_heading_anchors = 4
 autodoc_member_order = "bysource"
 autodoc_typehints_format = "short"
 python_use_unqualified_type_names = True
-suppress_warnings = ["ref.python"]  # `type[…]` in a signature is taken for an attribute called type
+suppress_warnings = ["ref.python"]  # `type[…]` in a signature is mistaken for an attribute called type
 
 html_theme = "furo"
 html_title = f"ElastiCluster {version}"
-html_additional_pages = {"index": "to-the-manual.html"}  # a server's first page is the one called index.html
+html_additional_pages = {"index": "to-the-manual.html"}  # redirect from the site root
 html_copy_source = False
 html_show_sphinx = False
 
 
 def setup(app: Sphinx) -> None:
-    """Let Sphinx read our docstrings as they are meant."""
     app.connect("autodoc-process-docstring", protect_properties, priority=100)
 
 
 def protect_properties(_app: Sphinx, what: str, *args: Any) -> None:
-    """Put an empty comment first: Napoleon would take what is before a colon there for a type."""
+    """Prepend an empty comment, so that Napoleon does not parse text before a colon as a type."""
     if what in {"attribute", "data", "property"}:
         lines: list[str] = args[-1]
         lines[:0] = ["..", ""]

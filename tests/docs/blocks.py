@@ -1,25 +1,24 @@
-"""The fenced blocks of the manual, and what each claims of itself.
+"""Parse the manual's code blocks.
 
-Above each fence stands a comment, invisible to readers, which says how the block is held to the truth::
+A comment above each block specifies how it is tested::
 
     <!-- block: CLAIM -->  or  <!-- block: CLAIM: ARGUMENT -->
 
-| claim | what is done with the block |
+| Claim | Test |
 |---|---|
-| `shell` | run by a new user without a cluster, in the order of the page; the argument is the exit code (0) |
-| `tour` | run by a user with a real Slurm cluster: first the page `tour.md`, then the others |
-| `end of the tour` | the same, after all other pages |
-| `as in the tour` | each of its commands begins one of the tour's own page |
-| `file` | written to the path in the argument, for the blocks that follow it on the page |
-| `configuration` | added to the default configuration: it has to load, without a problem |
-| `python` | run by `shell`'s user, all blocks of the page as one program |
-| `python with a cluster` | run on real nodes, all blocks of the page as one program |
-| `messages` | each line is a message of the program: it stands in its source |
-| `needs a cloud` | not run; the argument says which account is needed |
-| `illustration` | not run; the argument says why there is nothing to run |
+| `shell` | Run in page order without a cluster; the argument is the exit code (default 0) |
+| `tour` | Run against a real Slurm cluster, starting with `tour.md` |
+| `end of the tour` | Like `tour`, but run after all other pages |
+| `as in the tour` | Each command must be a prefix of a command in `tour.md` |
+| `file` | Written to the path in the argument, for later blocks on the page |
+| `configuration` | Added to the default configuration and validated |
+| `python` | Run without a cluster, as one program per page |
+| `python with a cluster` | Run on real nodes, as one program per page |
+| `messages` | Each line must match a string in the source |
+| `needs a cloud` | Not run; the argument names the required account |
+| `illustration` | Not run; the argument gives the reason |
 
-The blocks of `shell` and `tour` are commands (language `sh`), or commands after `$ ` with what they print
-(`console`): see `assert_printed`.
+An `sh` block contains commands. A `console` block contains `$ ` commands and their expected output.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-MANUAL = [ROOT / "README.md", ROOT / "HACKING.md", *sorted((ROOT / "docs").rglob("*.md"))]
+MANUAL = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").rglob("*.md"))]
 CLAIMS = {
     "shell": {"sh", "console"},
     "tour": {"sh", "console"},
@@ -44,7 +43,7 @@ CLAIMS = {
     "needs a cloud": {"sh", "console", "ini", "python"},
     "illustration": {"sh", "console", "ini", "python", "yaml", "json", "text"},
 }
-"""What a block may claim, and the languages that may."""
+"""The languages allowed for each claim."""
 NEEDS_ARGUMENT = {"file", "needs a cloud", "illustration"}
 
 _FENCE = re.compile(
@@ -64,7 +63,7 @@ _VARYING = [
 
 @dataclass(frozen=True)
 class Block:
-    """A fenced block: where it stands, its language, what it claims, and its text."""
+    """A fenced code block and its test annotation."""
 
     page: Path
     line: int
@@ -77,7 +76,7 @@ class Block:
         return f"{self.page.relative_to(ROOT)}:{self.line}"
 
     def commands(self) -> list[tuple[str, str | None]]:
-        """Return the commands with what the page says that they print; None if it does not say."""
+        """Return each command with its expected output, or None if unspecified."""
         if self.language == "sh":
             return [(self.text, None)]
         return [
@@ -89,7 +88,7 @@ class Block:
 
 
 def blocks_of(page: Path) -> list[Block]:
-    """Return the fenced blocks of a page, in their order; Sphinx' own directives are none."""
+    """Return the fenced blocks of a page in order, excluding Sphinx directives."""
     text = page.read_text(encoding="utf-8")
     return [
         Block(
@@ -106,12 +105,12 @@ def blocks_of(page: Path) -> list[Block]:
 
 
 def claiming(*claims: str, pages: Sequence[Path] = MANUAL) -> list[Block]:
-    """Return the blocks that claim one of these, in the order of the pages."""
+    """Return the blocks with any of these claims, in page order."""
     return [block for page in pages for block in blocks_of(page) if block.claim in claims]
 
 
 def without_varying(text: str, home: Path) -> str:
-    """Return text with one word each for what differs from run to run: addresses, ids, times, the home."""
+    """Replace addresses, IDs, times and the home directory with placeholders."""
     text = text.replace(str(home), "/home/me")
     for pattern, word in _VARYING:
         text = pattern.sub(word, text)
@@ -119,13 +118,13 @@ def without_varying(text: str, home: Path) -> str:
 
 
 def assert_printed(expected: str, printed: str, home: Path) -> None:
-    """Compare what a page says with what came: `…` in a line is anything, a line `…` any number of lines."""
+    """Compare output. `…` matches any text in a line or, on its own, any number of lines."""
     lines = without_varying(expected, home).split("\n")
     pattern = "".join("(?:.*\n)*" if line == "…" else line_pattern(line) for line in lines)
     got = without_varying(printed, home) + "\n"
-    assert re.fullmatch(pattern, got), f"the page says:\n{expected}\nbut it is:\n{printed}"
+    assert re.fullmatch(pattern, got), f"expected:\n{expected}\nactual:\n{printed}"
 
 
 def line_pattern(line: str) -> str:
-    """Return the expression for one line with its end."""
+    """Return the regular expression for one line, including its newline."""
     return ".*".join(map(re.escape, line.split("…"))) + "\n"

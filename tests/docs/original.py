@@ -1,7 +1,4 @@
-"""Every name that users of the original may have written down: in commands, files, playbooks and programs.
-
-By heading of the page on compatibility. Names with blanks in them stand on lines of their own.
-"""
+"""The user-visible names of ElastiCluster 1.x."""
 
 from collections.abc import Mapping
 
@@ -414,4 +411,4 @@ NAMES: Mapping[str, frozenset[str]] = {
         operating systems
     """),
 }
-"""By heading of the page: names that its rows have to account for."""
+"""The names that each section of `inventory.md` must cover."""

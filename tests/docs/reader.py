@@ -1,4 +1,4 @@
-"""Somebody who types what the manual says, with a home directory of their own."""
+"""Run the manual's examples in an isolated home directory."""
 
 from __future__ import annotations
 
@@ -22,19 +22,19 @@ class Reader:
 
     @classmethod
     def new(cls, home: Path) -> Reader:
-        """Return one who works in an empty home, with the examples of the checkout at hand."""
+        """Create a reader whose home directory links to `examples/`."""
         (home / "tmp").mkdir()
         (home / "examples").symlink_to(ROOT / "examples")
         return cls(home)
 
     def configure(self, name: str, text: str) -> None:
         """Add a file to the configuration."""
-        folder = self.home / ".elasticluster" / "config.d"
-        folder.mkdir(parents=True, exist_ok=True)
-        (folder / f"{name}.conf").write_text(text, encoding="utf-8")
+        directory = self.home / ".elasticluster" / "config.d"
+        directory.mkdir(parents=True, exist_ok=True)
+        (directory / f"{name}.conf").write_text(text, encoding="utf-8")
 
     def run(self, *command: str, timeout: int = 600) -> subprocess.CompletedProcess[str]:
-        """Run a program; what it prints and its messages come together, as on a terminal."""
+        """Run a program, merging stdout and stderr."""
         path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
         env = {**os.environ, "HOME": str(self.home), "TMPDIR": str(self.home / "tmp"), "PATH": path}
         return subprocess.run(
@@ -50,7 +50,7 @@ class Reader:
         )
 
     def follow(self, block: Block) -> None:
-        """Do what a block says, and compare the outcome with what it says of it."""
+        """Run a block and check its exit code and output."""
         if block.claim == "file":
             path = Path(block.argument.replace("~", str(self.home), 1))
             path = self.home / path
@@ -58,14 +58,14 @@ class Reader:
             path.write_text(block.text, encoding="utf-8")
             return
         for command, expected in block.commands():
-            done = self.run(*SHELL, command)
-            assert done.returncode == int(block.argument or 0), f"{block}: {command}\n{done.stdout}"
+            result = self.run(*SHELL, command)
+            assert result.returncode == int(block.argument or 0), f"{block}: {command}\n{result.stdout}"
             if expected is not None:
-                assert_printed(expected, done.stdout, self.home)
+                assert_printed(expected, result.stdout, self.home)
 
     def execute(self, blocks: Iterable[Block]) -> str:
         """Run the blocks of a page as one Python program; return what it printed."""
         program = "\n".join(block.text for block in blocks)
-        done = self.run(sys.executable, "-c", program)
-        assert done.returncode == 0, done.stdout
-        return done.stdout
+        result = self.run(sys.executable, "-c", program)
+        assert result.returncode == 0, result.stdout
+        return result.stdout

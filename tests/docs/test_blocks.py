@@ -1,4 +1,4 @@
-"""Every block of code in the manual is held to the truth, or says why it cannot be; see `blocks.py`."""
+"""Test the code blocks that need no cluster; see `blocks.py`."""
 
 from __future__ import annotations
 

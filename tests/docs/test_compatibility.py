@@ -1,4 +1,4 @@
-"""The page that answers for every promise, command, key, group, variable and name of the original."""
+"""Compare `inventory.md` with the 1.x names and the current code."""
 
 from __future__ import annotations
 
@@ -28,8 +28,7 @@ from elasticluster.setup.older import CHANGED, OLD
 from elasticluster.setup.systems import catalog
 from elasticluster.setup.variables import known_variables
 
-TESTS = Path(__file__).parents[1]
-PAGE = TESTS.parent / "docs/compatibility.md"
+PAGE = Path(__file__).with_name("inventory.md")
 COLUMNS = 3
 CODE_RE = re.compile(r"`([^`]+)`")
 VERDICT_RE = re.compile(r"works|validated only|(changed|later), because [^ ].*[^ .]")
@@ -39,11 +38,11 @@ ANY_RE = re.compile(r"[A-Z]|^ansible_")  # KIND_nodes, and any setting of Ansibl
 
 @dataclass(frozen=True)
 class Row:
-    """A row of a table of the page.
+    """An inventory row.
 
     Attributes:
-        heading: what the table is about.
-        names: what the row answers for.
+        heading: the section that contains the row.
+        names: the names that the row covers.
         verdict: ``works``, ``validated only``, or ``changed`` or ``later`` with the reason.
     """
 
@@ -69,9 +68,9 @@ def _rows(lines: Iterable[str]) -> Iterator[Row]:
     for line in lines:
         if line.startswith("#"):
             heading = line.lstrip("#").strip().replace("`", "")
-        elif line.startswith("| ") and before.startswith("|") and heading != "Deployed or validated":
+        elif line.startswith("| ") and before.startswith("|"):
             cells = [cell.strip() for cell in re.split(r"(?<!\\)\|", line)[1:-1]]
-            assert len(cells) == COLUMNS, f"{line!r} has not {COLUMNS} cells"
+            assert len(cells) == COLUMNS, f"{line!r} does not have {COLUMNS} cells"
             names = CODE_RE.findall(cells[0]) or [cells[0]]
             yield Row(heading, tuple(names), cells[2])
         before = line
@@ -112,11 +111,11 @@ def test_every_name_of_the_original_is_accounted_for_once(heading: str) -> None:
     assert sorted(name for name in set(found) if found.count(name) > 1) == []
 
 
-# What the code has
+# Comparison with the code
 
 
 def options(parser: argparse.ArgumentParser, command: str = "") -> Iterator[str]:
-    """Return commands, and options with their command in front; without those that every command has."""
+    """Yield commands and their options, excluding global options."""
     everywhere = set(build_parser(argparse.Namespace(), ["list"])[0]._option_string_actions)
     for action in parser._actions:
         if isinstance(action, argparse._SubParsersAction):
@@ -139,15 +138,15 @@ def test_commands_and_options_are_those_of_the_program() -> None:
     assert later(heading) & present == set()
 
 
-def keys(*of_tables: Collection[Key], older: str, owner: str = "") -> set[str]:
-    """Return the keys of tables, their older names, and those that are accepted and do nothing.
+def keys(*key_tables: Collection[Key], older: str, owner: str = "") -> set[str]:
+    """Return the current, legacy and ignored key names.
 
     Args:
-        *of_tables: tables.
-        older: type of section in which the keys have older names.
-        owner: whose keys without effect these are: the type of section, or the provider.
+        *key_tables: key definitions.
+        older: section type whose legacy names to include.
+        owner: section type or provider whose ignored keys to include.
     """
-    names = {key.name for table in of_tables for key in table}
+    names = {key.name for table in key_tables for key in table}
     renamed = {**tables.RENAMED.get(older, {}), **tables.INVERTED.get(older, {})}
     return {
         *names,
@@ -198,7 +197,7 @@ def test_variables_are_those_that_the_roles_know() -> None:
 
 
 def attributes(found: Any) -> set[str]:
-    """Return the attributes that objects of a class have and the class has not."""
+    """Return the instance attributes of a class."""
     if not isinstance(found, type):
         return set()
     announced = {name for one in found.__mro__ for name in inspect.get_annotations(one)}
@@ -206,7 +205,7 @@ def attributes(found: Any) -> set[str]:
     return announced | set(getattr(constructor, "co_names", ()))
 
 
-def there_is(path: str) -> bool:
+def name_exists(path: str) -> bool:
     """Whether the package has a module, class, method or attribute."""
     parts = ["elasticluster", *path.removeprefix("elasticluster.").split(".")]
     found: Any = None
@@ -227,8 +226,8 @@ def there_is(path: str) -> bool:
 
 
 def test_names_of_the_python_api_are_there() -> None:
-    assert sorted(name for name in working("Python API") if not there_is(name)) == []
+    assert sorted(name for name in working("Python API") if not name_exists(name)) == []
 
 
 def test_names_of_the_python_api_that_come_later_are_not_there_yet() -> None:
-    assert sorted(name for name in later("Python API") if there_is(name)) == []
+    assert sorted(name for name in later("Python API") if name_exists(name)) == []

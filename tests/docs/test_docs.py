@@ -1,4 +1,4 @@
-"""What the documents say is so: commands, options, links, names of files."""
+"""Check the commands, options, links and paths in the documentation."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def options_of(command: str) -> set[str]:
 
 
 def named_commands() -> set[tuple[str, str, str]]:
-    """Every `elasticluster COMMAND …` that stands as code: its page, the command, and its long options."""
+    """Return the page, command and long options of every documented invocation."""
     found = set()
     for page in DOCUMENTS:
         if page.parent.name == "own-command":  # whose command is not one of ours
@@ -69,7 +69,7 @@ def test_named_command_and_its_options_exist(page: str, command: str, options: s
 
 @cache
 def sections_of_commands() -> dict[str, str]:
-    """The text of each section of the page on commands, by the commands in its heading."""
+    """Map each command to its section of the command reference."""
     parts = re.split(r"^## ", text_of(ROOT / "docs" / "commands.md"), flags=re.MULTILINE)[1:]
     split = [part.partition("\n") for part in parts]
     return {name: text for heading, _, text in split for name in heading.split(", ")}
@@ -118,7 +118,7 @@ def test_every_public_module_is_in_the_reference() -> None:
 
 
 @pytest.mark.parametrize(
-    "document", [page for page in MANUAL if page.name != "HACKING.md"], ids=lambda path: path.name
+    "document", [page for page in MANUAL if page.name != "CONTRIBUTING.md"], ids=lambda path: path.name
 )
 def test_manual_cites_no_tests(document: Path) -> None:
     assert re.findall(r"\btest_\w+", text_of(document)) == []

@@ -1,4 +1,4 @@
-"""Messages that the manual quotes are messages of the program."""
+"""Check that the messages quoted in the manual exist in the source."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ import pytest
 from tests.docs.blocks import ROOT, claiming
 
 ENOUGH = 6
-"""Letters that a text in the source has to have, besides what is filled in, to count."""
+"""Minimum number of literal letters for a string to count as a message."""
 EXAMPLES = re.compile("azure|debian|elasticluster|frontend|key|password|refused|slrum|slurm|start|ubuntu")
-"""Plain words that the manual fills in; others show by a sign, a digit or a capital that they are none."""
+"""Lowercase words that the manual uses as example values."""
 
 
 @cache
 def messages() -> list[re.Pattern[str]]:
-    """Return an expression for each text in the source; its groups are what is filled in."""
+    """Return a pattern for each string in the source, with a group per interpolated value."""
     found = set()
     for path in sorted((ROOT / "src" / "elasticluster").rglob("*.py")):
         nodes = list(ast.walk(ast.parse(path.read_text(encoding="utf-8"))))
@@ -29,7 +29,7 @@ def messages() -> list[re.Pattern[str]]:
 
 
 def parts_of(text: ast.AST) -> list[str | None]:
-    """Return the parts of a text or f-string up to its first line's end; None for what is filled in."""
+    """Return the parts of a string's first line, with None for interpolated values."""
     values = text.values if isinstance(text, ast.JoinedStr) else [text]
     parts: list[str | None] = []
     for value in values:
@@ -47,10 +47,10 @@ def is_value(text: str) -> bool:
     """Return whether text can be an interpolated value: an example, or another message."""
     words = [word.strip(",.;:") for word in text.split()]
     plain = [word for word in words if word.isalpha() and word.islower()]
-    return all(map(EXAMPLES.fullmatch, plain)) or is_said(text)
+    return all(map(EXAMPLES.fullmatch, plain)) or matches_source(text)
 
 
-def is_said(text: str) -> bool:
+def matches_source(text: str) -> bool:
     """Return whether a string in the source can produce this text."""
     text = text.strip()
     for pattern in messages():
@@ -65,7 +65,7 @@ QUOTED = [(str(block), line) for block in claiming("messages") for line in block
 
 @pytest.mark.parametrize(("place", "line"), QUOTED)
 def test_quoted_message_is_one_of_the_program(place: str, line: str) -> None:
-    assert is_said(line), f"{place}: nothing in the program says so"
+    assert matches_source(line), f"{place}: message not found in the source"
 
 
 @pytest.mark.parametrize(
@@ -79,7 +79,7 @@ def test_quoted_message_is_one_of_the_program(place: str, line: str) -> None:
     ],
 )
 def test_message_that_only_looks_like_one_of_the_program_is_found_out(line: str) -> None:
-    assert not is_said(line)
+    assert not matches_source(line)
 
 
 def test_messages_are_quoted() -> None:

@@ -1,12 +1,10 @@
-"""The samples that the documents print, run as they are printed.
+"""Run the code samples from the 1.x documentation.
 
-``samples/002_*.py`` are the blocks of the later page. ``samples/000_001_*.py`` are those that the other page
-and the manual of 2016 have in another form, mended: the one has lost lines (the first argument of the cloud
-provider, the ends of some calls), the other misspells the package. Comments are left out. A block that is the
-same on all pages is there once. ``samples/004_naming.txt`` has the examples of the page on classes.
+``samples/002_*.py`` come from the later API page. ``samples/000_001_*.py`` are variants from the earlier page
+and the 2016 manual, with missing lines and a misspelled package name corrected. Comments and duplicates are
+omitted. ``samples/004_naming.txt`` has the doctests from the class reference.
 
-What cannot be the same for everybody is in one table. The cloud is a server of EC2's API on this computer
-that has the printed region, keys, image, flavor and security group; its machines are containers.
+The cloud is a local EC2 server with the resources that the samples name. Its instances are containers.
 """
 
 from __future__ import annotations
@@ -34,19 +32,19 @@ SUBSTITUTIONS = {
     "'/path/to/storage/dir'": "'storage'",
     "'http://uzh.ch": "'{server}",
 }
-"""All that is changed in a printed sample. The SSH key is made where the samples look for it."""
+"""The only edits made to the samples."""
 
 REGION, ACCESS_KEY, SECRET_KEY, GROUP = "nova", "access_key", "secret_key", "all_tcp_ports"
 
-WITH_SPARING_VARIABLES = """
+WITH_CONTAINER_VARIABLES = """
 import functools
 variables = {'common_shared_home': 'volume', 'slurm_accounting': False, 'slurm_mpi': False,
              'slurm_cpus': 1, 'slurm_memory_mb': 500}
 elasticluster.AnsibleSetupProvider = functools.partial(
     elasticluster.AnsibleSetupProvider, environment_vars={'frontend': variables, 'compute': variables})
 """
-"""Containers cannot be servers of NFS: they share ``/home`` without it. They show the hardware of this
-computer, and OpenStack's service with EC2's API does not tell that of a flavor. The rest spares time."""
+"""Containers cannot serve NFS, and neither they nor OpenStack's EC2 API report the flavor's size.
+Accounting and MPI are disabled to save time."""
 
 WITH_OWN_PLAYBOOK = """
 import functools
@@ -73,16 +71,16 @@ cluster.stop()
 
 @dataclass
 class Programmer:
-    """Somebody with a home directory who types the samples."""
+    """Runs samples in an isolated home directory."""
 
     home: Path
     url: str = ""
 
     def printed(self, name: str) -> str:
-        """Return a sample as it is printed, but for what is in the table."""
+        """Return a sample with `SUBSTITUTIONS` applied."""
         text = (SAMPLES / f"{name}.py").read_text(encoding="ascii")
-        for there, here in SUBSTITUTIONS.items():
-            text = text.replace(there, here.format(server=self.url))
+        for old, new in SUBSTITUTIONS.items():
+            text = text.replace(old, new.format(server=self.url))
         return text
 
     def run(self, *pieces: str) -> str:
@@ -117,7 +115,7 @@ def server() -> Iterator[Ec2Server]:
 
 @pytest.fixture
 def programmer(tmp_path: Path, server: Ec2Server) -> Iterator[Programmer]:
-    """Return a new programmer; fail if anything of theirs is left but the key that they have named."""
+    """Yield a sample runner, then fail on any leftover resource except the named key pair."""
     (tmp_path / "ssh" / "keys").mkdir(parents=True)
     key = tmp_path / "ssh" / "keys" / "my_ssh_key"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
@@ -136,16 +134,16 @@ def programmer(tmp_path: Path, server: Ec2Server) -> Iterator[Programmer]:
 @pytest.mark.e2e
 def test_sample_starts_a_slurm_cluster(programmer: Programmer) -> None:
     """It runs a job on both workers; nodes that run already are alive and stay."""
-    said = programmer.run(
+    output = programmer.run(
         "import elasticluster",
-        WITH_SPARING_VARIABLES,
+        WITH_CONTAINER_VARIABLES,
         programmer.printed("002_start"),
         RUN_A_JOB,
         programmer.printed("002_asynchronous"),
         RUN_A_JOB,
         STOP,
     )
-    assert said == (
+    assert output == (
         "ran on compute001 compute002\n"
         "ran on compute001 compute002\n"
         "stopping frontend001 compute001 compute002\n"
@@ -155,7 +153,7 @@ def test_sample_starts_a_slurm_cluster(programmer: Programmer) -> None:
 @pytest.mark.e2e
 def test_mended_samples_start_nodes_one_by_one_and_then_the_rest(programmer: Programmer) -> None:
     described, start, rest = programmer.printed("000_001_start").partition("cluster.start()")
-    said = programmer.run(
+    output = programmer.run(
         "import elasticluster",
         WITH_OWN_PLAYBOOK,
         described,
@@ -164,17 +162,17 @@ def test_mended_samples_start_nodes_one_by_one_and_then_the_rest(programmer: Pro
         f"{start}{rest}",
         STOP,
     )
-    assert said == "True True True\nstopping frontend001 compute001 compute002\n"
+    assert output == "True True True\nstopping frontend001 compute001 compute002\n"
 
 
 @pytest.mark.e2e
 def test_stored_cluster_is_loaded_and_stopped_by_another_process(programmer: Programmer) -> None:
     """The printed cluster has no nodes yet; one is added, so that there is something to stop."""
     described = programmer.printed("002_start").partition("cluster = ")[0]
-    said = programmer.run(described, programmer.printed("002_store"), ADD_A_NODE)
-    assert said == f"stored in {programmer.home / 'storage' / 'my-cluster.pickle'}\n"
-    said = programmer.run("import elasticluster", programmer.printed("002_load"), "print(*clusters)", STOP)
-    assert said == "<Cluster my-cluster: 1 frontend>\nstopping frontend001\n"
+    output = programmer.run(described, programmer.printed("002_store"), ADD_A_NODE)
+    assert output == f"stored in {programmer.home / 'storage' / 'my-cluster.pickle'}\n"
+    output = programmer.run("import elasticluster", programmer.printed("002_load"), "print(*clusters)", STOP)
+    assert output == "<Cluster my-cluster: 1 frontend>\nstopping frontend001\n"
     assert list((programmer.home / "storage").glob("my-cluster*")) == []
 
 
@@ -182,18 +180,18 @@ def test_stored_cluster_is_loaded_and_stopped_by_another_process(programmer: Pro
 def test_mended_samples_store_and_load_a_cluster_without_nodes(programmer: Programmer) -> None:
     described = programmer.printed("000_001_start").partition("cluster = ")[0]
     programmer.run(described, programmer.printed("000_001_store"))
-    said = programmer.run(
+    output = programmer.run(
         "import elasticluster", programmer.printed("000_001_load"), "print(*clusters)", STOP
     )
-    assert said == "<Cluster my-cluster: no nodes>\nstopping\n"
+    assert output == "<Cluster my-cluster: no nodes>\nstopping\n"
 
 
 def test_sample_of_logging_makes_the_library_say_more(tmp_path: Path) -> None:
     programmer = Programmer(tmp_path)
-    said = programmer.run(
+    output = programmer.run(
         programmer.printed("002_log"), "print(log.name, log.getEffectiveLevel() == logging.INFO)"
     )
-    assert said == "elasticluster True\n"
+    assert output == "elasticluster True\n"
 
 
 def test_printed_examples_of_node_names_hold() -> None:

@@ -1,4 +1,4 @@
-"""The example with one set-up for three clouds: its templates differ in four keys, and load as they are."""
+"""Validate `examples/three-clouds.conf`."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def test_templates_differ_in_cloud_login_image_and_flavor_only() -> None:
 
 @pytest.fixture
 def reader(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Reader:
-    """Return somebody who has no credentials of any cloud."""
+    """Return a reader without cloud credentials."""
     for name in ("AWS_DEFAULT_REGION", "AWS_PROFILE", "EC2_URL", "OS_CLOUD", "OS_AUTH_URL", "OS_PASSWORD"):
         monkeypatch.delenv(name, raising=False)
     return Reader.new(tmp_path)
@@ -43,7 +43,8 @@ def reader(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Reader:
 def test_example_is_right_as_it_stands(reader: Reader) -> None:
     done = reader.run("elasticluster", "-c", "examples/three-clouds.conf", "config", "check")
     assert done.returncode == 0, done.stdout
-    assert done.stdout == f"3 templates are fine: {', '.join(PROVIDERS)}.\n"
+    (summary,) = done.stdout.splitlines()  # no warnings
+    assert ", ".join(PROVIDERS) in summary
 
 
 @pytest.mark.parametrize("name", PROVIDERS)

@@ -1,4 +1,4 @@
-"""What the manual says about a cluster, typed by somebody who has one: a single real one for all pages."""
+"""Run the manual's examples against one shared Slurm cluster."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ PROGRAMS = [
 
 
 def commands_of_the_tour() -> list[str]:
-    """Return all lines that a follower of the tour types."""
+    """Return the command lines of the quick start."""
     blocks = claiming("tour", "end of the tour", pages=[TOUR])
     return [line for block in blocks for command, _ in block.commands() for line in command.splitlines()]
 
 
 def stop_all(reader: Reader) -> list[str]:
-    """Stop what clusters there are; return their names."""
+    """Stop all clusters and return their names."""
     storage = reader.home / ".elasticluster" / "storage"
     left = [record.stem for kind in ("json", "yaml", "pickle") for record in storage.glob(f"*.{kind}")]
     for name in left:
@@ -35,18 +35,18 @@ def stop_all(reader: Reader) -> list[str]:
 
 
 @pytest.fixture(scope="module")
-def traveller(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Reader]:
-    reader = Reader.new(tmp_path_factory.mktemp("traveller"))
+def tour_reader(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Reader]:
+    reader = Reader.new(tmp_path_factory.mktemp("tour_reader"))
     yield reader
     stop_all(reader)
 
 
 @pytest.fixture(scope="module")
-def arrived(traveller: Reader) -> Reader:
-    """Return one who has followed the tour but for its end."""
+def cluster_reader(tour_reader: Reader) -> Reader:
+    """Run the quick start, leaving its cluster running."""
     for block in claiming("tour", "file", pages=[TOUR]):
-        traveller.follow(block)
-    return traveller
+        tour_reader.follow(block)
+    return tour_reader
 
 
 @pytest.mark.parametrize("block", claiming("as in the tour"), ids=str)
@@ -58,22 +58,22 @@ def test_short_form_says_the_same_as_the_tour(block: Block) -> None:
 
 
 @pytest.mark.e2e
-def test_tour_can_be_followed(arrived: Reader) -> None:
-    assert (arrived.home / "result.txt").read_text(encoding="utf-8").startswith("Hello from compute")
+def test_tour_can_be_followed(cluster_reader: Reader) -> None:
+    assert (cluster_reader.home / "result.txt").read_text(encoding="utf-8").startswith("Hello from compute")
 
 
 @pytest.mark.e2e
 @pytest.mark.parametrize("page", OTHERS, ids=lambda page: page.name)
-def test_commands_of_other_pages_run(arrived: Reader, page: Path) -> None:
+def test_commands_of_other_pages_run(cluster_reader: Reader, page: Path) -> None:
     for block in claiming("tour", "file", pages=[page]):
-        arrived.follow(block)
+        cluster_reader.follow(block)
 
 
 @pytest.mark.e2e
-def test_end_of_the_tour(arrived: Reader) -> None:
+def test_end_of_the_tour(cluster_reader: Reader) -> None:
     for block in claiming("end of the tour"):
-        arrived.follow(block)
-    assert stop_all(arrived) == []
+        cluster_reader.follow(block)
+    assert stop_all(cluster_reader) == []
 
 
 @pytest.mark.e2e
