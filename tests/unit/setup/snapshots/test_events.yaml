@@ -1,9 +1,9 @@
 test_check_that_makes_no_sense_is_an_error_that_names_it[checks0-error0]:
-- 'the check of group ''slurm_master'': expected {node: ""} or {node: "what is wrong"}, not "fine"'
+- 'invalid check result for group ''slurm_master'': expected {node: ""} or {node: "error message"}, not "fine"'
 test_check_that_makes_no_sense_is_an_error_that_names_it[checks1-error1]:
-- 'the check of group ''slurm_worker'': expected {node: ""} or {node: "what is wrong"}, not {"compute001": false}'
+- 'invalid check result for group ''slurm_worker'': expected {node: ""} or {node: "error message"}, not {"compute001": false}'
 test_check_that_makes_no_sense_is_an_error_that_names_it[checks2-error2]:
-- 'elasticluster_checks: expected {group: {node: ""} or {node: "what is wrong"}}, not ["my_group"]'
+- 'elasticluster_checks: expected {group: {node: ""} or {node: "error message"}}, not ["my_group"]'
 test_failed_check_is_the_failure_of_its_node_only:
 - 'slurm_worker: no answer in 60 seconds'
 test_failed_task_is_the_failure_of_its_node_with_evidence:

@@ -1,16 +1,16 @@
 test_image_without_ganglia_is_refused_with_what_to_take_instead:
-- 'Nodes of kind ''compute'': no ganglia packages are available for debian 13. Use an image based on debian 12, ubuntu 22.04 to 24.04, rhel 9, or list custom packages in ganglia_packages. Or use the groups prometheus_server and prometheus_node.'
+- 'Node kind ''compute'': no ganglia packages are available for debian 13. Use an image based on debian 12, ubuntu 22.04 to 24.04, rhel 9, or list custom packages in ganglia_packages. Or use the groups prometheus_server and prometheus_node.'
 test_image_without_packages_is_refused[image0-debian 11]:
-- 'Nodes of kind ''compute'': no cache packages are available for debian 11. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
+- 'Node kind ''compute'': no cache packages are available for debian 11. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
 test_image_without_packages_is_refused[image1-ubuntu 20.04]:
-- 'Nodes of kind ''compute'': no cache packages are available for ubuntu 20.04. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
+- 'Node kind ''compute'': no cache packages are available for ubuntu 20.04. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
 test_image_without_packages_is_refused[image2-Rocky Linux 8.10]:
-- 'Nodes of kind ''compute'': no cache packages are available for Rocky Linux 8.10. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
+- 'Node kind ''compute'': no cache packages are available for Rocky Linux 8.10. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
 test_image_without_packages_is_refused[image3-Rocky Linux 10.1]:
-- 'Nodes of kind ''compute'': no cache packages are available for Rocky Linux 10.1. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
+- 'Node kind ''compute'': no cache packages are available for Rocky Linux 10.1. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
 test_image_without_packages_is_refused[image4-fedora 42]:
-- 'Nodes of kind ''compute'': no cache packages are available for fedora 42. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
+- 'Node kind ''compute'': no cache packages are available for fedora 42. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
 test_image_without_packages_is_refused[image5-fedora]:
-- 'Nodes of kind ''compute'': no cache packages are available for fedora. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
+- 'Node kind ''compute'': no cache packages are available for fedora. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
 test_image_without_packages_is_refused[image6-alpine 3.20]:
-- 'Nodes of kind ''compute'': no cache packages are available for alpine 3.20. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
+- 'Node kind ''compute'': no cache packages are available for alpine 3.20. Use an image based on debian 12 or newer, ubuntu 22.04 or newer, rhel 9, fedora 40 to 41, or list custom packages in cache_packages. Or use the groups store_server and store_client.'
