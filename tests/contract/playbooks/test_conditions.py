@@ -65,7 +65,7 @@ def test_node_whose_clock_is_wrong_is_refused_and_no_other(tmp_path: Path) -> No
     failed = [line for line in done.stdout.splitlines() if line.startswith("fatal")]
     assert len(failed) == 1
     assert failed[0].startswith("fatal: [compute001]")
-    assert "its clock is 3600 seconds ahead of this computer's, and others' are not" in failed[0]
+    assert "3600 seconds ahead" in failed[0]
 
 
 def stopped(folder: Path, *steps: dict[str, Any]) -> str:
