@@ -1,4 +1,4 @@
-"""Which servers of GlusterFS tell which others of them, by the real Ansible on this computer."""
+"""GlusterFS peer probing, tested with a local Ansible run."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def test_servers_begin_no_pool_of_their_own_where_the_main_one_fails(
 
 
 def test_servers_join_in_their_order(tmp_path: Path) -> None:
-    """Every third may be the one that has a small disk, as it keeps only names."""
+    """Every third server may be an arbiter with a small disk."""
     servers = [*SERVERS, *(f"storage{number:03}" for number in range(1, 7))]
     (command,) = [task["ansible.builtin.script"]["cmd"] for task in TASKS if "ansible.builtin.script" in task]
     known = {"elasticluster": with_servers(*servers), "command": command, "expected": " ".join(servers)}

@@ -1,4 +1,4 @@
-"""What is made of the servers of OrangeFS, and which are refused, by the real Ansible on this computer."""
+"""OrangeFS server configuration and validation, tested with a local Ansible run."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from tests.contract.playbooks.local_play import ROLES, cluster, play
 ROLE = ROLES / "orangefs"
 SERVERS = ["frontend001", "compute001"]
 CONFIGURATION = "".join(f"\tAlias {name} tcp://{name}:3334\n" for name in SERVERS)
-LOST = "the machine is a new one, and the files of the old one are lost"
+LOST = "recreated"
 
 
 def with_groups(**groups: list[str]) -> dict[str, Any]:
-    told = cluster("none")
-    return told | {"uuid": "1a2b3c4d", "groups": told["groups"] | groups}
+    facts = cluster("none")
+    return facts | {"uuid": "1a2b3c4d", "groups": facts["groups"] | groups}
 
 
 def test_configuration_gives_each_server_files_of_its_own(tmp_path: Path) -> None:
@@ -27,8 +27,8 @@ def test_configuration_gives_each_server_files_of_its_own(tmp_path: Path) -> Non
         "content": "{{ lookup('ansible.builtin.template', 'orangefs.conf.j2') }}",
         "dest": f"{tmp_path}/made",
     }
-    told = with_groups(pvfs2_meta=SERVERS[:1], pvfs2_data=SERVERS)
-    done = play(tmp_path, {"ansible.builtin.copy": copy, "run_once": True, "vars": {"elasticluster": told}})
+    facts = with_groups(pvfs2_meta=SERVERS[:1], pvfs2_data=SERVERS)
+    done = play(tmp_path, {"ansible.builtin.copy": copy, "run_once": True, "vars": {"elasticluster": facts}})
     assert done.returncode == 0, done.stdout + done.stderr
     made = (tmp_path / "made").read_text()
     assert re.findall(r"Alias (\S+) tcp://(\S+):3334", made) == [(name, name) for name in SERVERS]
@@ -47,9 +47,9 @@ def test_configuration_gives_each_server_files_of_its_own(tmp_path: Path) -> Non
         (
             CONFIGURATION,
             "/etc/orangefs/in-use",
-            {"compute001": LOST, "big001": "OrangeFS cannot get another server"},
+            {"compute001": LOST, "big001": "Remove big001"},
         ),
-        (CONFIGURATION, "", {"big001": "OrangeFS cannot get another server"}),
+        (CONFIGURATION, "", {"big001": "Remove big001"}),
         ("", "", {}),
     ],
 )
@@ -59,10 +59,10 @@ def test_server_that_comes_later_is_refused(
     found = {"orangefs_found": {"stdout": known}, "orangefs_there": {"stdout": used}}
     empty = {"orangefs_found": {"stdout": ""}, "orangefs_there": {"stdout": ""}}
     first = "inventory_hostname == 'frontend001'"
-    told = with_groups(pvfs2_meta=SERVERS[:1], pvfs2_data=["compute001", "big001"])
+    facts = with_groups(pvfs2_meta=SERVERS[:1], pvfs2_data=["compute001", "big001"])
     done = play(
         tmp_path,
-        {"ansible.builtin.set_fact": {"elasticluster": told, **empty}},
+        {"ansible.builtin.set_fact": {"elasticluster": facts, **empty}},
         {"ansible.builtin.set_fact": found, "when": first},
         {
             "ansible.builtin.include_tasks": str(ROLE / "tasks/refuse-server.yml"),
@@ -71,7 +71,7 @@ def test_server_that_comes_later_is_refused(
     )
     failed = dict(re.findall(r"^fatal: \[(\w+)\].*?\"msg\": \"(.*)\"", done.stdout, re.MULTILINE))
     assert failed.keys() == said.keys(), done.stdout
-    assert all(failed[node].startswith(text) for node, text in said.items())
+    assert all(text in failed[node] for node, text in said.items())
 
 
 @pytest.mark.parametrize(
@@ -86,7 +86,7 @@ def test_server_that_comes_later_is_refused(
 def test_files_are_never_made_anew_where_there_were_some(
     tmp_path: Path, there: list[str], outcome: str
 ) -> None:
-    """The configuration is there, and the disk with the files may have been taken away."""
+    """The configuration exists, but the data disk may be missing."""
     for name in ("disk/", "etc/", "bin/", *there):
         path = tmp_path / name
         path.mkdir() if name.endswith("/") else path.touch()
@@ -107,7 +107,7 @@ def test_files_are_never_made_anew_where_there_were_some(
         if {"ansible.builtin.command", "ansible.builtin.fail", "ansible.builtin.shell"} & step.keys()
     ]
     done = play(tmp_path, {"vars": variables, "block": steps, "when": "inventory_hostname == 'frontend001'"})
-    assert ("is the disk mounted that has them?" in done.stdout) == (outcome == "refused"), done.stdout
+    assert ("is mounted" in done.stdout) == (outcome == "refused"), done.stdout
     assert (done.returncode != 0) == (outcome == "refused"), done.stdout
     assert (tmp_path / "made").exists() == (outcome == "made")
     assert not (tmp_path / "disk/unfinished").exists()
@@ -117,7 +117,7 @@ def test_server_that_has_files_may_not_leave(tmp_path: Path) -> None:
     (tmp_path / "made").write_text(CONFIGURATION)
     look, report = yaml.safe_load((ROLE / "tasks/refuse.yml").read_text())
     lines = report["ansible.builtin.set_stats"]["data"]["elasticluster_busy"]["orangefs"]
-    expected = ["refused compute001 it has files of OrangeFS, of which there are no copies"]
+    expected = ["refused compute001 it holds unreplicated OrangeFS data"]
     variables = {
         "orangefs_file": f"{tmp_path}/made",
         "elasticluster_leave": {"nodes": ["big001", "compute001"]},

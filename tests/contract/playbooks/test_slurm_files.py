@@ -1,8 +1,9 @@
-"""What the templates of the role slurm come to, by the real Ansible on this computer."""
+"""The slurm role's templates, rendered by a local Ansible run."""
 
 from __future__ import annotations
 
 import json
+import re
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -74,11 +75,11 @@ CASES: dict[str, dict[str, Any]] = {
 
 
 @dataclass
-class Written:
-    """What the templates came to."""
+class Rendered:
+    """The rendered configuration files."""
 
     folder: Path
-    said: str
+    output: str
 
     def lines(self, case: str, name: str = "slurm.conf") -> list[str]:
         """Return the lines of a file."""
@@ -92,34 +93,34 @@ class Written:
         return dict(pairs)
 
     def beginning(self, start: str, case: str) -> list[str]:
-        """Return what follows in the lines of slurm.conf that begin like this."""
+        """Return the remainder of each slurm.conf line with this prefix."""
         return [line.removeprefix(start) for line in self.lines(case) if line.startswith(start)]
 
 
-def writing(path: Path, **variables: Any) -> dict[str, Any]:
-    """Return a step that writes the texts of all files by name, and may fail."""
+def render_task(path: Path, **variables: Any) -> dict[str, Any]:
+    """Return a task that renders all files and is allowed to fail."""
     look = "lookup('ansible.builtin.template', '{0}/slurm/templates/{1}.j2')"
     texts = ", ".join(f"'{name}': {look.format(ROLES, name)}" for name in FILES)
     copied = {"content": f"{{{{ {{{texts}}} | to_json }}}}", "dest": str(path), "mode": "0644"}
-    (decided,) = [task for task in tasks() if task["name"].startswith("Decide how Slurm is to run")]
+    (decided,) = [task for task in tasks() if task["name"].startswith("Derive Slurm settings")]
     known = decided["vars"] | decided["ansible.builtin.set_fact"] | variables
     return {"ansible.builtin.copy": copied, "vars": known, "run_once": True, "ignore_errors": True}
 
 
 @pytest.fixture(scope="module")
-def written(tmp_path_factory: pytest.TempPathFactory) -> Written:
+def written(tmp_path_factory: pytest.TempPathFactory) -> Rendered:
     folder = tmp_path_factory.mktemp("written")
-    steps = [writing(folder / case, **variables) for case, variables in CASES.items()]
-    done = play(folder, *steps, writing(folder / "unsized", slurm_workers=["frontend001"]))
-    return Written(folder, done.stdout + done.stderr)
+    steps = [render_task(folder / case, **variables) for case, variables in CASES.items()]
+    done = play(folder, *steps, render_task(folder / "unsized", slurm_workers=["frontend001"]))
+    return Rendered(folder, done.stdout + done.stderr)
 
 
-def test_jobs_get_the_memory_of_a_node_but_for_what_the_system_needs(written: Written) -> None:
+def test_jobs_get_the_memory_of_a_node_but_for_what_the_system_needs(written: Rendered) -> None:
     (line,) = written.beginning("NodeName=compute001 ", "usual")
     assert line == "CPUs=2 RealMemory=1843 Feature=compute State=UNKNOWN"
 
 
-def test_size_and_gpus_that_the_provider_does_not_say_are_those_of_the_user(written: Written) -> None:
+def test_size_and_gpus_that_the_provider_does_not_say_are_those_of_the_user(written: Rendered) -> None:
     (line,) = written.beginning("NodeName=big001 ", "usual")
     assert line == "CPUs=4 RealMemory=15872 Gres=gpu:a100:2 Feature=big,fast State=UNKNOWN"
     assert written.lines("usual", "gres.conf") == [
@@ -127,24 +128,24 @@ def test_size_and_gpus_that_the_provider_does_not_say_are_those_of_the_user(writ
     ]
 
 
-def test_size_that_nobody_says_is_refused(written: Written) -> None:
+def test_size_that_nobody_says_is_refused(written: Rendered) -> None:
     assert not (written.folder / "unsized").exists()
-    assert "set slurm_cpus and slurm_memory_mb for the kind of frontend001" in written.said
+    assert re.search("slurm_cpus.*slurm_memory_mb.*frontend001", written.output)
 
 
-def test_job_of_one_processor_gets_its_share_of_the_smallest_worker(written: Written) -> None:
+def test_job_of_one_processor_gets_its_share_of_the_smallest_worker(written: Rendered) -> None:
     assert written.settings("usual")["DefMemPerCPU"] == "921"
     assert written.settings("plain")["DefMemPerCPU"] == "5"
 
 
-def test_share_of_a_job_is_replaced_by_that_of_the_user(written: Written) -> None:
+def test_share_of_a_job_is_replaced_by_that_of_the_user(written: Rendered) -> None:
     found = written.settings("own")
     assert "DefMemPerCPU" not in found
     assert (found["DefMemPerNode"], found["KillWait"]) == ("100", "60")
 
 
 def test_settings_of_the_user_are_written_as_slurm_reads_them_and_null_takes_one_away(
-    written: Written,
+    written: Rendered,
 ) -> None:
     found = written.settings("own")
     assert found["DisableRootJobs"] == "YES"
@@ -152,7 +153,7 @@ def test_settings_of_the_user_are_written_as_slurm_reads_them_and_null_takes_one
     assert written.settings("usual")["MaxJobCount"] == "10000"
 
 
-def test_variables_of_the_manual_are_settings_of_slurm(written: Written) -> None:
+def test_variables_of_the_manual_are_settings_of_slurm(written: Rendered) -> None:
     expected = {
         "SelectType": "select/linear",
         "SelectTypeParameters": "CR_Memory",
@@ -175,13 +176,13 @@ def test_variables_of_the_manual_are_settings_of_slurm(written: Written) -> None
     }
 
 
-def test_cluster_stays_configless_whatever_the_user_sets(written: Written) -> None:
+def test_cluster_stays_configless_whatever_the_user_sets(written: Rendered) -> None:
     assert written.settings("usual")["SlurmctldParameters"] == "enable_configless"
-    said = "enable_configless,idle_on_node_suspend,reboot_from_controller"
-    assert written.settings("parameters")["SlurmctldParameters"] == said
+    output = "enable_configless,idle_on_node_suspend,reboot_from_controller"
+    assert written.settings("parameters")["SlurmctldParameters"] == output
 
 
-def test_accounting_and_mpi_leave_nothing_behind_where_they_are_off(written: Written) -> None:
+def test_accounting_and_mpi_leave_nothing_behind_where_they_are_off(written: Rendered) -> None:
     usual, plain = written.settings("usual"), written.settings("plain")
     assert usual["AccountingStorageType"] == "accounting_storage/slurmdbd"
     assert usual["AccountingStorageHost"] == "frontend001"
@@ -189,14 +190,14 @@ def test_accounting_and_mpi_leave_nothing_behind_where_they_are_off(written: Wri
     assert [name for name in plain if name.startswith(("Accounting", "Mpi"))] == []
 
 
-def test_slurmdbd_s_settings_are_merged(written: Written) -> None:
+def test_slurmdbd_s_settings_are_merged(written: Rendered) -> None:
     found = written.settings("own", "slurmdbd.conf")
     assert (found["StorageLoc"], found["PurgeJobAfter"]) == ("mine", "12months")
     assert found["StorageUser"] == "slurm"
     assert "StoragePass" not in found
 
 
-def test_limits_of_jobs_are_in_cgroup_conf(written: Written) -> None:
+def test_limits_of_jobs_are_in_cgroup_conf(written: Rendered) -> None:
     assert written.lines("usual", "cgroup.conf") == [
         "CgroupPlugin=disabled",
         "AllowedRAMSpace=100",
@@ -209,12 +210,12 @@ def test_limits_of_jobs_are_in_cgroup_conf(written: Written) -> None:
     assert own["ConstrainDevices"] == "YES"
 
 
-def test_cgroups_are_found_where_a_plugin_uses_them(written: Written) -> None:
+def test_cgroups_are_found_where_a_plugin_uses_them(written: Rendered) -> None:
     found = written.settings("cgroups", "cgroup.conf")
     assert (found.get("CgroupPlugin"), found["ConstrainSwapSpace"]) == (None, "NO")
 
 
-def test_each_kind_has_a_partition_besides_that_of_all(written: Written) -> None:
+def test_each_kind_has_a_partition_besides_that_of_all(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "usual") == [
         "main Nodes=ALL Default=YES MaxTime=INFINITE State=UP",
         "compute Nodes=compute MaxTime=INFINITE State=UP",
@@ -223,7 +224,7 @@ def test_each_kind_has_a_partition_besides_that_of_all(written: Written) -> None
     assert written.beginning("NodeSet=", "usual") == ["big Feature=big", "compute Feature=compute"]
 
 
-def test_partitions_of_the_user_are_merged(written: Written) -> None:
+def test_partitions_of_the_user_are_merged(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "partitions") == [
         "main Nodes=ALL State=DRAIN",
         "compute Nodes=compute MaxTime=INFINITE State=UP",
@@ -232,7 +233,7 @@ def test_partitions_of_the_user_are_merged(written: Written) -> None:
     ]
 
 
-def test_names_do_not_depend_on_case(written: Written) -> None:
+def test_names_do_not_depend_on_case(written: Rendered) -> None:
     found = written.settings("cases")
     assert found["SlurmctldParameters"] == "enable_configless,a,b"
     assert (found["defmempernode"], found["killwait"]) == ("500", "5")
@@ -244,7 +245,7 @@ def test_names_do_not_depend_on_case(written: Written) -> None:
     assert partitions[-1] == "short Nodes=big Default=yes State=DOWN"
 
 
-def test_values_with_blanks_are_quoted_once(written: Written) -> None:
+def test_values_with_blanks_are_quoted_once(written: Rendered) -> None:
     found = written.settings("blanks")
     assert (found["PreemptMode"], found["MailProg"]) == ("OFF", '"/usr/bin/env mail"')
     assert found["Epilog"] == '"/a b"'
@@ -252,12 +253,12 @@ def test_values_with_blanks_are_quoted_once(written: Written) -> None:
     assert written.beginning("PartitionName=main ", "blanks")[0].endswith(' Alternate="not this"')
 
 
-def test_partition_may_be_made_of_kinds_and_features(written: Written) -> None:
+def test_partition_may_be_made_of_kinds_and_features(written: Rendered) -> None:
     sets = written.beginning("NodeSet=", "partitions")
     assert sets == ["big Feature=big", "compute Feature=compute", "fast Feature=fast"]
 
 
-def test_nodes_of_a_range_that_are_not_there_are_left_out(written: Written) -> None:
+def test_nodes_of_a_range_that_are_not_there_are_left_out(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "ranges")[-3:] == [
         "short Nodes=compute001 MaxTime=INFINITE State=UP",
         "long Nodes=big001,big MaxTime=INFINITE State=UP",
@@ -266,14 +267,14 @@ def test_nodes_of_a_range_that_are_not_there_are_left_out(written: Written) -> N
     assert written.beginning("NodeSet=", "ranges") == ["big Feature=big", "compute Feature=compute"]
 
 
-def test_partition_of_all_may_be_called_like_a_kind(written: Written) -> None:
+def test_partition_of_all_may_be_called_like_a_kind(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "renamed") == [
         "big Nodes=ALL Default=YES MaxTime=INFINITE State=UP",
         "compute Nodes=compute MaxTime=INFINITE State=UP",
     ]
 
 
-def test_partitions_stay_while_there_are_no_workers(written: Written) -> None:
+def test_partitions_stay_while_there_are_no_workers(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "none") == written.beginning("PartitionName=", "usual")
     assert written.beginning("NodeName=", "none") == ["none State=FUTURE"]
     assert "DefMemPerCPU" not in written.settings("none")

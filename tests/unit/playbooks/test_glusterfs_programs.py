@@ -1,4 +1,4 @@
-"""What the programs for GlusterFS make of its words, and what they ask it to do."""
+"""The glusterfs role's node scripts, run against a fake gluster command."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.playbooks.programs import install, on, told
 
 from elasticluster.setup.settings import PLAYBOOKS
@@ -31,8 +32,8 @@ case "$*" in
 esac"""
 
 
-def volume(node: Path, *servers: str, replicas: int = 1, lost: tuple[str, ...] = ()) -> None:
-    """Let GlusterFS have a volume on these servers, which are all that there are."""
+def fake_volume(node: Path, *servers: str, replicas: int = 1, lost: tuple[str, ...] = ()) -> None:
+    """Fake a volume that spans every server in the pool."""
     bricks = "".join(map(BRICK.format, servers))
     info = f"<name>glusterfs</name><statusStr>Started</statusStr><replicaCount>{replicas}</replicaCount>"
     peer = "<peer><uuid>id-{0}</uuid><hostname>{0}</hostname><connected>1</connected><state>3</state></peer>"
@@ -50,8 +51,8 @@ def volume(node: Path, *servers: str, replicas: int = 1, lost: tuple[str, ...] =
         install(node, command, ":")
 
 
-def moved(node: Path, server: str, status: str, failures: int = 0) -> None:
-    """Let files be moved off a server."""
+def fake_migration(node: Path, server: str, status: str, failures: int = 0) -> None:
+    """Fake a data migration off a server."""
     params = f"<params><brick>{server}:/srv/glusterfs/1</brick></params>"
     task = f"<task><type>Remove brick</type>{params}<statusStr>{status}</statusStr></task>"
     (node / "tasks").write_text(ANSWER.format(task))
@@ -66,57 +67,53 @@ def members(node: Path, *arguments: str) -> str:
 
 
 def test_nothing_is_done_where_all_servers_take_part(tmp_path: Path) -> None:
-    volume(tmp_path, "a", "b", "c", replicas=3)
+    fake_volume(tmp_path, "a", "b", "c", replicas=3)
     assert members(tmp_path, "join", "replica 3", "a", "b", "c") == ""
     assert told(tmp_path) == []
 
 
-def test_too_few_servers_for_a_volume_do_not_learn_of_each_other(tmp_path: Path) -> None:
-    """The first one, which makes the volume later, could not add them."""
-    volume(tmp_path, "b")
+def test_too_few_servers_for_a_volume_do_not_learn_of_each_other(tmp_path: Path, snapshot: Snapshot) -> None:
+    """Otherwise the first server could not add them to its pool later."""
+    fake_volume(tmp_path, "b")
     (tmp_path / "volume").write_text(ANSWER.format(""))
-    assert members(tmp_path, "join", "replica 3", "b", "c") == (
-        "each file is kept on 3 servers, and only b, c can be reached\n"
-    )
+    assert members(tmp_path, "join", "replica 3", "b", "c") == snapshot("3", "b, c")
     assert told(tmp_path) == []
 
 
 def test_new_servers_wait_until_they_make_a_whole_set(tmp_path: Path) -> None:
-    volume(tmp_path, "a", "b", replicas=2)
+    fake_volume(tmp_path, "a", "b", replicas=2)
     assert members(tmp_path, "join", "replica 2", "a", "b", "c") == "changed\n"
     assert told(tmp_path) == ["peer probe c"]
 
 
-def test_volume_of_another_kind_is_left_as_it_is(tmp_path: Path) -> None:
-    volume(tmp_path, "a", "b", "c")
+def test_volume_of_another_kind_is_left_as_it_is(tmp_path: Path, snapshot: Snapshot) -> None:
+    fake_volume(tmp_path, "a", "b", "c")
     said = members(tmp_path, "join", "replica 3", "a", "b", "c")
-    assert said == "the volume was made as 'replica 1' and cannot become 'replica 3'\n"
+    assert said == snapshot("'replica 1'", "'replica 3'")
     assert told(tmp_path) == []
 
 
-def test_part_of_a_set_is_refused(tmp_path: Path) -> None:
-    volume(tmp_path, "a", "b", "c", "d", replicas=2)
+def test_part_of_a_set_is_refused(tmp_path: Path, snapshot: Snapshot) -> None:
+    fake_volume(tmp_path, "a", "b", "c", "d", replicas=2)
     assert members(tmp_path, "refuse", "c", "d", "other") == ""
-    assert members(tmp_path, "refuse", "b", "c", "d") == (
-        "refused b it has the same files as a: all go, or none\n"
-    )
+    assert members(tmp_path, "refuse", "b", "c", "d") == snapshot("refused b ", " a:")
 
 
 @pytest.mark.parametrize(("how", "said"), [("wait", "busy b moving-files\n"), ("end", "")])
 def test_server_leaves_when_its_files_are_moved(tmp_path: Path, how: str, said: str) -> None:
-    volume(tmp_path, "a", "b")
-    moved(tmp_path, "b", "in progress" if how == "wait" else "completed")
+    fake_volume(tmp_path, "a", "b")
+    fake_migration(tmp_path, "b", "in progress" if how == "wait" else "completed")
     assert members(tmp_path, "leave", how, "0", "b") == said
     assert told(tmp_path) == []
 
 
 @pytest.mark.parametrize(("status", "failures"), [("completed", 7), ("failed", 0), ("stopped", 0)])
-def test_server_stays_whose_files_were_not_all_moved(tmp_path: Path, status: str, failures: int) -> None:
-    volume(tmp_path, "a", "b")
-    moved(tmp_path, "b", status, failures=failures)
-    assert members(tmp_path, "leave", "end", "0", "b") == (
-        "refused b not all of its files can be moved to the other servers: have they room?\n"
-    )
+def test_server_stays_whose_files_were_not_all_moved(
+    tmp_path: Path, status: str, failures: int, snapshot: Snapshot
+) -> None:
+    fake_volume(tmp_path, "a", "b")
+    fake_migration(tmp_path, "b", status, failures=failures)
+    assert members(tmp_path, "leave", "end", "0", "b") == snapshot("refused b ")
     assert told(tmp_path) == ["volume remove-brick glusterfs b:/srv/glusterfs/1 stop"]
 
 
@@ -124,34 +121,37 @@ def test_server_stays_whose_files_were_not_all_moved(tmp_path: Path, status: str
 def test_server_is_forgotten_or_taken_back_after_its_files_were_moved(
     tmp_path: Path, members_now: tuple[str, ...], verb: str
 ) -> None:
-    volume(tmp_path, "a", "b")
-    moved(tmp_path, "b", "completed")
+    fake_volume(tmp_path, "a", "b")
+    fake_migration(tmp_path, "b", "completed")
     assert members(tmp_path, "join", "replica 1", *members_now) == "changed\n"
     assert f"volume remove-brick glusterfs b:/srv/glusterfs/1 {verb}" in told(tmp_path)
 
 
-def test_lost_files_are_not_given_up_silently(tmp_path: Path) -> None:
-    volume(tmp_path, "a", "b")
-    assert members(tmp_path, "renew", "b") == (
-        "b was made anew, and nobody else had its files. To go on without them: "
-        "gluster volume remove-brick glusterfs b:/srv/glusterfs/1 force\n"
+def test_lost_files_are_not_given_up_silently(tmp_path: Path, snapshot: Snapshot) -> None:
+    fake_volume(tmp_path, "a", "b")
+    assert members(tmp_path, "renew", "b") == snapshot(
+        "gluster volume remove-brick glusterfs b:/srv/glusterfs/1 force"
     )
 
 
 @pytest.mark.parametrize(
     ("lost", "state"),
-    [(("b",), "its files are on the others"), (("b", "c"), "files cannot be read or written")],
+    [(("b",), "available"), (("b", "c"), "cannot")],
 )
-def test_status_names_lost_servers(tmp_path: Path, lost: tuple[str, ...], state: str) -> None:
-    volume(tmp_path, "a", "b", "c", replicas=3, lost=lost)
+def test_status_names_lost_servers(
+    tmp_path: Path, lost: tuple[str, ...], state: str, snapshot: Snapshot
+) -> None:
+    fake_volume(tmp_path, "a", "b", "c", replicas=3, lost=lost)
     install(tmp_path, "sudo", 'shift; exec "$@"')
     said = json.loads(on(tmp_path, sys.executable, str(FILES / "status.py")).stdout)
-    assert said["problems"] == [f"server {name} is lost: {state}" for name in lost]
-    assert said["notes"] == ["GlusterFS has used 2.0 of 3.0 GB"]
+    assert said["problems"] == [snapshot(f"server {name}", state) for name in lost]
+    assert said["notes"] == [snapshot("2.0 of 3.0 GB")]
 
 
-def test_room_for_files_is_not_that_of_a_server_that_keeps_only_names(tmp_path: Path) -> None:
-    volume(tmp_path, "a", "b", "c", replicas=3)
+def test_room_for_files_is_not_that_of_a_server_that_keeps_only_names(
+    tmp_path: Path, snapshot: Snapshot
+) -> None:
+    fake_volume(tmp_path, "a", "b", "c", replicas=3)
     for name, old, new in (
         ("volume", "</hostUuid></brick></bricks>", "</hostUuid><isArbiter>1</isArbiter></brick></bricks>"),
         ("status", NODE.format("c", 1), NODE.format("c", 1).replace("000000000<", "000000<")),
@@ -161,12 +161,12 @@ def test_room_for_files_is_not_that_of_a_server_that_keeps_only_names(tmp_path: 
         (tmp_path / name).write_text(text.replace(old, new))
     install(tmp_path, "sudo", 'shift; exec "$@"')
     said = json.loads(on(tmp_path, sys.executable, str(FILES / "status.py")).stdout)
-    assert said["notes"] == ["GlusterFS has used 2.0 of 3.0 GB"]
+    assert said["notes"] == [snapshot("2.0 of 3.0 GB")]
 
 
 def test_failed_unmount_deletes_no_files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TMPDIR", str(tmp_path))
-    volume(tmp_path, "a")
+    fake_volume(tmp_path, "a")
     install(tmp_path, "mount", 'echo results >"$4/thesis"')
     install(tmp_path, "umount", "exit 32")
     members(tmp_path, "join", "replica 1", "a", "b")

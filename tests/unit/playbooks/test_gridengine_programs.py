@@ -1,4 +1,4 @@
-"""What the programs of the role `gridengine` make of the words of Grid Engine."""
+"""The gridengine role's node scripts, run against fake Grid Engine commands."""
 
 from __future__ import annotations
 
@@ -42,8 +42,8 @@ def queue(node: str, state: str = "", jobs: int = 0) -> str:
     )
 
 
-def say(node: Path, *queues: str, waiting: str = "") -> None:
-    """Let qstat tell of queues and waiting jobs."""
+def fake_qstat(node: Path, *queues: str, waiting: str = "") -> None:
+    """Make qstat report these queues and pending jobs."""
     text = f"<job_info><queue_info>{''.join(queues)}</queue_info><job_info>{waiting}</job_info></job_info>"
     (node / "said").write_text(text)
     install(node, "qstat", "cat said")
@@ -60,7 +60,7 @@ def say(node: Path, *queues: str, waiting: str = "") -> None:
     ],
 )
 def test_status_describes_a_worker(tmp_path: Path, state: str, jobs: int, word: str, *, usable: bool) -> None:
-    say(tmp_path, queue("compute001", state, jobs))
+    fake_qstat(tmp_path, queue("compute001", state, jobs))
     found = json.loads(on(tmp_path, sys.executable, str(FILES / "status.py")).stdout)
     worker = found["workers"]["compute001"]
     assert (worker["state"], worker["usable"]) == (word, usable)
@@ -68,13 +68,13 @@ def test_status_describes_a_worker(tmp_path: Path, state: str, jobs: int, word: 
 
 def test_status_counts_each_task_of_an_array_and_a_job_on_two_nodes_once(tmp_path: Path) -> None:
     tasks = "".join(WAITING.format(tasks=text) for text in ("", "<tasks>1-9:2,20</tasks>"))
-    say(tmp_path, queue("compute001", jobs=2), queue("compute002", jobs=1), waiting=tasks)
+    fake_qstat(tmp_path, queue("compute001", jobs=2), queue("compute002", jobs=1), waiting=tasks)
     found = json.loads(on(tmp_path, sys.executable, str(FILES / "status.py")).stdout)
     assert found["partitions"] == [{"name": "all.q", "state": "up", "running": 2, "pending": 7}]
 
 
 def test_jobs_of_a_silent_worker_do_not_hold_up_its_removal(tmp_path: Path) -> None:
-    say(tmp_path, queue("compute001", jobs=1), queue("compute002", "au", 1))
+    fake_qstat(tmp_path, queue("compute001", jobs=1), queue("compute002", "au", 1))
     said = on(tmp_path, sys.executable, str(FILES / "members.py"), "busy")
     assert said.stdout == "busy compute001 7.0\n"
 

@@ -1,4 +1,4 @@
-"""What HTCondor's status program makes of the words of HTCondor."""
+"""The htcondor role's status script, run against fake HTCondor commands."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.playbooks.programs import install, on
 
 from elasticluster.setup.settings import PLAYBOOKS
@@ -19,7 +20,7 @@ DRAINED = {"State": "Drained", "Draining": True, "DrainReason": "disk is full"}
 TOTALS = "Total for all users: 7 jobs; 0 completed, 0 removed, 4 idle, 2 running, 1 held, 0 suspended"
 
 
-def ask(node: Path, slots: list[dict[str, Any]]) -> Any:
+def run_status(node: Path, slots: list[dict[str, Any]]) -> Any:
     (node / "slots").write_text(json.dumps(slots) if slots else "")
     install(node, "condor_status", "cat slots")
     install(node, "condor_q", f"echo 'Total for debian: 0 jobs; 9 idle, 9 running'; echo '{TOTALS}'")
@@ -33,17 +34,19 @@ def ask(node: Path, slots: list[dict[str, Any]]) -> Any:
         ([REST, JOB], "busy", ""),
         ([REST | DRAINED], "drained", "disk is full"),
         ([REST | DRAINED, JOB | {"Draining": True}], "draining", "disk is full"),
-        ([REST | {"State": "Owner"}], "owner", "its setting START lets no job in"),
+        ([REST | {"State": "Owner"}], "owner", "START"),
     ],
 )
-def test_node_is_described(tmp_path: Path, slots: list[dict[str, Any]], state: str, reason: str) -> None:
-    worker = json.loads(ask(tmp_path, slots).stdout)["workers"]["compute001"]
-    assert (worker["state"], worker.get("reason", "")) == (state, reason)
+def test_node_is_described(
+    tmp_path: Path, slots: list[dict[str, Any]], state: str, reason: str, snapshot: Snapshot
+) -> None:
+    worker = json.loads(run_status(tmp_path, slots).stdout)["workers"]["compute001"]
+    assert (worker["state"], worker.get("reason", "")) == (state, snapshot(reason) if reason else "")
     assert worker["usable"] is (state in ("idle", "busy"))
 
 
 def test_jobs_of_all_users_are_counted(tmp_path: Path) -> None:
-    found = json.loads(ask(tmp_path, []).stdout)
+    found = json.loads(run_status(tmp_path, []).stdout)
     assert found == {
         "workers": {},
         "partitions": [{"name": "queue", "state": "up", "running": 2, "pending": 4}],

@@ -1,4 +1,4 @@
-"""What the role `matlab` refuses: images without Parallel Server, and settings that need a password."""
+"""The matlab role rejects images without Parallel Server and settings that need a password."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ PROGRAM = PLAYBOOKS / "roles/matlab/files/find.sh"
 @pytest.mark.parametrize(
     ("commands", "why"),
     [
-        (None, "there is no MATLAB in {0}: choose an image that has it, or name its folder by matlab_root"),
-        ([], "MATLAB in {0} is without Parallel Server, or older than R2019b: choose another image"),
-        (["mjs"], "MATLAB in {0} is older than R2022a: choose an image with a newer release"),
+        (None, "matlab_root"),
+        ([], "R2019b"),
+        (["mjs"], "R2022a"),
         (["mjs", "resize"], ""),
     ],
 )
 def test_image_without_what_is_needed_is_refused(
-    tmp_path: Path, commands: list[str] | None, why: str
+    tmp_path: Path, commands: list[str] | None, why: str, snapshot: Snapshot
 ) -> None:
     folder = tmp_path / "toolbox/parallel/bin"
     if commands is not None:
@@ -32,7 +32,7 @@ def test_image_without_what_is_needed_is_refused(
         for name in commands:
             (folder / name).touch(mode=0o755)
     done = subprocess.run(["sh", PROGRAM, tmp_path], capture_output=True, text=True, check=False)
-    assert done.stderr.strip() == why.format(tmp_path)
+    assert done.stderr.strip() == (snapshot(str(tmp_path), why) if why else "")
     assert done.stdout.strip() == ("" if why else str(folder))
 
 

@@ -1,4 +1,4 @@
-"""What the status program of OrangeFS says of servers, and makes of the words of OrangeFS."""
+"""The orangefs role's status script."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import socket
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.playbooks.programs import install
 
 from elasticluster.setup.settings import PLAYBOOKS
@@ -31,20 +32,24 @@ def test_server_that_accepts_no_connection_is_lost() -> None:
         silent.bind(("127.0.0.1", 0))
         ports = {"a": there.getsockname()[1], "b": silent.getsockname()[1]}
         lines = [f"\tAlias {name} tcp://127.0.0.1:{port}\n" for name, port in ports.items()]
-        assert PROGRAM["lost_servers"]("".join(lines)) == ["b"]
+        assert PROGRAM["find_unreachable_servers"]("".join(lines)) == ["b"]
 
 
 @pytest.mark.parametrize(
     ("script", "found"),
     [
-        (f"cat <<'END'\n{STATFS}\nEND", {"notes": ["OrangeFS has used 3.0 of 4.0 GB"]}),
-        ("echo No; echo Timed out >&2; exit 1", {"problems": ["the file system does not answer: Timed out"]}),
-        ("exit 124", {"problems": ["the file system does not answer"]}),
+        (f"cat <<'END'\n{STATFS}\nEND", {"notes": ["3.0 of 4.0 GB"]}),
+        ("echo No; echo Timed out >&2; exit 1", {"problems": ["Timed out"]}),
+        ("exit 124", {"problems": ["file system"]}),
     ],
 )
 def test_room_for_files_is_told(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, script: str, found: dict[str, list[str]]
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    script: str,
+    found: dict[str, list[str]],
+    snapshot: Snapshot,
 ) -> None:
     install(tmp_path, "pvfs2-statfs", script)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
-    assert PROGRAM["space"]() == found
+    assert PROGRAM["query_disk_usage"]() == {key: [snapshot(*values)] for key, values in found.items()}

@@ -1,4 +1,4 @@
-"""What the commands of PBS ask of Slurm, and what they make of its words."""
+"""The PBS-compatible commands, run against fake Slurm commands."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.playbooks.programs import install, on, told
 
 from elasticluster.setup.settings import PLAYBOOKS
@@ -21,7 +22,7 @@ ALWAYS = ["--parsable", "--ignore-pbs"]
 
 @pytest.fixture
 def node(tmp_path: Path) -> Path:
-    """Return a folder with a Slurm that has the queues `main` and `long`."""
+    """Return a directory with a fake Slurm that has the partitions `main` and `long`."""
     install(tmp_path, "sbatch", SBATCH)
     install(tmp_path, "sinfo", "echo main; echo long")
     return tmp_path
@@ -32,8 +33,8 @@ def qsub(node: Path, lines: str, *options: str) -> subprocess.CompletedProcess[s
     return on(node, sys.executable, str(COMMANDS / "qsub.py"), *options, "job.pbs")
 
 
-def asked(node: Path, lines: str, *options: str) -> list[str]:
-    """Return what Slurm is asked for, without what every job has."""
+def sbatch_options(node: Path, lines: str, *options: str) -> list[str]:
+    """Return the sbatch options, omitting those common to all jobs."""
     done = qsub(node, lines, *options)
     assert (done.returncode, done.stderr) == (0, "")
     usual = ["--output=job.pbs.o%j", "--error=job.pbs.e%j", "--job-name=job.pbs"]
@@ -62,7 +63,7 @@ def asked(node: Path, lines: str, *options: str) -> list[str]:
     ],
 )
 def test_resources_are_those_that_the_script_asks_for(node: Path, resources: str, options: str) -> None:
-    assert asked(node, f"#!/bin/sh\n#PBS -l {resources}\n") == options.split()
+    assert sbatch_options(node, f"#!/bin/sh\n#PBS -l {resources}\n") == options.split()
 
 
 @pytest.mark.parametrize(
@@ -86,7 +87,7 @@ def test_resources_are_those_that_the_script_asks_for(node: Path, resources: str
     ],
 )
 def test_options_have_the_same_meaning(node: Path, line: str, options: str) -> None:
-    assert asked(node, f"#!/bin/sh\n# First\n\n#PBS {line}\ntrue\n#PBS -Z\n") == [
+    assert sbatch_options(node, f"#!/bin/sh\n# First\n\n#PBS {line}\ntrue\n#PBS -Z\n") == [
         "--nodes=1",
         "--ntasks=1",
         *options.split(),
@@ -121,10 +122,10 @@ def test_output_goes_where_pbs_writes_it(node: Path, line: str, options: str) ->
     assert found == options.format(node=node).split()
 
 
-def test_output_into_a_folder_that_is_missing_is_refused(node: Path) -> None:
+def test_output_into_a_folder_that_is_missing_is_refused(node: Path, snapshot: Snapshot) -> None:
     done = qsub(node, "#PBS -o logs/$PBS_JOBID.out\n")
     assert (done.returncode, told(node)) == (1, [])
-    assert done.stderr == f"qsub: -o logs/%j.out: there is no folder {node}/logs: make it first\n"
+    assert done.stderr == snapshot("-o logs/%j.out", f"{node}/logs")
 
 
 @pytest.mark.parametrize(
@@ -138,24 +139,23 @@ def test_output_into_a_folder_that_is_missing_is_refused(node: Path) -> None:
     ],
 )
 def test_line_of_the_script_is_read_as_pbs_does(node: Path, line: str) -> None:
-    assert "--job-name=run#7" in asked(
+    assert "--job-name=run#7" in sbatch_options(
         node, f"#!/bin/sh\n{line}\n#PBS # -N y\n#PBSX -N z\n", "-j", "oe", "-o", "x"
     )
 
 
 def test_command_line_counts_more_than_lines_of_the_script(node: Path) -> None:
     lines = "#!/bin/sh\n#PBS -l nodes=2:ppn=2 -l walltime=60 -N one\n#PBS -l mem=4gb\n"
-    options = asked(node, lines, "-l", "select=1:ncpus=2", "-N", "two", "-j", "oe")
+    options = sbatch_options(node, lines, "-l", "select=1:ncpus=2", "-N", "two", "-j", "oe")
     assert options[:4] == ["--output=two.o%j", "--job-name=two", "--nodes=1", "--ntasks=1"]
     assert options[4:] == ["--cpus-per-task=2", "--mem=4096M", "--time=1"]
 
 
-def test_part_of_a_layout_does_not_replace_that_of_the_script(node: Path) -> None:
-    assert qsub(node, "#PBS -l nodes=2:ppn=8\n", "-l", "ngpus=1").stderr == (
-        "qsub: the command line: -l ngpus=1: it would replace -l nodes=2:ppn=8 of job.pbs, line 1: "
-        "say all here, as -l nodes=2:ppn=4:gpus=1\n"
+def test_part_of_a_layout_does_not_replace_that_of_the_script(node: Path, snapshot: Snapshot) -> None:
+    assert qsub(node, "#PBS -l nodes=2:ppn=8\n", "-l", "ngpus=1").stderr == snapshot(
+        "-l ngpus=1", "-l nodes=2:ppn=8", "job.pbs, line 1"
     )
-    assert asked(node, "#PBS -l nodes=1\n", "-l", "ncpus=4") == [
+    assert sbatch_options(node, "#PBS -l nodes=1\n", "-l", "ncpus=4") == [
         "--nodes=1",
         "--ntasks=1",
         "--cpus-per-task=4",
@@ -163,53 +163,49 @@ def test_part_of_a_layout_does_not_replace_that_of_the_script(node: Path) -> Non
 
 
 @pytest.mark.parametrize(
-    ("line", "why"),
+    ("line", "value"),
     [
-        ("-l cput=3600", "-l cput=3600: Slurm has no such limit: take it out, or ask for something else"),
-        (
-            "-l nodes=1:ppn=1+1:ppn=4",
-            "-l nodes=1:ppn=1+1:ppn=4: Slurm gives a job nodes of one size: ask for the same of each",
-        ),
-        ("-l nodes=1:ppn=x", "-l nodes=1:ppn=x: expected a number, not 'x'"),
-        ("-l nodes=1,select=1", "-l select=1: there is 'nodes' too: choose one of them"),
-        ("-l select=1:bigmem=1", "-l select=1:bigmem=1: Slurm knows no 'bigmem' of a node"),
-        ("-l mem=lots", "-l mem=lots: expected a size as 4gb"),
-        ("-l walltime=1h", "-l walltime=1h: expected a time as 01:30:00, or seconds"),
-        ("-q fast", "-q fast: there is no such queue; there are main, long"),
-        ("-p 10", "-p 10: expected 0 or less: Slurm lets no user raise a priority"),
-        ("-W stagein=a@b:c", "-W stagein=a@b:c: Slurm has nothing like 'stagein'"),
-        ("-W block=yes", "-W block=yes: expected block=true or block=false"),
-        (
-            "-W depend=on:2",
-            "-W depend=on:2: expected one of after, afterok, afternotok, afterany, and the numbers of jobs",
-        ),
-        ("-N a/b", "-N a/b: expected a name without '/'"),
-        ("-T prologue", "-T prologue: Slurm has nothing like it"),
-        ("-j x", "-j x: expected oe|eo|n"),
-        ("-a noon", "-a noon: expected a time as hhmm or CCYYMMDDhhmm"),
-        ("-Y", "option -Y not recognized"),
-        ("-N 'a", "No closing quotation"),
-        ("job", "expected options, as -N NAME, not 'job'"),
+        ("-l cput=3600", "cput=3600"),
+        ("-l nodes=1:ppn=1+1:ppn=4", "1:ppn=1+1:ppn=4"),
+        ("-l nodes=1:ppn=x", "'x'"),
+        ("-l nodes=1,select=1", "'nodes'"),
+        ("-l select=1:bigmem=1", "'bigmem'"),
+        ("-l mem=lots", "mem=lots"),
+        ("-l walltime=1h", "walltime=1h"),
+        ("-q fast", "main, long"),
+        ("-p 10", "-p 10"),
+        ("-W stagein=a@b:c", "'stagein'"),
+        ("-W block=yes", "block=yes"),
+        ("-W depend=on:2", "depend=on:2"),
+        ("-N a/b", "a/b"),
+        ("-T prologue", "-T prologue"),
+        ("-j x", "oe|eo|n"),
+        ("-a noon", "-a noon"),
+        ("-Y", "-Y"),
+        ("-N 'a", "quotation"),
+        ("job", "'job'"),
     ],
 )
-def test_what_slurm_cannot_do_is_refused_with_its_line(node: Path, line: str, why: str) -> None:
+def test_what_slurm_cannot_do_is_refused_with_its_line(
+    node: Path, line: str, value: str, snapshot: Snapshot
+) -> None:
     done = qsub(node, f"#!/bin/sh\n#PBS {line}\n")
-    assert (done.returncode, done.stdout, done.stderr) == (1, "", f"qsub: job.pbs, line 2: {why}\n")
+    assert (done.returncode, done.stdout, done.stderr) == (1, "", snapshot("job.pbs, line 2", value))
     assert told(node) == []
 
 
 @pytest.mark.parametrize(
     ("option", "value", "why"),
     [
-        ("-l", "cput=1", "-l cput=1: Slurm has no such limit: take it out, or ask for something else"),
-        ("-F", "it's", "-F it's: expected the arguments as a shell reads them: No closing quotation"),
-        ("--input", "x", "option --input not recognized; options of the script come after --"),
+        ("-l", "cput=1", "-l cput=1"),
+        ("-F", "it's", "-F it's"),
+        ("--input", "x", "--input"),
     ],
 )
 def test_wrong_option_of_the_command_line_is_told_as_such(
-    node: Path, option: str, value: str, why: str
+    node: Path, option: str, value: str, why: str, snapshot: Snapshot
 ) -> None:
-    assert qsub(node, "", option, value).stderr == f"qsub: the command line: {why}\n"
+    assert qsub(node, "", option, value).stderr == snapshot("command line", why)
 
 
 @pytest.mark.parametrize(
@@ -263,10 +259,8 @@ def test_variables_are_listed_as_the_manual_of_pbs_has_it(
     assert {*found} <= {*(node / "env").read_text().splitlines()}
 
 
-def test_value_with_a_comma_and_no_quotes_is_refused(node: Path) -> None:
-    assert qsub(node, "true\n", "-v", "FILES=a.txt,b.txt").stderr == (
-        "qsub: -v b.txt: expected NAME or NAME=VALUE; quote a value that has a comma\n"
-    )
+def test_value_with_a_comma_and_no_quotes_is_refused(node: Path, snapshot: Snapshot) -> None:
+    assert qsub(node, "true\n", "-v", "FILES=a.txt,b.txt").stderr == (snapshot("-v b.txt"))
 
 
 def test_job_works_in_the_folder_that_qsub_was_run_in(node: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -364,11 +358,9 @@ def test_jobs_are_changed_by_slurm(tmp_path: Path, name: str, jobs: list[str], d
     assert told(tmp_path) == done
 
 
-def test_what_is_no_job_is_refused_before_any_ends(tmp_path: Path) -> None:
+def test_what_is_no_job_is_refused_before_any_ends(tmp_path: Path, snapshot: Snapshot) -> None:
     refused = on(tmp_path, sys.executable, str(COMMANDS / "qdel.py"), "5", "all")
-    assert (
-        refused.stderr == "usage: qdel JOB …  where a job is a number, as 7, or 7[1] for a part of an array\n"
-    )
+    assert refused.stderr == snapshot("usage: qdel")
 
 
 @pytest.mark.parametrize(

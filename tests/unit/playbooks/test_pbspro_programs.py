@@ -1,4 +1,4 @@
-"""What the programs of the role `pbspro` make of the words of OpenPBS 23.06.06."""
+"""The pbspro role's node scripts, run against fake OpenPBS 23.06.06 commands."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.playbooks.programs import install, on, told
 
 from elasticluster.setup.schema import SetupSchema
@@ -40,8 +41,8 @@ SERVER = {
 NO_NODES = "echo 'pbsnodes: Server has no node list' >&2; exit 1"
 
 
-def say(node: Path, nodes: dict[str, Any]) -> None:
-    """Let the commands tell of nodes, a queue and the server, and note what they are told to do."""
+def fake_pbs(node: Path, nodes: dict[str, Any]) -> None:
+    """Install fake commands that report these nodes and record requested changes."""
     texts = {
         "nodes": {"nodes": nodes},
         "queues": {"Queue": {"workq": QUEUE}},
@@ -63,8 +64,8 @@ def status(node: Path) -> dict[str, Any]:
     return found
 
 
-def test_status_describes_workers_and_queues(tmp_path: Path) -> None:
-    say(
+def test_status_describes_workers_and_queues(tmp_path: Path, snapshot: Snapshot) -> None:
+    fake_pbs(
         tmp_path,
         {
             "compute001": NODE,
@@ -80,25 +81,29 @@ def test_status_describes_workers_and_queues(tmp_path: Path) -> None:
         ("busy", True, ""),
         ("offline", False, "leaves the cluster"),
         ("down", False, "node down: communication closed"),
-        ("down", False, "does not answer the server"),
+        ("down", False, snapshot("server")),
     ]
     assert found["partitions"] == [{"name": "workq", "state": "up", "running": 2, "pending": 1}]
     assert found["problems"] == []
 
 
-def test_status_tells_of_a_scheduler_that_does_not_run_and_of_no_workers(tmp_path: Path) -> None:
-    say(tmp_path, {})
+def test_status_tells_of_a_scheduler_that_does_not_run_and_of_no_workers(
+    tmp_path: Path, snapshot: Snapshot
+) -> None:
+    fake_pbs(tmp_path, {})
     install(tmp_path, "qmgr", 'echo "    state = down"')
     found = status(tmp_path)
     assert found["workers"] == {}
-    assert found["problems"] == ["the scheduler does not run: systemctl restart pbs"]
+    assert found["problems"] == [snapshot("systemctl restart pbs")]
 
 
 def test_server_learns_of_settings_and_workers(tmp_path: Path) -> None:
-    """What is there already is not said again; a node that is gone goes, and one that has left comes back."""
+    """Unchanged settings are skipped, removed nodes are deleted and drained nodes are resumed."""
     returned = NODE | {"state": "offline", "comment": "leaves the cluster"}
     gone = NODE | {"state": "down", "jobs": ["7.frontend001"]}
-    say(tmp_path, {"compute001": returned, "compute002": gone, "compute004": NODE | {"state": "offline"}})
+    fake_pbs(
+        tmp_path, {"compute001": returned, "compute002": gone, "compute004": NODE | {"state": "offline"}}
+    )
     workers = {name: {"ncpus": 1, "memory_mb": 1024} for name in ("compute001", "compute003", "compute004")}
     cluster = {"workers": workers, "conf": {"job_history_duration": "24:00:00"}}
     (tmp_path / "cluster.json").write_text(json.dumps(cluster))
@@ -117,7 +122,7 @@ def test_server_learns_of_settings_and_workers(tmp_path: Path) -> None:
 
 
 def test_server_looks_up_workers_that_are_down_once_more(tmp_path: Path) -> None:
-    say(tmp_path, {"compute001": NODE | {"state": "down"}})
+    fake_pbs(tmp_path, {"compute001": NODE | {"state": "down"}})
     install(tmp_path, "systemctl", 'echo "systemctl $*" >>done')
     cluster = {"workers": {"compute001": {"ncpus": 1, "memory_mb": 1024}}, "conf": {"flatuid": True}}
     (tmp_path / "cluster.json").write_text(json.dumps(cluster))
@@ -127,55 +132,53 @@ def test_server_looks_up_workers_that_are_down_once_more(tmp_path: Path) -> None
 
 def test_jobs_of_a_worker_that_is_down_do_not_hold_up_its_removal(tmp_path: Path) -> None:
     jobs = {"jobs": ["4[0].frontend001"]}
-    say(tmp_path, {"compute001": NODE | jobs, "compute002": NODE | jobs | {"state": "down"}})
-    said = on(tmp_path, sys.executable, str(FILES / "members.py"), "busy")
-    assert said.stdout == "busy compute001 4[0]\n"
+    fake_pbs(tmp_path, {"compute001": NODE | jobs, "compute002": NODE | jobs | {"state": "down"}})
+    output = on(tmp_path, sys.executable, str(FILES / "members.py"), "busy")
+    assert output.stdout == "busy compute001 4[0]\n"
 
 
 @pytest.mark.parametrize(
     ("state", "qsub", "problem"),
     [
         ("free", "echo 1.frontend001", ""),
-        (
-            "free",
-            "echo 1.frontend001; exit 1",
-            "a job does not see the home directory of the node that it comes from",
-        ),
+        ("free", "echo 1.frontend001; exit 1", "home directory"),
         ("free", "echo 'qsub: Unknown queue' >&2; exit 170", "qsub: Unknown queue"),
         ("job-busy", "exit 1", ""),
-        ("offline", "exit 1", "it is offline; pbsnodes -r compute001 lets it run jobs"),
-        ("down", "exit 1", "it does not answer the server: its state is down"),
+        ("offline", "exit 1", "pbsnodes -r compute001"),
+        ("down", "exit 1", "down"),
     ],
 )
-def test_worker_is_proved_by_a_job(tmp_path: Path, state: str, qsub: str, problem: str) -> None:
-    say(tmp_path, {"compute001": NODE | {"state": state}})
+def test_worker_is_proved_by_a_job(
+    tmp_path: Path, state: str, qsub: str, problem: str, snapshot: Snapshot
+) -> None:
+    fake_pbs(tmp_path, {"compute001": NODE | {"state": state}})
     install(tmp_path, "qsub", qsub)
     arguments = ["frontend001", "pbspro_master", "none", "0" if state == "down" else "10", "compute001"]
     done = on(tmp_path, sys.executable, str(FILES / "check.py"), *arguments)
     assert json.loads(done.stdout) == {
         "pbspro_master": {"frontend001": ""},
-        "pbspro_worker": {"compute001": problem},
+        "pbspro_worker": {"compute001": snapshot(problem) if problem else ""},
     }
 
 
 @pytest.mark.parametrize(
     ("name", "value", "problem"),
     [
-        ("pbspro_version", "newest", "expected a release as 23.06.06, not 'newest'"),
-        (
-            "pbspro_conf",
-            "{flatuid: false}",
-            "flatuid cannot be changed here: jobs could not be submitted from other nodes than the master",
-        ),
+        ("pbspro_version", "newest", "'newest'"),
+        ("pbspro_conf", "{flatuid: false}", "flatuid"),
         ("pbspro_conf", "{node_fail_requeue: 60}", ""),
     ],
 )
-def test_settings_that_would_not_work_are_refused(name: str, value: str, problem: str) -> None:
-    assert SetupSchema(Settings(groups={})).variable_problem(name, value) == problem
+def test_settings_that_would_not_work_are_refused(
+    name: str, value: str, problem: str, snapshot: Snapshot
+) -> None:
+    assert SetupSchema(Settings(groups={})).variable_problem(name, value) == (
+        snapshot(problem) if problem else ""
+    )
 
 
 def test_member_that_only_ssh_cannot_reach_keeps_its_jobs(tmp_path: Path) -> None:
-    say(tmp_path, {"compute001": NODE | {"state": "job-busy", "jobs": ["7.frontend001"]}})
+    fake_pbs(tmp_path, {"compute001": NODE | {"state": "job-busy", "jobs": ["7.frontend001"]}})
     (tmp_path / "cluster.json").write_text(json.dumps({"workers": {}, "members": ["compute001"], "conf": {}}))
     done = on(tmp_path, sys.executable, str(FILES / "configure.py"), "cluster.json")
     assert done.returncode == 0, done.stderr

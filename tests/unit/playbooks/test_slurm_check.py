@@ -1,4 +1,4 @@
-"""The check of the role slurm, with stand-ins for the programs of Slurm."""
+"""The slurm role's health check, run against fake Slurm commands."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ HOME = "/home/nobody at all"
 
 @pytest.fixture
 def node(tmp_path: Path) -> Path:
-    """Return a folder in which programs are, and work."""
+    """Return a directory of fake commands that succeed."""
     programs = {"scontrol": "exit 0", "srun": SRUN_WORKS, "squeue": ":", "sbatch": SBATCH}
     for name, script in (programs | {"scancel": 'echo "scancel $*" >>done'}).items():
         install(tmp_path, name, script)
@@ -32,7 +32,7 @@ def node(tmp_path: Path) -> Path:
 
 
 def check(node: Path, groups: str = "slurm_master", home: str = "none", seconds: int = 5) -> dict[str, str]:
-    """Return what the check says of nodes."""
+    """Return the check result for each node."""
     arguments = ("here", groups, home, str(seconds), "compute001")
     done = on(node, sys.executable, CHECK, *arguments, home=HOME)
     assert done.returncode == 0, done.stderr
@@ -40,7 +40,7 @@ def check(node: Path, groups: str = "slurm_master", home: str = "none", seconds:
 
 
 def submit(node: Path, seconds: int = 5) -> str:
-    """Return what the check says of a submit host."""
+    """Return the check result for a submit host."""
     return check(node, "slurm_submit", seconds=seconds)["here"]
 
 

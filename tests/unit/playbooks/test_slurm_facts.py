@@ -1,4 +1,4 @@
-"""What the module slurm_facts finds out, with stand-ins for the programs of Slurm."""
+"""The slurm_facts module, run against fake Slurm commands."""
 
 from __future__ import annotations
 
@@ -34,11 +34,11 @@ def test_node_without_slurm_is_an_error(tmp_path: Path, snapshot: Snapshot) -> N
 
 
 def test_library_that_slurm_itself_looks_for_comes_first(tmp_path: Path) -> None:
-    """Debian 12 has it by two names, and Slurm looks for it by the one that is later in the alphabet."""
+    """Debian 12 has two paths for the library, and Slurm uses the one that sorts last."""
     for folder in ("a", "b"):
         (tmp_path / folder).mkdir()
         (tmp_path / folder / "library").touch()
-    found = runpy.run_path(str(PLAYBOOKS / "roles/slurm/library/slurm_facts.py"))["found"]
+    found = runpy.run_path(str(PLAYBOOKS / "roles/slurm/library/slurm_facts.py"))["find_paths"]
     assert found(f"{tmp_path}/b/*", f"{tmp_path}/a/*") == [f"{tmp_path}/b/library", f"{tmp_path}/a/library"]
 
 

@@ -1,4 +1,4 @@
-"""What the filters of the Slurm role make of options, workers and their variables."""
+"""The slurm role's option, worker and partition filters."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ WORKERS: dict[str, dict[str, Any]] = {
 }
 
 
-def present(nodes: Any) -> Any:
-    """Return of which nodes a partition is made for which these are named."""
+def resolve_nodes(nodes: Any) -> Any:
+    """Resolve a partition's ``Nodes`` option."""
     table = FILTERS["slurm_partition_table"]
     return table({"short": {"Nodes": nodes}}, "main", ["big"], list(WORKERS), WORKERS)["short"]["Nodes"]
 
@@ -35,7 +35,7 @@ def present(nodes: Any) -> Any:
     ],
 )
 def test_partition_has_what_there_is(nodes: Any, found: list[str] | None) -> None:
-    assert present(nodes) == found
+    assert resolve_nodes(nodes) == found
 
 
 def test_first_partition_is_the_default_unless_another_is() -> None:
@@ -49,7 +49,7 @@ def test_first_partition_is_the_default_unless_another_is() -> None:
 
 
 def worker(own: dict[str, Any], said: dict[str, Any], limits: str = "cgroup", **found: Any) -> Any:
-    """Return what the role makes of a worker, of which `found` is known from before."""
+    """Return a worker's table entry, with `found` as its cached facts."""
     nodes = {"a007": {"kind": "big", "private_ip": None, **said}}
     return FILTERS["slurm_worker_table"](["a007"], {"a007": own}, nodes, {"a007": found}, limits)["a007"]
 

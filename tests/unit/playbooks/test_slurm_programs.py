@@ -1,4 +1,4 @@
-"""The programs that the role slurm runs on nodes, with stand-ins for those of Slurm and systemd."""
+"""The slurm role's shell scripts, run against fake Slurm and systemd commands."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ esac
 
 @pytest.fixture
 def node(tmp_path: Path) -> Path:
-    """Return a folder in which programs are, and work."""
+    """Return a directory of fake commands that succeed."""
     for name, script in {"systemctl": SYSTEMCTL, "scancel": 'echo "scancel $*" >>done'}.items():
         install(tmp_path, name, script)
     (tmp_path / "active").touch()
@@ -31,7 +31,7 @@ def node(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def controller(node: Path) -> Path:
-    """Return a folder with a controller that has run before, and has jobs."""
+    """Fake a controller that has saved state and jobs."""
     (node / "clustername").write_text("mine|129")
     (node / "jobs").write_text("main 3 RUNNING\nshort,main 4_[1-3] PENDING\n")
     install(node, "squeue", "cat jobs")
@@ -39,7 +39,7 @@ def controller(node: Path) -> Path:
 
 
 def guard(node: Path, cluster: str, *partitions: str) -> str:
-    """Return why a configuration was refused; empty if it was not."""
+    """Return the preflight error, or an empty string on success."""
     done = on(node, "sh", str(FILES / "preflight.sh"), "clustername", cluster, *partitions)
     assert done.returncode == bool(done.stdout), done.stderr
     return done.stdout.strip()
@@ -70,7 +70,7 @@ def test_name_of_a_cluster_stays_as_it_was_at_its_first_start(controller: Path, 
 def test_partition_that_has_jobs_stays(
     controller: Path, partitions: list[str], lost: list[str], snapshot: Snapshot
 ) -> None:
-    assert guard(controller, "mine", *partitions) == snapshot("jobs", "end", *lost)
+    assert guard(controller, "mine", *partitions) == snapshot(*lost)
 
 
 def test_only_some_of_many_jobs_are_named(controller: Path, snapshot: Snapshot) -> None:
@@ -81,7 +81,7 @@ def test_only_some_of_many_jobs_are_named(controller: Path, snapshot: Snapshot) 
 def test_job_that_has_ended_does_not_keep_its_partition(controller: Path) -> None:
     (controller / "jobs").write_text("short 4 COMPLETING\nmain 5 SUSPENDED\n")
     assert guard(controller, "mine", "main") == ""
-    assert "partition main with job 5;" in guard(controller, "mine", "short")
+    assert "job 5." in guard(controller, "mine", "short")
 
 
 def test_controller_that_is_down_can_be_set_up_again(controller: Path) -> None:
@@ -118,7 +118,7 @@ esac
 
 @pytest.fixture
 def master(node: Path) -> Path:
-    """Return a folder with a scheduler that has five workers."""
+    """Fake a controller with five workers."""
     (node / "states").write_text(STATES.lstrip())
     (node / "jobs").write_text(JOBS)
     install(node, "sinfo", "cat states")
@@ -133,7 +133,7 @@ TELL = ["tell", ".", "."]
 
 
 def members(node: Path, *arguments: str) -> list[str]:
-    """Return what the program printed."""
+    """Run members.sh and return its output lines."""
     done = on(node, "sh", str(FILES / "members.sh"), *arguments)
     assert done.returncode == 0, done.stderr
     return done.stdout.splitlines()
@@ -222,7 +222,7 @@ def test_worker_that_joins_comes_back_whatever_it_was_taken_out_for(master: Path
 def test_workers_are_told_of_a_configuration_that_is_newer_than_what_they_know(
     master: Path, reference: str, news: object
 ) -> None:
-    """At its first start the controller makes a file with the cluster's name: all workers are new then."""
+    """The controller creates the clustername file on first start, before any worker starts."""
     (master / "states").write_text("")
     (master / "elasticluster-told").unlink()
     (master / reference).touch()
@@ -258,7 +258,7 @@ ADDED = [
 
 @pytest.fixture
 def records(node: Path) -> Path:
-    """Return a folder with a database and a slurmdbd that know nothing yet."""
+    """Fake an empty database and slurmdbd."""
     install(node, "sacctmgr", SACCTMGR)
     install(node, "runuser", 'case "$*" in *"SELECT id"*) cat number ;; *) test -e database ;; esac')
     install(node, "mariadb", "cat >database")
@@ -270,7 +270,7 @@ REGISTER = ["register", "kept", "slurm_acct_db", "mine", "users"]
 
 
 def accounting(node: Path, *arguments: str) -> list[str]:
-    """Return what the program printed."""
+    """Run accounting.sh and return its output lines."""
     done = on(node, "sh", str(FILES / "accounting.sh"), *arguments)
     assert done.returncode == 0, done.stderr
     return done.stdout.splitlines()

@@ -1,10 +1,11 @@
-"""How Slurm runs on the systems that people use: by what it and the node can do, not by the system's name."""
+"""Slurm settings follow from node capabilities, not from the distribution name."""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pytest
+from tests.snapshots import Snapshot
 from tests.unit.playbooks.filters import filters
 
 FILTERS = filters("slurm")
@@ -14,7 +15,7 @@ LIMITED = "task/cgroup,task/affinity"
 
 
 def node(version: tuple[int, int], cgroups: str, *plugins: str, gpus: int = 0) -> dict[str, Any]:
-    """Return what the module slurm_facts finds; the library for MPI is there wherever Open MPI is."""
+    """Return slurm_facts output for a node with the PMIx library installed."""
     devices = [f"/dev/nvidia{number}" for number in range(gpus)]
     return {
         "version": [*version],
@@ -60,7 +61,7 @@ def test_settings_follow_from_what_the_nodes_can_do(
 
 
 def test_cluster_keeps_the_limits_that_it_was_set_up_with() -> None:
-    """A cluster of an older role has none, and jobs that run."""
+    """Clusters set up by an older role have no limits and may have running jobs."""
     found = RULES([node((24, 11), V2, V2)], {}, "none")
     assert (found["ProctrackType"], found["CgroupPlugin"]) == (LINUXPROC, "disabled")
 
@@ -95,18 +96,12 @@ def test_cgroups_that_the_user_asks_for_are_left_to_slurm() -> None:
         ([21, 8], None, ""),
         ([23, 2], [24, 5], ""),
         ([23, 2], [24, 11], ""),
-        (
-            [22, 5],
-            [24, 5],
-            "Slurm 22.05 cannot work with the controller's 24.05: a node may be older by 2 releases",
-        ),
-        ([24, 11], [24, 5], "Slurm 24.11 cannot work with the controller's 24.05: "),
-        ([20, 11], [20, 11], "Slurm 20.11 is too old: 21.08 or newer is needed"),
+        ([22, 5], [24, 5], "22.05 24.05"),
+        ([24, 11], [24, 5], "24.11 24.05"),
+        ([20, 11], [20, 11], "20.11 21.08"),
     ],
 )
 def test_release_has_to_fit_that_of_the_controller(
-    own: list[int], controller: list[int] | None, why: str
+    own: list[int], controller: list[int] | None, why: str, snapshot: Snapshot
 ) -> None:
-    said = VERSION_PROBLEM(own, controller)
-    assert said.startswith(why)
-    assert bool(said) == bool(why)
+    assert VERSION_PROBLEM(own, controller) == (snapshot(*why.split()) if why else "")

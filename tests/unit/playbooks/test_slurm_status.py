@@ -1,4 +1,4 @@
-"""What Slurm's status program makes of the words of Slurm."""
+"""The slurm role's status script, run against fake Slurm commands."""
 
 from __future__ import annotations
 
@@ -38,14 +38,14 @@ def show(text: str) -> str:
     return f"cat <<'EOF'\n{text}EOF"
 
 
-def ask(node: Path, nodes: str = NODES, jobs: str = show(JOBS)) -> Any:
+def run_status(node: Path, nodes: str = NODES, jobs: str = show(JOBS)) -> Any:
     install(node, "sinfo", f"case $* in *--Node*) {show(nodes)}\n;; *) {show(PARTITIONS)}\n;; esac")
     install(node, "squeue", jobs)
     return on(node, sys.executable, str(PROGRAM))
 
 
 def test_workers_are_described(tmp_path: Path, snapshot: Snapshot) -> None:
-    assert json.loads(ask(tmp_path).stdout)["workers"] == {
+    assert json.loads(run_status(tmp_path).stdout)["workers"] == {
         "compute001": {"state": "idle", "usable": True, "reason": ""},
         "compute002": {"state": "drained", "usable": False, "reason": "disk is full | see /var"},
         "compute003": {"state": "down", "usable": False, "reason": "Not responding"},
@@ -55,7 +55,7 @@ def test_workers_are_described(tmp_path: Path, snapshot: Snapshot) -> None:
 
 
 def test_jobs_are_counted_by_partition(tmp_path: Path) -> None:
-    assert json.loads(ask(tmp_path).stdout)["partitions"] == [
+    assert json.loads(run_status(tmp_path).stdout)["partitions"] == [
         {"name": "main", "state": "up", "running": 3, "pending": 2},
         {"name": "big", "state": "down", "running": 0, "pending": 1},
         {"name": "gone", "state": "unknown", "running": 0, "pending": 1},
@@ -68,10 +68,10 @@ def test_jobs_are_counted_by_partition(tmp_path: Path) -> None:
     + [(state, False) for state in ("down", "drained", "draining", "fail", "unknown", "inval", "maint")],
 )
 def test_worker_is_usable_while_jobs_are_started_there(state: str, usable: object, tmp_path: Path) -> None:
-    said = json.loads(ask(tmp_path, f"c1|{state}|none\n").stdout)
-    assert said["workers"]["c1"]["usable"] is usable
+    output = json.loads(run_status(tmp_path, f"c1|{state}|none\n").stdout)
+    assert output["workers"]["c1"]["usable"] is usable
 
 
 def test_program_fails_with_the_words_of_slurm_where_the_controller_is_away(tmp_path: Path) -> None:
-    done = ask(tmp_path, jobs="echo 'Unable to contact slurm controller' >&2; exit 1")
+    done = run_status(tmp_path, jobs="echo 'Unable to contact slurm controller' >&2; exit 1")
     assert (done.returncode, done.stdout, done.stderr) == (1, "", "Unable to contact slurm controller\n")

@@ -1,4 +1,4 @@
-"""Which values of the role slurm's variables are refused before any machine is made."""
+"""Invalid slurm role variables are rejected before any instance is created."""
 
 from __future__ import annotations
 
@@ -41,68 +41,32 @@ def test_what_slurm_understands_is_let_through(
     check_setup(with_variable(settings, name, value), cluster)
 
 
-RESERVED = "Slurm means something else by '{}': choose another name for the partition"
-NODES = "partition 'short': expected names of nodes, as node[001-004,7],other001, not '{}'"
-
-
 @pytest.mark.parametrize(
-    ("name", "value", "message"),
+    ("name", "value", "offender"),
     [
-        ("slurm_partition", "default", RESERVED.format("default")),
-        (
-            "slurm_selecttype",
-            "select/serial",
-            "Slurm has no plugin 'select/serial'; it has select/cons_tres, select/linear",
-        ),
-        (
-            "slurm_taskplugin",
-            "task/affinity,task/cray",
-            "Slurm has no plugin 'task/cray'; it has task/affinity, task/cgroup, task/none",
-        ),
-        (
-            "slurm_selecttypeparameters",
-            "CR_Core_Memory,CR_Allocate_Full_Socket",
-            "Slurm has no 'CR_Allocate_Full_Socket' any more: leave it out",
-        ),
-        ("slurm_partition", "a b", "'a b' cannot be the name of a partition"),
-        ("slurm_partitions", "{All: {MaxTime: 5}}", RESERVED.format("All")),
-        ("slurm_partitions", "{DEFAULT: null}", RESERVED.format("DEFAULT")),
-        (
-            "slurm_partitions",
-            "{short: abc}",
-            "partition 'short': expected {option: value, …} or null, not 'abc'",
-        ),
-        ("slurm_partitions", "{short: {Nodes: 'a[1-'}}", NODES.format("a[1-")),
-        ("slurm_partitions", "{short: {nodes: 'a[x-y]'}}", NODES.format("a[x-y]")),
-        ("slurm_partitions", "{short: {Nodes: 'a,,b'}}", NODES.format("a,,b")),
-        ("slurm_partitions", "{short: {Nodes: 'a b'}}", NODES.format("a b")),
-        (
-            "slurm_partitions",
-            "{short: {Nodes: 'a[1,9-2]'}}",
-            "partition 'short': '9-2' is no range of at most 10000 nodes",
-        ),
-        (
-            "slurm_partitions",
-            "{short: {Nodes: 'a-[0-99999999]'}}",
-            "partition 'short': '0-99999999' is no range of at most 10000 nodes",
-        ),
-        (
-            "slurm_dbd_conf",
-            "{storageloc: null}",
-            "the database needs a name: leave StorageLoc out for the usual one",
-        ),
-        (
-            "slurm_dbd_conf",
-            "{StorageHost: db.example.org}",
-            "StorageHost 'db.example.org': only the controller's own database is supported",
-        ),
+        ("slurm_partition", "default", "'default'"),
+        ("slurm_selecttype", "select/serial", "'select/serial'"),
+        ("slurm_taskplugin", "task/affinity,task/cray", "'task/cray'"),
+        ("slurm_selecttypeparameters", "CR_Core_Memory,CR_Allocate_Full_Socket", "'CR_Allocate_Full_Socket'"),
+        ("slurm_partition", "a b", "'a b'"),
+        ("slurm_partitions", "{All: {MaxTime: 5}}", "'All'"),
+        ("slurm_partitions", "{DEFAULT: null}", "'DEFAULT'"),
+        ("slurm_partitions", "{short: abc}", "'abc'"),
+        ("slurm_partitions", "{short: {Nodes: 'a[1-'}}", "'a[1-'"),
+        ("slurm_partitions", "{short: {nodes: 'a[x-y]'}}", "'a[x-y]'"),
+        ("slurm_partitions", "{short: {Nodes: 'a,,b'}}", "'a,,b'"),
+        ("slurm_partitions", "{short: {Nodes: 'a b'}}", "'a b'"),
+        ("slurm_partitions", "{short: {Nodes: 'a[1,9-2]'}}", "'9-2'"),
+        ("slurm_partitions", "{short: {Nodes: 'a-[0-99999999]'}}", "'0-99999999'"),
+        ("slurm_dbd_conf", "{storageloc: null}", "StorageLoc"),
+        ("slurm_dbd_conf", "{StorageHost: db.example.org}", "'db.example.org'"),
     ],
 )
 def test_what_slurm_would_not_start_with_is_refused(
-    settings: Settings, cluster: ClusterRecord, name: str, value: str, message: str
+    settings: Settings, cluster: ClusterRecord, name: str, value: str, offender: str, snapshot: Snapshot
 ) -> None:
-    said = problem(with_variable(settings, name, value), cluster)
-    assert said == f"[setup/slurm]: variable '{name}' (kind frontend): {message}."
+    output = problem(with_variable(settings, name, value), cluster)
+    assert output == snapshot("[setup/slurm]", name, "frontend", offender)
 
 
 @pytest.mark.parametrize("kind", ["default", "All"])

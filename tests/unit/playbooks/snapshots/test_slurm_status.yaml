@@ -1,2 +1,2 @@
 test_workers_are_described:
-- does not answer the controller
+- not responding to the controller

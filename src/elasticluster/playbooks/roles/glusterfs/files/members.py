@@ -1,21 +1,21 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Make the volume of GlusterFS, and let servers join and leave it. Runs on a server that knows the volume.
+# ruff: noqa: INP001, T201 - standalone script
+"""Create the GlusterFS volume and add or remove servers. Runs on a server in the trusted pool.
 
 ``join LAYOUT SERVER...``
-    lets exactly these servers have the files; the first is this node. New ones get some of the files, those
-    that were to leave stay if they are named, and are forgotten if not. LAYOUT is in the words of `gluster
-    volume create`: "replica 3". Prints "changed" where it did something.
+    Make these servers the volume's members; the first is this node. Rebalances onto new servers. A pending
+    removal is cancelled if its server is listed, and committed otherwise. LAYOUT uses `gluster volume create`
+    syntax, e.g. "replica 3". Prints "changed" if anything changed.
 ``identity SERVER``
-    prints the file by which the others know a server again that was made anew; nothing if they never knew it.
+    Print the glusterd.info for a recreated server, or nothing if it was never a peer.
 ``renew SERVER...``
-    gives these servers, which were made anew, their files again.
+    Restore the bricks of recreated servers.
 ``check SERVER...``
-    prints as JSON what is wrong with each server, or nothing.
+    Print a JSON object that maps each server to an error message (empty if healthy).
 ``refuse NODE...``
-    prints "refused NODE WHY" where files would be lost; changes nothing.
+    Print "refused NODE REASON" if removing a node would lose data. Read-only.
 ``leave wait|end SECONDS NODE...``
-    moves the files off these nodes. Prints "busy NODE moving-files" if that lasts longer than SECONDS, or
-    refuses where nobody wants to wait.
+    Migrate data off the nodes. On timeout, prints "busy NODE moving-files" in ``wait`` mode and "refused NODE
+    REASON" in ``end`` mode.
 """
 
 from __future__ import annotations
@@ -33,230 +33,228 @@ from typing import Callable, Dict, Iterator, List, NamedTuple, Sequence  # noqa:
 from xml.etree import ElementTree as ET
 
 VOLUME = "glusterfs"
-FOLDER = "/srv/glusterfs"
+BRICK_ROOT = "/srv/glusterfs"
 INFO = Path("/var/lib/glusterd/glusterd.info")
-BALANCE = "user.elasticluster-balance"  # option of the volume: whether files have to be divided anew
-MOST_SECONDS = 240  # that files may take to be moved where nobody wants to wait for jobs
-LOOK_EVERYWHERE = ("cluster.lookup-optimize", "off")
-"""By default GlusterFS 11 does not find some files by their names after a server has left."""
-IN_POOL = {"3"}  # state of servers that know each other
+BALANCE = "user.elasticluster-balance"  # volume option that records a pending rebalance
+MAX_SECONDS = 240  # data migration timeout for a forced removal
+DISABLE_LOOKUP_OPTIMIZE = ("cluster.lookup-optimize", "off")
+"""With lookup-optimize on, GlusterFS 11 fails to find some files after a server is removed."""
+IN_POOL = {"3"}  # "Peer in Cluster"
 MOVING = "in progress"
 
 
 class Volume(NamedTuple):
-    """The volume. Its bricks are folders, ``SERVER:/PATH``; those with the same files are neighbours."""
+    """A GlusterFS volume. Bricks are ``SERVER:/PATH``; those in the same subvolume are adjacent."""
 
     bricks: List[str]  # noqa: UP006
-    owners: List[str]  # noqa: UP006 - identities of the servers, which may have several names
+    owners: List[str]  # noqa: UP006 - peer UUIDs, since a server can have several names
     layout: str
     started: bool
     options: Dict[str, str]  # noqa: UP006
 
     def on(self, servers: Sequence[str]) -> list[str]:
-        """Return the bricks on some servers."""
+        """Return the bricks hosted on ``servers``."""
         return [brick for brick in self.bricks if server_of(brick) in servers]
 
 
-class Move(NamedTuple):
-    """Files that are on their way, or were; they leave ``bricks``, or are divided anew if there are none."""
+class Migration(NamedTuple):
+    """A running or finished remove-brick task, or a rebalance if ``bricks`` is empty."""
 
     bricks: List[str]  # noqa: UP006
     status: str
 
 
 def gluster(*arguments: str) -> ET.Element:
-    """Ask GlusterFS for something; end with its words where it refuses."""
+    """Run a gluster command and return its XML output; exit on failure."""
     command = ["timeout", "120", "gluster", "--mode=script", "--xml", *arguments]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
     try:
-        said = ET.fromstring(done.stdout)  # noqa: S314 - our own daemon's
+        response = ET.fromstring(result.stdout)  # noqa: S314 - trusted local daemon
     except ET.ParseError:
-        sys.exit((done.stderr or done.stdout).strip() or "glusterd does not answer")
-    if said.findtext("opRet") != "0":
-        why = said.findtext("opErrstr") or said.findtext("output")
-        sys.exit(f"gluster {' '.join(arguments[:2])}: {why}")
-    return said
+        sys.exit((result.stderr or result.stdout).strip() or "glusterd is not responding")
+    if response.findtext("opRet") != "0":
+        reason = response.findtext("opErrstr") or response.findtext("output")
+        sys.exit(f"gluster {' '.join(arguments[:2])}: {reason}")
+    return response
 
 
 def server_of(brick: str) -> str:
-    """Return the name of the server that has a brick."""
     return brick.partition(":")[0]
 
 
-def set_size(layout: str) -> int:
-    """Return how many servers have the same files."""
+def subvolume_size(layout: str) -> int:
+    """Return the number of bricks in each replica or disperse set."""
     return int(layout.split()[1])
 
 
 def find_volume() -> Volume | None:
-    """Return the volume; None if there is none yet."""
-    for one in gluster("volume", "info").iter("volume"):
-        if one.findtext("name") == VOLUME:
-            kind = "disperse" if one.findtext("disperseCount", "0") != "0" else "replica"
-            counts = {name: one.findtext(f"{name}Count", "0") for name in (kind, "arbiter", "redundancy")}
+    for element in gluster("volume", "info").iter("volume"):
+        if element.findtext("name") == VOLUME:
+            kind = "disperse" if element.findtext("disperseCount", "0") != "0" else "replica"
+            counts = {name: element.findtext(f"{name}Count", "0") for name in (kind, "arbiter", "redundancy")}
             return Volume(
-                bricks=[brick.findtext("name", "") for brick in one.iter("brick")],
-                owners=[brick.findtext("hostUuid", "") for brick in one.iter("brick")],
+                bricks=[brick.findtext("name", "") for brick in element.iter("brick")],
+                owners=[brick.findtext("hostUuid", "") for brick in element.iter("brick")],
                 layout=" ".join(f"{name} {count}" for name, count in counts.items() if count != "0"),
-                started=one.findtext("statusStr") == "Started",
-                options={one.findtext("name", ""): one.findtext("value", "") for one in one.iter("option")},
+                started=element.findtext("statusStr") == "Started",
+                options={
+                    element.findtext("name", ""): element.findtext("value", "")
+                    for element in element.iter("option")
+                },
             )
     return None
 
 
-def find_move() -> Move | None:
-    """Return which files were moved last; None if none."""
+def find_migration() -> Migration | None:
+    """Return the latest data migration, if any."""
     for task in gluster("volume", "status", VOLUME, "tasks").iter("task"):
-        return Move([brick.text or "" for brick in task.iter("brick")], task.findtext("statusStr", ""))
+        return Migration([brick.text or "" for brick in task.iter("brick")], task.findtext("statusStr", ""))
     return None
 
 
-def is_moved(move: Move) -> bool:
-    """Return whether all files have left the bricks that are to leave."""
-    said = gluster("volume", "remove-brick", VOLUME, *move.bricks, "status")
-    left = [said.findtext(f".//aggregate/{name}") for name in ("failures", "skipped")]
-    return move.status == "completed" and left == ["0", "0"]
+def is_migration_complete(migration: Migration) -> bool:
+    response = gluster("volume", "remove-brick", VOLUME, *migration.bricks, "status")
+    unmigrated = [response.findtext(f".//aggregate/{name}") for name in ("failures", "skipped")]
+    return migration.status == "completed" and unmigrated == ["0", "0"]
 
 
 def new_bricks(servers: Sequence[str], layout: str) -> list[str]:
-    """Return a brick on each of these servers, as far as they make whole sets.
+    """Return a new brick for each server, skipping servers that do not fill a subvolume.
 
-    The folder is a new one each time: GlusterFS takes none that was part of a volume before.
+    Paths are timestamped because GlusterFS rejects a directory that has been a brick before.
     """
-    whole = len(servers) - len(servers) % set_size(layout)
-    return [f"{server}:{FOLDER}/{int(time.time())}" for server in servers[:whole]]
+    usable_count = len(servers) - len(servers) % subvolume_size(layout)
+    return [f"{server}:{BRICK_ROOT}/{int(time.time())}" for server in servers[:usable_count]]
 
 
 def join(layout: str, *servers: str) -> None:
-    """Let exactly these servers have the files, as far as they make whole sets."""
-    if len(servers) < set_size(layout) and not find_volume():
-        # Before they know each other: a server that knows others already cannot be added to a new volume.
+    """Create or resize the volume to span ``servers``, using complete subvolumes only."""
+    if len(servers) < subvolume_size(layout) and not find_volume():
+        # Fail before probing: a server that already has peers cannot join another pool.
         sys.exit(
-            f"each file is kept on {set_size(layout)} servers, and only {', '.join(servers)} can be reached"
+            f"the volume needs {subvolume_size(layout)} servers; reachable servers: {', '.join(servers)}"
         )
     peers = {name.text for name in gluster("pool", "list").iter("hostname")}
     changed = [gluster("peer", "probe", server) for server in servers[1:] if server not in peers]
     deadline = time.monotonic() + 60
     while changed and {state.text for state in gluster("pool", "list").iter("state")} != IN_POOL:
         if time.monotonic() > deadline:
-            sys.exit("the servers do not agree on who is one of them: see `gluster pool list`")
+            sys.exit("timed out waiting for peers to join the pool: see `gluster pool list`")
         time.sleep(0.2)
     volume = find_volume() or create(layout, servers)
     if volume.layout != layout:
-        sys.exit(f"the volume was made as '{volume.layout}' and cannot become '{layout}'")
+        sys.exit(f"cannot change the volume layout from '{volume.layout}' to '{layout}'")
     if not volume.started:
-        gluster("volume", "set", VOLUME, *LOOK_EVERYWHERE)
+        gluster("volume", "set", VOLUME, *DISABLE_LOOKUP_OPTIMIZE)
         changed.append(gluster("volume", "start", VOLUME))
-    changed += end_removal(servers) + grow(servers)
+    changed += finish_removal(servers) + add_bricks(servers)
     if changed:
         print("changed")
 
 
 def create(layout: str, servers: Sequence[str]) -> Volume:
-    """Make the volume."""
     bricks = new_bricks(servers, layout)
-    words = layout.split() if set_size(layout) > 1 else []  # it does not know `replica 1`
-    gluster("volume", "create", VOLUME, *words, *bricks, "force")
+    layout_args = layout.split() if subvolume_size(layout) > 1 else []  # gluster rejects `replica 1`
+    gluster("volume", "create", VOLUME, *layout_args, *bricks, "force")
     return Volume(bricks, [], layout, started=False, options={})
 
 
-def end_removal(servers: Sequence[str]) -> list[ET.Element]:
-    """Forget servers whose files were moved, and keep those that are named; return what was done."""
-    done = []
-    move = find_move()
-    if move and move.bricks:
-        staying = {server_of(brick) for brick in move.bricks} & {*servers}
-        moved = not staying and is_moved(move)
+def finish_removal(servers: Sequence[str]) -> list[ET.Element]:
+    """Commit or cancel a pending brick removal and detach unused peers; return the changes."""
+    changes = []
+    migration = find_migration()
+    if migration and migration.bricks:
+        staying = {server_of(brick) for brick in migration.bricks} & {*servers}
+        moved = not staying and is_migration_complete(migration)
         if not moved:
             gluster("volume", "set", VOLUME, BALANCE, "needed")
-        how = "commit" if moved else "stop"
-        with top_kept():
-            done.append(gluster("volume", "remove-brick", VOLUME, *move.bricks, how))
+        mode = "commit" if moved else "stop"
+        with preserve_root_permissions():
+            changes.append(gluster("volume", "remove-brick", VOLUME, *migration.bricks, mode))
     volume = find_volume()
     for peer in gluster("pool", "list").iter("peer"):
         named = {name.text for name in peer.iter("hostname")} & {"localhost", *servers}
         has_files = volume and peer.findtext("uuid") in volume.owners
         if not named and not has_files and peer.findtext("connected") == "1":
-            done.append(gluster("peer", "detach", peer.findtext("hostname", "")))
-    return done
+            changes.append(gluster("peer", "detach", peer.findtext("hostname", "")))
+    return changes
 
 
-def grow(servers: Sequence[str]) -> list[ET.Element]:
-    """Add servers that have no files yet, and move some to them; return what was done."""
+def add_bricks(servers: Sequence[str]) -> list[ET.Element]:
+    """Add bricks on new servers and start a rebalance; return the changes."""
     volume = find_volume()
     if volume is None:
         return []
-    done = []
+    changes = []
     bricks = new_bricks([server for server in servers if not volume.on([server])], volume.layout)
     if bricks:
         gluster("volume", "set", VOLUME, BALANCE, "needed")
-        with top_kept():
+        with preserve_root_permissions():
             gluster("volume", "add-brick", VOLUME, *bricks, "force")
-    if bricks or volume.options.get(BALANCE) == "needed":  # the run before may have been interrupted
-        done.append(gluster("volume", "rebalance", VOLUME, "start"))
+    if bricks or volume.options.get(BALANCE) == "needed":  # resume after an interrupted run
+        changes.append(gluster("volume", "rebalance", VOLUME, "start"))
         gluster("volume", "set", VOLUME, BALANCE, "done")
-    return done
+    return changes
 
 
-def identity(server: str) -> None:
-    """Print who a server was, in the form of its file ``glusterd.info``."""
+def print_identity(server: str) -> None:
+    """Print a ``glusterd.info`` file with the server's previous UUID."""
     for peer in gluster("pool", "list").iter("peer"):
         if server in {name.text for name in peer.iter("hostname")}:
             print(re.sub("(?m)^UUID=.*", f"UUID={peer.findtext('uuid')}", INFO.read_text()).strip())
 
 
 @contextmanager
-def mounted() -> Iterator[Path]:
-    """Mount the volume for the length of a ``with`` block."""
-    folder = Path(tempfile.mkdtemp())
+def mount_volume() -> Iterator[Path]:
+    directory = Path(tempfile.mkdtemp())
     try:
-        subprocess.run(["mount", "-t", "glusterfs", f"localhost:/{VOLUME}", folder], check=True)
-        yield folder
+        subprocess.run(["mount", "-t", "glusterfs", f"localhost:/{VOLUME}", directory], check=True)
+        yield directory
     finally:
-        subprocess.run(["umount", "--lazy", folder], check=False)
-        folder.rmdir()  # never recursively: the volume may still be mounted
+        subprocess.run(["umount", "--lazy", directory], check=False)
+        directory.rmdir()  # never recursively: the volume may still be mounted
 
 
 @contextmanager
-def top_kept() -> Iterator[None]:
-    """Keep owner and mode of the top folder, which GlusterFS 11 may set to 0 where servers join or leave."""
-    with mounted() as folder:
-        before = folder.stat()
+def preserve_root_permissions() -> Iterator[None]:
+    """Restore the volume root's owner and mode, which GlusterFS 11 may zero when bricks change."""
+    with mount_volume() as directory:
+        before = directory.stat()
     yield
-    with mounted() as folder:
-        for _ in range(4):  # it may do so a moment after the folder was looked at
-            os.chown(folder, before.st_uid, before.st_gid)
-            folder.chmod(before.st_mode & 0o7777)
+    with mount_volume() as directory:
+        for _ in range(4):  # the reset can happen shortly after the first access
+            os.chown(directory, before.st_uid, before.st_gid)
+            directory.chmod(before.st_mode & 0o7777)
             time.sleep(0.5)
 
 
-def touch_top() -> None:
-    """Give the top folder a time that makes sense: GlusterFS 11 leaves it without, once it has copied it."""
+def reset_root_mtime() -> None:
+    """Touch the volume root, which GlusterFS 11 leaves without a valid timestamp after healing."""
     deadline = time.monotonic() + 60
     while "/" in {file.text for file in gluster("volume", "heal", VOLUME, "info").iter("file")}:
         if time.monotonic() > deadline:
             return
         time.sleep(0.5)
-    with mounted() as folder:
-        os.utime(folder)
+    with mount_volume() as directory:
+        os.utime(directory)
 
 
-def renew(*servers: str) -> None:
-    """Let servers copy their files from the others that have the same ones."""
+def replace_bricks(*servers: str) -> None:
+    """Replace the bricks of recreated servers so that they heal from their peers."""
     volume = find_volume()
     for brick in volume.on(servers) if volume else ():
-        if volume and set_size(volume.layout) == 1:
+        if volume and subvolume_size(volume.layout) == 1:
             sys.exit(
-                f"{server_of(brick)} was made anew, and nobody else had its files. To go on without them: "
+                f"{server_of(brick)} was recreated and its data had no replica. To accept the loss: "
                 f"gluster volume remove-brick {VOLUME} {brick} force"
             )
-        new = f"{server_of(brick)}:{FOLDER}/{int(time.time())}"
+        new = f"{server_of(brick)}:{BRICK_ROOT}/{int(time.time())}"
         gluster("volume", "replace-brick", VOLUME, brick, new, "commit", "force")
-        touch_top()
+        reset_root_mtime()
 
 
 def check(*servers: str) -> None:
-    """Print what is wrong with each server, or nothing."""
+    """Print each server's error message (empty if healthy) as JSON."""
     volume = find_volume()
     members = {server for server in servers if volume and volume.on([server])}
     running: set[str] = set()
@@ -265,65 +263,64 @@ def check(*servers: str) -> None:
         time.sleep(0.2)
         nodes = gluster("volume", "status", VOLUME).iter("node")
         running = {node.findtext("hostname", "") for node in nodes if node.findtext("status") == "1"}
-    wrong = dict.fromkeys(members - running, "GlusterFS does not run its part of the volume")
-    spare = "it has no files yet, as there are too few new servers to keep each file on several"
-    print(json.dumps({**dict.fromkeys(servers, spare), **dict.fromkeys(members, ""), **wrong}))
+    errors = dict.fromkeys(members - running, "GlusterFS brick is not running")
+    spare = "no brick yet: too few new servers to form a replica or disperse set"
+    print(json.dumps({**dict.fromkeys(servers, spare), **dict.fromkeys(members, ""), **errors}))
 
 
-def refuse(*nodes: str) -> None:
-    """Refuse where only some of the servers would leave that have the same files."""
+def check_removal(*nodes: str) -> None:
+    """Reject a removal that would split a replica or disperse set."""
     volume = find_volume()
-    size = set_size(volume.layout) if volume else 1
+    size = subvolume_size(volume.layout) if volume else 1
     for start in range(0, len(volume.bricks) if volume else 0, size):
         servers = [server_of(brick) for brick in volume.bricks[start : start + size]] if volume else []
         staying = [server for server in servers if server not in nodes]
         for server in servers if staying else ():
             if server in nodes:
-                print(f"refused {server} it has the same files as {', '.join(staying)}: all go, or none")
+                print(f"refused {server} it shares a subvolume with {', '.join(staying)}: remove all or none")
 
 
-def leave(how: str, seconds: str, *nodes: str) -> None:
-    """Move the files off nodes; to be asked again does no harm."""
+def leave(mode: str, seconds: str, *nodes: str) -> None:
+    """Migrate data off ``nodes``. Idempotent."""
     volume = find_volume()
     bricks = volume.on(nodes) if volume else []
-    deadline = time.monotonic() + (MOST_SECONDS if how == "end" else int(seconds))
+    deadline = time.monotonic() + (MAX_SECONDS if mode == "end" else int(seconds))
     while bricks:
-        move = find_move()
-        ours = move is not None and {*move.bricks} == {*bricks}
-        if move and ours and move.status != MOVING:
-            if not is_moved(move):
+        migration = find_migration()
+        is_our_removal = migration is not None and {*migration.bricks} == {*bricks}
+        if migration and is_our_removal and migration.status != MOVING:
+            if not is_migration_complete(migration):
                 gluster("volume", "remove-brick", VOLUME, *bricks, "stop")
                 report(
                     "refused",
                     bricks,
-                    "not all of its files can be moved to the other servers: have they room?",
+                    "some files could not be migrated: check free space on the remaining servers",
                 )
             return
-        if not move or move.status != MOVING or (move.bricks and not ours):
-            if move and move.bricks:  # of a removal that was broken off
-                gluster("volume", "remove-brick", VOLUME, *move.bricks, "stop")
+        if not migration or migration.status != MOVING or (migration.bricks and not is_our_removal):
+            if migration and migration.bricks:  # left over from an interrupted removal
+                gluster("volume", "remove-brick", VOLUME, *migration.bricks, "stop")
             gluster("volume", "remove-brick", VOLUME, *bricks, "start")
         if time.monotonic() > deadline:
-            still = "its files are still being moved: try again later"
-            report(*(("busy", bricks, "moving-files") if how == "wait" else ("refused", bricks, still)))
+            reason = "data migration is still running: try again later"
+            report(*(("busy", bricks, "moving-files") if mode == "wait" else ("refused", bricks, reason)))
             return
         time.sleep(1)
 
 
-def report(what: str, bricks: Sequence[str], why: str) -> None:
-    """Print a line for each server."""
+def report(status: str, bricks: Sequence[str], reason: str) -> None:
     for brick in bricks:
-        print(what, server_of(brick), why)
+        print(status, server_of(brick), reason)
 
 
-VERBS: dict[str, Callable[..., None]] = {
+COMMANDS: dict[str, Callable[..., None]] = {
     "join": join,
-    "identity": identity,
-    "renew": renew,
+    "identity": print_identity,
+    "renew": replace_bricks,
     "check": check,
-    "refuse": refuse,
+    "refuse": check_removal,
     "leave": leave,
 }
 
 if __name__ == "__main__":
-    VERBS[sys.argv[1]](*sys.argv[2:])
+    COMMANDS[sys.argv[1]](*sys.argv[2:])

@@ -1,40 +1,40 @@
 ---
 argument_specs:
   main:
-    short_description: GlusterFS, a file system on the disks of several nodes
+    short_description: GlusterFS distributed file system
     description:
-      - Makes one volume of the disks of all servers, and mounts it at C(/glusterfs) on the clients. Runs after the role
-        C(common), which says what packages come by.
+      - Creates one volume across all servers and mounts it at C(/glusterfs) on the clients. Runs after C(common), which
+        configures package sources.
     options:
       glusterfs_replicas:
         type: int
         default: 1
         description:
-          - On how many servers each file is. With 1, the files on a lost server are lost.
-          - The number of servers has to be a multiple of it.
+          - Number of copies of each file. With 1, losing a server loses its files.
+          - The server count must be a multiple of this value.
       glusterfs_arbiter:
         type: bool
         default: false
         description:
           - >-
-            With C(glusterfs_replicas=2): whether every third server keeps only the names of files, and decides which copy is
-            right after a failure. The number of servers has to be a multiple of 3.
+            Make every third server an arbiter, which stores only metadata and prevents split-brain. Requires
+            C(glusterfs_replicas=2) and a server count divisible by 3.
       glusterfs_redundancy:
         type: int
         default: 0
         description:
           - >-
-            In place of replicas: each file is spread over a set of servers so that this many of them may be lost. It takes less
-            room than whole copies.
+            Use erasure coding instead of replication, and tolerate this many failed servers per disperse set. Needs
+            less disk space than full copies.
       glusterfs_disperse:
         type: int
         description:
-          - How many servers such a set has. The number of servers has to be a multiple of it.
-          - By default the fewest that do, 2 × C(glusterfs_redundancy) + 1.
+          - Number of servers per disperse set. The server count must be a multiple of this value.
+          - By default the minimum, 2 × C(glusterfs_redundancy) + 1.
       glusterfs_packages:
         type: list
         elements: str
         default: []
         description:
-          - Packages that are installed in place of the role's own, for a kind of nodes. Each is a name, an C(http) URL, or the absolute path of
-            a file on your computer; files and URLs are installed in the order given.
+          - Packages to install instead of the defaults, per node kind. Each is a package name, an C(http) URL or an
+            absolute local path. Files and URLs are installed in the order listed.

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The ElastiCluster developers
-  description: GlusterFS, a file system on the disks of several nodes
+  description: GlusterFS distributed file system
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Look whether every server keeps its files
+- name: Check that all GlusterFS bricks are online
   ansible.builtin.script:
     cmd: members.py check {{ glusterfs_present | join(" ") }}
     executable: python3
@@ -7,25 +7,25 @@
   register: glusterfs_check
   changed_when: false
 
-- name: Write a file on every client
+- name: Write a test file from each client
   ansible.builtin.command: install -D /dev/null /glusterfs/.elasticluster-check/{{ inventory_hostname }}
   when: glusterfs_is_client
   changed_when: false
 
-- name: Look whether every client sees the files of all others
+- name: List the test files on each client
   ansible.builtin.command: ls /glusterfs/.elasticluster-check
   when: glusterfs_is_client
   register: glusterfs_seen
   changed_when: false
 
-- name: Remove them
+- name: Remove the test files
   ansible.builtin.file:
     path: /glusterfs/.elasticluster-check
     state: absent
   when: inventory_hostname == glusterfs_clients[0] | default("")
   changed_when: false
 
-- name: Report the checks
+- name: Report health check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks:
@@ -33,4 +33,4 @@
         glusterfs_client: "{{ {inventory_hostname: glusterfs_wrong} if glusterfs_is_client else {} }}"
   vars:
     glusterfs_unseen: "{{ glusterfs_clients | difference(glusterfs_seen.stdout_lines | default([])) }}"
-    glusterfs_wrong: "{{ 'it does not see the files of ' ~ glusterfs_unseen | join(', ') if glusterfs_unseen else '' }}"
+    glusterfs_wrong: "{{ 'cannot see files written by ' ~ glusterfs_unseen | join(', ') if glusterfs_unseen else '' }}"

@@ -1,5 +1,5 @@
 ---
-- name: Describe the mount
+- name: Install glusterfs-mount.service
   ansible.builtin.template:
     src: mount.service.j2
     dest: /etc/systemd/system/glusterfs-mount.service
@@ -7,12 +7,12 @@
     group: root
     mode: "0644"
 
-- name: Mount
+- name: Mount /glusterfs
   elasticluster_service:
     name: glusterfs-mount
     ready: mountpoint -q /glusterfs
 
-- name: Let every user write where nothing is yet
+- name: Make the new file system world-writable
   ansible.builtin.command: find /glusterfs -maxdepth 0 -empty -perm 0755 -exec chmod --changes 1777 {} +
   register: glusterfs_opened
   changed_when: glusterfs_opened.stdout != ""

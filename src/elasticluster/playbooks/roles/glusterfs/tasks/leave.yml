@@ -1,5 +1,5 @@
 ---
-- name: Move the files to the servers that stay
+- name: Migrate data to the remaining GlusterFS servers
   ansible.builtin.script:
     cmd: >-
       members.py leave {{ "wait" if elasticluster_leave.wait else "end" }} {{ elasticluster_leave.seconds }}
@@ -8,7 +8,7 @@
   register: glusterfs_busy
   changed_when: true
 
-- name: Report the nodes that still have some
+- name: Report servers that still hold data
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

@@ -1,12 +1,12 @@
 ---
-- name: Install
+- name: Install GlusterFS
   ansible.builtin.import_tasks: install.yml
 
-- name: Start the servers
+- name: Set up GlusterFS servers
   ansible.builtin.include_tasks: server.yml
   when: glusterfs_is_server
 
-- name: Make the volume of all servers, or change it
+- name: Create or resize the GlusterFS volume
   ansible.builtin.script:
     cmd: >-
       members.py join {{ glusterfs_layout | quote }} {{ glusterfs_main }}
@@ -16,13 +16,13 @@
   register: glusterfs_joined
   changed_when: "'changed' in glusterfs_joined.stdout_lines"
 
-- name: Let the servers know that one by its name too, as addresses may change
+- name: Probe the first GlusterFS server by hostname # IP addresses can change
   ansible.builtin.command: gluster peer probe {{ glusterfs_main }}
-  # Where the main server has just failed, another one counts as such, and must not begin a pool of its own.
+  # If the main server just failed, glusterfs_main names another one, which must not start a separate pool.
   when: inventory_hostname == glusterfs_other and hostvars[glusterfs_main].glusterfs_joined is not skipped
   register: glusterfs_named
   changed_when: "'already' not in glusterfs_named.stdout"
 
-- name: Mount the volume
+- name: Set up GlusterFS clients
   ansible.builtin.include_tasks: client.yml
   when: glusterfs_is_client

@@ -1,7 +1,7 @@
 ---
-# A machine that is lost with its disk is made anew under the same name. The other servers know it by an identity.
+# A lost server is recreated with the same name and an empty disk, but its peers identify it by UUID.
 
-- name: Ask who the server was
+- name: Look up the previous GlusterFS peer UUID
   ansible.builtin.script:
     cmd: members.py identity {{ inventory_hostname }}
     executable: python3
@@ -9,12 +9,12 @@
   register: glusterfs_identity
   changed_when: false
 
-- name: Let it be that one again
+- name: Restore GlusterFS peer identity
   ansible.builtin.script: return.sh {{ glusterfs_main }} {{ glusterfs_identity.stdout_lines | map("quote") | join(" ") }}
   when: glusterfs_identity.stdout | trim != ""
   changed_when: true
 
-- name: Copy its files from the servers that have the same ones
+- name: Replace the lost brick and heal from peers
   ansible.builtin.script:
     cmd: members.py renew {{ inventory_hostname }}
     executable: python3
@@ -22,7 +22,7 @@
   when: glusterfs_identity.stdout | trim != ""
   throttle: 1
   register: glusterfs_renewed
-  until: glusterfs_renewed is succeeded # not before all others are connected to it
+  until: glusterfs_renewed is succeeded # fails until all peers have reconnected
   retries: 10
   delay: 3
   changed_when: true

@@ -1,13 +1,13 @@
 ---
-# For a node of which an image is to be made: each server makes an identity of its own at its first start.
+# Prepare the node for imaging. Each server generates its own UUID on first start.
 
-- name: Let GlusterFS not start before it is configured
+- name: Disable glusterd in the image
   ansible.builtin.systemd_service:
     name: glusterd
     enabled: false
   when: glusterfs_is_server
 
-- name: Leave no server's identity behind
+- name: Remove the GlusterFS peer UUID
   ansible.builtin.file:
     path: /var/lib/glusterd/glusterd.info
     state: absent

@@ -3,7 +3,7 @@ glusterfs_is_server: "{{ 'glusterfs_server' in group_names }}"
 glusterfs_is_client: "{{ 'glusterfs_client' in group_names }}"
 glusterfs_servers: "{{ elasticluster.groups.glusterfs_server }}"
 
-# The server that makes the volume and changes it: the first that knows it. A server that was made anew does not.
+# The first server with the volume definition manages the volume. A recreated server lacks the definition.
 glusterfs_main: "{{ (glusterfs_knowing + glusterfs_present) | first | default('') }}"
 glusterfs_other: "{{ glusterfs_present | reject('equalto', glusterfs_main) | first | default('') }}"
 glusterfs_present: "{{ glusterfs_servers | select('in', ansible_play_hosts) }}"
@@ -13,9 +13,9 @@ glusterfs_knowing: >-
      | selectattr("glusterfs_found", "defined") | selectattr("glusterfs_found.stdout", "search", "/vols/")
      | map(attribute="inventory_hostname") }}
 glusterfs_clients: "{{ elasticluster.groups.glusterfs_client | select('in', ansible_play_hosts) }}"
-glusterfs_mark: /var/lib/glusterd/elasticluster # a file that a server has which was set up, and not one made anew
+glusterfs_mark: /var/lib/glusterd/elasticluster # exists on configured servers, but not on recreated ones
 
-# How files are kept, in the words of `gluster volume create`.
+# Volume layout in `gluster volume create` syntax.
 glusterfs_layout: >-
   {{ "disperse %d redundancy %d" | format(glusterfs_disperse | default(2 * glusterfs_redundancy + 1), glusterfs_redundancy)
      if glusterfs_redundancy else "replica 3 arbiter 1" if glusterfs_arbiter | bool else "replica %d" | format(glusterfs_replicas) }}
@@ -23,7 +23,7 @@ glusterfs_layout: >-
 glusterfs_software:
   debian: {server: glusterfs-server, client: glusterfs-client}
   redhat: {server: glusterfs-server, client: glusterfs-fuse}
-glusterfs_repositories: # of the Storage SIG of CentOS, where the makers publish their packages
+glusterfs_repositories: # upstream publishes its packages through the CentOS Storage SIG
   redhat-9:
     url: https://mirror.stream.centos.org/SIGs/9-stream/storage/$basearch/gluster-11/
     key: https://www.centos.org/keys/RPM-GPG-KEY-CentOS-SIG-Storage

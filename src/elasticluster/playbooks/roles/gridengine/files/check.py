@@ -1,9 +1,9 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Prove that workers run jobs, one on each; or that a submit host can have a job run.
+# ruff: noqa: INP001, T201 - standalone script
+"""Run a test job on each Grid Engine worker, or submit one from a submit host.
 
-Prints the outcome as JSON: ``{group: {node: "" or what is wrong}}``. Arguments: name of this node, which of
-its groups to check (``gridengine_master,gridengine_submit``), how /home is shared, seconds to wait, the
-workers' names. Runs as the user who logs in, on a node that has nothing but Python's standard library.
+Arguments: this node's name, its groups to check (``gridengine_master,gridengine_submit``), the /home sharing
+mode, a timeout in seconds, and the worker names. Prints ``{group: {node: error or ""}}`` as JSON. Runs as the
+login user. Standard library only.
 """
 
 from __future__ import annotations
@@ -17,52 +17,52 @@ from pathlib import Path
 from typing import NamedTuple, Sequence  # noqa: UP035 - Python 3.8 is enough
 from xml.etree import ElementTree as ET
 
-AT_ONCE = 50  # the master serves about a hundred commands that wait for jobs
+MAX_PARALLEL = 50  # qmaster supports about 100 concurrent `qsub -sync` clients
 TIMED_OUT = 124  # exit status of timeout(1)
 
 
-def output(*command: str, seconds: int = 10) -> tuple[int, str]:
-    """Return a program's exit status, and the last line that it printed."""
-    # By SIGINT qsub takes its job with it.
-    limited = ["timeout", "--signal=INT", "--kill-after=10", str(seconds), *command]
-    done = subprocess.run(limited, capture_output=True, text=True, check=False)
+def run_command(*command: str, seconds: int = 10) -> tuple[int, str]:
+    """Return the command's exit status and last line of output."""
+    # SIGINT makes qsub delete its job.
+    argv = ["timeout", "--signal=INT", "--kill-after=10", str(seconds), *command]
+    result = subprocess.run(argv, capture_output=True, text=True, check=False)
     lines = [
-        line for line in (done.stdout + done.stderr).splitlines() if line.strip() not in ("", "Exiting.")
+        line for line in (result.stdout + result.stderr).splitlines() if line.strip() not in ("", "Exiting.")
     ]
-    return done.returncode, lines[-1].strip() if lines else ""
+    return result.returncode, lines[-1].strip() if lines else ""
 
 
 class Queue(NamedTuple):
-    """The queue on a worker.
+    """A worker's queue instance.
 
     Attributes:
-        state: letters, as qstat(1) explains them.
-        full: whether jobs have all of its slots: nothing is left to prove.
+        state: state letters, see qstat(1).
+        full: all slots are in use, so no test job is needed.
     """
 
     state: str
     full: bool
 
 
-def look() -> dict[str, Queue]:
-    """Return the queue on each worker."""
-    done = subprocess.run(["qstat", "-f", "-xml"], capture_output=True, text=True, check=False)
-    queues = ET.fromstring(done.stdout).iter("Queue-List") if not done.returncode else []  # noqa: S314
-    found: dict[str, Queue] = {}
-    for one in queues:
-        used, total = (int(one.findtext(name, "0")) for name in ("slots_used", "slots_total"))
-        state = one.findtext("state", "")
-        found[one.findtext("name", "").rpartition("@")[2]] = Queue(
+def query_queues() -> dict[str, Queue]:
+    """Return queue instances by worker name."""
+    result = subprocess.run(["qstat", "-f", "-xml"], capture_output=True, text=True, check=False)
+    queues = ET.fromstring(result.stdout).iter("Queue-List") if not result.returncode else []  # noqa: S314
+    by_node: dict[str, Queue] = {}
+    for element in queues:
+        used, total = (int(element.findtext(name, "0")) for name in ("slots_used", "slots_total"))
+        state = element.findtext("state", "")
+        by_node[element.findtext("name", "").rpartition("@")[2]] = Queue(
             state, 0 < total <= used and "u" not in state
         )
-    return found
+    return by_node
 
 
-NEW = Queue("", full=False)
+UNKNOWN_QUEUE = Queue("", full=False)
 
 
-def run(witness: str, seconds: int, *options: str) -> str:
-    """Run a job that looks for a file; return what is wrong, or nothing."""
+def run_test_job(marker: str, seconds: int, *options: str) -> str:
+    """Run a job that checks for the file ``marker``; return an error message, if any."""
     job = [
         "qsub",
         "-sync",
@@ -77,54 +77,59 @@ def run(witness: str, seconds: int, *options: str) -> str:
         "/dev/null",
         *options,
     ]
-    status, said = output(*job, "-b", "y", "test", "-e", witness, seconds=seconds)
+    status, last_line = run_command(*job, "-b", "y", "test", "-e", marker, seconds=seconds)
     if status == TIMED_OUT:
-        return f"a job did not come to its end in {seconds} seconds"
-    if status == 1 and "exited with exit code 1" in said:
-        return "a job does not see the home directory of the node that it comes from"
-    return said if status else ""
+        return f"test job timed out after {seconds} seconds"
+    if status == 1 and "exited with exit code 1" in last_line:
+        return "test job cannot see the submit host's home directory"
+    return last_line if status else ""
 
 
-def check(node: str, queue: Queue, witness: str, seconds: int) -> str:
-    """Run a job on a worker that has room for one; return what is wrong, or nothing."""
+def check_worker(node: str, queue: Queue, marker: str, seconds: int) -> str:
+    """Run a test job unless the worker is busy; return an error message, if any."""
     if queue.full:
         return ""
     if "d" in queue.state:
-        return f"its queue is disabled; qmod -e '*@{node}' enables it"
-    return run(witness, seconds, "-q", f"*@{node}")
+        return f"queue is disabled; enable it with qmod -e '*@{node}'"
+    return run_test_job(marker, seconds, "-q", f"*@{node}")
 
 
-def check_workers(workers: Sequence[str], witness: str, seconds: int) -> dict[str, str]:
-    """Run a job on every worker; return what is wrong with each, or nothing."""
-    queues = look()
-    with ThreadPoolExecutor(AT_ONCE) as pool:
-        jobs = {node: pool.submit(check, node, queues.get(node, NEW), witness, seconds) for node in workers}
+def check_workers(workers: Sequence[str], marker: str, seconds: int) -> dict[str, str]:
+    """Test all workers in parallel; map each to an error message (empty on success)."""
+    queues = query_queues()
+    with ThreadPoolExecutor(MAX_PARALLEL) as pool:
+        jobs = {
+            node: pool.submit(check_worker, node, queues.get(node, UNKNOWN_QUEUE), marker, seconds)
+            for node in workers
+        }
         return {node: job.result() for node, job in jobs.items()}
 
 
-def check_submit(witness: str, seconds: int) -> str:
-    """Run a job from here, or where no worker is free have one queued; return what is wrong, or nothing."""
-    if not all(queue.full for queue in look().values()):
-        return run(witness, seconds)
-    status, said = output("qsub", "-terse", "-h", "-w", "n", "-N", "elasticluster-check", "-b", "y", "true")
+def check_submit(marker: str, seconds: int) -> str:
+    """Run a test job, or only queue one if all workers are busy; return an error message, if any."""
+    if not all(queue.full for queue in query_queues().values()):
+        return run_test_job(marker, seconds)
+    status, last_line = run_command(
+        "qsub", "-terse", "-h", "-w", "n", "-N", "elasticluster-check", "-b", "y", "true"
+    )
     if not status:
-        status, said = output("qdel", said)
-    return said if status else ""
+        status, last_line = run_command("qdel", last_line)
+    return last_line if status else ""
 
 
 def main(node: str, groups: str, shared_home: str, seconds: str, *workers: str) -> None:
-    """Check this node, and where it is the master's the workers too."""
-    said: dict[str, dict[str, str]] = {}
-    folder = Path.home() if shared_home != "none" and Path("/home") in Path.home().parents else None
-    with tempfile.NamedTemporaryFile(prefix=".elasticluster-", dir=folder) as file:
-        witness = file.name if folder else "/"
+    """Check this node. On the master, also check the workers."""
+    results: dict[str, dict[str, str]] = {}
+    directory = Path.home() if shared_home != "none" and Path("/home") in Path.home().parents else None
+    with tempfile.NamedTemporaryFile(prefix=".elasticluster-", dir=directory) as file:
+        marker = file.name if directory else "/"
         if "gridengine_master" in groups.split(","):
-            status, wrong = output("qstat", "-g", "c")
-            said["gridengine_master"] = {node: f"the master does not answer: {wrong}" if status else ""}
-            said["gridengine_worker"] = check_workers(workers, witness, int(seconds))
+            status, error = run_command("qstat", "-g", "c")
+            results["gridengine_master"] = {node: f"the master is not responding: {error}" if status else ""}
+            results["gridengine_worker"] = check_workers(workers, marker, int(seconds))
         if "gridengine_submit" in groups.split(","):
-            said["gridengine_submit"] = {node: check_submit(witness, int(seconds))}
-    print(json.dumps(said))
+            results["gridengine_submit"] = {node: check_submit(marker, int(seconds))}
+    print(json.dumps(results))
 
 
 if __name__ == "__main__":

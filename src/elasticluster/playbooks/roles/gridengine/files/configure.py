@@ -1,8 +1,8 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Tell the master of Grid Engine of hosts, parallel environments, queue and settings.
+# ruff: noqa: INP001, T201 - standalone script
+"""Configure Grid Engine hosts, parallel environments, the queue and global settings.
 
-Runs on the master's node. The argument names a JSON file, which ``templates/cluster.json.j2`` describes.
-Prints a line for each object that it has changed. Queues and environments that others have made stay.
+Runs on the master. The argument is a JSON file rendered from ``templates/cluster.json.j2``. Prints one line
+per changed object. User-created queues and environments are preserved.
 """
 
 from __future__ import annotations
@@ -16,21 +16,21 @@ import tempfile
 from pathlib import Path
 from typing import Any, Mapping, Sequence  # noqa: UP035 - Python 3.8 is enough
 
-WORKERS = "@workers"  # the group of hosts that the queue has
+WORKERS = "@workers"  # the queue's host group
 LEAVING = Path("/var/lib/gridengine/elasticluster-leaving")  # written by members.py
-MOST_SLOTS = 99999
-QUICK = {"schedule_interval": "0:0:5", "flush_submit_sec": "1", "flush_finish_sec": "1"}
-GLOBAL = {
+MAX_SLOTS = 99999
+SCHEDULER_DEFAULTS = {"schedule_interval": "0:0:5", "flush_submit_sec": "1", "flush_finish_sec": "1"}
+GLOBAL_DEFAULTS = {
     "reporting_params": "accounting=true reporting=false flush_time=00:00:15 accounting_flush_time=00:00:00 "
     "joblog=false sharelog=00:00:00",
 }
-PARALLEL = {
+PARALLEL_ENVIRONMENTS = {
     "smp": {"allocation_rule": "$pe_slots"},
     "mpi": {"allocation_rule": "$fill_up"},
     "make": {"allocation_rule": "$round_robin", "job_is_first_task": "FALSE"},
 }
-ENVIRONMENT = {
-    "slots": str(MOST_SLOTS),
+PE_DEFAULTS = {
+    "slots": str(MAX_SLOTS),
     "user_lists": "NONE",
     "xuser_lists": "NONE",
     "start_proc_args": "NONE",
@@ -46,138 +46,141 @@ ENVIRONMENT = {
 Settings = Mapping[str, str]
 
 
-def qconf(*arguments: str, wrong: bool = True) -> str:
-    """Return what qconf prints; end with its words where it fails and that is wrong."""
+def qconf(*arguments: str, check: bool = True) -> str:
+    """Run qconf and return its output. On failure, exit if ``check`` is set."""
     environment = {**os.environ, "SGE_SINGLE_LINE": "1"}
-    done = subprocess.run(["qconf", *arguments], capture_output=True, text=True, check=False, env=environment)
-    if done.returncode and wrong:
-        sys.exit(f"qconf {' '.join(arguments)}: {(done.stderr or done.stdout).strip()}")
-    return "" if done.returncode else done.stdout
+    result = subprocess.run(
+        ["qconf", *arguments], capture_output=True, text=True, check=False, env=environment
+    )
+    if result.returncode and check:
+        sys.exit(f"qconf {' '.join(arguments)}: {(result.stderr or result.stdout).strip()}")
+    return "" if result.returncode else result.stdout
 
 
-def names(option: str) -> set[str]:
-    """Return a list of names; it is empty where there are none, which qconf calls an error."""
-    return set(qconf(option, wrong=False).split())
+def list_names(option: str) -> set[str]:
+    """List object names, ignoring the error that qconf reports for an empty list."""
+    return set(qconf(option, check=False).split())
 
 
-def read(text: str) -> dict[str, str]:
-    """Return the settings of an object, as qconf shows them."""
+def parse_settings(text: str) -> dict[str, str]:
     pairs = (line.split(None, 1) for line in text.splitlines() if line and not line.startswith("#"))
     return {pair[0]: " ".join(pair[1].split()) if len(pair) > 1 else "" for pair in pairs}
 
 
-def write(option: str, settings: Settings, *name: str) -> None:
-    """Hand an object to qconf by a file."""
-    with tempfile.TemporaryDirectory() as folder:
-        file = Path(folder, *name or ["object"])  # the global configuration goes by the name of its file
+def write_settings(option: str, settings: Settings, *name: str) -> None:
+    """Pass settings to qconf through a temporary file."""
+    with tempfile.TemporaryDirectory() as directory:
+        file = Path(directory, *name or ["object"])  # -Mconf takes the object name from the file name
         file.write_text("".join(f"{key} {value}\n" for key, value in settings.items()))
         qconf(option, str(file))
 
 
-def ensure(what: str, show: str, modify: str, wanted: Settings, add: str = "", base: str = "") -> None:
-    """Make an object have settings, among others that it keeps.
+def ensure_settings(
+    name: str, show: str, modify: str, wanted: Settings, add: str = "", base: str = ""
+) -> None:
+    """Create or update an object, preserving its other settings.
 
     Args:
-        what: its name.
-        show, modify, add: options of qconf.
-        wanted: the settings.
-        base: for an object that is not there, what qconf shows of such ones.
+        name: the object's name.
+        show, modify, add: the qconf option for each operation.
+        wanted: settings to apply.
+        base: qconf template to start from if the object does not exist.
     """
-    there = read(qconf(show, what, wrong=not add) if what else qconf(show))
-    after = {**(there or read(base)), **wanted}
-    if after == there:
+    current = parse_settings(qconf(show, name, check=not add) if name else qconf(show))
+    merged = {**(current or parse_settings(base)), **wanted}
+    if merged == current:
         return
-    write(modify if there else add, after, *([what] if what == "global" else []))
-    print(what or "scheduler")
+    write_settings(modify if current else add, merged, *([name] if name == "global" else []))
+    print(name or "scheduler")
 
 
-def let_submit(hosts: Sequence[str]) -> None:
-    """Let nodes submit jobs, and no others."""
-    there = names("-ss")
-    new, gone = sorted(set(hosts) - there), sorted(there - set(hosts))
+def set_submit_hosts(hosts: Sequence[str]) -> None:
+    current = list_names("-ss")
+    new, removed = sorted(set(hosts) - current), sorted(current - set(hosts))
     if new:
         qconf("-as", ",".join(new))
-    if gone:
-        qconf("-ds", ",".join(gone))
-    if new or gone:
+    if removed:
+        qconf("-ds", ",".join(removed))
+    if new or removed:
         print("submit hosts")
 
 
 def remove_workers(workers: Sequence[str]) -> None:
-    """Take out hosts that are in no queue any more; a job that one of them had died with it."""
-    gone = names("-sel") - set(workers)
-    for name in sorted(gone):
+    """Delete execution hosts not listed in ``workers``. Their jobs are already dead."""
+    removed = list_names("-sel") - set(workers)
+    for name in sorted(removed):
         qconf("-de", name)
         print(name)
 
 
-def by_host(values: Mapping[str, str], none: str) -> str:
-    """Return a setting that may be another one for some hosts, or what says that there are no hosts."""
-    usual = max(sorted(set(values.values())), key=list(values.values()).count, default=none)
-    others = [f"[{host}={value}]" for host, value in sorted(values.items()) if value != usual]
-    return ",".join([usual, *others])
+def format_per_host(values: Mapping[str, str], fallback: str) -> str:
+    """Format values as ``default,[host=value],...``, or return ``fallback`` if there are no hosts."""
+    most_common = max(sorted(set(values.values())), key=list(values.values()).count, default=fallback)
+    overrides = [f"[{host}={value}]" for host, value in sorted(values.items()) if value != most_common]
+    return ",".join([most_common, *overrides])
 
 
-def queue(cluster: Mapping[str, Any], environments: Sequence[str]) -> Settings:
-    """Return the settings of the queue that has all workers."""
+def build_queue_settings(cluster: Mapping[str, Any], environments: Sequence[str]) -> Settings:
+    """Return the settings for the default queue, which contains all workers."""
     workers = cluster["workers"]
-    own = {
+    defaults = {
         "qname": cluster["queue"],
         "hostlist": WORKERS,
         "pe_list": " ".join(environments),
-        "slots": by_host({name: str(one["slots"]) for name, one in workers.items()}, "1"),
-        "complex_values": by_host(
-            {name: f"mem_free={one['memory_mb']}M" for name, one in workers.items()}, "NONE"
+        "slots": format_per_host({name: str(worker["slots"]) for name, worker in workers.items()}, "1"),
+        "complex_values": format_per_host(
+            {name: f"mem_free={worker['memory_mb']}M" for name, worker in workers.items()}, "NONE"
         ),
-        "load_thresholds": "NONE",  # containers show the load of the whole computer
-        "rerun": "TRUE",  # a job begins again that its node cannot end
+        "load_thresholds": "NONE",  # containers report the host's load
+        "rerun": "TRUE",  # requeue jobs when their node fails
         "shell": "/bin/bash",
         "shell_start_mode": "unix_behavior",
     }
-    return {**own, **texts(cluster["queue_conf"])}
+    return {**defaults, **format_settings(cluster["queue_conf"])}
 
 
-def leave_former(queue: str, made: Path) -> None:
-    """Take the workers out of the queue that was this one under another name; its jobs run to their end.
+def retire_renamed_queue(queue: str, state_file: Path) -> None:
+    """After a queue rename, remove all hosts from the old queue. Running jobs continue.
 
     Args:
-        queue: the name that counts now.
-        made: the file that keeps it for the next run.
+        queue: the current queue name.
+        state_file: stores the name for the next run.
     """
-    former = made.read_text() if made.exists() else queue
-    if former != queue and former in names("-sql"):
-        ensure(former, "-sq", "-Mq", {"hostlist": "NONE", "slots": "1", "complex_values": "NONE"})
-    made.write_text(queue)
+    previous = state_file.read_text() if state_file.exists() else queue
+    if previous != queue and previous in list_names("-sql"):
+        ensure_settings(previous, "-sq", "-Mq", {"hostlist": "NONE", "slots": "1", "complex_values": "NONE"})
+    state_file.write_text(queue)
 
 
-def texts(settings: Mapping[str, Any]) -> Settings:
-    """Return settings as qconf writes them."""
+def format_settings(settings: Mapping[str, Any]) -> Settings:
     return {
         name: str(value).upper() if isinstance(value, bool) else str(value)
         for name, value in settings.items()
     }
 
 
-def share_memory() -> None:
-    """Let jobs wait until there is the memory that they ask for by mem_free.
+def make_memory_consumable() -> None:
+    """Make mem_free a consumable, so that jobs wait until their requested memory is free.
 
-    Not by h_vmem: jobs that do not ask for it would be held to some limit then, and many programs reserve far
-    more address space than they use.
+    A consumable h_vmem would impose an address-space limit on every job, and many programs reserve far more
+    address space than they use.
     """
     table = qconf("-sc")
-    shared = re.sub(r"^(mem_free( +\S+){4} +)NO ", r"\1YES", table, flags=re.MULTILINE)
-    if shared != table:
+    updated = re.sub(r"^(mem_free( +\S+){4} +)NO ", r"\1YES", table, flags=re.MULTILINE)
+    if updated != table:
         with tempfile.NamedTemporaryFile("w") as file:
-            file.write(shared)
+            file.write(updated)
             file.flush()
             qconf("-Mc", file.name)
         print("mem_free")
 
 
-def take_back(workers: Sequence[str], joining: Sequence[str]) -> None:
-    """Let workers run jobs again that were to leave; those that join, too, as their names may not be new."""
-    left = LEAVING.read_text().split() if LEAVING.exists() else []
-    queues = [name for name in left if name.rpartition("@")[2] in workers] + [f"*@{name}" for name in joining]
+def enable_queues(workers: Sequence[str], joining: Sequence[str]) -> None:
+    """Re-enable workers whose removal was cancelled, and new workers, which may reuse a name."""
+    drained = LEAVING.read_text().split() if LEAVING.exists() else []
+    queues = [name for name in drained if name.rpartition("@")[2] in workers] + [
+        f"*@{name}" for name in joining
+    ]
     if queues:
         subprocess.run(["qmod", "-e", ",".join(queues)], capture_output=True, check=True)
         print("\n".join(queues))
@@ -185,30 +188,31 @@ def take_back(workers: Sequence[str], joining: Sequence[str]) -> None:
 
 
 def main(file: str) -> None:
-    """Do what the file says."""
     cluster = json.loads(Path(file).read_text())
     workers = sorted(cluster["workers"])
-    let_submit(cluster["hosts"])
-    share_memory()
-    ensure("global", "-sconf", "-Mconf", {**GLOBAL, **texts(cluster["conf"])})
-    ensure("", "-ssconf", "-Msconf", {**QUICK, **texts(cluster["scheduler_conf"])})
-    environments = {**PARALLEL, **cluster["parallel_environments"]}
+    set_submit_hosts(cluster["hosts"])
+    make_memory_consumable()
+    ensure_settings("global", "-sconf", "-Mconf", {**GLOBAL_DEFAULTS, **format_settings(cluster["conf"])})
+    ensure_settings(
+        "", "-ssconf", "-Msconf", {**SCHEDULER_DEFAULTS, **format_settings(cluster["scheduler_conf"])}
+    )
+    environments = {**PARALLEL_ENVIRONMENTS, **cluster["parallel_environments"]}
     for name, settings in environments.items():
-        wanted = {"pe_name": name, **ENVIRONMENT, **texts(settings)}
-        ensure(name, "-sp", "-Mp", wanted, add="-Ap")
+        wanted = {"pe_name": name, **PE_DEFAULTS, **format_settings(settings)}
+        ensure_settings(name, "-sp", "-Mp", wanted, add="-Ap")
     members = {"group_name": WORKERS, "hostlist": " ".join(workers) or "NONE"}
-    ensure(WORKERS, "-shgrp", "-Mhgrp", members, add="-Ahgrp")
-    ensure(
+    ensure_settings(WORKERS, "-shgrp", "-Mhgrp", members, add="-Ahgrp")
+    ensure_settings(
         cluster["queue"],
         "-sq",
         "-Mq",
-        queue(cluster, sorted(environments)),
+        build_queue_settings(cluster, sorted(environments)),
         add="-Aq",
         base=qconf("-sq"),
     )
-    leave_former(cluster["queue"], Path(file).with_suffix(".queue"))
+    retire_renamed_queue(cluster["queue"], Path(file).with_suffix(".queue"))
     remove_workers(workers)
-    take_back(workers, cluster["joining"])
+    enable_queues(workers, cluster["joining"])
 
 
 if __name__ == "__main__":

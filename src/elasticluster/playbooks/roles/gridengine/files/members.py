@@ -1,9 +1,9 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Say which workers run jobs, and let workers get no new ones. Runs on the master's node.
+# ruff: noqa: INP001, T201 - standalone script
+"""List busy Grid Engine workers or drain them. Runs on the master.
 
-``busy`` prints "busy NODE JOB" for each job on each worker. ``leave wait|end SECONDS NODE...`` disables the
-queues on these nodes; their jobs may come to their end within SECONDS, or are put back into the queue, or
-deleted where that cannot be. It prints the same for what they still run.
+``busy`` prints "busy NODE JOB" for each running job. ``leave wait|end SECONDS NODE...`` disables the nodes'
+queues and prints the jobs still running after SECONDS. In ``end`` mode it first requeues the jobs, deleting
+any that are not rerunnable.
 """
 
 from __future__ import annotations
@@ -15,97 +15,94 @@ from pathlib import Path
 from typing import Dict, Iterable, List, Sequence  # noqa: UP035 - Python 3.8 is enough
 from xml.etree import ElementTree as ET
 
-LEAVING = Path("/var/lib/gridengine/elasticluster-leaving")  # configure.py lets them come back
-SILENT = "u"
+LEAVING = Path("/var/lib/gridengine/elasticluster-leaving")  # queues for configure.py to re-enable
+NOT_RESPONDING = "u"
 DISABLED = "d"
 
-Queues = Dict[str, Dict[str, List[str]]]  # noqa: UP006 - node -> queue@node -> state, and the numbers of jobs
+Queues = Dict[str, Dict[str, List[str]]]  # noqa: UP006 - node -> queue@node -> [state, *job IDs]
 
 
-def output(*command: str) -> str:
-    """Return what a program prints; end with its words where it fails."""
-    done = subprocess.run(["timeout", "60", *command], capture_output=True, text=True, check=False)
-    if done.returncode:
-        sys.exit((done.stderr or done.stdout).strip() or f"{command[0]} does not answer")
-    return done.stdout
+def run_command(*command: str) -> str:
+    """Return the command's output; exit on failure."""
+    result = subprocess.run(["timeout", "60", *command], capture_output=True, text=True, check=False)
+    if result.returncode:
+        sys.exit((result.stderr or result.stdout).strip() or f"{command[0]} is not responding")
+    return result.stdout
 
 
-def queues() -> Queues:
-    """Return the queues on each node: first the letters of the state, then the jobs that run there."""
-    tree = ET.fromstring(output("qstat", "-f", "-xml", "-u", "*", "-s", "rs"))  # noqa: S314 - our own master's
-    found: Queues = {}
-    for one in tree.iter("Queue-List"):
-        name = one.findtext("name", "")
+def query_queues() -> Queues:
+    """Return the state and running jobs of every queue instance, grouped by node."""
+    tree = ET.fromstring(run_command("qstat", "-f", "-xml", "-u", "*", "-s", "rs"))  # noqa: S314 - trusted qmaster output
+    by_node: Queues = {}
+    for queue in tree.iter("Queue-List"):
+        name = queue.findtext("name", "")
         jobs = (
             ".".join(filter(None, map(job.findtext, ("JB_job_number", "tasks"))))
-            for job in one.iter("job_list")
+            for job in queue.iter("job_list")
         )
-        found.setdefault(name.rpartition("@")[2], {})[name] = [one.findtext("state", ""), *jobs]
-    return found
+        by_node.setdefault(name.rpartition("@")[2], {})[name] = [queue.findtext("state", ""), *jobs]
+    return by_node
 
 
-def busy(nodes: Iterable[str] = ()) -> list[str]:
-    """Return a line for each job on these nodes, or on all; those of a silent node are over."""
+def list_busy(nodes: Iterable[str] = ()) -> list[str]:
+    """Return one line per job on the given nodes (default: all), ignoring nodes that are down."""
     wanted = set(nodes)
     jobs = {
         f"busy {node} {job}"
-        for node, here in queues().items()
-        for state, *running in here.values()
+        for node, queues in query_queues().items()
+        for state, *running in queues.values()
         for job in running
-        if (not wanted or node in wanted) and SILENT not in state
+        if (not wanted or node in wanted) and NOT_RESPONDING not in state
     }
     return sorted(jobs)
 
 
-def disable(nodes: Sequence[str]) -> None:
-    """Disable queues, and note it; what somebody else has disabled is not to come back with ours."""
-    there = queues()
+def disable_queues(nodes: Sequence[str]) -> None:
+    """Disable and record the nodes' queues. Skip disabled ones so that we never re-enable them."""
+    queues = query_queues()
     names = [
-        name for node in nodes for name, (state, *_) in there.get(node, {}).items() if DISABLED not in state
+        name for node in nodes for name, (state, *_) in queues.get(node, {}).items() if DISABLED not in state
     ]
     if names:
         with LEAVING.open("a") as file:
             file.writelines(f"{name}\n" for name in names)
-        output("qmod", "-d", ",".join(names))
+        run_command("qmod", "-d", ",".join(names))
 
 
 def end_jobs(nodes: Sequence[str], *force: str) -> None:
-    """Put jobs back into the queue, or delete those that are not to begin again (``qsub -r n``).
+    """Requeue jobs, deleting those that are not rerunnable (``qsub -r n``).
 
-    Args:
-        nodes: whose jobs.
-        force: ``-f`` for those of which their node does not say that they have ended.
+    Pass ``-f`` as ``force`` if a node fails to confirm that its jobs have stopped.
     """
-    for job in sorted({line.split()[2] for line in busy(nodes)}):
-        said = subprocess.run(["qmod", "-rj", job], capture_output=True, text=True, check=False).stdout
-        if "not restartable" in said:
+    for job in sorted({line.split()[2] for line in list_busy(nodes)}):
+        stdout = subprocess.run(["qmod", "-rj", job], capture_output=True, text=True, check=False).stdout
+        if "not restartable" in stdout:
             subprocess.run(["qdel", *force, job], capture_output=True, check=False)
         elif force:
             subprocess.run(["qmod", *force, "-rj", job], capture_output=True, check=False)
 
 
-def wait(nodes: Sequence[str], seconds: int) -> list[str]:
-    """Wait until the nodes run no jobs; return what they still run."""
+def wait_for_jobs(nodes: Sequence[str], seconds: int) -> list[str]:
+    """Wait up to ``seconds`` for the nodes to become idle; return the remaining jobs."""
     deadline = time.monotonic() + seconds
-    while (left := busy(nodes)) and time.monotonic() < deadline:
+    while (remaining := list_busy(nodes)) and time.monotonic() < deadline:
         time.sleep(1)
-    return left
+    return remaining
 
 
-def leave(how: str, seconds: str, *nodes: str) -> None:
-    """Take nodes out of service."""
-    disable(nodes)
-    if how == "end":
+def drain(mode: str, seconds: str, *nodes: str) -> None:
+    disable_queues(nodes)
+    if mode == "end":
         end_jobs(nodes)
-    left = wait(nodes, int(seconds))
-    if left and how == "end":
+    remaining = wait_for_jobs(nodes, int(seconds))
+    if remaining and mode == "end":
         end_jobs(nodes, "-f")
-        left = wait(nodes, int(seconds))
-    print("\n".join(left))
+        remaining = wait_for_jobs(nodes, int(seconds))
+    print("\n".join(remaining))
 
 
 if __name__ == "__main__":
     if sys.argv[1] == "busy":
-        print("\n".join(busy()))
+        print("\n".join(list_busy()))
     else:
-        leave(*sys.argv[2:])
+        drain(*sys.argv[2:])

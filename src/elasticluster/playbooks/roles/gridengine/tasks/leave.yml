@@ -1,5 +1,5 @@
 ---
-- name: Let workers get no new jobs
+- name: Drain Grid Engine workers
   ansible.builtin.script:
     cmd: >-
       members.py leave {{ "wait" if elasticluster_leave.wait else "end" }} {{ elasticluster_leave.seconds }}
@@ -8,7 +8,7 @@
   register: gridengine_busy
   changed_when: true
 
-- name: Report the jobs that they still run
+- name: Report jobs that are still running
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

@@ -1,10 +1,10 @@
 ---
-# The master has to know a worker before that starts, and workers have to have started before jobs prove them to work.
+# Workers must be registered with qmaster before they start, and started before the health check.
 
-- name: Install
+- name: Install Grid Engine
   ansible.builtin.import_tasks: install.yml
 
-- name: Let nodes find names by addresses
+- name: Set up reverse DNS for cluster nodes
   ansible.builtin.include_role:
     name: common
     tasks_from: names
@@ -12,7 +12,7 @@
     common_resolver: frontend
   when: gridengine_needs_resolver
 
-- name: Write the configuration
+- name: Write the Grid Engine configuration
   elasticluster_files:
     files: "{{ gridengine_files + (gridengine_master_files if gridengine_is_master else []) }}"
   vars:
@@ -43,7 +43,7 @@
     name: munge
     files: [/etc/munge/munge.key]
 
-- name: Start the master
+- name: Start the Grid Engine master
   elasticluster_service:
     name: gridengine-master
     files: ["{{ gridengine_cell }}/bootstrap", /etc/systemd/system/gridengine-master.service, /etc/munge/munge.key]
@@ -51,7 +51,7 @@
     log: /var/spool/gridengine/qmaster/messages
   when: gridengine_is_master
 
-- name: Let the master know hosts, queue and parallel environments
+- name: Configure hosts, queue and parallel environments
   ansible.builtin.script:
     cmd: configure.py /var/lib/gridengine/elasticluster.json
     executable: python3
@@ -59,12 +59,12 @@
   register: gridengine_configured
   changed_when: gridengine_configured.stdout != ""
 
-- name: Stop where the master has not started
+- name: Abort if the master failed to start
   ansible.builtin.fail:
-    msg: "not started, because the node of the master, {{ gridengine_master }}, has failed"
+    msg: "not started because the master node {{ gridengine_master }} failed"
   when: gridengine_has_lost_master
 
-- name: Start the workers
+- name: Start the Grid Engine execution daemon
   elasticluster_service:
     name: gridengine-exec
     files: ["{{ gridengine_cell }}/bootstrap", /etc/systemd/system/gridengine-exec.service, /etc/munge/munge.key]

@@ -5,5 +5,5 @@ gridengine_is_worker: "{{ 'gridengine_worker' in group_names }}"
 gridengine_has_lost_master: "{{ gridengine_master in ansible_play_hosts_all and gridengine_master not in ansible_play_hosts }}"
 gridengine_cell: /var/lib/gridengine/default/common
 gridengine_is_submit_host: "{{ 'gridengine_submit' in group_names }}"
-# Container engines tell other names by an address than the nodes have, which Grid Engine refuses.
+# Grid Engine requires reverse DNS to match the hostname, which is not the case with a container engine's DNS.
 gridengine_needs_resolver: "{{ elasticluster.resolver == 'provider' }}"

@@ -1,9 +1,8 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Prove that workers of Hadoop work: each stores a block of a file, and runs a container of an application.
+# ruff: noqa: INP001, T201 - standalone script
+"""Store a test block on each DataNode and run a test container on each NodeManager.
 
-Prints the outcome as JSON: ``{group: {node: "" or what is wrong}}``. Arguments: name of the ResourceManager's
-node, seconds to wait, names of the DataNodes, and of the NodeManagers, separated by commas. Runs as the user
-who logs in, on the node of the NameNode.
+Arguments: the ResourceManager host, a timeout in seconds, and comma-separated lists of DataNodes and
+NodeManagers. Prints ``{group: {node: error or ""}}`` as JSON. Runs on the NameNode as the login user.
 """
 
 from __future__ import annotations
@@ -22,117 +21,130 @@ from pathlib import Path
 from typing import Any, Callable, Collection  # noqa: UP035 - Python 3.8 is enough
 
 NAMENODE = "http://localhost:9870"
-AT_ONCE = 50
-UNKNOWN = "its master does not know it"
-SHELL = "share/hadoop/yarn/hadoop-yarn-applications-distributedshell-*.jar"
-FOLDER = ".elasticluster-check"
-WITNESS = """#!/bin/sh
+MAX_PARALLEL = 50
+NOT_REGISTERED = "not registered with the master"
+DISTRIBUTED_SHELL_JAR = "share/hadoop/yarn/hadoop-yarn-applications-distributedshell-*.jar"
+TEST_DIR = ".elasticluster-check"
+MARKER_SCRIPT = """#!/bin/sh
 exec python3 -c '
 import os, urllib.request as web
 web.urlopen(web.Request("{url}" % os.environ["NM_HOST"], method="PUT"))'
 """
 
 
-def ask(url: str, method: str = "GET", data: bytes | None = None) -> Any:
-    """Return what a daemon says, or nothing while it does not answer."""
-    request = urllib.request.Request(url, data, method=method)  # noqa: S310 - a daemon of this cluster
+def request_json(url: str, method: str = "GET", data: bytes | None = None) -> Any:
+    """Return the decoded response, or None if the request fails."""
+    request = urllib.request.Request(url, data, method=method)  # noqa: S310 - cluster-internal URL
     try:
-        with urllib.request.urlopen(request, timeout=20) as answer:  # noqa: S310
-            text = answer.read()
+        with urllib.request.urlopen(request, timeout=20) as response:  # noqa: S310
+            text = response.read()
         return json.loads(text) if text else {}
     except OSError:
         return None
 
 
-def url(path: str, operation: str) -> str:
-    """Return where to ask for an operation in the HDFS folder of the user who logs in."""
+def webhdfs_url(path: str, operation: str) -> str:
+    """Return the WebHDFS URL for an operation on a path in the login user's home directory."""
     user = getpass.getuser()
     return f"{NAMENODE}/webhdfs/v1/user/{user}/{path}?user.name={user}&op={operation}"
 
 
-def known_data_nodes() -> set[str]:
-    """Return the DataNodes that HDFS may give blocks to."""
-    said = ask(f"{NAMENODE}/jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo")
-    live = json.loads(said["beans"][0]["LiveNodes"]) if said else {}
-    return {name.partition(":")[0] for name, one in live.items() if one["adminState"] == "In Service"}
+def list_data_nodes() -> set[str]:
+    """Return the live, in-service DataNodes."""
+    response = request_json(f"{NAMENODE}/jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo")
+    live = json.loads(response["beans"][0]["LiveNodes"]) if response else {}
+    return {name.partition(":")[0] for name, entry in live.items() if entry["adminState"] == "In Service"}
 
 
-def known_managers(manager: str) -> dict[str, int]:
-    """Return the NodeManagers that may get work, and how many containers each runs."""
-    said = ask(f"http://{manager}:8088/ws/v1/cluster/nodes")
-    nodes = ((said or {}).get("nodes") or {"node": []})["node"]
-    return {one["nodeHostName"]: one["numContainers"] for one in nodes if one["state"] == "RUNNING"}
+def list_node_managers(manager: str) -> dict[str, int]:
+    """Map each running NodeManager to its container count."""
+    response = request_json(f"http://{manager}:8088/ws/v1/cluster/nodes")
+    nodes = ((response or {}).get("nodes") or {"node": []})["node"]
+    return {entry["nodeHostName"]: entry["numContainers"] for entry in nodes if entry["state"] == "RUNNING"}
 
 
-def wait(nodes: Collection[str], known: Callable[[], Collection[str]], deadline: float) -> Collection[str]:
-    """Wait until a master knows all nodes; return those that it knows."""
-    found = known()
-    while not {*nodes} <= {*found} and time.monotonic() < deadline:
+def wait_for_registration(
+    nodes: Collection[str], list_nodes: Callable[[], Collection[str]], deadline: float
+) -> Collection[str]:
+    """Wait until all nodes have registered or the deadline passes; return the registered nodes."""
+    registered = list_nodes()
+    while not {*nodes} <= {*registered} and time.monotonic() < deadline:
         time.sleep(0.5)
-        found = known()
-    return found
+        registered = list_nodes()
+    return registered
 
 
-def store(node: str) -> str:
-    """Let a DataNode write a file, of which it keeps the block itself; return what is wrong, or nothing."""
-    file = f"{FOLDER}/{node}-data"
-    place = ask(url(file, "CREATE&noredirect=true&overwrite=true&replication=1"), "PUT")
-    if not place:
-        return "the NameNode lets nobody write"
-    if ask(re.sub("//[^/:]+", f"//{node}", place["Location"]), "PUT", b"works\n") is None:
-        return "its DataNode takes no file"
-    said = ask(url(file, "GETFILEBLOCKLOCATIONS"))
-    blocks = said["BlockLocations"]["BlockLocation"] if said else []
-    return "" if [node] in [one["hosts"] for one in blocks] else "its DataNode keeps no block"
+def store_test_block(node: str) -> str:
+    """Write a file through a DataNode and verify that it holds the block; return any error."""
+    file = f"{TEST_DIR}/{node}-data"
+    redirect = request_json(webhdfs_url(file, "CREATE&noredirect=true&overwrite=true&replication=1"), "PUT")
+    if not redirect:
+        return "the NameNode rejected the test write"
+    if request_json(re.sub("//[^/:]+", f"//{node}", redirect["Location"]), "PUT", b"works\n") is None:
+        return "could not write a test file to the DataNode"
+    response = request_json(webhdfs_url(file, "GETFILEBLOCKLOCATIONS"))
+    blocks = response["BlockLocations"]["BlockLocation"] if response else []
+    return (
+        "" if [node] in [entry["hosts"] for entry in blocks] else "the DataNode did not store the test block"
+    )
 
 
-def check_data(nodes: Collection[str], deadline: float) -> dict[str, str]:
-    """Store a block on each DataNode; return what is wrong with each, or nothing."""
-    there = wait(nodes, known_data_nodes, deadline)
-    with ThreadPoolExecutor(AT_ONCE) as pool:
-        stored = {node: pool.submit(store, node) for node in nodes if node in there}
-        return {node: stored[node].result() if node in stored else UNKNOWN for node in nodes}
+def check_data_nodes(nodes: Collection[str], deadline: float) -> dict[str, str]:
+    """Map each DataNode to an error message (empty on success)."""
+    registered = wait_for_registration(nodes, list_data_nodes, deadline)
+    with ThreadPoolExecutor(MAX_PARALLEL) as pool:
+        stored = {node: pool.submit(store_test_block, node) for node in nodes if node in registered}
+        return {node: stored[node].result() if node in stored else NOT_REGISTERED for node in nodes}
 
 
-def run_everywhere(nodes: int, seconds: int) -> str:
-    """Let a container on each node make a folder of the node's name; return the last words where it fails."""
-    (jar,) = Path("/opt/hadoop").glob(SHELL)
+def run_test_containers(nodes: int, seconds: int) -> str:
+    """Have a container on each node create an HDFS directory named after it; return any error."""
+    (jar,) = Path("/opt/hadoop").glob(DISTRIBUTED_SHELL_JAR)
     with tempfile.NamedTemporaryFile("w", suffix=".sh") as script:
-        folder = url(f"{FOLDER}/%s", "MKDIRS").replace("localhost", os.uname().nodename)
-        script.write(WITNESS.format(url=folder))
+        directory = webhdfs_url(f"{TEST_DIR}/%s", "MKDIRS").replace("localhost", os.uname().nodename)
+        script.write(MARKER_SCRIPT.format(url=directory))
         script.flush()
-        command = ["yarn", "jar", str(jar), "-jar", str(jar), "-appname", FOLDER]
+        command = ["yarn", "jar", str(jar), "-jar", str(jar), "-appname", TEST_DIR]
         command += ["-shell_script", script.name, "-master_memory", "256", "-container_memory", "128"]
         command += ["-placement_spec", f"check({nodes}),NOTIN,NODE,check", "-timeout", f"{seconds}000"]
-        done = subprocess.run(command, capture_output=True, text=True, check=False)
-    return (done.stderr.strip().splitlines() or ["no answer"])[-1] if done.returncode else ""
+        result = subprocess.run(command, capture_output=True, text=True, check=False)
+    return (result.stderr.strip().splitlines() or ["no response"])[-1] if result.returncode else ""
 
 
 def check_managers(manager: str, nodes: Collection[str], deadline: float) -> dict[str, str]:
-    """Run something on each NodeManager that is idle; return what is wrong with each, or nothing."""
-    wait(nodes, lambda: known_managers(manager), deadline)
-    there = known_managers(manager)
-    # YARN keeps containers apart, but nobody can say where they run: they run everywhere.
-    idle = [node for node, containers in there.items() if not containers]
-    wrong = run_everywhere(len(idle), max(10, int(deadline - time.monotonic()))) if {*idle} & {*nodes} else ""
-    said = ask(url(FOLDER, "LISTSTATUS")) or {"FileStatuses": {"FileStatus": []}}
-    done = {one["pathSuffix"] for one in said["FileStatuses"]["FileStatus"]}.union(there.keys() - {*idle})
-    failed = f"its NodeManager ran no container {wrong}".strip()
-    return {node: ("" if node in done else failed) if node in there else UNKNOWN for node in nodes}
+    """Test idle NodeManagers; map each node to an error message (empty on success)."""
+    wait_for_registration(nodes, lambda: list_node_managers(manager), deadline)
+    registered = list_node_managers(manager)
+    # YARN supports anti-affinity but not placement on a given node, so use all idle nodes.
+    idle = [node for node, containers in registered.items() if not containers]
+    error = (
+        run_test_containers(len(idle), max(10, int(deadline - time.monotonic())))
+        if {*idle} & {*nodes}
+        else ""
+    )
+    response = request_json(webhdfs_url(TEST_DIR, "LISTSTATUS")) or {"FileStatuses": {"FileStatus": []}}
+    passed = {entry["pathSuffix"] for entry in response["FileStatuses"]["FileStatus"]}.union(
+        registered.keys() - {*idle}
+    )
+    failed = f"the NodeManager did not run the test container {error}".strip()
+    return {
+        node: ("" if node in passed else failed) if node in registered else NOT_REGISTERED for node in nodes
+    }
 
 
 def main(manager: str, seconds: str, data: str, managers: str) -> None:
-    """Print what is wrong with each node, or nothing."""
     deadline = time.monotonic() + int(seconds)
-    ask(url(FOLDER, "DELETE&recursive=true"), "DELETE")
-    wrong = {
-        "hadoop_datanode": check_data([*filter(None, data.split(","))], deadline),
+    request_json(webhdfs_url(TEST_DIR, "DELETE&recursive=true"), "DELETE")
+    results = {
+        "hadoop_datanode": check_data_nodes([*filter(None, data.split(","))], deadline),
         "hadoop_tasktracker": check_managers(manager, [*filter(None, managers.split(","))], deadline),
-        "hadoop_namenode": {os.uname().nodename: "" if known_data_nodes() else "no DataNode has come to it"},
-        "hadoop_jobtracker": {manager: "" if known_managers(manager) else "no NodeManager has come to it"},
+        "hadoop_namenode": {os.uname().nodename: "" if list_data_nodes() else "no DataNode has registered"},
+        "hadoop_jobtracker": {
+            manager: "" if list_node_managers(manager) else "no NodeManager has registered"
+        },
     }
-    ask(url(FOLDER, "DELETE&recursive=true"), "DELETE")
-    print(json.dumps(wrong))
+    request_json(webhdfs_url(TEST_DIR, "DELETE&recursive=true"), "DELETE")
+    print(json.dumps(results))
 
 
 if __name__ == "__main__":

@@ -1,8 +1,8 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Make the folders in HDFS that users and services expect; prints those that it has made.
+# ruff: noqa: INP001, T201 - standalone script
+"""Create the standard HDFS directories and print those that changed.
 
-Runs on the node of the NameNode. The argument is the user who logs in. It asks the NameNode's web service, as
-each command of Hadoop takes seconds to start.
+Runs on the NameNode; the argument is the login user. Uses WebHDFS because each Hadoop command takes seconds
+to start.
 """
 
 from __future__ import annotations
@@ -14,17 +14,17 @@ import urllib.parse
 import urllib.request
 from typing import Any
 
-WEB = "http://localhost:9870/webhdfs/v1"
+WEBHDFS_URL = "http://localhost:9870/webhdfs/v1"
 NOT_FOUND = 404
 
 
-def ask(method: str, path: str, **options: str) -> Any:
-    """Ask for an operation; return what is said, or nothing where the path is not there."""
+def call_webhdfs(method: str, path: str, **options: str) -> Any:
+    """Return the decoded response, or None if the path does not exist."""
     query = urllib.parse.urlencode({"user.name": "hdfs", **options})
-    request = urllib.request.Request(f"{WEB}{path}?{query}", method=method)  # noqa: S310 - our own daemon's
+    request = urllib.request.Request(f"{WEBHDFS_URL}{path}?{query}", method=method)  # noqa: S310 - trusted local daemon
     try:
-        with urllib.request.urlopen(request, timeout=60) as answer:  # noqa: S310
-            return json.loads(answer.read() or "{}")
+        with urllib.request.urlopen(request, timeout=60) as response:  # noqa: S310
+            return json.loads(response.read() or "{}")
     except urllib.error.HTTPError as error:
         if error.code == NOT_FOUND:
             return None
@@ -32,16 +32,16 @@ def ask(method: str, path: str, **options: str) -> Any:
 
 
 def main(user: str) -> None:
-    """Make what is missing, or has another owner or mode."""
+    """Create missing directories and correct their owner and mode."""
     wanted = {"/tmp": ("hdfs", "1777"), "/user": ("hdfs", "1777"), f"/user/{user}": (user, "755")}  # noqa: S108
     for path, (owner, mode) in wanted.items():
-        said = ask("GET", path, op="GETFILESTATUS")
-        there = said["FileStatus"] if said else {}
+        response = call_webhdfs("GET", path, op="GETFILESTATUS")
+        status = response["FileStatus"] if response else {}
         # The mode of the user's own directory is the user's choice.
-        if there.get("owner") != owner or (owner != user and there.get("permission") != mode):
-            ask("PUT", path, op="MKDIRS")
-            ask("PUT", path, op="SETPERMISSION", permission=mode)
-            ask("PUT", path, op="SETOWNER", owner=owner)
+        if status.get("owner") != owner or (owner != user and status.get("permission") != mode):
+            call_webhdfs("PUT", path, op="MKDIRS")
+            call_webhdfs("PUT", path, op="SETPERMISSION", permission=mode)
+            call_webhdfs("PUT", path, op="SETOWNER", owner=owner)
             print(path)
 
 

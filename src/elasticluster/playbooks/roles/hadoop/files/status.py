@@ -1,7 +1,7 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Print how HDFS and YARN are, as JSON: their workers, how full they are, and how many applications run.
+# ruff: noqa: INP001, T201 - standalone script
+"""Print HDFS and YARN status as JSON: workers, disk usage and application counts.
 
-Runs on the node of the NameNode, which has nothing but Python's standard library.
+Runs on the NameNode. Standard library only.
 """
 
 from __future__ import annotations
@@ -16,24 +16,23 @@ from xml.etree import ElementTree as ET
 GB = 1e9
 
 
-def read(url: str) -> Any:
-    """Return what a daemon says; end where it does not answer."""
+def fetch_json(url: str) -> Any:
+    """Return the daemon's JSON response; exit if the request fails."""
     try:
-        with urllib.request.urlopen(url, timeout=10) as answer:  # noqa: S310 - a daemon of this cluster
-            return json.loads(answer.read())
+        with urllib.request.urlopen(url, timeout=10) as response:  # noqa: S310 - cluster-internal URL
+            return json.loads(response.read())
     except OSError as error:
         sys.exit(f"{url.split('/')[2]}: {getattr(error, 'reason', error)}")
 
 
 def resource_manager() -> str:
-    """Return the name of the ResourceManager's node."""
+    """Return the ResourceManager's hostname."""
     settings = ET.parse(Path("/etc/hadoop/yarn-site.xml")).getroot()  # noqa: S314 - our own file
-    found = {one.findtext("name"): one.findtext("value") for one in settings.iter("property")}
-    return found["yarn.resourcemanager.hostname"] or ""
+    properties = {entry.findtext("name"): entry.findtext("value") for entry in settings.iter("property")}
+    return properties["yarn.resourcemanager.hostname"] or ""
 
 
-def worker(node: dict[str, Any]) -> dict[str, Any]:
-    """Return how a NodeManager is."""
+def worker_status(node: dict[str, Any]) -> dict[str, Any]:
     state = "busy" if node["numContainers"] else "idle"
     if node["state"] == "RUNNING":
         return {"state": state, "usable": True}
@@ -41,34 +40,35 @@ def worker(node: dict[str, Any]) -> dict[str, Any]:
 
 
 def main() -> None:
-    """Ask both masters, and print what they say."""
-    names = read("http://localhost:9870/jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo")["beans"][0]
+    namenode = fetch_json("http://localhost:9870/jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo")["beans"][
+        0
+    ]
     live, dead = (
-        {name.partition(":")[0]: one for name, one in json.loads(names[key]).items()}
+        {name.partition(":")[0]: entry for name, entry in json.loads(namenode[key]).items()}
         for key in ("LiveNodes", "DeadNodes")
     )
-    web = f"http://{resource_manager()}:8088/ws/v1/cluster"
-    managers = (read(f"{web}/nodes")["nodes"] or {"node": []})["node"]
-    there = {
-        one["nodeHostName"]: worker(one)
-        for one in managers
-        if one["state"] not in ("DECOMMISSIONED", "SHUTDOWN")
+    api_url = f"http://{resource_manager()}:8088/ws/v1/cluster"
+    managers = (fetch_json(f"{api_url}/nodes")["nodes"] or {"node": []})["node"]
+    workers = {
+        entry["nodeHostName"]: worker_status(entry)
+        for entry in managers
+        if entry["state"] not in ("DECOMMISSIONED", "SHUTDOWN")
     }
     for name, node in live.items():
         if node["adminState"] == "In Service":
-            there.setdefault(name, {"state": "idle", "usable": True})
+            workers.setdefault(name, {"state": "idle", "usable": True})
         elif node["adminState"] != "Decommissioned":
-            there[name] = {"state": "leaving", "usable": False, "reason": "HDFS copies its blocks"}
+            workers[name] = {"state": "leaving", "usable": False, "reason": "HDFS is copying its blocks"}
     lost = {name for name, node in dead.items() if not node["decommissioned"]}
-    there.update(
-        {name: {"state": "lost", "usable": False, "reason": "its DataNode is silent"} for name in lost}
+    workers.update(
+        {name: {"state": "lost", "usable": False, "reason": "DataNode not responding"} for name in lost}
     )
-    apps = read(f"{web}/metrics")["clusterMetrics"]
-    missing = names["NumberOfMissingBlocks"]
+    apps = fetch_json(f"{api_url}/metrics")["clusterMetrics"]
+    missing = namenode["NumberOfMissingBlocks"]
     print(
         json.dumps(
             {
-                "workers": there,
+                "workers": workers,
                 "partitions": [
                     {
                         "name": "yarn",
@@ -77,7 +77,7 @@ def main() -> None:
                         "pending": apps["appsPending"],
                     }
                 ],
-                "notes": [f"HDFS has used {names['Used'] / GB:.1f} of {names['Total'] / GB:.1f} GB"],
+                "notes": [f"HDFS has used {namenode['Used'] / GB:.1f} of {namenode['Total'] / GB:.1f} GB"],
                 "problems": [f"HDFS has lost {missing} blocks"] if missing else [],
             }
         )

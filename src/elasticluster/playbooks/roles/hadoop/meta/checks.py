@@ -1,5 +1,5 @@
-# ruff: noqa: INP001 - ElastiCluster loads it by its path
-"""What Hadoop would not run with; looked for before any machine is made."""
+# ruff: noqa: INP001 - ElastiCluster loads this file by path
+"""Validate the role's settings before any instance is created."""
 
 from __future__ import annotations
 
@@ -7,29 +7,29 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-OLDEST = (3, 5)
+MIN_VERSION = (3, 5)
 
 
 def variable_problem(name: str, value: Any) -> str:
-    """Return what is wrong with the value of one of this role's variables; empty if nothing."""
+    """Validate one role variable; return an error message or an empty string."""
     if name == "hadoop_version":
-        return _version(str(value))
+        return _check_version(str(value))
     if name == "hadoop_replication" and value < 1:
         return f"expected 1 replica or more, not {value}"
     return ""
 
 
 def cluster_problem(sizes: Mapping[str, int], variables: Mapping[str, Any]) -> str:
-    """Return what is wrong with groups and variables taken together; empty if nothing."""
+    """Validate group sizes and variables together; return an error message or an empty string."""
     replicas, workers = variables.get("hadoop_replication", 0), sizes.get("hadoop_datanode")
     if workers and replicas > workers:
-        return f"hadoop_replication={replicas} is more than the {workers} nodes in group 'hadoop_datanode'"
+        return f"hadoop_replication={replicas} exceeds the {workers} nodes in group 'hadoop_datanode'"
     return ""
 
 
-def _version(version: str) -> str:
+def _check_version(version: str) -> str:
     if not re.fullmatch(r"[0-9]+(\.[0-9]+)+(-\w+)?", version):
-        return f"expected a release as 3.5.0, not '{version}'"
-    if tuple(map(int, re.findall("[0-9]+", version)[:2])) < OLDEST:
-        return f"Hadoop {version} does not run with Java 17 or newer, which is installed: choose 3.5 or newer"
+        return f"expected a version such as 3.5.0, not '{version}'"
+    if tuple(map(int, re.findall("[0-9]+", version)[:2])) < MIN_VERSION:
+        return f"Hadoop {version} does not support the installed Java (17 or newer): use Hadoop 3.5 or newer"
     return ""

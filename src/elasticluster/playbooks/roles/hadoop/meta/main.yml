@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The ElastiCluster developers
-  description: Hadoop's file system HDFS, with YARN and MapReduce
+  description: Hadoop HDFS, YARN and MapReduce
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

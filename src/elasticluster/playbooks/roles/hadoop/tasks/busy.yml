@@ -1,12 +1,12 @@
 ---
-- name: Ask which workers run applications
+- name: List running YARN applications
   ansible.builtin.script:
     cmd: members.py busy {{ hadoop_resourcemanager }}
     executable: python3
   register: hadoop_busy
   changed_when: false
 
-- name: Report them
+- name: Report busy nodes
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

@@ -1,5 +1,5 @@
 ---
-- name: Store a block and run a container on every worker
+- name: Test HDFS and YARN on every worker
   ansible.builtin.command:
     argv:
       - python3
@@ -10,11 +10,11 @@
       - "{{ elasticluster.groups.hadoop_tasktracker | intersect(ansible_play_hosts) | join(',') }}"
     stdin: "{{ lookup('ansible.builtin.file', 'check.py') }}"
   when: hadoop_is_namenode
-  become: false # as the user who logs in
+  become: false # run as the login user
   register: hadoop_check
   changed_when: false
 
-- name: Report the checks
+- name: Report health check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks: "{{ hadoop_check.stdout | from_json }}"

@@ -1,7 +1,7 @@
 ---
-# Workers find the masters by themselves, so all daemons start at the same time.
+# Workers retry until the masters are up, so all daemons can start at once.
 
-- name: Make the users that daemons run as
+- name: Create the hdfs and yarn users
   ansible.builtin.user:
     name: "{{ item }}"
     system: true
@@ -18,7 +18,7 @@
     common_daemon_users: [hdfs, yarn]
   when: hadoop_has_secrets
 
-- name: Write the configuration and the commands
+- name: Write the Hadoop configuration and command wrappers
   elasticluster_files:
     files:
       - path: /etc/hadoop/core-site.xml
@@ -50,7 +50,7 @@
   vars:
     hadoop_command: "{{ lookup('ansible.builtin.file', 'command.sh') }}"
 
-- name: Describe the services
+- name: Install Hadoop systemd units
   elasticluster_files:
     files:
       - path: /etc/systemd/system/hadoop-{{ daemon.name }}.service
@@ -58,7 +58,7 @@
   loop: "{{ hadoop_daemons }}"
   loop_control: {loop_var: daemon, label: "{{ daemon.name }}"}
 
-- name: Start the daemons
+- name: Start Hadoop daemons
   elasticluster_service:
     name: hadoop-{{ daemon.name }}
     files:
@@ -73,10 +73,10 @@
   loop: "{{ hadoop_daemons }}"
   loop_control: {loop_var: daemon, label: "{{ daemon.name }}"}
 
-- name: Wait until they answer
+- name: Wait for Hadoop daemons to accept connections
   elasticluster_service:
     name: hadoop-{{ daemon.name }}
     ready: bash -c '</dev/tcp/127.0.0.1/{{ daemon.port }}'
-    timeout: 300 # Java starts slowly on a busy computer
+    timeout: 300 # Java starts slowly on a busy host
   loop: "{{ hadoop_daemons }}"
   loop_control: {loop_var: daemon, label: "{{ daemon.name }}"}

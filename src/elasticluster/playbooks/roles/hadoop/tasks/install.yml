@@ -19,7 +19,7 @@
       checksum: "{{ hadoop_checksum or hadoop_checksums[hadoop_version] | default('') }}"
       server: "{{ hadoop_namenode }}"
 
-- name: Install Spark, for programs on YARN
+- name: Install Spark for YARN
   ansible.builtin.include_role:
     name: spark
     tasks_from: install

@@ -1,11 +1,11 @@
 ---
-- name: Ask for no more replicas than there will be DataNodes
+- name: Reduce HDFS replication to fit the remaining DataNodes
   ansible.builtin.script:
     cmd: members.py fewer {{ elasticluster_leave.nodes | join(" ") }}
     executable: python3
   changed_when: true
 
-- name: Take nodes out of service
+- name: Decommission Hadoop workers
   ansible.builtin.script:
     cmd: members.py leave {{ item.kind }} {{ hadoop_how }} {{ elasticluster_leave.nodes | join(" ") }}
     executable: python3
@@ -14,7 +14,7 @@
   delegate_to: "{{ item.node }}"
   changed_when: true
 
-- name: Wait until they are at work on nothing
+- name: Wait for Hadoop workers to drain
   ansible.builtin.script:
     cmd: >-
       members.py wait {{ elasticluster_leave.seconds }} {{ hadoop_how }} {{ hadoop_resourcemanager }}
@@ -23,7 +23,7 @@
   register: hadoop_busy
   changed_when: false
 
-- name: Report what they are still at work on
+- name: Report busy nodes
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

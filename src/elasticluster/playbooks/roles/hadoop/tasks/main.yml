@@ -1,9 +1,9 @@
 ---
-- name: Install
+- name: Install Hadoop and its dependencies
   ansible.builtin.include_tasks: install.yml
-  when: hadoop_is_new or hadoop_is_namenode # which hands the software to new nodes
+  when: hadoop_is_new or hadoop_is_namenode # the master serves the archive to new nodes
 
-- name: Let nodes take part that were to leave
+- name: Recommission workers whose removal was cancelled
   ansible.builtin.script:
     cmd: members.py return {{ item.kind }} {{ elasticluster.groups[item.group] | join(" ") }}
     executable: python3
@@ -12,11 +12,11 @@
   register: hadoop_returned
   changed_when: "'changed' in hadoop_returned.stdout_lines"
 
-- name: Configure and start the daemons
+- name: Configure and start Hadoop daemons
   ansible.builtin.include_tasks: daemons.yml
   when: hadoop_is_new
 
-- name: Make the folders in HDFS that users and services expect
+- name: Create the standard HDFS directories
   ansible.builtin.script:
     cmd: folders.py {{ elasticluster.nodes[inventory_hostname].image_user }}
     executable: python3
@@ -24,10 +24,10 @@
   register: hadoop_folders
   changed_when: hadoop_folders.stdout != ""
 
-- name: Let Spark's programs run on YARN
+- name: Configure Spark to run on YARN
   ansible.builtin.include_role:
     name: spark
     tasks_from: commands
   when:
     - hadoop_spark | bool and hadoop_is_new
-    - group_names | intersect(['spark_master', 'spark_worker']) | length == 0 # where the role spark does it
+    - group_names | intersect(['spark_master', 'spark_worker']) | length == 0 # otherwise the spark role does this

@@ -1,12 +1,12 @@
 ---
-- name: Find out whether the nodes that stay have room for all data
+- name: Check that the remaining DataNodes can hold all data
   ansible.builtin.script:
     cmd: members.py refuse {{ hadoop_replication | default(2) }} {{ elasticluster_leave.nodes | join(" ") }}
     executable: python3
   register: hadoop_refused
   changed_when: false
 
-- name: Report which nodes have to stay
+- name: Report nodes that cannot be removed
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

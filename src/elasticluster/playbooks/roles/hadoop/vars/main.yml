@@ -2,10 +2,10 @@
 hadoop_namenode: "{{ elasticluster.groups.hadoop_namenode | first | default('') }}"
 hadoop_resourcemanager: "{{ elasticluster.groups.hadoop_jobtracker | first | default('') }}"
 hadoop_is_namenode: "{{ inventory_hostname == hadoop_namenode }}"
-hadoop_masters: # who is told which workers there are
+hadoop_masters: # the daemons that track worker membership
   - {kind: hdfs, node: "{{ hadoop_namenode }}", group: hadoop_datanode}
   - {kind: yarn, node: "{{ hadoop_resourcemanager }}", group: hadoop_tasktracker}
-# Nodes that run already only learn who is a member: no service is disturbed while jobs run.
+# Existing nodes get only membership updates, so running jobs are not disturbed.
 hadoop_is_new: "{{ 'elasticluster_set_up' not in group_names }}"
 
 # The release archive, and the checksums that Apache has published.
@@ -15,7 +15,7 @@ hadoop_urls:
 hadoop_checksums:
   3.5.0: sha512:04ab94496cc00c8b7a28d03f6308eff8d2a4e7f37a9da5e8e086e4d6fc990e7a94d661908f6a6136039536efb362614b8aecdef185b5fb8ed588f0b152c7aa16
 
-# The daemons of this node. Each is a service `hadoop-NAME`, and answers on the port of its web page.
+# This node's daemons. Each runs as the service `hadoop-NAME`; `port` is its web UI port.
 hadoop_daemons: >-
   {{ hadoop_daemons_by_group | dict2items | selectattr("key", "in", group_names) | map(attribute="value") | flatten }}
 hadoop_daemons_by_group:
@@ -23,14 +23,14 @@ hadoop_daemons_by_group:
     - {name: namenode, command: hdfs, user: hdfs, port: 9870}
   hadoop_jobtracker:
     - {name: resourcemanager, command: yarn, user: yarn, port: 8088}
-    - {name: historyserver, command: mapred, user: hdfs, port: 19888} # makes folders where only hdfs may
+    - {name: historyserver, command: mapred, user: hdfs, port: 19888} # needs HDFS superuser rights to create its directories
   hadoop_datanode:
     - {name: datanode, command: hdfs, user: hdfs, port: 9864}
   hadoop_tasktracker:
     - {name: nodemanager, command: yarn, user: yarn, port: 8042}
 
-# Memory in MB. A daemon takes an eighth of its node, and 128 MB beside its heap; the NameNode, which has the names of all
-# files in memory, a quarter. Jobs get the rest, but for 256 MB.
+# Memory in MB. Each daemon gets 1/8 of the node's memory as heap, plus 128 MB of overhead. The NameNode holds all file
+# metadata in memory and gets 1/4. Jobs get the rest, less 256 MB.
 hadoop_node_mb: "{{ hadoop_memory_mb | default(elasticluster.nodes[inventory_hostname].memory_mb) | default(2048) | int }}"
 hadoop_heap_mb: "{{ [[hadoop_node_mb | int // 8, 128] | max, 1000] | min }}"
 hadoop_namenode_heap_mb: "{{ [hadoop_node_mb | int // 4, 256] | max }}"
@@ -38,24 +38,24 @@ hadoop_jobs_mb: >-
   {{ hadoop_node_mb | int - 256 - hadoop_daemons | length * (hadoop_heap_mb | int + 128)
      - (hadoop_namenode_heap_mb | int - hadoop_heap_mb | int if hadoop_is_namenode else 0) }}
 hadoop_quick_java: -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
-# What a task of MapReduce gets, the same on all nodes: two fit on the smallest flavor.
+# MapReduce task memory is the same on all nodes, sized so that two tasks fit on the smallest flavor.
 hadoop_workers: "{{ elasticluster.groups.hadoop_tasktracker | map('extract', elasticluster.nodes) }}"
 hadoop_task_mb: "{{ 512 if hadoop_workers | map(attribute='memory_mb', default=2048) | min < 4096 else 1024 }}"
 
-# As many replicas as there were workers before those that join, and no more than three. They are in a file of their own,
-# which whoever writes a file reads: where their number changes, no daemon has to be restarted.
+# One replica per existing worker, up to three. Only clients read this setting, so it has its own file and changing it
+# restarts no daemon.
 hadoop_replicas:
   dfs.replication: >-
     {{ hadoop_replication | default([3, elasticluster.groups.hadoop_datanode | difference(elasticluster_joining) | length or 1] | min) }}
 
-# What is in /etc/hadoop; `hadoop_conf` is added to each file.
+# Contents of the files in /etc/hadoop. `hadoop_conf` is merged into each.
 hadoop_core:
   fs.defaultFS: hdfs://{{ hadoop_namenode }}:8020
 hadoop_hdfs:
   dfs.namenode.name.dir: /var/lib/hadoop/namenode
   dfs.datanode.data.dir: /var/lib/hadoop/datanode
   dfs.hosts.exclude: /etc/hadoop/datanodes-leaving
-  # The address that a name has on its own node may be another than for the others.
+  # A hostname may resolve differently on the node itself, so bind to all interfaces.
   dfs.namenode.rpc-bind-host: 0.0.0.0
   dfs.namenode.http-bind-host: 0.0.0.0
   dfs.namenode.http-address: "{{ hadoop_namenode }}:9870"
@@ -63,12 +63,11 @@ hadoop_hdfs:
   dfs.namenode.datanode.registration.ip-hostname-check: false
   dfs.client.use.datanode.hostname: true
   dfs.datanode.use.datanode.hostname: true
-  # A node counts as dead after a minute and a half. A copy that did not succeed is tried again after half a minute, and a
-  # node that is to leave is looked at every few seconds.
+  # Declare a node dead after 90 s, retry failed replication after 30 s, and poll decommissioning every 3 s.
   dfs.namenode.heartbeat.recheck-interval: 30000
   dfs.namenode.reconstruction.pending.timeout-sec: 30
   dfs.namenode.decommission.interval: 3
-  # Files can be written on while a node is away, where there is no other to take its place.
+  # Keep writing when a DataNode fails and no replacement is available.
   dfs.client.block.write.replace-datanode-on-failure.best-effort: true
 hadoop_yarn:
   yarn.resourcemanager.hostname: "{{ hadoop_resourcemanager }}"
@@ -107,7 +106,7 @@ hadoop_mapred:
 hadoop_queues:
   yarn.scheduler.capacity.root.queues: default
   yarn.scheduler.capacity.root.default.capacity: 100
-  # An application has a master of its own, which on a small cluster is much of it.
+  # Each application needs an ApplicationMaster, which takes a large share of a small cluster.
   yarn.scheduler.capacity.maximum-am-resource-percent: 0.5
 
 hadoop_how: "{{ 'wait' if elasticluster_leave.wait else 'end' }}"

@@ -1,9 +1,8 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Prove that nodes run jobs, one on each, all at once.
+# ruff: noqa: INP001, T201 - standalone script
+"""Run a test job on every HTCondor node in parallel.
 
-Prints the outcome as JSON: ``{node: "" or what is wrong}``. Arguments: how /home is shared, seconds to wait,
-the nodes' names. Runs as the user who logs in, on the master's node, which has nothing but Python's standard
-library.
+Arguments: the /home sharing mode, a timeout in seconds, and the node names. Prints ``{node: error or ""}`` as
+JSON. Runs on the master as the login user. Standard library only.
 """
 
 from __future__ import annotations
@@ -18,8 +17,8 @@ from pathlib import Path
 from typing import Any
 
 COMPLETED, HELD = 4, 5
-AS_USER = ("runuser", "--user=nobody", "--") if os.getuid() == 0 else ()  # HTCondor runs no jobs of root
-JOBS = """
+AS_USER = ("runuser", "--user=nobody", "--") if os.getuid() == 0 else ()  # HTCondor rejects jobs from root
+SUBMIT_TEMPLATE = """
 executable = /bin/sh
 transfer_executable = false
 arguments = "-c 'test -e {witness}'"
@@ -30,24 +29,24 @@ queue machine in ({machines})
 """
 
 Ad = dict[str, Any]
-"""What HTCondor says of a slot or a job."""
+"""The ClassAd of a slot or job."""
 
 
-def output(*command: str, stdin: str = "") -> str:
-    """Return what a program printed."""
-    limited = ["timeout", "20", *AS_USER, *command]
-    done = subprocess.run(limited, input=stdin, capture_output=True, text=True, check=False)
-    if done.returncode:
-        words = (done.stderr or done.stdout).strip().splitlines() or ["no answer"]
-        raise OSError(f"{command[0]}: {words[-1]}")
-    return done.stdout
+def run_command(*command: str, stdin: str = "") -> str:
+    """Return the command's output; raise OSError on failure."""
+    argv = ["timeout", "20", *AS_USER, *command]
+    result = subprocess.run(argv, input=stdin, capture_output=True, text=True, check=False)
+    if result.returncode:
+        lines = (result.stderr or result.stdout).strip().splitlines() or ["no response"]
+        raise OSError(f"{command[0]}: {lines[-1]}")
+    return result.stdout
 
 
-def look() -> dict[str, list[Ad]]:
-    """Return the slots of each node that the pool knows; none while it only begins to start."""
+def query_slots() -> dict[str, list[Ad]]:
+    """Return slots by node name. The result is empty while the collector is starting."""
     nodes: dict[str, list[Ad]] = {}
     try:
-        slots = json.loads(output("condor_status", "-json", "-attributes", "Machine,State") or "[]")
+        slots = json.loads(run_command("condor_status", "-json", "-attributes", "Machine,State") or "[]")
     except OSError:
         slots = []
     for slot in slots:
@@ -55,52 +54,54 @@ def look() -> dict[str, list[Ad]]:
     return nodes
 
 
-def wait(nodes: list[str], deadline: float) -> dict[str, list[Ad]]:
-    """Wait until the pool knows every node; return what it says last."""
-    known = look()
-    while not known.keys() >= set(nodes) and time.monotonic() < deadline:
+def wait_for_registration(nodes: list[str], deadline: float) -> dict[str, list[Ad]]:
+    """Wait for all nodes to join the pool; return the latest slots."""
+    registered = query_slots()
+    while not registered.keys() >= set(nodes) and time.monotonic() < deadline:
         time.sleep(0.2)
-        known = look()
-    return known
+        registered = query_slots()
+    return registered
 
 
-def before(slots: list[Ad]) -> str | None:
-    """Return what is wrong with a node, or nothing where it is at work already; None: a job has to tell."""
+def check_slot_states(slots: list[Ad]) -> str | None:
+    """Return an error message, an empty string if the node is busy, or None if it needs a test job."""
     states = {slot["State"] for slot in slots}
     if "Claimed" in states:
         return ""
-    return None if states == {"Unclaimed"} else f"HTCondor calls it '{min(states)}'"
+    return None if states == {"Unclaimed"} else f"unexpected HTCondor slot state '{min(states)}'"
 
 
-def run_jobs(machines: list[str], witness: Path, deadline: float) -> dict[str, str]:
-    """Run a job on each machine that looks for a file; return what is wrong with each node, or nothing."""
-    text = JOBS.format(witness=witness.name, folder=witness.parent, machines=", ".join(machines))
-    cluster = output("condor_submit", "-terse", "-", stdin=text).split(".")[0]
-    ask = ("condor_q", cluster, "-json", "-attributes", "ProcId,JobStatus,ExitCode,HoldReason")
+def run_jobs(machines: list[str], marker: Path, deadline: float) -> dict[str, str]:
+    """Run a job that checks for ``marker`` on each machine; return error messages by node."""
+    text = SUBMIT_TEMPLATE.format(witness=marker.name, folder=marker.parent, machines=", ".join(machines))
+    cluster = run_command("condor_submit", "-terse", "-", stdin=text).split(".")[0]
+    query = ("condor_q", cluster, "-json", "-attributes", "ProcId,JobStatus,ExitCode,HoldReason")
     try:
-        jobs = json.loads(output(*ask))
+        jobs = json.loads(run_command(*query))
         while any(job["JobStatus"] not in (COMPLETED, HELD) for job in jobs) and time.monotonic() < deadline:
             time.sleep(0.2)
-            jobs = json.loads(output(*ask))
+            jobs = json.loads(run_command(*query))
     finally:
-        output("condor_rm", cluster)
-    return {machines[job["ProcId"]].partition(".")[0]: after(job) for job in jobs}
+        run_command("condor_rm", cluster)
+    return {machines[job["ProcId"]].partition(".")[0]: get_job_error(job) for job in jobs}
 
 
-def after(job: Ad) -> str:
-    """Return what is wrong with the node that a job was for, or nothing."""
+def get_job_error(job: Ad) -> str:
     if job["JobStatus"] == HELD:
-        return f"its job is held: {job['HoldReason']}"
+        return f"test job is held: {job['HoldReason']}"
     if job["JobStatus"] != COMPLETED:
-        return "its job did not end in time"
-    return "a job does not see the home directory of the master" if job["ExitCode"] else ""
+        return "test job timed out"
+    return "test job cannot see the master's home directory" if job["ExitCode"] else ""
 
 
 def check(shared_home: str, nodes: list[str], deadline: float) -> dict[str, str]:
-    """Return what is wrong with each node, or nothing."""
-    known = wait(nodes, deadline)
-    found = {node: before(known[node]) if node in known else "the master does not know it" for node in nodes}
-    machines = [known[node][0]["Machine"] for node, wrong in found.items() if wrong is None]
+    """Map each node to an error message (empty on success)."""
+    registered = wait_for_registration(nodes, deadline)
+    results = {
+        node: check_slot_states(registered[node]) if node in registered else "not registered with the master"
+        for node in nodes
+    }
+    machines = [registered[node][0]["Machine"] for node, error in results.items() if error is None]
     home = Path.home()
     shared = shared_home != "none" and home.is_relative_to("/home")
     jobs: dict[str, str] = {}
@@ -109,16 +110,15 @@ def check(shared_home: str, nodes: list[str], deadline: float) -> dict[str, str]
             jobs = run_jobs(machines, Path(file.name), deadline)
     elif machines:
         jobs = run_jobs(machines, Path("/etc/passwd"), deadline)
-    return {node: wrong or "" for node, wrong in found.items()} | jobs
+    return {node: error or "" for node, error in results.items()} | jobs
 
 
 def main(shared_home: str, seconds: str, *nodes: str) -> None:
-    """Print what is wrong with each node, or nothing."""
     try:
-        found = check(shared_home, [*nodes], time.monotonic() + int(seconds))
+        results = check(shared_home, [*nodes], time.monotonic() + int(seconds))
     except OSError as error:
-        found = dict.fromkeys(nodes, str(error))
-    print(json.dumps(found))
+        results = dict.fromkeys(nodes, str(error))
+    print(json.dumps(results))
 
 
 if __name__ == "__main__":

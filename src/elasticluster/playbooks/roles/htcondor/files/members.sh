@@ -1,10 +1,10 @@
 #!/bin/sh
-# Says which nodes run jobs, takes nodes out of service and back into it. Runs on the master.
-#   busy                            prints "busy NODE JOB" for each job on each node
-#   leave wait|end SECONDS NODE...  lets these get no new jobs; their jobs may end, within SECONDS, or go back into the
-#                                   queue; prints "busy NODE JOB" for what they still run
-#   tell DOMAIN NODE...             takes these back that were to leave, and lets HTCondor forget all others of the
-#                                   domain; prints "changed" where it did something
+# List, drain and resume HTCondor nodes. Runs on the master.
+#   busy                            Print "busy NODE JOB" for each running job.
+#   leave wait|end SECONDS NODE...  Drain the nodes (`end` also requeues their jobs), then print the jobs
+#                                   still running after SECONDS.
+#   tell DOMAIN NODE...             Cancel our drains on these nodes and remove all other nodes in DOMAIN
+#                                   from the pool. Prints "changed" if anything changed.
 set -eu
 reason=elasticluster-leaving
 
@@ -22,13 +22,13 @@ busy_among() { # NODE...
 }
 
 leave() {
-  how=$1
+  mode=$1
   deadline=$(($(date +%s) + $2))
   shift 2
-  for node; do # one that does not answer, or is drained already, gets no jobs either
+  for node; do # ignore failures: unreachable or already drained nodes get no jobs anyway
     timeout 20 condor_drain -reason $reason "$node" >&2 || :
   done
-  if [ "$how" = end ]; then
+  if [ "$mode" = end ]; then
     busy_among "$@" | while read -r _ _ job; do condor_vacate_job -fast "$job" >&2 || :; done
   fi
   left=$(busy_among "$@")
@@ -39,7 +39,7 @@ leave() {
   printf '%s\n' "$left"
 }
 
-forget() { # MACHINE
+remove_from_pool() { # MACHINE
   timeout 20 condor_off -fast -master "$1" >&2 || : # it may be gone already
   for daemon in STARTD MASTER; do
     printf 'MyType = "Query"\nTargetType = "Any"\nRequirements = Machine == "%s"\n' "$1" |
@@ -51,11 +51,11 @@ tell() {
   domain=$1
   shift
   known=$(condor_status -af Machine DrainReason)
-  printf '%s\n' "$known" | sort -u | while read -r machine why; do
-    case " $* :$machine:$why" in
+  printf '%s\n' "$known" | sort -u | while read -r machine drain_reason; do
+    case " $* :$machine:$drain_reason" in
       *" ${machine%%.*} "*":$reason") condor_drain -cancel "$machine" >&2 ;;
       *" ${machine%%.*} "*) continue ;;
-      *".$domain:"*) forget "$machine" ;;
+      *".$domain:"*) remove_from_pool "$machine" ;;
       *) continue ;;
     esac
     echo changed

@@ -3,35 +3,35 @@ argument_specs:
   main:
     short_description: HTCondor, one pool for each cluster
     description:
-      - Sets up one master, which manages the pool, accepts jobs and runs some too, and any number of workers. Runs after
-        the role C(common), which says what packages come by.
+      - Sets up any number of workers and one master, which acts as central manager, submit host and execute node. Runs
+        after C(common), which configures package sources.
     options:
       htcondor_packages:
         type: list
         elements: str
         default: []
         description:
-          - Packages that are installed in place of the role's own, for a kind of nodes. Each is a name, an C(http) URL, or the absolute path of
-            a file on your computer; files and URLs are installed in the order given.
+          - Packages to install instead of the defaults, per node kind. Each is a package name, an C(http) URL or an
+            absolute local path. Files and URLs are installed in the order listed.
       htcondor_cpus:
         type: int
         description:
-          - Number of processors that a node gives to jobs.
-          - By default what HTCondor finds on a machine; in containers as the provider says.
+          - CPUs available to jobs on each node.
+          - By default detected on virtual machines, reported by the provider in containers.
       htcondor_memory_mb:
         type: int
         description:
-          - Memory that a node gives to jobs, in MB.
-          - By default what HTCondor finds on a machine; in containers as the provider says.
+          - Memory available to jobs on each node, in MB.
+          - By default detected on virtual machines, reported by the provider in containers.
       htcondor_conf:
         type: dict
         default: {}
         description:
           - >-
-            Further settings of HTCondor, by name, as C({NEGOTIATOR_INTERVAL: 60}). They replace those of the role, and
-            C(null) empties one. Jobs run on when they change. What HTCondor reads only at its start, as the list of its
-            daemons, counts from the next start of the service C(condor) on.
+            Extra HTCondor settings, such as C({NEGOTIATOR_INTERVAL: 60}). These override the role's defaults; C(null)
+            clears a setting. Changes do not interrupt jobs. Settings read only at startup, such as the daemon list,
+            take effect when the C(condor) service next starts.
       htcondor_check_timeout:
         type: int
         default: 60
-        description: Seconds that a job which proves a node to work may take, waiting included.
+        description: Timeout for the health check job, in seconds, including time in the queue.

@@ -1,10 +1,10 @@
 ---
-- name: Ask which nodes run jobs
+- name: List running jobs
   ansible.builtin.script: members.sh busy
   register: htcondor_busy
   changed_when: false
 
-- name: Report them
+- name: Report busy nodes
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

@@ -1,14 +1,14 @@
 ---
-- name: Run a job on every node
+- name: Run a test job on every node
   ansible.builtin.command:
     argv: "{{ ['python3', '-', htcondor_home, htcondor_check_timeout | string] + htcondor_nodes | intersect(ansible_play_hosts) }}"
     stdin: "{{ lookup('ansible.builtin.file', 'check.py') }}"
   when: htcondor_is_master
-  become: false # as the user who logs in
+  become: false # run as the login user
   register: htcondor_check
   changed_when: false
 
-- name: Report the checks
+- name: Report health check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks:

@@ -1,8 +1,8 @@
 ---
-- name: Install
+- name: Install HTCondor
   ansible.builtin.import_tasks: install.yml
 
-- name: Write the configuration, and the password by which nodes trust each other
+- name: Write the HTCondor configuration and pool password
   elasticluster_files:
     files:
       - path: /etc/condor/passwords.d/POOL
@@ -18,14 +18,14 @@
 - name: Start HTCondor
   elasticluster_service:
     name: condor
-    # Jobs on the node begin anew when it is restarted. For the settings of the pool it is enough that HTCondor reads them.
+    # Restarting HTCondor restarts the node's jobs. Pool settings need only condor_reconfig.
     files:
       - /etc/condor/passwords.d/POOL
       - /etc/condor/config.d/50-elasticluster-node.conf
       - /etc/systemd/system/condor.service.d/elasticluster.conf
     ready: condor_reconfig
 
-- name: Let nodes run jobs again that were to leave, and forget those that have left
+- name: Update HTCondor pool membership
   ansible.builtin.script: members.sh tell {{ htcondor_domain }} {{ htcondor_nodes | join(" ") }}
   when: htcondor_is_master
   register: htcondor_news

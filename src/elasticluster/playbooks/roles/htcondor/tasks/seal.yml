@@ -1,7 +1,7 @@
 ---
-# For a node of which an image is to be made.
+# Prepare the node for imaging.
 
-- name: Let HTCondor not start before it is configured
+- name: Disable HTCondor in the image
   ansible.builtin.systemd_service:
     name: condor
     enabled: false

@@ -2,12 +2,12 @@
 htcondor_is_master: "{{ 'condor_master' in group_names }}"
 htcondor_master: "{{ elasticluster.groups.condor_master | first }}"
 htcondor_nodes: "{{ (elasticluster.groups.condor_master + elasticluster.groups.condor_worker) | unique }}"
-htcondor_domain: elasticluster.internal # that in which nodes are found by name
+htcondor_domain: elasticluster.internal # the cluster's DNS domain
 htcondor_home: "{{ common_shared_home | default(elasticluster.shared_home) }}"
 
-# A container sees all of its computer; on a machine HTCondor finds what there is.
+# Containers see all of the host's resources, so use the provider's sizes. On VMs, HTCondor detects them.
 htcondor_given: "{{ elasticluster.nodes[inventory_hostname] if common_system.container else {} }}"
-# The most that any node may have: what the provider says, or the user. It is 0 where the provider says nothing.
+# Largest node size, as reported by the provider or set by the user; 0 if the provider reports none.
 htcondor_told: "{{ htcondor_nodes | map('extract', elasticluster.nodes) }}"
 htcondor_set: "{{ htcondor_nodes | map('extract', hostvars) }}"
 htcondor_most_cpus: >-
@@ -18,7 +18,7 @@ htcondor_most_memory_mb: >-
      (htcondor_told | map(attribute="memory_mb") | list
       + htcondor_set | map(attribute="htcondor_memory_mb", default=0) | list) | max }}
 
-# The makers' packages, for releases that have none of their own.
+# Upstream repositories for distributions that do not package HTCondor.
 htcondor_server: https://htcss-downloads.chtc.wisc.edu/repo
 htcondor_key: "{{ htcondor_server }}/keys/HTCondor-25.0-Key"
 htcondor_repositories:

@@ -1,12 +1,12 @@
 #!/bin/sh
-# Prints the folder of the commands of MATLAB Parallel Server; says what is missing where there is none.
-# Argument: the folder of MATLAB; empty: the newest in the usual places.
+# Print the bin directory of MATLAB Parallel Server, or fail with the reason it is unusable.
+# Argument: the MATLAB root. If empty, use the newest release in the standard locations.
 set -eu
 found=
 if [ -n "$1" ]; then
   set -- "$1"
 else
-  set -- /opt/matlab /opt/MATLAB/R* /usr/local/matlab /usr/local/MATLAB/R* # the last one counts
+  set -- /opt/matlab /opt/MATLAB/R* /usr/local/matlab /usr/local/MATLAB/R* # the last match is used
 fi
 for root; do
   [ ! -e "$root/toolbox" ] || found=$root
@@ -16,7 +16,7 @@ fail() {
   exit 1
 }
 commands=$found/toolbox/parallel/bin
-[ -n "$found" ] || fail "there is no MATLAB in $*: choose an image that has it, or name its folder by matlab_root"
-[ -x "$commands/mjs" ] || fail "MATLAB in $found is without Parallel Server, or older than R2019b: choose another image"
+[ -n "$found" ] || fail "MATLAB not found in $*: use an image that includes it, or set matlab_root"
+[ -x "$commands/mjs" ] || fail "MATLAB in $found lacks Parallel Server or is older than R2019b: choose another image"
 [ -x "$commands/resize" ] || fail "MATLAB in $found is older than R2022a: choose an image with a newer release"
 echo "$commands"

@@ -1,14 +1,14 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Start and stop the workers of MATLAB's job manager. Runs as root on the master.
+# ruff: noqa: INP001, T201 - standalone script
+"""Start and stop MATLAB Job Scheduler workers. Runs as root on the master.
 
 start JOB_MANAGER HOST NODE=NUMBER…
-    starts the job manager, and the workers that nodes lack; prints "changed" where it did something
+    Start the job manager and any missing workers. Prints "changed" if anything was started.
 check SECONDS NODE=NUMBER…
-    waits until the job manager knows them; prints as JSON what is wrong with each node, or nothing
+    Wait for workers to register, then print ``{node: error or ""}`` as JSON.
 busy
-    prints "busy NODE TASKS" for each node at work
+    Print "busy NODE TASKS" for each busy node.
 leave wait|end SECONDS NODE…
-    lets workers end after their task, or at once; prints the same for those that are left after SECONDS
+    Stop workers when idle (wait) or immediately (end). Prints the nodes still busy after SECONDS.
 """
 
 from __future__ import annotations
@@ -23,105 +23,109 @@ from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
-DEFINITION = Path("/etc/matlab/mjs_def.sh")  # its first setting includes the one beside the commands
-FAILURES = Path("/run/elasticluster-matlab.json")  # why nodes got no workers, which the check tells
-RESTART = 30  # seconds in which the workers of a service that has just begun again are listed
+DEFINITION = Path("/etc/matlab/mjs_def.sh")  # sources the mjs_def.sh in MATLAB's bin directory
+FAILURES = Path("/run/elasticluster-matlab.json")  # startup errors for `check` to report
+RESTART_TIMEOUT = 30  # seconds for workers to re-register after a service restart
 
 
 def run(command: str, *arguments: str) -> str:
-    """Run one of MATLAB's commands; return what it prints."""
+    """Run a Parallel Server command and return its output; exit on failure."""
     match = re.search(r"^\. (.*)/mjs_def.sh$", DEFINITION.read_text(), re.MULTILINE)
-    folder = shlex.split(match[1])[0] if match else ""
-    limited = ["timeout", "120", f"{folder}/{command}", *arguments]
-    done = subprocess.run(limited, capture_output=True, text=True, check=False)
-    if done.returncode:
-        sys.exit(f"{command}: {(done.stderr or done.stdout).strip() or 'no answer in 120 seconds'}")
-    return done.stdout
+    directory = shlex.split(match[1])[0] if match else ""
+    argv = ["timeout", "120", f"{directory}/{command}", *arguments]
+    result = subprocess.run(argv, capture_output=True, text=True, check=False)
+    if result.returncode:
+        sys.exit(f"{command}: {(result.stderr or result.stdout).strip() or 'no response in 120 seconds'}")
+    return result.stdout
 
 
-def workers() -> tuple[bool, dict[str, list[int]]]:
-    """Return whether there is a job manager, and by node since when its workers are idle, in seconds."""
+def query_workers() -> tuple[bool, dict[str, list[int]]]:
+    """Return whether a job manager exists, and each node's worker idle times in seconds."""
     managers = json.loads(run("resize", "status"))["jobManagers"]
-    found: dict[str, list[int]] = {}
+    idle_times: dict[str, list[int]] = {}
     for worker in managers[0]["workers"] if managers else ():
-        found.setdefault(worker["host"], []).append(worker["secondsIdle"])
-    return bool(managers), found
+        idle_times.setdefault(worker["host"], []).append(worker["secondsIdle"])
+    return bool(managers), idle_times
 
 
-def numbers(wanted: Sequence[str]) -> dict[str, int]:
-    """Return how many workers each node is to have, from texts as ``compute001=4``."""
+def parse_worker_counts(wanted: Sequence[str]) -> dict[str, int]:
+    """Parse arguments such as ``compute001=4``."""
     pairs = (text.split("=") for text in wanted)
     return {node: int(number) for node, number in pairs}
 
 
-def missing(wanted: Mapping[str, int], seconds: int) -> dict[str, int]:
-    """Return how many workers each node lacks, once none lacks any or the time is over."""
+def wait_for_workers(wanted: Mapping[str, int], seconds: int) -> dict[str, int]:
+    """Wait up to ``seconds`` for all workers; return the number still missing on each node."""
     deadline = time.monotonic() + seconds
     while True:
-        known = workers()[1]
-        found = {node: max(0, number - len(known.get(node, ()))) for node, number in wanted.items()}
-        if not any(found.values()) or time.monotonic() > deadline:
-            return found
+        known = query_workers()[1]
+        shortfall = {node: max(0, number - len(known.get(node, ()))) for node, number in wanted.items()}
+        if not any(shortfall.values()) or time.monotonic() > deadline:
+            return shortfall
         time.sleep(1)
 
 
 def start(manager: str, host: str, *wanted: str) -> None:
-    """Start what is missing; a node where that fails does not stop the others."""
-    is_there, known = workers()
-    if not is_there:
+    """Start the job manager and missing workers. A failure on one node does not affect the others."""
+    has_manager, known = query_workers()
+    if not has_manager:
         run("startjobmanager", "-name", manager)
         print("changed")
-    asked = numbers(wanted)
+    requested = parse_worker_counts(wanted)
     failures: dict[str, str] = {}
-    old = {node: number for node, number in asked.items() if node in known}
-    more = missing(old, RESTART) if old else {}
-    for node, number in {**asked, **more}.items():
-        name = f"{node}_{int(time.time())}" if node in known else node  # a node has each name once
-        where = ("-jobmanagerhost", host, "-jobmanager", manager, "-remotehost", node)
+    existing = {node: number for node, number in requested.items() if node in known}
+    shortfall = wait_for_workers(existing, RESTART_TIMEOUT) if existing else {}
+    for node, number in {**requested, **shortfall}.items():
+        name = f"{node}_{int(time.time())}" if node in known else node  # names must be unique per node
+        target_args = ("-jobmanagerhost", host, "-jobmanager", manager, "-remotehost", node)
         try:
             if number:
-                run("startworker", *where, "-name", name, "-num", str(number))
+                run("startworker", *target_args, "-name", name, "-num", str(number))
                 print("changed")
         except SystemExit as error:
             failures[node] = str(error)
-    if failures.keys() == asked.keys():
+    if failures.keys() == requested.keys():
         sys.exit(failures.popitem()[1])
     FAILURES.write_text(json.dumps(failures))
 
 
 def check(seconds: str, *wanted: str) -> None:
-    """Wait for the workers, and print which nodes lack some."""
-    found = missing(numbers(wanted), int(seconds))
+    """Wait for workers to register and report nodes with missing workers."""
+    shortfall = wait_for_workers(parse_worker_counts(wanted), int(seconds))
     failures = json.loads(FAILURES.read_text()) if FAILURES.exists() else {}
-    why = {node: f": {text}" for node, text in failures.items()}
+    reasons = {node: f": {text}" for node, text in failures.items()}
     print(
         json.dumps(
             {
-                node: f"{few} of its workers are missing{why.get(node, '')}" if few else ""
-                for node, few in found.items()
+                node: f"{count} of its workers are missing{reasons.get(node, '')}" if count else ""
+                for node, count in shortfall.items()
             }
         )
     )
 
 
-def busy(*nodes: str) -> None:
-    """Print the nodes at work, or those of these that have workers left."""
-    for node, idle in workers()[1].items():
-        at_work = len(idle) if node in nodes else 0 if nodes else Counter(idle)[0]
-        if at_work:
-            print(f"busy {node} {at_work} task{'s' if at_work > 1 else ''}")
+def print_busy(*nodes: str) -> None:
+    """Print busy nodes. If ``nodes`` is given, print those that still have any workers."""
+    for node, idle in query_workers()[1].items():
+        task_count = len(idle) if node in nodes else 0 if nodes else Counter(idle)[0]
+        if task_count:
+            print(f"busy {node} {task_count} task{'s' if task_count > 1 else ''}")
 
 
-def leave(how: str, seconds: str, *nodes: str) -> None:
-    """Stop the workers of nodes."""
+def stop_workers(mode: str, seconds: str, *nodes: str) -> None:
     deadline = time.monotonic() + int(seconds)
-    for node in workers()[1].keys() & {*nodes}:
-        run("stopworker", "-all", "-remotehost", node, *(["-onidle"] if how == "wait" else []))
-    while workers()[1].keys() & {*nodes} and time.monotonic() < deadline:
+    for node in query_workers()[1].keys() & {*nodes}:
+        run("stopworker", "-all", "-remotehost", node, *(["-onidle"] if mode == "wait" else []))
+    while query_workers()[1].keys() & {*nodes} and time.monotonic() < deadline:
         time.sleep(1)
-    busy(*nodes)
+    print_busy(*nodes)
 
 
 if __name__ == "__main__":
-    verbs: dict[str, Callable[..., None]] = {"start": start, "check": check, "busy": busy, "leave": leave}
-    verbs[sys.argv[1]](*sys.argv[2:])
+    commands: dict[str, Callable[..., None]] = {
+        "start": start,
+        "check": check,
+        "busy": print_busy,
+        "leave": stop_workers,
+    }
+    commands[sys.argv[1]](*sys.argv[2:])

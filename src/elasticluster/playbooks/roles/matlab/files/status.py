@@ -1,5 +1,5 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Print how MATLAB's job manager is, as JSON: the nodes of its workers."""
+# ruff: noqa: INP001, T201 - standalone script
+"""Print the status of MATLAB worker nodes as JSON."""
 
 from __future__ import annotations
 
@@ -12,15 +12,14 @@ from pathlib import Path
 
 
 def main() -> None:
-    """Ask the job manager, and print what it says."""
     match = re.search(r"^\. (.*)/mjs_def.sh$", Path("/etc/matlab/mjs_def.sh").read_text(), re.MULTILINE)
     command = ["timeout", "20", f"{shlex.split(match[1])[0] if match else ''}/resize", "status"]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    if done.returncode:
-        sys.exit((done.stderr or done.stdout).strip() or "the job manager does not answer")
-    managers = json.loads(done.stdout)["jobManagers"]
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    if result.returncode:
+        sys.exit((result.stderr or result.stdout).strip() or "the job manager is not responding")
+    managers = json.loads(result.stdout)["jobManagers"]
     if not managers:
-        sys.exit("there is no job manager")
+        sys.exit("no job manager is running")
     nodes: dict[str, list[int]] = {}
     for worker in managers[0]["workers"]:
         nodes.setdefault(worker["host"], []).append(worker["secondsIdle"])

@@ -1,28 +1,28 @@
 ---
 argument_specs:
   main:
-    short_description: MATLAB Parallel Server, for images that bring MATLAB
+    short_description: MATLAB Parallel Server, for images that include MATLAB
     description:
-      - Sets up one job manager and any number of workers. MATLAB has to be in the image, with Parallel Server, in the same place and
-        release on all nodes. Runs after the role C(common).
+      - Sets up one job manager and any number of workers. The image must include MATLAB and Parallel Server, with the
+        same path and release on all nodes. Runs after C(common).
     options:
       matlab_root:
         type: str
         default: ""
         description:
-          - Folder of MATLAB.
+          - MATLAB installation directory.
           - By default the newest release in C(/usr/local/MATLAB), C(/usr/local/matlab) or C(/opt).
       matlab_license:
         type: str
         default: ""
         description:
-          - The licence server, as C(27000@license.example.org).
-          - By default what the image says.
+          - License server, such as C(27000@license.example.org).
+          - By default the license configured in the image.
       matlab_workers:
         type: int
         description:
-          - Number of workers on a node; each runs one task at a time, and needs a licence.
-          - By default the number of its processors, where the provider tells it, else one.
+          - Workers per node. Each runs one task at a time and needs a license.
+          - By default the CPU count reported by the provider, or 1 if unknown.
       matlab_job_manager:
         type: str
         default: elasticluster
@@ -32,9 +32,9 @@ argument_specs:
         default: {}
         description:
           - >-
-            Further parameters of C(mjs_def.sh), by name, as C({JOB_MANAGER_MAXIMUM_MEMORY: 2048m}). They replace those of the
-            role. C(mjs) is restarted where they change; its jobs begin anew.
+            Extra C(mjs_def.sh) parameters, such as C({JOB_MANAGER_MAXIMUM_MEMORY: 2048m}). These override the role's
+            defaults. Changing them restarts C(mjs) and its jobs.
       matlab_check_timeout:
         type: int
         default: 300
-        description: Seconds that all workers may take to find the job manager.
+        description: Seconds to wait for all workers to register with the job manager.

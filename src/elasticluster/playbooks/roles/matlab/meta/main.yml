@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The ElastiCluster developers
-  description: MATLAB Parallel Server, for images that bring MATLAB
+  description: MATLAB Parallel Server, for images that include MATLAB
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

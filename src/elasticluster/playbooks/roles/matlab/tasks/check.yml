@@ -1,5 +1,5 @@
 ---
-- name: Wait until the job manager knows all workers
+- name: Wait for MATLAB workers to register
   ansible.builtin.script:
     cmd: members.py check {{ matlab_check_timeout }} {{ matlab_wanted }}
     executable: python3
@@ -7,7 +7,7 @@
   register: matlab_check
   changed_when: false
 
-- name: Report the checks
+- name: Report health check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks:

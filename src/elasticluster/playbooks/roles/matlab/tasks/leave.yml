@@ -1,5 +1,5 @@
 ---
-- name: Let workers end once they have no task
+- name: Stop MATLAB workers
   ansible.builtin.script:
     cmd: >-
       members.py leave {{ "wait" if elasticluster_leave.wait else "end" }} {{ elasticluster_leave.seconds }}
@@ -8,7 +8,7 @@
   register: matlab_busy
   changed_when: true
 
-- name: Report those that are still at work
+- name: Report busy nodes
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

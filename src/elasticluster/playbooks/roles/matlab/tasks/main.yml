@@ -1,20 +1,20 @@
 ---
-# The order matters: workers can only be started where the service runs, and need the job manager. The master starts them all,
-# so a node that joins or was to leave gets its workers without a task of its own.
+# Workers need the mjs service and the job manager to be running. The master starts all workers remotely, so new and
+# returning nodes need no separate task.
 
 - name: Find MATLAB Parallel Server
   ansible.builtin.script: find.sh {{ matlab_root | quote }}
   register: matlab_found
   changed_when: false
 
-- name: Make the user that tasks run as
+- name: Create the matlab user
   ansible.builtin.user:
     name: matlab
     system: true
     home: /var/lib/matlab
     shell: /bin/sh
 
-- name: Describe the service
+- name: Write the mjs configuration and systemd unit
   elasticluster_files:
     files:
       - path: /etc/matlab/mjs_def.sh
@@ -27,12 +27,12 @@
   vars:
     matlab_commands: "{{ matlab_found.stdout | trim }}"
 
-- name: Start the service
+- name: Start the mjs service
   elasticluster_service:
     name: mjs
     files: [/etc/matlab/mjs_def.sh, /etc/systemd/system/mjs.service]
 
-- name: Start the job manager, and the workers that nodes lack
+- name: Start the MATLAB job manager and workers
   ansible.builtin.script:
     cmd: members.py start {{ matlab_job_manager | quote }} {{ matlab_master }} {{ matlab_wanted }}
     executable: python3

@@ -1,7 +1,7 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Print how OrangeFS is, as JSON: servers that are lost, and how full it is.
+# ruff: noqa: INP001, T201 - standalone script
+"""Print OrangeFS status as JSON: unreachable servers or disk usage.
 
-Runs on the first server that can be logged in to, which has nothing but Python's standard library.
+Runs on the first reachable server. Standard library only.
 """
 
 from __future__ import annotations
@@ -15,13 +15,13 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 CONFIGURATION = Path("/etc/orangefs/elasticluster.conf")
-FOLDERS = ("/opt/orangefs/bin", "/usr/local/bin", "/usr/bin")
+BIN_DIRS = ("/opt/orangefs/bin", "/usr/local/bin", "/usr/bin")
 TIMEOUT = 5  # seconds
 GB = 1e9
 
 
-def silent(server: tuple[str, str, str]) -> str:
-    """Return the name of a server that accepts no connection; empty if it does."""
+def probe_server(server: tuple[str, str, str]) -> str:
+    """Return the server's name if it is unreachable, otherwise an empty string."""
     name, host, port = server
     try:
         socket.create_connection((host, int(port)), TIMEOUT).close()
@@ -30,31 +30,30 @@ def silent(server: tuple[str, str, str]) -> str:
     return ""
 
 
-def lost_servers(configuration: str) -> list[str]:
-    """Ask all servers of a configuration at the same time; return the names of those that are silent."""
+def find_unreachable_servers(configuration: str) -> list[str]:
+    """Probe all configured servers in parallel."""
     servers = re.findall(r"^\s*Alias (\S+) tcp://(\S+):(\d+)$", configuration, re.MULTILINE)
     with ThreadPoolExecutor(max_workers=50) as pool:
-        return list(filter(None, pool.map(silent, servers)))
+        return list(filter(None, pool.map(probe_server, servers)))
 
 
-def space() -> dict[str, list[str]]:
-    """Return a note of how full the file system is, or the problem that it does not say so."""
-    path = ":".join((*FOLDERS, os.environ.get("PATH", "")))
+def query_disk_usage() -> dict[str, list[str]]:
+    """Return a disk usage note, or a problem if pvfs2-statfs fails."""
+    path = ":".join((*BIN_DIRS, os.environ.get("PATH", "")))
     command = ["timeout", "20", "pvfs2-statfs", "-m", "/pvfs2"]
-    done = subprocess.run(command, capture_output=True, text=True, check=False, env={"PATH": path})
-    numbers = dict(re.findall(r"bytes (available|total):\s+(\d+)", done.stdout.partition("NOTE:")[0]))
-    if done.returncode or len(numbers) != len(("available", "total")):
-        said = (done.stderr or done.stdout).strip().splitlines()
-        return {"problems": [f"the file system does not answer{f': {said[-1]}' if said else ''}"]}
+    result = subprocess.run(command, capture_output=True, text=True, check=False, env={"PATH": path})
+    numbers = dict(re.findall(r"bytes (available|total):\s+(\d+)", result.stdout.partition("NOTE:")[0]))
+    if result.returncode or len(numbers) != len(("available", "total")):
+        lines = (result.stderr or result.stdout).strip().splitlines()
+        return {"problems": [f"the file system is not responding{f': {lines[-1]}' if lines else ''}"]}
     free, total = int(numbers["available"]) / GB, int(numbers["total"]) / GB
     return {"notes": [f"OrangeFS has used {total - free:.1f} of {total:.1f} GB"]}
 
 
 def main() -> None:
-    """Print which servers are lost, or else how full the file system is."""
-    lost = lost_servers(CONFIGURATION.read_text())
-    problems = [f"server {name} is lost: files cannot be read or written" for name in lost]
-    print(json.dumps({"problems": problems} if lost else space()))
+    unreachable = find_unreachable_servers(CONFIGURATION.read_text())
+    problems = [f"server {name} is down: files cannot be read or written" for name in unreachable]
+    print(json.dumps({"problems": problems} if unreachable else query_disk_usage()))
 
 
 if __name__ == "__main__":

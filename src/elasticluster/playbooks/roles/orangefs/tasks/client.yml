@@ -1,5 +1,5 @@
 ---
-- name: Describe the mount
+- name: Install orangefs-client.service
   ansible.builtin.template:
     src: client.service.j2
     dest: /etc/systemd/system/orangefs-client.service
@@ -7,12 +7,12 @@
     group: root
     mode: "0644"
 
-- name: Mount
+- name: Mount /pvfs2
   elasticluster_service:
     name: orangefs-client
     ready: mountpoint -q /pvfs2
 
-- name: Let every user write where nothing is yet
+- name: Make the new file system world-writable
   ansible.builtin.shell: >-
     [ "$(ls -A /pvfs2)" != lost+found ] || find /pvfs2 -maxdepth 0 -perm 0777 -exec chmod --changes 1777 {} +
   register: orangefs_opened

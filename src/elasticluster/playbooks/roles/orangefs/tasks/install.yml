@@ -1,19 +1,19 @@
 ---
-- name: Look whether the kernel has the client
+- name: Check for the orangefs kernel module
   ansible.builtin.shell: uname -r; grep -qw pvfs2 /proc/filesystems || modinfo --field=name orangefs
   register: orangefs_kernel
   failed_when: false
   changed_when: false
   when: orangefs_is_client
 
-- name: Stop where it has none
+- name: Abort if the orangefs kernel module is missing
   ansible.builtin.fail:
     msg: >-
-      the kernel {{ orangefs_kernel.stdout_lines[0] }} has no module orangefs, with which files on OrangeFS are mounted:
-      choose an image whose kernel has it, as Debian's
+      kernel {{ orangefs_kernel.stdout_lines[0] }} lacks the orangefs module needed to mount OrangeFS: use an image that
+      includes it, such as Debian
   when: orangefs_is_client and orangefs_kernel.rc != 0
 
-- name: Install packages
+- name: Install custom OrangeFS packages
   ansible.builtin.include_role:
     name: common
     tasks_from: packages
@@ -22,7 +22,7 @@
     common_own_packages: "{{ orangefs_packages }}"
   when: orangefs_packages | length > 0
 
-- name: Install the makers' release
+- name: Install OrangeFS from source
   ansible.builtin.include_role:
     name: common
     tasks_from: archive

@@ -1,12 +1,12 @@
 ---
-- name: Install
+- name: Install OrangeFS
   ansible.builtin.import_tasks: install.yml
 
-- name: Start the servers
+- name: Set up OrangeFS servers
   ansible.builtin.include_tasks: server.yml
   when: orangefs_is_server
 
-- name: Let commands find the file system
+- name: Write /etc/pvfs2tab
   ansible.builtin.copy:
     content: |
       {{ orangefs_source }} /pvfs2 pvfs2 defaults 0 0
@@ -15,6 +15,6 @@
     group: root
     mode: "0644"
 
-- name: Mount it
+- name: Set up OrangeFS clients
   ansible.builtin.include_tasks: client.yml
   when: orangefs_is_client

@@ -1,27 +1,27 @@
 ---
-- name: Ask for the configuration that was made
+- name: Read the existing OrangeFS configuration
   ansible.builtin.command: cat {{ orangefs_file }}
   register: orangefs_found
   failed_when: false
   changed_when: false
 
-- name: Look whether all servers have run, and whether the files of this one are there
+- name: Check for existing OrangeFS storage and setup markers
   ansible.builtin.command: find {{ orangefs_mark }} {{ orangefs_storage }}/in-use {{ orangefs_storage }}/meta -maxdepth 0
   register: orangefs_there
   failed_when: false
   changed_when: false
 
-- name: Stop where the file system cannot be made, or not be given this server
+- name: Validate unconfigured OrangeFS servers
   ansible.builtin.include_tasks: refuse-server.yml
   when: orangefs_found.stdout == ""
 
-- name: Refuse a server whose files are gone
+- name: Abort if OrangeFS data is missing
   ansible.builtin.fail:
     msg: >-
-      the files of OrangeFS are not in {{ orangefs_storage }} any more, and there are no copies: is the disk mounted that has them?
+      OrangeFS data is missing from {{ orangefs_storage }} and has no replica: check that its disk is mounted
   when: orangefs_is_in_use and orangefs_storage ~ "/meta" not in orangefs_there.stdout_lines
 
-- name: Describe the server
+- name: Write the OrangeFS server configuration and systemd unit
   elasticluster_files:
     files:
       - path: "{{ orangefs_file }}"
@@ -29,12 +29,12 @@
       - path: /etc/systemd/system/orangefs-server.service
         content: "{{ lookup('ansible.builtin.template', 'server.service.j2') }}"
 
-- name: Make the folders for the files
+- name: Initialize OrangeFS storage
   ansible.builtin.shell: |
     set -e
     mkdir -p {{ orangefs_storage }}
     cd {{ orangefs_storage }}
-    if [ -e unfinished ] && [ ! -e {{ orangefs_mark }} ]; then # by a run that was interrupted
+    if [ -e unfinished ] && [ ! -e {{ orangefs_mark }} ]; then # left by an interrupted run
       rm -rf meta data
     elif [ -e meta ]; then
       exit
@@ -49,13 +49,13 @@
   register: orangefs_formatted
   changed_when: "'changed' in orangefs_formatted.stdout_lines"
 
-- name: Start the server
+- name: Start the OrangeFS server
   elasticluster_service:
     name: orangefs-server
     files: ["{{ orangefs_file }}", /etc/systemd/system/orangefs-server.service]
     ready: "{{ orangefs_answers }}"
 
-- name: Remember that all servers have run
+- name: Mark the file system as initialized
   ansible.builtin.command:
     cmd: touch {{ orangefs_mark }}
     creates: "{{ orangefs_mark }}"

@@ -2,13 +2,13 @@
 orangefs_is_client: "{{ 'pvfs2_client' in group_names }}"
 orangefs_is_server: "{{ inventory_hostname in orangefs_servers }}"
 orangefs_servers: "{{ (elasticluster.groups.pvfs2_meta + elasticluster.groups.pvfs2_data) | unique }}"
-orangefs_main: "{{ elasticluster.groups.pvfs2_meta | first }}" # tells the others of the file system
+orangefs_main: "{{ elasticluster.groups.pvfs2_meta | first }}" # clients fetch the configuration from this server
 orangefs_clients: "{{ elasticluster.groups.pvfs2_client | select('in', ansible_play_hosts) }}"
 
-# The configuration is made once: it says which server has which files. Servers that were set up know it.
+# The configuration maps data to servers, so it is generated once and then read back from existing servers.
 orangefs_file: /etc/orangefs/elasticluster.conf
 orangefs_storage: /var/lib/orangefs
-orangefs_mark: /etc/orangefs/in-use # not beside the files, whose disk may be lost; older clusters have it there
+orangefs_mark: /etc/orangefs/in-use # kept off the data disk, which may be lost; older clusters store it on that disk
 orangefs_source: tcp://{{ orangefs_main }}:3334/orangefs
 orangefs_present: >-
   {{ orangefs_servers | select('in', ansible_play_hosts) | map('extract', hostvars) | selectattr('orangefs_found', 'defined') }}
@@ -16,11 +16,11 @@ orangefs_configuration: >-
   {{ orangefs_present | map(attribute='orangefs_found.stdout') | select | first | default('') }}
 orangefs_is_in_use: "{{ orangefs_present | map(attribute='orangefs_there.stdout') | select('search', '/in-use') | length > 0 }}"
 
-# Where the commands are: those of a package, or of the makers' release.
+# Covers both packaged and source installations.
 orangefs_path: /opt/orangefs/sbin:/opt/orangefs/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 orangefs_answers: env PATH={{ orangefs_path }} pvfs2-check-server -h {{ inventory_hostname }} -f orangefs -n tcp -p 3334
 
-# The release archive; its makers write the names of their tags in two ways, and publish no checksums beside it.
+# Upstream uses two tag formats and publishes no checksums.
 orangefs_urls:
   - https://github.com/waltligon/orangefs/releases/download/{{ orangefs_version }}/orangefs-{{ orangefs_version }}.tar.gz
   - https://github.com/waltligon/orangefs/releases/download/v.{{ orangefs_version }}/orangefs-{{ orangefs_version }}.tar.gz
@@ -29,7 +29,7 @@ orangefs_checksums:
 orangefs_build_packages:
   debian: [automake, bison, flex, gcc, libc6-dev, make, perl]
   redhat: [automake, bison, flex, gcc, make, perl]
-# Where it is built: the first node that does not get packages in place of it.
+# Build on the first node that does not use custom packages.
 orangefs_builder: >-
   {{ (orangefs_servers + elasticluster.groups.pvfs2_client) | map('extract', hostvars) | rejectattr('orangefs_packages', 'defined')
      | map(attribute='inventory_hostname') | first | default('') }}

@@ -1,8 +1,8 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Tell the server of OpenPBS of its settings and workers.
+# ruff: noqa: INP001, T201 - standalone script
+"""Configure the OpenPBS server's settings and nodes.
 
-Runs on the server's node. The argument names a JSON file, which ``templates/cluster.json.j2`` describes.
-Prints a line for each thing that it has changed. Settings and queues that others have made stay.
+Runs on the server. The argument is a JSON file rendered from ``templates/cluster.json.j2``. Prints one line
+per change. User-created settings and queues are preserved.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any, Iterable, Mapping  # noqa: UP035 - Python 3.8 is enough
 
 os.environ["PATH"] += ":/opt/pbs/bin"
-LEAVING = "leaves the cluster"  # the comment by which members.py marks a node
+LEAVING = "leaves the cluster"  # node comment set by members.py when draining
 SETTINGS = {
     "flatuid": True,  # users are the same on all nodes, and may submit jobs from each
     "job_history_enable": True,  # qstat -x
@@ -24,86 +24,87 @@ SETTINGS = {
 }
 
 
-def output(*command: str, wrong: bool = True) -> str:
-    """Return what a program prints; end with its words where it fails and that is wrong."""
-    done = subprocess.run(["timeout", "60", *command], capture_output=True, text=True, check=False)
-    if done.returncode and wrong:
-        sys.exit(f"{' '.join(command)}: {(done.stderr or done.stdout).strip()}")
-    return "" if done.returncode else done.stdout
+def run_command(*command: str, check: bool = True) -> str:
+    """Return the command's output. On failure, exit if ``check`` is set."""
+    result = subprocess.run(["timeout", "60", *command], capture_output=True, text=True, check=False)
+    if result.returncode and check:
+        sys.exit(f"{' '.join(command)}: {(result.stderr or result.stdout).strip()}")
+    return "" if result.returncode else result.stdout
 
 
-def ask(what: str, *command: str, wrong: bool = True) -> dict[str, Any]:
-    """Return the objects that a command of OpenPBS tells of."""
-    found: dict[str, Any] = json.loads(output(*command, wrong=wrong) or "{}").get(what, {})
-    return found
+def query(key: str, *command: str, check: bool = True) -> dict[str, Any]:
+    """Run an OpenPBS command and return ``key`` from its JSON output."""
+    objects: dict[str, Any] = json.loads(run_command(*command, check=check) or "{}").get(key, {})
+    return objects
 
 
-def flat(settings: Mapping[str, Any]) -> dict[str, str]:
-    """Return settings by the names that qmgr has for them, as ``resources_default.place``."""
-    found: dict[str, str] = {}
+def flatten(settings: Mapping[str, Any]) -> dict[str, str]:
+    """Flatten nested settings to qmgr names such as ``resources_default.place``."""
+    flattened: dict[str, str] = {}
     for name, value in settings.items():
         if isinstance(value, dict):
-            found.update({f"{name}.{key}": str(part) for key, part in value.items()})
+            flattened.update({f"{name}.{key}": str(part) for key, part in value.items()})
         else:
-            found[name] = str(value)
-    return found
+            flattened[name] = str(value)
+    return flattened
 
 
-def configure(thing: str, wanted: Mapping[str, Any], there: Mapping[str, Any]) -> None:
-    """Make the server or a node have settings, among others that it keeps."""
-    now = flat(there)
-    for name, value in flat(wanted).items():
-        if now.get(name) != value:
-            output("qmgr", "-c", f'set {thing} {name} = "{value}"')
-            print(f"{thing} {name}")
+def configure(target: str, wanted: Mapping[str, Any], current: Mapping[str, Any]) -> None:
+    """Apply settings to the server or a node, preserving its other settings."""
+    current_values = flatten(current)
+    for name, value in flatten(wanted).items():
+        if current_values.get(name) != value:
+            run_command("qmgr", "-c", f'set {target} {name} = "{value}"')
+            print(f"{target} {name}")
 
 
 def resources(worker: Mapping[str, Any]) -> dict[str, str]:
-    """Return what jobs may use of a worker; what is not known here the worker finds out itself."""
-    found = {"ncpus": worker["ncpus"], "mem": worker["memory_mb"] and f"{worker['memory_mb']}mb"}
-    return {f"resources_available.{name}": str(value) for name, value in found.items() if value}
+    """Return a worker's resource limits. Unknown values are left for OpenPBS to detect."""
+    sizes = {"ncpus": worker["ncpus"], "mem": worker["memory_mb"] and f"{worker['memory_mb']}mb"}
+    return {f"resources_available.{name}": str(value) for name, value in sizes.items() if value}
 
 
-def remove(name: str, node: Mapping[str, Any]) -> None:
-    """Take out a node that is gone; jobs that it had begin again elsewhere, or end."""
+def remove_node(name: str, node: Mapping[str, Any]) -> None:
+    """Requeue or delete a node's jobs, then delete the node."""
     for job in {re.sub("/.*", "", job) for job in node.get("jobs", [])}:
-        output("qrerun", "-W", "force", job, wrong=False) or output("qdel", "-W", "force", job, wrong=False)
-    output("qmgr", "-c", f"delete node {name}")
+        run_command("qrerun", "-W", "force", job, check=False) or run_command(
+            "qdel", "-W", "force", job, check=False
+        )
+    run_command("qmgr", "-c", f"delete node {name}")
     print(name)
 
 
-def find_again(nodes: Mapping[str, Any], workers: Iterable[str]) -> None:
-    """Restart the server where workers are down: it looks up addresses when it starts only. Jobs run on."""
+def refresh_addresses(nodes: Mapping[str, Any], workers: Iterable[str]) -> None:
+    """Restart the server if workers are down: it resolves addresses only at startup. Jobs continue."""
     if any("down" in nodes[name]["state"].split(",") for name in workers if name in nodes):
-        output("systemctl", "restart", "pbs")
+        run_command("systemctl", "restart", "pbs")
         print("server")
 
 
-def let_work(nodes: Mapping[str, Any], workers: Iterable[str]) -> None:
-    """Let workers run jobs again that were to leave; those that somebody else has taken out stay so."""
-    left = [name for name in workers if nodes.get(name, {}).get("comment") == LEAVING]
-    if left:
-        output("pbsnodes", "-C", "", "-r", *left)
-        print("\n".join(left))
+def resume_workers(nodes: Mapping[str, Any], workers: Iterable[str]) -> None:
+    """Bring workers that we drained back online. Nodes taken offline by an administrator stay offline."""
+    drained = [name for name in workers if nodes.get(name, {}).get("comment") == LEAVING]
+    if drained:
+        run_command("pbsnodes", "-C", "", "-r", *drained)
+        print("\n".join(drained))
 
 
 def main(file: str) -> None:
-    """Do what the file says."""
     cluster = json.loads(Path(file).read_text())
     workers = cluster["workers"]
-    (server,) = ask("Server", "qstat", "-B", "-f", "-F", "json").values()
+    (server,) = query("Server", "qstat", "-B", "-f", "-F", "json").values()
     configure("server", {**SETTINGS, **cluster["conf"]}, server)
-    nodes = ask("nodes", "pbsnodes", "-a", "-F", "json", wrong=False)  # it fails where there are none
-    find_again(nodes, workers)
+    nodes = query("nodes", "pbsnodes", "-a", "-F", "json", check=False)  # fails if there are no nodes
+    refresh_addresses(nodes, workers)
     for name in sorted(nodes.keys() - workers.keys()):
         # A member that SSH cannot reach may still be running jobs.
         if name not in cluster.get("members", ()) or "down" in nodes[name]["state"].split(","):
-            remove(name, nodes[name])
+            remove_node(name, nodes[name])
     for name, worker in workers.items():
         if name not in nodes:
-            output("qmgr", "-c", f"create node {name}")
+            run_command("qmgr", "-c", f"create node {name}")
         configure(f"node {name}", resources(worker), nodes.get(name, {}))
-    let_work(nodes, workers)
+    resume_workers(nodes, workers)
 
 
 if __name__ == "__main__":

@@ -1,9 +1,9 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Say which workers run jobs, and let workers get no new ones. Runs on the server's node.
+# ruff: noqa: INP001, T201 - standalone script
+"""List busy OpenPBS workers or drain them. Runs on the server.
 
-``busy`` prints "busy NODE JOB" for each job on each worker. ``leave wait|end SECONDS NODE...`` takes these
-nodes offline; their jobs may come to their end within SECONDS, or are put back into the queue, or deleted
-where that cannot be. It prints the same for what they still run.
+``busy`` prints "busy NODE JOB" for each running job. ``leave wait|end SECONDS NODE...`` takes the nodes
+offline and prints the jobs still running after SECONDS. In ``end`` mode it first requeues the jobs, deleting
+any that are not rerunnable.
 """
 
 from __future__ import annotations
@@ -17,74 +17,73 @@ import time
 from typing import Any, Iterable, Sequence  # noqa: UP035 - Python 3.8 is enough
 
 os.environ["PATH"] += ":/opt/pbs/bin"
-LEAVING = "leaves the cluster"  # configure.py lets nodes with this comment come back
+LEAVING = "leaves the cluster"  # configure.py resumes nodes that have this comment
 NO_NODES = "no node list"
 
 
-def nodes() -> dict[str, Any]:
-    """Return the server's nodes; end with the words of OpenPBS where it does not answer."""
+def query_nodes() -> dict[str, Any]:
+    """Return the server's nodes; exit if pbsnodes fails."""
     command = ["timeout", "60", "pbsnodes", "-a", "-F", "json"]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    if done.returncode and NO_NODES not in done.stderr:
-        sys.exit((done.stderr or done.stdout).strip() or "the server does not answer")
-    found: dict[str, Any] = {} if done.returncode else json.loads(done.stdout)["nodes"]
-    return found
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    if result.returncode and NO_NODES not in result.stderr:
+        sys.exit((result.stderr or result.stdout).strip() or "the server is not responding")
+    nodes: dict[str, Any] = {} if result.returncode else json.loads(result.stdout)["nodes"]
+    return nodes
 
 
-def busy(wanted: Iterable[str] = ()) -> list[str]:
-    """Return a line for each job on these nodes, or on all; those of a node that is down are over."""
-    chosen = set(wanted)
+def list_busy(node_names: Iterable[str] = ()) -> list[str]:
+    """Return one line per job on the given nodes (default: all), ignoring nodes that are down."""
+    chosen = set(node_names)
     jobs = {
         f"busy {name} {re.sub('[./].*', '', job)}"
-        for name, node in nodes().items()
+        for name, node in query_nodes().items()
         for job in node.get("jobs", [])
         if (not chosen or name in chosen) and "down" not in node["state"].split(",")
     }
     return sorted(jobs)
 
 
-def take_offline(wanted: Iterable[str]) -> None:
-    """Let nodes get no new jobs, and mark them; not those that somebody else has taken offline."""
-    there = nodes()
-    names = [name for name in wanted if name in there and "offline" not in there[name]["state"].split(",")]
+def take_offline(node_names: Iterable[str]) -> None:
+    """Take nodes offline with our comment, skipping any that are already offline."""
+    nodes = query_nodes()
+    names = [
+        name for name in node_names if name in nodes and "offline" not in nodes[name]["state"].split(",")
+    ]
     if names:
         subprocess.run(["pbsnodes", "-C", LEAVING, "-o", *names], capture_output=True, check=True)
 
 
-def end_jobs(wanted: Sequence[str], *force: str) -> None:
-    """Put jobs back into the queue, or delete those that are not to begin again (``qsub -r n``).
+def end_jobs(node_names: Sequence[str], *force: str) -> None:
+    """Requeue jobs, deleting those that are not rerunnable (``qsub -r n``).
 
-    Args:
-        wanted: on which nodes.
-        force: ``-W force`` for those of which their node does not say that they have ended.
+    Pass ``-W force`` as ``force`` if a node fails to confirm that its jobs have stopped.
     """
-    for job in sorted({line.split()[2] for line in busy(wanted)}):
+    for job in sorted({line.split()[2] for line in list_busy(node_names)}):
         if subprocess.run(["qrerun", *force, job], capture_output=True, check=False).returncode:
             subprocess.run(["qdel", *force, job], capture_output=True, check=False)
 
 
-def wait(wanted: Sequence[str], seconds: int) -> list[str]:
-    """Wait until the nodes run no jobs; return what they still run."""
+def wait_for_jobs(node_names: Sequence[str], seconds: int) -> list[str]:
+    """Wait up to ``seconds`` for the nodes to become idle; return the remaining jobs."""
     deadline = time.monotonic() + seconds
-    while (left := busy(wanted)) and time.monotonic() < deadline:
+    while (remaining := list_busy(node_names)) and time.monotonic() < deadline:
         time.sleep(1)
-    return left
+    return remaining
 
 
-def leave(how: str, seconds: str, *wanted: str) -> None:
-    """Take nodes out of service."""
-    take_offline(wanted)
-    if how == "end":
-        end_jobs(wanted)
-    left = wait(wanted, int(seconds))
-    if left and how == "end":
-        end_jobs(wanted, "-W", "force")
-        left = wait(wanted, int(seconds))
-    print("\n".join(left))
+def drain(mode: str, seconds: str, *node_names: str) -> None:
+    take_offline(node_names)
+    if mode == "end":
+        end_jobs(node_names)
+    remaining = wait_for_jobs(node_names, int(seconds))
+    if remaining and mode == "end":
+        end_jobs(node_names, "-W", "force")
+        remaining = wait_for_jobs(node_names, int(seconds))
+    print("\n".join(remaining))
 
 
 if __name__ == "__main__":
     if sys.argv[1] == "busy":
-        print("\n".join(busy()))
+        print("\n".join(list_busy()))
     else:
-        leave(*sys.argv[2:])
+        drain(*sys.argv[2:])

@@ -1,8 +1,7 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Print how OpenPBS is, as JSON: its workers, and its queues with their jobs.
+# ruff: noqa: INP001, T201 - standalone script
+"""Print the status of OpenPBS workers and queues as JSON.
 
-Runs on the server's node, which has nothing but Python's standard library. Fails with the words of OpenPBS
-where the server does not answer.
+Runs on the server and exits with OpenPBS's error if a query fails. Standard library only.
 """
 
 from __future__ import annotations
@@ -15,45 +14,42 @@ import sys
 from typing import Any
 
 os.environ["PATH"] += ":/opt/pbs/bin"
-REASONS = {  # words of a node's state; the first that is there tells most
-    "offline": "pbsnodes -r NODE lets it run jobs",
-    "down": "does not answer the server",
-    "stale": "does not answer the server",
-    "state-unknown": "has not answered the server yet",
-    "unresolvable": "its name leads to no address",
-    "maintenance": "jobs of an administrator have it",
+REASONS = {  # by node state, in order of precedence
+    "offline": "bring it online with pbsnodes -r NODE",
+    "down": "not responding to the server",
+    "stale": "not responding to the server",
+    "state-unknown": "has not contacted the server yet",
+    "unresolvable": "hostname does not resolve",
+    "maintenance": "in maintenance by an administrator",
 }
 
 
-def ask(*command: str, fine: str = "") -> str:
-    """Return what a program prints; end with its words where it fails.
+def run_command(*command: str, ignored_error: str = "") -> str:
+    """Return the command's output; exit on failure.
 
-    Args:
-        command: the program and its arguments.
-        fine: words of a failure that only says that there is nothing.
+    If stderr contains ``ignored_error``, return an empty node list instead.
     """
-    done = subprocess.run(["timeout", "10", *command], capture_output=True, text=True, check=False)
-    if fine and fine in done.stderr:
+    result = subprocess.run(["timeout", "10", *command], capture_output=True, text=True, check=False)
+    if ignored_error and ignored_error in result.stderr:
         return '{"nodes": {}}'
-    if done.returncode:
-        sys.exit((done.stderr or done.stdout).strip() or "the server does not answer")
-    return done.stdout
+    if result.returncode:
+        sys.exit((result.stderr or result.stdout).strip() or "the server is not responding")
+    return result.stdout
 
 
-def worker(name: str, node: dict[str, Any]) -> dict[str, Any]:
-    """Return how a node is that runs jobs."""
-    words = node["state"].split(",")
-    wrong = next((word for word in REASONS if word in words), "")
-    reason = str(node.get("comment") or REASONS.get(wrong, "")).replace("NODE", name) if wrong else ""
+def worker_status(name: str, node: dict[str, Any]) -> dict[str, Any]:
+    states = node["state"].split(",")
+    bad_state = next((state for state in REASONS if state in states), "")
+    reason = str(node.get("comment") or REASONS.get(bad_state, "")).replace("NODE", name) if bad_state else ""
     return {
-        "state": wrong or ("busy" if node.get("jobs") else "idle"),
-        "usable": not wrong,
+        "state": bad_state or ("busy" if node.get("jobs") else "idle"),
+        "usable": not bad_state,
         "reason": reason,
     }
 
 
-def queue(name: str, settings: dict[str, Any]) -> dict[str, Any]:
-    """Return how a queue is; what waits for a time or for another job is pending too."""
+def queue_status(name: str, settings: dict[str, Any]) -> dict[str, Any]:
+    """Summarize a queue, counting held and waiting jobs as pending."""
     count = {state: int(jobs) for state, jobs in re.findall(r"(\w+):(\d+)", settings["state_count"])}
     up = settings.get("enabled") == settings.get("started") == "True"
     return {
@@ -64,22 +60,22 @@ def queue(name: str, settings: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-def nodes() -> dict[str, Any]:
-    """Return the server's nodes."""
-    found: dict[str, Any] = json.loads(ask("pbsnodes", "-a", "-F", "json", fine="no node list"))["nodes"]
-    return found
+def query_nodes() -> dict[str, Any]:
+    nodes: dict[str, Any] = json.loads(
+        run_command("pbsnodes", "-a", "-F", "json", ignored_error="no node list")
+    )["nodes"]
+    return nodes
 
 
 def main() -> None:
-    """Ask OpenPBS, and print what it says."""
-    queues = json.loads(ask("qstat", "-Q", "-f", "-F", "json")).get("Queue", {})
-    stopped = "state = down" in ask("qmgr", "-c", "list sched")
+    queues = json.loads(run_command("qstat", "-Q", "-f", "-F", "json")).get("Queue", {})
+    stopped = "state = down" in run_command("qmgr", "-c", "list sched")
     print(
         json.dumps(
             {
-                "workers": {name: worker(name, node) for name, node in nodes().items()},
-                "partitions": [queue(name, settings) for name, settings in queues.items()],
-                "problems": ["the scheduler does not run: systemctl restart pbs"] if stopped else [],
+                "workers": {name: worker_status(name, node) for name, node in query_nodes().items()},
+                "partitions": [queue_status(name, settings) for name, settings in queues.items()],
+                "problems": ["the scheduler is not running: systemctl restart pbs"] if stopped else [],
             }
         )
     )

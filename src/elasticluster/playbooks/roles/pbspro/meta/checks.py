@@ -1,20 +1,20 @@
-# ruff: noqa: INP001 - ElastiCluster loads it by its path
-"""What OpenPBS could not be installed or run with; looked for before any machine is made."""
+# ruff: noqa: INP001 - ElastiCluster loads this file by path
+"""Validate the role's settings before any instance is created."""
 
 from __future__ import annotations
 
 import re
 from typing import Any
 
-_NEEDED = {
-    "flatuid": "jobs could not be submitted from other nodes than the master",
-    "default_queue": "make the queue by qmgr on the master, and then set it there",
+_FIXED_SETTINGS = {
+    "flatuid": "it is required for submitting jobs from nodes other than the master",
+    "default_queue": "use qmgr on the master to create the queue and make it the default",
 }
 
 
 def variable_problem(name: str, value: Any) -> str:
-    """Return what is wrong with the value of one of this role's variables; empty if nothing."""
+    """Validate one role variable; return an error message or an empty string."""
     if name == "pbspro_version" and not re.fullmatch(r"[0-9]+(\.[0-9]+)+", str(value)):
-        return f"expected a release as 23.06.06, not '{value}'"
-    wrong = [key for key in _NEEDED if name == "pbspro_conf" and key in value]
-    return f"{wrong[0]} cannot be changed here: {_NEEDED[wrong[0]]}" if wrong else ""
+        return f"expected a version such as 23.06.06, not '{value}'"
+    forbidden = [key for key in _FIXED_SETTINGS if name == "pbspro_conf" and key in value]
+    return f"{forbidden[0]} cannot be changed here: {_FIXED_SETTINGS[forbidden[0]]}" if forbidden else ""

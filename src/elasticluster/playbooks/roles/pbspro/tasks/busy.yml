@@ -1,12 +1,12 @@
 ---
-- name: Ask which workers run jobs
+- name: List running jobs
   ansible.builtin.script:
     cmd: members.py busy
     executable: python3
   register: pbspro_busy
   changed_when: false
 
-- name: Report them
+- name: Report busy nodes
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

@@ -1,5 +1,5 @@
 ---
-- name: Run a job on every worker, and one from every other node that has the commands
+- name: Run test jobs on workers and from submit hosts
   ansible.builtin.command:
     argv: "{{ ['python3', '-', inventory_hostname, pbspro_checked | join(','), pbspro_shared_home, pbspro_check_timeout | string] + pbspro_alive }}"
     stdin: "{{ lookup('ansible.builtin.file', 'check.py') }}"
@@ -7,11 +7,11 @@
     pbspro_checked: "{{ ['pbspro_master', 'pbspro_client'] | intersect(group_names) }}"
     pbspro_alive: "{{ elasticluster.groups.pbspro_worker | intersect(ansible_play_hosts) }}"
   when: pbspro_is_master or pbspro_is_client
-  become: false # as the user who logs in
+  become: false # run as the login user
   register: pbspro_check
   changed_when: false
 
-- name: Report the checks
+- name: Report health check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks: "{{ pbspro_check.stdout | from_json }}"

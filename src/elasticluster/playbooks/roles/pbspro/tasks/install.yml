@@ -1,17 +1,17 @@
 ---
-- name: Let no database start that nobody uses
+- name: Disable the default PostgreSQL cluster
   elasticluster_files:
     files:
       - path: /etc/postgresql-common/createcluster.conf
-        content: create_main_cluster = false # OpenPBS has one of its own
+        content: create_main_cluster = false # OpenPBS creates its own
   when: pbspro_is_master and common_system.family == "debian"
 
-- name: Find out which library Python's is
+- name: Detect the libpython package name
   ansible.builtin.raw: python3 -c 'import sys; print("libpython%d.%d" % sys.version_info[:2])'
   register: pbspro_python
   changed_when: false
 
-- name: Install what OpenPBS needs
+- name: Install OpenPBS dependencies
   ansible.builtin.include_role:
     name: common
     tasks_from: packages
@@ -21,7 +21,7 @@
          + ([common_software.resolver] if pbspro_is_master and pbspro_needs_resolver else [])
          + ([] if pbspro_packages else pbspro_libraries + [pbspro_python.stdout | trim]) }}
 
-- name: Install the packages that the user names
+- name: Install custom PBS packages
   ansible.builtin.include_role:
     name: common
     tasks_from: packages
@@ -29,7 +29,7 @@
     common_own_packages: "{{ pbspro_packages }}"
   when: pbspro_packages | length > 0
 
-- name: Install the release
+- name: Install OpenPBS from source
   ansible.builtin.include_role:
     name: common
     tasks_from: archive
@@ -44,7 +44,7 @@
       build_packages: "{{ pbspro_build_packages }}"
   when: pbspro_packages | length == 0
 
-- name: Let the commands be found
+- name: Link PBS commands into /usr/local/bin
   ansible.builtin.shell: ln -sf /opt/pbs/bin/q* /opt/pbs/bin/pbs* /opt/pbs/bin/tracejob /usr/local/bin/
   args:
     creates: /usr/local/bin/qsub

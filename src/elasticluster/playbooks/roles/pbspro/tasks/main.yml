@@ -1,8 +1,8 @@
 ---
-- name: Install
+- name: Install OpenPBS
   ansible.builtin.import_tasks: install.yml
 
-- name: Let nodes find names by addresses
+- name: Set up reverse DNS for cluster nodes
   ansible.builtin.include_role:
     name: common
     tasks_from: names
@@ -10,7 +10,7 @@
     common_resolver: frontend
   when: pbspro_needs_resolver
 
-- name: Write the configuration
+- name: Write the OpenPBS configuration
   elasticluster_files:
     files: >-
       {{ pbspro_files + (pbspro_service_files if pbspro_is_master or pbspro_is_worker else [])
@@ -45,7 +45,7 @@
     ready: "{{ '/opt/pbs/bin/qstat -B' if pbspro_is_master else omit }}"
   when: pbspro_is_master or pbspro_is_worker
 
-- name: Let the server know its workers and settings
+- name: Configure the OpenPBS server and register workers
   ansible.builtin.script:
     cmd: configure.py {{ pbspro_home }}/elasticluster.json
     executable: python3
@@ -53,7 +53,7 @@
   register: pbspro_configured
   changed_when: pbspro_configured.stdout != ""
 
-- name: Stop where the server has not started
+- name: Abort if the master failed to start
   ansible.builtin.fail:
-    msg: "not in use, because the node of the server, {{ pbspro_master }}, has failed"
+    msg: "not usable because the server node {{ pbspro_master }} failed"
   when: pbspro_has_lost_master

@@ -1,7 +1,7 @@
 ---
-# For a node of which an image is to be made.
+# Prepare the node for imaging.
 
-- name: Let no service start before it is configured
+- name: Disable scheduler services in the image
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     enabled: false
@@ -9,7 +9,7 @@
   register: pbspro_disabled
   failed_when: pbspro_disabled is failed and "Could not find" not in pbspro_disabled.msg
 
-- name: Remove secrets that packages have made
+- name: Remove the package-generated MUNGE key and seed
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent

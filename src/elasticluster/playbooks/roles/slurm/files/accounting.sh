@@ -1,14 +1,14 @@
 #!/bin/sh
-# Keeps the records of slurmdbd: who may use the cluster, and who has used it. Runs on the node of slurmdbd.
-#   database NAME  makes the database; the user slurm gets in by the socket, without a password
+# Set up Slurm accounting. Runs on the slurmdbd node.
+#   database NAME
+#       Create the database. The slurm user authenticates by socket, without a password.
 #   register FILE NAME CLUSTER ACCOUNT USER...
-#                  makes cluster, account and users known to slurmdbd; then lets the controller, which keeps name and
-#                  number of its cluster in FILE, start with the number that slurmdbd has: it may have been without
-#                  slurmdbd before, or with another database, and would end where the two are not the same
-# The last line is "changed" where something was done.
+#       Register the cluster, account and users, then copy slurmdbd's cluster ID into the state file FILE.
+#       slurmctld exits if the IDs differ, as they can after enabling accounting or switching databases.
+# The last line of output is "changed" if anything changed.
 set -eu
 
-make_database() {
+create_database() {
   database=$1
   ! runuser -u slurm -- mariadb --execute='SELECT 1' "$database" >/dev/null 2>&1 || return 0
   mariadb <<SQL
@@ -19,10 +19,10 @@ SQL
   echo changed
 }
 
-add() { # $1: the line by which it is known; the rest: what sacctmgr is to add
+add() { # $1: association line to look for; remaining arguments go to `sacctmgr add`
   line=$1
   shift
-  ! printf '%s\n' "$known" | grep -Fixq "$line" || return 0
+  ! printf '%s\n' "$associations" | grep -Fixq "$line" || return 0
   sacctmgr --immediate --quiet add "$@"
   echo changed
 }
@@ -30,28 +30,28 @@ add() { # $1: the line by which it is known; the rest: what sacctmgr is to add
 register() {
   file=$1 database=$2 cluster=$3 account=$4
   shift 4
-  known=$(sacctmgr --noheader --parsable2 list associations cluster="$cluster" format=account,user)
+  associations=$(sacctmgr --noheader --parsable2 list associations cluster="$cluster" format=account,user)
   add 'root|' cluster "$cluster"
   add "$account|" account "$account" cluster="$cluster"
   for user; do add "$account|$user" user "$user" account="$account" cluster="$cluster"; done
-  agree
+  sync_cluster_id
 }
 
-agree() {
-  [ -e "$file" ] || return 0 # it has never run
-  kept=$(cat "$file")
-  case $kept in *"|"*) ;; *) return 0 ;; esac # before 23.11 there is no number
+sync_cluster_id() {
+  [ -e "$file" ] || return 0 # slurmctld has never run
+  stored=$(cat "$file")
+  case $stored in *"|"*) ;; *) return 0 ;; esac # no cluster ID before 23.11
   query="SELECT id FROM cluster_table WHERE deleted = 0 AND name = '$cluster'" # sacctmgr does not show it
-  number=$(runuser -u slurm -- mariadb --batch --skip-column-names --execute="$query" "$database")
-  [ -n "$number" ] && [ "$kept" != "${kept%|*}|$number" ] || return 0
-  systemctl stop slurmctld # jobs run on
-  sed -i "s/|.*/|$number/" "$file"
+  cluster_id=$(runuser -u slurm -- mariadb --batch --skip-column-names --execute="$query" "$database")
+  [ -n "$cluster_id" ] && [ "$stored" != "${stored%|*}|$cluster_id" ] || return 0
+  systemctl stop slurmctld # running jobs are unaffected
+  sed -i "s/|.*/|$cluster_id/" "$file"
   echo changed
 }
 
 verb=$1
 shift
 case $verb in
-  database) make_database "$@" ;;
+  database) create_database "$@" ;;
   register) register "$@" ;;
 esac

@@ -1,17 +1,17 @@
 #!/bin/sh
-# Says which workers run jobs, takes workers out of service and back into it. Runs on the controller's node.
-#   busy                            prints "busy NODE JOB" for each job on each worker
-#   leave wait|end SECONDS NODE...  lets these get no new jobs; their jobs may end, within SECONDS, or are ended;
-#                                   prints "busy NODE JOB" for what they still run
-#   tell STATE CONF NODE...         tells the workers of a configuration that is newer than what they know, and takes
-#                                   back these nodes, and all that were to leave; STATE is the folder of the controller's
-#                                   state, CONF that of its configuration. Prints "changed" where it did something
+# List, drain and resume Slurm workers. Runs on the controller.
+#   busy                            Print "busy NODE JOB" for each running job.
+#   leave wait|end SECONDS NODE...  Drain the nodes (`end` also stops their jobs), then print the jobs
+#                                   still running after SECONDS.
+#   tell STATE CONF NODE...         Push configuration changes to the workers, then resume these nodes and any
+#                                   that we drained. STATE and CONF are the controller's state and configuration
+#                                   directories. Prints "changed" if anything changed.
 set -eu
 reason=elasticluster-leaving
-at_work=RUNNING,COMPLETING,SUSPENDED,CONFIGURING,STOPPED,STAGE_OUT,SIGNALING,RESIZING
+active_states=RUNNING,COMPLETING,SUSPENDED,CONFIGURING,STOPPED,STAGE_OUT,SIGNALING,RESIZING
 
 busy() {
-  jobs=$(squeue --noheader --all --states=$at_work --format='%i %N' "$@")
+  jobs=$(squeue --noheader --all --states=$active_states --format='%i %N' "$@")
   printf '%s\n' "$jobs" | while read -r job nodes; do
     case $nodes in
       *[[,]*) for node in $(scontrol show hostnames "$nodes"); do echo "busy $node $job"; done ;;
@@ -20,32 +20,32 @@ busy() {
   done
 }
 
-workers() { # prints "NODE STATE REASON" for each; where there is no reason, Slurm says "none"
+workers() { # prints "NODE STATE REASON" per worker; Slurm reports a missing reason as "none"
   found=$(sinfo --noheader --all --Node --format='%N %T %E')
   printf '%s\n' "$found" | sort -u
 }
 
-take_out() { # prints those of the nodes that Slurm knows
-  now=$(workers)
-  printf '%s\n' "$now" | while read -r node state why; do
+drain_nodes() { # prints the given nodes that exist in Slurm
+  states=$(workers)
+  printf '%s\n' "$states" | while read -r node state node_reason; do
     case " $* " in *" $node "*) ;; *) continue ;; esac
     echo "$node"
-    case $state in drain* | down* | fail*) ;; *) why=none ;; esac # another's reason may be left over
-    case $state:$why in
-      drain*) ;; # one that was taken out by somebody else is not to come back with ours
+    case $state in drain* | down* | fail*) ;; *) node_reason=none ;; esac # ignore a stale reason
+    case $state:$node_reason in
+      drain*) ;; # keep an administrator's drain reason so that we never resume the node
       *:none | *:"Not responding"* | *:$reason) scontrol update NodeName="$node" State=DRAIN Reason=$reason ;;
-      *) ;; # it gets no jobs either
+      *) ;; # already unavailable for jobs
     esac
   done
 }
 
-end_jobs() { # what can be begun again later is put back into the queue
+end_jobs() { # requeue jobs if possible, otherwise cancel them
   busy --nodelist="$1" | cut -d' ' -f3 | sort -u | while read -r job; do
-    scontrol requeue "$job" 2>/dev/null || scancel "$job" 2>/dev/null || : # it may have ended by itself
+    scontrol requeue "$job" 2>/dev/null || scancel "$job" 2>/dev/null || : # the job may already have finished
   done
 }
 
-wait_for_jobs() { # prints what is left; $1: seconds, $2: nodes with commas
+wait_for_jobs() { # prints the remaining jobs; $1: seconds, $2: comma-separated nodes
   deadline=$(($(date +%s) + $1))
   left=$(busy --nodelist="$2")
   while [ -n "$left" ] && [ "$(date +%s)" -lt "$deadline" ]; do
@@ -58,30 +58,30 @@ wait_for_jobs() { # prints what is left; $1: seconds, $2: nodes with commas
 }
 
 leave() {
-  how=$1
+  mode=$1
   seconds=$2
   shift 2
-  found=$(take_out "$@")
+  found=$(drain_nodes "$@")
   nodes=$(printf '%s\n' "$found" | paste -s -d, -)
   [ -n "$nodes" ] || return 0
-  if [ "$how" = end ]; then
+  if [ "$mode" = end ]; then
     end_jobs "$nodes"
     [ -z "$(wait_for_jobs "$seconds" "$nodes")" ] ||
-      scontrol update NodeName="$nodes" State=DOWN Reason=$reason # its jobs end, whether it answers or not
+      scontrol update NodeName="$nodes" State=DOWN Reason=$reason # ends jobs even on unresponsive nodes
   fi
   wait_for_jobs "$seconds" "$nodes"
 }
 
-take_back() { # $1: how the reason begins; the rest: nodes, whatever their reason
-  ours=$1
+resume_nodes() { # resumes nodes whose reason starts with $1, and the nodes named in the remaining arguments
+  prefix=$1
   shift
-  now=$(workers)
-  printf '%s\n' "$now" | while read -r node state why; do
+  states=$(workers)
+  printf '%s\n' "$states" | while read -r node state node_reason; do
     case $state in drain* | down* | fail*) ;; *) continue ;; esac
-    case " $* " in *" $node "*) why=$ours ;; esac
-    case $why in "$ours"*) ;; *) continue ;; esac
-    scontrol update NodeName="$node" State=RESUME Reason=none || { # no text does not clear it
-      sleep 1 # it may just have come back by itself
+    case " $* " in *" $node "*) node_reason=$prefix ;; esac
+    case $node_reason in "$prefix"*) ;; *) continue ;; esac
+    scontrol update NodeName="$node" State=RESUME Reason=none || { # an empty Reason would not clear it
+      sleep 1 # the node may just have resumed on its own
       case $(sinfo --noheader --all --nodes="$node" --format=%T) in drain* | down* | fail*) exit 1 ;; esac
     }
     echo changed
@@ -89,19 +89,19 @@ take_back() { # $1: how the reason begins; the rest: nodes, whatever their reaso
 }
 
 tell() {
-  told=$1/elasticluster-told # as old as what the workers know
+  stamp=$1/elasticluster-told # its mtime records the last reconfigure
   conf=$2
-  known=$told
+  reference=$stamp
   shift 2
-  [ -e "$told" ] || known=${told%/*}/clustername # which the controller makes at its first start: all workers are new then
-  if [ -n "$(find "$conf/slurm.conf" "$conf/cgroup.conf" "$conf/gres.conf" -newer "$known")" ]; then
+  [ -e "$stamp" ] || reference=${stamp%/*}/clustername # created when the controller first starts, before any worker
+  if [ -n "$(find "$conf/slurm.conf" "$conf/cgroup.conf" "$conf/gres.conf" -newer "$reference")" ]; then
     scontrol reconfigure
-    # Slurm takes workers out if it knows of further GPUs before they do; those that lack them it takes out again.
-    take_back "gres/gpu count reported lower than configured"
-    touch "$told"
+    # Slurm drains workers if the controller sees added GPUs first. Any that really lack them are drained again.
+    resume_nodes "gres/gpu count reported lower than configured"
+    touch "$stamp"
     echo changed
   fi
-  take_back $reason "$@"
+  resume_nodes $reason "$@"
 }
 
 verb=$1

@@ -1,8 +1,8 @@
 #!/bin/sh
-# Refuses a configuration with which the controller would not start, or would end jobs; nothing is written then. Runs
-# on the controller's node.
-# Arguments: the file in which the controller keeps the name of its cluster, the name to be, the partitions to be.
-# The last line says what is wrong.
+# Reject a configuration that would kill jobs or prevent slurmctld from starting. Runs on the controller before any file
+# is written.
+# Arguments: slurmctld's clustername file, the new cluster name, and the new partition names.
+# On failure, the last line of output is the error.
 set -eu
 file=$1 cluster=$2
 shift 2
@@ -12,17 +12,17 @@ kept=$(cut -d"|" -f1 "$file")
 case $kept in
   "$cluster" | "$(echo "$cluster" | tr "[:upper:]" "[:lower:]")") ;;
   *)
-    echo "the cluster is called '$kept' in Slurm since its first start: set slurm_cluster_name back to that," \
-      "it cannot become '$cluster'"
+    echo "cannot rename the Slurm cluster from '$kept' to '$cluster':" \
+      "set slurm_cluster_name back to '$kept'"
     exit 1
     ;;
 esac
 
 systemctl is-active --quiet slurmctld || exit 0
-jobs=$(timeout 20 squeue --noheader --all --format="%P %i %T" 2>/dev/null) || exit 0 # this setup may mend that
+jobs=$(timeout 20 squeue --noheader --all --format="%P %i %T" 2>/dev/null) || exit 0 # this setup run may fix the controller
 lost=$(printf '%s\n' "$jobs" | awk -v kept=" $* " '
-  $3 != "COMPLETING" { # such a job has ended, and waits perhaps for a node that only this setup brings back
-    many = split($1, names, ",") # a job that waits may name several
+  $3 != "COMPLETING" { # a completing job has finished, but may be waiting for a node that this run restores
+    many = split($1, names, ",") # a pending job can list several partitions
     for (n = 1; n <= many; n++) {
       name = names[n]
       if (!index(kept, " " name " ") && ++count[name] <= 5) jobs[name] = jobs[name] sep[name] $2
@@ -38,5 +38,5 @@ lost=$(printf '%s\n' "$jobs" | awk -v kept=" $* " '
     print all
   }')
 [ -n "$lost" ] || exit 0
-echo "jobs would be lost with their partition: $lost; keep it, or let them end or cancel them first"
+echo "cannot remove $lost. Keep the partition, or wait for or cancel its jobs first"
 exit 1

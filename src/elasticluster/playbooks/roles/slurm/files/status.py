@@ -1,8 +1,7 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Print how Slurm is, as JSON: its workers, and its partitions with their queues.
+# ruff: noqa: INP001, T201 - standalone script
+"""Print the status of Slurm workers and partitions as JSON.
 
-Runs on the controller's node, which has nothing but Python's standard library. Fails with Slurm's own words
-where the controller does not answer.
+Runs on the controller and exits with Slurm's error if a query fails. Standard library only.
 """
 
 from __future__ import annotations
@@ -16,41 +15,40 @@ from typing import Any, Iterable  # noqa: UP035 - Python 3.8 is enough
 USABLE = {"idle", "allocated", "mixed", "completing", "planned", "reserved"}
 RUNNING = {"RUNNING", "COMPLETING", "SUSPENDED", "CONFIGURING", "STAGE_OUT", "SIGNALING", "RESIZING"}
 PENDING = {"PENDING", "REQUEUED", "REQUEUE_HOLD", "SPECIAL_EXIT"}
-SILENT = "*"  # at the end of the state of a node that does not answer
-FLAGS = "~#!%$@^-+"  # further signs at the end of a state; they do not matter here
+NOT_RESPONDING = "*"  # node state suffix
+FLAGS = "~#!%$@^-+"  # other sinfo state suffixes, ignored here
 
 
-def output(*command: str) -> list[str]:
-    """Return the lines that a program prints; end where it fails."""
-    done = subprocess.run(["timeout", "10", *command], capture_output=True, text=True, check=False)
-    if done.returncode:
-        sys.exit((done.stderr or done.stdout).strip() or f"{command[0]} does not answer")
-    return done.stdout.splitlines()
+def run_command(*command: str) -> list[str]:
+    """Return the command's output lines; exit on failure."""
+    result = subprocess.run(["timeout", "10", *command], capture_output=True, text=True, check=False)
+    if result.returncode:
+        sys.exit((result.stderr or result.stdout).strip() or f"{command[0]} is not responding")
+    return result.stdout.splitlines()
 
 
-def worker(state: str, reason: str) -> dict[str, Any]:
-    """Return how a node is that runs jobs."""
-    plain = state.rstrip(SILENT + FLAGS)
-    silent = state.endswith(SILENT)
-    said = "" if reason.strip() == "none" else reason.strip()
-    if silent and not said:
-        said = "does not answer the controller"
-    return {"state": plain, "usable": plain in USABLE and not silent, "reason": said}
+def worker_status(state: str, reason: str) -> dict[str, Any]:
+    base_state = state.rstrip(NOT_RESPONDING + FLAGS)
+    unresponsive = state.endswith(NOT_RESPONDING)
+    message = "" if reason.strip() == "none" else reason.strip()
+    if unresponsive and not message:
+        message = "not responding to the controller"
+    return {"state": base_state, "usable": base_state in USABLE and not unresponsive, "reason": message}
 
 
-def partitions(states: Iterable[str], jobs: Iterable[str]) -> list[dict[str, Any]]:
-    """Return each partition with its state and the numbers of its jobs."""
-    found = dict(reversed([line.split("|") for line in states]))  # the first line of a name counts
+def summarize_partitions(states: Iterable[str], jobs: Iterable[str]) -> list[dict[str, Any]]:
+    """Return each partition's state and job counts."""
+    state_by_name = dict(reversed([line.split("|") for line in states]))  # keep the first line per name
     names = list(dict.fromkeys(line.split("|")[0] for line in states))
     queue: Counter[tuple[str, bool]] = Counter()
     for line, count in Counter(jobs).items():
-        several, _, state = line.partition("|")  # a job that waits may do so in several
+        job_partitions, _, state = line.partition("|")  # a pending job can list several partitions
         if state in RUNNING | PENDING:
-            queue.update({(name, state in RUNNING): count for name in several.split(",")})
+            queue.update({(name, state in RUNNING): count for name in job_partitions.split(",")})
     return [
         {
             "name": name,
-            "state": found.get(name, "unknown"),
+            "state": state_by_name.get(name, "unknown"),
             "running": queue[name, True],
             "pending": queue[name, False],
         }
@@ -59,12 +57,13 @@ def partitions(states: Iterable[str], jobs: Iterable[str]) -> list[dict[str, Any
 
 
 def main() -> None:
-    """Ask Slurm, and print what it says."""
-    nodes = output("sinfo", "--noheader", "--all", "--Node", "--format=%N|%T|%E")
-    states = output("sinfo", "--noheader", "--all", "--format=%R|%a")
-    jobs = output("squeue", "--noheader", "--all", "--array", "--format=%P|%T")
-    workers = {name: worker(state, reason) for name, state, reason in (line.split("|", 2) for line in nodes)}
-    print(json.dumps({"workers": workers, "partitions": partitions(states, jobs)}))
+    nodes = run_command("sinfo", "--noheader", "--all", "--Node", "--format=%N|%T|%E")
+    states = run_command("sinfo", "--noheader", "--all", "--format=%R|%a")
+    jobs = run_command("squeue", "--noheader", "--all", "--array", "--format=%P|%T")
+    workers = {
+        name: worker_status(state, reason) for name, state, reason in (line.split("|", 2) for line in nodes)
+    }
+    print(json.dumps({"workers": workers, "partitions": summarize_partitions(states, jobs)}))
 
 
 if __name__ == "__main__":

@@ -1,8 +1,5 @@
-# ruff: noqa: INP001 - Ansible loads it by its path
-"""Filters that write Slurm's files with what users set in YAML.
-
-To Slurm, names of options are the same whatever their case.
-"""
+# ruff: noqa: INP001 - Ansible loads this file by path
+"""Filters that render YAML settings as Slurm configuration. Option names are case-insensitive."""
 
 from __future__ import annotations
 
@@ -11,57 +8,56 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 Options = Mapping[str, Any]
-"""Options of Slurm by name, as in ``{"MaxTime": 60}``; None takes one away."""
+"""Slurm options by name, such as ``{"MaxTime": 60}``. None removes an option."""
 
-_ALWAYS = {"slurmctldparameters": "enable_configless"}  # the role cannot do without
+_REQUIRED_VALUES = {"slurmctldparameters": "enable_configless"}  # workers rely on configless mode
 
 
-def value(given: Any) -> str:
-    """Return a value as Slurm's files have it."""
-    if isinstance(given, bool):
-        return "YES" if given else "NO"
-    text = ",".join(map(str, given)) if isinstance(given, list | tuple) else str(given)
-    # Slurm knows no quotes within quotes: what has some is as the user wants it.
+def format_value(value: Any) -> str:
+    """Format a value in slurm.conf syntax."""
+    if isinstance(value, bool):
+        return "YES" if value else "NO"
+    text = ",".join(map(str, value)) if isinstance(value, list | tuple) else str(value)
+    # Slurm has no nested quoting, so leave values that contain quotes unchanged.
     return f'"{text}"' if re.search(r"\s", text) and '"' not in text else text
 
 
-def line(options: Options) -> str:
-    """Return options in one line, as for a node or a partition."""
-    return " ".join(f"{name}={value(given)}" for name, given in options.items() if given not in (None, ""))
+def format_line(options: Options) -> str:
+    """Format options as a single line, such as a node or partition definition."""
+    return " ".join(
+        f"{name}={format_value(value)}" for name, value in options.items() if value not in (None, "")
+    )
 
 
-def option(options: Options, name: str, default: Any = "") -> Any:
-    """Return an option whatever its case; the default if it is not there."""
-    return next((given for key, given in options.items() if key.lower() == name.lower()), default)
+def get_option(options: Options, name: str, default: Any = "") -> Any:
+    """Look up an option case-insensitively."""
+    return next((value for key, value in options.items() if key.lower() == name.lower()), default)
 
 
-def override(text: str, own: Options) -> str:
-    """Return lines ``NAME=VALUE`` with the user's options in place of the role's; new ones come last.
-
-    Lines without a value are left out.
-    """
-    given = {name.lower(): (name, _with_needed(name, value)) for name, value in own.items()}
+def override(text: str, overrides: Options) -> str:
+    """Apply user overrides to ``NAME=VALUE`` lines, appending new options and dropping empty ones."""
+    pending = {name.lower(): (name, _add_required_value(name, value)) for name, value in overrides.items()}
     lines = []
-    for ours in text.splitlines():
-        name = ours.partition("=")[0]
-        if name.lower() in given:
-            ours = line({name: given.pop(name.lower())[1]})  # noqa: PLW2901 - it is the user's now
-        if ours and not ours.endswith("="):
-            lines.append(ours)
-    return "\n".join([*lines, *filter(None, (line(dict([pair])) for pair in given.values()))])
+    for line in text.splitlines():
+        name = line.partition("=")[0]
+        if name.lower() in pending:
+            line = format_line({name: pending.pop(name.lower())[1]})  # noqa: PLW2901 - apply the override
+        if line and not line.endswith("="):
+            lines.append(line)
+    return "\n".join([*lines, *filter(None, (format_line(dict([pair])) for pair in pending.values()))])
 
 
-def _with_needed(name: str, given: Any) -> Any:
-    needed = _ALWAYS.get(name.lower())
-    if not needed:
-        return given
-    words = [word.strip() for word in value(given or "").strip('"').split(",")]
-    return [*dict.fromkeys([needed, *filter(None, words)])]
+def _add_required_value(name: str, value: Any) -> Any:
+    required = _REQUIRED_VALUES.get(name.lower())
+    if not required:
+        return value
+    words = [word.strip() for word in format_value(value or "").strip('"').split(",")]
+    return [*dict.fromkeys([required, *filter(None, words)])]
 
 
 class FilterModule:
-    """What Ansible looks for."""
+    """Ansible filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filters by name."""
-        return {"slurm_line": line, "slurm_option": option, "slurm_override": override}
+        return {"slurm_line": format_line, "slurm_option": get_option, "slurm_override": override}

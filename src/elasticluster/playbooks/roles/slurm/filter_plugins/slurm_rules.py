@@ -1,5 +1,5 @@
-# ruff: noqa: INP001 - Ansible loads it by its path
-"""Filters that say how Slurm is to run, by what the module slurm_facts says that the nodes can do."""
+# ruff: noqa: INP001 - Ansible loads this file by path
+"""Filters that derive Slurm settings from the node capabilities reported by slurm_facts."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 Facts = Mapping[str, Any]
-"""What the module slurm_facts says of a node."""
+"""A node's slurm_facts result."""
 
 _RELEASES = [(20, 11), (21, 8), (22, 5), (23, 2), (23, 11)]
 _RELEASES += [(year, month) for year in range(24, 40) for month in (5, 11)]
-_OLDEST = (21, 8)
+_MIN_VERSION = (21, 8)
 _SETTINGS = {
     "cgroup": {"ProctrackType": "proctrack/cgroup", "TaskPlugin": "task/cgroup,task/affinity"},
     "polling": {
@@ -23,74 +23,81 @@ _SETTINGS = {
 }
 
 
-def rules(nodes: Sequence[Facts], given: Mapping[str, Any], limits: str = "") -> dict[str, Any]:
-    """Return the settings of Slurm that depend on the nodes; empty ones are to be left out.
+def rules(nodes: Sequence[Facts], overrides: Mapping[str, Any], limits: str = "") -> dict[str, Any]:
+    """Return the Slurm settings that depend on node capabilities. Callers omit empty values.
 
     Args:
-        nodes: the controller's and the workers, as far as they can be asked.
-        given: settings of slurm.conf that the user has chosen, which count more.
-        limits: how jobs have been held to what they were given since the cluster was set up first: that must
-            not change while jobs run.
+        nodes: facts for the controller, followed by the reachable workers.
+        overrides: the user's slurm.conf settings, which take precedence.
+        limits: the enforcement mode chosen at first setup, which must not change while jobs run.
 
     Returns:
-        settings of slurm.conf and cgroup.conf by name, and ``limits``: ``cgroup``, ``polling`` or ``none``.
+        slurm.conf and cgroup.conf settings, plus ``limits`` (``cgroup``, ``polling`` or ``none``).
     """
-    limits = limits or _limits(nodes)
+    limits = limits or _detect_enforcement(nodes)
     version = tuple(nodes[0]["version"])
-    chosen = {name.lower(): str(value) for name, value in given.items() if value}
+    user_settings = {name.lower(): str(value) for name, value in overrides.items() if value}
     settings = {"JobAcctGatherParams": "", **_SETTINGS[limits]}
     if version >= (23, 11) and limits == "none":
-        settings["TaskPlugin"] = ""  # what it is without a word
-    used = {**{name.lower(): value for name, value in settings.items()}, **chosen}
-    by_cgroups = any("/cgroup" in value for value in used.values())
+        settings["TaskPlugin"] = ""  # no plugin is the default
+    effective = {**{name.lower(): value for name, value in settings.items()}, **user_settings}
+    uses_cgroups = any("/cgroup" in value for value in effective.values())
     has_pmix = all(
-        node["pmix"] and any(one.startswith("mpi_pmix") for one in node["plugins"]) for node in nodes
+        node["pmix"] and any(plugin.startswith("mpi_pmix") for plugin in node["plugins"]) for node in nodes
     )
     return {
         **settings,
         "limits": limits,
         "MpiDefault": "pmix" if has_pmix else "",
-        # Slurm finds out by itself which cgroups there are. Older ones need a plugin even if they use none.
-        "CgroupPlugin": "" if by_cgroups else "disabled" if version >= (24, 5) else "cgroup/v1",
-        "ConstrainCores": "yes" if by_cgroups else "",
-        "ConstrainDevices": "yes" if by_cgroups and any(node["gpus"] for node in nodes) else "",
-        # Slurm does not start where both watch over memory.
-        "constrains_memory": "overmemorykill" not in used["jobacctgatherparams"].lower() or not by_cgroups,
+        # Slurm detects the cgroup version. Older releases need a plugin even if cgroups are unused.
+        "CgroupPlugin": "" if uses_cgroups else "disabled" if version >= (24, 5) else "cgroup/v1",
+        "ConstrainCores": "yes" if uses_cgroups else "",
+        "ConstrainDevices": "yes" if uses_cgroups and any(node["gpus"] for node in nodes) else "",
+        # Slurm fails to start if both OverMemoryKill and cgroups enforce memory limits.
+        "constrains_memory": "overmemorykill" not in effective["jobacctgatherparams"].lower()
+        or not uses_cgroups,
     }
 
 
-def _limits(nodes: Sequence[Facts]) -> str:
-    """Return how jobs can be held to what they were given."""
+def _detect_enforcement(nodes: Sequence[Facts]) -> str:
+    """Return the strongest resource enforcement mode that all nodes support."""
     if not all(node["cgroups"] for node in nodes):
         return "none"  # containers have no cgroups of their own
     return "cgroup" if all(node["cgroups"] in node["plugins"] for node in nodes) else "polling"
 
 
 def version_problem(version: Sequence[int], controller: Sequence[int]) -> str:
-    """Return why a node cannot have its release of Slurm; empty if it can.
+    """Return an error message if a node's Slurm version is unsupported, otherwise an empty string.
 
     Args:
-        version: release of the node, as ``[24, 11]``.
-        controller: release of the controller; empty if that is not known.
+        version: the node's version, such as ``[24, 11]``.
+        controller: the controller's version; empty if unknown.
     """
-    own, its = tuple(version), tuple(controller or version)
-    if own < _OLDEST:
-        return f"Slurm {_text(own)} is too old: {_text(_OLDEST)} or newer is needed; choose a newer image"
-    most = 3 if its >= (24, 11) else 2
-    if own <= its and _RELEASES.index((its[0], its[1])) - _RELEASES.index((own[0], own[1])) <= most:
+    release, master = tuple(version), tuple(controller or version)
+    if release < _MIN_VERSION:
+        return (
+            f"Slurm {_format_version(release)} is too old: "
+            f"use an image with {_format_version(_MIN_VERSION)} or newer"
+        )
+    max_lag = 3 if master >= (24, 11) else 2
+    if (
+        release <= master
+        and _RELEASES.index((master[0], master[1])) - _RELEASES.index((release[0], release[1])) <= max_lag
+    ):
         return ""
     return (
-        f"Slurm {_text(own)} cannot work with the controller's {_text(its)}: a node may be older by "
-        f"{most} releases at most, and never newer; choose an image with the controller's release"
+        f"Slurm {_format_version(release)} is incompatible with the controller's {_format_version(master)}: "
+        f"nodes can be up to {max_lag} releases older, but never newer; "
+        "use an image with the controller's release"
     )
 
 
-def _text(version: Sequence[int]) -> str:
+def _format_version(version: Sequence[int]) -> str:
     return "{}.{:02}".format(*version)
 
 
 class FilterModule:
-    """What Ansible looks for."""
+    """Ansible filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filters by name."""

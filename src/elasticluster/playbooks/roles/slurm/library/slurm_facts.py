@@ -1,19 +1,19 @@
-# ruff: noqa: INP001 - Ansible loads it by its path
-"""Ansible module that finds out what Slurm and a node can do; the filter ``slurm_rules`` says what follows.
+# ruff: noqa: INP001 - Ansible loads this file by path
+"""Ansible module that detects Slurm and node capabilities for the ``slurm_rules`` filter.
 
-It asks the programs, the kernel and the hardware: the name of the distribution does not matter.
+Probes the installed programs, kernel and hardware instead of relying on the distribution name.
 
 Options:
-    state: folder in which the controller keeps its state.
+    state: the controller's state directory.
 
 Returns:
-    version: release of Slurm, as ``[24, 11]``.
-    plugins: names of Slurm's plugins, as ``cgroup_v2``.
-    cgroups: the plugin that this node's cgroups need; empty in a container, which has none of its own.
-    hardware: sockets, cores, threads and memory by Slurm's names; empty in a container.
-    gpus: device files.
-    pmix: the library by which ``srun`` starts programs that use MPI; empty if it is not there.
-    memory: what the controller's node has kept of the cluster's first setup; empty for a new one.
+    version: Slurm version, such as ``[24, 11]``.
+    plugins: installed Slurm plugins, such as ``cgroup_v2``.
+    cgroups: the cgroup plugin this node needs; empty in a container.
+    hardware: sockets, cores, threads and memory, under their Slurm names; empty in a container.
+    gpus: GPU device files.
+    pmix: path of the PMIx library that ``srun`` uses for MPI; empty if not installed.
+    memory: settings saved on the controller at first setup; empty for a new cluster.
 """
 
 from __future__ import annotations
@@ -30,59 +30,56 @@ _PMIX = ("/usr/lib/*/pmix2/lib/libpmix.so.2", "/usr/lib/*/libpmix.so.2", "/usr/l
 _HARDWARE = ("Boards", "SocketsPerBoard", "CoresPerSocket", "ThreadsPerCore", "RealMemory")
 
 
-def found(*patterns: str) -> list[str]:
-    """Return the paths that exist, those of the first pattern first."""
+def find_paths(*patterns: str) -> list[str]:
+    """Return the matching paths, in pattern order."""
     return [str(path) for pattern in patterns for path in sorted(Path("/").glob(pattern.lstrip("/")))]
 
 
-def output(module: AnsibleModule, *command: str) -> str:
-    """Return what a program prints; nothing if it is not there."""
+def run_command(module: AnsibleModule, *command: str) -> str:
+    """Return the command's output, or an empty string if it is not installed."""
     program = module.get_bin_path(command[0])
     return str(module.run_command([program, *command[1:]])[1]) if program else ""
 
 
-def version(module: AnsibleModule) -> list[int]:
-    """Return the release of Slurm: of a daemon, as commands may want a configuration first."""
+def detect_version(module: AnsibleModule) -> list[int]:
+    """Return the Slurm version. Try daemons first, since client commands may need a configuration."""
     for program in ("slurmctld", "slurmd", "sinfo"):
-        match = re.search(r"\b(\d\d)\.(\d\d)\b", output(module, program, "-V"))
+        match = re.search(r"\b(\d\d)\.(\d\d)\b", run_command(module, program, "-V"))
         if match:
             return [int(number) for number in match.groups()]
-    module.fail_json(msg="Slurm does not say its version: neither slurmctld nor slurmd nor sinfo can be run")
+    module.fail_json(msg="Cannot detect the Slurm version: could not run slurmctld, slurmd or sinfo")
     return []
 
 
-def cgroups() -> str:
-    """Return the plugin for the cgroups of a machine."""
+def detect_cgroup_plugin() -> str:
     return "cgroup_v2" if Path("/sys/fs/cgroup/cgroup.controllers").exists() else "cgroup_v1"
 
 
-def hardware(module: AnsibleModule) -> dict[str, int]:
-    """Return what slurmd finds."""
-    pairs = re.findall(r"(\w+)=(\d+)", output(module, "slurmd", "-C"))
+def detect_hardware(module: AnsibleModule) -> dict[str, int]:
+    pairs = re.findall(r"(\w+)=(\d+)", run_command(module, "slurmd", "-C"))
     return {name: int(number) for name, number in pairs if name in _HARDWARE}
 
 
-def memory(state: Path) -> dict[str, Any]:
-    """Return what is kept; of a cluster that an older role has set up, that it is to stay without limits."""
-    kept = state / "elasticluster.json"
-    if kept.exists():
-        return dict(json.loads(kept.read_text()))
+def load_saved_settings(state: Path) -> dict[str, Any]:
+    """Return the saved settings. Clusters set up by an older role keep running without limits."""
+    path = state / "elasticluster.json"
+    if path.exists():
+        return dict(json.loads(path.read_text()))
     return {"limits": "none", "workers": {}} if (state / "clustername").exists() else {}
 
 
 def main() -> None:
-    """Run as Ansible runs a module."""
     options = {"state": {"type": "path", "required": True}}
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
-    machine = not Path("/run/systemd/container").exists()
+    is_machine = not Path("/run/systemd/container").exists()
     module.exit_json(
-        version=version(module),
-        plugins=[Path(path).stem for path in found(*(f"{folder}/*.so" for folder in _PLUGINS))],
-        cgroups=cgroups() if machine else "",
-        hardware=hardware(module) if machine else {},
-        gpus=found("/dev/nvidia[0-9]*"),
-        pmix=next(iter(found(*_PMIX)), ""),
-        memory=memory(Path(module.params["state"])),
+        version=detect_version(module),
+        plugins=[Path(path).stem for path in find_paths(*(f"{directory}/*.so" for directory in _PLUGINS))],
+        cgroups=detect_cgroup_plugin() if is_machine else "",
+        hardware=detect_hardware(module) if is_machine else {},
+        gpus=find_paths("/dev/nvidia[0-9]*"),
+        pmix=next(iter(find_paths(*_PMIX)), ""),
+        memory=load_saved_settings(Path(module.params["state"])),
     )
 
 

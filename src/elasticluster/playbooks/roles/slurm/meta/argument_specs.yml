@@ -3,46 +3,45 @@ argument_specs:
   main:
     short_description: Slurm workload manager, configless
     description:
-      - Sets up one controller with the records of its users and jobs, any number of workers, which fetch their
-        configuration from it, and submit hosts. Runs after the role C(common), which says what packages come by.
+      - Sets up one controller with accounting, and any number of configless workers and submit hosts. Runs after
+        C(common), which configures package sources.
     options:
       slurm_packages:
         type: list
         elements: str
         default: []
         description:
-          - Packages that are installed in place of the role's own, for a kind of nodes. Each is a name, an C(http) URL, or
-            the absolute path of a file on your computer; files and URLs are installed in the order given.
+          - Packages to install instead of the defaults, per node kind. Each is a package name, an C(http) URL or an
+            absolute local path. Files and URLs are installed in the order listed.
       slurm_cluster_name:
         type: str
         default: elasticluster
         description:
-          - Name of the cluster in Slurm's own records. It cannot be changed once the cluster has been set up; that is
-            refused.
+          - Slurm's C(ClusterName). Cannot be changed after the first setup.
       slurm_partition:
         type: str
         default: main
         description:
-          - Name of the partition that has all workers. Jobs go there by default. A partition that has jobs cannot go;
-            that is refused.
+          - Name of the default partition, which contains all workers. A partition with jobs cannot be renamed or
+            removed.
       slurm_partitions:
         type: dict
         default: {}
         description:
           - >-
-            Options of partitions by name, as C({short: {MaxTime: 60, Default: YES}, main: {PriorityTier: 2}}). They are
-            merged over those of the role's own partitions, which are O(slurm_partition) and, where there are several
-            kinds of workers, one for each kind, of its name. Another name makes another partition, of all workers.
+            Options by partition name, such as C({short: {MaxTime: 60, Default: YES}, main: {PriorityTier: 2}}). These
+            are merged into the built-in partitions, which are O(slurm_partition) and, if there are several worker
+            kinds, one per kind. Any other name creates a partition that defaults to all workers.
           - >-
-            C(Nodes) may name nodes, also as C(compute[001-004,7]), kinds of workers, features of theirs, or C(ALL). What
-            there is not, or no more, is left out until it is there.
-          - No partition, nor kind of workers, can be called C(default) or C(all). C(null) takes an option, or a whole
-            partition, away. If one has C(Default=YES), O(slurm_partition) does not.
+            C(Nodes) accepts node names, ranges such as C(compute[001-004,7]), worker kinds, features or C(ALL). Names
+            that do not currently exist are skipped.
+          - Partitions and worker kinds cannot be named C(default) or C(all). C(null) removes an option or a whole
+            partition. A partition with C(Default=YES) replaces O(slurm_partition) as the default.
       slurm_features:
         type: list
         elements: str
         default: []
-        description: Further features of a kind of workers, for C(--constraint). One is there always, the name of the kind.
+        description: Extra node features for C(--constraint). The node kind is always a feature.
       slurm_master:
         type: str
         default: "{{ elasticluster.groups.slurm_master | first }}"
@@ -58,83 +57,83 @@ argument_specs:
           - By default the nodes in C(slurm_worker).
       slurm_munge_key:
         type: str
-        no_log: true # without its default, which Ansible would show
+        no_log: true # the default is omitted because Ansible would print it
         description:
-          - The key by which nodes trust each other, of 32 characters or more; the same on all nodes.
-          - By default made for each cluster.
+          - MUNGE authentication key shared by all nodes, at least 32 characters long.
+          - By default generated for each cluster.
       slurm_accounting:
         type: bool
         default: true
         description:
-          - Whether C(slurmdbd) records users, jobs and what they used, in a database (MariaDB) on the controller's node.
-            If turned off later, C(slurmdbd) is stopped, and its records and the database stay.
+          - Record users, jobs and usage with C(slurmdbd) and MariaDB on the controller. Turning this off later stops
+            C(slurmdbd) but keeps the database.
       slurm_account:
         type: str
         default: users
-        description: Name of the account that the cluster's users are in.
+        description: Slurm account for the cluster's users.
       slurm_users:
         type: list
         elements: str
         default: "{{ common_users | default({}) | list }}"
         description:
-          - Login names of those who are in the account besides the user who logs in to set up nodes. They are added,
-            never removed, and not made users of the nodes.
-          - By default those that O(common_users) makes.
+          - Users to add to the account in addition to the login user. This never removes users and does not create Unix
+            accounts.
+          - By default the users in O(common_users).
       slurm_dbd_conf:
         type: dict
         default: {}
         description:
-          - Further settings of C(slurmdbd.conf), by name; they replace those of the role, and C(null) takes one away.
-            The database is that of the controller's node always.
+          - Extra C(slurmdbd.conf) settings. These override the role's defaults; C(null) removes a setting. The database
+            always runs on the controller.
       slurm_mpi:
         type: bool
         default: true
         description:
-          - Whether Open MPI is on all nodes, and C(srun) starts programs that use it (C(MpiDefault=pmix)).
+          - Install Open MPI on all nodes and let C(srun) launch MPI programs (C(MpiDefault=pmix)).
       slurm_mpi_compiler:
         type: bool
         default: false
-        description: Whether programs that use MPI can be compiled, by C(mpicc), on all nodes.
+        description: Install the MPI compiler, C(mpicc).
       slurm_gpus:
         type: int
         description:
-          - Number of GPUs of a node that runs jobs. Nothing is installed for them.
-          - By default as the provider says, else none.
+          - GPUs per worker. The role does not install drivers.
+          - By default reported by the provider, or 0 if unknown.
       slurm_gpu_type:
         type: str
         default: ""
-        description: What jobs call them, as in C(--gres=gpu:TYPE:1); empty for nothing.
+        description: Optional GPU type, as used in C(--gres=gpu:TYPE:1).
       slurm_gpu_devices:
         type: str
         default: ""
         description:
-          - Their device files, as Slurm writes lists.
-          - By default C(/dev/nvidia0) and so on, as far as they exist.
+          - GPU device files, in Slurm's list syntax.
+          - By default the existing C(/dev/nvidiaN) devices.
       slurm_cpus:
         type: int
         description:
-          - Number of processors of a node that runs jobs.
-          - By default what Slurm finds on a machine; in containers as the provider says.
+          - CPUs per worker.
+          - By default detected on virtual machines, reported by the provider in containers.
       slurm_memory_mb:
         type: int
         description:
-          - Memory of a node that runs jobs, in MB. Jobs get nine tenths of it, or all but 512 MB if that is more.
-          - By default what Slurm finds on a machine; in containers as the provider says.
+          - Memory per worker, in MB. The system reserves 10%, up to 512 MB.
+          - By default detected on virtual machines, reported by the provider in containers.
       slurm_selecttype:
         type: str
         default: select/cons_tres
-        description: C(SelectType) of C(slurm.conf).
+        description: C(SelectType) in C(slurm.conf).
       slurm_selecttypeparameters:
         type: str
         default: "{{ 'CR_Memory' if slurm_selecttype == 'select/linear' else 'CR_Core_Memory' }}"
         description:
-          - C(SelectTypeParameters) of C(slurm.conf).
-          - By default V(CR_Core_Memory), or V(CR_Memory) where nodes are given out whole (C(select/linear)).
+          - C(SelectTypeParameters) in C(slurm.conf).
+          - By default V(CR_Core_Memory), or V(CR_Memory) with C(select/linear).
       slurm_taskplugin:
         type: str
         default: ""
         description:
-          - C(TaskPlugin) of C(slurm.conf).
+          - C(TaskPlugin) in C(slurm.conf).
           - >-
             By default C(task/cgroup,task/affinity) on machines with cgroups that Slurm can use, C(task/affinity) on other
             machines, none in containers.
@@ -142,67 +141,66 @@ argument_specs:
         type: str
         default: ""
         description:
-          - C(ProctrackType) of C(slurm.conf). It should not be changed while jobs run, see slurm.conf(5).
+          - C(ProctrackType) in C(slurm.conf). It should not be changed while jobs run, see slurm.conf(5).
           - By default C(proctrack/cgroup) on machines with cgroups that Slurm can use, else C(proctrack/linuxproc).
       slurm_jobacctgathertype:
         type: str
         default: jobacct_gather/linux
-        description: C(JobAcctGatherType) of C(slurm.conf). It should not be changed while jobs run, see slurm.conf(5).
+        description: C(JobAcctGatherType) in C(slurm.conf). It should not be changed while jobs run, see slurm.conf(5).
       slurm_jobacctgatherfrequency:
         type: int
         default: 60
-        description: C(JobAcctGatherFrequency) of C(slurm.conf), in seconds.
+        description: C(JobAcctGatherFrequency) in C(slurm.conf), in seconds.
       slurm_returntoservice:
         type: int
         choices: [0, 1, 2]
         default: 2
-        description: C(ReturnToService) of C(slurm.conf).
+        description: C(ReturnToService) in C(slurm.conf).
       slurm_maxarraysize:
         type: int
         default: 1000
-        description: C(MaxArraySize) of C(slurm.conf).
+        description: C(MaxArraySize) in C(slurm.conf).
       slurm_maxjobcount:
         type: int
         default: 10000
-        description: C(MaxJobCount) of C(slurm.conf).
+        description: C(MaxJobCount) in C(slurm.conf).
       slurm_conf:
         type: dict
         default: {}
         description:
-          - Further settings of C(slurm.conf), by name; they replace those of the role, and C(null) takes one away.
-            C(true) is written as C(YES), C(on), C(off), C(yes) and C(no) as they are.
-            C(enable_configless) stays among C(SlurmctldParameters) always.
+          - Extra C(slurm.conf) settings. These override the role's defaults; C(null) removes a setting. C(true) becomes
+            C(YES), while C(on), C(off), C(yes) and C(no) are written unchanged. C(SlurmctldParameters) always includes
+            C(enable_configless).
       slurm_defmempercpu:
         type: int
         description:
-          - C(DefMemPerCPU) of C(slurm.conf), in MB.
-          - By default the memory of the smallest worker shared out among its processors, or none where O(slurm_conf) has
-            C(DefMemPerNode).
+          - C(DefMemPerCPU) in C(slurm.conf), in MB.
+          - By default the smallest worker's memory per CPU, or unset if O(slurm_conf) sets C(DefMemPerNode).
       slurm_allowedramspace:
         type: int
         default: 100
         description:
-          - C(AllowedRAMSpace) of C(cgroup.conf), in percent of what a job was given. This and the next three count where
-            O(slurm_taskplugin) is V(task/cgroup).
+          - C(AllowedRAMSpace) in C(cgroup.conf), as a percentage of the job's allocation. This and the next three
+            variables apply only if O(slurm_taskplugin) includes V(task/cgroup).
       slurm_allowedswapspace:
         type: int
         default: 1
-        description: C(AllowedSwapSpace) of C(cgroup.conf), in percent of what a job was given.
+        description: C(AllowedSwapSpace) in C(cgroup.conf), as a percentage of the job's allocation.
       slurm_constrainramspace:
         type: bool
         default: true
-        description: C(ConstrainRAMSpace) of C(cgroup.conf).
+        description: C(ConstrainRAMSpace) in C(cgroup.conf).
       slurm_constrainswapspace:
         type: bool
         default: true
-        description: C(ConstrainSwapSpace) of C(cgroup.conf).
+        description: C(ConstrainSwapSpace) in C(cgroup.conf).
       slurm_cgroup_conf:
         type: dict
         default: {}
         description:
-          - Further settings of C(cgroup.conf), by name; they replace those of the role, and C(null) takes one away.
-            C(CgroupPlugin) is left to Slurm where a plugin of C(slurm.conf) uses cgroups, else it is one that does not.
+          - Extra C(cgroup.conf) settings. These override the role's defaults; C(null) removes a setting. The role sets
+            C(CgroupPlugin) only if no plugin in C(slurm.conf) uses cgroups.
       slurm_check_timeout:
         type: int
         default: 60
-        description: Seconds that a job which proves a node to work may take, waiting included.
+        description: Timeout for the health check job, in seconds, including time in the queue.

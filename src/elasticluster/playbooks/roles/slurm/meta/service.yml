@@ -7,9 +7,9 @@ groups:
     runs_jobs: true
     formerly: [slurm_workers, slurm_clients]
   slurm_submit:
-    informed: true # its nodes have a slurm.conf of their own
+    informed: true # submit hosts have their own slurm.conf
     formerly: [slurm_client]
-  slurm_pbs: {} # its nodes have the commands of PBS besides
+  slurm_pbs: {} # adds the PBS-compatible commands
 answers: slurm_master
 group_sets:
   torque_master: [slurm_master, slurm_pbs]
@@ -19,7 +19,7 @@ group_sets:
   pbs_clients: [slurm_worker, slurm_pbs]
   pbs_worker: [slurm_worker, slurm_pbs]
 notes:
-  torque_master: &note Slurm does the work, and understands scripts for PBS, `qsub`, `qstat` and `qdel`
+  torque_master: &note Jobs run on Slurm, with support for PBS scripts, `qsub`, `qstat` and `qdel`
   pbs_master: *note
 secrets: [munge_key]
 releases: {debian: 12, ubuntu: '22.04', rhel: 9}

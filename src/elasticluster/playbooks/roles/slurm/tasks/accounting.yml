@@ -1,5 +1,5 @@
 ---
-- name: Write the configuration of slurmdbd and its database
+- name: Write the slurmdbd and MariaDB configuration
   elasticluster_files:
     files:
       - path: "{{ slurm_system.database_conf }}"
@@ -10,24 +10,24 @@
         group: slurm
         mode: "0600"
 
-- name: Start the database
+- name: Start MariaDB
   elasticluster_service:
     name: mariadb
     files: ["{{ slurm_system.database_conf }}"]
 
-- name: Make the database of slurmdbd
+- name: Create the accounting database
   ansible.builtin.script: accounting.sh database {{ slurm_database | quote }}
   register: slurm_database_made
   changed_when: "'changed' in slurm_database_made.stdout_lines"
 
-- name: Start slurmdbd # it has to know the cluster before the controller asks for it
+- name: Start slurmdbd # the cluster must be registered before slurmctld starts
   elasticluster_service:
     name: slurmdbd
     files: [/etc/slurm/slurmdbd.conf, /etc/munge/munge.key]
     ready: sacctmgr --noheader list cluster
     log: /var/log/slurm/slurmdbd.log
 
-- name: Register the cluster and its users
+- name: Register the cluster and its users with slurmdbd
   ansible.builtin.script: >-
     accounting.sh register {{ slurm_state }}/clustername {{ slurm_database | quote }} {{ slurm_name | quote }}
     {{ ([slurm_account, elasticluster.nodes[slurm_master].image_user] + slurm_users) | unique | map("quote") | join(" ") }}

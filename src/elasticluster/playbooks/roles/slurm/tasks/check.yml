@@ -1,5 +1,5 @@
 ---
-- name: Run a job on every worker, and one from every submit host
+- name: Run test jobs on workers and from submit hosts
   ansible.builtin.command:
     argv: "{{ ['python3', '-', inventory_hostname, slurm_checked | join(','), slurm_home, slurm_check_timeout | string] + slurm_alive }}"
     stdin: "{{ lookup('ansible.builtin.file', 'check.py') }}"
@@ -8,18 +8,18 @@
     slurm_home: "{{ common_shared_home | default(elasticluster.shared_home) }}"
     slurm_alive: "{{ slurm_workers | intersect(ansible_play_hosts) }}"
   when: slurm_is_controller or slurm_is_submit_host
-  become: false # as the user who logs in
+  become: false # run as the login user
   register: slurm_check
   changed_when: false
 
-- name: Report the checks
+- name: Report health check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks: "{{ slurm_check.stdout | from_json }}"
       elasticluster_warnings: "{{ slurm_worker_table | default({}) | slurm_warnings(elasticluster.nodes) }}"
   when: slurm_is_controller or slurm_is_submit_host
 
-- name: Ask Slurm by the commands of PBS
+- name: Test the PBS-compatible qstat command
   ansible.builtin.command: qstat -Q
   when: "'slurm_pbs' in group_names"
   become: false
@@ -27,7 +27,7 @@
   changed_when: false
   failed_when: false
 
-- name: Report what they say
+- name: Report the qstat test result
   ansible.builtin.set_stats:
     data:
       elasticluster_checks:

@@ -1,5 +1,5 @@
 ---
-- name: Decide how Slurm is to run on these nodes
+- name: Derive Slurm settings from node capabilities
   ansible.builtin.set_fact:
     slurm_rules: "{{ slurm_decided }}"
     slurm_worker_table: "{{ slurm_workers | slurm_worker_table(hostvars, elasticluster.nodes, slurm_kept.workers | default({}), slurm_decided.limits) }}"
@@ -14,5 +14,5 @@
     files:
       - path: /etc/slurm/slurm.conf
         content: "{{ lookup('ansible.builtin.template', 'slurm.conf.j2') }}"
-        # Who runs squeue would be the first to learn of a mistake: no command works without a file that can be read.
+        # Validate first: an invalid slurm.conf breaks every Slurm command.
         validate: env SLURM_CONF=%s scontrol show hostnames any

@@ -1,5 +1,5 @@
 ---
-- name: Write what workers fetch along with slurm.conf, and how the cluster was set up
+- name: Write cgroup.conf, gres.conf and cached node facts
   elasticluster_files:
     files:
       - path: /etc/slurm/cgroup.conf
@@ -11,11 +11,11 @@
   vars:
     slurm_found: "{{ dict(slurm_worker_table.keys() | zip(slurm_worker_table.values() | map(attribute='found'))) }}"
 
-- name: Keep records of jobs
+- name: Set up Slurm accounting
   ansible.builtin.include_tasks: accounting.yml
   when: slurm_accounting | bool
 
-- name: Keep no records any more # those that there are stay
+- name: Disable slurmdbd # existing records are kept
   ansible.builtin.systemd_service:
     name: slurmdbd
     state: stopped
@@ -24,7 +24,7 @@
   register: slurm_dbd_stopped
   failed_when: slurm_dbd_stopped is failed and "Could not find" not in slurm_dbd_stopped.msg
 
-- name: Start the controller
+- name: Start slurmctld
   elasticluster_service:
     name: slurmctld
     files: [/etc/slurm/slurm.conf, /etc/slurm/cgroup.conf, /etc/slurm/gres.conf, /etc/munge/munge.key]

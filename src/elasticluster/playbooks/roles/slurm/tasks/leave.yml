@@ -1,12 +1,12 @@
 ---
-- name: Let workers get no new jobs
+- name: Drain Slurm workers
   ansible.builtin.script: >-
     members.sh leave {{ "wait" if elasticluster_leave.wait else "end" }} {{ elasticluster_leave.seconds }}
     {{ elasticluster_leave.nodes | join(" ") }}
   register: slurm_busy
   changed_when: true
 
-- name: Report the jobs that they still run
+- name: Report jobs that are still running
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

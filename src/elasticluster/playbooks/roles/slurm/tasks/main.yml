@@ -1,22 +1,22 @@
 ---
-# The order matters: a worker fetches its configuration from the controller, which has to know the worker by then; the
-# other workers are told after that.
-# Services are restarted where one of their files is newer than their start (`elasticluster_service`), not by handlers:
-# so the next run carries on with what an interrupted one began.
+# Order matters: the controller must list a new worker before that worker fetches its configuration. Existing workers
+# are reconfigured last.
+# Instead of handlers, `elasticluster_service` restarts a service whose files changed since it started, so an
+# interrupted run loses no restart.
 
-- name: Install
+- name: Install Slurm
   ansible.builtin.import_tasks: install.yml
 
-- name: Make what the packages of Enterprise Linux leave out
+- name: Prepare Enterprise Linux for Slurm
   ansible.builtin.include_tasks: redhat.yml
   when: common_system.family == "redhat"
 
-- name: Find out what Slurm and the node can do
+- name: Gather Slurm facts
   slurm_facts:
     state: "{{ slurm_state }}"
   register: slurm_node
 
-- name: Refuse what would end jobs or the controller # before anything is written: what runs stays as it is
+- name: Check for unsafe configuration changes # before any file is written
   ansible.builtin.script: >-
     preflight.sh {{ slurm_state }}/clustername {{ slurm_name | quote }} {{ slurm_all_partitions.keys() | map("quote") | join(" ") }}
   when: slurm_is_controller
@@ -29,43 +29,43 @@
   when: slurm_is_controller and slurm_unreachable | length > 0
   changed_when: false
 
-- name: Refuse a version that cannot work with the controller's
+- name: Reject incompatible Slurm versions
   ansible.builtin.fail:
     msg: "{{ slurm_version_problem }}"
   vars:
     slurm_version_problem: "{{ slurm_node.version | slurm_version_problem(hostvars[slurm_master].slurm_node.version | default(none)) }}"
   when: slurm_version_problem != ""
 
-- name: Stop where the controller's node has failed
+- name: Abort if the controller node failed
   ansible.builtin.fail:
-    msg: "not set up, because the node of the controller, {{ slurm_master }}, has failed"
+    msg: "not set up because the controller node {{ slurm_master }} failed"
   when: slurm_has_lost_controller
 
-- name: Let the nodes trust each other
+- name: Set up MUNGE authentication
   ansible.builtin.import_tasks: munge.yml
 
-- name: Write the configuration
+- name: Configure Slurm
   ansible.builtin.include_tasks: configure.yml
   when: slurm_has_own_conf
 
-- name: Start the controller
+- name: Set up the Slurm controller
   ansible.builtin.include_tasks: controller.yml
   when: slurm_is_controller
 
-- name: Stop where the controller has not started
+- name: Abort if the controller failed to start
   ansible.builtin.fail:
-    msg: "not started, because the node of the controller, {{ slurm_master }}, has failed"
+    msg: "not started because the controller node {{ slurm_master }} failed"
   when: slurm_has_lost_controller
 
-- name: Start the workers
+- name: Set up Slurm workers
   ansible.builtin.include_tasks: worker.yml
   when: slurm_is_worker
 
-- name: Add the commands of PBS
+- name: Set up PBS compatibility
   ansible.builtin.include_tasks: pbs.yml
   when: "'slurm_pbs' in group_names"
 
-- name: Tell the workers of a new configuration, and let those run jobs again that were to leave
+- name: Reconfigure and resume Slurm workers
   ansible.builtin.script: >-
     members.sh tell {{ slurm_state }} /etc/slurm {{ elasticluster_joining | default([]) | intersect(slurm_workers) | join(" ") }}
   when: slurm_is_controller

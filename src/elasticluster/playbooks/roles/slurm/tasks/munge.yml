@@ -1,5 +1,5 @@
 ---
-- name: Write the key that all nodes have
+- name: Install the MUNGE key
   elasticluster_files:
     files:
       - path: /etc/munge/munge.key
@@ -13,7 +13,7 @@
     name: munge
     files: [/etc/munge/munge.key]
 
-- name: Let Slurm before 23.11 find the library for MPI, which has another name there
+- name: Link libpmix.so for Slurm versions before 23.11
   ansible.builtin.file:
     src: libpmix.so.2
     dest: "{{ slurm_node.pmix | regex_replace('\\.2$', '') }}"

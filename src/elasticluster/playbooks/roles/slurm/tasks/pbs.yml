@@ -1,5 +1,5 @@
 ---
-- name: Write the commands of PBS, and the program that runs its scripts
+- name: Install PBS-compatible commands and the job wrapper
   elasticluster_files:
     files:
       - {path: /usr/local/bin/qsub, content: "{{ lookup('ansible.builtin.file', 'pbs/qsub.py') }}", mode: "0755"}

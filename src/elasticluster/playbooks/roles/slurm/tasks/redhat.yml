@@ -1,11 +1,11 @@
 ---
-- name: Add the group of Slurm
+- name: Create the slurm group
   ansible.builtin.group:
     name: slurm
     gid: "{{ slurm_uid }}"
     system: true
 
-- name: Add the user of Slurm
+- name: Create the slurm user
   ansible.builtin.user:
     name: slurm
     uid: "{{ slurm_uid }}"
@@ -15,7 +15,7 @@
     shell: /sbin/nologin
     system: true
 
-- name: Make the directories of Slurm
+- name: Create Slurm directories
   ansible.builtin.file:
     path: "{{ item }}"
     state: directory
@@ -27,9 +27,9 @@
     - "{{ slurm_system.spool }}"
     - /var/log/slurm
 
-- name: Let commands on workers ask the cluster's controller, not the one that the package names
+- name: Replace the packaged slurm.conf with a link to the cluster configuration
   ansible.builtin.file:
-    src: /run/slurm/conf/slurm.conf # slurmd has fetched it
+    src: /run/slurm/conf/slurm.conf # fetched by slurmd
     dest: /etc/slurm/slurm.conf
     state: link
     force: true

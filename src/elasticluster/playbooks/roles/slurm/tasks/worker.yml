@@ -1,5 +1,5 @@
 ---
-- name: Say where slurmd finds its configuration
+- name: Install the slurmd systemd override
   elasticluster_files:
     files:
       - path: /etc/systemd/system/slurmd.service.d/elasticluster.conf

@@ -23,21 +23,22 @@ slurm_by_family:
     state: /var/spool/slurm/ctld
     spool: /var/spool/slurm/d
     database_conf: /etc/my.cnf.d/slurmdbd.cnf
-slurm_uid: 64030 # as Debian's package has it
+slurm_uid: 64030 # matches the Debian package
 
 slurm_is_controller: "{{ 'slurm_master' in group_names }}"
 slurm_is_worker: "{{ 'slurm_worker' in group_names }}"
 slurm_is_submit_host: "{{ 'slurm_submit' in group_names }}"
-# The others fetch it from the controller. What is in it depends on the controller's node, which `--limit` may leave out.
+# Other nodes fetch slurm.conf from the controller. Rendering it needs the controller's facts, which are missing if
+# `--limit` excludes the controller.
 slurm_has_own_conf: "{{ (slurm_is_controller or slurm_is_submit_host) and hostvars[slurm_master].slurm_node is defined }}"
 slurm_has_lost_controller: "{{ slurm_master in ansible_play_hosts_all and slurm_master not in ansible_play_hosts }}"
 slurm_master_address: "{{ (elasticluster.nodes[slurm_master] | default({})).private_ip | default('', true) }}"
 
-# What the user may also set by `slurm_conf` and `slurm_dbd_conf`.
+# These can also be set through `slurm_conf` and `slurm_dbd_conf`.
 slurm_name: "{{ slurm_conf | slurm_option('ClusterName', slurm_cluster_name) }}"
 slurm_state: "{{ slurm_conf | slurm_option('StateSaveLocation', slurm_system.state) }}"
 slurm_database: "{{ slurm_dbd_conf | slurm_option('StorageLoc', 'slurm_acct_db') }}"
 
-# A kind of workers stays one while it has no node: jobs that wait for it are not lost.
+# Include worker kinds that have no nodes, so that their pending jobs survive.
 slurm_kinds: "{{ elasticluster.kinds | dict2items | selectattr('value', 'contains', 'slurm_worker') | map(attribute='key') }}"
 slurm_all_partitions: "{{ slurm_partitions | slurm_partition_table(slurm_partition, slurm_kinds, slurm_workers, hostvars) }}"

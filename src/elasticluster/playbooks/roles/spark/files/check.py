@@ -1,8 +1,8 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Prove that workers of Spark work: a program runs tasks on all of their free processors at once.
+# ruff: noqa: INP001, T201 - standalone script
+"""Run a Spark test application with one task on every free worker core.
 
-Prints the outcome as JSON: ``{group: {node: "" or what is wrong}}``. Arguments: seconds to wait, and names of
-the workers. Runs as the user who logs in, on the master's node.
+Arguments: a timeout in seconds and the worker names. Prints ``{group: {node: error or ""}}`` as JSON. Runs on
+the master as the login user.
 """
 
 from __future__ import annotations
@@ -16,8 +16,8 @@ import time
 import urllib.request
 from typing import Any
 
-MEMORY = 512  # MB of an executor
-QUICK = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"  # a simple compiler and collector: Java starts sooner
+EXECUTOR_MB = 512
+FAST_START_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"  # shortens JVM startup
 PROGRAM = """
 import os, sys
 from pyspark.sql import SparkSession
@@ -28,20 +28,22 @@ print("ran on", *set(tasks.mapPartitions(lambda _: [os.uname().nodename]).collec
 """
 
 
-def workers() -> dict[str, Any]:
-    """Return what the master says of each worker that it may give tasks to."""
+def query_workers() -> dict[str, Any]:
+    """Return the live workers by hostname."""
     try:
-        with urllib.request.urlopen("http://localhost:8080/json/", timeout=20) as answer:
-            found = json.loads(answer.read())["workers"]
+        with urllib.request.urlopen("http://localhost:8080/json/", timeout=20) as response:
+            workers = json.loads(response.read())["workers"]
     except OSError:
         return {}
     return {
-        one["webuiaddress"].split("/")[2].partition(":")[0]: one for one in found if one["state"] == "ALIVE"
+        worker["webuiaddress"].split("/")[2].partition(":")[0]: worker
+        for worker in workers
+        if worker["state"] == "ALIVE"
     }
 
 
-def run(slots: int, seconds: int) -> tuple[list[str], str]:
-    """Run a task on each of `slots` processors; return names of nodes, or the last words where it fails."""
+def run_test_application(slots: int, seconds: int) -> tuple[list[str], str]:
+    """Run ``slots`` tasks at once; return the nodes they ran on and any error message."""
     with tempfile.NamedTemporaryFile("w", suffix=".py") as program:
         program.write(PROGRAM)
         program.flush()
@@ -49,39 +51,44 @@ def run(slots: int, seconds: int) -> tuple[list[str], str]:
             "spark.dynamicAllocation.enabled": "false",
             "spark.scheduler.minRegisteredResourcesRatio": "1",
             "spark.scheduler.maxRegisteredResourcesWaitingTime": f"{seconds}s",
-            "spark.executor.memory": f"{MEMORY}m",
-            "spark.executor.extraJavaOptions": QUICK,
-            "spark.driver.extraJavaOptions": QUICK,
+            "spark.executor.memory": f"{EXECUTOR_MB}m",
+            "spark.executor.extraJavaOptions": FAST_START_OPTIONS,
+            "spark.driver.extraJavaOptions": FAST_START_OPTIONS,
             "spark.ui.enabled": "false",
         }
         options = [word for name, value in settings.items() for word in ("--conf", f"{name}={value}")]
         command = ["timeout", str(seconds), "spark-submit", "--master", f"spark://{os.uname().nodename}:7077"]
-        done = subprocess.run(
+        result = subprocess.run(
             [*command, *options, program.name, str(slots)], capture_output=True, text=True, check=False
         )
-    words = done.stdout.split()
-    wrong = (done.stderr.strip().splitlines() or [f"nothing in {seconds} seconds"])[-1]
-    return (words[2:], "") if words[:2] == ["ran", "on"] else ([], wrong)
+    words = result.stdout.split()
+    error = (result.stderr.strip().splitlines() or [f"no output in {seconds} seconds"])[-1]
+    return (words[2:], "") if words[:2] == ["ran", "on"] else ([], error)
 
 
 def main(seconds: str, *nodes: str) -> None:
-    """Print what is wrong with each node, or nothing."""
     deadline = time.monotonic() + int(seconds)
-    there = workers()
-    while not {*nodes} <= {*there} and time.monotonic() < deadline:
+    workers = query_workers()
+    while not {*nodes} <= {*workers} and time.monotonic() < deadline:
         time.sleep(0.5)
-        there = workers()
-    free = {name: one["coresfree"] for name, one in there.items() if one["memoryfree"] >= MEMORY}
+        workers = query_workers()
+    free = {
+        name: worker["coresfree"] for name, worker in workers.items() if worker["memoryfree"] >= EXECUTOR_MB
+    }
     free = {name: cores for name, cores in free.items() if cores}
-    ran, wrong = run(sum(free.values()), max(10, int(deadline - time.monotonic()))) if free else ([], "")
-    found = {
-        node: "the master does not know it" if node not in there
-        else "" if node in ran or node not in free
-        else f"it ran no task: {wrong}"
+    passed, error = (
+        run_test_application(sum(free.values()), max(10, int(deadline - time.monotonic())))
+        if free
+        else ([], "")
+    )
+    results = {
+        node: "not registered with the master" if node not in workers
+        else "" if node in passed or node not in free
+        else f"test task did not run: {error}"
         for node in nodes
     }  # fmt: skip
-    master = {os.uname().nodename: "" if there else "no worker has come to it"}
-    print(json.dumps({"spark_master": master, "spark_worker": found}))
+    master = {os.uname().nodename: "" if workers else "no worker has registered"}
+    print(json.dumps({"spark_master": master, "spark_worker": results}))
 
 
 if __name__ == "__main__":

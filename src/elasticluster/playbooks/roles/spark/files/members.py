@@ -1,15 +1,15 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Say which workers of Spark are at work, take workers out of service, and back into it.
+# ruff: noqa: INP001, T201 - standalone script
+"""List, decommission and recommission Spark workers.
 
 ``busy``
-    prints "busy NODE PROGRAM" for each program on each worker.
+    Print "busy NODE APPLICATION" for each running application.
 ``leave SECONDS NODE...``
-    lets these get no new tasks; they end those that they have, and hand over their data. Prints the same
-    after SECONDS.
+    Decommission the workers, which finish their tasks and migrate their data. Prints the applications still
+    running after SECONDS.
 ``return MASTER NODE``
-    starts the worker of this node anew where it was to leave; prints "changed" then.
+    If this worker was decommissioned, restart it and print "changed".
 
-``return`` is for the worker itself, the rest for the master's node.
+``return`` runs on the worker, the other commands on the master.
 """
 
 from __future__ import annotations
@@ -23,52 +23,57 @@ import urllib.request
 from typing import Any, Callable, Collection  # noqa: UP035 - Python 3.8 is enough
 
 
-def read(address: str) -> Any:
-    """Return what a daemon says."""
-    with urllib.request.urlopen(f"{address}/json/", timeout=20) as answer:  # noqa: S310 - a daemon of this cluster
-        return json.loads(answer.read())
+def fetch_json(address: str) -> Any:
+    with urllib.request.urlopen(f"{address}/json/", timeout=20) as response:  # noqa: S310 - cluster-internal URL
+        return json.loads(response.read())
 
 
-def workers(master: str = "localhost") -> dict[str, Any]:
-    """Return what the master says of each worker that is not dead."""
-    found = [one for one in read(f"http://{master}:8080")["workers"] if one["state"] != "DEAD"]
-    return {one["webuiaddress"].split("/")[2].partition(":")[0]: one for one in found}
+def query_workers(master: str = "localhost") -> dict[str, Any]:
+    """Return workers by hostname, excluding dead ones."""
+    workers = [
+        worker for worker in fetch_json(f"http://{master}:8080")["workers"] if worker["state"] != "DEAD"
+    ]
+    return {worker["webuiaddress"].split("/")[2].partition(":")[0]: worker for worker in workers}
 
 
-def busy(nodes: Collection[str] = ()) -> list[str]:
-    """Return a line for each program on these nodes, or on all."""
+def list_busy(nodes: Collection[str] = ()) -> list[str]:
+    """Return one line per application on the given nodes (default: all)."""
     return [
         f"busy {name} {executor['appid']}"
-        for name, one in workers().items()
-        if one["coresused"] and (not nodes or name in nodes)
-        for executor in read(one["webuiaddress"])["executors"]
+        for name, worker in query_workers().items()
+        if worker["coresused"] and (not nodes or name in nodes)
+        for executor in fetch_json(worker["webuiaddress"])["executors"]
     ]
 
 
-def leave(seconds: str, *nodes: str) -> None:
-    """Take nodes out of service, and wait until they are at work on nothing."""
-    alive = [one["host"] for name, one in workers().items() if name in nodes and one["state"] == "ALIVE"]
+def decommission(seconds: str, *nodes: str) -> None:
+    """Decommission workers and wait for them to become idle."""
+    alive = [
+        worker["host"]
+        for name, worker in query_workers().items()
+        if name in nodes and worker["state"] == "ALIVE"
+    ]
     if alive:
         data = urllib.parse.urlencode([("host", host) for host in alive]).encode()
         urllib.request.urlopen("http://localhost:8080/workers/kill/", data, timeout=20).close()
     deadline = time.monotonic() + int(seconds)
-    while (left := busy(nodes)) and time.monotonic() < deadline:
+    while (remaining := list_busy(nodes)) and time.monotonic() < deadline:
         time.sleep(1)
-    print("\n".join(left))
+    print("\n".join(remaining))
 
 
-def take_back(master: str, node: str) -> None:
-    """Start this node's worker anew where the master gives it no tasks."""
-    if workers(master).get(node, {}).get("state") == "DECOMMISSIONED":
+def recommission(master: str, node: str) -> None:
+    """Restart this node's worker if it was decommissioned."""
+    if query_workers(master).get(node, {}).get("state") == "DECOMMISSIONED":
         subprocess.run(["systemctl", "restart", "spark-worker"], check=True)
         print("changed")
 
 
-VERBS: dict[str, Callable[..., None]] = {"leave": leave, "return": take_back}
+COMMANDS: dict[str, Callable[..., None]] = {"leave": decommission, "return": recommission}
 
 if __name__ == "__main__":
     verb, *rest = sys.argv[1:]
     if verb == "busy":
-        print("\n".join(busy()))
+        print("\n".join(list_busy()))
     else:
-        VERBS[verb](*rest)
+        COMMANDS[verb](*rest)

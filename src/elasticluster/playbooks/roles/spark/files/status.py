@@ -1,7 +1,7 @@
-# ruff: noqa: INP001, T201 - a program of its own
-"""Print how Spark is, as JSON: its workers, and how many programs run and wait.
+# ruff: noqa: INP001, T201 - standalone script
+"""Print Spark worker states and application counts as JSON.
 
-Runs on the master's node, which has nothing but Python's standard library.
+Runs on the master. Standard library only.
 """
 
 from __future__ import annotations
@@ -12,27 +12,26 @@ import urllib.request
 from typing import Any
 
 
-def ask() -> Any:
-    """Return what the master says; end where it does not answer."""
+def query_master() -> Any:
+    """Return the daemon's JSON response; exit if the request fails."""
     try:
-        with urllib.request.urlopen("http://localhost:8080/json/", timeout=10) as answer:
-            return json.loads(answer.read())
+        with urllib.request.urlopen("http://localhost:8080/json/", timeout=10) as response:
+            return json.loads(response.read())
     except OSError as error:
-        sys.exit(f"the master: {getattr(error, 'reason', error)}")
+        sys.exit(f"cannot reach the Spark master: {getattr(error, 'reason', error)}")
 
 
 def main() -> None:
-    """Print what the master says."""
-    said = ask()
+    status = query_master()
     workers: dict[str, dict[str, Any]] = {}
-    for one in sorted(
-        said["workers"], key=lambda one: one["state"] == "ALIVE"
-    ):  # a new one takes an old one's place
-        name = one["webuiaddress"].split("/")[2].partition(":")[0]
-        usable = one["state"] == "ALIVE"
-        state = ("busy" if one["coresused"] else "idle") if usable else one["state"].lower()
+    for worker in sorted(
+        status["workers"], key=lambda worker: worker["state"] == "ALIVE"
+    ):  # a live worker overrides an old entry with the same name
+        name = worker["webuiaddress"].split("/")[2].partition(":")[0]
+        usable = worker["state"] == "ALIVE"
+        state = ("busy" if worker["coresused"] else "idle") if usable else worker["state"].lower()
         workers[name] = {"state": state, "usable": usable}
-    states = [app["state"] for app in said["activeapps"]]
+    states = [app["state"] for app in status["activeapps"]]
     queue = {
         "name": "spark",
         "state": "up",

@@ -1,62 +1,61 @@
 ---
 argument_specs:
   main:
-    short_description: Spark, alone or on the YARN of Hadoop
+    short_description: Spark, standalone or on Hadoop YARN
     description:
-      - Sets up one master and any number of workers. Nodes of Hadoop get the commands alone, and programs run on YARN. Runs
-        after the role C(common), which says what packages come by.
+      - Sets up one master and any number of workers. Hadoop nodes get only the Spark commands and run applications on
+        YARN. Runs after C(common), which configures package sources.
     options:
       spark_version:
         type: str
         default: 4.3.0
-        description: Release of Spark, 4.0 or newer. It is fetched from Apache once for each cluster.
+        description: Spark version, 4.0 or newer. Downloaded from Apache once per cluster.
       spark_archive:
         type: str
         default: ""
         description:
-          - The archive of the release, if not from Apache. An C(http) URL, as that of a mirror, or the absolute path of a file on
-            your computer.
+          - Release archive to use instead of the Apache download, as an C(http) URL or an absolute local path.
       spark_checksum:
         type: str
         default: ""
         description:
           - Checksum of the archive, as C(sha512:…) or C(sha256:…).
-          - By default what Apache has published.
+          - By default the checksum published by Apache.
       spark_packages:
         type: list
         elements: str
         default: []
         description:
-          - Packages that are installed in place of the distribution's Java, for a kind of nodes. Each is a name, an C(http)
-            URL, or the absolute path of a file on your computer.
+          - Packages to install instead of the distribution's Java, per node kind. Each is a package name, an C(http)
+            URL or an absolute local path.
       spark_driver_memory_mb:
         type: int
         description:
-          - Memory of a program itself, in MB.
-          - By default a quarter of the node where it is started.
+          - Driver memory, in MB.
+          - By default a quarter of the submitting node's memory.
       spark_executor_memory_mb:
         type: int
         description:
           - Memory of each executor, in MB.
-          - By default most of the smallest worker; where there is YARN, a sixth of it.
+          - By default most of the smallest worker's memory, or a sixth of it on YARN.
       spark_driver_maxresultsize_mb:
         type: int
         description:
-          - How much a program may collect from its executors at a time, in MB.
-          - By default as much as its memory.
+          - Maximum size of the results that the driver collects at once, in MB.
+          - By default the driver memory.
       spark_python_worker_memory_mb:
         type: int
         description:
-          - Memory that a Python process uses before it writes to disk while it combines data, in MB.
+          - Memory per Python worker for aggregation before spilling to disk, in MB.
           - By default 512.
       spark_conf:
         type: dict
         default: {}
         description:
           - >-
-            Further settings, by their names in C(spark-defaults.conf), as C({spark.sql.shuffle.partitions: 20}). They replace
-            those of the role.
+            Extra C(spark-defaults.conf) settings, such as C({spark.sql.shuffle.partitions: 20}). These override the
+            role's defaults.
       spark_check_timeout:
         type: int
         default: 300
-        description: Seconds that it may take to prove that all workers work.
+        description: Health check timeout, in seconds.

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The ElastiCluster developers
-  description: Spark, alone or on the YARN of Hadoop
+  description: Spark, standalone or on Hadoop YARN
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

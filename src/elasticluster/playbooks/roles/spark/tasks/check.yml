@@ -1,14 +1,14 @@
 ---
-- name: Run a program on all workers
+- name: Run a test application on all Spark workers
   ansible.builtin.command:
     argv: "{{ ['python3', '-', spark_check_timeout | string] + elasticluster.groups.spark_worker | intersect(ansible_play_hosts) }}"
     stdin: "{{ lookup('ansible.builtin.file', 'check.py') }}"
   when: spark_is_master
-  become: false # as the user who logs in
+  become: false # run as the login user
   register: spark_check
   changed_when: false
 
-- name: Report the checks
+- name: Report health check results
   ansible.builtin.set_stats:
     data:
       elasticluster_checks: "{{ spark_check.stdout | from_json }}"

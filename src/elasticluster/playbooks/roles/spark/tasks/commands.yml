@@ -1,7 +1,7 @@
 ---
-# Also for the role hadoop, on whose YARN Spark's programs run.
+# Also used by the hadoop role for Spark on YARN.
 
-- name: Let no node think that its own name leads to itself only # executors would not hear each other
+- name: Remove the 127.0.1.1 entry from /etc/hosts # it stops executors from reaching each other
   ansible.builtin.lineinfile:
     path: /etc/hosts
     regexp: ^127\.0\.1\.1\s
@@ -16,7 +16,7 @@
     common_daemon_users: "{{ ['spark'] if spark_daemons else [] }}"
   when: spark_has_secrets or hadoop_conf | default({}) | common_has_secrets # Spark reads Hadoop's settings too
 
-- name: Write the configuration and the commands of Spark
+- name: Write the Spark configuration and command wrappers
   elasticluster_files:
     files:
       - path: /etc/spark/spark-defaults.conf

@@ -1,5 +1,5 @@
 ---
-- name: Make the user that daemons run as
+- name: Create the spark user
   ansible.builtin.user:
     name: spark
     system: true
@@ -7,10 +7,10 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: Configure the commands
+- name: Configure Spark
   ansible.builtin.import_tasks: commands.yml
 
-- name: Describe the services
+- name: Install Spark systemd units
   elasticluster_files:
     files:
       - path: /etc/systemd/system/spark-{{ daemon.name }}.service
@@ -18,7 +18,7 @@
   loop: "{{ spark_daemons }}"
   loop_control: {loop_var: daemon, label: "{{ daemon.name }}"}
 
-- name: Start the daemons
+- name: Start Spark daemons
   elasticluster_service:
     name: spark-{{ daemon.name }}
     files:
@@ -28,11 +28,11 @@
     jobs_url: http://{{ spark_master }}:8080/json/
     jobs_key: activeapps
     ready: bash -c '</dev/tcp/127.0.0.1/{{ daemon.port }}'
-    timeout: 300 # Java starts slowly on a busy computer
+    timeout: 300 # Java starts slowly on a busy host
   loop: "{{ spark_daemons }}"
   loop_control: {loop_var: daemon, label: "{{ daemon.name }}"}
 
-- name: Let a worker take part that was to leave
+- name: Recommission workers whose removal was cancelled
   ansible.builtin.script:
     cmd: members.py return {{ spark_master }} {{ inventory_hostname }}
     executable: python3

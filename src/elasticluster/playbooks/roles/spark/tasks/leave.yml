@@ -1,12 +1,12 @@
 ---
-- name: Let workers get no new tasks
+- name: Decommission Spark workers
   ansible.builtin.script:
     cmd: members.py leave {{ elasticluster_leave.seconds }} {{ elasticluster_leave.nodes | join(" ") }}
     executable: python3
   register: spark_busy
   changed_when: true
 
-- name: Report the programs that they are still at work on
+- name: Report busy nodes
   ansible.builtin.set_stats:
     data:
       elasticluster_busy:

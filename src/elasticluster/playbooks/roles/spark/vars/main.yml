@@ -3,17 +3,17 @@ spark_is_master: "{{ 'spark_master' in group_names }}"
 spark_is_worker: "{{ 'spark_worker' in group_names }}"
 spark_is_new: "{{ 'elasticluster_set_up' not in group_names }}"
 spark_master: "{{ elasticluster.groups.spark_master | first | default('') }}"
-spark_hands_out: "{{ spark_master }}" # the node that has the software for all
+spark_hands_out: "{{ spark_master }}" # serves the archive to the other nodes
 
-# The release archive, and the checksums of those that were tried.
+# Release archive URLs, and checksums of tested versions.
 spark_urls:
   - https://dlcdn.apache.org/spark/spark-{{ spark_version }}/spark-{{ spark_version }}-bin-hadoop3.tgz
   - https://archive.apache.org/dist/spark/spark-{{ spark_version }}/spark-{{ spark_version }}-bin-hadoop3.tgz
 spark_checksums:
   4.3.0: sha256:48f4eb55fe42758b3aff52c027b310479c7afe96205eddff3869cd951fa02505
 
-# Memory in MB. Alone, Spark has three quarters of a worker for one executor, but for 256 MB. On YARN, or beside it, executors
-# are a sixth of the smallest worker: some fit on each, and as many are started as a program has work for.
+# Memory in MB. In standalone mode, one executor gets 3/4 of a worker's memory, less 256 MB. If YARN is present,
+# executors get 1/6 of the smallest worker's memory, so several fit on a node, and are allocated dynamically.
 spark_on_yarn: "{{ elasticluster.groups.hadoop_tasktracker | default([]) | length > 0 }}"
 spark_workers: "{{ elasticluster.groups.hadoop_tasktracker if spark_on_yarn else elasticluster.groups.spark_worker }}"
 spark_node_mb: "{{ elasticluster.nodes[inventory_hostname].memory_mb | default(2048) | int }}"
@@ -24,10 +24,10 @@ spark_executor_mb: >-
      | default([512, spark_smallest_mb | int // 6 if spark_on_yarn else spark_smallest_mb | int * 3 // 4 - 256] | max) }}
 spark_driver_mb: "{{ spark_driver_memory_mb | default([512, spark_node_mb | int // 4] | max) }}"
 
-# For programs that are short or only coordinate: a simple compiler and collector let them start sooner.
+# Shortens JVM startup for short-lived or coordinating processes.
 spark_quick_java: -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
 
-# What is in spark-defaults.conf; `spark_conf` is added to it.
+# Contents of spark-defaults.conf. `spark_conf` is merged in.
 spark_defaults:
   spark.master: "{{ 'spark://' ~ spark_master ~ ':7077' if spark_master else 'yarn' }}"
   spark.master.rest.enabled: false # it runs any code that is posted to port 6066
@@ -39,14 +39,14 @@ spark_defaults:
   spark.dynamicAllocation.initialExecutors: 2
   spark.yarn.am.memory: 512m
   spark.yarn.am.extraJavaOptions: "{{ spark_quick_java }}"
-  spark.yarn.jars: local:/opt/spark/jars/* # which all nodes have
+  spark.yarn.jars: local:/opt/spark/jars/* # installed on every node
   spark.worker.cleanup.enabled: true
-  spark.ui.reverseProxy: "{{ spark_master != '' }}" # the master's page leads to those of workers
-  spark.ui.reverseProxyUrl: / # and these back to it
-  spark.decommission.enabled: true # an executor hands over its data when its node leaves
+  spark.ui.reverseProxy: "{{ spark_master != '' }}" # the master UI proxies the worker UIs
+  spark.ui.reverseProxyUrl: / # worker UIs link back to the master
+  spark.decommission.enabled: true # executors migrate their data when a node is removed
   spark.storage.decommission.enabled: true
 
-# The daemons of this node. Each is a service `spark-NAME`, and answers on the port of its web page.
+# This node's daemons. Each runs as the service `spark-NAME`; `port` is its web UI port.
 spark_daemons: "{{ ([spark_master_daemon] if spark_is_master else []) + ([spark_worker_daemon] if spark_is_worker else []) }}"
 spark_master_daemon: {name: master, command: master.Master --port 7077 --webui-port 8080, port: 8080}
 spark_worker_daemon:

@@ -1,9 +1,9 @@
 #!/usr/bin/python3
-"""Run the script of a job that ``qsub`` has submitted, with the variables and the file that PBS gives it.
+"""Run a ``qsub`` job script with the PBS environment variables and node file.
 
-``pbs-job "[-V ]PROGRAM [ARGUMENT …]" SCRIPT [ARGUMENT …]``: so the kernel calls what is in a script's first
-line. The program runs in a login shell, as with PBS, but not with ``-V``: the job then has the variables of
-``qsub``. Without a program, it is an interactive login shell.
+Invoked through the script's shebang as ``pbs-job "[-V ]PROGRAM [ARGUMENT …]" SCRIPT [ARGUMENT …]``. As in
+PBS, the program runs in a login shell, unless ``-V`` passes on the environment of ``qsub``. Without a
+program, starts an interactive login shell.
 """
 
 from __future__ import annotations
@@ -18,11 +18,11 @@ import tempfile
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-TOLD_TO_ALL = (signal.SIGHUP, signal.SIGINT, signal.SIGTERM)  # the script gets them too, and decides
+JOB_SIGNALS = (signal.SIGHUP, signal.SIGINT, signal.SIGTERM)  # the script receives and handles these itself
 
 
-def hosts(slurm: Mapping[str, str]) -> list[str]:
-    """Return the name of each node as often as it has processes."""
+def list_task_hosts(slurm: Mapping[str, str]) -> list[str]:
+    """Return each node's name once per task."""
     command = ["scontrol", "show", "hostnames", slurm["SLURM_JOB_NODELIST"]]
     names = subprocess.run(command, capture_output=True, text=True, check=True).stdout.split()
     counts: list[int] = []
@@ -32,11 +32,11 @@ def hosts(slurm: Mapping[str, str]) -> list[str]:
     return [name for name, count in pairs for _ in range(count)]
 
 
-def variables(slurm: Mapping[str, str], hosts: Sequence[str]) -> dict[str, str]:
-    """Return what PBS calls the things that Slurm has told the job."""
-    number, index = slurm["SLURM_JOB_ID"], slurm.get("SLURM_ARRAY_TASK_ID")
-    found = {
-        "PBS_JOBID": number,
+def build_pbs_environment(slurm: Mapping[str, str], hosts: Sequence[str]) -> dict[str, str]:
+    """Translate Slurm's job environment variables to their PBS equivalents."""
+    job_id, index = slurm["SLURM_JOB_ID"], slurm.get("SLURM_ARRAY_TASK_ID")
+    variables = {
+        "PBS_JOBID": job_id,
         "PBS_JOBNAME": slurm.get("SLURM_JOB_NAME", ""),
         "PBS_QUEUE": slurm.get("SLURM_JOB_PARTITION", ""),
         "PBS_O_QUEUE": slurm.get("SLURM_JOB_PARTITION", ""),
@@ -47,14 +47,14 @@ def variables(slurm: Mapping[str, str], hosts: Sequence[str]) -> dict[str, str]:
         "PBS_TASKNUM": "1",
     }
     if index is not None:
-        of_array = slurm["SLURM_ARRAY_JOB_ID"]
-        found |= {"PBS_JOBID": f"{of_array}[{index}]", "PBS_ARRAY_ID": f"{of_array}[]"}
-        found |= {"PBS_ARRAYID": index, "PBS_ARRAY_INDEX": index}
-    return found
+        array_id = slurm["SLURM_ARRAY_JOB_ID"]
+        variables |= {"PBS_JOBID": f"{array_id}[{index}]", "PBS_ARRAY_ID": f"{array_id}[]"}
+        variables |= {"PBS_ARRAYID": index, "PBS_ARRAY_INDEX": index}
+    return variables
 
 
-def command(program: str, script: Sequence[str], shell: str) -> tuple[str, list[str]]:
-    """Return the program to run, and its arguments, the name that it is called by first."""
+def build_command(program: str, script: Sequence[str], shell: str) -> tuple[str, list[str]]:
+    """Return the executable and its argv, including argv[0]."""
     login = f"-{Path(shell).name}"
     words = shlex.split(program)
     if not words:
@@ -66,17 +66,17 @@ def command(program: str, script: Sequence[str], shell: str) -> tuple[str, list[
 
 def main(program: str, *script: str) -> int:
     """Run the job; return its exit status."""
-    nodes = hosts(os.environ)
+    nodes = list_task_hosts(os.environ)
     home = os.environ.get("HOME", "/")
-    start = os.environ.get("PBS_O_INITDIR", home)
-    executable, arguments = command(program, script, os.environ.get("SHELL", "/bin/sh"))
-    for number in TOLD_TO_ALL:
-        signal.signal(number, lambda *_: None)
+    workdir = os.environ.get("PBS_O_INITDIR", home)
+    executable, arguments = build_command(program, script, os.environ.get("SHELL", "/bin/sh"))
+    for signum in JOB_SIGNALS:
+        signal.signal(signum, lambda *_: None)
     with tempfile.NamedTemporaryFile("w", prefix=f"pbs.{os.environ['SLURM_JOB_ID']}.") as file:
         file.write("".join(f"{node}\n" for node in nodes))
         file.flush()
-        environment = {**os.environ, **variables(os.environ, nodes), "PBS_NODEFILE": file.name}
-        with subprocess.Popen(arguments, executable=executable, cwd=start, env=environment) as job:
+        environment = {**os.environ, **build_pbs_environment(os.environ, nodes), "PBS_NODEFILE": file.name}
+        with subprocess.Popen(arguments, executable=executable, cwd=workdir, env=environment) as job:
             status = job.wait()
     return status if status >= 0 else 128 - status
 

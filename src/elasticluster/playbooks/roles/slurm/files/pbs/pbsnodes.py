@@ -1,9 +1,9 @@
 #!/usr/bin/python3
-# ruff: noqa: T201 - a program of its own
-"""Print the nodes of Slurm as PBS shows them, or take nodes out of service and back.
+# ruff: noqa: T201 - standalone script
+"""PBS-compatible ``pbsnodes`` for Slurm.
 
-``pbsnodes [-a] [NODE …]``, ``pbsnodes -l`` for those that take no jobs. As root: ``pbsnodes -o [-N WHY]
-NODE …`` lets nodes get no new jobs, ``pbsnodes -c NODE …`` (or ``-r``) lets them run jobs again.
+``pbsnodes [-a] [NODE …]`` shows nodes and ``pbsnodes -l`` lists unavailable ones. As root, ``pbsnodes -o [-N
+REASON] NODE …`` drains nodes and ``pbsnodes -c NODE …`` (or ``-r``) resumes them.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import subprocess
 import sys
 from collections.abc import Sequence
 
-FIELDS = "%N|%T|%c|%C|%m|%f|%E"  # the reason comes last, as it may have any character
+FIELDS = "%N|%T|%c|%C|%m|%f|%E"  # the reason comes last, since it may contain "|"
 STATES = {
     "idle": "free",
     "mixed": "free",
@@ -24,63 +24,64 @@ STATES = {
     "drained": "offline",
     "draining": "offline",
 }
-FLAGS = "~#!%$@^-+"  # further signs at the end of a state
+FLAGS = "~#!%$@^-+"  # other sinfo state suffixes, ignored here
 IN_SERVICE = ("free", "job-exclusive", "reserve")
 
 
-def nodes() -> dict[str, dict[str, str]]:
-    """Return what Slurm says of each node, by the names of PBS."""
+def query_nodes() -> dict[str, dict[str, str]]:
+    """Return each Slurm node's attributes under their PBS names."""
     command = ["sinfo", "--noheader", "--all", "--Node", f"--format={FIELDS}"]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    if done.returncode:
-        sys.exit(f"pbsnodes: {done.stderr.strip()}")
-    found = {}
-    for line in done.stdout.splitlines():
-        name, state, cpus, in_use, memory, features, why = line.split("|", FIELDS.count("|"))
-        found[name] = {
-            "state": STATES.get(state.rstrip(FLAGS), "down"),  # a star at the end: it does not answer
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    if result.returncode:
+        sys.exit(f"pbsnodes: {result.stderr.strip()}")
+    nodes = {}
+    for line in result.stdout.splitlines():
+        name, state, cpus, in_use, memory, features, reason = line.split("|", FIELDS.count("|"))
+        nodes[name] = {
+            "state": STATES.get(state.rstrip(FLAGS), "down"),  # a trailing "*" means not responding
             "np": cpus,
             "properties": features.replace("(null)", ""),
             "resources_available.mem": f"{memory}mb",
             "resources_assigned.ncpus": in_use.partition("/")[0],
-            "note": "" if why == "none" else why,
+            "note": "" if reason == "none" else reason,
         }
-    return found
+    return nodes
 
 
 def update(names: Sequence[str], *settings: str) -> int:
-    """Change nodes; return the exit status."""
+    """Run ``scontrol update`` on the nodes; return its exit status."""
     return subprocess.run(
         ["scontrol", "update", f"nodename={','.join(names)}", *settings], check=False
     ).returncode
 
 
 def show(names: Sequence[str], *, out_of_service: bool) -> None:
-    """Print the nodes of these names, or all: each in some lines, or those that take no jobs in one line."""
-    there = nodes()
+    """Print details of the named nodes (default: all), or one line per unavailable node."""
+    nodes = query_nodes()
     for name in names:
-        if name not in there:
+        if name not in nodes:
             sys.exit(f"pbsnodes: Unknown node {name}")
-    for name in names or there:
-        said = there[name]
+    for name in names or nodes:
+        attributes = nodes[name]
         if not out_of_service:
-            print(name, *(f"     {key} = {value}" for key, value in said.items() if value), "", sep="\n")
-        elif said["state"] not in IN_SERVICE:
-            print(f"{name:<20} {said['state']:<10} {said['note']}".rstrip())
+            print(
+                name, *(f"     {key} = {value}" for key, value in attributes.items() if value), "", sep="\n"
+            )
+        elif attributes["state"] not in IN_SERVICE:
+            print(f"{name:<20} {attributes['state']:<10} {attributes['note']}".rstrip())
 
 
-def main(words: Sequence[str]) -> int:
-    """Print or do what is asked for; return the exit status."""
+def main(argv: Sequence[str]) -> int:
     try:
-        given, names = getopt.gnu_getopt([*words], "alocrnN:v")
+        pairs, names = getopt.gnu_getopt([*argv], "alocrnN:v")
     except getopt.GetoptError as exc:
         sys.exit(f"pbsnodes: {exc}")
-    options = dict(given)
+    options = dict(pairs)
     if not options.keys() & {"-o", "-c", "-r"}:
         show(names, out_of_service="-l" in options)
         return 0
     if not names:
-        sys.exit("pbsnodes: expected the names of nodes")
+        sys.exit("pbsnodes: expected at least one node name")
     if "-o" in options:
         return update(names, "state=drain", f"reason={options.get('-N') or 'pbsnodes -o'}")
     return update(names, "state=resume")

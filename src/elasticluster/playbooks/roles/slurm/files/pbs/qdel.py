@@ -1,9 +1,9 @@
 #!/usr/bin/python3
-# ruff: noqa: T201 - a program of its own
-"""End, hold, release or restart jobs, as ``qdel``, ``qhold``, ``qrls`` and ``qrerun``: the name says what.
+# ruff: noqa: T201 - standalone script
+"""PBS-compatible ``qdel``, ``qhold``, ``qrls`` and ``qrerun``, selected by program name.
 
-``qdel JOB …``: a job is ``7``, a part of an array ``7[1]``, a whole array ``7`` or ``7[]``, with or without
-``.SERVER``. Exit status 153 where there is no such job, or not any more.
+Each argument is a job (``7``), an array task (``7[1]``) or a whole array (``7`` or ``7[]``), optionally
+followed by ``.SERVER``. Exits with status 153 if a job is unknown or has finished.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-UNKNOWN = 153
+EXIT_UNKNOWN_JOB = 153
 COMMANDS = {
     "qdel": ["scancel"],
     "qhold": ["scontrol", "hold"],
@@ -24,23 +24,23 @@ JOB_RE = re.compile(r"([0-9]+)(?:\[([0-9,-]*)\])?(?:\..*)?")
 
 
 def main(name: str, *jobs: str) -> int:
-    """Change the jobs one by one; return the exit status."""
+    """Apply the command to each job; return the exit status."""
     matches = [JOB_RE.fullmatch(job) for job in jobs]
     if not jobs or None in matches:
-        sys.exit(f"usage: {name} JOB …  where a job is a number, as 7, or 7[1] for a part of an array")
+        sys.exit(f"usage: {name} JOB …  where JOB is a job ID such as 7, or an array task such as 7[1]")
     status = 0
     for number, index in (match.groups() for match in matches if match):
         job = number if not index else f"{number}_{index}" if index.isdigit() else f"{number}_[{index}]"
-        # Slurm says nothing of a job that has ended.
-        ask = ["squeue", "--noheader", "--format=%i", f"--jobs={number}"]
-        there = subprocess.run(ask, capture_output=True, text=True, check=False)
-        if there.returncode and "Invalid job id" not in there.stderr:
-            sys.exit(f"{name}: {there.stderr.strip()}")
-        if there.stdout:
+        # Slurm silently ignores finished jobs, so check first.
+        query = ["squeue", "--noheader", "--format=%i", f"--jobs={number}"]
+        result = subprocess.run(query, capture_output=True, text=True, check=False)
+        if result.returncode and "Invalid job id" not in result.stderr:
+            sys.exit(f"{name}: {result.stderr.strip()}")
+        if result.stdout:
             status = max(status, subprocess.run([*COMMANDS[name], job], check=False).returncode)
         else:
             print(f"{name}: Unknown Job Id {number}", file=sys.stderr)
-            status = UNKNOWN
+            status = EXIT_UNKNOWN_JOB
     return status
 
 

@@ -1,10 +1,10 @@
 #!/usr/bin/python3
-# ruff: noqa: T201 - a program of its own
-"""Print the jobs of Slurm as PBS shows them.
+# ruff: noqa: T201 - standalone script
+"""PBS-compatible ``qstat`` for Slurm.
 
-``qstat [-a] [-n] [-1] [-r] [-i] [-t] [-x] [-u USER] [JOB …]``, ``qstat -f [JOB …]`` with all details, ``qstat
--Q`` for the queues. A job that has ended is there with ``-x`` and ``-f`` for five minutes. Exit status 153
-where a job is unknown.
+``qstat [-a] [-n] [-1] [-r] [-i] [-t] [-x] [-u USER] [JOB …]`` lists jobs, ``qstat -f [JOB …]`` shows details
+and ``qstat -Q`` lists queues. Finished jobs remain visible to ``-x`` and ``-f`` for five minutes. Exits with
+status 153 if a job is unknown.
 """
 
 from __future__ import annotations
@@ -16,8 +16,8 @@ import sys
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
-UNKNOWN = 153
-FIELDS = "%i|%u|%P|%T|%r|%M|%l|%D|%C|%m|%N|%j"  # the name comes last, as it may have any character
+EXIT_UNKNOWN_JOB = 153
+FIELDS = "%i|%u|%P|%T|%r|%M|%l|%D|%C|%m|%N|%j"  # the name comes last, since it may contain "|"
 STATES = {
     "PENDING": "Q",
     "REQUEUED": "Q",
@@ -44,51 +44,52 @@ DETAILS = {
 }
 
 
-def output(*command: str) -> list[str]:
-    """Return the lines that a program prints; end where Slurm does not answer."""
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    if done.returncode and "Invalid job id" not in done.stderr:
-        sys.exit(f"qstat: {done.stderr.strip()}")
-    return done.stdout.splitlines()
+def run_command(*command: str) -> list[str]:
+    """Return the command's output lines; exit on failure."""
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    if result.returncode and "Invalid job id" not in result.stderr:
+        sys.exit(f"qstat: {result.stderr.strip()}")
+    return result.stdout.splitlines()
 
 
-def letter(state: str, reason: str) -> str:
-    """Return the state of a job as PBS calls it."""
+def to_pbs_state(state: str, reason: str) -> str:
     waiting = REASONS.get(reason, "Q") if state == "PENDING" else ""
     return waiting or STATES.get(state, "C")
 
 
-def number(job: str) -> str:
-    """Return a job's number in PBS's form: ``7_1`` is ``7[1]``."""
+def to_pbs_id(job: str) -> str:
+    """Convert a Slurm job ID to PBS format, e.g. ``7_1`` to ``7[1]``."""
     return re.sub(r"_\[?([^\]]*)\]?", r"[\1]", job)
 
 
-def base(job: str) -> str:
-    """Return the number of a job without array index and server."""
+def base_job_id(job: str) -> str:
+    """Strip the array index and server from a job ID."""
     return re.split(r"[\[._]", job)[0]
 
 
-def jobs(options: Mapping[str, str], wanted: Sequence[str]) -> list[list[str]]:
+def query_jobs(options: Mapping[str, str], wanted: Sequence[str]) -> list[list[str]]:
     """Return the fields of each job."""
     command = ["squeue", "--noheader", "--sort=i", f"--format={FIELDS}"]
     command += ["--states=all"] if "-x" in options else ["--states=R,S,CG"] if "-r" in options else []
     command += ["--states=PD"] if "-i" in options else []
     command += ["--array"] if "-t" in options else []
     command += [f"--user={options['-u']}"] if "-u" in options else []
-    command += [f"--jobs={','.join(map(base, wanted))}"] if wanted else []
-    return [line.split("|", FIELDS.count("|")) for line in output(*command)]
+    command += [f"--jobs={','.join(map(base_job_id, wanted))}"] if wanted else []
+    return [line.split("|", FIELDS.count("|")) for line in run_command(*command)]
 
 
-def table(found: Iterable[Sequence[str]], options: Mapping[str, str]) -> list[str]:
-    """Return a line for each job, and two of headings."""
+def format_table(rows: Iterable[Sequence[str]], options: Mapping[str, str]) -> list[str]:
+    """Return two header lines followed by one line per job."""
     lines = []
-    for job, user, queue, state, reason, used, limit, nodes, cpus, memory, hosts, name in found:
-        one = letter(state, reason)
+    for job, user, queue, state, reason, used, limit, nodes, cpus, memory, hosts, name in rows:
+        pbs_state = to_pbs_state(state, reason)
         if options.keys() & {"-a", "-n", "-r", "-i", "-u"}:
-            line = WIDE.format(number(job), user, queue, name[:16], nodes, cpus, memory, limit, one, used)
+            line = WIDE.format(
+                to_pbs_id(job), user, queue, name[:16], nodes, cpus, memory, limit, pbs_state, used
+            )
             line += f"{' ' if '-1' in options else chr(10) + '   '}{hosts or '--'}" if "-n" in options else ""
         else:
-            line = PLAIN.format(number(job), name[:16], user, used, one, queue)
+            line = PLAIN.format(to_pbs_id(job), name[:16], user, used, pbs_state, queue)
         lines.append(line)
     if not lines:
         return []
@@ -101,61 +102,60 @@ def table(found: Iterable[Sequence[str]], options: Mapping[str, str]) -> list[st
     return [heading, "-" * len(heading), *lines]
 
 
-def details(wanted: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Return all that is known of jobs, and their numbers."""
-    lines, found = [], []
+def format_details(wanted: Sequence[str]) -> tuple[list[str], list[str]]:
+    """Return the ``qstat -f`` output lines and the IDs of the jobs found."""
+    lines, job_ids = [], []
     for job in wanted or [""]:
-        for text in output("scontrol", "--oneliner", "show", "job", *filter(None, [base(job)])):
+        for text in run_command("scontrol", "--oneliner", "show", "job", *filter(None, [base_job_id(job)])):
             pairs = re.findall(r"(\S+?)=(.*?)(?= [\w:/]+=|$)", text)
             if not pairs or pairs[0][0] != "JobId":
                 continue
-            said = {name.strip(): value.strip() for name, value in pairs}
-            number_ = said["JobId"]
-            if "ArrayTaskId" in said:
-                number_ = f"{said['ArrayJobId']}[{said['ArrayTaskId']}]"
-            state = letter(said["JobState"], said["Reason"])
-            found.append(number_)
-            lines += [f"Job Id: {number_}", f"    job_state = {state}"]
-            lines += [f"    {name} = {said[key]}" for name, key in DETAILS.items() if said.get(key)]
+            fields = {name.strip(): value.strip() for name, value in pairs}
+            job_id = fields["JobId"]
+            if "ArrayTaskId" in fields:
+                job_id = f"{fields['ArrayJobId']}[{fields['ArrayTaskId']}]"
+            state = to_pbs_state(fields["JobState"], fields["Reason"])
+            job_ids.append(job_id)
+            lines += [f"Job Id: {job_id}", f"    job_state = {state}"]
+            lines += [f"    {name} = {fields[key]}" for name, key in DETAILS.items() if fields.get(key)]
             if state == "C":
-                lines.append(f"    exit_status = {said['ExitCode'].partition(':')[0]}")
+                lines.append(f"    exit_status = {fields['ExitCode'].partition(':')[0]}")
             lines.append("")
-    return lines, found
+    return lines, job_ids
 
 
-def queues() -> list[str]:
-    """Return a line for each queue: its state, and how many jobs run and wait."""
+def format_queues() -> list[str]:
+    """Return one line per queue with its state and its running and pending job counts."""
     count = Counter(
-        tuple(line.split("|")) for line in output("squeue", "--noheader", "--array", "--format=%P|%t")
+        tuple(line.split("|")) for line in run_command("squeue", "--noheader", "--array", "--format=%P|%t")
     )
-    form = "{:<16} {:>5} {:>5} {:>5}"
-    lines = [form.format("Queue", "State", "Run", "Que")]
+    row_format = "{:<16} {:>5} {:>5} {:>5}"
+    lines = [row_format.format("Queue", "State", "Run", "Que")]
     for name, state in dict(
-        line.split("|") for line in output("sinfo", "--noheader", "--format=%R|%a")
+        line.split("|") for line in run_command("sinfo", "--noheader", "--format=%R|%a")
     ).items():
-        lines.append(form.format(name, state, count[name, "R"], count[name, "PD"]))
+        lines.append(row_format.format(name, state, count[name, "R"], count[name, "PD"]))
     return lines
 
 
-def main(words: Sequence[str]) -> int:
-    """Print what is asked for; return the exit status."""
+def main(argv: Sequence[str]) -> int:
     try:
-        given, wanted = getopt.gnu_getopt([*words], "an1ritxfu:QqwsT")
+        pairs, wanted = getopt.gnu_getopt([*argv], "an1ritxfu:QqwsT")
     except getopt.GetoptError as exc:
         sys.exit(f"qstat: {exc}")
-    options = dict(given)
+    options = dict(pairs)
     if options.keys() & {"-Q", "-q"}:
-        lines, found = queues(), [*wanted]
+        lines, job_ids = format_queues(), [*wanted]
     elif "-f" in options:
-        lines, found = details(wanted)
+        lines, job_ids = format_details(wanted)
     else:
-        of_all = jobs(options, wanted)
-        lines, found = table(of_all, options), [fields[0] for fields in of_all]
+        rows = query_jobs(options, wanted)
+        lines, job_ids = format_table(rows, options), [fields[0] for fields in rows]
     print("\n".join(lines), end="\n" if lines else "")
-    unknown = [job for job in wanted if base(job) not in map(base, found)]
+    unknown = [job for job in wanted if base_job_id(job) not in map(base_job_id, job_ids)]
     for job in unknown:
         print(f"qstat: Unknown Job Id {job}", file=sys.stderr)
-    return UNKNOWN if unknown else 0
+    return EXIT_UNKNOWN_JOB if unknown else 0
 
 
 if __name__ == "__main__":
