@@ -80,7 +80,7 @@ def test_sdist_holds_what_a_contributor_needs(built: Path) -> None:
     files = {
         ".ansible-lint",
         "CHANGELOG.md",
-        "HACKING.md",
+        "CONTRIBUTING.md",
         "LICENSE",
         "README.md",
         "requirements-dev.txt",

@@ -66,7 +66,7 @@ def _place_item(item: pytest.Function) -> Placement:
         *(f"marker:{marker.name}" for marker in item.iter_markers()),
         *(f"param:{name}={value}" for name, value in params.items() if isinstance(value, str)),
     }
-    placement = place_test(_get_path(item), item.originalname, frozenset(traits))
+    placement = place_test(_get_path(item), item.name.partition("[")[0], frozenset(traits))
     marked = {name for marker in item.iter_markers("requires") for name in marker.args}
     _check_names(f"prerequisite of {item.nodeid}:", marked, PREREQUISITES)
     return replace(placement, requires=placement.requires | marked)

@@ -30,8 +30,8 @@ class MemoryService(ToyService):
         self.booted_from |= {machine.id: request.image or "base" for machine in machines}
         return machines
 
-    def turn(self, instance_id, state):
-        super().turn(instance_id, state)
+    def set_state(self, instance_id, state):
+        super().set_state(instance_id, state)
         if state is not InstanceState.STOPPED:
             self.snapshots.pop(self.shelved.pop(instance_id, ""), None)
         elif instance_id not in self.shelved:
@@ -52,7 +52,7 @@ class MemoryService(ToyService):
         return SimpleNamespace(id=server, status=status, image={"id": self.booted_from[server]})
 
     def stop_server(self, server):
-        super().turn(server, InstanceState.STOPPED)
+        super().set_state(server, InstanceState.STOPPED)
 
     def create_server_image(self, server, name, metadata):
         parent = self.snapshots.get(self.booted_from[server])

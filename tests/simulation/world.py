@@ -135,6 +135,8 @@ class World:
             code = KILLED
         finally:
             self._lifetime = None
+        if code > 128:  # the command caught a signal that was meant for the test run
+            raise KeyboardInterrupt
         return Result(code, output.getvalue())
 
     def ok(self, command, **options):

@@ -113,7 +113,7 @@ class OpenPage(Command):
                 return
         self._reload_cluster(cluster, page)  # may raise a more specific error
         raise ReadinessError(
-            "Could not connect to the cluster.", hint="Check it with `elasticluster status`."
+            "Could not connect to the cluster.", hint=f"Check it with `elasticluster status {cluster.name}`."
         )
 
     def _has_browser(self) -> bool:

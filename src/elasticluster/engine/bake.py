@@ -296,7 +296,8 @@ def _destroy(operation: Operation) -> None:
         errors = {operation.cluster.name: str(error)}
     for resource, reason in errors.items():
         operation.warn(
-            f"{resource} could not be destroyed: {reason} Retry with `stop {operation.cluster.name}`."
+            f"{resource} could not be destroyed: {reason} "
+            f"Retry with `elasticluster stop {operation.cluster.name}`."
         )
 
 

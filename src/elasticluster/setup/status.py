@@ -46,7 +46,7 @@ def command(system: System) -> str:
 
 
 def _parse_status(system: System, output: Mapping[str, Any], workers: Collection[str]) -> SystemStatus:
-    """Parse the output of a status script. See ``docs/playbooks.md`` for the format."""
+    """Parse the output of a status script. See ``docs/roles.md`` for the format."""
     reported = {name: _parse_worker(worker) for name, worker in output.get("workers", {}).items()}
     return SystemStatus(
         name=system.name,

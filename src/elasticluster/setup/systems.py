@@ -1,6 +1,6 @@
 """The catalog of systems. A system is a role with a ``meta/service.yml`` file.
 
-``docs/playbooks.md`` describes the format.
+``docs/roles.md`` describes the format.
 """
 
 from __future__ import annotations

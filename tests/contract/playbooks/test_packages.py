@@ -13,7 +13,9 @@ def states(that: str, **variables: Any) -> dict[str, Any]:
 
 
 def test_nodes_that_only_learn_of_others_are_not_upgraded_or_rebooted(tmp_path: Path) -> None:
-    (condition,) = [task["when"] for task in tasks() if task["name"] == "Upgrade packages and reboot if requested"]
+    (condition,) = [
+        task["when"] for task in tasks() if task["name"] == "Upgrade packages and reboot if requested"
+    ]
     wanted = {"common_upgrade_packages": True, "common_reboot": True}
     done = play(
         tmp_path,

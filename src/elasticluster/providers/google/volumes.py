@@ -115,7 +115,7 @@ class GoogleVolumes(Volumes):
         self._cloud.complete(action, "POST", f"{volume.id}/setLabels", body)
 
     def resize(self, volume: Volume, size: int) -> None:
-        action = f"enlarge the volume '{volume.name}'"
+        action = Action("enlarge volume", f"enlarge the volume '{volume.name}'")
         self._cloud.complete(action, "POST", f"{volume.id}/resize", {"sizeGb": str(size)})
 
     def _delete(self, volume: Volume) -> None:

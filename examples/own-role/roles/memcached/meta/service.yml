@@ -1,5 +1,5 @@
 ---
-# Describes this system to ElastiCluster; see docs/playbooks.md for the format.
+# Describes this system to ElastiCluster; see docs/roles.md for the format.
 class: data
 groups:
   memcached:

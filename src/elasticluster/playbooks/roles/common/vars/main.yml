@@ -31,7 +31,7 @@ common_package_query: # prints the status and name of each package argument
 common_dpkg_options: force-confdef,force-confold{{ ",force-unsafe-io" if common_system.container else "" }}
 
 # Optional inputs to packages.yml, and derived values.
-common_repositories: {} # OS release (such as debian-12) -> {url, key}, plus suite for apt; see docs/playbooks.md
+common_repositories: {} # OS release (such as debian-12) -> {url, key}, plus suite for apt; see docs/roles.md
 common_own_packages: []
 common_repository: "{{ {} if common_own_packages else common_repositories[common_system.name] | default({}) }}"
 common_makers: "{{ ansible_parent_role_names | first }}" # name of the calling role
