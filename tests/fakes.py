@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener, NodeDone, Phase
 from elasticluster.engine.ports import CloudProvider, Created, SetupJob
 from elasticluster.engine.systems import Ask, StoredData, SystemStatus, Worker
@@ -150,7 +150,7 @@ class FakeCloud:
     def prepare(self, cluster: ClusterRecord, key: KeyPair) -> None:
         self._record_call("prepare")
         self.shared.add(cluster.uuid)
-        self.prepared[cluster.uuid] = tags_of(cluster)
+        self.prepared[cluster.uuid] = build_cluster_tags(cluster)
 
     def create_instances(self, request: InstanceRequest) -> Created:
         self._record_call("create_instances")

@@ -151,13 +151,13 @@ def without_secrets(
     Args:
         secrets: additional secret strings that may have been interpolated into values.
     """
-    from elasticluster.config.masking import secret_texts
+    from elasticluster.config.masking import collect_secrets
 
     keys = _provider_keys(record.cloud)
     specs = (node.spec.extra for node in record.nodes)
     tables = (record.cloud.args, record.setup.args, record.extra, {"secrets": record.secrets}, *specs)
     names = [name for name, key in keys.items() if key.secret]
-    secret_filter = _SecretFilter({*secrets, *secret_texts(*tables, names=names)})
+    secret_filter = _SecretFilter({*secrets, *collect_secrets(*tables, names=names)})
     proxy = secret_filter.public("login", {"proxy_command": record.login.proxy_command})
     redacted = replace(
         record,
@@ -219,7 +219,7 @@ class _SecretFilter:
         return redacted
 
     def _contains_secret(self, value: Json) -> bool:
-        from elasticluster.config.masking import presentable
+        from elasticluster.config.masking import redact_value
 
         if isinstance(value, Mapping):
             secret_filter = _SecretFilter(self._secrets)
@@ -227,7 +227,7 @@ class _SecretFilter:
             return bool(secret_filter.found)
         if isinstance(value, (list, tuple)):
             return any(map(self._contains_secret, value))
-        return isinstance(value, str) and presentable("", value, self._secrets) != value
+        return isinstance(value, str) and redact_value("", value, self._secrets) != value
 
 
 # -- import ------ ----------------------------------------------------------------------------------
@@ -312,14 +312,14 @@ def _restore_cloud_settings(
     If the cluster's generated secrets were omitted, mark it as not ready: setup must regenerate them before
     nodes can be added.
     """
-    from elasticluster.conf.clouds import with_place
+    from elasticluster.conf.clouds import restore_location
 
     names = {item.removeprefix("cloud.") for item in left_out if item.startswith("cloud.")}
     given = {name: value for name, value in record.cloud.args.items() if value is not None}
     record = replace(record, cloud=replace(record.cloud, args=given))  # None would use the local environment
     if names and record.cloud.section:
         with contextlib.suppress(ConfigurationError):  # allow importing without the provider installed
-            record = replace(record, cloud=with_place(record.cloud, creator.configuration, names))
+            record = replace(record, cloud=restore_location(record.cloud, creator.configuration, names))
     if any(item.startswith("secrets.") for item in left_out):
         record = replace(record, ready=False)
     return record
@@ -418,7 +418,7 @@ def _find_sensitive_settings(record: ClusterRecord, archive: Archive, key: str) 
     These are third-party providers and their arguments, Ansible and SSH settings, strings with Jinja syntax,
     and the path of a local private key if the archive includes no key.
     """
-    from elasticluster.config.masking import MASK, is_secret, presentable
+    from elasticluster.config.masking import MASK, is_secret, redact_value
     from elasticluster.providers.registry import CLOUDS, SETUPS
     from elasticluster.state.codec import plain
 
@@ -436,7 +436,7 @@ def _find_sensitive_settings(record: ClusterRecord, archive: Archive, key: str) 
             or any(marker in f"{setting}{text}" for marker in ("{{", "{%", "{#"))
         ):
             hidden = is_secret(name) or setting.startswith("secrets.")
-            yield f"{setting}={MASK if hidden else presentable(name, text)}"
+            yield f"{setting}={MASK if hidden else redact_value(name, text)}"
 
 
 def _walk_leaves(setting: str, name: str, value: Json) -> Iterator[tuple[str, str, Json]]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import TYPE_CHECKING
 
-from elasticluster.engine.bake import Baked, Kept, delete_images, made_for
+from elasticluster.engine.bake import Baked, Kept, delete_images, list_template_images
 from elasticluster.engine.events import Listener, Notice, ignore
 from elasticluster.engine.operation import is_bake
 from elasticluster.exceptions import ClusterConflict, ClusterNotFound
@@ -57,7 +57,7 @@ def survey(creator: Creator, template: str) -> tuple[Kept, ...]:
         return _create_bake_cluster(creator, template).images(creator.node_specs(template))
     owner = creator.create_repository().owner
     clouds = _cloud_providers(creator, template)
-    images = {image.id: image for cloud in clouds for image in made_for(cloud, owner, template)}
+    images = {image.id: image for cloud in clouds for image in list_template_images(cloud, owner, template)}
     _reject_unknown_template(creator, template, images)
     return tuple(Kept(image=image, kinds=()) for image in images.values())
 

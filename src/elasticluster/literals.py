@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
-TRUTH: Mapping[str, bool] = {
+BOOLEANS: Mapping[str, bool] = {
     "true": True,
     "yes": True,
     "on": True,
@@ -17,7 +17,7 @@ TRUTH: Mapping[str, bool] = {
 }
 """Boolean values by lowercase spelling."""
 
-WHOLE_RE = re.compile(r"[+-]?[0-9]{1,18}")
+INTEGER_RE = re.compile(r"[+-]?[0-9]{1,18}")
 """An integer of at most 18 digits. Unlike ``int()`` it does not accept ``6_00``."""
 
 NUMBER_RE = re.compile(r"[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]{1,3})?")

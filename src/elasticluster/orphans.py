@@ -250,11 +250,11 @@ def _is_same_cloud(candidate: Cluster, found: Found) -> bool:
 
     Different accounts on one endpoint may share instances, so that case requires a query.
     """
-    from elasticluster.conf.clouds import account_of, place_of
+    from elasticluster.conf.clouds import cloud_account, cloud_location
 
-    if place_of(candidate.cloud_access) != place_of(found.ref):
+    if cloud_location(candidate.cloud_access) != cloud_location(found.ref):
         return False
-    if account_of(candidate.cloud_access) == account_of(found.ref):
+    if cloud_account(candidate.cloud_access) == cloud_account(found.ref):
         return True
     visible = {instance.id for instance in candidate.cloud_provider.list_instances(found.orphan.tags.uuid)}
     return visible >= {instance.id for instance in found.orphan.instances}
@@ -264,7 +264,7 @@ def _scan_clouds(
     creator: Creator, clouds: Collection[str], scan: Callable[[AbstractCloudProvider], list[T]]
 ) -> tuple[list[tuple[str, ComponentRef, AbstractCloudProvider, T]], dict[str, ElastiClusterError]]:
     """Scan each account once; return every item with its cloud, and the errors by cloud."""
-    from elasticluster.conf.clouds import account_of
+    from elasticluster.conf.clouds import cloud_account
     from elasticluster.providers.registry import make_cloud_provider
 
     for name in sorted(set(clouds) - set(creator.configuration.cloud_names())):
@@ -275,8 +275,8 @@ def _scan_clouds(
     for name, resolve in _clouds_to_scan(creator, clouds):
         try:
             ref = resolve()
-            if account_of(ref) not in scanned:
-                scanned.append(account_of(ref))
+            if cloud_account(ref) not in scanned:
+                scanned.append(cloud_account(ref))
                 provider = make_cloud_provider(ref)
                 results += [(name, ref, provider, item) for item in scan(provider)]
         except ElastiClusterError as error:

@@ -11,7 +11,7 @@ from typing import Any
 
 from tests.contract.clouds_under_test import CloudUnderTest
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import ignore
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.model import (
@@ -147,7 +147,7 @@ class Orders:
             nodes=tuple(NodeRecord(name=node, spec=spec) for node in names),
         )
         self._uuids.add(uuid)
-        tags = replace(tags_of(cluster), kind=spec.kind, batch=batch)
+        tags = replace(build_cluster_tags(cluster), kind=spec.kind, batch=batch)
         request = InstanceRequest(token=batch, spec=spec, names=tuple(names), tags=tags, key=key)
         return Order(self._cloud, cluster, request)
 

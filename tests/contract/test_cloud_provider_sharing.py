@@ -17,7 +17,7 @@ from elasticluster.engine.ports import CloudProvider
 from elasticluster.exceptions import CloudProviderError, KeypairError, SecurityGroupError, UnsupportedError
 from elasticluster.naming import new_uuid
 from elasticluster.providers.common.public_keys import PublicKey
-from elasticluster.providers.common.rules import get_allowed_groups, sources
+from elasticluster.providers.common.rules import get_allowed_groups, get_allowed_networks
 
 WITH_KEYS = ("ec2", "openstack")
 REFUSING = ("docker", "google", *WITH_KEYS)
@@ -118,8 +118,8 @@ def test_own_group_lets_in_ssh_and_the_other_members(orders: Orders, cloud: Clou
         provider.prepare(order.cluster, order.request.key)
         assert provider._shared is not None
         (group,) = provider._shared.groups(order.uuid)
-        assert {*sources(group.rules)} == {*(ssh_from or "127.0.0.1/32").split(",")}
-        assert not sources(group.rules, port=80)
+        assert {*get_allowed_networks(group.rules)} == {*(ssh_from or "127.0.0.1/32").split(",")}
+        assert not get_allowed_networks(group.rules, port=80)
         assert get_allowed_groups(group.rules, port=80) == {group.id}
 
 
@@ -270,7 +270,7 @@ def test_network_removed_from_ssh_from_is_revoked_or_reported(
         assert provider._shared is not None
         (group,) = provider._shared.groups(order.uuid)
         assert get_allowed_groups(group.rules, port=80) == {group.id}
-        return set(sources(group.rules))
+        return set(get_allowed_networks(group.rules))
 
     apply("0.0.0.0/0")
     assert apply("") == {"0.0.0.0/0", "127.0.0.1/32"}

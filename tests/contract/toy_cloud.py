@@ -15,10 +15,10 @@ from elasticluster.exceptions import (
     InstanceNotFoundError,
 )
 from elasticluster.model import InstanceRequest, InstanceState
-from elasticluster.providers.base import attempt_all, errors_of
+from elasticluster.providers.base import attempt_all, collect_errors
 from elasticluster.providers.common.batch import Batch
 from elasticluster.providers.common.connection import CloudClient
-from elasticluster.providers.common.errors import Translation, translated
+from elasticluster.providers.common.errors import Translation, translate_message
 from elasticluster.providers.common.machines import Failures, Machine
 from elasticluster.providers.common.provider import BatchCloudProvider
 
@@ -82,7 +82,7 @@ class ToyClient(CloudClient[ToyService]):
         return (ToyError,)
 
     def translate(self, exc: Exception, action: str, default: type[CloudProviderError]) -> CloudProviderError:
-        return translated(TABLE, str(exc), action, default)
+        return translate_message(TABLE, str(exc), action, default)
 
 
 class ToyProvider(BatchCloudProvider):
@@ -119,4 +119,4 @@ class ToyProvider(BatchCloudProvider):
                 InstanceError,
             )
 
-        return errors_of(attempt_all(set_state, ids, 1))
+        return collect_errors(attempt_all(set_state, ids, 1))

@@ -23,7 +23,7 @@ from elasticluster.config.documented import DOCUMENTED
 from elasticluster.config.keys import Key
 from elasticluster.providers.ansible_provider import SETUP_KEYS
 from elasticluster.providers.registry import CLOUDS, cloud_keys
-from elasticluster.setup.manuals import INSTEAD
+from elasticluster.setup.manuals import GROUP_ALTERNATIVES
 from elasticluster.setup.older import CHANGED, OLD
 from elasticluster.setup.systems import catalog
 from elasticluster.setup.variables import known_variables
@@ -186,7 +186,9 @@ def test_exit_codes_are_those_of_the_program() -> None:
 
 
 def test_groups_are_those_that_the_code_knows() -> None:
-    assert INSTEAD.keys() | catalog().older.keys() | catalog().groups.keys() <= set(names_below("Groups"))
+    assert GROUP_ALTERNATIVES.keys() | catalog().older.keys() | catalog().groups.keys() <= set(
+        names_below("Groups")
+    )
     assert {*catalog().present_names(working("Groups"))} == catalog().groups.keys()
 
 

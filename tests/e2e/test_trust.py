@@ -17,7 +17,7 @@ from tests.e2e.own_playbook import nodes
 from tests.e2e.slurm_template import configure
 from tests.e2e.test_members import addresses_taken, container
 
-from elasticluster.setup.secrets import ALWAYS
+from elasticluster.setup.secrets import REQUIRED_SECRETS
 
 pytestmark = pytest.mark.e2e
 
@@ -97,7 +97,7 @@ def secrets(user: Any) -> dict[str, str]:
     """Return the middle line of each secret, since keys share their first and last lines."""
     (path,) = (user.home / ".elasticluster/storage").glob("*.json")
     found = json.loads(path.read_text())["cluster"]["secrets"]
-    assert {*ALWAYS} <= found.keys()
+    assert {*REQUIRED_SECRETS} <= found.keys()
     lines = {name: value.split("\n") for name, value in found.items()}
     return {name: some[len(some) // 2 - 1] for name, some in lines.items()}
 

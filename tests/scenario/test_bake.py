@@ -6,7 +6,7 @@ import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.fakes import FakeCloud
 
-from elasticluster.engine.bake import bake_images, delete_images, list_baked, made_for
+from elasticluster.engine.bake import bake_images, delete_images, list_baked, list_template_images
 from elasticluster.engine.events import NodeDone, Notice, Phase, PhaseStarted, Warned
 from elasticluster.engine.operation import is_bake
 from elasticluster.engine.start import create_nodes
@@ -151,7 +151,7 @@ def test_images_of_others_and_of_other_templates_are_left_alone(world, baking):
     bake_images(baking, world.tools, SPECS)
     assert len(world.cloud.images) == 6
     assert len(delete_images(world.cloud, "me", "slurm")) == 2
-    assert made_for(world.cloud, "me", "slurm") == []
+    assert list_template_images(world.cloud, "me", "slurm") == []
     assert len(world.cloud.images) == 4
 
 

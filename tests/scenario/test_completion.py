@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 
-from elasticluster.cli.completion import SHELLS, Names, completed, script
+from elasticluster.cli.completion import SHELLS, CompletionCandidates, generate_script, get_completion_type
 from elasticluster.cluster import Cluster
 from elasticluster.engine.children import child
 from elasticluster.repository import JsonRepository
@@ -72,7 +72,7 @@ class Shells:
     def complete(self, shell: str, lines: Sequence[str]) -> list[list[str]]:
         """Return what a shell offers for the last word of each line; zsh: what it writes at one Tab."""
         path = self.home / f"script.{shell}"
-        path.write_text(script(shell))
+        path.write_text(generate_script(shell))
         return {"bash": self._bash, "zsh": self.zsh, "fish": self._fish}[shell](path, lines)
 
     def _run(self, *argv: str, **env: str) -> list[str]:
@@ -201,7 +201,7 @@ def test_shell_completes(offered: Mapping[str, list[str]], line: str) -> None:
 def test_zsh_finds_the_script_where_it_was_installed(shells: Shells) -> None:
     folder = shells.home / "site-functions"
     folder.mkdir()
-    (folder / "_elasticluster").write_text(script("zsh"))
+    (folder / "_elasticluster").write_text(generate_script("zsh"))
     lines = ["elasticluster remove-n", "elasticluster list-nodes te"]
     found = shells.zsh(shells.home / "script", lines, ZSH_INSTALLED)
     assert found == [["remove-node", ""], ["test-cluster", ""]]
@@ -228,7 +228,7 @@ def test_values_are_those_of_the_configuration_and_storage_that_are_named(
     shells: Shells, monkeypatch: pytest.MonkeyPatch, kind: str, words: list[str], expected: list[str]
 ) -> None:
     monkeypatch.setenv("HOME", str(shells.home))
-    assert list(Names(["elasticluster", *words]).values(kind, words[-1])) == expected
+    assert list(CompletionCandidates(["elasticluster", *words]).values(kind, words[-1])) == expected
 
 
 def run(shells: Shells, *args: str, env: Mapping[str, str]) -> subprocess.CompletedProcess[str]:
@@ -265,12 +265,12 @@ def test_completing_writes_and_says_nothing(shells: Shells, tmp_path: Path) -> N
     ],
 )
 def test_what_is_completed_goes_by_the_name_of_the_value(command: str, dest: str, kind: str) -> None:
-    assert completed(command, dest) == kind
+    assert get_completion_type(command, dest) == kind
 
 
 @pytest.mark.parametrize("shell", SHELLS)
 def test_commands_are_described_in_one_short_line(shell: str) -> None:
-    assert "Nothing is started" not in script(shell)  # the second sentence on `config`
+    assert "Nothing is started" not in generate_script(shell)  # the second sentence on `config`
 
 
 def test_node_is_offered_once_though_two_clusters_have_one_of_its_name(
@@ -279,7 +279,9 @@ def test_node_is_offered_once_though_two_clusters_have_one_of_its_name(
     monkeypatch.setenv("HOME", str(shells.home))
     for name in ("one", "two"):
         store(tmp_path, name, "compute")
-    found = list(Names(["elasticluster", "-s", str(tmp_path), "ssh", "-n", ""]).values("targets", ""))
+    found = list(
+        CompletionCandidates(["elasticluster", "-s", str(tmp_path), "ssh", "-n", ""]).values("targets", "")
+    )
     assert found.count("frontend001") == 1
 
 

@@ -6,7 +6,7 @@ import os
 import pytest
 from tests.snapshots import Snapshot
 
-from elasticluster.setup.manuals import INSTEAD
+from elasticluster.setup.manuals import GROUP_ALTERNATIVES
 
 PLAIN_CLOUD = """
 from elasticluster.config.keys import Key
@@ -113,7 +113,7 @@ def test_group_that_is_not_shipped_loads_with_one_warning_and_is_refused_before_
             "WARNING",
             f"{path}:9: [setup/slurm] compute_groups",
             "kubernetes_worker",
-            INSTEAD["kubernetes_worker"],
+            GROUP_ALTERNATIVES["kubernetes_worker"],
             f"{path}:7: [setup/slurm]",
         )
     assert run("list").stdout == "No clusters found.\n"

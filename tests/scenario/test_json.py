@@ -135,14 +135,14 @@ def test_leftovers_are_as_the_schema_says(left):
     orphan = Orphan(tags=tags, resources=(Resource(type="network", id="n", tags=tags),))
     ref = ComponentRef(type="docker")
     found = Found(cloud="local", ref=ref, ours=True, orphan=orphan, provider=None)
-    check("gc", [orphans._data(found, left)])
+    check("gc", [orphans._to_json(found, left)])
 
 
 @pytest.mark.parametrize("kinds", [(), ("frontend", "compute")])
 def test_images_are_as_the_schema_says(kinds):
     tags = Tags(uuid="u", name="bake-slurm", template="slurm", owner="me@here/1", created="2025-11-21")
     image = PreparedImage(id="sha256:1", key="k", tags=tags, size=1000)
-    check("bake", json.loads(json.dumps([bake._data(Kept(image=image, kinds=kinds))])))
+    check("bake", json.loads(json.dumps([bake._to_json(Kept(image=image, kinds=kinds))])))
 
 
 @pytest.mark.parametrize("cluster", ["", "slurm"])

@@ -109,13 +109,13 @@ def tagged(uuid="8d4ed781-364b-4b97-83d8-4654b2e7d049", **tags):
 
 def test_machines_that_are_gone_are_nobodys():
     gone = replace(tagged(), state=InstanceState.TERMINATED)
-    assert orphans.grouped([gone], []) == []
+    assert orphans.group_by_cluster([gone], []) == []
 
 
 def test_tags_that_no_program_writes_are_recognised():
-    (forged,) = orphans.grouped([tagged(uuid="hello")], [])
+    (forged,) = orphans.group_by_cluster([tagged(uuid="hello")], [])
     assert forged.forged
-    (genuine,) = orphans.grouped([tagged()], [])
+    (genuine,) = orphans.group_by_cluster([tagged()], [])
     assert not genuine.forged
 
 
@@ -124,7 +124,7 @@ def test_tags_that_no_program_writes_are_recognised():
     [("2026-01-02T03:04:05+00:00", 1767323045), ("2026-01-02T03:04:05", 1767323045), ("yesterday", None)],
 )
 def test_age_is_read_from_the_tag_or_not_known(created, seconds):
-    (orphan,) = orphans.grouped([tagged(created=created)], [])
+    (orphan,) = orphans.group_by_cluster([tagged(created=created)], [])
     assert orphan.created == seconds
 
 
@@ -133,7 +133,7 @@ def test_names_that_no_node_can_have_and_names_given_twice_are_replaced(cluster)
         replace(tagged(kind="compute", node=name), id=f"i-{number}")
         for number, name in enumerate(["compute001", "compute001", "No Name", ""])
     ]
-    (orphan,) = orphans.grouped(machines, [])
+    (orphan,) = orphans.group_by_cluster(machines, [])
     record = orphans.rebuild(orphan, base(cluster), specs(cluster))
     assert sorted(node.name for node in record.nodes) == [
         "compute001",

@@ -111,7 +111,7 @@ def unstarted(world, tmp_path, capsys, monkeypatch):
     monkeypatch.setattr(Cluster, "_context", make_context)
     monkeypatch.setattr(Cluster, "cloud_provider", world.cloud)
     monkeypatch.setattr(
-        "elasticluster.ssh.probe.answers", lambda target: target.name not in world.network.deaf
+        "elasticluster.ssh.probe.presents_pinned_key", lambda target: target.name not in world.network.deaf
     )
     monkeypatch.setattr("sys.stdin", io.StringIO())
     return Lab(world, tmp_path, capsys)

@@ -14,7 +14,7 @@ from tests.clouds.fixtures import ec2, ec2_server  # noqa: F401 - fixtures
 
 from elasticluster.cluster import Cluster
 from elasticluster.conf import Creator, make_creator
-from elasticluster.conf.clouds import place_of
+from elasticluster.conf.clouds import cloud_location
 
 CONFIG = """\
 [cloud/amazon]
@@ -136,7 +136,7 @@ def test_cluster_is_adopted_through_another_section_of_its_account_and_stopped(
         cluster.record.login,
     )
     assert ec2.secret_key not in config.with_name("storage").joinpath("slurm.json").read_text()
-    assert place_of(record.cloud) == place_of(cluster.record.cloud)
+    assert cloud_location(record.cloud) == cloud_location(cluster.record.cloud)
     assert {node.instance_id for node in record.nodes} == {one["instance_id"] for one in ec2.machines()}
     done = run(config, "stop", "slurm", "--yes", "--wait")
     assert done.returncode == 0, done.stderr

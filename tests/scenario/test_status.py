@@ -9,7 +9,7 @@ import pytest
 from tests.snapshots import Snapshot
 
 from elasticluster.cli.data import status_data
-from elasticluster.cli.status import ShowStatus, text
+from elasticluster.cli.status import ShowStatus, format_status
 from elasticluster.engine.status import read_status
 from elasticluster.engine.systems import Partition, SystemStatus
 from elasticluster.exceptions import CloudProviderError, KeypairError
@@ -207,7 +207,7 @@ def test_printed_form(world, running, snapshot: Snapshot):
         Partition(name="big", state="down"),
     )
     shown = replace(status, systems=(replace(status.scheduler, name="slurm", partitions=queues),))
-    assert text(shown).splitlines() == [
+    assert format_status(shown).splitlines() == [
         "",
         "Cluster name:     slurm",
         snapshot("slurm"),
@@ -231,7 +231,7 @@ def test_printed_form(world, running, snapshot: Snapshot):
 def test_printed_form_without_scheduler_and_cloud(world, cluster, snapshot: Snapshot):
     started = world.start(cluster).cluster
     world.cloud.outage = CloudProviderError("the engine is away")
-    assert text(read_status(started, world.tools)).splitlines()[5:] == [
+    assert format_status(read_status(started, world.tools)).splitlines()[5:] == [
         "node         state  instance  ssh",
         "frontend001  ready  unknown   yes",
         "compute001   ready  unknown   yes",
@@ -245,7 +245,9 @@ def test_printed_form_without_scheduler_and_cloud(world, cluster, snapshot: Snap
 
 
 def test_printed_form_of_a_cluster_that_was_never_set_up(world, cluster, snapshot: Snapshot):
-    lines = text(read_status(world.start(cluster, configure=False).cluster, world.tools)).splitlines()
+    lines = format_status(
+        read_status(world.start(cluster, configure=False).cluster, world.tools)
+    ).splitlines()
     assert snapshot("scheduler") in lines
 
 
@@ -267,7 +269,7 @@ def test_command_that_may_mend_it_is_named(world, cluster, capsys, said, failing
 
 
 def test_healthy_cluster_is_said_to_be_so_in_the_last_line(world, running):
-    assert text(read_status(running, world.tools)).splitlines()[-1] == "Cluster `slurm` is healthy."
+    assert format_status(read_status(running, world.tools)).splitlines()[-1] == "Cluster `slurm` is healthy."
 
 
 def test_data_names_what_the_text_names(world, running):

@@ -10,7 +10,7 @@ from types import SimpleNamespace
 from tests.contract.toy_cloud import ToyProvider, ToyService
 
 from elasticluster.model import InstanceState
-from elasticluster.providers.common.volumes import OWNER, Volumes, volume_of
+from elasticluster.providers.common.volumes import OWNER, Volumes, build_volume
 from elasticluster.providers.openstack import prepared
 
 
@@ -82,7 +82,7 @@ class MemoryVolumes(Volumes):
 
     def create(self, spec, tags, machine):
         with self._cloud.use("create a volume") as api:
-            volume = volume_of(tags, id=api.new_id("volume"), size=spec.size, devices=("/dev/sdf",))
+            volume = build_volume(tags, id=api.new_id("volume"), size=spec.size, devices=("/dev/sdf",))
             api.volumes[volume.id] = volume
 
     def attach(self, volume, machine):

@@ -28,7 +28,7 @@ from elasticluster.exceptions import (
     UsageError,
 )
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec, NodeState
-from elasticluster.setup.authority import new_key, public_part
+from elasticluster.setup.authority import generate_key, get_public_key
 from elasticluster.state.archive import read, write
 from elasticluster.state.lock import process_lock
 from elasticluster.state.store import DiskStore
@@ -85,11 +85,11 @@ class Place:
 
     def write_key(self, name: str) -> Path:
         """Write a key pair and return the path of its private half."""
-        key = new_key()
+        key = generate_key()
         path = self.path / name
         path.write_text(key)
         path.chmod(0o600)
-        path.with_name(f"{name}.pub").write_text(f"{public_part(key)} me\n")
+        path.with_name(f"{name}.pub").write_text(f"{get_public_key(key)} me\n")
         return path
 
 

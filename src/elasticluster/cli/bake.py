@@ -73,7 +73,7 @@ class Bake(Command):
 
         entries = images.survey(self.creator, self.params.cluster)
         if self.params.json:
-            print_json([_data(image) for image in entries])
+            print_json([_to_json(image) for image in entries])
         elif entries:
             print("\n".join(f"{_format_kinds(result)}: {_format_image(result.image)}" for result in entries))
         else:
@@ -109,7 +109,7 @@ def _format_kinds(entry: Kept) -> str:
     return ", ".join(entry.kinds) or f"{state} ({entry.image.tags.kind})"
 
 
-def _data(entry: Kept) -> dict[str, str | int | Sequence[str]]:
+def _to_json(entry: Kept) -> dict[str, str | int | Sequence[str]]:
     """Return an image as JSON data. An empty ``kinds`` list means that the image is outdated."""
     image = entry.image
     return {

@@ -84,10 +84,10 @@ class AbstractCommand(ABC):
         Addresses are refreshed from the cloud only if the stored address does not respond with the pinned
         host key.
         """
-        from elasticluster.ssh.probe import answers
+        from elasticluster.ssh.probe import presents_pinned_key
 
         node = cluster.get_ssh_to_node(wanted)
-        if not (node.preferred_ip and answers(node.ssh_target())):
+        if not (node.preferred_ip and presents_pinned_key(node.ssh_target())):
             cluster.update()
         if not node.preferred_ip:
             reason = f": {node.record.failure}" if node.record.failure else ""
@@ -192,9 +192,9 @@ class Command(AbstractCommand):
 
 def format_command(params: argparse.Namespace, *words: str) -> str:
     """Return a command line with the ``-c`` and ``-s`` options in `params`; passwords are masked."""
-    from elasticluster.config.masking import presentable
+    from elasticluster.config.masking import redact_value
 
-    storage = presentable("", params.storage or "")
+    storage = redact_value("", params.storage or "")
     options = [("-c", params.config), ("-s", storage)]
     flags = [word for option, value in options if value for word in (option, value)]
     return shlex.join(["elasticluster", *flags, *words])

@@ -129,11 +129,11 @@ class PrintCompletion(Command):
 
     def execute(self) -> int:
         if self.params.values is None:
-            print(script(self.params.shell))
+            print(generate_script(self.params.shell))
             return 0
         words = self.params.rest
         current = words[-1] if words else ""
-        for name in Names(words).values(self.params.values, current):
+        for name in CompletionCandidates(words).values(self.params.values, current):
             if name.startswith(current) and shlex.quote(name) == name:
                 print(name)
         return 0
@@ -142,7 +142,7 @@ class PrintCompletion(Command):
 # -- scripts ---------------------------------------------------------------------------------------
 
 
-def script(shell: str) -> str:
+def generate_script(shell: str) -> str:
     import shtab
 
     from elasticluster.cli.app import build_parser
@@ -173,13 +173,13 @@ def _annotate(parser: argparse.ArgumentParser, command: str) -> None:
                 _annotate(child, name)
             continue
         action.metavar = None  # may contain shell metacharacters
-        kind = completed(command, action.dest)
+        kind = get_completion_type(command, action.dest)
         if kind and action.nargs != 0 and not action.choices:
             untyped_action: Any = action
             untyped_action.complete = _get_completers(kind)
 
 
-def completed(command: str, dest: str) -> str:
+def get_completion_type(command: str, dest: str) -> str:
     """Return the completion type of a command's argument, or an empty string if it has none."""
     return _COMPLETION_OVERRIDES.get((command, dest), _COMPLETION_BY_DEST.get(dest, ""))
 
@@ -196,7 +196,7 @@ def _get_completers(kind: str) -> Mapping[str, Any]:
 # -- values ----------------------------------------------------------------------------------------
 
 
-class Names:
+class CompletionCandidates:
     """Completion candidates for a partial command line. Unreadable clusters and templates are skipped."""
 
     def __init__(self, words: Sequence[str]) -> None:

@@ -104,9 +104,11 @@ def _format_success(names: Sequence[str], paths: Sequence[str], unsupported: Seq
 
 def _format_section(part: Part) -> str:
     """Format a section, with the source of each value as a comment."""
-    from elasticluster.config.masking import as_written
+    from elasticluster.config.masking import format_config_value
 
-    lines = [f"{setting.key}={' '.join(as_written(setting.value).split())}" for setting in part.settings]
+    lines = [
+        f"{setting.key}={' '.join(format_config_value(setting.value).split())}" for setting in part.settings
+    ]
     width = min(max(map(len, lines), default=0), _MAX_COLUMN_WIDTH)
     origins = [setting.origin for setting in part.settings]
     commented = [f"{line:{width}}  # {origin}" for line, origin in zip(lines, origins, strict=True)]

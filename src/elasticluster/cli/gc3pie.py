@@ -33,7 +33,7 @@ class GC3PieConfig(Command):
     def execute(self) -> int:
         cluster = self.load(self.params.cluster)
         text = snippet(cluster)
-        if warning := untold(cluster, self.line("ssh-config", cluster.name)):
+        if warning := format_proxy_warning(cluster, self.line("ssh-config", cluster.name)):
             say(f"WARNING: {warning}")
         if self.params.append:
             path = Path(self.params.append).expanduser()
@@ -44,7 +44,7 @@ class GC3PieConfig(Command):
         return 0
 
 
-def untold(cluster: Cluster, ssh_config_command: str) -> str:
+def format_proxy_warning(cluster: Cluster, ssh_config_command: str) -> str:
     """Return a warning if the frontend is behind a proxy or gateway, otherwise an empty string.
 
     The generated sections can describe only a direct connection.

@@ -55,7 +55,7 @@ class Gc(Command):
         if not self.params.dry_run:
             errors = {found.orphan.tags.uuid: self._remove(found) for found in selected}
         if self.params.json:
-            print_json([_data(found, errors.get(found.orphan.tags.uuid)) for found in survey.found])
+            print_json([_to_json(found, errors.get(found.orphan.tags.uuid)) for found in survey.found])
         return CloudProviderError.exit_code if survey.silent or any(errors.values()) else 0
 
     def _is_selected(self, found: Found) -> bool:
@@ -193,7 +193,7 @@ def _format_age(seconds: float | None) -> str:
     return _pluralize(int(seconds // size), unit)
 
 
-def _data(found: Found, problem: str | None) -> dict[str, Any]:
+def _to_json(found: Found, problem: str | None) -> dict[str, Any]:
     """Return an orphan as JSON data; `problem` is None if no deletion was attempted."""
     orphan = found.orphan
     return {

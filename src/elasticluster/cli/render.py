@@ -136,7 +136,7 @@ def format_leftovers(report: Report, commands: str) -> str:
 
 
 def format_start_plan(cluster: ClusterRecord, plan: StartPlan) -> str:
-    from elasticluster.engine.volumes import volumes_of
+    from elasticluster.engine.volumes import get_volume_specs
 
     lines = []
     for batch in plan.create:
@@ -150,7 +150,7 @@ def format_start_plan(cluster: ClusterRecord, plan: StartPlan) -> str:
     lines += _format_pending_removals(cluster)
     lines += [
         f"  * volume {spec.name} ({spec.size} GB at {spec.mount}), created if it does not exist"
-        for spec in volumes_of(cluster)
+        for spec in get_volume_specs(cluster)
     ]
     return _format_dry_run(cluster, lines)
 

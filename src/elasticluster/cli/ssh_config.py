@@ -102,7 +102,7 @@ class PrintSshConfig(Command):
 
     def _build_hosts(self, cluster: Cluster) -> list[_Host]:
         """Return a host entry for each node that has an address, loading the key pair only once."""
-        from elasticluster.engine.reach import targets_of
+        from elasticluster.engine.reach import build_ssh_targets
 
         nodes = [node for node in cluster.record.nodes if node.address]
         if not nodes:
@@ -110,7 +110,7 @@ class PrintSshConfig(Command):
         known_hosts = str(Path(cluster.known_hosts_file).absolute())
         frontend = frontend_name(cluster)
         hosts = []
-        for target in targets_of(cluster.record, nodes, cluster.key_pair()):
+        for target in build_ssh_targets(cluster.record, nodes, cluster.key_pair()):
             names = [cluster.name] if target.name == frontend else []
             names.append(f"{cluster.name}-{target.name}")
             if self.params.bare and target.name not in names:

@@ -220,7 +220,7 @@ def bring_up(
 
     If `creates_nodes` is set, errors get a note about the resources that remain.
     """
-    options = _options(command.params, cluster)
+    options = _build_options(command.params, cluster)
     try:
         with command.show_progress() as cluster.listener:
             return action(options)
@@ -234,14 +234,14 @@ def bring_up(
 
 def check_locally(command: Command, cluster: Cluster) -> None:
     """Run the checks of ``config check`` on a cluster, and check the arguments for Ansible."""
-    from elasticluster.setup.arguments import arguments_problem
+    from elasticluster.setup.arguments import check_arguments
 
     command.creator.check(cluster, configure=not getattr(command.params, "no_setup", False))
-    if cluster.record.setup.type == "ansible" and (problem := arguments_problem(command.params.rest)):
+    if cluster.record.setup.type == "ansible" and (problem := check_arguments(command.params.rest)):
         raise UsageError(f"Invalid arguments after `--`: {problem}.")
 
 
-def _options(params: Any, cluster: Cluster) -> StartOptions:
+def _build_options(params: Any, cluster: Cluster) -> StartOptions:
     from elasticluster.engine.configure import StartOptions
 
     on_failure = getattr(params, "on_failure", None) or cluster.record.start_failure

@@ -34,7 +34,7 @@ class ShowStatus(Command):
         if self.params.json:
             print_json(status_data(status))
         else:
-            print(text(status), flush=True)
+            print(format_status(status), flush=True)
         if status.silent:
             say(f"WARNING: Could not query the cloud: {status.silent}")
             return status.silent.exit_code
@@ -57,7 +57,7 @@ class ShowStatus(Command):
         return "Nothing was changed."
 
 
-def text(status: Status) -> str:
+def format_status(status: Status) -> str:
     from elasticluster.engine.status import was_set_up
 
     cluster, scheduler = status.cluster, status.scheduler

@@ -85,12 +85,12 @@ class Pause(Command):
 
     def execute(self) -> int:
         from elasticluster.engine.operation import reject_bake_cluster
-        from elasticluster.engine.rollback import begun
+        from elasticluster.engine.rollback import was_requested
 
         cluster = self.load(self.params.cluster)
         reject_bake_cluster(cluster.record)
         if self.params.dry_run:
-            if not any(begun(node) for node in cluster.record.nodes):
+            if not any(was_requested(node) for node in cluster.record.nodes):
                 raise self._no_instances_error(cluster)
             print(render.format_pause_plan(cluster.record))
             return 0
@@ -157,11 +157,11 @@ class Resume(Command):
 
 def _find_jobs(cluster: Cluster) -> Mapping[str, str] | None:
     """Map each busy node to its jobs; None if that is unknown, as when the login node does not answer."""
-    from elasticluster.ssh.probe import answers
+    from elasticluster.ssh.probe import presents_pinned_key
 
     try:
         login = cluster.get_ssh_to_node()
-        if login.preferred_ip and answers(login.ssh_target()):
+        if login.preferred_ip and presents_pinned_key(login.ssh_target()):
             say("Checking for running jobs …")
             return cluster.at_work()
     except ElastiClusterError as error:

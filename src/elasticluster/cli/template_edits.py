@@ -31,8 +31,8 @@ def apply_template(command: Command, cluster: Cluster, scope: Scope) -> Mapping[
     Returns:
         the template's node specifications by kind; empty if the template no longer exists.
     """
-    from elasticluster.config.differences import Fate, settled
-    from elasticluster.engine.rollback import begun
+    from elasticluster.config.differences import Disposition, refine_differences
+    from elasticluster.engine.rollback import was_requested
 
     creator = command.creator
     if cluster.template not in creator.configuration.template_names():
@@ -40,10 +40,12 @@ def apply_template(command: Command, cluster: Cluster, scope: Scope) -> Mapping[
     edits = creator.update(cluster)
     specs = creator.node_specs(cluster.template)
     if scope is not Scope.CLUSTER:
-        edits = settled(edits, specs)
-    elif any(edit.made_of for edit in edits) and any(map(begun, cluster.record.nodes)):
-        edits = settled(edits, cluster.preview_start(specs).kinds_there)
-    report = _EditReport(command, cluster, scope, {edit.made_of for edit in edits if edit.fate is Fate.KEPT})
+        edits = refine_differences(edits, specs)
+    elif any(edit.made_of for edit in edits) and any(map(was_requested, cluster.record.nodes)):
+        edits = refine_differences(edits, cluster.preview_start(specs).kinds_there)
+    report = _EditReport(
+        command, cluster, scope, {edit.made_of for edit in edits if edit.fate is Disposition.KEPT}
+    )
     for edit in edits:
         report.add(edit)
     report.finish()
@@ -89,7 +91,7 @@ class _EditReport:
         self._needs_setup: dict[str, str] = {}
 
     def add(self, edit: Difference) -> None:
-        from elasticluster.config.differences import Fate
+        from elasticluster.config.differences import Disposition
         from elasticluster.engine.volumes import VOLUMES
 
         line = _format_edit(edit.subject, edit.stored, edit.wanted)
@@ -98,9 +100,9 @@ class _EditReport:
         elif edit.remedy:
             if not self._resizing:  # a resize is expected to differ from the template's node counts
                 self._skip(line, self._suggest_resize(edit.remedy))
-        elif edit.fate is Fate.KEPT:
+        elif edit.fate is Disposition.KEPT:
             self._skip(line, self._suggest_replacement(edit.made_of))
-        elif edit.fate is Fate.SET_UP:
+        elif edit.fate is Disposition.SET_UP:
             self._needs_setup[edit.subject] = line
         elif self._scope is Scope.NOTHING or (self._scope is Scope.SETUP and edit.subject == "ssh_from"):
             self._skip(line, f"To apply: {self._command.bring_up(self._cluster.record)}")
@@ -137,12 +139,12 @@ class _EditReport:
         self._skipped.setdefault(remedy, []).append(line)
 
     def _merge_volumes(self) -> None:
-        from elasticluster.engine.volumes import VOLUMES, merge_volumes, volumes_of
+        from elasticluster.engine.volumes import VOLUMES, get_volume_specs, merge_volumes
 
         cluster = self._cluster
         template = self._command.creator.configuration.template(cluster.template)
         wanted = [VolumeSpec.parse(text) for text in template.extra.get(VOLUMES) or ()]
-        stored = volumes_of(cluster.record)
+        stored = get_volume_specs(cluster.record)
         merged, rejected = merge_volumes(cluster.record, wanted, cluster.cloud_provider)
         for message in rejected:
             self._skip(add_options_to_hints(message, self._command.params))

@@ -36,16 +36,16 @@ from elasticluster.engine.removal import (
     can_replace_nodes,
     find_busy_nodes,
     plan_removal,
-    refuse_essential,
+    reject_essential_removal,
 )
 from elasticluster.engine.resize import (
     ShrinkOptions,
     add_nodes,
     choose_nodes,
-    refuse_paused,
+    reject_paused,
     remove_nodes,
 )
-from elasticluster.engine.rollback import begun
+from elasticluster.engine.rollback import was_requested
 from elasticluster.engine.start import (
     check_start,
     create_nodes,
@@ -302,7 +302,7 @@ class Cluster(ClusterView):
         if node not in self.nodes.get(node.kind, []):
             raise NodeNotFound(f"Node '{node.name}' not found in cluster '{self.name}'.")
         with self._locked():
-            if stop and begun(node.record):
+            if stop and was_requested(node.record):
                 self.shrink([node.name], ShrinkOptions(configure=False, discard_data=True))
             else:
                 self.nodes[node.kind] = [other for other in self.nodes[node.kind] if other is not node]
@@ -397,11 +397,11 @@ class Cluster(ClusterView):
 
     def check_growth(self) -> None:
         """Raise :class:`ClusterError` if the cluster cannot grow now."""
-        refuse_paused(self.record)
+        reject_paused(self.record)
 
     def check_removal(self, names: Collection[str]) -> None:
         """Raise :class:`ClusterError` if any of the named nodes is essential to the cluster."""
-        refuse_essential(self.record, self._context(), names)
+        reject_essential_removal(self.record, self._context(), names)
 
     def can_replace(self, names: Collection[str]) -> bool:
         """Return whether adding new nodes and then removing these would keep the cluster valid."""
@@ -610,7 +610,7 @@ class Cluster(ClusterView):
             prober=ParamikoProber(),
             setup=SetupPort(self),
             store=self._store,
-            tell=trace.heard(self.listener),
+            tell=trace.wrap_listener(self.listener),
             interval=self._interval_override,
         )
 
@@ -645,11 +645,11 @@ class Cluster(ClusterView):
 
     def _require_restorable_provider(self) -> None:
         """Reject a cloud provider that another process could not recreate in order to stop the cluster."""
-        from elasticluster.providers.registry import check_lasting
+        from elasticluster.providers.registry import check_storable
         from elasticluster.repository import MemRepository
 
         if self._cloud_provider and not isinstance(self.repository, MemRepository):
-            check_lasting(self._cloud_provider)
+            check_storable(self._cloud_provider)
 
     def _load(self) -> ClusterRecord | None:
         try:

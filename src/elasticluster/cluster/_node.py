@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.cluster._arguments import accept_keyword_aliases
 from elasticluster.cluster._dictionary import DictAccessMixin
 from elasticluster.config.masking import drop_secrets
-from elasticluster.engine.reach import target_of
-from elasticluster.engine.rollback import begun
+from elasticluster.engine.reach import build_ssh_target
+from elasticluster.engine.rollback import was_requested
 from elasticluster.exceptions import ClusterError, InstanceError, NodeNotFound
 from elasticluster.model import NodeRecord, NodeSpec, SshTarget
 
@@ -243,7 +243,7 @@ class Node(DictAccessMixin):
         """
         if self._cluster.knows(self):
             self._cluster.destroy([self.name], wait=wait)
-        elif begun(self.record):
+        elif was_requested(self.record):
             self._require_membership()
 
     def pause(self) -> dict[str, str | None]:
@@ -303,7 +303,7 @@ class Node(DictAccessMixin):
     def ssh_target(self, timeout: float | None = None) -> SshTarget:
         """Return the SSH connection parameters. `timeout` overrides the cluster's, in seconds."""
         self.connection_ip()  # raises if the node has no address
-        target = target_of(self._cluster.record, self.record, self._cluster.key_pair())
+        target = build_ssh_target(self._cluster.record, self.record, self._cluster.key_pair())
         if not timeout:
             return target
         return replace(target, timeout=timeout, via=target.via and replace(target.via, timeout=timeout))

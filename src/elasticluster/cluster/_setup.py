@@ -106,10 +106,10 @@ def _setup_whole_cluster(cluster: Cluster, job: SetupJob) -> SetupResult:
     except ElastiClusterError:
         raise
     except Exception as error:  # third-party code may raise anything
-        from elasticluster.providers.base import told
+        from elasticluster.providers.base import format_redacted_error
 
         log.debug("%s failed", name, exc_info=True)
-        return SetupResult(error=f"{name} failed: {told(error, provider)}")
+        return SetupResult(error=f"{name} failed: {format_redacted_error(error, provider)}")
     if configured:
         return SetupResult(unverified=(name,))
     return SetupResult(error=f"{name} reported a failure")
@@ -128,7 +128,7 @@ def clean_up(cluster: Cluster) -> None:
         takes_cluster = bool(inspect.signature(cleanup).parameters)
         cleanup(cluster) if takes_cluster else cleanup()
     except Exception as error:  # noqa: BLE001 - third-party code; the cluster is already stopped
-        from elasticluster.providers.base import told
+        from elasticluster.providers.base import format_redacted_error
 
-        reason = told(error, cluster._setup_provider)
+        reason = format_redacted_error(error, cluster._setup_provider)
         log.warning("Setup provider cleanup failed for cluster '%s': %s", cluster.name, reason)

@@ -13,7 +13,7 @@ from elasticluster.cluster._node import Node
 from elasticluster.config.masking import drop_secrets
 from elasticluster.engine.account import ACCOUNT
 from elasticluster.engine.reach import login_node
-from elasticluster.engine.rollback import begun
+from elasticluster.engine.rollback import was_requested
 from elasticluster.exceptions import ConfigurationError, NodeNotFound
 from elasticluster.model import ClusterRecord, ComponentRef, NodeState
 
@@ -80,7 +80,7 @@ class ClusterView(DictAccessMixin):
         nodes = [node.record for node in self.get_all_nodes()]
         names = {node.name for node in nodes}
         removed = (node.record for name, node in self._known.items() if name not in names)
-        nodes += [replace(node, state=NodeState.REMOVED) for node in removed if begun(node)]
+        nodes += [replace(node, state=NodeState.REMOVED) for node in removed if was_requested(node)]
         return replace(self._base, kinds=tuple(self.nodes), nodes=tuple(nodes))
 
     @property
@@ -303,6 +303,6 @@ class ClusterView(DictAccessMixin):
 
 def describe_provider(provider: AbstractCloudProvider | AbstractSetupProvider | None) -> ComponentRef:
     """Return a reference from which another process can recreate `provider`; empty for None."""
-    from elasticluster.providers.registry import ref_of
+    from elasticluster.providers.registry import build_provider_ref
 
-    return ComponentRef(type="") if provider is None else ref_of(provider)
+    return ComponentRef(type="") if provider is None else build_provider_ref(provider)

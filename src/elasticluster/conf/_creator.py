@@ -12,7 +12,7 @@ from pathlib import Path
 from types import ModuleType
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
-from elasticluster.conf.clouds import place_of, secret_names, stored_form, with_secrets
+from elasticluster.conf.clouds import cloud_location, secret_names, strip_cloud_secrets, with_secrets
 from elasticluster.config.default import DEFAULT_PATH, deploy_default
 from elasticluster.exceptions import ClusterConflict, ClusterNotFound, ConfigurationError, UsageError
 
@@ -85,9 +85,9 @@ def _setup_table(name: str) -> SetupTable | None:
         return None
     if name != "ansible":
         return SetupTable(keys)
-    from elasticluster.setup.arguments import located
+    from elasticluster.setup.arguments import resolve_paths
 
-    return SetupTable(keys, _setup_schema, located, _find_custom_roles)
+    return SetupTable(keys, _setup_schema, resolve_paths, _find_custom_roles)
 
 
 def _find_custom_roles(directory: Path) -> Mapping[str, str]:
@@ -284,7 +284,7 @@ class Creator:
             ssh_to=resolved.ssh_to,
             **resolved.extra,
         )
-        stored = stored_form(resolved.cloud)
+        stored = strip_cloud_secrets(resolved.cloud)
         cluster.describe(cloud=stored, setup=resolved.setup, login=resolved.login, access=resolved.cloud)
         cluster.update_config({"start_failure": resolved.start_failure})
         for kind, nodes in resolved.kinds.items():
@@ -396,7 +396,7 @@ class Creator:
         former = find_former_groups(cluster.record, template.setup.args.get("groups", {}))
         if former or FORMER_GROUPS in cluster.record.extra:
             cluster.update_extra({FORMER_GROUPS: former})
-        stored, login = stored_form(template.cloud), cluster.record.login
+        stored, login = strip_cloud_secrets(template.cloud), cluster.record.login
         cluster.describe(cloud=stored, setup=template.setup, login=login, access=template.cloud)
         cluster.update_config(
             {
@@ -464,7 +464,7 @@ def _select_specs(template: Template, kinds: Collection[str]) -> dict[str, NodeS
 
 def _require_same_cloud(cluster: Cluster, template: Template) -> None:
     """Reject a template for a different cloud, because images and flavors are cloud-specific."""
-    if place_of(cluster.record.cloud) != place_of(template.cloud):
+    if cloud_location(cluster.record.cloud) != cloud_location(template.cloud):
         raise ClusterConflict(
             f"Cluster '{cluster.name}' is on cloud '{cluster.record.cloud.section}', "
             f"but template '{template.name}' uses a different cloud: '{template.cloud.section}'.",
@@ -488,7 +488,7 @@ def _reject_cloud_change(cluster: Cluster, cloud: ComponentRef) -> None:
     record = cluster.record
     if not record.cloud.type or not any(node.instance_id or node.batch for node in record.nodes):
         return
-    old, new = place_of(record.cloud), place_of(cloud)
+    old, new = cloud_location(record.cloud), cloud_location(cloud)
     if old != new:
         changed = [name for name in {**old, **new} if old.get(name) != new.get(name)]
         raise ClusterConflict(
@@ -501,6 +501,6 @@ def _reject_cloud_change(cluster: Cluster, cloud: ComponentRef) -> None:
 
 
 def _format_location(location: Mapping[str, object], names: Iterable[str]) -> str:
-    from elasticluster.config.masking import presentable
+    from elasticluster.config.masking import redact_value
 
-    return ", ".join(f"{name}={presentable(name, str(location.get(name) or ''))}" for name in names)
+    return ", ".join(f"{name}={redact_value(name, str(location.get(name) or ''))}" for name in names)

@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import asdict
 from typing import Any
 
-from elasticluster.config.masking import as_written
+from elasticluster.config.masking import format_config_value
 from elasticluster.config.problems import Position, Problem
 from elasticluster.config.reader import Document, Entry, Section
 from elasticluster.config.tables import CLUSTER_KEYS, LOGIN_KEYS, PROVIDER, SETUP_PROVIDER
@@ -123,7 +123,7 @@ def _add_template(document: Document, name: str, parts: object) -> None:
 
 def _add_shared(document: Document, kind: str, preferred: str, template: str, values: object) -> str:
     """Add a cloud, login or setup section, or reuse an identical one; return its name."""
-    raw = {key: as_written(value) for key, value in _iter_items(values)}
+    raw = {key: format_config_value(value) for key, value in _iter_items(values)}
     numbered = (f"{template}-{number}" for number in itertools.count(2))
     for name in itertools.chain((preferred, template), numbered):
         existing = document.sections.get(f"{kind}/{name}")
@@ -140,7 +140,7 @@ def _add_section(document: Document, name: str, values: object) -> Section:
     if not isinstance(values, Mapping):
         section.problems.append(section.problem(f"expected a dictionary, not {type(values).__name__}"))
     for key, value in _iter_items(values):
-        entry = Entry(name, key, as_written(value), _POSITION)
+        entry = Entry(name, key, format_config_value(value), _POSITION)
         section.entries[key] = entry
         if isinstance(value, Mapping):
             section.problems.append(entry.problem("expected a string, a number or a list"))

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from elasticluster.model import ComponentRef
 
 
-def place_of(cloud: ComponentRef) -> dict[str, object]:
+def cloud_location(cloud: ComponentRef) -> dict[str, object]:
     """Return the settings that identify a cloud, or its section name if the provider declares none."""
     location_keys = _location_keys(cloud)
     location = {name: cloud.args.get(name, default) for name, default in location_keys.items()}
@@ -27,13 +27,13 @@ def secret_names(cloud: ComponentRef) -> set[str]:
     return {key.name for keys in cloud_keys(cloud.type) for key in keys if key.secret}
 
 
-def account_of(cloud: ComponentRef) -> dict[str, object]:
+def cloud_account(cloud: ComponentRef) -> dict[str, object]:
     """Return a cloud's location and credentials, so that callers can query each account only once."""
     names = _credential_keys(cloud) if _location_keys(cloud) else cloud.args.keys()
-    return {**place_of(cloud), "login": {n: value for n, value in cloud.args.items() if n in names}}
+    return {**cloud_location(cloud), "login": {n: value for n, value in cloud.args.items() if n in names}}
 
 
-def stored_form(cloud: ComponentRef) -> ComponentRef:
+def strip_cloud_secrets(cloud: ComponentRef) -> ComponentRef:
     """Prepare a cloud for storage by replacing secrets from the configuration or environment with None.
 
     Secrets passed to a constructor in Python are kept, because they cannot be recovered from anywhere else.
@@ -50,7 +50,7 @@ def with_secrets(cloud: ComponentRef, configuration: Configuration) -> Component
     location. All credentials are replaced together, because a new password may belong to a different user.
     """
     current = _find_section(cloud, configuration)
-    if current is None or place_of(cloud) != place_of(current):
+    if current is None or cloud_location(cloud) != cloud_location(current):
         return cloud
     login, secrets = _credential_keys(cloud), secret_names(cloud)
     known = {name: value for name, value in current.args.items() if name in login}
@@ -62,7 +62,9 @@ def with_secrets(cloud: ComponentRef, configuration: Configuration) -> Component
     return replace(cloud, args={**{n: v for n, v in cloud.args.items() if n not in login}, **known})
 
 
-def with_place(cloud: ComponentRef, configuration: Configuration, left_out: Collection[str]) -> ComponentRef:
+def restore_location(
+    cloud: ComponentRef, configuration: Configuration, left_out: Collection[str]
+) -> ComponentRef:
     """Restore the cloud arguments that an archive omitted, with None in place of secrets.
 
     Values come from the cloud's section, provided that it matches the location settings in the archive.
@@ -72,7 +74,7 @@ def with_place(cloud: ComponentRef, configuration: Configuration, left_out: Coll
     if current is not None:
         location_keys = set(left_out) & _location_keys(cloud).keys() & current.args.keys()
         restored = replace(cloud, args={**args, **{name: current.args[name] for name in location_keys}})
-        if place_of(restored) == place_of(current):
+        if cloud_location(restored) == cloud_location(current):
             return restored
     return replace(cloud, args=args)
 

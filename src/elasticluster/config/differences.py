@@ -7,14 +7,14 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from elasticluster.config.masking import MASK, as_written, is_secret, presentable, secret_texts
+from elasticluster.config.masking import MASK, collect_secrets, format_config_value, is_secret, redact_value
 from elasticluster.config.problems import truncate
 from elasticluster.config.template import Template
 from elasticluster.engine.volumes import VOLUME_ZONE
 from elasticluster.model import ClusterRecord, Json, NodeRecord, NodeSpec
 
 
-class Fate(StrEnum):
+class Disposition(StrEnum):
     """Whether and when a template change is applied to an existing cluster."""
 
     APPLIED = "applied by `start`"
@@ -38,7 +38,7 @@ class Difference:
     subject: str
     stored: str
     wanted: str
-    fate: Fate
+    fate: Disposition
     remedy: tuple[str, ...] = ()
     made_of: str = ""
 
@@ -47,14 +47,14 @@ def differences(
     record: ClusterRecord, template: Template, secrets: Collection[str] = ()
 ) -> tuple[Difference, ...]:
     """Compare a cluster with its template. `secrets` lists additional keys to mask."""
-    secret_values = secret_texts(*_collect_settings(record), *_collect_settings(template), names=secrets)
+    secret_values = collect_secrets(*_collect_settings(record), *_collect_settings(template), names=secrets)
 
     def format_value(name: str, value: Json) -> str:
         if value in _EMPTY:
             return "nothing"
         if name in secrets or is_secret(name):
             return MASK
-        return truncate(presentable(name, as_written(value), secret_values))
+        return truncate(redact_value(name, format_config_value(value), secret_values))
 
     values = (
         Difference(
@@ -66,7 +66,9 @@ def differences(
     return (*values, *_compare_counts(record, template), *_compare_specs(record, template, format_value))
 
 
-def settled(changes: Iterable[Difference], existing_kinds: Collection[str]) -> tuple[Difference, ...]:
+def refine_differences(
+    changes: Iterable[Difference], existing_kinds: Collection[str]
+) -> tuple[Difference, ...]:
     """Mark node spec changes as applied only for kinds that have no instances in the cloud.
 
     Args:
@@ -74,7 +76,7 @@ def settled(changes: Iterable[Difference], existing_kinds: Collection[str]) -> t
         existing_kinds: the kinds that have instances. New nodes of these kinds copy the existing spec.
     """
     return tuple(
-        replace(change, fate=Fate.KEPT if change.made_of in existing_kinds else Fate.APPLIED)
+        replace(change, fate=Disposition.KEPT if change.made_of in existing_kinds else Disposition.APPLIED)
         if change.made_of
         else change
         for change in changes
@@ -97,30 +99,30 @@ def cap_min_nodes(record: ClusterRecord, template: Template) -> dict[str, int]:
     }
 
 
-def _pair_values(record: ClusterRecord, template: Template) -> Iterator[tuple[str, Json, Json, Fate]]:
+def _pair_values(record: ClusterRecord, template: Template) -> Iterator[tuple[str, Json, Json, Disposition]]:
     """Yield ``(key, stored value, template value, fate)`` for each cluster-wide setting."""
     old, new = record.login, template.login
-    yield "cloud", record.cloud.section, template.cloud.section, Fate.APPLIED
-    yield "provider", record.cloud.type, template.cloud.type, Fate.APPLIED
-    yield "ssh_to", record.ssh_to, template.ssh_to, Fate.APPLIED
-    yield "ssh_proxy_command", old.proxy_command, new.proxy_command, Fate.APPLIED
-    yield "ssh_probe_timeout", old.probe_timeout, new.probe_timeout, Fate.APPLIED
-    yield "start_timeout", record.start_timeout, template.start_timeout, Fate.APPLIED
-    yield "start_failure", record.start_failure, template.start_failure, Fate.APPLIED
-    yield "volumes", record.extra.get("volumes"), template.extra.get("volumes"), Fate.KEPT
+    yield "cloud", record.cloud.section, template.cloud.section, Disposition.APPLIED
+    yield "provider", record.cloud.type, template.cloud.type, Disposition.APPLIED
+    yield "ssh_to", record.ssh_to, template.ssh_to, Disposition.APPLIED
+    yield "ssh_proxy_command", old.proxy_command, new.proxy_command, Disposition.APPLIED
+    yield "ssh_probe_timeout", old.probe_timeout, new.probe_timeout, Disposition.APPLIED
+    yield "start_timeout", record.start_timeout, template.start_timeout, Disposition.APPLIED
+    yield "start_failure", record.start_failure, template.start_failure, Disposition.APPLIED
+    yield "volumes", record.extra.get("volumes"), template.extra.get("volumes"), Disposition.KEPT
     minimum = cap_min_nodes(record, template)
     for kind in template.kinds:
-        yield f"{kind}_nodes_min", record.min_nodes.get(kind), minimum.get(kind), Fate.APPLIED
+        yield f"{kind}_nodes_min", record.min_nodes.get(kind), minimum.get(kind), Disposition.APPLIED
     stored, wanted = record.cloud.args, template.cloud.args
     for name in _unique_names(stored, wanted):
         if stored.get(name, "") is not None:  # None marks a secret that is not stored
-            yield name, stored.get(name), wanted.get(name), Fate.APPLIED
-    yield "setup provider", record.setup.type, template.setup.type, Fate.SET_UP
+            yield name, stored.get(name), wanted.get(name), Disposition.APPLIED
+    yield "setup provider", record.setup.type, template.setup.type, Disposition.SET_UP
     stored, wanted = _flatten_setup(record.setup.args), _flatten_setup(template.setup.args)
     for name in _unique_names(stored, wanted):
-        yield name, stored.get(name), wanted.get(name), Fate.SET_UP
+        yield name, stored.get(name), wanted.get(name), Disposition.SET_UP
     for name in ("user_key_name", "user_key_public", "user_key_private"):
-        yield name, getattr(old, name), getattr(new, name), Fate.KEPT
+        yield name, getattr(old, name), getattr(new, name), Disposition.KEPT
 
 
 def _flatten_setup(args: Mapping[str, Json]) -> dict[str, Json]:
@@ -145,7 +147,7 @@ def _compare_counts(record: ClusterRecord, template: Template) -> Iterator[Diffe
                 subject=f"{kind} nodes",
                 stored=str(current),
                 wanted=str(wanted),
-                fate=Fate.KEPT,
+                fate=Disposition.KEPT,
                 remedy=("resize", action, f"{abs(wanted - current)}:{kind}"),
             )
 
@@ -170,7 +172,7 @@ def _compare_specs(
                         dict.fromkeys(format_value(name, value) for value in mismatched.values())
                     ),
                     wanted=format_value(name, new.get(name)),
-                    fate=Fate.KEPT if has_instances else Fate.APPLIED,
+                    fate=Disposition.KEPT if has_instances else Disposition.APPLIED,
                     made_of=kind,
                 )
 

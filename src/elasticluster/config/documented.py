@@ -64,5 +64,5 @@ DOCUMENTED: ProviderTables = {
 }
 """Providers whose sections are validated even though they cannot start clusters yet."""
 
-OPEN: frozenset[str] = frozenset({"libcloud"})
+PASSTHROUGH_PROVIDERS: frozenset[str] = frozenset({"libcloud"})
 """Providers that pass unknown ``[cloud/NAME]`` keys through to their driver."""

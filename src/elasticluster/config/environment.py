@@ -18,7 +18,7 @@ _hidden: ContextVar[bool] = ContextVar("closed", default=False)
 
 
 @contextmanager
-def closed() -> Iterator[None]:
+def hide_variables() -> Iterator[None]:
     """Hide environment variables while a provider is created from a stored record.
 
     Records are untrusted: one could point to any endpoint, and the provider would send credentials there.
@@ -30,7 +30,7 @@ def closed() -> Iterator[None]:
         _hidden.reset(token)
 
 
-def here() -> Mapping[str, str]:
+def get_environ() -> Mapping[str, str]:
     """Return ``os.environ``, or an empty mapping while the environment is hidden."""
     return {} if _hidden.get() else os.environ
 
@@ -45,7 +45,7 @@ def find_fallbacks(keys: Iterable[Key], given: Collection[str]) -> dict[str, str
         keys: the provider's key definitions. If two keys supersede each other, the first is used.
         given: the keys that are already set.
     """
-    table, environ = [*keys], here()
+    table, environ = [*keys], get_environ()
     superseded = {name for key in table if key.name in given for name in key.instead_of}
     variables: dict[str, str] = {}
     for key in table:
@@ -56,7 +56,7 @@ def find_fallbacks(keys: Iterable[Key], given: Collection[str]) -> dict[str, str
     return variables
 
 
-def supplied(keys: Iterable[Key], given: Mapping[str, Any]) -> dict[str, str]:
+def read_fallbacks(keys: Iterable[Key], given: Mapping[str, Any]) -> dict[str, str]:
     """Return values from the environment for the keys that are missing or empty in `given`."""
     present = {name for name, value in given.items() if value not in (None, "")}
     return {name: os.environ[variable] for name, variable in find_fallbacks(keys, present).items()}

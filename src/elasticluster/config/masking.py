@@ -54,12 +54,12 @@ _P_OPTION_RE = re.compile(r"(?<!\S)(-p\s*+)(?!\d+(?!\S))\S+")
 _P_OPTION_PROGRAM_RE = re.compile(r"sshpass|mysql|mariadb")  # these take a password with `-p`
 
 
-def as_written(value: Json) -> str:
+def format_config_value(value: Json) -> str:
     """Format a value in configuration file syntax."""
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, (list, tuple, set, frozenset)):
-        return ", ".join(map(as_written, value))
+        return ", ".join(map(format_config_value, value))
     is_integral = isinstance(value, float) and value.is_integer()
     return str(int(value) if is_integral else value)
 
@@ -75,7 +75,7 @@ def is_secret(name: str, key: Key | None = None) -> bool:
     return bool(_SECRET_NAME_RE.search(lower)) and not _NON_SECRET_NAME_RE.search(lower)
 
 
-def secret_texts(*tables: Mapping[str, Json], names: Collection[str] = ()) -> set[str]:
+def collect_secrets(*tables: Mapping[str, Json], names: Collection[str] = ()) -> set[str]:
     """Recursively collect the secret values in `tables`. `names` lists additional secret keys."""
     return {text for table in tables for text in _iter_secrets(table, names, all_secret=False)}
 
@@ -86,7 +86,7 @@ def _iter_secrets(table: Mapping[str, Json], names: Collection[str], *, all_secr
         if isinstance(value, Mapping):
             yield from _iter_secrets(value, names, all_secret=secret)
         elif secret and value:
-            yield from map(as_written, value if isinstance(value, (list, tuple)) else [value])
+            yield from map(format_config_value, value if isinstance(value, (list, tuple)) else [value])
 
 
 def drop_secrets(table: Mapping[str, Json]) -> dict[str, Json]:
@@ -98,14 +98,14 @@ def drop_secrets(table: Mapping[str, Json]) -> dict[str, Json]:
     }
 
 
-def without(text: str, secrets: Collection[str]) -> str:
+def mask_secrets(text: str, secrets: Collection[str]) -> str:
     """Mask every occurrence of `secrets` in `text`."""
     for secret in sorted(filter(None, secrets), key=len, reverse=True):
         text = text.replace(secret, MASK)
     return text
 
 
-def presentable(name: str, text: str, secrets: Collection[str] = ()) -> str:
+def redact_value(name: str, text: str, secrets: Collection[str] = ()) -> str:
     """Redact a value for display. A script is replaced by its line count.
 
     Masks key material, passwords in URLs, values after names such as ``db_password=`` or
@@ -117,7 +117,7 @@ def presentable(name: str, text: str, secrets: Collection[str] = ()) -> str:
     if name in SCRIPT_KEYS:
         lines = len(text.strip().splitlines())
         return f"(script of {lines} {'line' if lines == 1 else 'lines'})"
-    text = without(text, [secret for secret in secrets if len(secret) >= _MIN_LENGTH])
+    text = mask_secrets(text, [secret for secret in secrets if len(secret) >= _MIN_LENGTH])
     if "://" in text:
         text = _WORD_RE.sub(_mask_url_password, text)
     text = _EMBEDDED_RE.sub(rf"\1\2\3{MASK}", text)

@@ -56,8 +56,10 @@ class Report:
     warnings: list[Problem] = field(default_factory=list)
 
     def nearest(self, word: str, known: Iterable[str]) -> str:
-        """Like :func:`nearest`, but return an empty string once the report is long."""
-        return nearest(word, known) if len(self.problems) + len(self.warnings) < _MAX_SUGGESTIONS else ""
+        """Like :func:`closest_match`, but return an empty string once the report is long."""
+        return (
+            closest_match(word, known) if len(self.problems) + len(self.warnings) < _MAX_SUGGESTIONS else ""
+        )
 
     def sorted(self) -> Report:
         """Return a deduplicated copy, sorted by file and line.
@@ -94,12 +96,12 @@ def build_error(problems: Sequence[Problem], *, hint: str = "") -> Configuration
 
 
 def did_you_mean(word: str, known: Iterable[str]) -> str:
-    """Return ``; did you mean 'X'?`` with the :func:`nearest` name, or an empty string."""
-    suggestion = nearest(word, known)
+    """Return ``; did you mean 'X'?`` with the :func:`closest_match` name, or an empty string."""
+    suggestion = closest_match(word, known)
     return f"; did you mean '{suggestion}'?" if suggestion else ""
 
 
-def nearest(word: str, known: Iterable[str]) -> str:
+def closest_match(word: str, known: Iterable[str]) -> str:
     """Return the closest inexact match for `word` in `known`, or an empty string."""
     from difflib import get_close_matches
     from itertools import islice

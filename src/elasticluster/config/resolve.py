@@ -26,11 +26,11 @@ from elasticluster.config.check import (
     with_environment,
 )
 from elasticluster.config.counts import Counts, KindCount
-from elasticluster.config.documented import DOCUMENTED, OPEN
+from elasticluster.config.documented import DOCUMENTED, PASSTHROUGH_PROVIDERS
 from elasticluster.config.environment import find_overridden
 from elasticluster.config.expand import Sections
 from elasticluster.config.keys import Key
-from elasticluster.config.problems import Problem, Report, did_you_mean, nearest, quote
+from elasticluster.config.problems import Problem, Report, closest_match, did_you_mean, quote
 from elasticluster.config.reader import Entry, Section
 from elasticluster.config.setup_section import SetupSection, groups_for
 from elasticluster.config.tables import (
@@ -94,7 +94,7 @@ def check_cloud(section: Section, providers: ProviderTables, report: Report) -> 
     tables = providers[name] if available else DOCUMENTED[name]
     values = {key: entry.text for key, entry in own_entries(section).items() if key != PROVIDER.name}
     if tables:
-        others = values if name in OPEN and not available else {}
+        others = values if name in PASSTHROUGH_PROVIDERS and not available else {}
         merged = with_environment(tables[0], section)
         values = {**others, **parse_section(tables[0], merged, report.problems)}
         check_values(tables[0], merged, values, report.problems)
@@ -303,7 +303,7 @@ class TemplateResolver:
         """Report an unknown key. Unless `strict` is set, only misspelled node counts are reported."""
         if match := _COUNT_TYPO_RE.fullmatch(entry.key):
             kind = match[1] or match[2]
-            kind = kind if kind in self._groups else nearest(entry.key, self._groups) or kind
+            kind = kind if kind in self._groups else closest_match(entry.key, self._groups) or kind
             message = f"unknown key; use '{kind}_nodes' to set the number of '{kind}' nodes"
             self.report.problems.append(entry.problem(message))
         elif strict and (self._groups or not entry.text.isdecimal()):  # without groups, it may be KIND=N

@@ -6,10 +6,10 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
 from elasticluster.config.check import LOGIN_NODE_KEYS, node_entries, parse_entries, with_environment
-from elasticluster.config.documented import DOCUMENTED, OPEN
+from elasticluster.config.documented import DOCUMENTED, PASSTHROUGH_PROVIDERS
 from elasticluster.config.expand import Sections
 from elasticluster.config.keys import Key
-from elasticluster.config.masking import MASK, as_written, is_secret, presentable, without
+from elasticluster.config.masking import MASK, format_config_value, is_secret, mask_secrets, redact_value
 from elasticluster.config.problems import Position
 from elasticluster.config.reader import DEFAULT, Entry, Section
 from elasticluster.config.setup_section import group_entries
@@ -98,7 +98,12 @@ def named_secrets(template: Template, sections: Sections) -> set[str]:
 
 def masked_names(parts: Iterable[Part]) -> set[str]:
     """Return the keys whose values :func:`explain` fully or partly masked."""
-    return {setting.key for part in parts for setting in part.settings if MASK in as_written(setting.value)}
+    return {
+        setting.key
+        for part in parts
+        for setting in part.settings
+        if MASK in format_config_value(setting.value)
+    }
 
 
 class _Explainer:
@@ -121,7 +126,9 @@ class _Explainer:
     def explain_cloud(self, keys: Collection[Key]) -> Part:
         """Return the ``[cloud/NAME]`` settings, treating keys passed through to a driver as secret."""
         cloud, known = self._template.cloud, [PROVIDER, *keys]
-        others = _passthrough_keys(self.cloud.entries, known, cloud.args, secret=cloud.type in OPEN)
+        others = _passthrough_keys(
+            self.cloud.entries, known, cloud.args, secret=cloud.type in PASSTHROUGH_PROVIDERS
+        )
         return self.explain_section(self.cloud, [*known, *others])
 
     def explain_setup(self, keys: Collection[Key]) -> Part:
@@ -176,7 +183,7 @@ class _Explainer:
             origin = Origin(environment=(variable,))
             return Setting(key=key.name, value=value, origin=origin, secret=secret or is_secret(variable))
         if not secret:
-            value = _map_strings(value, lambda text: without(text, self._sections.secrets_in(entry)))
+            value = _map_strings(value, lambda text: mask_secrets(text, self._sections.secrets_in(entry)))
         origin = Origin(
             at=entry.at,
             section="" if entry.section == part else entry.section,
@@ -201,14 +208,14 @@ def _passthrough_keys(
 def _mask_parts(parts: Collection[Part], secrets: Collection[str]) -> Iterator[Part]:
     """Mask the secrets in `parts`, including secrets embedded in other values."""
     settings = [setting for part in parts for setting in part.settings]
-    all_secrets = {*secrets, *(as_written(setting.value) for setting in settings if setting.secret)}
+    all_secrets = {*secrets, *(format_config_value(setting.value) for setting in settings if setting.secret)}
     for part in parts:
         yield replace(part, settings=tuple(_mask_setting(setting, all_secrets) for setting in part.settings))
 
 
 def _mask_setting(setting: Setting, secrets: Collection[str]) -> Setting:
     def mask_string(text: str) -> str:
-        return presentable(setting.key, text, secrets)
+        return redact_value(setting.key, text, secrets)
 
     return replace(setting, value=MASK if setting.secret else _map_strings(setting.value, mask_string))
 

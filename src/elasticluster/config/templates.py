@@ -12,7 +12,14 @@ from typing import TYPE_CHECKING, Self
 from elasticluster.config.check import parse_section, report_unknown_entries
 from elasticluster.config.counts import Counts
 from elasticluster.config.expand import Sections
-from elasticluster.config.problems import Problem, Report, build_error, did_you_mean, nearest, sort_problems
+from elasticluster.config.problems import (
+    Problem,
+    Report,
+    build_error,
+    closest_match,
+    did_you_mean,
+    sort_problems,
+)
 from elasticluster.config.reader import DEFAULT, Document, Section, config_files, read_files
 from elasticluster.config.resolve import (
     TemplateResolver,
@@ -248,7 +255,7 @@ class Configuration:
         typos = tuple(
             problem
             for name in bare_names
-            if nearest(name, _SINGLETONS)
+            if closest_match(name, _SINGLETONS)
             for problem in self._check_section_name(name)
         )
         section = self._sections.get("storage")

@@ -16,7 +16,7 @@ from typing import Any
 from elasticluster.config.keys import Key
 from elasticluster.config.problems import did_you_mean, quote
 from elasticluster.config.reader import Entry
-from elasticluster.literals import NUMBER_RE, TRUTH, WHOLE_RE
+from elasticluster.literals import BOOLEANS, INTEGER_RE, NUMBER_RE
 
 _DATABASES = ("sqlite", "postgres", "postgresql")
 _URL_RE = re.compile(r"(?P<scheme>[a-z][a-z0-9]+)(?:\+\w+)?:(?P<slashes>//)?", re.IGNORECASE)
@@ -37,7 +37,7 @@ def convert(key: Key, entry: Entry) -> Any:
 
 
 def parse_int(text: str) -> int:
-    if not WHOLE_RE.fullmatch(text):
+    if not INTEGER_RE.fullmatch(text):
         raise ValueError(f"expected an integer, not {quote(text)}")
     return int(text)
 
@@ -86,9 +86,9 @@ def _parse_storage_path(text: str, base: Path) -> str:
 
 
 def parse_bool(text: str) -> bool:
-    if text.lower() not in TRUTH:
+    if text.lower() not in BOOLEANS:
         raise ValueError(f"expected yes or no, not {quote(text)}")
-    return TRUTH[text.lower()]
+    return BOOLEANS[text.lower()]
 
 
 def _parse_float(text: str) -> float:

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from elasticluster.engine.configure import StartOptions, make_setup_job
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Phase
 from elasticluster.engine.images import (
     ImageInspector,
@@ -141,7 +141,7 @@ def list_baked(cluster: ClusterRecord, context: Context, specs: Mapping[str, Nod
     )
 
 
-def made_for(provider: CloudProvider, owner: str, template: str) -> list[PreparedImage]:
+def list_template_images(provider: CloudProvider, owner: str, template: str) -> list[PreparedImage]:
     wanted = (owner, template)
     images = [item for item in list_all_images(provider) if (item.tags.owner, item.tags.template) == wanted]
     return sorted(images, key=lambda image: (image.tags.kind, image.tags.created))
@@ -149,7 +149,7 @@ def made_for(provider: CloudProvider, owner: str, template: str) -> list[Prepare
 
 def delete_images(provider: CloudProvider, owner: str, template: str) -> dict[str, str]:
     """Delete an owner's images for a template. Map each image ID to its error, empty on success."""
-    ids = [image.id for image in made_for(provider, owner, template)]
+    ids = [image.id for image in list_template_images(provider, owner, template)]
     errors = provider.remove_images(ids) if ids else {}
     return {image: str(errors.get(image, "")) for image in ids}
 
@@ -278,7 +278,7 @@ def _capture(operation: Operation, keys: Mapping[str, str]) -> dict[str, str]:
         ImageRequest(
             instance_id=instance,
             key=keys[node.kind],
-            tags=replace(tags_of(operation.cluster), kind=node.kind),
+            tags=replace(build_cluster_tags(operation.cluster), kind=node.kind),
         )
         for instance, node in nodes.items()
     ]
@@ -303,7 +303,9 @@ def _destroy(operation: Operation) -> None:
 
 def _remove_outdated(operation: Operation, current: Collection[str], failed: Collection[str]) -> None:
     """Delete the template's outdated images, except for node kinds whose bake failed."""
-    images = made_for(operation.context.provider, operation.cluster.owner, operation.cluster.template)
+    images = list_template_images(
+        operation.context.provider, operation.cluster.owner, operation.cluster.template
+    )
     outdated = [image.id for image in images if image.id not in current and image.tags.kind not in failed]
     errors = operation.context.provider.remove_images(outdated) if outdated else {}
     for image in outdated:

@@ -9,7 +9,7 @@ from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Phase
 from elasticluster.engine.host_keys import HostKeys
 from elasticluster.engine.operation import Operation, update_from_instance
-from elasticluster.engine.reach import gateway, targets_of
+from elasticluster.engine.reach import build_ssh_targets, gateway
 from elasticluster.engine.retry import RetryPolicy
 from elasticluster.engine.wait import wait_until
 from elasticluster.model import (
@@ -249,7 +249,7 @@ class _ConnectionAttempts:
     def _probe(self, names: Collection[str]) -> None:
         operation = self._operation
         nodes = [operation.node(name) for name in names if self._host_keys.can_probe(name)]
-        results = operation.context.prober.probe(targets_of(operation.cluster, nodes, self._key))
+        results = operation.context.prober.probe(build_ssh_targets(operation.cluster, nodes, self._key))
         self._failures |= {name: result.failure for name, result in results.items() if result.failure}
         presented = {name: result.host_keys for name, result in results.items() if not result.failure}
         self._mark_reachable(self._host_keys.accept_host_keys(presented, self._failures))

@@ -59,7 +59,7 @@ def _get_worker_count(requests: list[InstanceRequest]) -> int:
     return limit if all(len(request.names) == 1 for request in requests) else 1
 
 
-def tags_of(cluster: ClusterRecord) -> Tags:
+def build_cluster_tags(cluster: ClusterRecord) -> Tags:
     """Return the tags applied to all of a cluster's resources."""
     return Tags(
         uuid=cluster.uuid,
@@ -76,7 +76,7 @@ def _build_request(cluster: ClusterRecord, batch: Batch, key: KeyPair, max_paral
         token=token,
         spec=batch.spec,
         names=batch.names,
-        tags=replace(tags_of(cluster), kind=batch.spec.kind, batch=token),
+        tags=replace(build_cluster_tags(cluster), kind=batch.spec.kind, batch=token),
         key=key,
         max_parallel=max_parallel,
     )

@@ -31,7 +31,7 @@ def file_errors(verb: str, path: Path) -> Iterator[None]:
         raise StateError(f"Cannot {verb} {path}: {reason}.", hint=_HINTS.get(exc.errno or 0, "")) from exc
 
 
-def without_editing(data: bytes) -> bytes:
+def normalize_text(data: bytes) -> bytes:
     """Convert text to UTF-8 with LF line endings, dropping any BOM and the whitespace around each line."""
     if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         data = data.decode("utf-16", "replace").encode()

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from importlib.resources import files
 
 from elasticluster.engine.operation import Operation
-from elasticluster.engine.reach import target_of
+from elasticluster.engine.reach import build_ssh_target
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import NodeRecord, Volume
 
@@ -81,6 +81,6 @@ class VolumeServer:
     def _run(self, *command: str, timeout: float = _COMMAND_TIMEOUT) -> str:
         """Run a command as root and return its output."""
         cluster, context = self.operation.cluster, self.operation.context
-        target = target_of(cluster, self.node, context.store.key_pair(cluster))
+        target = build_ssh_target(cluster, self.node, context.store.key_pair(cluster))
         sudo = [] if self.node.spec.image_user == "root" else ["sudo"]
         return context.prober.output(target, shlex.join([*sudo, *command]), timeout)

@@ -9,7 +9,7 @@ from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import find_instance_ids
-from elasticluster.engine.reach import targets_of
+from elasticluster.engine.reach import build_ssh_targets
 from elasticluster.engine.status import was_set_up
 from elasticluster.exceptions import KeypairError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
@@ -79,7 +79,7 @@ def _find_reachable(
     if not nodes:
         return []
     try:
-        results = context.prober.probe(targets_of(cluster, nodes, context.store.key_pair(cluster)))
+        results = context.prober.probe(build_ssh_targets(cluster, nodes, context.store.key_pair(cluster)))
     except KeypairError:  # reported by whatever needs to log in next
         return []
     return [

@@ -9,7 +9,7 @@ from elasticluster.engine.filesystems import FORMATTED
 from elasticluster.engine.live import may_have_services
 from elasticluster.engine.operation import Context
 from elasticluster.engine.systems import HOME, StoredData
-from elasticluster.engine.volumes import volumes_of
+from elasticluster.engine.volumes import get_volume_specs
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, PreparedImage, Volume
 
@@ -99,7 +99,7 @@ def read_stop_impact(cluster: ClusterRecord, context: Context) -> StopImpact:
 
 def _has_home_volume(cluster: ClusterRecord, context: Context) -> bool:
     """Return whether ``/home`` is on a volume. A cloud volume counts only once it is formatted."""
-    name = next((spec.name for spec in volumes_of(cluster) if spec.mount == HOME), None)
+    name = next((spec.name for spec in get_volume_specs(cluster) if spec.mount == HOME), None)
     if name is None or context.provider.shares_kernel:
         return name is not None
     return may_have_services(cluster) and any(
@@ -108,7 +108,7 @@ def _has_home_volume(cluster: ClusterRecord, context: Context) -> bool:
 
 
 def _list_volumes(cluster: ClusterRecord, context: Context) -> list[Volume]:
-    names = {spec.name for spec in volumes_of(cluster)}
+    names = {spec.name for spec in get_volume_specs(cluster)}
     if not names:
         return []
     instances = {node.instance_id for node in cluster.nodes}

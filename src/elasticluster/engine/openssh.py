@@ -46,12 +46,12 @@ def settings(
     result = {
         "HostKeyAlias": target.name,
         "StrictHostKeyChecking": "yes",
-        "UserKnownHostsFile": quoted(known_hosts),
+        "UserKnownHostsFile": quote_path(known_hosts),
         "GlobalKnownHostsFile": "/dev/null",
         "SendEnv": "LANG LC_*",  # forward the locale, as most default configurations do
     }
     if target.key_path:
-        result |= {"IdentityFile": quoted(target.key_path), "IdentitiesOnly": "yes"}
+        result |= {"IdentityFile": quote_path(target.key_path), "IdentitiesOnly": "yes"}
     if target.proxy_command:
         result["ProxyCommand"] = translate_for_openssh(target)
     elif target.via:
@@ -90,10 +90,10 @@ def _build_proxy_command(gateway: SshTarget, known_hosts: str, extra_settings: M
     """
     arguments = shlex.join(connection_options(gateway, known_hosts, extra_settings))
     host = shlex.quote(destination(gateway))
-    return f"ssh {tokens_doubled(arguments)} -W '[%h]:%p' {tokens_doubled(host)}"
+    return f"ssh {escape_tokens(arguments)} -W '[%h]:%p' {escape_tokens(host)}"
 
 
-def quoted(path: str) -> str:
+def quote_path(path: str) -> str:
     """Quote a path for use in an OpenSSH setting, escaping ``%`` as ``%%``.
 
     Do not pass the result to ``-i``, which checks that the file exists before unescaping the path.
@@ -107,9 +107,9 @@ def quoted(path: str) -> str:
             hint="Rename the file or directory, or choose another directory with `--storage`.",
         )
     escaped = path.replace("\\", "\\\\").replace('"', '\\"')
-    return f'"{tokens_doubled(escaped)}"'
+    return f'"{escape_tokens(escaped)}"'
 
 
-def tokens_doubled(path: str) -> str:
+def escape_tokens(path: str) -> str:
     """Escape ``%`` so that OpenSSH does not expand it as a token."""
     return path.replace("%", "%%")

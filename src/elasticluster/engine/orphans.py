@@ -63,10 +63,10 @@ def find(provider: CloudProvider) -> list[Orphan]:
     Raises:
         CloudProviderError: the cloud query failed.
     """
-    return grouped(provider.list_instances(), provider.list_resources())
+    return group_by_cluster(provider.list_instances(), provider.list_resources())
 
 
-def grouped(instances: Iterable[Instance], resources: Iterable[Resource]) -> list[Orphan]:
+def group_by_cluster(instances: Iterable[Instance], resources: Iterable[Resource]) -> list[Orphan]:
     alive: dict[str, list[Instance]] = defaultdict(list)
     shared: dict[str, list[Resource]] = defaultdict(list)
     for instance in instances:

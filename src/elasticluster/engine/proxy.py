@@ -14,12 +14,12 @@ from elasticluster.model import SshTarget
 _TOKEN_RE = re.compile(r"%([hprni%])?")
 
 
-def filled_in(target: SshTarget) -> str:
+def expand_proxy_command(target: SshTarget) -> str:
     """Return a target's proxy command with all tokens expanded, ready for a shell.
 
     >>> target = SshTarget(name="a", host="10.0.0.7", port=22, user="me", key_path="",
     ...                    proxy_command="ssh -W %h:%p %r@gate; echo %n 100%% at $(date +%s)")
-    >>> filled_in(target)
+    >>> expand_proxy_command(target)
     'ssh -W 10.0.0.7:22 me@gate; echo a 100% at $(date +%s)'
     """
     values = {

@@ -47,7 +47,7 @@ def gateway(cluster: ClusterRecord) -> NodeRecord | None:
     return next(in_use, public[0] if public else None)
 
 
-def targets_of(cluster: ClusterRecord, nodes: Iterable[NodeRecord], key: KeyPair) -> list[SshTarget]:
+def build_ssh_targets(cluster: ClusterRecord, nodes: Iterable[NodeRecord], key: KeyPair) -> list[SshTarget]:
     nodes = list(nodes)
     gateway_node = None if all(node.public_ip for node in nodes) else gateway(cluster)
     via = _direct_target(cluster, gateway_node, key) if gateway_node else None
@@ -56,8 +56,8 @@ def targets_of(cluster: ClusterRecord, nodes: Iterable[NodeRecord], key: KeyPair
     ]
 
 
-def target_of(cluster: ClusterRecord, node: NodeRecord, key: KeyPair) -> SshTarget:
-    return targets_of(cluster, [node], key)[0]
+def build_ssh_target(cluster: ClusterRecord, node: NodeRecord, key: KeyPair) -> SshTarget:
+    return build_ssh_targets(cluster, [node], key)[0]
 
 
 def _direct_target(cluster: ClusterRecord, node: NodeRecord, key: KeyPair) -> SshTarget:

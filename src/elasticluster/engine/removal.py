@@ -80,7 +80,7 @@ def plan_removal(
         return RemovalPlan()
     held = _find_held_data(cluster, context, names, options)
     if options.configure and not (held and options.discard_data):
-        refuse_essential(cluster, context, names, _DISCARD_HINT if held else "")
+        reject_essential_removal(cluster, context, names, _DISCARD_HINT if held else "")
     if not may_have_services(cluster):
         return RemovalPlan()
     live = read_live_state(cluster, context)
@@ -153,7 +153,7 @@ def find_busy_nodes(cluster: ClusterRecord, context: Context) -> Mapping[str, st
         raise
 
 
-def refuse_essential(
+def reject_essential_removal(
     cluster: ClusterRecord, context: Context, names: Collection[str], hint: str = ""
 ) -> None:
     """Reject a removal that would make a valid cluster invalid for its setup provider."""

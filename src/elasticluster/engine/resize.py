@@ -22,7 +22,7 @@ from elasticluster.engine.removal import (
     format_names,
     plan_removal,
 )
-from elasticluster.engine.rollback import begun, rollback_instances
+from elasticluster.engine.rollback import rollback_instances, was_requested
 from elasticluster.engine.start import bring_up_nodes, refresh_addresses
 from elasticluster.engine.stop import delete_nodes
 from elasticluster.engine.volumes import flush_volumes
@@ -35,7 +35,7 @@ from elasticluster.exceptions import (
 )
 from elasticluster.model import SET_UP, ClusterRecord, NodeRecord, NodeState, Report, Verdict
 
-__all__ = ["ShrinkOptions", "add_nodes", "choose_nodes", "refuse_paused", "remove_nodes"]
+__all__ = ["ShrinkOptions", "add_nodes", "choose_nodes", "reject_paused", "remove_nodes"]
 
 
 def add_nodes(
@@ -49,7 +49,7 @@ def add_nodes(
         ClusterError: the cluster is paused.
         ElastiClusterError: the operation could not start; the new nodes are not stored.
     """
-    refuse_paused(cluster)
+    reject_paused(cluster)
     operation = Operation.begin(cluster, context, names)
     configured = _is_fully_configured(cluster.without(names))
     recovered = _find_recovered(cluster, context)
@@ -140,7 +140,7 @@ def choose_nodes(
     return chosen
 
 
-def refuse_paused(cluster: ClusterRecord) -> None:
+def reject_paused(cluster: ClusterRecord) -> None:
     paused = [node.name for node in cluster.nodes if node.state is NodeState.PAUSED]
     if paused:
         raise ClusterError(
@@ -203,7 +203,7 @@ def _undo_growth(
     report = rollback_instances(operation, report)
     lost = any(node.usable and not operation.node(node.name).usable for node in before.nodes)
     operation.cluster = replace(operation.cluster, ready=before.ready and not lost)
-    operation.remove([name for name in names if not begun(operation.node(name))])
+    operation.remove([name for name in names if not was_requested(operation.node(name))])
     return replace(report, cluster=operation.cluster)
 
 

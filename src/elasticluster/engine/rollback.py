@@ -38,7 +38,9 @@ def rollback_instances(operation: Operation, report: Report | None = None) -> Re
             f"Keeping new nodes that may already hold jobs or data: {names}. "
             "`remove-node` drains and destroys them."
         )
-    nodes = [node for node in operation.cluster.nodes if begun(node) and node.name in operation.requested]
+    nodes = [
+        node for node in operation.cluster.nodes if was_requested(node) and node.name in operation.requested
+    ]
     return _record_rollback(
         operation, report, _destroy_and_warn(operation, lambda: _destroy_instances(operation, nodes))
     )
@@ -58,7 +60,7 @@ def _find_nodes_in_use(operation: Operation) -> set[str]:
     return operation.requested & reached & (holders | busy)
 
 
-def begun(node: NodeRecord) -> bool:
+def was_requested(node: NodeRecord) -> bool:
     """Return whether an instance was ever requested for the node."""
     return bool(node.batch or node.instance_id)
 

@@ -24,7 +24,7 @@ from elasticluster.engine.images import check_images, get_image_bases
 from elasticluster.engine.operation import Context, Operation, update_from_instance
 from elasticluster.engine.plan import Batch, StartPlan, plan_start
 from elasticluster.engine.preflight import run_preflight
-from elasticluster.engine.rollback import begun, delete_record, rollback
+from elasticluster.engine.rollback import delete_record, rollback, was_requested
 from elasticluster.engine.stop import finish_removal, warn_about_untracked_instances
 from elasticluster.engine.volumes import check_volumes
 from elasticluster.exceptions import CloudProviderError, ElastiClusterError
@@ -55,7 +55,7 @@ def start_cluster(cluster: ClusterRecord, context: Context, options: StartOption
         bring_up_nodes(operation, options.max_parallel, specs=options.specs)
         report = configure(operation, options)
     except ElastiClusterError:
-        has_instances = any(begun(node) for node in operation.cluster.nodes)
+        has_instances = any(was_requested(node) for node in operation.cluster.nodes)
         if has_instances and operation.accepted and options.stop_on_failure:
             rollback(operation)
         elif operation.fresh and not has_instances:

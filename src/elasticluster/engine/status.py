@@ -9,7 +9,7 @@ from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.connect import instance_state_failure, missing_instance_failure
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
-from elasticluster.engine.reach import target_of, targets_of
+from elasticluster.engine.reach import build_ssh_target, build_ssh_targets
 from elasticluster.engine.systems import BATCH, UP, SystemStatus, Worker
 from elasticluster.exceptions import CloudProviderError, KeypairError, ReadinessError
 from elasticluster.model import (
@@ -157,7 +157,7 @@ def _probe(
     except KeypairError as error:
         failure = Failure(layer=Layer.LOGIN, message=error.message)
         return {node.name: ProbeResult(failure=failure) for node in nodes}
-    return context.prober.probe(targets_of(cluster, nodes, key))
+    return context.prober.probe(build_ssh_targets(cluster, nodes, key))
 
 
 def _query_systems(
@@ -172,7 +172,7 @@ def _query_systems(
             raise ReadinessError(f"node {name} is paused")
         if node is None or result is None or result.failure:
             raise ReadinessError(f"cannot log in to node {name}")
-        target = target_of(cluster, node, context.store.key_pair(cluster))
+        target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
         return context.prober.output(target, command, QUERY_TIMEOUT)
 
     return tuple(context.setup.status(cluster, ask))

@@ -77,7 +77,7 @@ def call(verb: str) -> Iterator[None]:
         recorder.record_call(verb, start, failed=failed)
 
 
-def heard(listener: Listener) -> Listener:
+def wrap_listener(listener: Listener) -> Listener:
     """Return a listener that also writes events to the current recording, if there is one."""
     recorder = _current_recorder.get()
     if recorder is None:

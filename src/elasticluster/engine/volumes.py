@@ -40,7 +40,7 @@ VOLUME_ZONE = "volume_zone"
 """Key in a requested node's ``extra``: the zone of the cluster's volumes."""
 
 
-def volumes_of(cluster: ClusterRecord) -> list[VolumeSpec]:
+def get_volume_specs(cluster: ClusterRecord) -> list[VolumeSpec]:
     return [VolumeSpec.parse(str(text)) for text in cluster.extra.get(VOLUMES) or ()]
 
 
@@ -60,7 +60,7 @@ def merge_volumes(
     Returns:
         the volumes to store, and a message for each edit that was not applied.
     """
-    stored = volumes_of(cluster)
+    stored = get_volume_specs(cluster)
     instances = {node.instance_id for node in cluster.nodes if node.instance_id}
     if stored == [*wanted] or not instances:
         return [*wanted], []
@@ -104,7 +104,7 @@ def check_volumes(
         ClusterError: the volumes are in several zones.
         CloudProviderError: the cloud cannot create or attach a volume.
     """
-    specs = volumes_of(cluster)
+    specs = get_volume_specs(cluster)
     if not specs or not cluster.nodes:
         return [*requests]
     if not context.provider.keeps_volumes:
@@ -130,7 +130,7 @@ def attach_volumes(operation: Operation, server: str) -> dict[str, str]:
         server: the node that serves ``/home``; if empty, the first node.
     """
     cluster, provider = operation.cluster, operation.context.provider
-    node, specs = _find_server(cluster, server), volumes_of(cluster)
+    node, specs = _find_server(cluster, server), get_volume_specs(cluster)
     if not (specs and node and node.usable):
         return {}
     host = VolumeServer(operation, node)
@@ -160,7 +160,12 @@ def attach_volumes(operation: Operation, server: str) -> dict[str, str]:
 def flush_volumes(operation: Operation, server: str) -> None:
     """Flush the serving node's write cache, even if its last setup failed."""
     node = _find_server(operation.cluster, server)
-    if node and node.host_keys and (node.public_ip or node.private_ip) and volumes_of(operation.cluster):
+    if (
+        node
+        and node.host_keys
+        and (node.public_ip or node.private_ip)
+        and get_volume_specs(operation.cluster)
+    ):
         VolumeServer(operation, node).sync()
 
 

@@ -23,7 +23,7 @@ def format_missing_provider(name: str, cloud: str) -> str:
     )
 
 
-def loader(package: str, module: str, *names: str) -> Callable[[str], Any]:
+def create_lazy_getattr(package: str, module: str, *names: str) -> Callable[[str], Any]:
     """Return a package-level ``__getattr__`` that imports `names` from a submodule on first use."""
 
     def load(name: str) -> Any:
@@ -34,4 +34,4 @@ def loader(package: str, module: str, *names: str) -> Callable[[str], Any]:
     return load
 
 
-__getattr__ = loader(__name__, "base", *__all__)
+__getattr__ = create_lazy_getattr(__name__, "base", *__all__)

@@ -157,7 +157,7 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         from elasticluster.setup import secrets
 
         required = {name for system in self._settings.systems for name in system.secrets}
-        return secrets.make(required.union(secrets.ALWAYS) - cluster.secrets.keys())
+        return secrets.make(required.union(secrets.REQUIRED_SECRETS) - cluster.secrets.keys())
 
     def home_server(self, job: SetupJob) -> str:
         from elasticluster.setup.home import find_home_server
@@ -171,9 +171,9 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         return jobs_by_node(self._settings, job)
 
     def status(self, cluster: ClusterRecord, ask: Ask) -> Sequence[SystemStatus]:
-        from elasticluster.setup.status import ask_systems
+        from elasticluster.setup.status import query_statuses
 
-        return ask_systems(self._settings, cluster, ask)
+        return query_statuses(self._settings, cluster, ask)
 
     def pages(self, cluster: ClusterRecord) -> Sequence[Page]:
         from elasticluster.setup.inventory import group_members
@@ -224,9 +224,9 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         return install_packages(self._settings, job, tell)
 
     def setup(self, job: SetupJob, tell: Listener) -> SetupResult:
-        from elasticluster.setup.check import without_effect
+        from elasticluster.setup.check import iter_variable_warnings
         from elasticluster.setup.runner import configure_nodes
 
-        for text in without_effect(self._settings):
+        for text in iter_variable_warnings(self._settings):
             tell(Warned(text))
         return configure_nodes(self._settings, job, tell)

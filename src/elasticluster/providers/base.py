@@ -10,9 +10,9 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Self, TypeVar
 
-from elasticluster.config.masking import presentable, secret_texts, without
+from elasticluster.config.masking import collect_secrets, mask_secrets, redact_value
 from elasticluster.engine import trace
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.pool import default_workers, run_all
 from elasticluster.engine.ports import CloudProvider, Created
 from elasticluster.exceptions import (
@@ -142,7 +142,9 @@ class AbstractCloudProvider(InitArgumentsMixin, CloudProvider, ABC):
         """Start tracking the instances in a cluster record."""
         for node in cluster.nodes:
             if node.instance_id:
-                tags = replace(tags_of(cluster), kind=node.kind, batch=node.batch or "", node=node.name)
+                tags = replace(
+                    build_cluster_tags(cluster), kind=node.kind, batch=node.batch or "", node=node.name
+                )
                 self._known.setdefault(node.instance_id, tags)
                 if node.state is NodeState.PAUSED:
                     self._paused.add(node.instance_id)
@@ -164,13 +166,13 @@ class AbstractCloudProvider(InitArgumentsMixin, CloudProvider, ABC):
         """
         ids = [instance_id for instance_id, tags in list(self._known.items()) if cluster in {None, tags.uuid}]
         results = attempt_all(self._poll_instance, ids, default_workers())
-        for error in errors_of(results).values():
+        for error in collect_errors(results).values():
             raise error
         return [result for result in results.values() if isinstance(result, Instance)]
 
     def stop_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
         """Terminate instances, ignoring any that no longer exist; return errors by instance ID."""
-        return errors_of(attempt_all(self._stop, ids, default_workers()))
+        return collect_errors(attempt_all(self._stop, ids, default_workers()))
 
     def pause_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
         """Call ``pause_instance`` for each ID; report an error for each if it is not implemented."""
@@ -213,7 +215,7 @@ class AbstractCloudProvider(InitArgumentsMixin, CloudProvider, ABC):
         except CloudProviderError:
             raise
         except Exception as exc:
-            raise InstanceError(f"{method_name} failed: {told(exc, self)}") from exc
+            raise InstanceError(f"{method_name} failed: {format_redacted_error(exc, self)}") from exc
 
     def _start(self, request: InstanceRequest, name: str) -> Instance:
         spec = request.spec
@@ -270,7 +272,7 @@ class AbstractCloudProvider(InitArgumentsMixin, CloudProvider, ABC):
             with self._wrap_errors(method_name):
                 method(instance_id)
 
-        return errors_of(attempt_all(call, ids, default_workers()))
+        return collect_errors(attempt_all(call, ids, default_workers()))
 
     def _poll_instance(self, instance_id: str) -> Instance | None:
         """Return an instance's current state, or None if it does not exist."""
@@ -347,21 +349,23 @@ def attempt_all(
 
 def run_all_or_raise(work: Callable[[str], object], items: Sequence[str], workers: int) -> None:
     """Run `work` on all items, then raise the first error, if any."""
-    for error in errors_of(attempt_all(work, items, workers)).values():
+    for error in collect_errors(attempt_all(work, items, workers)).values():
         raise error
 
 
-def errors_of(outcomes: Mapping[str, object]) -> dict[str, CloudProviderError]:
+def collect_errors(outcomes: Mapping[str, object]) -> dict[str, CloudProviderError]:
     return {item: outcome for item, outcome in outcomes.items() if isinstance(outcome, CloudProviderError)}
 
 
 def collect_created(outcomes: Mapping[str, Instance | CloudProviderError]) -> Created:
     """Split per-node launch outcomes into instances and failures."""
     instances = tuple(outcome for outcome in outcomes.values() if isinstance(outcome, Instance))
-    return Created(instances=instances, failures=errors_of(outcomes))
+    return Created(instances=instances, failures=collect_errors(outcomes))
 
 
-def told(error: BaseException, provider: object, arguments: Mapping[str, Any] | None = None) -> str:
+def format_redacted_error(
+    error: BaseException, provider: object, arguments: Mapping[str, Any] | None = None
+) -> str:
     """Format an exception from a provider as ``Type: message``, with secrets redacted.
 
     Args:
@@ -371,8 +375,8 @@ def told(error: BaseException, provider: object, arguments: Mapping[str, Any] | 
     module = inspect.getmodule(provider if isinstance(provider, type) else type(provider))
     values = getattr(provider, "init_arguments", {}) if arguments is None else arguments
     keys = (*getattr(module, "CLOUD_KEYS", ()), *getattr(module, "SETUP_KEYS", ()))
-    secrets = secret_texts(values, names=[key.name for key in keys if key.secret])
-    return presentable("", without(f"{type(error).__name__}: {error}", secrets))
+    secrets = collect_secrets(values, names=[key.name for key in keys if key.secret])
+    return redact_value("", mask_secrets(f"{type(error).__name__}: {error}", secrets))
 
 
 def filter_arguments(function: Callable[..., object], arguments: Mapping[str, Any]) -> dict[str, Any]:

@@ -11,7 +11,7 @@ from typing import Any
 
 from elasticluster.config import environment
 from elasticluster.config.keys import Key
-from elasticluster.config.masking import presentable
+from elasticluster.config.masking import redact_value
 from elasticluster.exceptions import CredentialsError
 from elasticluster.model import ComponentRef
 
@@ -25,7 +25,7 @@ def build_stored_arguments(arguments: Mapping[str, Any], keys: Collection[Key]) 
     """
     secrets = {key.name for key in keys if key.secret}
     explicit = {name: value for name, value in arguments.items() if name not in secrets or value is not None}
-    from_env = environment.supplied(keys, arguments)
+    from_env = environment.read_fallbacks(keys, arguments)
     endpoint = {key.name: from_env[key.name] for key in keys if key.place and key.name in from_env}
     return {**explicit, **endpoint, **dict.fromkeys(secrets & from_env.keys())}
 
@@ -43,7 +43,7 @@ def restore_secrets(ref: ComponentRef, keys: Collection[Key]) -> ComponentRef:
     stored = {name: value for name, value in ref.args.items() if value is not None}
     if ref.section:
         stored = {name: value for name, value in stored.items() if name not in credential_keys}
-    from_env = environment.supplied(keys, {} if ref.section else stored)
+    from_env = environment.read_fallbacks(keys, {} if ref.section else stored)
     same_endpoint = all(from_env.get(key.name) == (stored.get(key.name) or None) for key in keys if key.place)
     if not any(key.name in from_env for key in keys if key.secret) or not (same_endpoint or not ref.section):
         raise _build_missing_secret_error(ref, missing[0], keys)
@@ -62,7 +62,7 @@ def _build_missing_secret_error(ref: ComponentRef, secret: Key, keys: Iterable[K
         )
     endpoint_keys = [key for key in keys if key.place and ref.args.get(key.name)]
     endpoint = ", ".join(
-        f"{key.name}={presentable(key.name, str(ref.args[key.name]))}" for key in endpoint_keys
+        f"{key.name}={redact_value(key.name, str(ref.args[key.name]))}" for key in endpoint_keys
     )
     requirement = f" (which must match the cluster's endpoint: {endpoint})" if endpoint else ""
     problem, alternative = "is not set in that section", ""

@@ -17,8 +17,13 @@ from elasticluster.exceptions import ConfigurationError, ElastiClusterError
 from elasticluster.model import ComponentRef
 from elasticluster.naming import CLOUD_GROUP, SETUP_GROUP
 from elasticluster.packages import offered
-from elasticluster.providers.base import AbstractCloudProvider, AbstractSetupProvider, filter_arguments, told
-from elasticluster.providers.common.lookup import suggestion
+from elasticluster.providers.base import (
+    AbstractCloudProvider,
+    AbstractSetupProvider,
+    filter_arguments,
+    format_redacted_error,
+)
+from elasticluster.providers.common.lookup import suggest_names
 from elasticluster.providers.recorded import build_stored_arguments, restore_secrets
 
 log = logging.getLogger("elasticluster")
@@ -59,7 +64,7 @@ class _Registry(NamedTuple):
         if not path:
             raise ConfigurationError(
                 f"Unknown {self.label} '{name}'.",
-                hint=f"{suggestion(name, self.names(), f'{self.label}s')} Specify a custom class as "
+                hint=f"{suggest_names(name, self.names(), f'{self.label}s')} Specify a custom class as "
                 "'package.module:Class'.",
             )
         subject = f"The {self.label} '{name}'"
@@ -104,7 +109,7 @@ def make_cloud_provider(ref: ComponentRef) -> AbstractCloudProvider:
         problem = key.check(resolved.args.get(key.name), resolved.args) if key.check else ""
         if problem:
             raise ConfigurationError(f"Cannot initialize cloud provider '{ref.type}': {key.name}: {problem}.")
-    with environment.closed():
+    with environment.hide_variables():
         provider: AbstractCloudProvider = _instantiate("cloud provider", resolved, provider_class)
     return provider
 
@@ -138,7 +143,7 @@ def setup_keys(name: str) -> tuple[Key, ...] | None:
     return None if keys is None else tuple(keys)
 
 
-def ref_of(provider: object) -> ComponentRef:
+def build_provider_ref(provider: object) -> ComponentRef:
     """Return a reference from which a provider can be recreated.
 
     It includes endpoint settings from the environment, so that later changes there have no effect.
@@ -156,7 +161,7 @@ def ref_of(provider: object) -> ComponentRef:
     )
 
 
-def check_lasting(provider: object) -> None:
+def check_storable(provider: object) -> None:
     """Check that another process can recreate a provider; warn if it is defined in ``__main__``."""
     cls = type(provider)
     name = f"{cls.__module__}:{cls.__qualname__}"
@@ -212,5 +217,5 @@ def _instantiate(label: str, ref: ComponentRef, provider_class: type[Any]) -> An
     except ElastiClusterError:
         raise
     except Exception as exc:  # a third party's code may raise anything
-        problem = told(exc, provider_class, ref.args)
+        problem = format_redacted_error(exc, provider_class, ref.args)
         raise ConfigurationError(f"Cannot initialize {label} '{ref.type}': {problem}") from exc

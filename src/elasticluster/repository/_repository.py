@@ -179,7 +179,7 @@ class MemRepository(_StoreRepository):
         from elasticluster.state.memory import MemoryStore
 
         super().__init__(MemoryStore())
-        weakref.finalize(self, warn_of_machines, self.store)
+        weakref.finalize(self, warn_about_running_instances, self.store)
 
     @property
     def place(self) -> str:
@@ -322,7 +322,7 @@ class _RepositoryAdapter(ClusterFiles):
         return nullcontext()
 
 
-def warn_of_machines(store: ClusterStore) -> None:
+def warn_about_running_instances(store: ClusterStore) -> None:
     """Warn about clusters that still have instances when an in-memory store is discarded."""
     for name in store.names():
         count = sum(node.instance_id is not None for node in store.load(name).nodes)

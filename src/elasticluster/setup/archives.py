@@ -12,7 +12,7 @@ from elasticluster.model import Json
 _CHECKSUM_RE = re.compile("sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128}", re.IGNORECASE)
 
 
-def archive_problem(archive: str) -> str:
+def check_archive(archive: str) -> str:
     """Return an error message unless the archive is unset, a URL or an existing file."""
     if not archive or re.match("https?://", archive):
         return ""
@@ -22,17 +22,17 @@ def archive_problem(archive: str) -> str:
     return "" if Path(archive).is_file() else f"file '{archive}' not found"
 
 
-def checksum_problem(checksum: str) -> str:
+def check_checksum(checksum: str) -> str:
     """Return an error message if the checksum is set but malformed."""
     if not checksum or _CHECKSUM_RE.fullmatch(checksum):
         return ""
     return f"expected sha256: and 64 hexadecimal digits, or sha512: and 128, not '{checksum}'"
 
 
-def mismatch(role: str, variables: Mapping[str, Json]) -> str:
+def verify_local_archive(role: str, variables: Mapping[str, Json]) -> str:
     """Return an error message if a local archive does not match its checksum."""
     archive, checksum = (str(variables.get(f"{role}_{name}", "")) for name in ("archive", "checksum"))
-    if not (checksum and archive.startswith("/")) or archive_problem(archive) or checksum_problem(checksum):
+    if not (checksum and archive.startswith("/")) or check_archive(archive) or check_checksum(checksum):
         return ""
     algorithm, _, expected = checksum.partition(":")
     with Path(archive).open("rb") as file:

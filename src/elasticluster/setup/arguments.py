@@ -90,12 +90,12 @@ def _format_option(name: str, value: str) -> str:
     return f"{name}={value}" if f"{name[2:]}=" in _OPTIONS else name
 
 
-def not_narrowing(options: Sequence[str]) -> list[str]:
+def drop_filters(options: Sequence[str]) -> list[str]:
     """Drop the options that make Ansible skip tasks or hosts."""
     return [option for option in options if not _FILTER_RE.match(option)]
 
 
-def arguments_problem(args: Sequence[str]) -> str:
+def check_arguments(args: Sequence[str]) -> str:
     options, playbooks = split(args)
     for option in options:
         if _PROMPT_RE.fullmatch(option):
@@ -109,7 +109,7 @@ def _exists(path: str) -> bool:
     return os.path.exists(os.path.expandvars(os.path.expanduser(path)))  # noqa: PTH110, PTH111 - as Ansible
 
 
-def located(key: str, text: str, directory: Path) -> str:
+def resolve_paths(key: str, text: str, directory: Path) -> str:
     """Resolve relative paths in the value of an ``ansible_*`` key against `directory`."""
     if _PATH_KEY_RE.fullmatch(key):
         return _resolve_paths(text, directory)

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 _NO_EXPIRY = 2**64 - 1  # certificates last for the lifetime of their node
 
 
-def new_key() -> str:
+def generate_key() -> str:
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
     from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
@@ -27,7 +27,7 @@ def new_key() -> str:
     return key.private_bytes(Encoding.PEM, PrivateFormat.OpenSSH, NoEncryption()).decode()
 
 
-def public_part(key: str) -> str:
+def get_public_key(key: str) -> str:
     from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
     return _load_private_key(key).public_key().public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH).decode()

@@ -9,13 +9,13 @@ from pathlib import Path
 from elasticluster.engine.systems import BATCH
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import SET_UP, ClusterRecord, Json, NodeState
-from elasticluster.setup.home import lost_home
+from elasticluster.setup.home import check_home_server
 from elasticluster.setup.inventory import group_members
 from elasticluster.setup.own_playbooks import playbook_problem
 from elasticluster.setup.schema import SetupSchema, folder_problem, program_problem
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.systems import System
-from elasticluster.setup.variables import set_for_roles
+from elasticluster.setup.variables import convert_variables
 
 
 def find_problems(settings: Settings, cluster: ClusterRecord) -> list[str]:
@@ -69,7 +69,7 @@ def _check_groups(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
         )
     yield from _check_batch_conflicts(settings, kinds)
     yield from _check_kind_names(settings, kinds)
-    yield from lost_home(settings, cluster)
+    yield from check_home_server(settings, cluster)
 
 
 def _check_group_sizes(system: System, settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
@@ -98,7 +98,7 @@ def _check_system(system: System, settings: Settings, cluster: ClusterRecord) ->
     variables: dict[str, Json] = {}
     for kind in kinds:
         try:
-            variables |= set_for_roles(settings.kind_vars.get(kind, {}), folders=settings.role_folders)
+            variables |= convert_variables(settings.kind_vars.get(kind, {}), folders=settings.role_folders)
         except ValueError:
             return ""  # _check_variables reports invalid values
     return system.cluster_problem(sizes, variables)
@@ -155,7 +155,7 @@ def _check_variables(settings: Settings) -> Iterator[str]:
         yield f"variable '{name}' (kind {', '.join(affected_kinds)}): {problem}"
 
 
-def without_effect(settings: Settings) -> Iterator[str]:
+def iter_variable_warnings(settings: Settings) -> Iterator[str]:
     """Yield a warning for each obsolete, unknown or insecure variable."""
     schema = SetupSchema(settings)
     values = {name: value for variables in settings.kind_vars.values() for name, value in variables.items()}

@@ -35,14 +35,14 @@ def _choose_home_server(settings: Settings, cluster: ClusterRecord) -> str:
     servers = [node.name for node in cluster.nodes if node.staying and node.kind in kinds]
     if servers:
         return servers[0]
-    name = master(settings, cluster)
+    name = find_controller(settings, cluster)
     if name or cluster.secrets:  # clusters set up before the choice was stored keep their layout
         return name
     login = login_node(cluster)
     return login.name if login else ""
 
 
-def master(settings: Settings, cluster: ClusterRecord) -> str:
+def find_controller(settings: Settings, cluster: ClusterRecord) -> str:
     """Return the controller of the first batch or data system, or an empty string."""
     for system in settings.systems:
         if system.kind in _CLASSES_WITH_CONTROLLER:
@@ -55,7 +55,7 @@ def master(settings: Settings, cluster: ClusterRecord) -> str:
     return ""
 
 
-def lost_home(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
+def check_home_server(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
     server = cluster.extra.get(HOME_SERVER) and find_home_server(settings, cluster)
     if server and cluster.nodes and not any(node.name == server and node.staying for node in cluster.nodes):
         yield f"node '{server}' serves /home and cannot be removed"

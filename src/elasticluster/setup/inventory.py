@@ -6,17 +6,17 @@ import shlex
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
-from elasticluster.engine.openssh import NO_FILES, NOTHING, UNATTENDED, options, quoted, tokens_doubled
+from elasticluster.engine.openssh import NO_FILES, NOTHING, UNATTENDED, escape_tokens, options, quote_path
 from elasticluster.engine.openssh import settings as settings_of
 from elasticluster.engine.ports import SetupJob
-from elasticluster.engine.reach import targets_of
+from elasticluster.engine.reach import build_ssh_targets
 from elasticluster.model import Json, NodeRecord, SshTarget
-from elasticluster.setup.authority import host_certificates, public_part
-from elasticluster.setup.home import find_home_server, master
-from elasticluster.setup.secrets import AUTHORITY_KEY, USER_KEY, for_nodes
+from elasticluster.setup.authority import get_public_key, host_certificates
+from elasticluster.setup.home import find_controller, find_home_server
+from elasticluster.setup.secrets import AUTHORITY_KEY, USER_KEY, exclude_ca_key
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.systems import System
-from elasticluster.setup.variables import set_for_roles
+from elasticluster.setup.variables import convert_variables
 
 _SSH_ARGS = "-o ControlMaster=auto -o ControlPersist=60s -o ServerAliveInterval=10"  # user-overridable
 _DEFAULT_SHARING = {"shared_home": "nfs", "resolver": "frontend"}  # unless the cloud provides these
@@ -27,7 +27,7 @@ def inventory(job: SetupJob, settings: Settings) -> dict[str, Json]:
 
     Every bundled system's groups are defined, even if empty, along with their legacy aliases.
     """
-    nodes = nodes_at_hand(job)
+    nodes = get_active_nodes(job)
     groups = group_members(nodes, settings)
     children: dict[str, Json] = {
         group: {"hosts": {name: {} for name in names}} for group, names in sorted(groups.items())
@@ -35,7 +35,7 @@ def inventory(job: SetupJob, settings: Settings) -> dict[str, Json]:
     for name, parts in settings.catalog.older.items():
         if set(parts) <= groups.keys():
             children[name] = _build_alias_group(parts, nodes, settings)
-    targets = targets_of(job.cluster, nodes, job.key)
+    targets = build_ssh_targets(job.cluster, nodes, job.key)
     hosts = {
         node.name: _build_host_vars(target, node, job, settings)
         for node, target in zip(nodes, targets, strict=True)
@@ -52,20 +52,20 @@ def inventory(job: SetupJob, settings: Settings) -> dict[str, Json]:
     }
 
 
-def run_inventory(job: SetupJob, **variables: Json) -> dict[str, Json]:
+def build_run_inventory(job: SetupJob, **variables: Json) -> dict[str, Json]:
     """Build the per-run inventory, which holds secrets and distinguishes new from existing nodes.
 
     Nodes being set up get freshly signed host certificates. The CA's private key is never included.
     """
     resizing = bool(job.joining or job.leaving)
-    nodes = nodes_at_hand(job)
+    nodes = get_active_nodes(job)
     already_set_up = [node.name for node in nodes if resizing and node.name not in job.joining]
     hosts, trust_vars = _build_ssh_trust(job, [node for node in nodes if node.name not in already_set_up])
     return {
         "all": {
             "hosts": hosts,
             "vars": {
-                "elasticluster_secrets": for_nodes(job.cluster.secrets),
+                "elasticluster_secrets": exclude_ca_key(job.cluster.secrets),
                 "elasticluster_joining": [*job.joining],
                 **trust_vars,
                 **variables,
@@ -85,17 +85,20 @@ def _build_ssh_trust(job: SetupJob, nodes: Sequence[NodeRecord]) -> tuple[dict[s
         return {}, {}
     signed = host_certificates(secrets[AUTHORITY_KEY], nodes)
     hosts = {name: {"elasticluster_host_certificates": lines} for name, lines in signed.items()}
-    public = {"authority": public_part(secrets[AUTHORITY_KEY]), "user_public": public_part(secrets[USER_KEY])}
+    public = {
+        "authority": get_public_key(secrets[AUTHORITY_KEY]),
+        "user_public": get_public_key(secrets[USER_KEY]),
+    }
     return hosts, {"elasticluster_ssh": public}
 
 
-def nodes_at_hand(job: SetupJob) -> list[NodeRecord]:
+def get_active_nodes(job: SetupJob) -> list[NodeRecord]:
     return [node for node in job.cluster.nodes if node.usable and node.name not in job.leaving]
 
 
-def informed(job: SetupJob, settings: Settings) -> list[str]:
+def get_nodes_to_notify(job: SetupJob, settings: Settings) -> list[str]:
     """Return the usable nodes that must be reconfigured when cluster membership changes."""
-    groups = group_members(nodes_at_hand(job), settings)
+    groups = group_members(get_active_nodes(job), settings)
     names: list[str] = []
     for system in settings.systems:
         members = groups[system.answers]
@@ -137,21 +140,21 @@ def _build_host_vars(
         "ansible_port": target.port,
         "ansible_user": target.user,
         "ansible_ssh_common_args": _ssh_arguments(target, job),
-        **set_for_roles(variables, older=not settings.playbook, folders=settings.role_folders),
+        **convert_variables(variables, older=not settings.playbook, folders=settings.role_folders),
     }
 
 
-def by_tunnel(job: SetupJob, sockets: Mapping[str, str]) -> dict[str, Json]:
-    nodes = [node for node in nodes_at_hand(job) if node.name in sockets]
+def build_tunnel_inventory(job: SetupJob, sockets: Mapping[str, str]) -> dict[str, Json]:
+    nodes = [node for node in get_active_nodes(job) if node.name in sockets]
     return {
         "all": {
             "hosts": {
                 target.name: {
                     "ansible_ssh_common_args": _ssh_arguments(
-                        target, job, {"ControlMaster": "no", "ControlPath": quoted(sockets[target.name])}
+                        target, job, {"ControlMaster": "no", "ControlPath": quote_path(sockets[target.name])}
                     )
                 }
-                for target in targets_of(job.cluster, nodes, job.key)
+                for target in build_ssh_targets(job.cluster, nodes, job.key)
             }
         }
     }
@@ -169,7 +172,7 @@ def _build_connection_vars(job: SetupJob, settings: Settings) -> dict[str, Json]
     """Return the connection variables for all nodes, with user overrides applied."""
     return {
         "ansible_python_interpreter": "/usr/bin/python3",
-        "ansible_ssh_private_key_file": tokens_doubled(job.key.identity),
+        "ansible_ssh_private_key_file": escape_tokens(job.key.identity),
         **settings.ansible,
         "ansible_ssh_args": " ".join([*NO_FILES, settings.ansible.get("ansible_ssh_args", _SSH_ARGS)]),
     }
@@ -192,7 +195,7 @@ def _describe_cluster(
         "systems": [_describe_system(system, groups) for system in systems],
         "home_server": find_home_server(settings, job.cluster),
         "volumes": {**job.volumes},
-        "name_server": master(settings, job.cluster) or find_home_server(settings, job.cluster),
+        "name_server": find_controller(settings, job.cluster) or find_home_server(settings, job.cluster),
         **{name: _get_sharing_method(name, job) for name in _DEFAULT_SHARING},
     }
 

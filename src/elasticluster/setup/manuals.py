@@ -12,7 +12,7 @@ _MOUNTS = "mount an existing file system with common_mounts"
 _DISKS = "use glusterfs_server for a file system on the nodes' disks"
 _CLOCK = "remove it, since the image handles time synchronization"
 
-INSTEAD: Mapping[str, str] = {
+GROUP_ALTERNATIVES: Mapping[str, str] = {
     "anaconda": _PACKAGES,
     "ansible": _PACKAGES,
     "azure_files": _MOUNTS,
@@ -60,6 +60,6 @@ MANUAL_VARIABLES = frozenset(_VARIABLES.split())
 _VARIABLE_PREFIXES = ("lmod_",)
 
 
-def is_manual_variable(name: str) -> bool:
+def is_unbundled_variable(name: str) -> bool:
     """Return whether `name` belongs to a version 1.x role that is not bundled."""
     return name in MANUAL_VARIABLES or name.startswith(_VARIABLE_PREFIXES)

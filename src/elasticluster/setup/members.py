@@ -15,7 +15,7 @@ from elasticluster.engine.systems import BATCH, HOME, StoredData
 from elasticluster.exceptions import SetupProviderError
 from elasticluster.model import ClusterRecord, Failure, Json, Layer, SetupResult
 from elasticluster.setup.home import find_home_server
-from elasticluster.setup.inventory import group_members, informed, nodes_at_hand
+from elasticluster.setup.inventory import get_active_nodes, get_nodes_to_notify, group_members
 from elasticluster.setup.runner import PlaybookRun, play, set_up
 from elasticluster.setup.settings import BUSY, LEAVE, REFUSE, SITE, Settings
 
@@ -82,7 +82,9 @@ def leave_services(settings: Settings, job: SetupJob, emit: Listener, clock: Clo
         refused = _drain(settings, job, emit, clock)
         if refused:
             return _reject_removal(job, refused)
-        playbook_run = PlaybookRun(playbooks=(str(SITE),), limit=tuple(informed(job, settings)), whole=True)
+        playbook_run = PlaybookRun(
+            playbooks=(str(SITE),), limit=tuple(get_nodes_to_notify(job, settings)), whole=True
+        )
         result = set_up(settings, job, playbook_run, emit)
     except SetupProviderError as error:
         reason = f"{error.message} {_repair_hint(job)}"
@@ -173,7 +175,7 @@ class _QueryResult(NamedTuple):
 
 
 def _find_controllers(settings: Settings, job: SetupJob) -> dict[str, str]:
-    groups = group_members(nodes_at_hand(job), settings)
+    groups = group_members(get_active_nodes(job), settings)
     return {system.name: next(iter(groups[system.answers]), "") for system in settings.systems}
 
 

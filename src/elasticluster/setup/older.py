@@ -13,7 +13,7 @@ OLD: Mapping[str, str] = {
 }
 """Legacy variable name -> current name. Both are set, because custom playbooks may use the legacy name."""
 
-SUCCESSORS: Mapping[str, Mapping[str, str]] = {
+VALUE_REPLACEMENTS: Mapping[str, Mapping[str, str]] = {
     "pbspro_version": {"18.1.3": "23.06.06"},
     "slurm_selecttype": {"select/cons_res": "select/cons_tres"},
 }

@@ -59,7 +59,7 @@ def playbook_problem(path: Path) -> str:
         return f"cannot be read: {str(exc).splitlines()[0]}"
 
 
-def named_groups(paths: Iterable[Path]) -> NamedGroups:
+def find_referenced_groups(paths: Iterable[Path]) -> NamedGroups:
     """Return the groups used in ``hosts`` or in expressions, following playbook imports."""
     names: set[str] = set()
     complete = True
@@ -72,7 +72,7 @@ def named_groups(paths: Iterable[Path]) -> NamedGroups:
     return NamedGroups(frozenset(names - _BUILTIN_PATTERNS), complete)
 
 
-def words_in(paths: Iterable[Path]) -> frozenset[str]:
+def collect_words(paths: Iterable[Path]) -> frozenset[str]:
     playbooks = list(_scan_playbooks(paths))
     role_dirs = dict.fromkeys(path.parent / "roles" for path in playbooks)
     files = (file for directory in role_dirs for file in sorted(directory.glob("*/**/*")))

@@ -21,10 +21,16 @@ from elasticluster.engine.openssh import ENVIRONMENT
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import AnsibleError
 from elasticluster.model import Json, SetupResult
-from elasticluster.setup.arguments import not_narrowing, split
+from elasticluster.setup.arguments import drop_filters, split
 from elasticluster.setup.events import PlaybookEvents
 from elasticluster.setup.installed import ansible_playbook
-from elasticluster.setup.inventory import by_tunnel, informed, inventory, nodes_at_hand, run_inventory
+from elasticluster.setup.inventory import (
+    build_run_inventory,
+    build_tunnel_inventory,
+    get_active_nodes,
+    get_nodes_to_notify,
+    inventory,
+)
 from elasticluster.setup.settings import PLAYBOOKS, Settings
 from elasticluster.setup.tunnels import tunnels
 
@@ -110,20 +116,20 @@ def configure_nodes(settings: Settings, job: SetupJob, emit: Listener) -> SetupR
     """
     if settings.playbook:
         job = replace(job, joining=())
-    nodes = [node.name for node in nodes_at_hand(job)]
+    nodes = [node.name for node in get_active_nodes(job)]
     new = [name for name in nodes if name in job.joining]
     if job.joining and not new:
         return SetupResult()
-    limit = dict.fromkeys([*new, *informed(job, settings)]) if new else ()
+    limit = dict.fromkeys([*new, *get_nodes_to_notify(job, settings)]) if new else ()
     playbook_run = PlaybookRun(playbooks=settings.playbooks, limit=tuple(limit))
     return set_up(settings, job, playbook_run, emit)
 
 
 def set_up(settings: Settings, job: SetupJob, playbook_run: PlaybookRun, emit: Listener) -> SetupResult:
-    if not nodes_at_hand(job):
+    if not get_active_nodes(job):
         return SetupResult(error="no node is reachable over SSH")
     events, error = play(settings, job, playbook_run, emit)
-    selected = playbook_run.limit or [node.name for node in nodes_at_hand(job)]
+    selected = playbook_run.limit or [node.name for node in get_active_nodes(job)]
     result = events.result(_groups_in_use(settings, job, selected), settings, error)
     return replace(
         result,
@@ -138,7 +144,7 @@ def play(
     command = [*(settings.command or ansible_playbook())]
     options, extra_playbooks = split([*settings.extra_args, *job.extra_args])
     if playbook_run.whole:
-        options = not_narrowing(options)
+        options = drop_filters(options)
     else:
         playbooks = (*playbook_run.playbooks, *(str(Path(path).absolute()) for path in extra_playbooks))
         playbook_run = replace(playbook_run, playbooks=playbooks)
@@ -226,7 +232,7 @@ def _write_inventories(
     nodes = stored_path or run_dir / "inventory.json"
     nodes.parent.mkdir(parents=True, exist_ok=True)
     _write_json(nodes, inventory(job, settings))
-    _write_json(run_dir / "run.json", run_inventory(job, **playbook_run.variables))
+    _write_json(run_dir / "run.json", build_run_inventory(job, **playbook_run.variables))
     return [f"--inventory={path}" for path in (nodes, run_dir / "run.json")]
 
 
@@ -234,7 +240,7 @@ def _write_tunnels(run_dir: Path, job: SetupJob, sockets: Mapping[str, str]) -> 
     if not sockets:
         return []
     path = run_dir / "tunnels.json"
-    _write_json(path, by_tunnel(job, sockets))
+    _write_json(path, build_tunnel_inventory(job, sockets))
     return [f"--inventory={path}"]
 
 

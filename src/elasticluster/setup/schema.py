@@ -16,12 +16,17 @@ from pathlib import Path
 
 from elasticluster.model import Json
 from elasticluster.setup.ansible_names import ansible_names
-from elasticluster.setup.arguments import arguments_problem
-from elasticluster.setup.manuals import INSTEAD, is_manual_variable
-from elasticluster.setup.older import CHANGED, OLD, SUCCESSORS
-from elasticluster.setup.own_playbooks import NamedGroups, named_groups, playbook_problem, words_in
+from elasticluster.setup.arguments import check_arguments
+from elasticluster.setup.manuals import GROUP_ALTERNATIVES, is_unbundled_variable
+from elasticluster.setup.older import CHANGED, OLD, VALUE_REPLACEMENTS
+from elasticluster.setup.own_playbooks import (
+    NamedGroups,
+    collect_words,
+    find_referenced_groups,
+    playbook_problem,
+)
 from elasticluster.setup.settings import Settings
-from elasticluster.setup.variables import known_variables, typed, validate_contents
+from elasticluster.setup.variables import convert_value, known_variables, validate_contents
 
 _ANSIBLE_PREFIX = "ansible_"
 _TYPO_CUTOFF = 0.8  # minimum similarity for a spelling suggestion
@@ -34,11 +39,11 @@ class SetupSchema:
 
     @cached_property
     def _custom_groups(self) -> NamedGroups:
-        return named_groups(map(Path, self._settings.own_playbooks))
+        return find_referenced_groups(map(Path, self._settings.own_playbooks))
 
     @cached_property
     def _playbook_words(self) -> frozenset[str]:
-        return words_in(map(Path, self._settings.own_playbooks))
+        return collect_words(map(Path, self._settings.own_playbooks))
 
     def key_problem(self, key: str, value: Json) -> str:
         check = _KEY_CHECKS.get(key)
@@ -60,7 +65,7 @@ class SetupSchema:
 
         A custom main playbook may use groups indirectly, so in that case only likely typos are reported.
         """
-        if self._is_system_group(group) or group in INSTEAD or group in self._custom_groups:
+        if self._is_system_group(group) or group in GROUP_ALTERNATIVES or group in self._custom_groups:
             return ""
         catalog = self._settings.catalog
         suggestion = _did_you_mean(group, {*catalog.groups, *catalog.older, *self._custom_groups.patterns})
@@ -74,9 +79,9 @@ class SetupSchema:
     def group_warning(self, group: str) -> str:
         """Return a warning if this is a version 1.x group that is no longer supported."""
         known = self._is_system_group(group) or group in self._custom_groups or self._settings.playbook
-        if known or group not in INSTEAD:
+        if known or group not in GROUP_ALTERNATIVES:
             return ""
-        return f"group '{group}' is not supported in this version: {INSTEAD[group]}"
+        return f"group '{group}' is not supported in this version: {GROUP_ALTERNATIVES[group]}"
 
     def group_note(self, group: str) -> str:
         """Return the informational note for a valid group, if any."""
@@ -97,12 +102,12 @@ class SetupSchema:
         """
         settings = self._settings
         aliases = {} if settings.playbook else OLD
-        if name in CHANGED or is_manual_variable(name) or (name in OLD and name not in aliases):
+        if name in CHANGED or is_unbundled_variable(name) or (name in OLD and name not in aliases):
             return ""
         canonical = aliases.get(name, name)
         if canonical in known_variables(self._settings.role_folders):
             try:
-                expected = typed(name, value, folders=settings.role_folders)
+                expected = convert_value(name, value, folders=settings.role_folders)
                 if not settings.playbook:
                     validate_contents(canonical, expected)
             except ValueError as exc:
@@ -122,11 +127,11 @@ class SetupSchema:
         """
         if self._settings.playbook:
             return ""
-        if successor := SUCCESSORS.get(name, {}).get(str(value)):
+        if successor := VALUE_REPLACEMENTS.get(name, {}).get(str(value)):
             return f"has the obsolete value '{value}'; using '{successor}' instead"
         if name in CHANGED:
             return f"has no effect: {CHANGED[name]}"
-        if is_manual_variable(name) and name not in self._playbook_words:
+        if is_unbundled_variable(name) and name not in self._playbook_words:
             return "has no effect: its role is not included in this version"
         if name.startswith(_ANSIBLE_PREFIX):
             return self.key_warning(name)
@@ -159,7 +164,7 @@ def _check_command(text: str) -> str:
 
 
 def _check_extra_args(text: str) -> str:
-    return _check_quoting(text) or arguments_problem(shlex.split(text))
+    return _check_quoting(text) or check_arguments(shlex.split(text))
 
 
 def _check_quoting(text: str) -> str:

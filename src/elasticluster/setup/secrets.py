@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Iterable, Mapping
 
-from elasticluster.setup.authority import new_key
+from elasticluster.setup.authority import generate_key
 
 AUTHORITY_KEY = "ssh_ca_key"
 """Name of the private key that signs the host keys of a cluster's nodes."""
@@ -13,7 +13,7 @@ AUTHORITY_KEY = "ssh_ca_key"
 USER_KEY = "ssh_user_key"
 """Name of the private key for SSH logins between nodes."""
 
-ALWAYS = (AUTHORITY_KEY, USER_KEY)
+REQUIRED_SECRETS = (AUTHORITY_KEY, USER_KEY)
 """Secrets that every cluster needs, regardless of its roles."""
 
 
@@ -21,7 +21,7 @@ def _generate_token() -> str:
     return secrets.token_hex(64)
 
 
-_GENERATORS = {AUTHORITY_KEY: new_key, USER_KEY: new_key}
+_GENERATORS = {AUTHORITY_KEY: generate_key, USER_KEY: generate_key}
 
 
 def make(names: Iterable[str]) -> dict[str, str]:
@@ -29,6 +29,6 @@ def make(names: Iterable[str]) -> dict[str, str]:
     return {name: _GENERATORS.get(name, _generate_token)() for name in sorted(names)}
 
 
-def for_nodes(cluster_secrets: Mapping[str, str]) -> dict[str, str]:
+def exclude_ca_key(cluster_secrets: Mapping[str, str]) -> dict[str, str]:
     """Return all secrets except the CA key, which would let a node impersonate any other."""
     return {name: value for name, value in cluster_secrets.items() if name != AUTHORITY_KEY}

@@ -18,7 +18,7 @@ from elasticluster.setup.systems import System
 _UNKNOWN = Worker(state="missing", usable=False, reason="not registered with the controller")
 
 
-def ask_systems(settings: Settings, cluster: ClusterRecord, run_remote: Ask) -> tuple[SystemStatus, ...]:
+def query_statuses(settings: Settings, cluster: ClusterRecord, run_remote: Ask) -> tuple[SystemStatus, ...]:
     """Run each system's status script, if it has one, on its controller."""
     groups = group_members([node for node in cluster.nodes if node.staying], settings)
     return tuple(

@@ -17,7 +17,7 @@ from typing import Any
 from elasticluster.engine.systems import BATCH
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import Json
-from elasticluster.setup.archives import archive_problem, checksum_problem, mismatch, missing_checksum
+from elasticluster.setup.archives import check_archive, check_checksum, missing_checksum, verify_local_archive
 
 ROLES = Path(__file__).resolve().parent.parent / "playbooks" / "roles"
 """Directory of the bundled roles."""
@@ -109,9 +109,9 @@ class System:
             problem = next(filter(None, map(package_problem, map(str, value))), "")
             return problem or self._check("variable_problem", name, value)
         if name == f"{self.name}_archive":
-            return archive_problem(str(value))
+            return check_archive(str(value))
         if name == f"{self.name}_checksum":
-            return checksum_problem(str(value))
+            return check_checksum(str(value))
         return self._check("variable_problem", name, value)
 
     def kind_problem(self, kind: str) -> str:
@@ -126,7 +126,7 @@ class System:
             variables: variables set on the system's nodes.
         """
         return (
-            mismatch(self.name, variables)
+            verify_local_archive(self.name, variables)
             or missing_checksum(self.name, variables, self.checked_release)
             or self._check("cluster_problem", dict(sizes), dict(variables))
         )

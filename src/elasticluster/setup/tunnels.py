@@ -14,11 +14,11 @@ from collections.abc import Collection, Iterator
 from pathlib import Path
 
 from elasticluster.engine.children import child
-from elasticluster.engine.openssh import ENVIRONMENT, UNATTENDED, connection_options, destination, quoted
+from elasticluster.engine.openssh import ENVIRONMENT, UNATTENDED, connection_options, destination, quote_path
 from elasticluster.engine.ports import SetupJob
-from elasticluster.engine.reach import targets_of
+from elasticluster.engine.reach import build_ssh_targets
 from elasticluster.model import SshTarget
-from elasticluster.setup.inventory import nodes_at_hand
+from elasticluster.setup.inventory import get_active_nodes
 
 _NODES_PER_TUNNEL = 100
 """Each node uses one file descriptor on the gateway and two locally; the usual limit is 1024."""
@@ -37,8 +37,8 @@ def tunnels(run_dir: Path, job: SetupJob, names: Collection[str]) -> Iterator[di
     Yields:
         the control socket path for each node behind a gateway, by node name.
     """
-    nodes = [node for node in nodes_at_hand(job) if not names or node.name in names]
-    proxied = [target for target in targets_of(job.cluster, nodes, job.key) if target.via]
+    nodes = [node for node in get_active_nodes(job) if not names or node.name in names]
+    proxied = [target for target in build_ssh_targets(job.cluster, nodes, job.key) if target.via]
     sockets: dict[str, str] = {}
     with contextlib.ExitStack() as stack:
         for number, start in enumerate(range(0, len(proxied), _NODES_PER_TUNNEL)):
@@ -54,7 +54,7 @@ def _open_tunnel(socket: Path, gateway: SshTarget | None, job: SetupJob) -> Iter
     if gateway is None:
         yield False
         return
-    control = {**_MASTER, "ControlPath": quoted(str(socket))}
+    control = {**_MASTER, "ControlPath": quote_path(str(socket))}
     options = connection_options(gateway, job.known_hosts_path, {**UNATTENDED, **control})
     argv = ["ssh", "-N", *options, destination(gateway)]
     devnull = subprocess.DEVNULL

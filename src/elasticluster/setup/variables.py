@@ -12,9 +12,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.exceptions import ConfigurationError
-from elasticluster.literals import TRUTH, WHOLE_RE
+from elasticluster.literals import BOOLEANS, INTEGER_RE
 from elasticluster.model import Json
-from elasticluster.setup.older import OLD, SUCCESSORS
+from elasticluster.setup.older import OLD, VALUE_REPLACEMENTS
 from elasticluster.setup.systems import ROLES
 
 if TYPE_CHECKING:
@@ -46,7 +46,7 @@ def known_variables(folders: tuple[str, ...] = ()) -> Mapping[str, Mapping[str, 
     return options
 
 
-def typed(name: str, value: Json, *, older: bool = True, folders: tuple[str, ...] = ()) -> Json:
+def convert_value(name: str, value: Json, *, older: bool = True, folders: tuple[str, ...] = ()) -> Json:
     """Convert a variable's value to the type that its role declares.
 
     Undeclared variables are parsed as integers, booleans, lists or dictionaries if they look like one.
@@ -63,7 +63,9 @@ def typed(name: str, value: Json, *, older: bool = True, folders: tuple[str, ...
         return _parse_unknown(value)
     if name in _URLS and value and not _URL_RE.fullmatch(value):
         raise ValueError("expected a URL such as http://HOST:PORT, without a user name or password")
-    converted = _CONVERTERS.get(spec.get("type", "str"), str)(SUCCESSORS.get(name, {}).get(value, value))
+    converted = _CONVERTERS.get(spec.get("type", "str"), str)(
+        VALUE_REPLACEMENTS.get(name, {}).get(value, value)
+    )
     choices = spec.get("choices")
     if choices and converted not in choices:
         raise ValueError(f"expected {', '.join(map(str, choices))}, not '{value}'")
@@ -108,11 +110,13 @@ def _validate_networks(networks: list[Json]) -> None:
             ) from None
 
 
-def set_for_roles(
+def convert_variables(
     variables: Mapping[str, Json], *, older: bool = True, folders: tuple[str, ...] = ()
 ) -> dict[str, Json]:
     """Convert variables to their declared types, and also set legacy ones under their current names."""
-    values = {name: typed(name, value, older=older, folders=folders) for name, value in variables.items()}
+    values = {
+        name: convert_value(name, value, older=older, folders=folders) for name, value in variables.items()
+    }
     return _resolve_aliases(variables) | values
 
 
@@ -120,7 +124,7 @@ def _resolve_aliases(variables: Mapping[str, Json]) -> dict[str, Json]:
     resolved = {}
     for name in filter(OLD.__contains__, variables):
         with contextlib.suppress(ValueError):  # a custom playbook may use the name differently
-            resolved[OLD[name]] = typed(name, variables[name])
+            resolved[OLD[name]] = convert_value(name, variables[name])
     return resolved
 
 
@@ -166,7 +170,7 @@ def _build_loader() -> type[yaml.SafeLoader]:
 
 
 def _parse_int(text: str) -> int:
-    if not WHOLE_RE.fullmatch(text):
+    if not INTEGER_RE.fullmatch(text):
         raise ValueError(f"expected an integer, not '{text}'")
     return int(text)
 
@@ -179,9 +183,9 @@ def _parse_float(text: str) -> float:
 
 
 def _parse_bool(text: str) -> bool:
-    if text.lower() not in TRUTH:
+    if text.lower() not in BOOLEANS:
         raise ValueError(f"expected yes or no, not '{text}'")
-    return TRUTH[text.lower()]
+    return BOOLEANS[text.lower()]
 
 
 def _parse_list(text: str) -> list[Json]:

@@ -12,7 +12,7 @@ import time
 from dataclasses import dataclass
 from typing import IO, Any
 
-from elasticluster.engine.proxy import filled_in
+from elasticluster.engine.proxy import expand_proxy_command
 from elasticluster.model import Failure, Layer, SshTarget
 
 _PROXY_GRACE = 0.5  # seconds to wait for a proxy command to exit after it closes its output
@@ -81,7 +81,7 @@ class Connection:
             end = f"exited with status {proxy.wait(_PROXY_GRACE)}"
         output = self._proxy_output()
         last = f": {output.splitlines()[-1]}" if output else ""
-        message = f"is unreachable: `{filled_in(self.target)}` {end}{last}"
+        message = f"is unreachable: `{expand_proxy_command(self.target)}` {end}{last}"
         return ssh_error(self.target, Layer.PROXY, message, evidence=output)
 
     def _proxy_output(self) -> str:
@@ -154,7 +154,7 @@ def _connect_via_proxy(target: SshTarget) -> Connection:
         errors = tempfile.TemporaryFile()  # noqa: SIM115 - closed with the connection
         with child_end:
             proxy = subprocess.Popen(
-                ["/bin/sh", "-c", f"exec {filled_in(target)}"],
+                ["/bin/sh", "-c", f"exec {expand_proxy_command(target)}"],
                 stdin=child_end.fileno(),
                 stdout=child_end.fileno(),
                 stderr=errors,

@@ -70,7 +70,7 @@ class ParamikoProber:
         return result.stdout.decode(errors="replace")
 
 
-def answers(target: SshTarget) -> bool:
+def presents_pinned_key(target: SshTarget) -> bool:
     """Return whether the target still presents a pinned host key, without logging in."""
     direct = not (target.proxy_command or target.via)
     if target.host_keys and direct and shutil.which("ssh-keyscan"):

@@ -14,7 +14,7 @@ import os
 from collections.abc import Sequence
 from pathlib import Path
 
-from elasticluster.engine.files import file_errors, open_private, sync_directory, without_editing
+from elasticluster.engine.files import file_errors, normalize_text, open_private, sync_directory
 from elasticluster.model import Json
 from elasticluster.state.checks import check_owner
 from elasticluster.state.codec import corrupt
@@ -80,7 +80,7 @@ def _parse_journal(data: bytes, source: str) -> tuple[list[Json], bytes]:
     Tolerates an incomplete last line and changes to encoding or line endings.
     """
     records: list[Json] = []
-    lines = [line for line in without_editing(data).splitlines() if line]
+    lines = [line for line in normalize_text(data).splitlines() if line]
     for number, line in enumerate(lines, start=1):
         checksum, _, payload = line.partition(b" ")
         if checksum != b"%08x" % binascii.crc32(payload):

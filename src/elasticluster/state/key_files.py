@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from elasticluster.engine.files import without_editing
+from elasticluster.engine.files import normalize_text
 from elasticluster.exceptions import KeyFileError
 
 PRIVATE, PUBLIC = "user_key_private", "user_key_public"
@@ -94,7 +94,7 @@ def _read(path: Path, key: str) -> tuple[bytes, bytes]:
             "to generate a key pair for each cluster.",
             key=key,
         ) from exc
-    return raw, without_editing(raw).strip() + b"\n"
+    return raw, normalize_text(raw).strip() + b"\n"
 
 
 def _invalid_key_error(path: Path, text: bytes, key: str) -> KeyFileError:

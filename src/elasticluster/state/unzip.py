@@ -20,10 +20,10 @@ from elasticluster.engine.files import file_errors
 from elasticluster.exceptions import StateError
 from elasticluster.naming import printable
 
-MOST_BYTES = 64 << 20
+MAX_BYTES = 64 << 20
 """Maximum uncompressed size. A 10,000-node cluster needs about a fifth of this."""
 
-MOST_MEMBERS = 1000
+MAX_MEMBERS = 1000
 
 _MAX_COMPRESSED_BYTES = 16 << 20
 _DEVICE_RE = re.compile(r"(?:aux|con|nul|prn|com\d|lpt\d|conin\$|conout\$)", re.IGNORECASE)
@@ -80,8 +80,8 @@ def _read(path: Path) -> bytes:
 
 def _check(path: Path, infos: Sequence[zipfile.ZipInfo]) -> None:
     """Validate the archive's directory before decompressing anything."""
-    if len(infos) > MOST_MEMBERS:
-        raise archive_error(path, f"it contains {len(infos)} files; the limit is {MOST_MEMBERS}")
+    if len(infos) > MAX_MEMBERS:
+        raise archive_error(path, f"it contains {len(infos)} files; the limit is {MAX_MEMBERS}")
     for info in infos:
         for unsafe, problem in _UNSAFE:
             if unsafe(info):
@@ -91,8 +91,8 @@ def _check(path: Path, infos: Sequence[zipfile.ZipInfo]) -> None:
         if count > 1:
             raise archive_error(path, f"the member '{printable(name)}' appears {count} times")
     size = sum(info.file_size for info in infos)
-    if size > MOST_BYTES:
-        raise archive_error(path, f"its uncompressed size is {size} bytes; the limit is {MOST_BYTES}")
+    if size > MAX_BYTES:
+        raise archive_error(path, f"its uncompressed size is {size} bytes; the limit is {MAX_BYTES}")
 
 
 def _read_member(archive: zipfile.ZipFile, info: zipfile.ZipInfo) -> Member:

@@ -14,7 +14,7 @@ from tests.clouds.machines import Machines, Wanted, console
 from tests.clouds.stand_in import StandIn
 
 from elasticluster.providers.common.tags import PREFIX
-from elasticluster.providers.google.instances import TAGS, texts_of
+from elasticluster.providers.google.instances import TAGS, parse_tags_json
 
 
 @contextmanager
@@ -75,7 +75,7 @@ class Account:
 
 
 def _owner(text: str) -> str:
-    return texts_of(text).get(f"{PREFIX}owner", "")
+    return parse_tags_json(text).get(f"{PREFIX}owner", "")
 
 
 def _metadata(instance: dict[str, dict[str, list[dict[str, str]]]]) -> dict[str, str]:

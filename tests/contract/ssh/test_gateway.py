@@ -16,7 +16,7 @@ from elasticluster.engine.children import child
 from elasticluster.model import Layer, ProbeResult, SshTarget
 from elasticluster.ssh.client import config_block, paramiko_client, sftp_command, ssh_command
 from elasticluster.ssh.hostkeys import fingerprint
-from elasticluster.ssh.probe import ParamikoProber, answers
+from elasticluster.ssh.probe import ParamikoProber, presents_pinned_key
 
 OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"
 
@@ -67,7 +67,7 @@ def failure_of(target: SshTarget) -> tuple[Layer, str]:
 def test_node_is_let_in_to_through_its_gateway(inner: SshTarget, server: Any) -> None:
     found = ParamikoProber().probe([inner, replace(inner, name="compute002", host_keys=())])
     assert found == dict.fromkeys(["compute001", "compute002"], ProbeResult(host_keys=(server.host_key,)))
-    assert answers(inner)
+    assert presents_pinned_key(inner)
 
 
 def test_many_nodes_share_one_connection_to_the_gateway(inner: SshTarget, gateway_server: Any) -> None:
@@ -101,7 +101,7 @@ def test_gateway_that_refuses_bars_all_behind_it(
     found = ParamikoProber().probe(targets)
     failures = {(failure.layer, failure.message) for result in found.values() if (failure := result.failure)}
     assert list(failures) == [(Layer.GATEWAY, snapshot("frontend001", f"127.0.0.1:{closed_port}"))]
-    assert not answers(targets[0])
+    assert not presents_pinned_key(targets[0])
 
 
 def test_gateway_is_never_believed_on_first_contact(
@@ -174,7 +174,7 @@ def test_another_machine_in_place_of_a_node_is_told(
             "compute001",
         ),
     )
-    assert not answers(replace(inner, host_keys=(OTHER_KEY,)))
+    assert not presents_pinned_key(replace(inner, host_keys=(OTHER_KEY,)))
 
 
 # -- programs ----------------------------------------------------------------------------------------

@@ -18,7 +18,7 @@ from elasticluster.engine.children import child
 from elasticluster.model import Layer, ProbeResult, SshTarget
 from elasticluster.ssh.client import paramiko_client
 from elasticluster.ssh.hostkeys import fingerprint
-from elasticluster.ssh.probe import ParamikoProber, answers
+from elasticluster.ssh.probe import ParamikoProber, presents_pinned_key
 
 OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"
 
@@ -66,7 +66,7 @@ def test_name_is_resolved(server: Any) -> None:
 def test_proxy_command_is_used(server: Any, relay: str) -> None:
     target = server.target(host="node.invalid", proxy_command=relay, host_keys=(server.host_key,))
     assert probe(target) == ProbeResult(host_keys=(server.host_key,))
-    assert answers(target)
+    assert presents_pinned_key(target)
 
 
 @pytest.mark.full
@@ -266,12 +266,14 @@ def test_no_key_and_no_agent_is_told(server: Any, snapshot: Snapshot) -> None:
 
 
 def test_pinned_host_answers_without_login(server: Any) -> None:
-    assert answers(server.target(host_keys=(server.host_key,), user="nobody-here", key_path="/nowhere"))
+    assert presents_pinned_key(
+        server.target(host_keys=(server.host_key,), user="nobody-here", key_path="/nowhere")
+    )
 
 
 def test_stranger_silence_and_refusal_are_no_answers(server: Any, silent: int, closed_port: int) -> None:
     target = server.target(host_keys=(server.host_key,), timeout=0.3)
-    assert not answers(replace(target, host_keys=(OTHER_KEY,)))
-    assert not answers(replace(target, host_keys=()))
-    assert not answers(replace(target, port=closed_port))
-    assert not answers(replace(target, port=silent))
+    assert not presents_pinned_key(replace(target, host_keys=(OTHER_KEY,)))
+    assert not presents_pinned_key(replace(target, host_keys=()))
+    assert not presents_pinned_key(replace(target, port=closed_port))
+    assert not presents_pinned_key(replace(target, port=silent))

@@ -13,7 +13,7 @@ from tests.snapshots import Snapshot
 from elasticluster.archives import export_cluster, import_cluster
 from elasticluster.cluster import Cluster
 from elasticluster.conf import Creator, make_creator
-from elasticluster.conf.clouds import account_of, stored_form, with_secrets
+from elasticluster.conf.clouds import cloud_account, strip_cloud_secrets, with_secrets
 from elasticluster.exceptions import CredentialsError
 from elasticluster.model import ComponentRef
 from elasticluster.providers.registry import cloud_class, make_cloud_provider
@@ -294,22 +294,22 @@ def test_archive_without_secrets_says_what_is_missing_when_it_is_needed(
 
 def test_same_account_is_told_by_place_and_login(config: Path) -> None:
     here = creator_of(config).configuration.cloud("mine")
-    assert account_of(replace(here, section="other")) == account_of(here)
+    assert cloud_account(replace(here, section="other")) == cloud_account(here)
     for name in ("url", "account", "password"):
-        assert account_of(replace(here, args={**here.args, name: "x"})) != account_of(here)
-    assert account_of(replace(here, args={**here.args, "tries": 7})) == account_of(here)
+        assert cloud_account(replace(here, args={**here.args, name: "x"})) != cloud_account(here)
+    assert cloud_account(replace(here, args={**here.args, "tries": 7})) == cloud_account(here)
 
 
 def test_profiles_are_different_accounts() -> None:
     here = ComponentRef(type="ec2_boto", section="a", args={"ec2_region": "us-east-1", "ec2_profile": "work"})
     there = replace(here, section="b", args={**here.args, "ec2_profile": "home"})
-    assert account_of(here) != account_of(there)
+    assert cloud_account(here) != cloud_account(there)
 
 
 def test_stored_form_keeps_what_was_given_in_python() -> None:
     cloud = ComponentRef(type="secretive:Cloud", args={"password": "hunter22"})
-    assert stored_form(cloud) == cloud
-    assert stored_form(replace(cloud, section="mine")).args == {"password": None}
+    assert strip_cloud_secrets(cloud) == cloud
+    assert strip_cloud_secrets(replace(cloud, section="mine")).args == {"password": None}
 
 
 # Another way to log in

@@ -20,7 +20,7 @@ from elasticluster.exceptions import (
 from elasticluster.model import ComponentRef, Login, NodeSpec
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
 from elasticluster.repository import AbstractClusterRepository, JsonRepository, MemRepository
-from elasticluster.repository._repository import warn_of_machines
+from elasticluster.repository._repository import warn_about_running_instances
 
 
 class Cloud(AbstractCloudProvider):
@@ -425,7 +425,7 @@ def test_clusters_in_memory_warn_when_they_are_forgotten(caplog, snapshot: Snaps
     cluster.add_node("compute", *KIND)
     cluster.launch(["compute001"])
     store = cluster.repository.store
-    warn_of_machines(store)
+    warn_about_running_instances(store)
     assert caplog.text == snapshot("c", "1")
 
 

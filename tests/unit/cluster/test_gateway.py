@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 from tests.snapshots import Snapshot
 
-from elasticluster.cli.gc3pie import untold
+from elasticluster.cli.gc3pie import format_proxy_warning
 from elasticluster.cluster import Cluster
 from elasticluster.repository import MemRepository
 
@@ -35,15 +35,15 @@ def test_timeout_holds_for_the_gateway_too(cluster: Cluster) -> None:
 
 
 def test_gc3pie_is_not_told_of_a_gateway_and_users_are(cluster: Cluster, snapshot: Snapshot) -> None:
-    assert untold(cluster, "elasticluster ssh-config slurm") == ""
+    assert format_proxy_warning(cluster, "elasticluster ssh-config slurm") == ""
     cluster.ssh_to = "compute001"
-    assert untold(cluster, "elasticluster ssh-config slurm") == snapshot(
+    assert format_proxy_warning(cluster, "elasticluster ssh-config slurm") == snapshot(
         "GC3Pie", "compute001", "frontend001", "ssh_config", "[auth/", "elasticluster ssh-config slurm"
     )
 
 
 def test_gc3pie_is_not_told_of_a_proxy_command_and_users_are(cluster: Cluster, snapshot: Snapshot) -> None:
     cluster.ssh_proxy_command = "gate %h"
-    assert untold(cluster, "elasticluster ssh-config slurm") == snapshot(
+    assert format_proxy_warning(cluster, "elasticluster ssh-config slurm") == snapshot(
         "GC3Pie", "frontend", "ssh_config", "[auth/", "ProxyCommand"
     )

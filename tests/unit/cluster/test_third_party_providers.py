@@ -12,7 +12,7 @@ from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import ConfigurationError, InstanceNotFoundError
 from elasticluster.model import KeyPair, SetupResult
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
-from elasticluster.providers.registry import check_lasting
+from elasticluster.providers.registry import check_storable
 from elasticluster.repository import JsonRepository
 
 KIND = ("debian-13", "debian", "1cpu-1ram", "default")
@@ -99,7 +99,7 @@ def test_cluster_that_nobody_could_stop_is_not_started(tmp_path, snapshot: Snaps
 
 def test_provider_of_the_program_itself_is_warned_of(caplog, monkeypatch, snapshot: Snapshot):
     monkeypatch.setattr(Pair, "__module__", "__main__")
-    check_lasting(Pair())
+    check_storable(Pair())
     assert caplog.text == snapshot("__main__:Pair")
 
 

@@ -4,7 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from elasticluster.config.differences import Difference, Fate, cap_min_nodes, differences, settled
+from elasticluster.config.differences import (
+    Difference,
+    Disposition,
+    cap_min_nodes,
+    differences,
+    refine_differences,
+)
 from elasticluster.config.masking import MASK
 from elasticluster.config.template import KindTemplate, Template
 from elasticluster.engine.volumes import VOLUME_ZONE
@@ -55,19 +61,19 @@ def with_setup(**args):
 
 
 def applied(subject, stored, wanted):
-    return Difference(subject=subject, stored=stored, wanted=wanted, fate=Fate.APPLIED)
+    return Difference(subject=subject, stored=stored, wanted=wanted, fate=Disposition.APPLIED)
 
 
 def kept(subject, stored, wanted, *remedy):
-    return Difference(subject=subject, stored=stored, wanted=wanted, fate=Fate.KEPT, remedy=remedy)
+    return Difference(subject=subject, stored=stored, wanted=wanted, fate=Disposition.KEPT, remedy=remedy)
 
 
-def spec_change(subject, stored, wanted, fate=Fate.KEPT):
+def spec_change(subject, stored, wanted, fate=Disposition.KEPT):
     return Difference(subject=subject, stored=stored, wanted=wanted, fate=fate, made_of="compute")
 
 
 def setup_change(subject, stored, wanted):
-    return Difference(subject=subject, stored=stored, wanted=wanted, fate=Fate.SET_UP)
+    return Difference(subject=subject, stored=stored, wanted=wanted, fate=Disposition.SET_UP)
 
 
 def test_cluster_that_is_as_its_template_says_has_no_differences():
@@ -185,16 +191,24 @@ def test_kind_that_the_template_has_no_more():
 )
 def test_what_nodes_are_made_of_stays_where_there_are_machines(spec, texts):
     assert differences(cluster(), with_spec(**spec)) == (spec_change(*texts),)
-    assert differences(cluster(instances=False), with_spec(**spec)) == (spec_change(*texts, Fate.APPLIED),)
+    assert differences(cluster(instances=False), with_spec(**spec)) == (
+        spec_change(*texts, Disposition.APPLIED),
+    )
 
 
 def test_what_the_cloud_has_decides_what_becomes_of_nodes_and_of_nothing_else():
     wanted = replace(with_spec(flavor="2cpu-4ram"), ssh_to="compute")
     found = differences(cluster(), wanted)
-    assert [change.fate for change in settled(found, {"compute"})] == [Fate.APPLIED, Fate.KEPT]
-    assert [change.fate for change in settled(found, {"frontend"})] == [Fate.APPLIED, Fate.APPLIED]
+    assert [change.fate for change in refine_differences(found, {"compute"})] == [
+        Disposition.APPLIED,
+        Disposition.KEPT,
+    ]
+    assert [change.fate for change in refine_differences(found, {"frontend"})] == [
+        Disposition.APPLIED,
+        Disposition.APPLIED,
+    ]
     lost = differences(cluster(instances=False), with_spec(flavor="2cpu-4ram"))
-    assert [change.fate for change in settled(lost, {"compute"})] == [Fate.KEPT]
+    assert [change.fate for change in refine_differences(lost, {"compute"})] == [Disposition.KEPT]
 
 
 def test_nodes_of_one_kind_that_are_not_the_same_are_named():

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 from tests.snapshots import Snapshot
 
-from elasticluster.config.documented import DOCUMENTED, OPEN
+from elasticluster.config.documented import DOCUMENTED, PASSTHROUGH_PROVIDERS
 from elasticluster.providers.registry import CLOUDS, cloud_keys
 
 TABLES = {**DOCUMENTED, **{name: cloud_keys(name) for name in CLOUDS}}
@@ -70,7 +70,7 @@ def test_every_documented_key_of_a_cloud_is_understood(files: SimpleNamespace, p
     assert template.cloud_available == (provider in CLOUDS)
 
 
-@pytest.mark.parametrize("provider", sorted(SECTIONS.keys() - OPEN))
+@pytest.mark.parametrize("provider", sorted(SECTIONS.keys() - PASSTHROUGH_PROVIDERS))
 def test_unknown_key_of_a_documented_cloud_is_a_problem(
     files: SimpleNamespace, provider: str, snapshot: Snapshot
 ) -> None:

@@ -162,13 +162,13 @@ def test_nothing_is_found_while_the_environment_is_closed(monkeypatch: pytest.Mo
     monkeypatch.setenv("EC2_SECRET_KEY", "s")
     keys = cloud_keys("ec2_boto")[0]
     elsewhere: list[dict[str, str]] = []
-    with environment.closed():
-        assert (environment.supplied(keys, {}), environment.here()) == ({}, {})
-        thread = threading.Thread(target=lambda: elsewhere.append(environment.supplied(keys, {})))
+    with environment.hide_variables():
+        assert (environment.read_fallbacks(keys, {}), environment.get_environ()) == ({}, {})
+        thread = threading.Thread(target=lambda: elsewhere.append(environment.read_fallbacks(keys, {})))
         thread.start()
         thread.join()
     assert elsewhere == [{"ec2_secret_key": "s"}]  # other threads make providers of their own
-    assert environment.here() is os.environ
+    assert environment.get_environ() is os.environ
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from tests.snapshots import Snapshot
 from elasticluster.conf._creator import schema
 from elasticluster.config.templates import Configuration, Template
 from elasticluster.exceptions import ConfigurationError
-from elasticluster.setup.manuals import INSTEAD
+from elasticluster.setup.manuals import GROUP_ALTERNATIVES
 from elasticluster.setup.systems import catalog
 
 # 4.2.2 and 4.2.3, but for the host, which is not there any more. The defaults stand for what the snippets
@@ -391,7 +391,11 @@ def test_example_is_right_and_warns_of_groups_that_are_not_shipped(tmp_path: Pat
     later = {group for group in groups if not {*catalog().present_names([group])} <= catalog().groups.keys()}
     told = [warning.message for warning in read.warnings() if warning.section.startswith("setup")]
     assert read.problems() == []
-    assert {group for group in groups & INSTEAD.keys() if any(INSTEAD[group] in m for m in told)} == later
+    assert {
+        group
+        for group in groups & GROUP_ALTERNATIVES.keys()
+        if any(GROUP_ALTERNATIVES[group] in m for m in told)
+    } == later
     assert (catalog().notes["pbs_master"] in told) is ("pbs_master" in groups)
 
 
@@ -402,7 +406,7 @@ def test_warning_of_a_group_that_is_not_shipped_names_file_line_and_key(
     line = text.splitlines().index("worker_groups=mdce_worker,kubernetes_worker") + 1
     warnings = configuration(tmp_path, text).template("matlab").warnings
     where = f"{tmp_path}/config:{line}: [setup/ansible_matlab] worker_groups:"
-    assert snapshot(where, "kubernetes_worker", INSTEAD["kubernetes_worker"]) in map(str, warnings)
+    assert snapshot(where, "kubernetes_worker", GROUP_ALTERNATIVES["kubernetes_worker"]) in map(str, warnings)
 
 
 def test_example_clouds_have_what_their_sections_say(tmp_path: Path) -> None:

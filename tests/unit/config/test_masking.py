@@ -4,7 +4,14 @@ import pytest
 from tests.snapshots import Snapshot
 
 from elasticluster.config.keys import Key
-from elasticluster.config.masking import MASK, as_written, drop_secrets, is_secret, presentable, secret_texts
+from elasticluster.config.masking import (
+    MASK,
+    collect_secrets,
+    drop_secrets,
+    format_config_value,
+    is_secret,
+    redact_value,
+)
 
 
 @pytest.mark.parametrize(
@@ -97,15 +104,15 @@ def test_table_says_what_is_secret_and_a_path_never_is():
     ],
 )
 def test_secrets_within_other_values_are_masked(text, shown):
-    assert presentable("ansible_extra_args", text) == shown
+    assert redact_value("ansible_extra_args", text) == shown
 
 
 def test_known_secrets_are_masked_wherever_they_are():
-    assert presentable("banner", "welcome hunter22", {"hunter22", ""}) == f"welcome {MASK}"
+    assert redact_value("banner", "welcome hunter22", {"hunter22", ""}) == f"welcome {MASK}"
 
 
 def test_too_short_a_secret_is_not_looked_for_in_other_values():
-    assert presentable("image_id", "debian-13", {"13"}) == "debian-13"
+    assert redact_value("image_id", "debian-13", {"13"}) == "debian-13"
 
 
 @pytest.mark.parametrize(
@@ -113,7 +120,7 @@ def test_too_short_a_secret_is_not_looked_for_in_other_values():
 )
 def test_long_values_are_searched_in_one_go(part):
     text = f"token {part * (500_000 // len(part))}"  # if the time grew with the square, this would not end
-    assert presentable("blob", text)
+    assert redact_value("blob", text)
 
 
 def test_secret_texts_of_tables_are_found_by_name_at_any_depth():
@@ -123,7 +130,7 @@ def test_secret_texts_of_tables_are_found_by_name_at_any_depth():
         "tokens": ["two"],
         "ticket": "three",
     }
-    assert secret_texts(table, {"secrets": {"any": "four"}}, names={"ticket"}) == {
+    assert collect_secrets(table, {"secrets": {"any": "four"}}, names={"ticket"}) == {
         "one",
         "two",
         "three",
@@ -136,8 +143,8 @@ def test_public_table_is_without_secrets_at_any_depth():
 
 
 def test_of_a_script_only_the_length_is_told(snapshot: Snapshot):
-    assert presentable("image_userdata", "\n#!/bin/sh\necho secret") == snapshot("2")
-    assert presentable("image_userdata", "reboot") == snapshot("1")
+    assert redact_value("image_userdata", "\n#!/bin/sh\necho secret") == snapshot("2")
+    assert redact_value("image_userdata", "reboot") == snapshot("1")
 
 
 @pytest.mark.parametrize(
@@ -145,4 +152,4 @@ def test_of_a_script_only_the_length_is_told(snapshot: Snapshot):
     [(True, "yes"), (False, "no"), (600.0, "600"), (0.5, "0.5"), (3, "3"), (["a", "b"], "a, b"), ("x", "x")],
 )
 def test_values_are_written_as_in_a_file(value, text):
-    assert as_written(value) == text
+    assert format_config_value(value) == text

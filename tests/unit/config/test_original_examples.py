@@ -9,7 +9,7 @@ from tests.snapshots import contains_value
 
 from elasticluster.conf._creator import schema
 from elasticluster.config.templates import Configuration
-from elasticluster.setup.manuals import INSTEAD
+from elasticluster.setup.manuals import GROUP_ALTERNATIVES
 
 SETUPS = {
     "cephfs": (
@@ -84,7 +84,7 @@ def test_example_is_right_or_says_what_to_use_instead(tmp_path: Path, name: str)
     }
     advised = {
         group
-        for group, advice in INSTEAD.items()
+        for group, advice in GROUP_ALTERNATIVES.items()
         if advice and any(advice in text and contains_value(text.replace(advice, ""), group) for text in told)
     }
     assert advised == missing

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from elasticluster.engine.proxy import filled_in, translate_for_openssh
+from elasticluster.engine.proxy import expand_proxy_command, translate_for_openssh
 from elasticluster.model import SshTarget
 
 COMMANDS = {
@@ -32,7 +32,7 @@ def target(command: str) -> SshTarget:
 
 @pytest.mark.parametrize(("command", "expected"), list(COMMANDS.items()))
 def test_tokens_are_filled_in(command: str, expected: str) -> None:
-    assert filled_in(target(command)) == expected
+    assert expand_proxy_command(target(command)) == expected
 
 
 @pytest.mark.parametrize(("command", "expected"), list(COMMANDS.items()))

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from elasticluster.engine.reach import gateway, login_node, target_of, targets_of
+from elasticluster.engine.reach import build_ssh_target, build_ssh_targets, gateway, login_node
 from elasticluster.model import (
     ClusterRecord,
     ComponentRef,
@@ -49,12 +49,12 @@ def test_nobody_is_gone_through_where_all_have_public_addresses_or_none_has() ->
     public = cluster(node("frontend001", "192.0.2.1"), node("compute001", "192.0.2.2"))
     private = cluster(node("frontend001"), node("compute001"))
     for record in (public, private):
-        assert [target.via for target in targets_of(record, record.nodes, KEY)] == [None, None]
+        assert [target.via for target in build_ssh_targets(record, record.nodes, KEY)] == [None, None]
 
 
 def test_node_without_public_address_is_reached_through_the_frontend() -> None:
     record = cluster(node("compute001"), node("frontend001", "192.0.2.1"))
-    inner, entrance = targets_of(record, record.nodes, KEY)
+    inner, entrance = build_ssh_targets(record, record.nodes, KEY)
     assert (inner.host, inner.user) == ("10.0.0.9", "user-of-compute")
     assert inner.via == entrance
     assert (entrance.host, entrance.user, entrance.via) == ("192.0.2.1", "user-of-frontend", None)
@@ -63,7 +63,7 @@ def test_node_without_public_address_is_reached_through_the_frontend() -> None:
 def test_proxy_command_of_the_user_wins() -> None:
     record = cluster(node("frontend001", "192.0.2.1"), node("compute001"), proxy_command="gate %h")
     assert gateway(record) is None
-    assert target_of(record, record.nodes[1], KEY).via is None
+    assert build_ssh_target(record, record.nodes[1], KEY).via is None
 
 
 @pytest.mark.parametrize(
@@ -95,7 +95,7 @@ def test_node_out_of_use_is_a_gateway_only_where_there_is_no_other(state: NodeSt
 def test_gateway_moves_with_its_address() -> None:
     record = cluster(node("frontend001", "192.0.2.1"), node("compute001"))
     moved = record.with_nodes(replace(record.nodes[0], public_ip="192.0.2.7", ssh_port=2222))
-    via = target_of(moved, moved.nodes[1], KEY).via
+    via = build_ssh_target(moved, moved.nodes[1], KEY).via
     assert via
     assert (via.host, via.port) == ("192.0.2.7", 2222)
 

@@ -57,7 +57,7 @@ def begin(tell, phase=Phase.CREATE, nodes=1):
 
 def test_phases_are_recorded_in_their_order_and_nodes_with_their_moments(path, clock, record):
     with record():
-        tell = trace.heard(ignore)
+        tell = trace.wrap_listener(ignore)
         clock.sleep(1)
         begin(tell, Phase.CREATE, 2)
         clock.sleep(2)
@@ -82,16 +82,16 @@ def test_phases_are_recorded_in_their_order_and_nodes_with_their_moments(path, c
 def test_listener_hears_what_is_recorded(record):
     output = []
     with record():
-        tell = trace.heard(output.append)
+        tell = trace.wrap_listener(output.append)
         begin(tell)
         tell(Notice("building"))
     assert output == [PhaseStarted(Phase.CREATE, 1), Notice("building")]
-    assert trace.heard(ignore) is ignore
+    assert trace.wrap_listener(ignore) is ignore
 
 
 def test_calls_are_recorded_with_what_became_of_them(path, clock, record):
     with record():
-        begin(trace.heard(ignore))
+        begin(trace.wrap_listener(ignore))
         with trace.call("make container"):
             clock.sleep(2)
         with pytest.raises(ValueError, match="no"), trace.call("make container"):
@@ -113,7 +113,7 @@ def test_calls_in_threads_of_threads_are_recorded(path, record):
             return threading.current_thread()
 
     with record():
-        begin(trace.heard(ignore))
+        begin(trace.wrap_listener(ignore))
         threads = run_all(lambda _: run_all(call, range(5), 5), range(4), 4)
     assert len({thread for some in threads for thread in some}) > 1
     assert [one.verb for one in timeline.read(str(path)).calls] == ["look"] * 20
@@ -124,7 +124,7 @@ def test_two_recordings_in_two_threads_are_kept_apart(tmp_path):
 
     def work(name):
         with trace.recording(str(tmp_path / name), "start"):
-            begin(trace.heard(ignore))
+            begin(trace.wrap_listener(ignore))
             barrier.wait()
             with trace.call(name):
                 barrier.wait()
@@ -138,7 +138,7 @@ def test_two_recordings_in_two_threads_are_kept_apart(tmp_path):
 
 def test_task_steps_have_the_times_that_their_events_carry(path, clock, record):
     with record():
-        tell = trace.heard(ignore)
+        tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
         clock.sleep(10)  # lines are read late
         tell(TaskStarted("Slurm", "Install", "id-1", 1001.0))
@@ -160,7 +160,7 @@ def test_task_steps_have_the_times_that_their_events_carry(path, clock, record):
 
 def test_task_steps_without_times_of_their_own_are_taken_as_they_come(path, clock, record):
     with record():
-        tell = trace.heard(ignore)
+        tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
         tell(TaskStarted("Mine", "Work"))
         clock.sleep(2)
@@ -173,7 +173,7 @@ def test_task_steps_without_times_of_their_own_are_taken_as_they_come(path, cloc
 
 def test_step_that_begins_on_each_host_by_itself_is_one_step(path, record):
     with record():
-        tell = trace.heard(ignore)
+        tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
         for host in ("compute001", "compute002"):
             tell(TaskStarted("Free", "Work", "id-1", 1000.0))
@@ -188,7 +188,7 @@ def test_step_that_begins_on_each_host_by_itself_is_one_step(path, record):
 def test_error_that_ends_a_run_is_named_by_its_class_only(path, record):
     def run():
         with record():
-            begin(trace.heard(ignore))
+            begin(trace.wrap_listener(ignore))
             fail("secret")
 
     with pytest.raises(ValueError, match="secret"):
@@ -201,9 +201,9 @@ def test_error_that_ends_a_run_is_named_by_its_class_only(path, record):
 
 def test_recording_within_another_is_a_part_of_it(path, tmp_path, record):
     with record("remove"):
-        begin(trace.heard(ignore))
+        begin(trace.wrap_listener(ignore))
         with trace.recording(str(tmp_path / "other"), "pause"):
-            begin(trace.heard(ignore), Phase.STOP)
+            begin(trace.wrap_listener(ignore), Phase.STOP)
     assert [phase.name for phase in timeline.read(str(path)).phases] == ["create", "stop"]
     assert not (tmp_path / "other").exists()
 
@@ -215,7 +215,7 @@ def test_file_is_for_its_owner_only_and_takes_the_place_of_the_one_before(path, 
     path.write_text("of another run")
     path.chmod(0o644)
     with record():
-        begin(trace.heard(ignore))
+        begin(trace.wrap_listener(ignore))
     assert stat.S_IMODE(path.stat().st_mode) == 0o600
     assert timeline.read(str(path)).action == "start"
 
@@ -224,14 +224,14 @@ def test_link_in_the_place_of_the_file_is_replaced_and_not_followed(path, tmp_pa
     (tmp_path / "precious").write_text("mine")
     path.symlink_to(tmp_path / "precious")
     with record():
-        begin(trace.heard(ignore))
+        begin(trace.wrap_listener(ignore))
     assert (tmp_path / "precious").read_text() == "mine"
     assert timeline.read(str(path)).complete
 
 
 def test_run_that_comes_to_no_phase_leaves_the_trace_before(path, record):
     with record("start"):
-        begin(trace.heard(ignore))
+        begin(trace.wrap_listener(ignore))
     with pytest.raises(ValueError, match="no"), record("resize"), trace.call("look"):
         fail("no")
     assert timeline.read(str(path)).action == "start"
@@ -239,7 +239,7 @@ def test_run_that_comes_to_no_phase_leaves_the_trace_before(path, record):
 
 def test_cluster_forgotten_meanwhile_leaves_no_trace(path, record):
     with record():
-        tell = trace.heard(ignore)
+        tell = trace.wrap_listener(ignore)
         begin(tell)
         path.unlink()
         tell(PhaseEnded(Phase.CREATE, 1.0))
@@ -252,7 +252,7 @@ def test_folder_that_cannot_be_written_to_keeps_nothing_from_being_done(tmp_path
     done = []
     for path in (tmp_path / "file" / "trace", tmp_path / "missing" / "trace"):
         with trace.recording(str(path), "start"):
-            tell = trace.heard(done.append)
+            tell = trace.wrap_listener(done.append)
             begin(tell)
             with trace.call("look"):
                 tell(PhaseEnded(Phase.CREATE, 1.0))
@@ -265,7 +265,7 @@ def test_disk_that_is_full_keeps_nothing_from_being_done(path, record):
     output = []
     try:
         with record():
-            tell = trace.heard(output.append)
+            tell = trace.wrap_listener(output.append)
             begin(tell)
             resource.setrlimit(resource.RLIMIT_FSIZE, (200, limits[1]))
             for number in range(50):
@@ -279,7 +279,7 @@ def test_disk_that_is_full_keeps_nothing_from_being_done(path, record):
 
 def test_run_killed_while_nodes_come_is_known_up_to_the_last_one(path, clock, record):
     with record():
-        tell = trace.heard(ignore)
+        tell = trace.wrap_listener(ignore)
         begin(tell, Phase.CONNECT, 3)
         for node in ("compute001", "compute002"):
             tell(NodeDone(Phase.CONNECT, node))
@@ -293,7 +293,7 @@ def test_run_killed_while_nodes_come_is_known_up_to_the_last_one(path, clock, re
 
 def test_killed_run_can_be_read_up_to_its_end(path, clock, record):
     with record():
-        tell = trace.heard(ignore)
+        tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
         clock.sleep(1)
         tell(TaskStarted("Slurm", "Install", "id-1"))
@@ -333,7 +333,7 @@ def test_trace_that_is_not_there_is_none(tmp_path):
 
 def test_thousand_hosts_make_a_file_of_moderate_size(path, record):
     with record():
-        tell = trace.heard(ignore)
+        tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP, 1000)
         for step in range(20):
             start = 1000.0 + 10 * step

@@ -8,7 +8,7 @@ import pytest
 from tests.unit.playbooks.filters import filters
 
 from elasticluster.setup.settings import PLAYBOOKS
-from elasticluster.setup.variables import typed
+from elasticluster.setup.variables import convert_value
 
 FILTERS = filters("common")
 find_networks = runpy.run_path(str(PLAYBOOKS / "library/elasticluster_subnet.py"))["find_networks"]
@@ -49,6 +49,6 @@ def test_stored_subnets_are_kept_but_addresses_of_former_members_are_not() -> No
 
 
 def test_invalid_trusted_network_is_rejected() -> None:
-    assert typed("common_trusted_networks", "10.8.0.0/16, fd00::/64") == ["10.8.0.0/16", "fd00::/64"]
+    assert convert_value("common_trusted_networks", "10.8.0.0/16, fd00::/64") == ["10.8.0.0/16", "fd00::/64"]
     with pytest.raises(ValueError, match=r"10\.8\.0\.0/33"):
-        typed("common_trusted_networks", "10.8.0.0/33")
+        convert_value("common_trusted_networks", "10.8.0.0/33")

@@ -10,8 +10,8 @@ import pytest
 
 from elasticluster.model import ClusterRecord, ComponentRef
 from elasticluster.providers.ansible_provider import SETUP_KEYS, AnsibleSetupProvider
-from elasticluster.providers.registry import make_setup_provider, ref_of
-from elasticluster.setup.secrets import ALWAYS
+from elasticluster.providers.registry import build_provider_ref, make_setup_provider
+from elasticluster.setup.secrets import REQUIRED_SECRETS
 
 GROUPS = {"frontend": ["slurm_master"], "compute": ["slurm_clients"]}
 
@@ -39,7 +39,7 @@ def test_provider_has_a_name_for_people() -> None:
 
 def test_provider_is_made_again_from_what_json_holds() -> None:
     provider = AnsibleSetupProvider(GROUPS, ansible_forks="9", after="a.yml")
-    ref = ref_of(provider)
+    ref = build_provider_ref(provider)
     stored = json.loads(json.dumps(dict(ref.args)))
     again = make_setup_provider(ComponentRef(type=ref.type, args=stored))
     assert again._settings == provider._settings
@@ -59,22 +59,22 @@ def test_every_key_is_an_argument() -> None:
 def test_secrets_are_made_once_and_differ(cluster: ClusterRecord) -> None:
     provider = AnsibleSetupProvider(GROUPS)
     first, second = provider.make_secrets(cluster), provider.make_secrets(cluster)
-    assert first.keys() == {"munge_key", *ALWAYS}
+    assert first.keys() == {"munge_key", *REQUIRED_SECRETS}
     assert first != second
 
 
 def test_secrets_that_exist_are_not_made_again(cluster: ClusterRecord) -> None:
-    known = replace(cluster, secrets=dict.fromkeys(("munge_key", *ALWAYS), "k"))
+    known = replace(cluster, secrets=dict.fromkeys(("munge_key", *REQUIRED_SECRETS), "k"))
     assert AnsibleSetupProvider(GROUPS).make_secrets(known) == {}
 
 
 def test_secrets_of_a_service_are_not_made_where_it_is_not_in_use(cluster: ClusterRecord) -> None:
-    assert AnsibleSetupProvider({"node": ["mine"]}).make_secrets(cluster).keys() == {*ALWAYS}
+    assert AnsibleSetupProvider({"node": ["mine"]}).make_secrets(cluster).keys() == {*REQUIRED_SECRETS}
 
 
 def test_cluster_from_before_gets_what_it_does_not_have_yet(cluster: ClusterRecord) -> None:
     known = replace(cluster, secrets={"munge_key": "k"})
-    assert AnsibleSetupProvider(GROUPS).make_secrets(known).keys() == {*ALWAYS}
+    assert AnsibleSetupProvider(GROUPS).make_secrets(known).keys() == {*REQUIRED_SECRETS}
 
 
 def test_cleanup_removes_the_kept_inventory(cluster: ClusterRecord, tmp_path: Path) -> None:

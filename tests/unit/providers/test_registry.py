@@ -74,14 +74,14 @@ def test_registry_finds_an_entry_point(third_party: str) -> None:
 
 def test_registry_makes_again_what_it_described(third_party: str) -> None:
     made = registry.cloud_class(f"{third_party}:Positional")("http://x", zone="b")
-    ref = registry.ref_of(made)
+    ref = registry.build_provider_ref(made)
     assert ref == ComponentRef(type=f"{third_party}:Positional", args={"url": "http://x", "zone": "b"})
     again = registry.make_cloud_provider(ref)
     assert vars(again)["url"] == "http://x"
 
 
 def test_registry_describes_a_shipped_provider_by_its_name() -> None:
-    ref = registry.ref_of(DockerProvider(docker_host="unix:///x"))
+    ref = registry.build_provider_ref(DockerProvider(docker_host="unix:///x"))
     assert ref == ComponentRef(type="docker", args={"docker_host": "unix:///x"})
 
 
@@ -221,7 +221,7 @@ def test_provider_made_of_a_record_takes_nothing_from_the_environment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     source = "from elasticluster.config import environment\n" + THIRD_PARTY.replace(
-        "self.url = url", "self.url = environment.here().get('SOME_URL', url)"
+        "self.url = url", "self.url = environment.get_environ().get('SOME_URL', url)"
     )
     (tmp_path / "curious_clouds.py").write_text(source)
     monkeypatch.syspath_prepend(tmp_path)
@@ -245,7 +245,7 @@ def test_description_of_a_provider_says_where_its_cloud_is_also_if_the_environme
         "ec2_access_key": "a",
         "ec2_secret_key": None,
     }
-    assert registry.ref_of(made) == ComponentRef(type="ec2_boto", args=expected)
+    assert registry.build_provider_ref(made) == ComponentRef(type="ec2_boto", args=expected)
 
 
 def test_class_of_a_shipped_cloud_is_where_older_programs_look_for_it() -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from elasticluster.model import Json
-from elasticluster.setup.archives import mismatch
+from elasticluster.setup.archives import verify_local_archive
 from elasticluster.setup.schema import SetupSchema
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.systems import catalog
@@ -40,7 +40,7 @@ def test_file_that_does_not_match_its_checksum_is_refused(tmp_path: Path) -> Non
     archive.write_bytes(b"something")
     checksum = f"sha256:{hashlib.sha256(b'something').hexdigest()}"
     variables = {"hadoop_archive": str(archive), "hadoop_checksum": checksum}
-    assert mismatch("hadoop", variables) == ""
+    assert verify_local_archive("hadoop", variables) == ""
     error = (
         catalog()
         .groups["hadoop_namenode"]

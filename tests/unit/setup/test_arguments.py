@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from elasticluster.setup.arguments import arguments_problem, located, not_narrowing, split
+from elasticluster.setup.arguments import check_arguments, drop_filters, resolve_paths, split
 
 
 def test_playbooks_are_told_from_options_wherever_they_stand() -> None:
@@ -32,7 +32,7 @@ def test_arguments_that_leave_something_out_are_found() -> None:
         "--diff",
         "-ex=1",
     ]
-    assert not_narrowing(split(given)[0]) == ["--diff", "--extra-vars=x=1"]
+    assert drop_filters(split(given)[0]) == ["--diff", "--extra-vars=x=1"]
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_arguments_that_leave_something_out_are_found() -> None:
     ],
 )
 def test_arguments_that_ansible_cannot_work_with(given: tuple[str, ...], problem: str) -> None:
-    error = arguments_problem(given)
+    error = check_arguments(given)
     assert problem in error if problem else not error
 
 
@@ -73,4 +73,4 @@ def test_arguments_that_ansible_cannot_work_with(given: tuple[str, ...], problem
     ],
 )
 def test_path_in_the_configuration_begins_at_its_file(key: str, text: str, there: str) -> None:
-    assert located(key, text, Path("/conf")) == there
+    assert resolve_paths(key, text, Path("/conf")) == there

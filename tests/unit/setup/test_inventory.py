@@ -9,7 +9,7 @@ from typing import Any
 
 from elasticluster.engine.ports import SetupJob
 from elasticluster.model import Login, NodeState
-from elasticluster.setup.inventory import informed, inventory, run_inventory
+from elasticluster.setup.inventory import build_run_inventory, get_nodes_to_notify, inventory
 from elasticluster.setup.settings import Settings
 
 
@@ -155,23 +155,23 @@ def test_no_credential_or_secret_is_in_the_inventory(job: SetupJob, settings: Se
     text = json.dumps(inventory(job, settings))
     assert "do not tell" not in text
     assert job.cluster.secrets["munge_key"] not in text
-    variables = run_inventory(job)["all"]["vars"]
+    variables = build_run_inventory(job)["all"]["vars"]
     assert variables["elasticluster_secrets"] == dict(job.cluster.secrets)
 
 
 def settled(job: SetupJob) -> list[str]:
-    return list(run_inventory(job)["all"]["children"]["elasticluster_set_up"]["hosts"])
+    return list(build_run_inventory(job)["all"]["children"]["elasticluster_set_up"]["hosts"])
 
 
 def test_nobody_counts_as_set_up_where_all_are_to_be(job: SetupJob) -> None:
     assert settled(job) == []
-    assert run_inventory(job)["all"]["vars"]["elasticluster_joining"] == []
+    assert build_run_inventory(job)["all"]["vars"]["elasticluster_joining"] == []
 
 
 def test_all_but_those_that_join_are_set_up(job: SetupJob) -> None:
     job = replace(with_node(job, "compute001", state=NodeState.DOWN), joining=("compute002",))
     assert settled(job) == ["frontend001"]
-    assert run_inventory(job)["all"]["vars"]["elasticluster_joining"] == ["compute002"]
+    assert build_run_inventory(job)["all"]["vars"]["elasticluster_joining"] == ["compute002"]
 
 
 def test_nodes_that_leave_are_no_members_any_more(job: SetupJob, settings: Settings) -> None:
@@ -185,25 +185,28 @@ def test_nodes_that_leave_are_no_members_any_more(job: SetupJob, settings: Setti
 def test_masters_are_those_of_shipped_services_that_can_be_logged_in_to(
     job: SetupJob, settings: Settings
 ) -> None:
-    assert informed(job, settings) == ["frontend001"]
-    assert informed(with_node(job, "frontend001", state=NodeState.DOWN), settings) == []
-    assert informed(job, replace(settings, playbook="mine.yml")) == []
+    assert get_nodes_to_notify(job, settings) == ["frontend001"]
+    assert get_nodes_to_notify(with_node(job, "frontend001", state=NodeState.DOWN), settings) == []
+    assert get_nodes_to_notify(job, replace(settings, playbook="mine.yml")) == []
 
 
 def test_one_server_of_many_learns_of_new_nodes(job: SetupJob) -> None:
     settings = Settings(groups={"frontend": ("glusterfs_client",), "compute": ("glusterfs_server",)})
-    assert informed(job, settings) == ["compute001"]
+    assert get_nodes_to_notify(job, settings) == ["compute001"]
 
 
 def test_server_that_knows_the_others_learns_of_new_ones_that_stand_before_it(job: SetupJob) -> None:
     settings = Settings(groups={"frontend": ("glusterfs_server",), "compute": ("glusterfs_server",)})
-    assert informed(replace(job, joining=("frontend001",)), settings) == ["compute001"]
-    assert informed(replace(job, joining=("frontend001", "compute001", "compute002")), settings) == [
-        "frontend001"
-    ]
+    assert get_nodes_to_notify(replace(job, joining=("frontend001",)), settings) == ["compute001"]
+    assert get_nodes_to_notify(
+        replace(job, joining=("frontend001", "compute001", "compute002")), settings
+    ) == ["frontend001"]
 
 
 def test_nodes_that_have_to_know_the_members_learn_of_them_as_masters_do(job: SetupJob) -> None:
     both = Settings(groups={"frontend": ("slurm_master", "slurm_client"), "compute": ("slurm_client",)})
-    assert informed(job, both) == ["frontend001", "compute001", "compute002"]
-    assert informed(with_node(job, "compute001", state=NodeState.DOWN), both) == ["frontend001", "compute002"]
+    assert get_nodes_to_notify(job, both) == ["frontend001", "compute001", "compute002"]
+    assert get_nodes_to_notify(with_node(job, "compute001", state=NodeState.DOWN), both) == [
+        "frontend001",
+        "compute002",
+    ]

@@ -13,11 +13,11 @@ from tests.snapshots import Snapshot
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, Json
-from elasticluster.setup.check import check_setup, without_effect
+from elasticluster.setup.check import check_setup, iter_variable_warnings
 from elasticluster.setup.inventory import inventory
 from elasticluster.setup.older import CHANGED, OLD
 from elasticluster.setup.settings import Settings
-from elasticluster.setup.variables import known_variables, set_for_roles
+from elasticluster.setup.variables import convert_variables, known_variables
 
 DOCUMENT = Path(__file__).parents[3] / "docs/playbooks.md"
 COMMON = """
@@ -109,13 +109,13 @@ def test_variable_without_effect_is_accepted_and_told_once(
 ) -> None:
     settings = with_variables(settings, slurm_version="18.08", upgrade_packages="no", slurm_maxjobcount="7")
     check_setup(settings, cluster)
-    (told,) = without_effect(settings)
+    (told,) = iter_variable_warnings(settings)
     assert told == snapshot("slurm_version")
 
 
 def test_variable_that_only_an_own_playbook_can_know_is_not_told(settings: Settings) -> None:
     settings = with_variables(replace(settings, playbook="mine.yml"), slurm_version="18.08")
-    assert list(without_effect(settings)) == []
+    assert list(iter_variable_warnings(settings)) == []
 
 
 def test_older_name_may_mean_something_else_to_a_playbook_that_runs_instead(
@@ -152,6 +152,8 @@ def test_misspelt_older_name_is_refused_with_the_nearest(
 
 def test_value_that_has_died_is_replaced_with_a_warning(settings: Settings, snapshot: Snapshot) -> None:
     older = with_variables(settings, slurm_selecttype="select/cons_res")
-    [warning] = without_effect(older)
+    [warning] = iter_variable_warnings(older)
     assert warning == snapshot("slurm_selecttype", "select/cons_res", "select/cons_tres")
-    assert set_for_roles({"slurm_selecttype": "select/cons_res"}) == {"slurm_selecttype": "select/cons_tres"}
+    assert convert_variables({"slurm_selecttype": "select/cons_res"}) == {
+        "slurm_selecttype": "select/cons_tres"
+    }

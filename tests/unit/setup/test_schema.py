@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from elasticluster.setup.manuals import INSTEAD
-from elasticluster.setup.own_playbooks import named_groups
+from elasticluster.setup.manuals import GROUP_ALTERNATIVES
+from elasticluster.setup.own_playbooks import find_referenced_groups
 from elasticluster.setup.schema import SetupSchema
 from elasticluster.setup.settings import PLAYBOOKS, Settings, own_playbook
 from elasticluster.setup.systems import catalog
@@ -22,7 +22,7 @@ def playbook(tmp_path: Path) -> Path:
 
 def named(playbook: Path, text: str) -> set[str]:
     playbook.write_text(text)
-    found = named_groups([playbook])
+    found = find_referenced_groups([playbook])
     assert found.complete
     return set(found.patterns)
 
@@ -71,7 +71,7 @@ def test_groups_are_found_in_expressions_and_imported_playbooks(playbook: Path) 
 )
 def test_any_group_may_be_meant_where_only_ansible_can_tell(playbook: Path, text: str) -> None:
     playbook.write_text(text)
-    assert "anything" in named_groups([playbook])
+    assert "anything" in find_referenced_groups([playbook])
 
 
 # Groups
@@ -89,7 +89,7 @@ def test_groups_are_shipped_or_known_or_unknown(snapshot) -> None:
 
 def test_every_known_group_is_shipped_or_warned_of() -> None:
     schema = SetupSchema(Settings(groups={}))
-    for group in INSTEAD:
+    for group in GROUP_ALTERNATIVES:
         assert not schema.group_problem(group)
         assert bool(schema.group_warning(group)) is (catalog().present_name(group) not in catalog().groups)
 

@@ -12,13 +12,13 @@ import pytest
 
 from elasticluster.engine.ports import SetupJob
 from elasticluster.model import NodeRecord
-from elasticluster.setup.authority import host_certificates, new_key, public_part
-from elasticluster.setup.inventory import inventory, run_inventory
-from elasticluster.setup.secrets import ALWAYS, AUTHORITY_KEY, for_nodes, make
+from elasticluster.setup.authority import generate_key, get_public_key, host_certificates
+from elasticluster.setup.inventory import build_run_inventory, inventory
+from elasticluster.setup.secrets import AUTHORITY_KEY, REQUIRED_SECRETS, exclude_ca_key, make
 from elasticluster.setup.settings import Settings
 
-AUTHORITY = new_key()
-ED25519 = public_part(new_key())
+AUTHORITY = generate_key()
+ED25519 = get_public_key(generate_key())
 
 
 def keygen(*arguments: str, text: str = "") -> str:
@@ -42,13 +42,13 @@ def signed(job: SetupJob, *keys: str, private_ip: str | None = "10.0.0.7") -> li
 
 def trusting(job: SetupJob) -> SetupJob:
     """Return the work on a cluster that has all secrets and pinned keys."""
-    nodes = tuple(replace(node, host_keys=(public_part(new_key()),)) for node in job.cluster.nodes)
-    secrets = {**job.cluster.secrets, **make(ALWAYS)}
+    nodes = tuple(replace(node, host_keys=(get_public_key(generate_key()),)) for node in job.cluster.nodes)
+    secrets = {**job.cluster.secrets, **make(REQUIRED_SECRETS)}
     return replace(job, cluster=replace(job.cluster, nodes=nodes, secrets=secrets))
 
 
 def test_secrets_differ_each_time() -> None:
-    first, second = make(["munge_key", *ALWAYS]), make(["munge_key", *ALWAYS])
+    first, second = make(["munge_key", *REQUIRED_SECRETS]), make(["munge_key", *REQUIRED_SECRETS])
     assert not {*first.values()} & {*second.values()}
 
 
@@ -59,15 +59,15 @@ def test_secret_of_a_service_is_of_hexadecimal_digits() -> None:
 
 def test_keys_are_such_as_openssh_reads(tmp_path: Path) -> None:
     key = tmp_path / "key"
-    key.write_text(make(ALWAYS)[AUTHORITY_KEY])
+    key.write_text(make(REQUIRED_SECRETS)[AUTHORITY_KEY])
     key.chmod(0o600)
-    assert keygen("-y", "-f", str(key)).strip() == public_part(key.read_text())
+    assert keygen("-y", "-f", str(key)).strip() == get_public_key(key.read_text())
     assert keygen("-l", "-f", str(key)).endswith("(ED25519)\n")
 
 
 def test_nodes_may_not_know_the_key_that_signs() -> None:
-    made = make(["munge_key", *ALWAYS])
-    assert made.keys() - for_nodes(made).keys() == {AUTHORITY_KEY}
+    made = make(["munge_key", *REQUIRED_SECRETS])
+    assert made.keys() - exclude_ca_key(made).keys() == {AUTHORITY_KEY}
 
 
 def test_certificate_is_for_the_name_and_the_address_of_a_node_and_for_ever(job: SetupJob) -> None:
@@ -78,7 +78,7 @@ def test_certificate_is_for_the_name_and_the_address_of_a_node_and_for_ever(job:
     assert "Valid: forever" in said
     principals = said.partition("Principals:")[2].partition("Critical")[0]
     assert principals.split() == ["compute001", "compute001.elasticluster.internal", "10.0.0.7"]
-    authority = keygen("-l", "-f", "-", text=public_part(AUTHORITY)).split()[1]
+    authority = keygen("-l", "-f", "-", text=get_public_key(AUTHORITY)).split()[1]
     assert f"Signing CA: ED25519 {authority}" in said
 
 
@@ -103,16 +103,16 @@ def test_keys_that_cannot_be_signed_are_left_out(job: SetupJob) -> None:
 
 
 def test_run_knows_certificates_of_those_who_are_to_be_set_up(job: SetupJob) -> None:
-    everybody = run_inventory(trusting(job))["all"]["hosts"]
+    everybody = build_run_inventory(trusting(job))["all"]["hosts"]
     assert list(everybody) == ["frontend001", "compute001", "compute002"]
-    joining = run_inventory(replace(trusting(job), joining=("compute002",)))["all"]["hosts"]
+    joining = build_run_inventory(replace(trusting(job), joining=("compute002",)))["all"]["hosts"]
     assert list(joining) == ["compute002"]
 
 
 def test_key_that_signs_is_in_no_inventory(job: SetupJob, settings: Settings) -> None:
     job = trusting(job)
     key = job.cluster.secrets[AUTHORITY_KEY]
-    for content in (inventory(job, settings), run_inventory(job)):
+    for content in (inventory(job, settings), build_run_inventory(job)):
         assert json.dumps(key)[1:-1] not in json.dumps(content)
 
 
@@ -123,7 +123,7 @@ def test_kept_inventory_has_no_secret(job: SetupJob, settings: Settings) -> None
 
 
 def test_cluster_that_has_no_keys_yet_can_be_asked_who_is_at_work(job: SetupJob) -> None:
-    assert run_inventory(job)["all"]["hosts"] == {}
+    assert build_run_inventory(job)["all"]["hosts"] == {}
 
 
 @pytest.mark.parametrize(

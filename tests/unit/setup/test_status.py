@@ -13,7 +13,7 @@ from elasticluster.engine.systems import Partition, SystemStatus, Worker
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import NodeState
 from elasticluster.setup.settings import Settings
-from elasticluster.setup.status import ask_systems, command
+from elasticluster.setup.status import command, query_statuses
 from elasticluster.setup.systems import catalog
 
 SETTINGS = Settings(groups={"frontend": ("slurm_master",), "compute": ("slurm_workers",)})
@@ -29,7 +29,7 @@ def test_node_that_answers_is_asked_once_for_all_workers(job: SetupJob) -> None:
         return json.dumps(STATUS)
 
     missing = Worker(state="missing", usable=False, reason=ANY)
-    assert ask_systems(SETTINGS, job.cluster, ask) == (
+    assert query_statuses(SETTINGS, job.cluster, ask) == (
         SystemStatus(
             name="slurm",
             workers={"compute001": Worker(state="idle", usable=True), "compute002": missing},
@@ -43,7 +43,7 @@ def test_system_that_does_not_answer_is_said_to_be_so(job: SetupJob) -> None:
     def ask(node: str, command: str) -> str:
         raise ReadinessError(f"node {node}: no route")
 
-    assert ask_systems(SETTINGS, job.cluster, ask) == (
+    assert query_statuses(SETTINGS, job.cluster, ask) == (
         SystemStatus(name="slurm", error="node frontend001: no route"),
     )
 
@@ -55,7 +55,7 @@ def test_another_server_is_asked_where_the_first_is_lost(job: SetupJob) -> None:
         return json.dumps({"problems": [f"asked {node}"]})
 
     settings = Settings(groups={"compute": ("glusterfs_server",)})
-    (found,) = ask_systems(settings, job.cluster, ask)
+    (found,) = query_statuses(settings, job.cluster, ask)
     assert (found.problems, found.error) == (("asked compute002",), "")
 
 
@@ -63,13 +63,13 @@ def test_answer_that_makes_no_sense_is_an_error_that_names_the_program(
     job: SetupJob, snapshot: Snapshot
 ) -> None:
     for said in ("", "[]", '{"workers": {"compute001": "idle"}}'):
-        (found,) = ask_systems(SETTINGS, job.cluster, lambda _node, _command, said=said: said)
+        (found,) = query_statuses(SETTINGS, job.cluster, lambda _node, _command, said=said: said)
         assert found.error == snapshot("roles/slurm/files/status.py", "JSON")
 
 
 def test_node_that_leaves_is_not_missed(job: SetupJob) -> None:
     leaving = replace(job.cluster.nodes[2], state=NodeState.LEAVING)
-    (found,) = ask_systems(SETTINGS, job.cluster.with_nodes(leaving), lambda _node, _command: "{}")
+    (found,) = query_statuses(SETTINGS, job.cluster.with_nodes(leaving), lambda _node, _command: "{}")
     assert list(found.workers) == ["compute001"]
 
 
@@ -78,5 +78,5 @@ def test_cluster_without_a_system_of_ours_has_none(job: SetupJob) -> None:
         raise AssertionError
 
     own = replace(SETTINGS, playbook="/mine.yml")
-    assert ask_systems(Settings(groups={"frontend": ("common",)}), job.cluster, ask) == ()
-    assert ask_systems(own, job.cluster, ask) == ()
+    assert query_statuses(Settings(groups={"frontend": ("common",)}), job.cluster, ask) == ()
+    assert query_statuses(own, job.cluster, ask) == ()

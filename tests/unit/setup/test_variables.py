@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from elasticluster.model import Json
-from elasticluster.setup.variables import known_variables, typed
+from elasticluster.setup.variables import convert_value, known_variables
 
 
 @pytest.mark.parametrize(
@@ -27,7 +27,7 @@ from elasticluster.setup.variables import known_variables, typed
     ],
 )
 def test_unknown_variable_becomes_what_it_looks_like(text: str, value: Json) -> None:
-    assert typed("mine", text) == value
+    assert convert_value("mine", text) == value
 
 
 @pytest.mark.parametrize(
@@ -53,7 +53,7 @@ def test_unknown_variable_becomes_what_it_looks_like(text: str, value: Json) -> 
     ],
 )
 def test_known_variable_becomes_what_its_role_expects(name: str, text: str, value: Json) -> None:
-    assert typed(name, text) == value
+    assert convert_value(name, text) == value
 
 
 @pytest.mark.parametrize(
@@ -67,12 +67,12 @@ def test_known_variable_becomes_what_its_role_expects(name: str, text: str, valu
 )
 def test_value_that_the_role_would_refuse_is_refused(name: str, text: str, message: str) -> None:
     with pytest.raises(ValueError) as caught:  # noqa: PT011 - the message is compared below
-        typed(name, text)
+        convert_value(name, text)
     assert message in str(caught.value)
 
 
 def test_value_that_is_no_text_stays_as_it_is() -> None:
-    assert typed("slurm_maxjobcount", 5) == 5
+    assert convert_value("slurm_maxjobcount", 5) == 5
 
 
 def test_truth_values_are_read_as_the_configuration_has_them(tmp_path: Path) -> None:
@@ -91,4 +91,4 @@ def test_custom_roles_can_use_every_ansible_argument_type(tmp_path, kind, text, 
     specs = tmp_path / "mine/meta/argument_specs.yml"
     specs.parent.mkdir(parents=True)
     specs.write_text(f"argument_specs:\n  main:\n    options:\n      mine_option: {{type: {kind}}}\n")
-    assert typed("mine_option", text, folders=(str(tmp_path),)) == value
+    assert convert_value("mine_option", text, folders=(str(tmp_path),)) == value

@@ -226,13 +226,13 @@ def test_encrypted_member_is_refused(file: Path, snapshot: Snapshot) -> None:
 
 
 def test_bomb_is_refused_before_it_goes_off(file: Path, snapshot: Snapshot) -> None:
-    data = packed(("slurm.json", b"0" * (unzip.MOST_BYTES + 1)))
+    data = packed(("slurm.json", b"0" * (unzip.MAX_BYTES + 1)))
     assert len(data) < 100_000
     assert rejection_message(file, data) == snapshot("67108865", "67108864")
 
 
 def test_bomb_that_lies_about_its_size_is_refused(file: Path, snapshot: Snapshot) -> None:
-    data = bytearray(packed(("slurm.json", b"0" * unzip.MOST_BYTES)))
+    data = bytearray(packed(("slurm.json", b"0" * unzip.MAX_BYTES)))
     place = data.index(b"PK\x01\x02") + 24
     data[place : place + 4] = (100).to_bytes(4, "little")
     problem = rejection_message(file, bytes(data))
@@ -240,7 +240,7 @@ def test_bomb_that_lies_about_its_size_is_refused(file: Path, snapshot: Snapshot
 
 
 def test_archive_of_too_many_files_is_refused(file: Path, snapshot: Snapshot) -> None:
-    data = packed(*((f"{number}", b"") for number in range(unzip.MOST_MEMBERS + 1)))
+    data = packed(*((f"{number}", b"") for number in range(unzip.MAX_MEMBERS + 1)))
     assert rejection_message(file, data) == snapshot("1001", "1000")
 
 

@@ -11,7 +11,7 @@ from typing import Any
 from elasticluster.engine.pool import run_all
 from elasticluster.exceptions import CapacityError, CloudProviderError, QuotaError, SubnetError
 from elasticluster.model import InstanceState, Tags
-from elasticluster.providers.base import attempt_all, errors_of
+from elasticluster.providers.base import attempt_all, collect_errors
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.machines import Failures, Machine
 from elasticluster.providers.common.ownership import is_owned
@@ -99,7 +99,9 @@ class Addresses(ABC):
         }
         for instance_id in machines:
             self._assigned.pop(instance_id, None)
-        errors = errors_of(attempt_all(lambda address_id: self.remove(owned[address_id]), [*owned], WORKERS))
+        errors = collect_errors(
+            attempt_all(lambda address_id: self.remove(owned[address_id]), [*owned], WORKERS)
+        )
         return {owned[address_id].machine: error for address_id, error in errors.items()}
 
     def _assign(self, machine: Machine, known: Address | None, *, allocate: bool) -> Machine:

@@ -19,8 +19,8 @@ from elasticluster.providers.common.errors import (
     ExistsError,
     NoAnswerError,
     NotReachedError,
-    causes,
-    may_pass,
+    is_retryable,
+    iter_causes,
 )
 
 A = TypeVar("A")
@@ -84,7 +84,7 @@ class CloudClient(ABC, Generic[A]):
         """Build the error for a failed connection, quoting the underlying OS error."""
         error_type: type[CloudProviderError] = NoAnswerError
         reason = "the connection was lost"
-        for cause in causes(exc):  # SDKs nest exceptions; the innermost is the most specific
+        for cause in iter_causes(exc):  # SDKs nest exceptions; the innermost is the most specific
             if isinstance(cause, OSError):
                 reason = cause.strerror or reason
             if isinstance(cause, TimeoutError):
@@ -141,9 +141,9 @@ class CloudClient(ABC, Generic[A]):
         def should_retry(error: CloudProviderError) -> bool:
             if not repeat and not isinstance(error, (NotReachedError, ThrottledError)):
                 return False
-            if may_pass(error) and self._should_warn(_get_code(action)):
+            if is_retryable(error) and self._should_warn(_get_code(action)):
                 log.warning("%s Retrying for up to %d s.", error.message, seconds)
-            return may_pass(error)
+            return is_retryable(error)
 
         return self.retry(attempt, should_retry, seconds)
 

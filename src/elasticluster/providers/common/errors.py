@@ -26,12 +26,12 @@ class InUseError(SecurityGroupError):
     """The security group is still in use."""
 
 
-def may_pass(error: CloudProviderError) -> bool:
+def is_retryable(error: CloudProviderError) -> bool:
     return isinstance(error, (NoAnswerError, ThrottledError))
 
 
 @contextmanager
-def unless(predicate: Callable[[CloudProviderError], bool]) -> Iterator[None]:
+def suppress_if(predicate: Callable[[CloudProviderError], bool]) -> Iterator[None]:
     """Suppress provider errors that match a predicate."""
     try:
         yield
@@ -53,7 +53,7 @@ class Translation:
     hint: str = ""
 
 
-def translated(
+def translate_message(
     table: Sequence[Translation],
     message: str,
     action: str,
@@ -71,7 +71,7 @@ def translated(
     return default(f"Cannot {action}: {message}")
 
 
-def causes(exc: BaseException) -> Iterator[BaseException]:
+def iter_causes(exc: BaseException) -> Iterator[BaseException]:
     """Yield an exception and all exceptions chained to or wrapped in it, without duplicates."""
     todo = [exc]
     seen: set[int] = set()

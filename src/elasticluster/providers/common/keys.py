@@ -31,7 +31,7 @@ ZONE = Key(
 NETWORK_IDS = Key("network_ids", "list", help="networks or subnets to attach instances to")
 
 
-CLOSE = Key(
+CLOSE_TOGETHER = Key(
     "close_together",
     "bool",
     help="place instances of the same kind close together for low latency, as for MPI jobs",
@@ -39,7 +39,9 @@ CLOSE = Key(
 
 
 def _validate_tags(tags: Json, _: Mapping[str, Any]) -> str:
-    invalid = next((tag for tag in texts(tags) if not tag.partition("=")[2] or tag.startswith(PREFIX)), "")
+    invalid = next(
+        (tag for tag in parse_string_list(tags) if not tag.partition("=")[2] or tag.startswith(PREFIX)), ""
+    )
     return (
         f"invalid tag '{invalid}': expected NAME=VALUE, without the reserved prefix '{PREFIX}'"
         if invalid
@@ -55,33 +57,33 @@ TAGS = Key(
 )
 
 
-def of_node(key: Key, **changes: Any) -> Key:
+def as_node_key(key: Key, **changes: Any) -> Key:
     """Return a ``[cloud/NAME]`` key as an optional override for ``[cluster/NAME]``."""
     return replace(key, default=None, help="overrides the setting in [cloud/NAME]", **changes)
 
 
-def needs(other: str, problem: str) -> Callable[[Any, Mapping[str, Any]], str]:
+def require_key(other: str, problem: str) -> Callable[[Any, Mapping[str, Any]], str]:
     """Return a validator for a key that requires another key to be set."""
     return lambda value, values: problem if value and not values.get(other) else ""
 
 
-def settings(spec: NodeSpec, section: Mapping[str, Json]) -> dict[str, Json]:
+def merge_settings(spec: NodeSpec, section: Mapping[str, Json]) -> dict[str, Json]:
     """Return the ``[cloud/NAME]`` settings with a node's overrides applied."""
     return {**section, **{name: value for name, value in spec.extra.items() if value is not None}}
 
 
-def texts(value: Json) -> tuple[str, ...]:
+def parse_string_list(value: Json) -> tuple[str, ...]:
     """Return the non-empty items of a list or comma-separated string."""
     items = value.split(",") if isinstance(value, str) else value or ()
     return tuple(filter(None, (str(item).strip() for item in items)))
 
 
-def filled(values: Mapping[str, V]) -> dict[str, V]:
+def drop_empty(values: Mapping[str, V]) -> dict[str, V]:
     """Return a copy of a mapping without its empty values."""
     return {name: value for name, value in values.items() if value}
 
 
-def own_tags(keys: Mapping[str, Json]) -> dict[str, str]:
+def parse_custom_tags(keys: Mapping[str, Json]) -> dict[str, str]:
     """Parse the ``tags`` setting into a dictionary."""
-    pairs = (tag.partition("=") for tag in texts(keys.get(TAGS.name)))
+    pairs = (tag.partition("=") for tag in parse_string_list(keys.get(TAGS.name)))
     return {name.strip(): value.strip() for name, _, value in pairs}

@@ -6,12 +6,12 @@ import threading
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from typing import Any, Protocol, TypeVar
 
-from elasticluster.config.problems import nearest
+from elasticluster.config.problems import closest_match
 from elasticluster.exceptions import CloudProviderError, ImageError, QuotaError, UnsupportedError
 from elasticluster.model import Json, NodeSpec
 
 _MAX_LISTED = 10
-FEWER = "Use fewer or smaller nodes, request a quota increase, or delete unused resources."
+QUOTA_HINT = "Use fewer or smaller nodes, request a quota increase, or delete unused resources."
 
 
 class Named(Protocol):
@@ -28,7 +28,9 @@ N = TypeVar("N", bound=Named)
 R = TypeVar("R")
 
 
-def choose(wanted: str, known: Iterable[N], what: str, error: type[CloudProviderError], missing: str) -> N:
+def select_by_id_or_name(
+    wanted: str, known: Iterable[N], what: str, error: type[CloudProviderError], missing: str
+) -> N:
     """Select a resource by ID or by unique name.
 
     Args:
@@ -40,23 +42,23 @@ def choose(wanted: str, known: Iterable[N], what: str, error: type[CloudProvider
     matches = [item for item in items if item.id == wanted] or [item for item in items if item.name == wanted]
     if not matches:
         names = [item.name or item.id for item in items]
-        raise error(missing, hint=suggestion(wanted, names, what))
+        raise error(missing, hint=suggest_names(wanted, names, what))
     if len(matches) > 1:
         ids = ", ".join(sorted(str(item.id) for item in matches))
         raise error(f"Found {len(matches)} {what} named '{wanted}'.", hint=f"Use an ID instead: {ids}.")
     return matches[0]
 
 
-def suggestion(wanted: str, known: Iterable[str], what: str) -> str:
+def suggest_names(wanted: str, known: Iterable[str], what: str) -> str:
     """Return a hint that suggests the closest name and lists some available ones.
 
-    >>> suggestion("m1.smal", ["m1.tiny", "m1.small"], "flavors")
+    >>> suggest_names("m1.smal", ["m1.tiny", "m1.small"], "flavors")
     "Did you mean 'm1.small'? Available flavors: m1.small, m1.tiny."
     """
     names = sorted({name for name in known if name})
     if not names:
         return ""
-    closest = nearest(wanted, names)
+    closest = closest_match(wanted, names)
     question = f"Did you mean '{closest}'? " if closest else ""
     listed = ", ".join(names[:_MAX_LISTED])
     more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""
@@ -64,7 +66,7 @@ def suggestion(wanted: str, known: Iterable[str], what: str) -> str:
 
 
 def check_quota(
-    name: str, wanted: int, used: int, limit: int | None, hint: str = FEWER, *, whose: str = "project"
+    name: str, wanted: int, used: int, limit: int | None, hint: str = QUOTA_HINT, *, whose: str = "project"
 ) -> None:
     """Reject a request that would exceed a quota. A limit of None or below zero means unlimited."""
     if limit is not None and limit >= 0 < wanted and used + wanted > limit:
@@ -84,7 +86,7 @@ def check_user_data(spec: NodeSpec, limit: int) -> None:
         )
 
 
-class Lookup:
+class LookupCache:
     """A thread-safe cache that runs each lookup only once."""
 
     def __init__(self) -> None:

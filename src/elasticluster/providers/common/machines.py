@@ -16,7 +16,7 @@ from elasticluster.exceptions import (
 )
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeState, Tags
 from elasticluster.providers.common.connection import CloudClient
-from elasticluster.providers.common.errors import NoAnswerError, may_pass
+from elasticluster.providers.common.errors import NoAnswerError, is_retryable
 from elasticluster.providers.common.ownership import is_owned
 
 _CONSISTENCY_WINDOW = 300  # seconds during which the API may wrongly report an instance as missing
@@ -45,7 +45,7 @@ Describe: TypeAlias = Callable[[str | None, Sequence[str]], Iterable[Machine]]
 Failures: TypeAlias = dict[str, CloudProviderError]
 
 
-class Machines:
+class InstanceTracker:
     """Tracks the instances that this process has created, observed and terminated.
 
     Trusting an incomplete listing would cause instances to be created twice.
@@ -280,7 +280,7 @@ class Machines:
         return bool(known and known.batch)
 
 
-def in_bulk(
+def call_in_bulk(
     call: Callable[[list[str]], object],
     ids: Sequence[str],
     size: int,
@@ -300,7 +300,7 @@ def in_bulk(
             except CloudProviderError as exc:
                 bad = get_failed_ids(exc) & {*remaining}
                 all_bad = len(bad) == len(remaining)
-                affects_all = isinstance(exc, CredentialsError) or may_pass(exc)
+                affects_all = isinstance(exc, CredentialsError) or is_retryable(exc)
                 if len(remaining) == 1 or affects_all or (all_bad and isinstance(exc, InstanceNotFoundError)):
                     return failures | dict.fromkeys(remaining, exc)
                 if not bad or all_bad:

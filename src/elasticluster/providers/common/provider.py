@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, TypeVar
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.ports import Created
 from elasticluster.exceptions import CloudProviderError, ImageError, InstanceNotFoundError
 from elasticluster.model import (
@@ -32,7 +32,7 @@ from elasticluster.model import (
     VolumeSpec,
 )
 from elasticluster.naming import new_uuid
-from elasticluster.providers.base import SSH_PORT, AbstractCloudProvider, attempt_all, errors_of
+from elasticluster.providers.base import SSH_PORT, AbstractCloudProvider, attempt_all, collect_errors
 from elasticluster.providers.common.access import find_source_networks, ssh_sources
 from elasticluster.providers.common.addresses import WORKERS, Addresses
 from elasticluster.providers.common.batch import Batch
@@ -41,10 +41,10 @@ from elasticluster.providers.common.images import (
     ImageApi,
     delete_image,
 )
-from elasticluster.providers.common.keys import filled, settings, texts
-from elasticluster.providers.common.machines import Failures, Machine, Machines
+from elasticluster.providers.common.keys import drop_empty, merge_settings, parse_string_list
+from elasticluster.providers.common.machines import Failures, InstanceTracker, Machine
 from elasticluster.providers.common.public_keys import parse_console_host_keys
-from elasticluster.providers.common.shared import Shared
+from elasticluster.providers.common.shared import SharedResources
 from elasticluster.providers.common.tags import image_tag
 from elasticluster.providers.common.volumes import STATE, Volumes
 
@@ -81,14 +81,14 @@ class CommonCloudProvider(AbstractCloudProvider):
     """Cloud CLI command that shows an instance, with ``{}`` for the ID."""
 
     _images: ImageApi | None = None
-    _shared: Shared | None = None
+    _shared: SharedResources | None = None
     _addresses: Addresses | None = None
     _volumes: Volumes | None = None
 
     def __init__(self, cloud: CloudClient[Any], **config: Any) -> None:
         super().__init__(**config)
         self._cloud = cloud
-        self._machines = Machines(
+        self._machines = InstanceTracker(
             cloud, self._describe, self._known, self.listing_lag, untagged=self.untagged
         )
         self._guard = threading.Lock()
@@ -149,8 +149,8 @@ class CommonCloudProvider(AbstractCloudProvider):
 
     def node_vars(self, node_flavor: str) -> Mapping[str, Json]:
         """Return the minimum resources across a node's candidate flavors; empty if the flavor is unknown."""
-        sizes = [self._size(flavor) for flavor in texts(node_flavor)] or [{}]
-        return filled({name: min(size.get(name, 0) for size in sizes) for name in sizes[0]})
+        sizes = [self._size(flavor) for flavor in parse_string_list(node_flavor)] or [{}]
+        return drop_empty({name: min(size.get(name, 0) for size in sizes) for name in sizes[0]})
 
     def list_instances(self, cluster: str | None = None) -> list[Instance]:
         """List tagged instances, except those that this provider terminated.
@@ -197,7 +197,7 @@ class CommonCloudProvider(AbstractCloudProvider):
             return super().capture_instances(requests)
         by_instance = {request.instance_id: request for request in requests}
         owned, failures = self._machines.owned([*by_instance], self.show_command, must_exist=True)
-        return failures | errors_of(
+        return failures | collect_errors(
             attempt_all(
                 lambda instance_id: images.capture(self._cloud, by_instance[instance_id]), owned, WORKERS
             )
@@ -214,7 +214,9 @@ class CommonCloudProvider(AbstractCloudProvider):
         images = self._images
         if not images:
             return {}
-        return errors_of(attempt_all(lambda image: delete_image(images, self._cloud, image), ids, WORKERS))
+        return collect_errors(
+            attempt_all(lambda image: delete_image(images, self._cloud, image), ids, WORKERS)
+        )
 
     def check_capture(self, spec: NodeSpec) -> None:
         """Raise :class:`UnsupportedError` if no image can be created from such a node."""
@@ -264,7 +266,7 @@ class CommonCloudProvider(AbstractCloudProvider):
     def host_keys(self, ids: Sequence[str]) -> Mapping[str, tuple[str, ...]]:
         """Read the SSH host keys that cloud-init printed to each instance's console."""
         consoles = attempt_all(self._console, ids, WORKERS)
-        return filled(
+        return drop_empty(
             {
                 instance_id: parse_console_host_keys(text)
                 for instance_id, text in consoles.items()
@@ -320,7 +322,9 @@ class CommonCloudProvider(AbstractCloudProvider):
             nodes=(NodeRecord(name=name, spec=spec),),
         )
         key = KeyPair(name=key_name, public_path=public_key_path, private_path=private_key_path)
-        request = InstanceRequest(token=token, spec=spec, names=(name,), tags=tags_of(cluster), key=key)
+        request = InstanceRequest(
+            token=token, spec=spec, names=(name,), tags=build_cluster_tags(cluster), key=key
+        )
         self._starting.append(token)
         try:
             try:
@@ -372,7 +376,7 @@ class CommonCloudProvider(AbstractCloudProvider):
         if not self._shared:
             return
         if not cluster.nodes or any(not node.spec.security_group for node in cluster.nodes):
-            ssh_from = texts(self.config.get("ssh_from"))
+            ssh_from = parse_string_list(self.config.get("ssh_from"))
             networks = ssh_sources(ssh_from, self._cloud.url)
             self._shared.prepare_group(
                 cluster, networks, self._network_of(cluster), configured=bool(ssh_from)
@@ -449,7 +453,9 @@ class CommonCloudProvider(AbstractCloudProvider):
         return base, base
 
     def _wants_addresses(self, cluster: ClusterRecord) -> bool:
-        return any(settings(node.spec, self.config).get("request_floating_ip") for node in cluster.nodes)
+        return any(
+            merge_settings(node.spec, self.config).get("request_floating_ip") for node in cluster.nodes
+        )
 
     def _add_floating_ips(self, machines: list[Machine]) -> list[Machine]:
         return self._addresses.complete(machines, self._prepared) if self._addresses else machines

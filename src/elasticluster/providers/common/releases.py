@@ -18,7 +18,7 @@ _NAMES = (
 """Name patterns of official cloud images, which capture the version, with ``ID`` and ``ID_LIKE``."""
 
 
-def release_of(name: str, distribution: str = "", version: str = "") -> dict[str, str]:
+def infer_os_release(name: str, distribution: str = "", version: str = "") -> dict[str, str]:
     """Return an image's os-release(5) fields; empty if the image is not recognized.
 
     Args:

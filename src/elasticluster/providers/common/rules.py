@@ -48,7 +48,7 @@ class Rule:
         return low <= port <= high
 
 
-def sources(rules: Iterable[Rule], port: int = SSH_PORT) -> tuple[str, ...]:
+def get_allowed_networks(rules: Iterable[Rule], port: int = SSH_PORT) -> tuple[str, ...]:
     return tuple(dict.fromkeys(rule.source for rule in rules if rule.source and rule.covers(port)))
 
 

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener, Warned, ignore
 from elasticluster.engine.operation import is_bake
 from elasticluster.exceptions import CloudProviderError, KeypairError, SecurityGroupError, UnsupportedError
@@ -25,11 +25,11 @@ from elasticluster.providers.common.exposure import (
     report_revoked,
     select_revoked,
 )
-from elasticluster.providers.common.keys import texts
-from elasticluster.providers.common.lookup import choose
+from elasticluster.providers.common.keys import parse_string_list
+from elasticluster.providers.common.lookup import select_by_id_or_name
 from elasticluster.providers.common.ownership import delete_owned
 from elasticluster.providers.common.public_keys import PublicKey
-from elasticluster.providers.common.rules import TCP, Rule, get_allowed_groups, sources
+from elasticluster.providers.common.rules import TCP, Rule, get_allowed_groups, get_allowed_networks
 from elasticluster.providers.common.tags import shared_name
 
 log = logging.getLogger("elasticluster")
@@ -51,7 +51,7 @@ class Group:
     rules: tuple[Rule, ...] = ()
 
 
-class Shared(ABC):
+class SharedResources(ABC):
     """Manages each cluster's security group and key pair."""
 
     groups_are_unique = False
@@ -123,7 +123,7 @@ class Shared(ABC):
 
     def groups_of(self, spec: NodeSpec, cluster: str, network: str = "") -> list[str]:
         """Return the IDs of a node's configured security groups, defaulting to the cluster's group."""
-        configured = self.named_groups(texts(spec.security_group), network)
+        configured = self.named_groups(parse_string_list(spec.security_group), network)
         if not configured and not self._own_ids.get(cluster) and self.lacks_group(cluster):
             raise SecurityGroupError(
                 "The cluster's security group no longer exists.",
@@ -141,7 +141,7 @@ class Shared(ABC):
         """
         group = self._cloud.find_or_make(
             lambda: self.own_group(cluster.uuid),
-            lambda: self.make_group(tags_of(cluster), network),
+            lambda: self.make_group(build_cluster_tags(cluster), network),
             look=self._own_ids.get(cluster.uuid) != ""
             and (_has_requested_instances(cluster) or not self.groups_are_unique),
         )
@@ -178,7 +178,7 @@ class Shared(ABC):
         """Resolve group IDs or names, in order. If `network` is set, names are looked up only there."""
         groups = self.groups() if names else []
         return [
-            choose(
+            select_by_id_or_name(
                 name,
                 [
                     group
@@ -202,7 +202,7 @@ class Shared(ABC):
         """Validate the configured key pair and security groups."""
         if cluster.login.names_key:
             self.check_key(requests[0].key.name, requests[0].key)
-        configured = {texts(request.spec.security_group) for request in requests} - {()}
+        configured = {parse_string_list(request.spec.security_group) for request in requests} - {()}
         groups = [self.named_groups(names, network) for names in sorted(configured)]
         if not cluster.login.proxy_command:  # a proxy may have access that the rules do not show
             check_ssh(groups, self.add_rule)
@@ -229,7 +229,7 @@ class Shared(ABC):
 
     def prepare_key(self, cluster: ClusterRecord, key: KeyPair) -> None:
         """Upload the public key if it is missing. Key pairs named by the user are not tagged."""
-        tags, managed = tags_of(cluster), not cluster.login.names_key
+        tags, managed = build_cluster_tags(cluster), not cluster.login.names_key
         name = self.own_name(tags) if managed else key.name
 
         def find() -> bool:
@@ -317,7 +317,8 @@ def check_ssh(kinds: Sequence[Sequence[Group]], hint: str) -> None:
     group_ids = {group.id for groups in kinds for group in groups}
     rules = [[rule for group in groups for rule in group.rules] for groups in kinds]
     reachable = [
-        bool(sources(kind_rules) or get_allowed_groups(kind_rules) - group_ids) for kind_rules in rules
+        bool(get_allowed_networks(kind_rules) or get_allowed_groups(kind_rules) - group_ids)
+        for kind_rules in rules
     ]
     gateway_ids = {
         group.id for groups, direct in zip(kinds, reachable, strict=True) if direct for group in groups

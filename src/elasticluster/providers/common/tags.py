@@ -55,7 +55,7 @@ def full_name(tags: Tags) -> str:
     return shared_name(tags)[:-_SHORT_UUID_LENGTH] + tags.uuid
 
 
-def named(name: str) -> Tags | None:
+def parse_full_name(name: str) -> Tags | None:
     """Parse a :func:`full_name` with an optional node kind suffix; return None if it does not match."""
     match = _NAME_RE.fullmatch(name)
     if not match or not is_uuid(match[2]):

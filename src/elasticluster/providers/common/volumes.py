@@ -13,7 +13,7 @@ from elasticluster.exceptions import CloudProviderError, InstanceError, Instance
 from elasticluster.model import NodeRecord, NodeSpec, Volume, VolumeSpec, VolumeStatus
 from elasticluster.naming import new_uuid, object_name
 from elasticluster.providers.common.connection import CloudClient
-from elasticluster.providers.common.machines import Machine, Machines
+from elasticluster.providers.common.machines import InstanceTracker, Machine
 from elasticluster.providers.common.ownership import check_owned
 from elasticluster.providers.common.tags import PREFIX
 
@@ -30,7 +30,7 @@ class Volumes(ABC):
         lag: eventual-consistency window of listings, in seconds.
     """
 
-    def __init__(self, cloud: CloudClient[Any], machines: Machines, lag: float = 0) -> None:
+    def __init__(self, cloud: CloudClient[Any], machines: InstanceTracker, lag: float = 0) -> None:
         self._cloud = cloud
         self._machines = machines
         self._lag = lag
@@ -65,10 +65,10 @@ class Volumes(ABC):
         detached = [volume for volume in wanted.values() if volume and volume.zone and not volume.instance]
         machines = self._machines.look_up([server.instance_id]) if detached and server.instance_id else []
         for machine in machines:
-            if zone_of(machine) != detached[0].zone:
+            if get_zone(machine) != detached[0].zone:
                 raise CloudProviderError(
                     f"Volume '{detached[0].name}' is in zone {detached[0].zone}, but node {server.name} is "
-                    f"in {zone_of(machine)}.",
+                    f"in {get_zone(machine)}.",
                     hint="Remove it from `volumes`, and use it with a new cluster instead.",
                 )
 
@@ -127,16 +127,16 @@ class Volumes(ABC):
         raise CloudProviderError(f"Timed out after {_TIMEOUT} s waiting for volume '{name}' ({state}).")
 
 
-def zone_of(machine: Machine) -> str:
+def get_zone(machine: Machine) -> str:
     return machine.place.partition(" ")[0]
 
 
-def label_of(name: str, owner: str) -> str:
+def build_volume_name(name: str, owner: str) -> str:
     """Return a volume's name in the cloud, which is unique per creator."""
     return object_name(f"elasticluster-volume-{name}", str(uuid5(NAMESPACE_URL, owner)))
 
 
-def volume_of(tags: Mapping[str, str], **fields: Any) -> Volume:
+def build_volume(tags: Mapping[str, str], **fields: Any) -> Volume:
     return Volume(
         name=tags.get(NAME, ""),
         owner=tags.get(OWNER, ""),

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.config.keys import Key
-from elasticluster.providers import loader
+from elasticluster.providers import create_lazy_getattr
 
 if TYPE_CHECKING:
     from elasticluster.providers.docker.provider import DockerProvider
@@ -56,4 +56,4 @@ NODE_KEYS: tuple[Key, ...] = (
 
 __all__ = ["CLOUD_KEYS", "NODE_KEYS", "DockerProvider"]
 
-__getattr__ = loader(__name__, "provider", "DockerProvider")
+__getattr__ = create_lazy_getattr(__name__, "provider", "DockerProvider")

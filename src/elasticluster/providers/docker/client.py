@@ -22,7 +22,7 @@ from elasticluster.exceptions import (
     UnsupportedError,
 )
 from elasticluster.providers.common.connection import CloudClient
-from elasticluster.providers.common.errors import Translation, translated
+from elasticluster.providers.common.errors import Translation, translate_message
 from elasticluster.providers.docker import address
 
 if TYPE_CHECKING:
@@ -142,7 +142,7 @@ class Engine(CloudClient["APIClient"]):
         if type(exc) is DockerException and isinstance(exc.__cause__, Exception):
             cause = exc.__cause__  # the SDK wraps errors from its first call
         if isinstance(cause, APIError):
-            return translated(_API_ERRORS, str(cause.explanation or cause), action, default)
+            return translate_message(_API_ERRORS, str(cause.explanation or cause), action, default)
         if isinstance(cause, DockerException):
             return default(f"Cannot {action}: {cause}")
         if isinstance(cause, SSLError):

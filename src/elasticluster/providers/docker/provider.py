@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener
 from elasticluster.engine.pool import run_all
 from elasticluster.engine.ports import Created
@@ -24,7 +24,7 @@ from elasticluster.model import (
     Resource,
     Tags,
 )
-from elasticluster.providers.base import attempt_all, collect_created, errors_of
+from elasticluster.providers.base import attempt_all, collect_created, collect_errors
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.exposure import (
     warn_ignored_groups,
@@ -178,11 +178,11 @@ class DockerProvider(CommonCloudProvider):
         return [replace(machine, id=requested.get(machine.id, machine.id)) for machine in machines]
 
     def _destroy(self, ids: Sequence[str]) -> Failures:
-        return errors_of(attempt_all(self._remove, ids, WORKERS))
+        return collect_errors(attempt_all(self._remove, ids, WORKERS))
 
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
         """Start containers or shut them down cleanly. Published ports change on restart."""
-        return errors_of(attempt_all(self._resume if on else self._halt, ids, WORKERS))
+        return collect_errors(attempt_all(self._resume if on else self._halt, ids, WORKERS))
 
     def _console(self, instance_id: str) -> str:
         """Return the tail of a container's boot log and, if it is running, of its journal."""
@@ -192,7 +192,7 @@ class DockerProvider(CommonCloudProvider):
 
     def _share(self, cluster: ClusterRecord, key: KeyPair) -> None:
         """Create the cluster's network and ``/home`` volume if they are missing."""
-        tags = tags_of(cluster)
+        tags = build_cluster_tags(cluster)
         with self._engine.use(Action("make network", f"create network '{node.network_name(tags)}'")) as api:
             existing = api.networks(filters=labels.cluster_filter(tags.uuid))
             if existing:  # an adopted or imported cluster may have been renamed

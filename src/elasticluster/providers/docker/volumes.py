@@ -4,12 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from elasticluster.engine.volumes import volumes_of
+from elasticluster.engine.volumes import get_volume_specs
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import ClusterRecord, NodeSpec, Volume, VolumeSpec
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.machines import Machine
-from elasticluster.providers.common.volumes import FILE_SYSTEM, NAME, OWNER, Volumes, label_of, volume_of
+from elasticluster.providers.common.volumes import (
+    FILE_SYSTEM,
+    NAME,
+    OWNER,
+    Volumes,
+    build_volume,
+    build_volume_name,
+)
 from elasticluster.providers.docker.client import Engine, call_ignoring_not_found
 
 _MARKER = "{}-owner"
@@ -27,17 +34,17 @@ class DockerVolumes(Volumes):
             for name in (name for name in labels if NAME in labels[name]):
                 users = api.containers(all=True, filters={"volume": name})
                 tags = labels[name] | labels.get(_MARKER.format(name), {})
-                volumes.append(volume_of(tags, id=name, instance=users[0]["Id"][:12] if users else ""))
+                volumes.append(build_volume(tags, id=name, instance=users[0]["Id"][:12] if users else ""))
         return volumes
 
     def prepare(self, cluster: ClusterRecord) -> dict[str, str]:
         """Create the cluster's missing volumes; return the IDs of all its volumes by mount point."""
         mounts = {}
-        for spec in volumes_of(cluster):
+        for spec in get_volume_specs(cluster):
             volume = self._find(spec.name, cluster.owner)
             if volume is None:
                 self.create(spec, {NAME: spec.name, OWNER: cluster.owner, FILE_SYSTEM: ""})
-            mounts[spec.mount] = volume.id if volume else label_of(spec.name, cluster.owner)
+            mounts[spec.mount] = volume.id if volume else build_volume_name(spec.name, cluster.owner)
         return mounts
 
     def ensure(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
@@ -56,7 +63,7 @@ class DockerVolumes(Volumes):
         """Accept everything: local volumes have no type, size limit or quota."""
 
     def create(self, spec: VolumeSpec, tags: Mapping[str, str], machine: Machine | None = None) -> None:
-        name = label_of(spec.name, tags[OWNER])
+        name = build_volume_name(spec.name, tags[OWNER])
         with self._cloud.use(Action("create volume", f"create the volume '{spec.name}'")) as api:
             api.create_volume(name, labels={**tags})
 

@@ -11,16 +11,16 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.config.keys import Key
-from elasticluster.providers import loader
+from elasticluster.providers import create_lazy_getattr
 from elasticluster.providers.common.keys import (
-    CLOSE,
+    CLOSE_TOGETHER,
     NETWORK_IDS,
     REQUEST_FLOATING_IP,
     SSH_FROM,
     TAGS,
     ZONE,
-    needs,
-    of_node,
+    as_node_key,
+    require_key,
 )
 
 if TYPE_CHECKING:
@@ -82,7 +82,7 @@ CLOUD_KEYS: tuple[Key, ...] = (
         help="secret access key",
         secret=True,
         environment=("EC2_SECRET_KEY",),
-        check=needs("ec2_access_key", "requires ec2_access_key"),
+        check=require_key("ec2_access_key", "requires ec2_access_key"),
     ),
     Key(
         "ec2_profile",
@@ -96,7 +96,7 @@ CLOUD_KEYS: tuple[Key, ...] = (
         "str",
         help="session token for a temporary access key",
         secret=True,
-        check=needs("ec2_access_key", "requires ec2_access_key"),
+        check=require_key("ec2_access_key", "requires ec2_access_key"),
     ),
     REQUEST_FLOATING_IP,
     Key("vpc", "str", help="VPC name or ID; requires network_ids for every node kind"),
@@ -128,17 +128,17 @@ NODE_KEYS: tuple[Key, ...] = (
         "boot_disk_kms_key",
         "str",
         help="KMS key that encrypts the boot disk; defaults to the account's default key",
-        check=needs("boot_disk_encrypted", "requires boot_disk_encrypted=yes"),
+        check=require_key("boot_disk_encrypted", "requires boot_disk_encrypted=yes"),
     ),
-    CLOSE,
+    CLOSE_TOGETHER,
     Key("placement_group", "str", help="existing placement group to launch the instances in"),
-    of_node(_SPOT),
-    of_node(_PRICE),
-    of_node(_TIMEOUT),
-    of_node(REQUEST_FLOATING_IP),
+    as_node_key(_SPOT),
+    as_node_key(_PRICE),
+    as_node_key(_TIMEOUT),
+    as_node_key(REQUEST_FLOATING_IP),
 )
 """Provider-specific keys of ``[cluster/NAME]`` and ``[cluster/NAME/KIND]``."""
 
 __all__ = ["CLOUD_KEYS", "NODE_KEYS", "BotoCloudProvider"]
 
-__getattr__ = loader(__name__, "provider", "BotoCloudProvider")
+__getattr__ = create_lazy_getattr(__name__, "provider", "BotoCloudProvider")

@@ -11,8 +11,8 @@ from typing import Any
 from elasticluster.exceptions import FlavorError, ImageError, SubnetError, VpcError
 from elasticluster.model import Json, NodeSpec
 from elasticluster.providers.common.connection import Action
-from elasticluster.providers.common.keys import settings, texts
-from elasticluster.providers.common.lookup import Lookup, choose, suggestion
+from elasticluster.providers.common.keys import merge_settings, parse_string_list
+from elasticluster.providers.common.lookup import LookupCache, select_by_id_or_name, suggest_names
 from elasticluster.providers.ec2_boto.client import Cloud
 
 AVAILABLE = "available"
@@ -80,7 +80,7 @@ class Catalog:
 
     def __init__(self, cloud: Cloud) -> None:
         self._cloud = cloud
-        self._lookup = Lookup()
+        self._lookup = LookupCache()
         self._flavors: dict[str, Any] = {}
 
     def image(self, spec: NodeSpec) -> Image:
@@ -89,7 +89,7 @@ class Catalog:
         The value is ``ami-…``, ``NAME`` or ``OWNER/NAME``; NAME may contain ``*`` and ``?``. If several
         images match, return the newest one that the node's flavor can boot.
         """
-        wanted, flavor = spec.image_id, texts(spec.flavor)[:1]
+        wanted, flavor = spec.image_id, parse_string_list(spec.flavor)[:1]
         return self._lookup.once(("image", wanted, *flavor), lambda: self._find_image(wanted, flavor))
 
     def flavors(self, wanted: Collection[str]) -> Mapping[str, Any]:
@@ -102,7 +102,7 @@ class Catalog:
     def subnets(self, wanted: Iterable[str]) -> list[Network]:
         """Look up subnets by ID or ``Name`` tag, preserving their order."""
         return [
-            choose(
+            select_by_id_or_name(
                 name,
                 self._list_subnets(),
                 "subnets",
@@ -125,7 +125,9 @@ class Catalog:
 
         The VPC comes from the ``vpc`` key or from the nodes' subnets, which must all belong to one VPC.
         """
-        subnets_by_kind = {spec.kind: texts(settings(spec, section).get("network_ids")) for spec in specs}
+        subnets_by_kind = {
+            spec.kind: parse_string_list(merge_settings(spec, section).get("network_ids")) for spec in specs
+        }
         vpcs = {
             subnet.id: subnet.vpc
             for subnet in self.subnets(name for names in subnets_by_kind.values() for name in names)
@@ -134,7 +136,7 @@ class Catalog:
         wanted = str(section.get("vpc") or "")
         if wanted:
             missing = f"VPC '{wanted}' (`vpc`) not found."
-            vpc = choose(wanted, self._list_vpcs(), "VPCs", VpcError, missing).id
+            vpc = select_by_id_or_name(wanted, self._list_vpcs(), "VPCs", VpcError, missing).id
         elif len({*vpcs.values()}) > 1:
             details = ", ".join(f"{subnet} in {vpc}" for subnet, vpc in sorted(vpcs.items()))
             raise VpcError(
@@ -208,7 +210,7 @@ class Catalog:
         candidates = [text for image in images for text in (image["ImageId"], image.get("Name", ""))]
         return ImageError(
             f"Image '{wanted}' not found in region '{self._cloud.region}', or access is denied.",
-            hint=suggestion(wanted, candidates, "private images")
+            hint=suggest_names(wanted, candidates, "private images")
             or "AMI IDs are region-specific. Also check the account's Allowed AMIs setting.",
         )
 
@@ -233,7 +235,7 @@ class Catalog:
         similar = [name for name in known if name[:2] == unknown[:2]]  # the full list has hundreds
         return FlavorError(
             f"Flavor '{unknown}' not found in region '{self._cloud.region}'.",
-            hint=suggestion(unknown, similar or known, "flavors"),
+            hint=suggest_names(unknown, similar or known, "flavors"),
         )
 
     def _list_vpcs(self) -> list[Network]:

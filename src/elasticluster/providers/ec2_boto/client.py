@@ -17,8 +17,8 @@ from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.model import ComponentRef
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.errors import NoAnswerError
-from elasticluster.providers.common.keys import own_tags
-from elasticluster.providers.common.lookup import suggestion
+from elasticluster.providers.common.keys import parse_custom_tags
+from elasticluster.providers.common.lookup import suggest_names
 from elasticluster.providers.ec2_boto import CLOUD_KEYS, errors
 from elasticluster.providers.ec2_boto.openstack import Dialect
 from elasticluster.providers.registry import check_installed
@@ -60,12 +60,12 @@ class Cloud(CloudClient["EC2Client"]):
 
     def __init__(self, section: Mapping[str, Any]) -> None:
         super().__init__()
-        values = {**section, **environment.supplied(CLOUD_KEYS, section)}
+        values = {**section, **environment.read_fallbacks(CLOUD_KEYS, section)}
         self._settings = {key.name: str(values.get(key.name) or "") for key in CLOUD_KEYS}
         self._clients: dict[str, Any] = {}
         self._boto_session: Session | None = None
         self._dialect: Dialect | None = None
-        self.tags = own_tags(section)
+        self.tags = parse_custom_tags(section)
 
     @property
     def api(self) -> EC2Client:
@@ -213,7 +213,7 @@ class Cloud(CloudClient["EC2Client"]):
         known = [name for partition in load_partitions() for name in partition["regions"]]
         if region and region not in known:
             raise CloudProviderError(
-                f"Unknown AWS region '{region}' (`ec2_region`).", hint=suggestion(region, known, "regions")
+                f"Unknown AWS region '{region}' (`ec2_region`).", hint=suggest_names(region, known, "regions")
             )
 
     def _create_session(self) -> Session:
@@ -296,5 +296,5 @@ def _build_profile_error(configured: str) -> CredentialsError:
     )
     return CredentialsError(
         f"AWS profile '{name}' ({source}) not found.",
-        hint=suggestion(name, get_session().available_profiles, "profiles"),
+        hint=suggest_names(name, get_session().available_profiles, "profiles"),
     )

@@ -29,8 +29,8 @@ from elasticluster.providers.common.errors import (
     InUseError,
     NoAnswerError,
     Translation,
-    translated,
-    unless,
+    suppress_if,
+    translate_message,
 )
 
 log = logging.getLogger("elasticluster")
@@ -165,7 +165,7 @@ def translate(
         message = _ENCODED_RE.sub("", details.get("Message", "")).strip()
         if message != details.get("Message", "").strip():  # log it for `aws sts decode-authorization-message`
             log.debug("%s", details["Message"])
-        error = translated(TABLE, f"{details.get('Code', '')}: {message}", action, default)
+        error = translate_message(TABLE, f"{details.get('Code', '')}: {message}", action, default)
         is_5xx = exc.response.get("ResponseMetadata", {}).get("HTTPStatusCode", 0) >= _SERVER_FAULT
         return NoAnswerError(error.message, hint=error.hint) if is_5xx and type(error) is default else error
     if isinstance(exc, SSLError):
@@ -188,11 +188,11 @@ def is_missing(error: CloudProviderError) -> bool:
     return get_error_code(error).endswith((".NotFound", "PlacementGroup.Unknown"))
 
 
-ignore_missing = partial(unless, is_missing)
+ignore_missing = partial(suppress_if, is_missing)
 """Context manager that suppresses not-found errors."""
 
 
-def accused(error: CloudProviderError) -> set[str]:
+def extract_instance_ids(error: CloudProviderError) -> set[str]:
     return {*ID_RE.findall(str(_get_error_details(error).get("Message", error.message)))}
 
 

@@ -16,7 +16,7 @@ from elasticluster.exceptions import (
 from elasticluster.model import InstanceRequest, InstanceState, Json
 from elasticluster.providers.common.batch import Choice
 from elasticluster.providers.common.connection import Action
-from elasticluster.providers.common.keys import filled, own_tags
+from elasticluster.providers.common.keys import drop_empty, parse_custom_tags
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.tags import IMAGE, PREFIX, image_tag, to_strings, to_tags
 from elasticluster.providers.ec2_boto import errors
@@ -135,14 +135,14 @@ class Launch:
             if profile
             else None,
             "BlockDeviceMappings": self._build_block_devices(),
-            "Placement": filled(placement),
+            "Placement": drop_empty(placement),
             "InstanceMarketOptions": {"MarketType": "spot", "SpotOptions": spot}
             if is_spot(self.keys)
             else None,
             "MetadataOptions": metadata if self.tokens else None,
         }
         return {
-            **filled(options),
+            **drop_empty(options),
             **self._build_network_params(subnet),
             "MinCount": 1,
             "MaxCount": count,
@@ -205,7 +205,7 @@ class Launch:
             "Encrypted": keys.get("boot_disk_encrypted"),
             "KmsKeyId": keys.get("boot_disk_kms_key"),
         }
-        options = filled(disk)
+        options = drop_empty(disk)
         mappings = {device: options} if device and options else {}
         mappings = {kept: {} for kept in self.image.kept_devices} | mappings
         return [
@@ -225,7 +225,7 @@ class Launch:
             ec2_tags[PUBLIC_IP_TAG] = "yes"
         ec2_tags[IMAGE] = image_tag(self.base, self.request.spec.image_id)
         kinds = (*_TAGGED_TYPES, "spot-instances-request") if is_spot(self.keys) else _TAGGED_TYPES
-        return [build_tag_spec(kind, own_tags(self.keys) | ec2_tags) for kind in kinds]
+        return [build_tag_spec(kind, parse_custom_tags(self.keys) | ec2_tags) for kind in kinds]
 
 
 def resolve_placement_group(keys: Mapping[str, Json], cluster_group: str) -> dict[str, Json]:

@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from typing import Any
 from uuid import UUID
 
-from elasticluster.providers.common.tags import PREFIX, named, to_strings
+from elasticluster.providers.common.tags import PREFIX, parse_full_name, to_strings
 
 PUBLIC_IP_TAG = f"{PREFIX}public"
 """Tag on an instance that needs an Elastic IP address. On ``ec2-api``, it also stores the allocation ID."""
@@ -105,7 +105,7 @@ class Dialect:
 
     def _infer_tags(self, name: str) -> dict[str, str]:
         """Infer tags from a resource name, client token or allocation ID."""
-        token, tags = _TOKEN_RE.fullmatch(name), named(name)
+        token, tags = _TOKEN_RE.fullmatch(name), parse_full_name(name)
         if token:
             uuids = urlsafe_b64decode(f"{token[1]}=")
             return {_UUID: str(UUID(bytes=uuids[:16])), _BATCH: str(UUID(bytes=uuids[16:]))}

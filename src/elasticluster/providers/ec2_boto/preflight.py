@@ -8,13 +8,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.exceptions import CloudProviderError, FlavorError, ImageError, SubnetError
 from elasticluster.model import ClusterRecord, InstanceRequest, Json, NodeSpec
-from elasticluster.providers.common.keys import settings, texts
-from elasticluster.providers.common.lookup import check_boot_disk, check_quota, check_user_data, suggestion
-from elasticluster.providers.common.shared import Shared
+from elasticluster.providers.common.keys import merge_settings, parse_string_list
+from elasticluster.providers.common.lookup import check_boot_disk, check_quota, check_user_data, suggest_names
+from elasticluster.providers.common.shared import SharedResources
 from elasticluster.providers.ec2_boto.catalog import Catalog, Image, Network, can_boot, get_architectures
 from elasticluster.providers.ec2_boto.client import Cloud
 from elasticluster.providers.ec2_boto.instances import describe_instances, is_spot, resolve_placement_group
@@ -65,7 +65,10 @@ class Kind:
     @property
     def zones(self) -> set[str]:
         """The configured zones; empty if any zone will do."""
-        return {*texts(self.keys.get("availability_zone")), *(subnet.zone for subnet in self.subnets)}
+        return {
+            *parse_string_list(self.keys.get("availability_zone")),
+            *(subnet.zone for subnet in self.subnets),
+        }
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,25 +77,27 @@ class Preflight:
 
     cloud: Cloud
     catalog: Catalog
-    shared: Shared
+    shared: SharedResources
     config: Mapping[str, Json]
     tell: Listener
 
     def check(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest]) -> None:
         specs = {repr(request.spec): request.spec for request in requests}.values()
-        flavors = self.catalog.flavors([flavor for spec in specs for flavor in texts(spec.flavor)])
-        kinds, cluster_group = [], self.shared.own_name(tags_of(cluster))
+        flavors = self.catalog.flavors(
+            [flavor for spec in specs for flavor in parse_string_list(spec.flavor)]
+        )
+        kinds, cluster_group = [], self.shared.own_name(build_cluster_tags(cluster))
         for spec in specs:
-            keys = resolve_placement_group(settings(spec, self.config), cluster_group)
+            keys = resolve_placement_group(merge_settings(spec, self.config), cluster_group)
             check_user_data(spec, USER_DATA_BYTES)
             count = sum(len(request.names) for request in requests if request.spec == spec)
-            for rank, flavor in enumerate(texts(spec.flavor)):
+            for rank, flavor in enumerate(parse_string_list(spec.flavor)):
                 kind = Kind(
                     spec=replace(spec, flavor=flavor),
                     keys=keys,
                     count=0 if rank else count,
                     flavor=flavors.get(flavor, {}),
-                    subnets=self.catalog.subnets(texts(keys.get("network_ids"))),
+                    subnets=self.catalog.subnets(parse_string_list(keys.get("network_ids"))),
                 )
                 self._check_image(kind, self.catalog.image(spec))
                 kinds.append(kind)
@@ -136,7 +141,7 @@ class Preflight:
         flavors = [kind.spec.flavor for kind in kinds if kind.zones]
         offered = self.catalog.get_flavor_zones(flavors) if flavors else {}
         for kind in kinds:
-            zones = texts(kind.keys.get("availability_zone"))
+            zones = parse_string_list(kind.keys.get("availability_zone"))
             mismatch = next((subnet for subnet in kind.subnets if zones and subnet.zone not in zones), None)
             if mismatch:
                 raise SubnetError(
@@ -174,7 +179,7 @@ class Preflight:
             if name not in strategies:
                 raise CloudProviderError(
                     f"Placement group '{name}' (`placement_group`) not found.",
-                    hint=suggestion(name, strategies, "placement groups")
+                    hint=suggest_names(name, strategies, "placement groups")
                     or f"Create it: aws ec2 create-placement-group --strategy cluster --group-name {name}",
                 )
             members = [kind for kind in kinds if kind.keys.get("placement_group") == name]
@@ -221,7 +226,7 @@ class Preflight:
         if names is not None and name not in names:
             raise CloudProviderError(
                 f"Instance profile '{name}' (`instance_profile`) not found.",
-                hint=suggestion(name, names, "instance profiles") or "Create it in the IAM console.",
+                hint=suggest_names(name, names, "instance profiles") or "Create it in the IAM console.",
             )
 
     def _check_quotas(self, kinds: Sequence[Kind]) -> None:

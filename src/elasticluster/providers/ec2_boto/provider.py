@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener
 from elasticluster.engine.volumes import VOLUME_ZONE
 from elasticluster.exceptions import (
@@ -31,15 +31,15 @@ from elasticluster.model import (
 )
 from elasticluster.providers.common.batch import Batch, Choice
 from elasticluster.providers.common.connection import Action
-from elasticluster.providers.common.keys import settings, texts
+from elasticluster.providers.common.keys import merge_settings, parse_string_list
 from elasticluster.providers.common.lookup import check_boot_disk
-from elasticluster.providers.common.machines import Failures, Machine, chunks, in_bulk
+from elasticluster.providers.common.machines import Failures, Machine, call_in_bulk, chunks
 from elasticluster.providers.common.provider import USABLE_PERCENT, BatchCloudProvider
-from elasticluster.providers.common.releases import release_of
+from elasticluster.providers.common.releases import infer_os_release
 from elasticluster.providers.ec2_boto import instances, prepared
 from elasticluster.providers.ec2_boto.catalog import Catalog, Image, can_boot
 from elasticluster.providers.ec2_boto.client import CONSISTENCY_SECONDS, LISTING_LAG_SECONDS, Cloud
-from elasticluster.providers.ec2_boto.errors import ID_RE, accused
+from elasticluster.providers.ec2_boto.errors import ID_RE, extract_instance_ids
 from elasticluster.providers.ec2_boto.preflight import Preflight
 from elasticluster.providers.ec2_boto.shared import Ec2Shared, ElasticIps
 from elasticluster.providers.ec2_boto.volumes import Ec2Volumes
@@ -117,7 +117,9 @@ class BotoCloudProvider(BatchCloudProvider):
     def preflight(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest], tell: Listener) -> None:
         if any(request.names for request in requests):
             # Prefetch all flavors in one call.
-            self._catalog.flavors([name for request in requests for name in texts(request.spec.flavor)])
+            self._catalog.flavors(
+                [name for request in requests for name in parse_string_list(request.spec.flavor)]
+            )
             resolved = [
                 replace(
                     request,
@@ -145,25 +147,25 @@ class BotoCloudProvider(BatchCloudProvider):
         }
 
     def _fits(self, image: Image, spec: NodeSpec) -> bool:
-        flavors = self._catalog.flavors(texts(spec.flavor)[:1]).values()
+        flavors = self._catalog.flavors(parse_string_list(spec.flavor)[:1]).values()
         return all(can_boot(flavor, image) for flavor in flavors)
 
     def list_all_images(self) -> list[PreparedImage]:
         return [*super().list_all_images(), *prepared.list_orphaned_snapshots(self._cloud)]
 
     def check_boot(self, spec: NodeSpec) -> None:
-        check_boot_disk(settings(spec, self.config), spec.image_id, self._catalog.image(spec).disk_size)
+        check_boot_disk(merge_settings(spec, self.config), spec.image_id, self._catalog.image(spec).disk_size)
 
     def image_base(self, spec: NodeSpec) -> str:
         return self._catalog.image(spec).id
 
     def os_release(self, spec: NodeSpec) -> Mapping[str, str]:
-        return release_of(self._catalog.image(spec).name)
+        return infer_os_release(self._catalog.image(spec).name)
 
     def _pin_to_volume_zone(self, spec: NodeSpec) -> NodeSpec:
         """Restrict a node to the zone of its cluster's volumes, overriding the template."""
         zone = str(spec.extra.get(VOLUME_ZONE) or "")
-        configured = texts(spec.extra.get("network_ids"))
+        configured = parse_string_list(spec.extra.get("network_ids"))
         subnets = (
             [subnet.id for subnet in self._catalog.subnets(configured) if subnet.zone == zone]
             if zone and configured
@@ -180,10 +182,10 @@ class BotoCloudProvider(BatchCloudProvider):
     def _batch(self, request: InstanceRequest) -> Batch:
         spec, uuid = self._pin_to_volume_zone(request.spec), request.tags.uuid
         keys = instances.resolve_placement_group(
-            settings(spec, self.config), self._shared.own_name(request.tags)
+            merge_settings(spec, self.config), self._shared.own_name(request.tags)
         )
-        flavors = texts(spec.flavor)
-        subnets = [subnet.id for subnet in self._catalog.subnets(texts(keys.get("network_ids")))]
+        flavors = parse_string_list(spec.flavor)
+        subnets = [subnet.id for subnet in self._catalog.subnets(parse_string_list(keys.get("network_ids")))]
         cluster = self._prepared.get(uuid)
         timeout = cluster.start_timeout if cluster else _START_TIMEOUT
         base, image = self._find_images(request, self._catalog.image)
@@ -216,11 +218,11 @@ class BotoCloudProvider(BatchCloudProvider):
         EC2 chooses a zone per call, and cross-zone traffic is slower and billed. Prefer the zone that the
         cluster already uses, then one that offers all of its flavors.
         """
-        configured, cluster = texts(keys.get("availability_zone")), self._prepared.get(uuid)
+        configured, cluster = parse_string_list(keys.get("availability_zone")), self._prepared.get(uuid)
         if configured or not cluster or not self._cloud.is_aws:
             return configured or [""]
         usage = Counter(machine.place.partition(" ")[0] for machine in self._machines.of(uuid))
-        flavors = {flavor for node in cluster.nodes for flavor in texts(node.spec.flavor)}
+        flavors = {flavor for node in cluster.nodes for flavor in parse_string_list(node.spec.flavor)}
         offers = Counter(zone for zones in self._catalog.get_flavor_zones(flavors).values() for zone in zones)
         return sorted(
             self._catalog.default_zones(), key=lambda zone: (-usage[zone], -offers[zone], zone)
@@ -238,7 +240,9 @@ class BotoCloudProvider(BatchCloudProvider):
     def _destroy(self, ids: Sequence[str]) -> Failures:
         def terminate(chunk: list[str]) -> None:
             def is_propagating(error: CloudProviderError) -> bool:
-                alive = any(self._machines.was_alive(id_) for id_ in accused(error) if id_ in chunk)
+                alive = any(
+                    self._machines.was_alive(id_) for id_ in extract_instance_ids(error) if id_ in chunk
+                )
                 return isinstance(error, InstanceNotFoundError) and alive
 
             self._cloud.retry(
@@ -249,7 +253,7 @@ class BotoCloudProvider(BatchCloudProvider):
                 CONSISTENCY_SECONDS,
             )
 
-        return in_bulk(terminate, ids, instances.PAGE_SIZE, accused)
+        return call_in_bulk(terminate, ids, instances.PAGE_SIZE, extract_instance_ids)
 
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
         return self._power_on(ids) if on else self._power_off(ids)
@@ -266,7 +270,7 @@ class BotoCloudProvider(BatchCloudProvider):
         def stop(chunk: list[str]) -> None:
             self._change_state("stop", chunk, lambda ec2: ec2.stop_instances(InstanceIds=chunk))
 
-        return spot | in_bulk(stop, pausable, instances.PAGE_SIZE, accused)
+        return spot | call_in_bulk(stop, pausable, instances.PAGE_SIZE, extract_instance_ids)
 
     def _power_on(self, ids: Sequence[str]) -> Failures:
         known = self._machines.known
@@ -284,15 +288,17 @@ class BotoCloudProvider(BatchCloudProvider):
                 raise
 
         def should_retry(error: CloudProviderError) -> bool:
-            machines = self._machines.look_up(accused(error)) if type(error) is InstanceError else ()
+            machines = (
+                self._machines.look_up(extract_instance_ids(error)) if type(error) is InstanceError else ()
+            )
             throttled = isinstance(error, ThrottledError)  # EC2 allows a burst of 1000, then two per second
             return throttled or any(machine.state is InstanceState.STOPPED for machine in machines)
 
-        return in_bulk(
+        return call_in_bulk(
             lambda chunk: self._cloud.retry(lambda: start(chunk), should_retry, _TRANSITION_SECONDS),
             sorted(ids, key=lambda id_: known[id_].place),
             instances.BATCH_SIZE,
-            accused,
+            extract_instance_ids,
         )
 
     def _change_state(self, verb: str, ids: Sequence[str], operation: Any) -> None:
@@ -316,14 +322,14 @@ class BotoCloudProvider(BatchCloudProvider):
     def _share(self, cluster: ClusterRecord, key: KeyPair) -> None:
         super()._share(cluster, key)
         cluster_group, extras = (
-            self._shared.own_name(tags_of(cluster)),
+            self._shared.own_name(build_cluster_tags(cluster)),
             (node.spec.extra for node in cluster.nodes),
         )
         if any(
             instances.resolve_placement_group(extra, cluster_group).get("placement_group") == cluster_group
             for extra in extras
         ):
-            self._shared.ensure_placement_group(tags_of(cluster))
+            self._shared.ensure_placement_group(build_cluster_tags(cluster))
 
     def _network_of(self, cluster: ClusterRecord) -> str:
         return self._catalog.resolve_vpc([node.spec for node in cluster.nodes], self.config)

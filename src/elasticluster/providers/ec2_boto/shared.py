@@ -13,12 +13,12 @@ from elasticluster.providers.base import SSH_PORT
 from elasticluster.providers.common.addresses import Address, Addresses
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import ExistsError, InUseError
-from elasticluster.providers.common.keys import filled
-from elasticluster.providers.common.machines import Machine, Machines
+from elasticluster.providers.common.keys import drop_empty
+from elasticluster.providers.common.machines import InstanceTracker, Machine
 from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.public_keys import ED25519, RSA, PublicKey
 from elasticluster.providers.common.rules import Rule
-from elasticluster.providers.common.shared import GROUP, KEY, Group, Shared
+from elasticluster.providers.common.shared import GROUP, KEY, Group, SharedResources
 from elasticluster.providers.common.tags import PREFIX, full_name, to_strings, to_tags
 from elasticluster.providers.ec2_boto import errors
 from elasticluster.providers.ec2_boto.catalog import Catalog
@@ -111,13 +111,15 @@ class ElasticIps(Addresses):
         return Address(id=response["AllocationId"], ip=response["PublicIp"], tags=tags, machine=machine.id)
 
 
-class Ec2Shared(Shared):
+class Ec2Shared(SharedResources):
     """The tagged resources that a cluster's instances share."""
 
     groups_are_unique = True
     add_rule = f"Add a rule to {{}} that allows TCP port {SSH_PORT} from your address"
 
-    def __init__(self, cloud: Cloud, catalog: Catalog, addresses: ElasticIps, machines: Machines) -> None:
+    def __init__(
+        self, cloud: Cloud, catalog: Catalog, addresses: ElasticIps, machines: InstanceTracker
+    ) -> None:
         super().__init__(cloud)
         self._cloud: Cloud = cloud
         self._catalog = catalog
@@ -369,4 +371,4 @@ def _to_permission(rule: Rule, description: str = "SSH") -> Any:
         return {"IpProtocol": "-1", "UserIdGroupPairs": [{"GroupId": rule.group}]}
     permission = {"IpProtocol": rule.protocol, "FromPort": rule.first, "ToPort": rule.last}
     ranges, name = ("Ipv6Ranges", "CidrIpv6") if ":" in str(rule.source) else ("IpRanges", "CidrIp")
-    return permission | {ranges: [filled({name: rule.source, "Description": description})]}
+    return permission | {ranges: [drop_empty({name: rule.source, "Description": description})]}

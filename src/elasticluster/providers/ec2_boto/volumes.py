@@ -10,17 +10,17 @@ from typing import Any
 from elasticluster.exceptions import UnsupportedError
 from elasticluster.model import NodeSpec, Volume, VolumeSpec, VolumeStatus
 from elasticluster.providers.common.connection import Action
-from elasticluster.providers.common.keys import filled
-from elasticluster.providers.common.lookup import suggestion
+from elasticluster.providers.common.keys import drop_empty
+from elasticluster.providers.common.lookup import suggest_names
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.volumes import (
     FILE_SYSTEM,
     NAME,
     OWNER,
     Volumes,
-    label_of,
-    volume_of,
-    zone_of,
+    build_volume,
+    build_volume_name,
+    get_zone,
 )
 from elasticluster.providers.ec2_boto import errors
 from elasticluster.providers.ec2_boto.client import Cloud
@@ -69,9 +69,9 @@ class Ec2Volumes(Volumes):
         """Create a volume that is encrypted like the instance's boot disk."""
         disks = self._describe("attachment.instance-id", machine.id)
         encrypted = [disk for disk in disks if disk.get("Encrypted") and NAME not in get_tags(disk)]
-        all_tags = {**self._cloud.tags, "Name": label_of(spec.name, tags[OWNER]), **tags}
+        all_tags = {**self._cloud.tags, "Name": build_volume_name(spec.name, tags[OWNER]), **tags}
         request: dict[str, Any] = {
-            "AvailabilityZone": zone_of(machine),
+            "AvailabilityZone": get_zone(machine),
             "Size": spec.size,
             "VolumeType": spec.type or _DEFAULT_TYPE,
             "Iops": min(_IOPS, spec.size * _MAX_IOPS_PER_GB.get(spec.type, 0)),
@@ -82,7 +82,7 @@ class Ec2Volumes(Volumes):
         }
         self._cloud.call(
             Action("create volume", f"create the volume '{spec.name}'"),
-            lambda ec2: ec2.create_volume(**filled(request)),
+            lambda ec2: ec2.create_volume(**drop_empty(request)),
         )
 
     def attach(self, volume: Volume, machine: Machine) -> None:
@@ -130,7 +130,7 @@ def _check_type_and_size(spec: VolumeSpec) -> None:
     if disk_type not in _SIZE_LIMITS:
         raise UnsupportedError(
             f"Unknown type '{disk_type}' for volume '{spec.name}' in `volumes`.",
-            hint=suggestion(disk_type, _SIZE_LIMITS, "volume types"),
+            hint=suggest_names(disk_type, _SIZE_LIMITS, "volume types"),
         )
     minimum, maximum = _SIZE_LIMITS[disk_type]
     if not minimum <= spec.size <= maximum:
@@ -151,7 +151,7 @@ def _to_volume(disk: Mapping[str, Any]) -> Volume:
     )
     device = str(attachment.get("Device", ""))
     by_id = f"/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_{disk['VolumeId'].replace('-', '')}"
-    return volume_of(
+    return build_volume(
         get_tags(disk),
         id=disk["VolumeId"],
         size=disk["Size"],

@@ -11,8 +11,8 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.config.keys import Key
-from elasticluster.providers import loader
-from elasticluster.providers.common.keys import REQUEST_FLOATING_IP, SSH_FROM, of_node, texts
+from elasticluster.providers import create_lazy_getattr
+from elasticluster.providers.common.keys import REQUEST_FLOATING_IP, SSH_FROM, as_node_key, parse_string_list
 
 if TYPE_CHECKING:
     from elasticluster.providers.google.provider import GoogleCloudProvider
@@ -25,7 +25,7 @@ def _build_list_validator(pattern: re.Pattern[str], expected: str) -> Callable[[
     """Return a validator that requires every list item to match a pattern."""
 
     def check(value: Any, _: Mapping[str, Any]) -> str:
-        invalid = next((item for item in texts(value) if not pattern.fullmatch(item)), "")
+        invalid = next((item for item in parse_string_list(value) if not pattern.fullmatch(item)), "")
         return f"'{invalid}' is not {expected}" if invalid else ""
 
     return check
@@ -82,7 +82,7 @@ CLOUD_KEYS: tuple[Key, ...] = (
 
 NODE_KEYS: tuple[Key, ...] = (
     Key("subnetwork", "str", help="subnet to attach instances to; required for custom-mode networks"),
-    of_node(_ADDRESS),
+    as_node_key(_ADDRESS),
     Key("boot_disk_size", "int", minimum=10, help="boot disk size in GB; defaults to the image size"),
     Key(
         "boot_disk_type",
@@ -134,4 +134,4 @@ NODE_KEYS: tuple[Key, ...] = (
 
 __all__ = ["CLOUD_KEYS", "NODE_KEYS", "GoogleCloudProvider"]
 
-__getattr__ = loader(__name__, "provider", "GoogleCloudProvider")
+__getattr__ = create_lazy_getattr(__name__, "provider", "GoogleCloudProvider")

@@ -9,7 +9,7 @@ from functools import partial
 from elasticluster.exceptions import FlavorError, ImageError, SubnetError
 from elasticluster.model import Json, NodeSpec
 from elasticluster.providers.common.connection import Action
-from elasticluster.providers.common.lookup import Lookup, suggestion
+from elasticluster.providers.common.lookup import LookupCache, suggest_names
 from elasticluster.providers.google.client import ApiResource, Cloud
 
 _PUBLIC_IMAGE_PROJECTS = {
@@ -38,7 +38,7 @@ class Catalog:
     def __init__(self, cloud: Cloud, section: Mapping[str, Json]) -> None:
         self._cloud = cloud
         self._network = str(section.get("network") or "default")
-        self._lookup = Lookup()
+        self._lookup = LookupCache()
 
     def image(self, spec: NodeSpec) -> ApiResource:
         return self._lookup.once(("image", spec.image_id), lambda: self._find_image(spec.image_id))
@@ -56,7 +56,7 @@ class Catalog:
         region = self._cloud.find(Action("look at region", f"look up region '{name}'"), f"regions/{name}")
         if region is None:
             known = [zone["name"] for zone in self._cloud.listed("list zones", "zones")]
-            hint = suggestion(self._cloud.zones[0], known, "zones")
+            hint = suggest_names(self._cloud.zones[0], known, "zones")
             raise SubnetError(f"Unknown zone '{self._cloud.zones[0]}' in `zone`.", hint=hint)
         return region
 
@@ -77,7 +77,7 @@ class Catalog:
             project_images = self._cloud.listed("list images", "global/images")
             names = {str(item.get(key, "")) for item in project_images for key in ("name", "family")}
             hint = (
-                suggestion(wanted, names, "project images")
+                suggest_names(wanted, names, "project images")
                 or "List the available images with `gcloud compute images list`."
             )
             raise ImageError(f"Image '{wanted}' not found.", hint=hint)
@@ -102,7 +102,7 @@ class Catalog:
             known = self._cloud.listed("list flavors", f"zones/{zone}/machineTypes")
             raise FlavorError(
                 f"Flavor '{wanted}' not found in zone '{zone}'.",
-                hint=suggestion(wanted, [item["name"] for item in known], "flavors")
+                hint=suggest_names(wanted, [item["name"] for item in known], "flavors")
                 or "Check that the zone exists with `gcloud compute zones list`.",
             )
         return flavor
@@ -113,7 +113,7 @@ class Catalog:
             known = [network["name"] for network in self._cloud.listed("list networks", "global/networks")]
             raise SubnetError(
                 f"Network '{self._network}' (set by `network`) not found in the project.",
-                hint=suggestion(self._network, known, "networks")
+                hint=suggest_names(self._network, known, "networks")
                 or f"Create it: gcloud compute networks create {self._network}",
             )
         return path

@@ -13,8 +13,8 @@ from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.model import ComponentRef
 from elasticluster.naming import new_uuid
 from elasticluster.providers.common.connection import CloudClient
-from elasticluster.providers.common.errors import unless
-from elasticluster.providers.common.keys import texts
+from elasticluster.providers.common.errors import suppress_if
+from elasticluster.providers.common.keys import parse_string_list
 from elasticluster.providers.google import CLOUD_KEYS
 from elasticluster.providers.google.errors import (
     LOGIN_HINT,
@@ -105,12 +105,12 @@ class Cloud(CloudClient[Service]):
 
     def __init__(self, section: Mapping[str, Any], storage_path: str = "") -> None:
         super().__init__()
-        values = {**section, **environment.supplied(CLOUD_KEYS, section)}
+        values = {**section, **environment.read_fallbacks(CLOUD_KEYS, section)}
         self._settings = {key.name: str(values.get(key.name) or "") for key in CLOUD_KEYS}
         self._storage = Path(storage_path or _STORAGE).expanduser()
         self._api: Service | None = None
-        self.labels = dict(label.split("=", 1) for label in texts(section.get("labels")))
-        self.zones = texts(section.get("zone")) or ("us-central1-a",)
+        self.labels = dict(label.split("=", 1) for label in parse_string_list(section.get("labels")))
+        self.zones = parse_string_list(section.get("zone")) or ("us-central1-a",)
 
     @property
     def api(self) -> Service:
@@ -208,7 +208,7 @@ class Cloud(CloudClient[Service]):
 
     def remove(self, action: str, path: str) -> None:
         """Delete a resource if it exists, and wait for the deletion to finish."""
-        with unless(is_missing):
+        with suppress_if(is_missing):
             self.complete(action, "DELETE", path)
 
     def _load_credentials(self) -> tuple[Credentials, str]:

@@ -25,7 +25,7 @@ from elasticluster.providers.common.errors import (
     InUseError,
     NoAnswerError,
     Translation,
-    translated,
+    translate_message,
 )
 
 _NOT_FOUND = 404
@@ -123,7 +123,7 @@ def get_operation_error(operation: Mapping[str, Any]) -> ApiError | None:
 
 def translate(error: ApiError, action: str, default: type[CloudProviderError]) -> CloudProviderError:
     message = f"{', '.join(error.reasons)}: {error.message}" if error.reasons else error.message
-    result = translated(TABLE, message, action, default)
+    result = translate_message(TABLE, message, action, default)
     if error.status >= _SERVER_FAULT and type(result) in {
         default,
         CloudProviderError,

@@ -15,7 +15,7 @@ from elasticluster.naming import NODE_DOMAIN, object_name
 from elasticluster.providers.common.batch import Batch, Choice
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import ExistsError
-from elasticluster.providers.common.keys import filled, texts
+from elasticluster.providers.common.keys import drop_empty, parse_string_list
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.public_keys import PublicKey
@@ -70,8 +70,10 @@ class InstanceBatch(Batch):
         image: str,
         base: str,
     ) -> None:
-        zones = texts(keys.get(VOLUME_ZONE)) or cloud.zones
-        choices = [[Choice(flavor, zone)] for zone in zones for flavor in texts(request.spec.flavor)]
+        zones = parse_string_list(keys.get(VOLUME_ZONE)) or cloud.zones
+        choices = [
+            [Choice(flavor, zone)] for zone in zones for flavor in parse_string_list(request.spec.flavor)
+        ]
         super().__init__(
             request=request, make=self._bulk_insert, clock=cloud.clock, size=_BATCH_SIZE, choices=choices
         )
@@ -137,7 +139,7 @@ class InstanceBatch(Batch):
             "metadata": {
                 "items": [{"key": name, "value": text} for name, text in self._build_metadata().items()]
             },
-            "tags": {"items": [shared_name(self.request.tags), *texts(self._keys.get("tags"))]},
+            "tags": {"items": [shared_name(self.request.tags), *parse_string_list(self._keys.get("tags"))]},
             "scheduling": _build_scheduling(
                 choice.flavor, spot=bool(self._keys.get("scheduling")), gpus=gpus
             ),
@@ -153,7 +155,7 @@ class InstanceBatch(Batch):
             if account
             else [],
         }
-        return filled(properties)
+        return drop_empty(properties)
 
     @property
     def _labels(self) -> dict[str, str]:
@@ -168,7 +170,7 @@ class InstanceBatch(Batch):
             "labels": self._labels,
             "description": self._tags_json,
         }
-        boot = {"boot": True, "autoDelete": True, "initializeParams": filled(params)}
+        boot = {"boot": True, "autoDelete": True, "initializeParams": drop_empty(params)}
         scratch = {
             "type": "SCRATCH",
             "autoDelete": True,
@@ -237,7 +239,7 @@ def build_cluster_filter(cluster: str | None) -> str:
 
 def to_machine(instance: ApiResource) -> Machine:
     items = {item["key"]: item.get("value", "") for item in instance.get("metadata", {}).get("items", ())}
-    raw_tags = texts_of(items.get(TAGS, ""))
+    raw_tags = parse_tags_json(items.get(TAGS, ""))
     tags = to_tags(raw_tags)
     node = str(instance["name"]).partition(f"-{tags.batch[:8]}-")[2] if tags.batch else ""
     network: ApiResource = next(iter(instance.get("networkInterfaces", ())), {})
@@ -277,7 +279,7 @@ def instance_name(request: InstanceRequest, node: str) -> str:
     return object_name(request.tags.name, request.token, node)
 
 
-def texts_of(text: str) -> dict[str, str]:
+def parse_tags_json(text: str) -> dict[str, str]:
     """Parse tags from untrusted JSON; return an empty dict if it is invalid."""
     try:
         data = json.loads(text)

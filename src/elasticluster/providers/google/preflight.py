@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from elasticluster.exceptions import UnsupportedError
 from elasticluster.model import InstanceRequest, Json
-from elasticluster.providers.common.keys import settings, texts
+from elasticluster.providers.common.keys import merge_settings, parse_string_list
 from elasticluster.providers.common.lookup import check_boot_disk, check_quota, check_user_data
 from elasticluster.providers.google.catalog import Catalog
 from elasticluster.providers.google.client import ApiResource, Cloud
@@ -32,11 +32,13 @@ class Preflight:
         needed: Counter[str] = Counter()
         for request in requests:
             spec, count = request.spec, len(request.names)
-            keys = settings(spec, self.config)
+            keys = merge_settings(spec, self.config)
             check_user_data(spec, USER_DATA_BYTES)
             self._check_names(request)
             self._check_disk(request, keys)
-            flavors = [self.catalog.flavor(flavor, self.cloud.zones[0]) for flavor in texts(spec.flavor)]
+            flavors = [
+                self.catalog.flavor(flavor, self.cloud.zones[0]) for flavor in parse_string_list(spec.flavor)
+            ]
             needed[_get_cpu_quota_name(flavors[0], region, spot=bool(keys.get("scheduling")))] += (
                 count * flavors[0]["guestCpus"]
             )

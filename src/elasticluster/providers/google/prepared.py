@@ -15,7 +15,7 @@ from elasticluster.providers.common.images import (
 )
 from elasticluster.providers.common.tags import IMAGE_KEY, to_strings
 from elasticluster.providers.google.client import ApiResource, Cloud
-from elasticluster.providers.google.instances import UUID, list_instances, texts_of, to_machine
+from elasticluster.providers.google.instances import UUID, list_instances, parse_tags_json, to_machine
 
 
 def capture(cloud: Cloud, request: ImageRequest) -> None:
@@ -61,7 +61,7 @@ def remove(cloud: Cloud, image: str) -> None:
 
 
 def _to_image(image: ApiResource) -> PreparedImage:
-    name, tags = image["name"], texts_of(image.get("description", ""))
+    name, tags = image["name"], parse_tags_json(image.get("description", ""))
     size = int(image.get("archiveSizeBytes") or 0)
     return build_image(
         name, tags, size, baked=has_baked_name(name, tags), complete=image["status"] == "READY"

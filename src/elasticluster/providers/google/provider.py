@@ -6,25 +6,25 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener
 from elasticluster.engine.pool import run_all
 from elasticluster.exceptions import CloudProviderError, InstanceError
 from elasticluster.model import ClusterRecord, Instance, InstanceRequest, KeyPair, NodeSpec, Resource
-from elasticluster.providers.base import attempt_all, errors_of
+from elasticluster.providers.base import attempt_all, collect_errors
 from elasticluster.providers.common.access import ssh_sources
 from elasticluster.providers.common.addresses import WORKERS
 from elasticluster.providers.common.connection import Action
-from elasticluster.providers.common.errors import unless
+from elasticluster.providers.common.errors import suppress_if
 from elasticluster.providers.common.exposure import (
     warn_ignored_groups,
 )
-from elasticluster.providers.common.keys import settings, texts
+from elasticluster.providers.common.keys import merge_settings, parse_string_list
 from elasticluster.providers.common.lookup import check_boot_disk
 from elasticluster.providers.common.machines import Failures, Machine
 from elasticluster.providers.common.provider import USABLE_PERCENT, BatchCloudProvider
 from elasticluster.providers.common.public_keys import host_keys
-from elasticluster.providers.common.releases import release_of
+from elasticluster.providers.common.releases import infer_os_release
 from elasticluster.providers.google import prepared
 from elasticluster.providers.google.catalog import Catalog
 from elasticluster.providers.google.client import ApiResource, Cloud, get_resource_path
@@ -102,13 +102,13 @@ class GoogleCloudProvider(BatchCloudProvider):
 
     def check_boot(self, spec: NodeSpec) -> None:
         required = int(self._catalog.image(spec).get("diskSizeGb") or 0)
-        check_boot_disk(settings(spec, self.config), spec.image_id, required)
+        check_boot_disk(merge_settings(spec, self.config), spec.image_id, required)
 
     def image_base(self, spec: NodeSpec) -> str:
         return get_resource_path(self._catalog.image(spec))
 
     def os_release(self, spec: NodeSpec) -> Mapping[str, str]:
-        return release_of(str(self._catalog.image(spec)["name"]))
+        return infer_os_release(str(self._catalog.image(spec)["name"]))
 
     def list_instances(self, cluster: str | None = None, filter: str | None = None) -> list[Instance]:  # noqa: A002 - documented
         """List ElastiCluster's instances, or all instances that match an API `filter`."""
@@ -162,7 +162,7 @@ class GoogleCloudProvider(BatchCloudProvider):
         return InstanceBatch(
             self._cloud,
             request,
-            settings(request.spec, self.config),
+            merge_settings(request.spec, self.config),
             network=self._catalog.network(),
             image=get_resource_path(image),
             base=get_resource_path(base),
@@ -184,14 +184,14 @@ class GoogleCloudProvider(BatchCloudProvider):
         """Delete instances and wait until they are gone, which frees their names and addresses."""
 
         def delete(name: str) -> None:
-            with unless(is_missing):
+            with suppress_if(is_missing):
                 action, path = (
                     Action("delete machine", f"delete instance '{name}'"),
                     self._get_instance_path(name),
                 )
                 self._cloud.change(action, "DELETE", path, None, InstanceError)
 
-        errors = errors_of(attempt_all(delete, ids, WORKERS))
+        errors = collect_errors(attempt_all(delete, ids, WORKERS))
         remaining = {name for name in ids if name not in errors}
 
         def all_deleted() -> bool:
@@ -225,7 +225,7 @@ class GoogleCloudProvider(BatchCloudProvider):
             for instance_id, result in results.items()
             if not isinstance(result, CloudProviderError)
         }
-        return errors_of(results) | errors_of(attempt_all(wait, [*operations], WORKERS))
+        return collect_errors(results) | collect_errors(attempt_all(wait, [*operations], WORKERS))
 
     def _console(self, instance_id: str) -> str:
         found = self._cloud.find(
@@ -240,8 +240,8 @@ class GoogleCloudProvider(BatchCloudProvider):
         return f"zones/{zone}/instances/{instance_id}"
 
     def _share(self, cluster: ClusterRecord, key: KeyPair) -> None:
-        ssh_from = texts(self.config.get("ssh_from"))
+        ssh_from = parse_string_list(self.config.get("ssh_from"))
         sources = ssh_sources(ssh_from, self._cloud.url)
         self._resources.ensure_rules(
-            tags_of(cluster), self._catalog.network(), sources, configured=bool(ssh_from)
+            build_cluster_tags(cluster), self._catalog.network(), sources, configured=bool(ssh_from)
         )

@@ -23,7 +23,7 @@ from elasticluster.providers.common.exposure import (
 from elasticluster.providers.common.ownership import delete_owned, is_owned
 from elasticluster.providers.common.tags import shared_name, to_strings, to_tags
 from elasticluster.providers.google.client import ApiResource, Cloud, get_resource_path
-from elasticluster.providers.google.instances import build_cluster_filter, get_cluster_label, texts_of
+from elasticluster.providers.google.instances import build_cluster_filter, get_cluster_label, parse_tags_json
 
 RULE, DISK = "firewall rule", "disk"
 
@@ -48,7 +48,7 @@ class GoogleShared:
         ]
         rules = [(RULE, str(rule["name"]), rule) for rule in self._list_rules(cluster)]
         found = [
-            Resource(type=kind, id=name, tags=to_tags(texts_of(item.get("description", ""))))
+            Resource(type=kind, id=name, tags=to_tags(parse_tags_json(item.get("description", ""))))
             for kind, name, item in [*rules, *unattached]
         ]
         return [resource for resource in found if is_owned(resource.tags.uuid, cluster)]
@@ -101,7 +101,7 @@ class GoogleShared:
 
     def _list_rules(self, cluster: str | None) -> list[ApiResource]:
         rules = self._cloud.listed("list firewall rules", "global/firewalls")
-        owners = ((rule, to_tags(texts_of(rule.get("description", ""))).uuid) for rule in rules)
+        owners = ((rule, to_tags(parse_tags_json(rule.get("description", ""))).uuid) for rule in rules)
         return [rule for rule, uuid in owners if is_owned(uuid, cluster)]
 
 

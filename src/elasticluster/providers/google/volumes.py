@@ -12,13 +12,20 @@ from elasticluster.exceptions import CredentialsError, UnsupportedError
 from elasticluster.model import NodeSpec, Volume, VolumeSpec, VolumeStatus
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import ExistsError
-from elasticluster.providers.common.keys import texts
-from elasticluster.providers.common.lookup import check_quota, suggestion
-from elasticluster.providers.common.machines import Machine, Machines
-from elasticluster.providers.common.volumes import OWNER, STATE, Volumes, label_of, volume_of, zone_of
+from elasticluster.providers.common.keys import parse_string_list
+from elasticluster.providers.common.lookup import check_quota, suggest_names
+from elasticluster.providers.common.machines import InstanceTracker, Machine
+from elasticluster.providers.common.volumes import (
+    OWNER,
+    STATE,
+    Volumes,
+    build_volume,
+    build_volume_name,
+    get_zone,
+)
 from elasticluster.providers.google.catalog import Catalog
 from elasticluster.providers.google.client import ApiResource, Cloud, get_resource_path
-from elasticluster.providers.google.instances import texts_of
+from elasticluster.providers.google.instances import parse_tags_json
 
 # A disk's description is immutable, so the tags that change are labels.
 _VOLUME = "elasticluster_volume"
@@ -54,7 +61,7 @@ _STATUSES = {"READY": VolumeStatus.READY, "FAILED": VolumeStatus.ERROR}
 class GoogleVolumes(Volumes):
     _cloud: Cloud
 
-    def __init__(self, cloud: Cloud, machines: Machines, catalog: Catalog) -> None:
+    def __init__(self, cloud: Cloud, machines: InstanceTracker, catalog: Catalog) -> None:
         super().__init__(cloud, machines)
         self._catalog = catalog
 
@@ -67,7 +74,7 @@ class GoogleVolumes(Volumes):
         ]
 
     def validate(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeSpec) -> None:
-        flavors = texts(server.flavor)
+        flavors = parse_string_list(server.flavor)
         needed: Counter[str] = Counter()
         for spec, volume in wanted.items():
             if volume is None:
@@ -84,7 +91,7 @@ class GoogleVolumes(Volumes):
         zone, _, flavor = machine.place.partition(" ")
         disk_type = spec.type or _choose_type(flavor)
         disk = {
-            "name": label_of(spec.name, tags[OWNER]),
+            "name": build_volume_name(spec.name, tags[OWNER]),
             "sizeGb": str(max(spec.size, _MIN_HYPERDISK_GB) if "hyperdisk" in disk_type else spec.size),
             "type": f"zones/{zone}/diskTypes/{disk_type}",
             "labels": {**self._cloud.labels, _VOLUME: spec.name, _STATE: tags[STATE]},
@@ -99,7 +106,7 @@ class GoogleVolumes(Volumes):
             )
 
     def attach(self, volume: Volume, machine: Machine) -> None:
-        zone, action = zone_of(machine), Action("attach volume", f"attach the volume '{volume.name}'")
+        zone, action = get_zone(machine), Action("attach volume", f"attach the volume '{volume.name}'")
         disk = {"source": volume.id, "deviceName": volume.name, "autoDelete": False}
         path = f"zones/{zone}/instances/{machine.id}/attachDisk"
         self._cloud.complete(action, "POST", path, disk)
@@ -132,7 +139,7 @@ class GoogleVolumes(Volumes):
             if spec.type not in known:
                 raise UnsupportedError(
                     f"Unknown type '{spec.type}' for volume '{spec.name}' in zone {zone}.",
-                    hint=suggestion(spec.type, known, "disk types"),
+                    hint=suggest_names(spec.type, known, "disk types"),
                 )
 
 
@@ -173,9 +180,9 @@ def _read_owner(labels: Mapping[str, str]) -> str:
 
 
 def _parse_volume(disk: ApiResource) -> Volume:
-    tags, labels = texts_of(disk.get("description", "")), disk["labels"]
+    tags, labels = parse_tags_json(disk.get("description", "")), disk["labels"]
     user = next(iter(disk.get("users", ())), "")
-    return volume_of(
+    return build_volume(
         {**tags, STATE: labels.get(_STATE, ""), OWNER: _read_owner(labels) or tags.get(OWNER, "")},
         status=_STATUSES.get(disk.get("status", "READY"), VolumeStatus.PENDING),
         type=str(disk.get("type", "")).rpartition("/")[2],

@@ -10,15 +10,15 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.config.keys import Key
-from elasticluster.providers import loader
+from elasticluster.providers import create_lazy_getattr
 from elasticluster.providers.common.keys import (
-    CLOSE,
+    CLOSE_TOGETHER,
     NETWORK_IDS,
     REQUEST_FLOATING_IP,
     SSH_FROM,
     TAGS,
     ZONE,
-    of_node,
+    as_node_key,
 )
 
 if TYPE_CHECKING:
@@ -187,19 +187,19 @@ CLOUD_KEYS: tuple[Key, ...] = (
 
 NODE_KEYS: tuple[Key, ...] = (
     NETWORK_IDS,
-    of_node(REQUEST_FLOATING_IP),
+    as_node_key(REQUEST_FLOATING_IP),
     Key(
         "floating_ip",
         "str",
         help="existing floating IP address for a kind with a single node; kept when the node is deleted",
     ),
-    CLOSE,
+    CLOSE_TOGETHER,
     Key(
         "floating_network_id",
         "str",
         help="network to allocate floating IP addresses from; defaults to the router's external network",
     ),
-    of_node(ZONE),
+    as_node_key(ZONE),
     Key("boot_disk_size", "int", minimum=1, help="boot from a volume of this size, in GB"),
     Key(
         "boot_disk_type",
@@ -222,4 +222,4 @@ NODE_KEYS: tuple[Key, ...] = (
 
 __all__ = ["CLOUD_KEYS", "NODE_KEYS", "OpenStackCloudProvider"]
 
-__getattr__ = loader(__name__, "provider", "OpenStackCloudProvider")
+__getattr__ = create_lazy_getattr(__name__, "provider", "OpenStackCloudProvider")

@@ -18,8 +18,8 @@ from elasticluster.exceptions import (
 )
 from elasticluster.model import Json, NodeSpec
 from elasticluster.providers.common.connection import Action
-from elasticluster.providers.common.keys import settings, texts
-from elasticluster.providers.common.lookup import Lookup, choose, suggestion
+from elasticluster.providers.common.keys import merge_settings, parse_string_list
+from elasticluster.providers.common.lookup import LookupCache, select_by_id_or_name, suggest_names
 from elasticluster.providers.openstack.client import Cloud
 
 _GPU_RE = re.compile(r"gpu|nvidia|tesla|quadro|rtx|^[abhlv]\d\d|^[alpt][24]", re.IGNORECASE)
@@ -41,7 +41,7 @@ class Catalog:
     def __init__(self, cloud: Cloud, section: Mapping[str, Json]) -> None:
         self._cloud = cloud
         self._section = section
-        self._lookup = Lookup()
+        self._lookup = LookupCache()
 
     def image(self, spec: NodeSpec) -> Any:
         return self._lookup.once(("image", spec.image_id), lambda: self._find_image(spec.image_id))
@@ -52,15 +52,15 @@ class Catalog:
             "flavors",
             lambda: self._cloud.call("list flavors", lambda api: [*api.compute.flavors(details=True)]),
         )
-        return choose(wanted, known, "flavors", FlavorError, missing)
+        return select_by_id_or_name(wanted, known, "flavors", FlavorError, missing)
 
     def flavors(self, spec: NodeSpec) -> Sequence[Any]:
         """Return a node's candidate flavors in order of preference."""
-        return [self.flavor(name) for name in texts(spec.flavor)]
+        return [self.flavor(name) for name in parse_string_list(spec.flavor)]
 
     def networks(self, spec: NodeSpec) -> Sequence[Any]:
         """Return a node's networks, defaulting to the only available network."""
-        wanted = texts(spec.extra.get("network_ids"))
+        wanted = parse_string_list(spec.extra.get("network_ids"))
         return self._lookup.once(("networks", *wanted), lambda: self._find_networks(wanted))
 
     def supports_security_groups(self, spec: NodeSpec) -> bool:
@@ -68,7 +68,7 @@ class Catalog:
         networks = self.networks(spec)
         key = ("takes groups", *(network.id for network in networks))
         supported = self._lookup.once(key, lambda: self._check_port_security(networks))
-        if not supported and texts(spec.security_group):
+        if not supported and parse_string_list(spec.security_group):
             raise SecurityGroupError(
                 f"Security group '{spec.security_group}' cannot be used on network '{networks[0].name}': "
                 "port security is disabled.",
@@ -84,7 +84,7 @@ class Catalog:
         """
         if spec.extra.get("floating_ip"):
             return str(spec.extra["floating_ip"])
-        wanted = settings(spec, self._section).get("request_floating_ip")
+        wanted = merge_settings(spec, self._section).get("request_floating_ip")
         if not wanted or any(network.is_router_external for network in self.networks(spec)):
             return ""
         name = str(spec.extra.get("floating_network_id") or "")
@@ -93,7 +93,7 @@ class Catalog:
 
     def zones(self, spec: NodeSpec) -> Sequence[str]:
         """Return a node's candidate zones in order of preference. An empty name means any zone."""
-        wanted = texts(settings(spec, self._section).get("availability_zone"))
+        wanted = parse_string_list(merge_settings(spec, self._section).get("availability_zone"))
         zones = [
             zone for zone in wanted if self._lookup.once(("zone", zone), partial(self._check_zone, zone))
         ]
@@ -120,7 +120,7 @@ class Catalog:
             return found or [*list_images(name=wanted, visibility="community")] or [*list_images()]
 
         candidates = self._cloud.call(Action("look for image", f"look up image '{wanted}'"), search)
-        image = choose(wanted, candidates, "images", ImageError, f"Image '{wanted}' not found.")
+        image = select_by_id_or_name(wanted, candidates, "images", ImageError, f"Image '{wanted}' not found.")
         if image.status != "active":
             raise ImageError(
                 f"Image '{wanted}' is not active (status: {image.status}).", hint="Choose another `image_id`."
@@ -182,7 +182,7 @@ class Catalog:
             )
         if wanted:
             missing = f"External network '{wanted}' (`floating_network_id`) not found."
-            return str(choose(wanted, external, "external networks", SubnetError, missing).id)
+            return str(select_by_id_or_name(wanted, external, "external networks", SubnetError, missing).id)
         candidates = [net for net in external if net.id in routed] or external
         if len(candidates) != 1:
             names = ", ".join(sorted(net.name for net in external))
@@ -200,7 +200,7 @@ class Catalog:
         if name not in state:
             raise CapacityError(
                 f"Availability zone '{name}' not found.",
-                hint=suggestion(name, state, "availability zones"),
+                hint=suggest_names(name, state, "availability zones"),
             )
         if not state[name]:
             raise CapacityError(
@@ -244,7 +244,9 @@ def _resolve_network_id(wanted: str, networks: Sequence[Any], subnets: Sequence[
     """Resolve a network or subnet to a network ID, since a multi-server request cannot specify subnets."""
     missing = f"Network or subnet '{wanted}' (`network_ids`) not found."
     matches = [network for network in networks if wanted in (network.id, network.name)]
-    found = choose(wanted, matches or [*networks, *subnets], "networks and subnets", SubnetError, missing)
+    found = select_by_id_or_name(
+        wanted, matches or [*networks, *subnets], "networks and subnets", SubnetError, missing
+    )
     if matches:
         return str(found.id)
     others = [

@@ -12,8 +12,8 @@ from elasticluster.config import environment
 from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.model import ComponentRef
 from elasticluster.providers.common.connection import Action, CloudClient
-from elasticluster.providers.common.errors import NoAnswerError, causes
-from elasticluster.providers.common.lookup import suggestion
+from elasticluster.providers.common.errors import NoAnswerError, iter_causes
+from elasticluster.providers.common.lookup import suggest_names
 from elasticluster.providers.openstack import CLOUD_KEYS, credentials
 from elasticluster.providers.openstack.errors import RETRY_HINT, is_server_error, translate
 from elasticluster.providers.registry import check_installed
@@ -51,7 +51,7 @@ class Cloud(CloudClient["Connection"]):
     def __init__(self, section: Mapping[str, Any], retry_timeout: float) -> None:
         super().__init__(retry_timeout)
         self._section = section
-        self._supplied = environment.supplied(CLOUD_KEYS, section)
+        self._supplied = environment.read_fallbacks(CLOUD_KEYS, section)
         self._api: Connection | None = None
         self._url = ""
         self.region = ""
@@ -81,7 +81,9 @@ class Cloud(CloudClient["Connection"]):
     def translate(self, exc: Exception, action: str, default: type[CloudProviderError]) -> CloudProviderError:
         from keystoneauth1.exceptions.connection import ConnectionError, SSLError  # noqa: A004
 
-        if not isinstance(exc, SSLError) and any(isinstance(cause, ConnectionError) for cause in causes(exc)):
+        if not isinstance(exc, SSLError) and any(
+            isinstance(cause, ConnectionError) for cause in iter_causes(exc)
+        ):
             return self.connection_error(exc, action, self._url)
         return translate(exc, self._url, action, default)
 
@@ -171,7 +173,9 @@ def _find_region(session: Session, wanted: str) -> str:
             hint="Set `project_name`, and the project's domain if it is not the default.",
         )
     if wanted:
-        raise CredentialsError(f"Region '{wanted}' not found.", hint=suggestion(wanted, regions, "regions"))
+        raise CredentialsError(
+            f"Region '{wanted}' not found.", hint=suggest_names(wanted, regions, "regions")
+        )
     raise CredentialsError(
         "This cloud has several regions, but none is selected.",
         hint=f"Set `region_name` to one of: {', '.join(regions)}.",

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.exceptions import CredentialsError
-from elasticluster.providers.common.lookup import suggestion
+from elasticluster.providers.common.lookup import suggest_names
 from elasticluster.providers.openstack import CLOUD_KEYS
 
 if TYPE_CHECKING:
@@ -74,7 +74,7 @@ def check_cloud(name: str, config: OpenStackConfig, paths: Iterable[str] = ()) -
     if name not in clouds:
         raise CredentialsError(
             f"Cloud '{name}' not found in {config.config_filename or 'any clouds.yaml'}.",
-            hint=suggestion(name, map(str, clouds), "clouds")
+            hint=suggest_names(name, map(str, clouds), "clouds")
             or "Add it to `clouds.yaml`, or set `auth_url` and credentials.",
         )
     if not isinstance(clouds[name], dict):

@@ -23,10 +23,10 @@ from elasticluster.providers.common.errors import (
     InUseError,
     NoAnswerError,
     Translation,
-    causes,
-    translated,
+    iter_causes,
+    translate_message,
 )
-from elasticluster.providers.common.lookup import FEWER
+from elasticluster.providers.common.lookup import QUOTA_HINT
 
 RETRY_HINT = "Rerun the command in a few minutes."
 _ROLE_HINT = "Ask the cloud operator for a project role that permits this operation."
@@ -50,7 +50,7 @@ TABLE: tuple[Translation, ...] = (
     Translation(
         r"[Qq]uota exceeded|[Qq]uota limit|exceeds? .*quota|is over a limit for|Maximum number of",
         QuotaError,
-        FEWER,
+        QUOTA_HINT,
     ),
     Translation(
         r"Security Group \S+ in use",
@@ -110,7 +110,7 @@ def translate(exc: Exception, url: str, action: str, default: type[CloudProvider
             hint="Set `cacert` to a file with the cloud's CA certificates.",
         )
     if isinstance(exc, DiscoveryFailure):
-        if any(is_server_error(get_http_status(cause)) for cause in causes(exc)):
+        if any(is_server_error(get_http_status(cause)) for cause in iter_causes(exc)):
             return NoAnswerError(
                 f"Cannot {action}: the identity service at {url} returned a server error during version "
                 "discovery.",
@@ -130,7 +130,7 @@ def translate(exc: Exception, url: str, action: str, default: type[CloudProvider
     message = f"{detail} (HTTP {status})" if status else detail
     if is_server_error(status):
         return NoAnswerError(f"Cannot {action}: server error: {message}", hint=RETRY_HINT)
-    return translated(TABLE, message, action, default)
+    return translate_message(TABLE, message, action, default)
 
 
 def get_http_status(exc: BaseException) -> int:

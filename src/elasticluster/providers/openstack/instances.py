@@ -11,7 +11,7 @@ from typing import Any
 
 from elasticluster.exceptions import FlavorError
 from elasticluster.model import InstanceRequest, InstanceState, Json, NodeSpec
-from elasticluster.providers.common.keys import filled
+from elasticluster.providers.common.keys import drop_empty
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.tags import IMAGE, PREFIX, to_strings, to_tags
 
@@ -69,7 +69,7 @@ def build_server_args(
         "min_count": 1,
         "max_count": count,
     }
-    return filled(arguments)
+    return drop_empty(arguments)
 
 
 def uuid_tag(cluster: str) -> str:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.engine.pool import run_all
 from elasticluster.exceptions import CredentialsError, InstanceError, InstanceNotFoundError, UnsupportedError
@@ -19,14 +19,14 @@ from elasticluster.model import (
     KeyPair,
     NodeSpec,
 )
-from elasticluster.providers.base import attempt_all, errors_of
+from elasticluster.providers.base import attempt_all, collect_errors
 from elasticluster.providers.common.addresses import WORKERS
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import NoAnswerError
-from elasticluster.providers.common.keys import filled, own_tags
+from elasticluster.providers.common.keys import drop_empty, parse_custom_tags
 from elasticluster.providers.common.machines import Failures, Machine
 from elasticluster.providers.common.provider import CONSOLE_LINES, BatchCloudProvider
-from elasticluster.providers.common.releases import release_of
+from elasticluster.providers.common.releases import infer_os_release
 from elasticluster.providers.common.tags import IMAGE, image_tag
 from elasticluster.providers.openstack import CLOUD_KEYS, prepared
 from elasticluster.providers.openstack.catalog import Catalog, count_gpus
@@ -177,7 +177,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
 
     def os_release(self, spec: NodeSpec) -> Mapping[str, str]:
         image = self._catalog.image(spec)
-        return release_of(image.name or "", image.os_distro or "", image.os_version or "")
+        return infer_os_release(image.name or "", image.os_distro or "", image.os_version or "")
 
     def _batch(self, request: InstanceRequest) -> ServerBatch:
         spec, uuid, catalog = request.spec, request.tags.uuid, self._catalog
@@ -186,7 +186,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
         server_group = server_groups.get(spec.kind or "node")
         tags = [MANAGED_TAG, uuid_tag(uuid), batch_tag(request.token)]
         (base, image), floating = self._find_images(request, catalog.image), catalog.external_network(spec)
-        metadata = own_tags(self.config) | {
+        metadata = parse_custom_tags(self.config) | {
             IMAGE: image_tag(base.id, spec.image_id),
             FLOATING_NETWORK_KEY: floating,
         }
@@ -198,7 +198,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
             "config_drive": spec.extra.get("config_drive"),
             "scheduler_hints": {"group": server_group} if server_group else None,
             "tags": tags if self._cloud.supports(SERVER_TAGS) else None,
-            "metadata": filled(metadata),
+            "metadata": drop_empty(metadata),
         }
         boot_options = {
             str(flavor.id): build_boot_args(spec, flavor, image) for flavor in catalog.flavors(spec)
@@ -223,7 +223,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
             for server in list_servers(self._cloud)
         }
         deleted = attempt_all(lambda id_: delete_server(self._cloud, id_, faults.get(id_, "")), ids, WORKERS)
-        errors = errors_of(deleted)
+        errors = collect_errors(deleted)
         return errors | wait_for_deletion(self._cloud, {id_ for id_ in ids if id_ not in errors})
 
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
@@ -232,7 +232,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
         results = attempt_all(
             lambda id_: operation(servers.get(id_) or self._require_server(id_)), ids, WORKERS
         )
-        errors = errors_of(results)
+        errors = collect_errors(results)
         return errors if on else errors | self._wait_until_stopped([id_ for id_ in ids if id_ not in errors])
 
     def _require_server(self, instance_id: str) -> Any:
@@ -296,7 +296,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
         for kind, spec in {node.kind or "node": node.spec for node in cluster.nodes}.items():
             if self._needs_server_group(spec):
                 close = bool(spec.extra.get("close_together"))
-                self._shared.ensure_server_group(tags_of(cluster), kind, close=close)
+                self._shared.ensure_server_group(build_cluster_tags(cluster), kind, close=close)
 
     def _needs_server_group(self, spec: NodeSpec) -> bool:
         return bool(spec.extra.get("close_together") or self.config.get("use_anti_affinity_groups"))

@@ -13,7 +13,7 @@ from elasticluster.exceptions import CapacityError, CloudProviderError, Instance
 from elasticluster.model import InstanceRequest, InstanceState, Json
 from elasticluster.providers.common.batch import Batch, Choice
 from elasticluster.providers.common.connection import Action
-from elasticluster.providers.common.errors import NoAnswerError, NotReachedError, translated
+from elasticluster.providers.common.errors import NoAnswerError, NotReachedError, translate_message
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.tags import to_tags
@@ -279,5 +279,5 @@ def _get_capacity_error(machine: Machine) -> CapacityError | None:
     """Return a capacity error if the server failed for lack of a host or an IP address."""
     if machine.state is not InstanceState.ERROR:
         return None
-    error = translated(TABLE, machine.reason.rstrip("."), "create servers", InstanceError)
+    error = translate_message(TABLE, machine.reason.rstrip("."), "create servers", InstanceError)
     return error if isinstance(error, CapacityError) else None

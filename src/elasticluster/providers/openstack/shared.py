@@ -16,13 +16,13 @@ from elasticluster.providers.base import SSH_PORT
 from elasticluster.providers.common.addresses import Address, Addresses
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import InUseError
-from elasticluster.providers.common.keys import filled
+from elasticluster.providers.common.keys import drop_empty
 from elasticluster.providers.common.machines import Machine
 from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.public_keys import PublicKey
 from elasticluster.providers.common.rules import TCP, Rule
-from elasticluster.providers.common.shared import GROUP, KEY, Group, Shared
-from elasticluster.providers.common.tags import full_name, named
+from elasticluster.providers.common.shared import GROUP, KEY, Group, SharedResources
+from elasticluster.providers.common.tags import full_name, parse_full_name
 from elasticluster.providers.openstack.client import SINGLE_GROUP_POLICY, SOFT_AFFINITY, Cloud
 from elasticluster.providers.openstack.servers import purge_soft_deleted
 from elasticluster.providers.openstack.tags import decode_description, encode_description
@@ -98,7 +98,7 @@ class FloatingIps(Addresses):
         return str(created.floating_ip_address)
 
 
-class OpenStackShared(Shared):
+class OpenStackShared(SharedResources):
     """The resources that a cluster's servers share."""
 
     add_rule = (
@@ -199,7 +199,8 @@ class OpenStackShared(Shared):
             for group in self._list_security_groups()
         ]
         keys = self._cloud.call(
-            "list key pairs", lambda api: [(str(key.name), named(key.name)) for key in api.compute.keypairs()]
+            "list key pairs",
+            lambda api: [(str(key.name), parse_full_name(key.name)) for key in api.compute.keypairs()],
         )
         found = [Resource(type=GROUP, id=id_, tags=tags) for id_, tags in groups if tags.uuid]
         found += self._list_server_groups()
@@ -263,7 +264,9 @@ class OpenStackShared(Shared):
     def _list_server_groups(self) -> list[Resource]:
         found = self._cloud.call(
             "list server groups",
-            lambda api: [(str(group.id), named(group.name)) for group in api.compute.server_groups()],
+            lambda api: [
+                (str(group.id), parse_full_name(group.name)) for group in api.compute.server_groups()
+            ],
         )
         return [Resource(type=SERVER_GROUP, id=id_, tags=tags) for id_, tags in found if tags and tags.kind]
 
@@ -304,7 +307,7 @@ def _build_rule_params(group: Group, rule: Rule) -> dict[str, Any]:
         "remote_ip_prefix": rule.source,
         "remote_group_id": rule.group,
     }
-    return filled(params)
+    return drop_empty(params)
 
 
 def _to_rule(rule: dict[str, Any]) -> Rule:

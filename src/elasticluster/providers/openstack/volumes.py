@@ -9,10 +9,10 @@ from typing import Any
 from elasticluster.exceptions import UnsupportedError
 from elasticluster.model import NodeSpec, Volume, VolumeSpec, VolumeStatus
 from elasticluster.providers.common.connection import Action
-from elasticluster.providers.common.keys import filled
-from elasticluster.providers.common.lookup import check_quota, choose
+from elasticluster.providers.common.keys import drop_empty
+from elasticluster.providers.common.lookup import check_quota, select_by_id_or_name
 from elasticluster.providers.common.machines import Machine
-from elasticluster.providers.common.volumes import NAME, OWNER, Volumes, label_of, volume_of
+from elasticluster.providers.common.volumes import NAME, OWNER, Volumes, build_volume, build_volume_name
 from elasticluster.providers.openstack.client import Cloud
 from elasticluster.providers.openstack.servers import get_server
 
@@ -42,11 +42,13 @@ class CinderVolumes(Volumes):
         """Create a volume, in the server's zone if Cinder has a zone of that name."""
         zone = getattr(get_server(self._cloud, machine.id), "availability_zone", "")
         available = self._cloud.call("list volume zones", _list_zones)
-        options = filled({"volume_type": spec.type, "availability_zone": zone if zone in available else ""})
+        options = drop_empty(
+            {"volume_type": spec.type, "availability_zone": zone if zone in available else ""}
+        )
         self._cloud.call(
             Action("create volume", f"create the volume '{spec.name}'"),
             lambda api: api.block_storage.create_volume(
-                name=label_of(spec.name, tags[OWNER]), size=spec.size, metadata={**tags}, **options
+                name=build_volume_name(spec.name, tags[OWNER]), size=spec.size, metadata={**tags}, **options
             ),
             repeat=False,  # Cinder has no idempotency token
         )
@@ -96,7 +98,7 @@ def check_new_volumes(cloud: Cloud, volumes: Sequence[tuple[str, int, int]]) -> 
         needed.update(volumes=count, gigabytes=count * size)
         if disk_type:
             missing = f"Volume type '{disk_type}' not found."
-            name = choose(disk_type, known, "volume types", UnsupportedError, missing).name
+            name = select_by_id_or_name(disk_type, known, "volume types", UnsupportedError, missing).name
             needed.update({f"volumes_{name}": count, f"gigabytes_{name}": count * size})
         check_quota("GB per volume", size, 0, quotas.get("per_volume_gigabytes", {}).get("limit"), hint)
     for name, amount in needed.items():
@@ -125,7 +127,7 @@ def _to_volume(disk: Any, reserved_for: str) -> Volume:
     serial = str(disk.id)[:_SERIAL]
     names = [f"virtio-{serial}", f"scsi-0QEMU_QEMU_HARDDISK_{serial}", f"scsi-0QEMU_QEMU_HARDDISK_{disk.id}"]
     names.append(f"wwn-0x{str(disk.id).replace('-', '')}")
-    return volume_of(
+    return build_volume(
         disk.metadata,
         id=str(disk.id),
         size=disk.size,

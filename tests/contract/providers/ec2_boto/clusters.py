@@ -11,7 +11,7 @@ from typing import Any
 from tests.clouds.ec2.server import DEBIAN, Ec2Server
 from tests.fakes import FakeClock
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import ignore
 from elasticluster.engine.ports import Clock, Created
 from elasticluster.model import (
@@ -102,7 +102,7 @@ class Cluster:
     @property
     def request(self) -> InstanceRequest:
         token, record = new_uuid(), self.record
-        tags = replace(tags_of(record), kind="compute", batch=token)
+        tags = replace(build_cluster_tags(record), kind="compute", batch=token)
         names = tuple(node.name for node in record.nodes)
         return InstanceRequest(token=token, spec=self.spec, names=names, tags=tags, key=self.key)
 

@@ -17,7 +17,7 @@ from tests.fakes import FakeClock
 from elasticluster.exceptions import FlavorError, KeypairError, QuotaError, SecurityGroupError
 from elasticluster.model import InstanceState
 from elasticluster.providers.common import access
-from elasticluster.providers.common.rules import sources
+from elasticluster.providers.common.rules import get_allowed_networks
 
 New = Callable[..., Cluster]
 
@@ -186,7 +186,7 @@ def test_network_that_another_run_lets_in_at_the_same_time_does_not_keep_the_oth
     ec2.inject("AuthorizeSecurityGroupIngress", "InvalidPermission.Duplicate", times=2)
     cluster.prepare()  # the call for all, and the one for the first network, are refused
     (group,) = cluster.provider._shared.groups(cluster.uuid)
-    assert sources(group.rules) == ("198.51.100.0/24",)
+    assert get_allowed_networks(group.rules) == ("198.51.100.0/24",)
 
 
 def test_computer_is_let_in_by_its_address_on_the_way_to_machines_without_a_public_one(
@@ -211,7 +211,7 @@ def test_computer_is_let_in_by_its_address_on_the_way_to_machines_without_a_publ
     for _ in range(2):
         cluster.provider.list_instances(cluster.uuid)
     (group,) = cluster.provider._shared.groups(cluster.uuid)
-    assert {*sources(group.rules)} == {"127.0.0.1/32", f"{vpn}/32"}
+    assert {*get_allowed_networks(group.rules)} == {"127.0.0.1/32", f"{vpn}/32"}
     assert ec2.calls().count("AuthorizeSecurityGroupIngress") == 2, "one for the way to the cloud"
 
 

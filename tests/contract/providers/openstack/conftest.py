@@ -11,7 +11,7 @@ from tests.clouds.openstack.cloud import FLAVOR, IMAGE, OpenStackCloud, Project
 from tests.clouds.openstack.fixtures import openstack_cloud, openstack_services
 from tests.contract.providers.openstack.sites import Site, new_key
 
-from elasticluster.engine.create import tags_of
+from elasticluster.engine.create import build_cluster_tags
 from elasticluster.model import ClusterRecord, ComponentRef, InstanceRequest, KeyPair, NodeSpec
 from elasticluster.naming import new_uuid, object_name
 
@@ -46,7 +46,11 @@ def new_site(project: Project, folder: Path) -> Site:
     )
     key = KeyPair(name=object_name("ectest+1", uuid), public_path=f"{path}.pub", private_path=str(path))
     request = InstanceRequest(
-        token=new_uuid(), spec=spec, names=(), tags=replace(tags_of(cluster), kind="compute"), key=key
+        token=new_uuid(),
+        spec=spec,
+        names=(),
+        tags=replace(build_cluster_tags(cluster), kind="compute"),
+        key=key,
     )
     return Site(project, cluster, request, folder).of(2)
 

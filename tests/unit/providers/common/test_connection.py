@@ -14,7 +14,7 @@ from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import CloudProviderError, ThrottledError
 from elasticluster.providers.common.connection import Action, CloudClient
-from elasticluster.providers.common.errors import ExistsError, NoAnswerError, NotReachedError, may_pass
+from elasticluster.providers.common.errors import ExistsError, NoAnswerError, NotReachedError, is_retryable
 
 URL = "https://cloud.example:5000/v3"
 
@@ -163,6 +163,6 @@ def test_lost_connection_says_where_and_why(
 
 def test_name_of_a_host_may_come_back_only_if_it_was_known(client: Client) -> None:
     unknown = lost("Unable to connect", socket.gaierror(-2, "Name or service not known"))
-    assert not may_pass(client.connection_error(unknown, "look", URL))
+    assert not is_retryable(client.connection_error(unknown, "look", URL))
     client.call("look", failing())
-    assert may_pass(client.connection_error(unknown, "look", URL))
+    assert is_retryable(client.connection_error(unknown, "look", URL))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from elasticluster.exceptions import CloudProviderError, ImageError, InstanceError, QuotaError
-from elasticluster.providers.common.errors import Translation, translated
+from elasticluster.providers.common.errors import Translation, translate_message
 
 TABLE = (
     Translation(r"^LimitExceeded: ", QuotaError, "Ask for more."),
@@ -25,7 +25,7 @@ TABLE = (
 def test_what_a_cloud_says_becomes_the_error_of_the_table(
     message: str, kind: type[CloudProviderError], hint: str
 ) -> None:
-    error = translated(TABLE, message, "make an instance for node 'a'", InstanceError)
+    error = translate_message(TABLE, message, "make an instance for node 'a'", InstanceError)
     assert type(error) is kind
     assert message in error.message
     assert "'a'" in error.message

@@ -9,7 +9,7 @@ from tests.clouds.assertions import assert_mentions
 from tests.snapshots import Snapshot
 
 from elasticluster.exceptions import SubnetError
-from elasticluster.providers.common.lookup import choose, suggestion
+from elasticluster.providers.common.lookup import select_by_id_or_name, suggest_names
 
 MANY = [f"n{i:02}" for i in range(12)]
 
@@ -28,7 +28,7 @@ MANY = [f"n{i:02}" for i in range(12)]
 def test_suggestion_names_the_nearest_and_some_of_the_others(
     wanted: str, known: list[str], what: str, values: list[str], snapshot: Snapshot
 ) -> None:
-    assert suggestion(wanted, known, what) == (snapshot(what, *values) if known else "")
+    assert suggest_names(wanted, known, what) == (snapshot(what, *values) if known else "")
 
 
 @dataclass(frozen=True)
@@ -39,10 +39,10 @@ class Network:
 
 def test_id_wins_over_names_and_a_name_of_several_is_refused() -> None:
     networks = [Network("a", "b"), Network("b", "twin"), Network("c", "twin"), Network("d", "")]
-    assert choose("b", networks, "nets", SubnetError, "").id == "b"
+    assert select_by_id_or_name("b", networks, "nets", SubnetError, "").id == "b"
     with pytest.raises(SubnetError) as several:
-        choose("twin", networks, "nets", SubnetError, "")
+        select_by_id_or_name("twin", networks, "nets", SubnetError, "")
     assert_mentions(str(several.value), "twin", "b, c")
     with pytest.raises(SubnetError) as none:
-        choose("twni", networks, "nets", SubnetError, "There is no such net.")
+        select_by_id_or_name("twni", networks, "nets", SubnetError, "There is no such net.")
     assert_mentions(str(none.value), "'twin'", "b, d, twin")

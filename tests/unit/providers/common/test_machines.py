@@ -20,7 +20,7 @@ from elasticluster.model import (
     Tags,
 )
 from elasticluster.providers.common.errors import NoAnswerError
-from elasticluster.providers.common.machines import Machine, Machines
+from elasticluster.providers.common.machines import InstanceTracker, Machine
 
 OURS = Tags(uuid="ours", name="slurm", template="t", owner="o", created="c", batch="token")
 BARE = Tags(uuid="", name="", template="", owner="", created="")
@@ -52,9 +52,13 @@ class Cloud:
         return [replace(one, tags=BARE) for one in found] if self.bare >= 0 else found
 
 
-def command(cloud: Cloud, *recorded: str, lag: float = LAG, clock: FakeClock | None = None) -> Machines:
+def command(
+    cloud: Cloud, *recorded: str, lag: float = LAG, clock: FakeClock | None = None
+) -> InstanceTracker:
     """Return the instance tracker of a new process whose cluster record lists these IDs."""
-    return Machines(Client(clock=clock or FakeClock()), cloud.describe, dict.fromkeys(recorded, OURS), lag)
+    return InstanceTracker(
+        Client(clock=clock or FakeClock()), cloud.describe, dict.fromkeys(recorded, OURS), lag
+    )
 
 
 def ids(found: Sequence[Machine]) -> list[str]:

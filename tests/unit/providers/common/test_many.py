@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from elasticluster.exceptions import CredentialsError, InstanceError, InstanceNotFoundError
-from elasticluster.providers.common.machines import in_bulk
-from elasticluster.providers.ec2_boto.errors import accused
+from elasticluster.providers.common.machines import call_in_bulk
+from elasticluster.providers.ec2_boto.errors import extract_instance_ids
 
 IDS = [f"i-{number:08x}" for number in range(10)]
 
@@ -29,13 +29,13 @@ class Cloud:
 
 def test_one_call_is_enough_where_nothing_is_refused() -> None:
     cloud = Cloud(set(), says=True)
-    assert not in_bulk(cloud.call, IDS, 1000, accused)
+    assert not call_in_bulk(cloud.call, IDS, 1000, extract_instance_ids)
     assert (cloud.done, cloud.calls) == (IDS, 1)
 
 
 def test_calls_are_not_larger_than_allowed() -> None:
     cloud = Cloud(set(), says=True)
-    in_bulk(cloud.call, IDS, 4, accused)
+    call_in_bulk(cloud.call, IDS, 4, extract_instance_ids)
     assert (cloud.done, cloud.calls) == (IDS, 3)
 
 
@@ -43,14 +43,14 @@ def test_calls_are_not_larger_than_allowed() -> None:
 def test_bad_ids_do_not_keep_the_others(*, says: bool) -> None:
     bad = {IDS[2], IDS[7]}
     cloud = Cloud(bad, says=says)
-    failures = in_bulk(cloud.call, IDS, 1000, accused)
+    failures = call_in_bulk(cloud.call, IDS, 1000, extract_instance_ids)
     assert failures.keys() == bad
     assert set(cloud.done) == set(IDS) - bad
 
 
 def test_ids_that_are_named_cost_one_more_call() -> None:
     cloud = Cloud({IDS[2], IDS[7]}, says=True)
-    in_bulk(cloud.call, IDS, 1000, accused)
+    call_in_bulk(cloud.call, IDS, 1000, extract_instance_ids)
     assert cloud.calls == 2
 
 
@@ -60,7 +60,7 @@ def test_many_refusals_that_name_one_id_each_are_all_found() -> None:
     def refuse(some: list[str]) -> None:
         raise InstanceError(f"The instance '{some[0]}' is not in a state from which it can be stopped.")
 
-    assert set(in_bulk(refuse, ids, 1000, accused)) == set(ids)
+    assert set(call_in_bulk(refuse, ids, 1000, extract_instance_ids)) == set(ids)
 
 
 def test_refusal_of_whoever_asks_is_not_tried_for_each() -> None:
@@ -70,7 +70,7 @@ def test_refusal_of_whoever_asks_is_not_tried_for_each() -> None:
         calls.append(ids)
         raise CredentialsError("No.")
 
-    assert set(in_bulk(refuse, IDS, 1000, accused)) == set(IDS)
+    assert set(call_in_bulk(refuse, IDS, 1000, extract_instance_ids)) == set(IDS)
     assert len(calls) == 1
 
 
@@ -78,4 +78,4 @@ def test_refusal_of_all_without_names_is_told_of_each() -> None:
     def refuse(ids: list[str]) -> None:
         raise InstanceError("No.")
 
-    assert set(in_bulk(refuse, IDS, 1000, accused)) == set(IDS)
+    assert set(call_in_bulk(refuse, IDS, 1000, extract_instance_ids)) == set(IDS)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from elasticluster.providers.common.releases import release_of
+from elasticluster.providers.common.releases import infer_os_release
 
 
 @pytest.mark.parametrize(
@@ -28,18 +28,18 @@ from elasticluster.providers.common.releases import release_of
     ],
 )
 def test_image_of_a_distribution_is_known_by_its_name(name, system):
-    assert release_of(name)["PRETTY_NAME"] == system
+    assert infer_os_release(name)["PRETTY_NAME"] == system
 
 
 @pytest.mark.parametrize(
     "name", ["", "our golden image 2", "my-debian-2", "ubuntu-2024-backup", "debian", "slurm on debian-12"]
 )
 def test_nothing_is_guessed_of_other_images(name):
-    assert release_of(name) == {}
+    assert infer_os_release(name) == {}
 
 
 def test_what_the_image_says_of_itself_counts_more_than_its_name():
-    assert release_of("debian-12", "rocky", "9.4") == {
+    assert infer_os_release("debian-12", "rocky", "9.4") == {
         "ID": "rocky",
         "ID_LIKE": "rhel",
         "VERSION_ID": "9",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from elasticluster.providers.common.rules import Rule, sources
+from elasticluster.providers.common.rules import Rule, get_allowed_networks
 
 EVERYWHERE = "0.0.0.0/0"
 
@@ -24,7 +24,7 @@ EVERYWHERE = "0.0.0.0/0"
     ids=str,
 )
 def test_rule_for_ssh_lets_its_network_in(rule: Rule) -> None:
-    assert sources([rule]) == (rule.source,)
+    assert get_allowed_networks([rule]) == (rule.source,)
 
 
 @pytest.mark.parametrize(
@@ -40,11 +40,11 @@ def test_rule_for_ssh_lets_its_network_in(rule: Rule) -> None:
     ids=str,
 )
 def test_rule_for_something_else_lets_nobody_in(rule: Rule) -> None:
-    assert not sources([rule])
+    assert not get_allowed_networks([rule])
 
 
 def test_networks_are_named_once_and_for_the_port_asked_for() -> None:
     web = Rule(protocol="tcp", first=80, last=443, source=EVERYWHERE)
     ssh = Rule(protocol="tcp", first=22, last=22, source="10.0.0.0/8")
-    assert sources([web, ssh, ssh]) == ("10.0.0.0/8",)
-    assert sources([web, ssh], port=443) == (EVERYWHERE,)
+    assert get_allowed_networks([web, ssh, ssh]) == ("10.0.0.0/8",)
+    assert get_allowed_networks([web, ssh], port=443) == (EVERYWHERE,)

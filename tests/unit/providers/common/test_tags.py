@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from elasticluster.model import Tags
 from elasticluster.naming import new_uuid
-from elasticluster.providers.common.tags import full_name, named
+from elasticluster.providers.common.tags import full_name, parse_full_name
 
 TAGS = Tags(
     uuid=new_uuid(),
@@ -20,18 +20,20 @@ TAGS = Tags(
 def test_name_tells_the_whole_uuid() -> None:
     name = full_name(TAGS)
     assert name == f"elasticluster-slurm-pvfs2-{TAGS.uuid}"
-    assert named(name) == Tags(uuid=TAGS.uuid, name="slurm-pvfs2", template="", owner="", created="")
-    spread = named(f"{name}-my-kind")
+    assert parse_full_name(name) == Tags(
+        uuid=TAGS.uuid, name="slurm-pvfs2", template="", owner="", created=""
+    )
+    spread = parse_full_name(f"{name}-my-kind")
     assert spread is not None
     assert (spread.uuid, spread.kind) == (TAGS.uuid, "my-kind")
 
 
 def test_longest_name_is_found_again() -> None:
-    found = named(full_name(replace(TAGS, name="x" * 100)))
+    found = parse_full_name(full_name(replace(TAGS, name="x" * 100)))
     assert found is not None
     assert found.uuid == TAGS.uuid
 
 
 def test_names_of_others_are_nobodys() -> None:
     for name in ("elasticluster-key", "my-key", f"elasticluster-x-{TAGS.uuid[:8]}", f"other-x-{TAGS.uuid}"):
-        assert named(name) is None
+        assert parse_full_name(name) is None

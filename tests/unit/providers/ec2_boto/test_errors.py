@@ -8,7 +8,7 @@ from tests.clouds.assertions import assert_mentions
 
 from elasticluster import exceptions
 from elasticluster.exceptions import CloudProviderError
-from elasticluster.providers.common.errors import may_pass
+from elasticluster.providers.common.errors import is_retryable
 from elasticluster.providers.ec2_boto import errors
 
 
@@ -131,7 +131,7 @@ def test_what_aws_documents_is_told_with_the_next_step(said: str, kind: str, hin
     ],
 )
 def test_only_what_may_pass_soon_is_tried_again(code: str, status: int, *, passes: bool) -> None:
-    assert may_pass(translated(code, status=status)) is passes
+    assert is_retryable(translated(code, status=status)) is passes
 
 
 def test_missing_credentials_are_an_error_of_these() -> None:

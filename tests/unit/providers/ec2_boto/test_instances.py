@@ -10,7 +10,7 @@ import pytest
 
 from elasticluster.model import InstanceRequest, InstanceState, KeyPair, NodeSpec, Tags
 from elasticluster.providers.common.batch import Choice
-from elasticluster.providers.common.keys import settings
+from elasticluster.providers.common.keys import merge_settings
 from elasticluster.providers.ec2_boto.catalog import Image
 from elasticluster.providers.ec2_boto.instances import Launch, to_machine
 
@@ -29,7 +29,7 @@ def launch(
     request = InstanceRequest(token=BATCH_SIZE, spec=spec, names=named, tags=tags, key=key)
     unused: Any = None
     return Launch(
-        cloud=unused, request=request, keys=settings(spec, cloud or {}), image=IMAGE, groups=("sg-1",),
+        cloud=unused, request=request, keys=merge_settings(spec, cloud or {}), image=IMAGE, groups=("sg-1",),
         key="mine", assigns_addresses=assigns,
     )  # fmt: skip
 

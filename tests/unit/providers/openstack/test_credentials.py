@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from tests.clouds.assertions import assert_mentions
 
-from elasticluster.config.environment import supplied
+from elasticluster.config.environment import read_fallbacks
 from elasticluster.exceptions import CredentialsError
 from elasticluster.providers.openstack import CLOUD_KEYS
 from elasticluster.providers.openstack.credentials import (
@@ -47,7 +47,7 @@ def find(monkeypatch: pytest.MonkeyPatch) -> Find:
     def find_with(section: Mapping[str, str], environ: Mapping[str, str]) -> dict[str, Any]:
         for name, value in environ.items():
             monkeypatch.setenv(name, value)
-        return resolve_credentials(section, supplied(CLOUD_KEYS, section))
+        return resolve_credentials(section, read_fallbacks(CLOUD_KEYS, section))
 
     return find_with
 
