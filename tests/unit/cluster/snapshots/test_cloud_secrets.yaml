@@ -1,25 +1,31 @@
 test_archive_without_secrets_says_what_is_missing_when_it_is_needed:
-- …password is not stored with clusters…
+- 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
+
+  Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
 test_environment_supplies_a_secret_without_configuration_for_the_very_same_place_only:
 - …password is not stored…
 - …password is not stored…
 test_place_of_the_environment_is_stored:
-- …password is not stored with clusters…
+- 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
+
+  Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
 test_secret_that_is_nowhere_is_named_with_its_section_and_variables[048c6475]:
-- '[cloud/mine] cannot be used: password is not stored with clusters, and neither the section nor $SECRETIVE_PASSWORD says it.
+- 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
-  Write it into [cloud/mine] of the configuration, which has to be for the same place (url=…), or set SECRETIVE_PASSWORD with SECRETIVE_URL of that place.'
+  Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
 test_secret_that_is_nowhere_is_named_with_its_section_and_variables[[cloud/mine]\nprovider=docker\n]:
-- '[cloud/mine] cannot be used: password is not stored with clusters, and neither the section nor $SECRETIVE_PASSWORD says it.
+- 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
-  Write it into [cloud/mine] of the configuration, which has to be for the same place (url=…), or set SECRETIVE_PASSWORD with SECRETIVE_URL of that place.'
+  Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
 test_secret_that_is_nowhere_is_named_with_its_section_and_variables[]:
-- '[cloud/mine] cannot be used: password is not stored with clusters, and neither the section nor $SECRETIVE_PASSWORD says it.
+- 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
-  Write it into [cloud/mine] of the configuration, which has to be for the same place (url=…), or set SECRETIVE_PASSWORD with SECRETIVE_URL of that place.'
+  Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
 test_secret_that_python_had_from_the_environment_is_had_from_there_again:
-- 'The cloud provider ''secretive:Cloud'' cannot be made: password came from the environment, and $SECRETIVE_PASSWORD does not say it any more.
+- 'Cannot initialize cloud provider ''secretive:Cloud'': password was read from $SECRETIVE_PASSWORD, which is no longer set.
 
-  Set SECRETIVE_PASSWORD as it was when the cluster was made.'
+  Set SECRETIVE_PASSWORD to the value it had when the cluster was created.'
 test_secret_that_the_section_has_no_more_is_missing:
-- …neither the section nor $SECRETIVE_PASSWORD says it…
+- 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
+
+  Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'

@@ -1,8 +1,8 @@
 test_add_node_refuses_bad_kinds_and_names_in_use:
-- …cannot be a kind of node…
+- 'invalid node kind ''pvfs2'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 - cluster 'slurm' already has a node named 'compute001'
 test_add_node_refuses_names_that_no_host_can_have:
-- …cannot be the name of a node…
+- 'invalid node name ''../x y'': use up to 63 lowercase letters, digits and hyphens, starting and ending with a letter or digit'
 test_another_cluster_of_the_same_name_is_never_touched:
 - 'A cluster named ''slurm'' already exists (owner: unknown).
 
@@ -15,9 +15,13 @@ test_cluster_without_providers_says_what_is_missing:
 - …Cluster 'c' has no cloud provider…
 - …Cluster 'c' has no setup provider…
 test_clusters_in_memory_warn_when_they_are_forgotten:
-- …Cluster 'c' was only in memory and is forgotten now, but 1 instances go on running.…
+- 'WARNING  elasticluster:_repository.py:330 Discarding the in-memory record of cluster ''c''; 1 instances are still running.
+
+  '
 test_names_that_no_cluster_can_have_are_refused:
-- …cannot be the name of a cluster…
+- 'Invalid cluster name ''../etc''.
+
+  Use up to 100 letters, digits, ''.'', ''_'', ''+'' and ''-'', starting with a letter or digit.'
 test_negative_number_of_nodes_cannot_be_added:
 - expected 0 or more nodes to add, not -1
 test_node_reads_like_a_dictionary_and_prints:
@@ -46,7 +50,9 @@ test_object_that_is_out_of_date_changes_nothing:
 test_paused_nodes_ask_the_cloud_for_what_it_can:
 - …could not be paused…
 test_stopped_cluster_may_begin_anew_in_another_account:
-- …'slurm' is in account 1234, … are of account 5678…
+- 'Cluster ''slurm'' is in account …, but the current credentials are for account ….
+
+  Use the credentials that the cluster was started with: check your profile or environment (AWS_PROFILE, OS_CLOUD, DOCKER_HOST …). On OpenStack, the account is the project; on Docker, it is the engine ID shown by `docker info`.'
 test_unknown_node_is_an_error_that_lists_the_others:
 - 'Node ''compute003'' not found in cluster ''slurm''.
 

@@ -4,7 +4,7 @@ test_hint_names_the_option_and_the_kinds:
 
   Available node kinds: frontend, compute.'
 test_without_known_kinds_a_kind_must_only_be_legal:
-- '--nodes: ''gpu2'' cannot be a kind of node…'
+- '--nodes: invalid node kind ''gpu2'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 test_wrong_counts_are_told_exactly[-1:compute-expected7]:
 - '--nodes: ''-1:compute'': expected 0 or more nodes, not -1'
 test_wrong_counts_are_told_exactly[-expected0]:

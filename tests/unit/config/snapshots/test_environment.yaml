@@ -1,25 +1,25 @@
 test_keys_that_make_no_sense_together_are_one_located_line[2fbe2333]:
-- 'config:5: [cloud/here] ec2_profile: a profile and ec2_access_key are two ways to log in; remove one'
+- 'config:5: [cloud/here] ec2_profile: cannot be combined with ec2_access_key; remove one of them'
 test_keys_that_make_no_sense_together_are_one_located_line[512da5e9]:
-- 'config:3: [cloud/here] token: password and token are different ways to log in; keep one'
+- 'config:3: [cloud/here] token: password and token are mutually exclusive; keep only one'
 test_keys_that_make_no_sense_together_are_one_located_line[7c5cfcfc]:
-- 'config:3: [cloud/here] tags: ''Owner'' is not like NAME=VALUE, or begins like the tags of this program'
+- 'config:3: [cloud/here] tags: invalid tag ''Owner'': expected NAME=VALUE, without the reserved prefix ''elasticluster.'''
 test_keys_that_make_no_sense_together_are_one_located_line[a1e590fe]:
-- 'config:3: [cloud/here] os_cloud: `clouds.yaml` says that already: remove auth_url'
+- 'config:3: [cloud/here] os_cloud: takes its credentials from `clouds.yaml`; remove auth_url'
 test_keys_that_make_no_sense_together_are_one_located_line[c13c3f94]:
-- 'config:3: [cloud/here] application_credential_secret: is of no use without application_credential_id, or application_credential_name with username'
+- 'config:3: [cloud/here] application_credential_secret: requires either application_credential_id, or application_credential_name and username'
 test_keys_that_make_no_sense_together_are_one_located_line[db94bece]:
-- 'config:17: [cluster/slurm] boot_disk_iops: is for disks with boot_disk_type=io1, io2 or gp3'
+- 'config:17: [cluster/slurm] boot_disk_iops: requires boot_disk_type=io1, io2 or gp3'
 test_keys_that_make_no_sense_together_are_one_located_line[ec2_boto--boot_disk_iops=100-expected3]:
-- 'config:16: [cluster/slurm] boot_disk_iops: is for disks with boot_disk_type=io1, io2 or gp3'
+- 'config:16: [cluster/slurm] boot_disk_iops: requires boot_disk_type=io1, io2 or gp3'
 test_keys_that_make_no_sense_together_are_one_located_line[ec2_boto--boot_disk_type=io1-expected5]:
-- 'config:16: [cluster/slurm] boot_disk_type: a disk of type io1 needs boot_disk_iops'
+- 'config:16: [cluster/slurm] boot_disk_type: disk type io1 requires boot_disk_iops'
 test_keys_that_make_no_sense_together_are_one_located_line[ec2_boto-ec2_secret_key=s--expected0]:
-- 'config:3: [cloud/here] ec2_secret_key: is of no use without ec2_access_key'
+- 'config:3: [cloud/here] ec2_secret_key: requires ec2_access_key'
 test_keys_that_make_no_sense_together_are_one_located_line[ec2_boto-vpc=mine--expected2]:
-- 'config:9: [cluster/slurm] network_ids: is missing; [cloud/…] says vpc=mine, so it has to name subnets of it'
+- 'config:9: [cluster/slurm] network_ids: is required because [cloud/…] sets vpc=mine; list subnets of that VPC'
 test_keys_that_make_no_sense_together_are_one_located_line[ed82f631]:
-- 'config:3: [cloud/here] application_credential_name: is of no use without username, or use application_credential_id'
+- 'config:3: [cloud/here] application_credential_name: requires username; alternatively, set application_credential_id'
 test_variable_that_is_overruled_by_the_file_is_a_warning_of_the_check:
 - 'config:4: [cloud/here] username: overrides $OS_USERNAME, which has a different value'
 - 'config:4: [cloud/here] username: overrides $OS_USERNAME, which has a different value'

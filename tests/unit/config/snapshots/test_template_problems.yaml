@@ -25,26 +25,26 @@ test_key_that_does_nothing_is_a_warning[c743021d]:
 test_key_that_one_kind_has_is_missing_only_for_the_others:
 - 'config:9: [cluster/slurm] flavor: missing required key (node kinds: compute)'
 test_kind_that_is_no_host_name_is_told_where_it_stands_and_nothing_else_is[-x]:
-- 'config:8: [setup/slurm] …_groups: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-- 'config:16: [cluster/slurm] …_nodes: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:8: [setup/slurm] -x_groups: invalid node kind ''-x'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:16: [cluster/slurm] -x_nodes: invalid node kind ''-x'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 test_kind_that_is_no_host_name_is_told_where_it_stands_and_nothing_else_is[a.b]:
-- 'config:8: [setup/slurm] …_groups: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-- 'config:16: [cluster/slurm] …_nodes: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:8: [setup/slurm] a.b_groups: invalid node kind ''a.b'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:16: [cluster/slurm] a.b_nodes: invalid node kind ''a.b'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 test_kind_that_is_no_host_name_is_told_where_it_stands_and_nothing_else_is[big_mem]:
-- 'config:8: [setup/slurm] …_groups: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-- 'config:16: [cluster/slurm] …_nodes: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:8: [setup/slurm] big_mem_groups: invalid node kind ''big_mem'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:16: [cluster/slurm] big_mem_nodes: invalid node kind ''big_mem'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 test_kind_that_is_no_host_name_is_told_where_it_stands_and_nothing_else_is[big_nodes]:
-- 'config:8: [setup/slurm] …_groups: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-- 'config:16: [cluster/slurm] …_nodes: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:8: [setup/slurm] big_nodes_groups: invalid node kind ''big_nodes'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:16: [cluster/slurm] big_nodes_nodes: invalid node kind ''big_nodes'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 test_kind_that_is_no_host_name_is_told_where_it_stands_and_nothing_else_is[gpu2]:
-- 'config:8: [setup/slurm] …_groups: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-- 'config:16: [cluster/slurm] …_nodes: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:8: [setup/slurm] gpu2_groups: invalid node kind ''gpu2'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:16: [cluster/slurm] gpu2_nodes: invalid node kind ''gpu2'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 test_kind_that_is_no_host_name_is_told_where_it_stands_and_nothing_else_is[my_groups]:
-- 'config:8: [setup/slurm] …_groups: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-- 'config:16: [cluster/slurm] …_nodes: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:8: [setup/slurm] my_groups_groups: invalid node kind ''my_groups'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:16: [cluster/slurm] my_groups_nodes: invalid node kind ''my_groups'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 test_kind_that_is_no_host_name_is_told_where_it_stands_and_nothing_else_is[very_big_mem]:
-- 'config:8: [setup/slurm] …_groups: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-- 'config:16: [cluster/slurm] …_nodes: ''…'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:8: [setup/slurm] very_big_mem_groups: invalid node kind ''very_big_mem'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- 'config:16: [cluster/slurm] very_big_mem_nodes: invalid node kind ''very_big_mem'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 test_kinds_that_differ_only_in_case_are_a_problem:
 - 'config:18: [cluster/slurm] Compute_nodes: ''Compute'' and ''compute'' would have the same host names'
 test_one_mistake_gives_one_located_line[0509393c]:
@@ -149,4 +149,4 @@ test_what_is_for_a_kind_without_nodes_is_a_warning[13782ae0]:
 test_what_is_for_a_kind_without_nodes_is_a_warning[95bcf459]:
 - '…:17: [cluster/slurm] gpu_var_x: node kind ''gpu'' is not defined in [cluster/slurm]'
 test_what_is_for_a_kind_without_nodes_is_a_warning[d95bd873]:
-- '…config:… ''gpu_2'' cannot be a kind of node: use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
+- '…:18: [setup/slurm] gpu_2_groups: invalid node kind ''gpu_2'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'

@@ -11,7 +11,7 @@ test_missing_sdk_hint_installs_from_the_checkout[openstack]:
 
   Run this in your ElastiCluster checkout: pip install ''.[openstack]'''
 test_record_with_two_places_is_refused_as_in_a_file:
-- 'Cannot initialize cloud provider ''openstack'': os_cloud: `clouds.yaml` says that already: remove auth_url.'
+- 'Cannot initialize cloud provider ''openstack'': os_cloud: takes its credentials from `clouds.yaml`; remove auth_url.'
 test_registry_does_not_tell_a_secret_that_a_constructor_raised:
 - 'Cannot initialize setup provider ''third_party_setups:Shy'': LookupError: not with ********'
 test_registry_names_what_is_missing_of_an_incomplete_class:

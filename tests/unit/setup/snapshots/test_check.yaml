@@ -27,7 +27,7 @@ test_misspelt_variable_is_refused_beside_own_playbooks_too:
 test_misspelt_variable_is_refused_with_the_nearest:
 - '[setup/slurm]: variable ''slurm_partitoin'' (kind frontend, compute): unknown variable; did you mean ''slurm_partition''?'
 test_more_replicas_than_workers_are_refused:
-- …hadoop_replication=5 is more than the 2 nodes in group 'hadoop_datanode'…
+- '[setup/slurm]: hadoop_replication=5 exceeds the 2 nodes in group ''hadoop_datanode''.'
 test_orangefs_needs_both_kinds_of_servers[pvfs2_data]:
 - '[setup/slurm]: orangefs requires group ''pvfs2_data'', but no node kind is assigned to it.'
 test_orangefs_needs_both_kinds_of_servers[pvfs2_meta]:
@@ -65,17 +65,17 @@ test_playbook_that_ansible_would_refuse_is_refused[9f1f3db5]:
 test_server_that_orangefs_cannot_get_later_is_refused_before_it_is_made:
 - '[setup/slurm]: cannot add compute002, because orangefs cannot grow after its first setup: create a larger cluster instead.'
 test_servers_that_do_not_fit_the_replicas_are_refused[variables0-wrong0]:
-- '[setup/slurm]: each file is kept on 3 servers, so group ''glusterfs_server'' must have 3, 6, 9 … nodes, not 2.'
+- '[setup/slurm]: each file is stored on 3 servers, so group ''glusterfs_server'' must have 3, 6, 9 … nodes, not 2.'
 test_servers_that_do_not_fit_the_replicas_are_refused[variables1-wrong1]:
-- '[setup/slurm]: each file is kept on 3 servers, so group ''glusterfs_server'' must have 3, 6, 9 … nodes, not 2.'
+- '[setup/slurm]: each file is stored on 3 servers, so group ''glusterfs_server'' must have 3, 6, 9 … nodes, not 2.'
 test_servers_that_do_not_fit_the_replicas_are_refused[variables2-wrong2]:
 - '[setup/slurm]: glusterfs_redundancy=2 needs glusterfs_disperse=5 or more, not 4.'
 test_servers_that_do_not_fit_the_replicas_are_refused[variables3-wrong3]:
-- '[setup/slurm]: glusterfs_disperse needs glusterfs_redundancy: how many servers of a set may be lost.'
+- '[setup/slurm]: glusterfs_disperse requires glusterfs_redundancy, the number of server failures to tolerate.'
 test_servers_that_do_not_fit_the_replicas_are_refused[variables4-wrong4]:
-- '[setup/slurm]: glusterfs_arbiter goes with glusterfs_replicas=2, not 1.'
+- '[setup/slurm]: glusterfs_arbiter requires glusterfs_replicas=2, not 1.'
 test_servers_that_do_not_fit_the_replicas_are_refused[variables5-wrong5]:
-- '[setup/slurm]: glusterfs_redundancy is in place of glusterfs_replicas and glusterfs_arbiter: choose one way.'
+- '[setup/slurm]: glusterfs_redundancy cannot be combined with glusterfs_replicas or glusterfs_arbiter.'
 test_servers_that_do_not_fit_the_replicas_are_refused[variables6-wrong6]:
 - '[setup/slurm]: variable ''glusterfs_replicas'' (kind frontend, compute): expected 1 or more, not 0.'
 test_setup_made_in_python_has_no_section:
