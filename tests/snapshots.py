@@ -38,6 +38,8 @@ _VOLATILE = re.compile(
         [
             *(rf"{re.escape(directory)}/[\w./-]*\w" for directory in _DIRECTORIES),
             r"\b[0-9a-f]{8}[0-9a-f-]*\b",  # IDs
+            re.escape(f"{Path.home()}/"),
+            r"\b\w+\.py:\d+",  # source locations in log records
             r"SHA256:[\w+/]+",  # key fingerprints
             r"\b\d{4}-\d\d-\d\d[ T][\d:]+",  # timestamps
             r"\b\d{4,}\b",  # ports and process IDs

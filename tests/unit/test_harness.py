@@ -64,7 +64,7 @@ def test_arguments_select_tests(run_pytest, arguments: str, expected: str) -> No
     ("ci", "option", "status"), [("", "", 0), ("1", "", 1), ("1", "--without=docker", 0)]
 )
 def test_missing_prerequisite_fails_only_in_ci(run_pytest, ci: str, option: str, status: int) -> None:
-    done = run_pytest(f"tests/e2e {option}", ci)
+    done = run_pytest(f"tests/unit/test_a.py tests/e2e {option}", ci)
     assert done.returncode == status
     assert "needs docker" in done.stdout
     assert re.search(rf"^lifecycle .*1 {'error' if status else 'skipped'}", done.stdout, re.MULTILINE)
@@ -95,3 +95,7 @@ def test_tables_name_existing_tests() -> None:
 def test_workflow_has_a_job_for_every_integration_group() -> None:
     jobs = yaml.safe_load((ROOT / ".github/workflows/test.yml").read_text())["jobs"]
     assert jobs["integration"]["strategy"]["matrix"]["group"] == levels.list_groups("integration")
+
+
+def test_run_that_skips_every_test_fails(run_pytest) -> None:
+    assert run_pytest("tests/e2e --without=docker", "").returncode == pytest.ExitCode.NO_TESTS_COLLECTED

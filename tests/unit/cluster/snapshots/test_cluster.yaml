@@ -8,14 +8,14 @@ test_another_cluster_of_the_same_name_is_never_touched:
 
   Choose another name, or load that cluster.'
 test_cluster_whose_setup_provider_is_gone_or_broken_can_be_stopped:
-- 'WARNING  elasticluster:_setup.py:134 Setup provider cleanup failed for cluster ''slurm'': ConfigurationError: The setup provider ''uninstalled.module:Setup'' cannot be imported: No module named ''uninstalled''
+- 'WARNING  elasticluster:… Setup provider cleanup failed for cluster ''slurm'': ConfigurationError: The setup provider ''uninstalled.module:Setup'' cannot be imported: No module named ''uninstalled''
 
   '
 test_cluster_without_providers_says_what_is_missing:
 - …Cluster 'c' has no cloud provider…
 - …Cluster 'c' has no setup provider…
 test_clusters_in_memory_warn_when_they_are_forgotten:
-- 'WARNING  elasticluster:_repository.py:330 Discarding the in-memory record of cluster ''c''; 1 instances are still running.
+- 'WARNING  elasticluster:… Discarding the in-memory record of cluster ''c''; 1 instances are still running.
 
   '
 test_names_that_no_cluster_can_have_are_refused:

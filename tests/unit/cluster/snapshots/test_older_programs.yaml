@@ -1,5 +1,5 @@
 test_machine_that_cannot_be_looked_at_is_named_in_the_log:
-- 'WARNING  elasticluster:_instance_cache.py:64 Could not query instance m-0: is_instance_running failed: RuntimeError: no route
+- 'WARNING  elasticluster:… Could not query instance m-0: is_instance_running failed: RuntimeError: no route
 
   '
 test_older_order_refuses_an_argument_given_twice_or_too_many:

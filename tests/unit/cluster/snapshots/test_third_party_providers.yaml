@@ -6,6 +6,6 @@ test_cluster_that_nobody_could_stop_is_not_started:
 test_exception_of_a_setup_provider_is_the_reason_of_the_failure_without_secrets:
 - 'Raising failed: RuntimeError: boom with ********'
 test_provider_of_the_program_itself_is_warned_of:
-- 'WARNING  elasticluster:registry.py:181 Other programs, including `elasticluster stop`, cannot import provider __main__:Pair. Move its class to an importable module.
+- 'WARNING  elasticluster:… Other programs, including `elasticluster stop`, cannot import provider __main__:Pair. Move its class to an importable module.
 
   '

@@ -136,7 +136,7 @@ test_proxy_command_that_does_not_exist_is_a_problem[exec no-such-program]:
 test_proxy_command_that_does_not_exist_is_a_problem[no-such-program %%h]:
 - 'config:18: [cluster/slurm] ssh_proxy_command: command ''no-such-program'' not found'
 test_proxy_command_that_does_not_exist_is_a_problem[~/no-such-program %h %p]:
-- 'config:18: [cluster/slurm] ssh_proxy_command: command ''/root/no-such-program'' not found'
+- 'config:18: [cluster/slurm] ssh_proxy_command: command ''…/no-such-program'' not found'
 test_template_whose_header_is_broken_is_told_with_the_line:
 - 'Template ''slurm'' not found in …
 
