@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import json
 import os
 import pty
@@ -128,9 +129,9 @@ def test_archive_that_may_run_programs_is_imported_only_after_a_yes(
         (["export", "slurm", "-o", "config"], 0, ""),
         (["export", "slurm", "-o", "full"], 2, "--overwrite"),
         (["export", "slurm", "-o", "full", "--overwrite"], 0, ""),
-        (["import", "none.zip"], os.EX_DATAERR, "none.zip: No such file or directory"),
+        (["import", "none.zip"], os.EX_DATAERR, f"none.zip: {os.strerror(errno.ENOENT)}"),
         (["import", "full.zip"], os.EX_DATAERR, "full.zip"),
-        (["import"], 2, "the following arguments are required: file"),
+        (["import"], 2, "required: file"),
         (["gc3pie-config", "none"], os.EX_NOINPUT, "none"),
     ],
 )

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.fakes import FakeCloud
+from tests.snapshots import Snapshot
 
 from elasticluster.engine.bake import bake_images, delete_images, list_baked, list_template_images
 from elasticluster.engine.events import NodeDone, Notice, Phase, PhaseStarted, Warned
@@ -263,17 +264,17 @@ def test_problem_in_the_configuration_is_found_before_anything_is_made(world, ba
     assert nothing_is_left(world)
 
 
-def test_cloud_that_cannot_do_it_says_so_before_anything_is_made(world, baking):
+def test_cloud_that_cannot_do_it_says_so_before_anything_is_made(world, baking, snapshot: Snapshot):
     world.cloud.captures_instances = False
-    with pytest.raises(UnsupportedError, match="cannot make images of machines"):
+    with snapshot.raises(UnsupportedError, "slurm"):
         bake_images(baking, world.tools, SPECS)
     assert nothing_is_left(world)
     assert list_baked(baking, world.tools, SPECS) == ()
 
 
-def test_template_for_which_nothing_can_be_prepared_is_refused(world, baking):
+def test_template_for_which_nothing_can_be_prepared_is_refused(world, baking, snapshot: Snapshot):
     world.setup.keys = {}
-    with pytest.raises(UnsupportedError, match="Nothing can be prepared for the nodes of template 'slurm'"):
+    with snapshot.raises(UnsupportedError, "slurm"):
         bake_images(baking, world.tools, SPECS)
 
 
@@ -347,8 +348,9 @@ def test_what_a_killed_bake_has_left_is_good_for_nothing_but_to_be_stopped(world
     with pytest.raises(KeyboardInterrupt):
         bake_images(baking, world.tools, SPECS)
     left = world.store.load("bake-slurm")
-    with pytest.raises(ClusterConflict, match="'bake-slurm' is what a bake has left") as refusal:
+    with pytest.raises(ClusterConflict) as refusal:
         command(world, left)
+    assert_mentions(refusal.value.message, "bake-slurm")
     assert_mentions(refusal.value.hint, "elasticluster stop bake-slurm", "elasticluster bake slurm")
     assert world.store.load("bake-slurm") == left
     assert not world.stop(left)

@@ -215,7 +215,7 @@ def test_cloud_that_cannot_pause_says_so(run, third_party, snapshot: Snapshot):
     result = run("pause", "--yes", "slurm")
     assert result.returncode == os.EX_UNAVAILABLE, result.stderr
     assert result.stderr == snapshot("slurm", "m-frontend001")
-    assert "is paused" not in result.stdout
+    assert "paused" not in result.stdout
     assert "state: paused" not in run("list-nodes", "slurm").stdout
 
 

@@ -16,8 +16,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
-from elasticluster.cli.completion import SHELLS, CompletionCandidates, generate_script, get_completion_type
+from elasticluster.cli.completion import SHELLS, Names, completed, script
+from elasticluster.cli.config import ShowConfiguration
 from elasticluster.cluster import Cluster
 from elasticluster.engine.children import child
 from elasticluster.repository import JsonRepository
@@ -270,7 +272,8 @@ def test_what_is_completed_goes_by_the_name_of_the_value(command: str, dest: str
 
 @pytest.mark.parametrize("shell", SHELLS)
 def test_commands_are_described_in_one_short_line(shell: str) -> None:
-    assert "Nothing is started" not in generate_script(shell)  # the second sentence on `config`
+    second_sentence = ShowConfiguration.description.split(".")[1].strip()
+    assert second_sentence not in script(shell)
 
 
 def test_node_is_offered_once_though_two_clusters_have_one_of_its_name(
@@ -285,7 +288,7 @@ def test_node_is_offered_once_though_two_clusters_have_one_of_its_name(
     assert found.count("frontend001") == 1
 
 
-def test_shell_has_to_be_named(shells: Shells) -> None:
+def test_shell_has_to_be_named(shells: Shells, snapshot: Snapshot) -> None:
     done = subprocess.run(
         [f"{shells.home}/bin/elasticluster", "completion"],
         env=shells.env,
@@ -294,4 +297,4 @@ def test_shell_has_to_be_named(shells: Shells) -> None:
         check=False,
     )
     assert done.returncode == 2
-    assert done.stderr.endswith("Error: `completion` needs the name of a shell: bash, zsh, fish.\n")
+    assert done.stderr.splitlines()[-1] == snapshot("Error:", "bash", "zsh", "fish")

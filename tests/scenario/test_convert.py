@@ -104,11 +104,11 @@ def test_migrate_goes_on_after_a_damaged_file_and_fails_in_the_end(
 
 
 def test_storage_type_is_the_format_of_new_clusters_and_of_migrate(
-    run: Run, storage: Path, config: Path
+    run: Run, storage: Path, config: Path, snapshot: Snapshot
 ) -> None:
     store_version1(storage, "json")
     config.write_text(config.read_text() + "\n[storage]\nstorage_type=yaml\n")
-    assert run("migrate").stdout.endswith("-> slurm.yaml, version 2.\n")
+    assert run("migrate").stdout == snapshot("slurm.yaml", 2)
     assert files(storage) == ["slurm.yaml"]
     assert "name:           slurm\n" in run("list").stdout
 

@@ -48,11 +48,9 @@ def test_nodes_behind_are_tried_once_the_gateway_has_let_us_in(world, cluster):
     assert world.network.rounds == ({"frontend001": ""}, inner)
 
 
-def test_first_contact_through_the_gateway_is_said_openly(world, cluster):
+def test_first_contact_through_the_gateway_is_said_openly(world, cluster, snapshot: Snapshot):
     world.start(cluster)
-    assert "Host keys of 3 nodes were accepted on first contact, 2 of them through frontend001." in texts(
-        world
-    )
+    assert snapshot(3, 2, "frontend001") in texts(world)
 
 
 def test_nodes_behind_wait_for_a_gateway_that_is_late(world, cluster):
@@ -157,13 +155,13 @@ def test_keys_that_a_console_shows_are_pinned_without_a_word(telling, cluster):
     assert telling.cloud.clock.now() < 15
 
 
-def test_console_that_lags_is_asked_once_more(telling, cluster):
+def test_console_that_lags_is_asked_once_more(telling, cluster, snapshot: Snapshot):
     for node in cluster.nodes[:2]:
         telling.cloud.consoles[node.name] = seen_at(node.name)
     report = telling.start(cluster)
     assert report.verdict is Verdict.READY
     assert telling.cloud.calls["host_keys"] == 2
-    assert "Host keys of 1 node were accepted on first contact." in texts(telling)
+    assert snapshot(1) in texts(telling)
     assert 15 < telling.cloud.clock.now() < 25
 
 
@@ -184,14 +182,14 @@ def test_node_that_shows_another_key_than_its_console_is_given_up(
     assert lost(report) == {"compute001": snapshot()}
 
 
-def test_cloud_that_may_not_be_asked_for_consoles_stops_nobody(telling, cluster):
+def test_cloud_that_may_not_be_asked_for_consoles_stops_nobody(telling, cluster, snapshot: Snapshot):
     def refused(_ids):
         raise CloudProviderError("You may not read consoles.")
 
     telling.cloud.host_keys = refused
     assert telling.start(cluster).verdict is Verdict.READY
-    assert texts(telling, Warned) == ["You may not read consoles. Host keys are accepted on first contact."]
-    assert "Host keys of 3 nodes were accepted on first contact." in texts(telling)
+    assert texts(telling, Warned) == [snapshot("You may not read consoles.")]
+    assert snapshot(3) in texts(telling)
     assert telling.cloud.clock.now() < 15
 
 

@@ -14,6 +14,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 CLOUD = Path(__file__).parents[2] / "examples/own-cloud"
 CONFIGURATION = """
@@ -104,7 +105,7 @@ def content(command):
         return answer.read().decode()
 
 
-def test_page_that_does_not_answer_is_not_opened(home, cluster, served):
+def test_page_that_does_not_answer_is_not_opened(home, cluster, served, snapshot: Snapshot):
     served.shutdown()
     served.server_close()
     with socket.socket() as silent:
@@ -113,8 +114,7 @@ def test_page_that_does_not_answer_is_not_opened(home, cluster, served):
             assert command.stdout.readline() == ""
             said = command.stderr.read()
     assert command.returncode == 4
-    assert "Error: The page 'first' does not answer on node page001.\n" in said
-    assert "To start it again: elasticluster setup pages\n" in said
+    assert said.partition("Error: ")[2] == snapshot("first", "page001", "elasticluster setup pages")
 
 
 def test_page_is_opened_at_the_new_address_of_its_node(home, cluster):
@@ -142,9 +142,9 @@ def test_proxy_commands_get_a_shell_from_an_account_without_one(home, cluster):
         assert content(command) == "/first"
 
 
-def test_ctrl_c_ends_it(home, cluster):
+def test_ctrl_c_ends_it(home, cluster, snapshot: Snapshot):
     with opened(home) as command:
         assert content(command) == "/first"
         command.send_signal(signal.SIGINT)
-        assert command.stderr.read() == "\nThe tunnel has ended.\n"
+        assert command.stderr.read() == snapshot()
     assert command.returncode == 130

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 from tests.fakes import FakeCloud
+from tests.snapshots import Snapshot
 
 from elasticluster.engine import orphans
 from elasticluster.engine.live import ADOPTED
@@ -52,15 +53,15 @@ def test_forgotten_cluster_is_remembered_again_and_can_be_started_and_stopped(wo
     assert world.cloud.shared == set()
 
 
-def test_start_of_a_cluster_whose_key_is_gone_says_so_and_stop_works(world, cluster):
+def test_start_of_a_cluster_whose_key_is_gone_says_so_and_stop_works(world, cluster, snapshot: Snapshot):
     world.start(cluster)
     world.store.delete("slurm")
     (orphan,) = orphans.find(world.cloud)
     record = orphans.rebuild(orphan, base(cluster), specs(cluster))
     world.store.save(record)
-    with pytest.raises(KeypairError, match="private key of cluster `slurm` is gone") as caught:
+    with snapshot.raises(KeypairError, "slurm") as caught:
         world.start(record)
-    assert "can still be listed and stopped" in caught.value.hint
+    assert "stop" in caught.value.hint
     world.stop(world.store.load("slurm"))
     assert world.cloud.machines == {}
 

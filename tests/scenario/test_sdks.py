@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 CONFIG = """\
 [cloud/here]
@@ -56,11 +57,6 @@ def run(folder: Path, *words: str, missing: tuple[str, ...] = ()) -> subprocess.
     return subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=False)
 
 
-def needs(section: str, provider: str, extra: str) -> str:
-    where = f"'{provider}' of [cloud/{section}]"
-    return f"The cloud provider {where} needs the extra '{extra}', which is not installed."
-
-
 @pytest.mark.parametrize("words", ["--help", "list", "list-templates", "config check", "config show on-lab"])
 def test_command_that_asks_no_cloud_loads_no_sdk(tmp_path: Path, words: str) -> None:
     done = run(tmp_path, *words.split())
@@ -76,26 +72,21 @@ def test_command_that_asks_no_cloud_loads_no_sdk(tmp_path: Path, words: str) -> 
     ],
 )
 def test_missing_extra_is_one_line_before_anything_is_made(
-    tmp_path: Path, template: str, section: str, provider: str, package: str, extra: str
+    tmp_path: Path, template: str, section: str, provider: str, package: str, extra: str, snapshot: Snapshot
 ) -> None:
     done = run(tmp_path, "start", template, missing=(package,))
     assert done.returncode == 78
     where, _, problem = done.stderr.strip().partition(f": [cloud/{section}] provider: ")
     assert where.startswith(f"Error: {tmp_path}/config:")
-    assert problem == (
-        f"{needs(section, provider, extra)} "
-        f"Install it: pip install 'elasticluster[{extra}]' (in the checkout: pip install '.[{extra}]')."
-    )
+    assert problem == snapshot(provider, f"pip install 'elasticluster[{extra}]'", f"pip install '.[{extra}]'")
+    assert len(done.stderr.splitlines()) == 1
     assert run(tmp_path, "list").stdout.startswith("No clusters found.")
 
 
-def test_cloud_whose_sdk_is_missing_hides_no_other(tmp_path: Path) -> None:
+def test_cloud_whose_sdk_is_missing_hides_no_other(tmp_path: Path, snapshot: Snapshot) -> None:
     done = run(
         tmp_path, "gc", "--dry-run", "--cloud", "amazon", "--cloud", "lab", missing=("boto3", "openstack")
     )
     assert done.returncode == 69
-    told = [line for line in done.stderr.splitlines() if line.startswith("WARNING")]
-    assert [line.partition(":")[2] for line in told] == [
-        f" Cloud '{one[0]}' could not be asked: {needs(*one)}"
-        for one in (("amazon", "ec2_boto", "aws"), ("lab", "openstack", "openstack"))
-    ]
+    warnings = [line for line in done.stderr.splitlines() if line.startswith("WARNING")]
+    assert warnings == [snapshot("[cloud/amazon]", "ec2_boto", "aws"), snapshot("[cloud/lab]", "openstack")]

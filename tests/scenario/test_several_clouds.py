@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -112,8 +113,11 @@ def test_clouds_that_do_not_answer_are_named_and_hide_no_other(config: Path, ec2
     (found,) = json.loads(done.stdout)
     assert (found["uuid"], found["cloud"], found["ours"]) == (cluster.uuid, "amazon", True)
     assert len(found["instances"]) == 2
-    told = [line for line in done.stderr.splitlines() if line.startswith("WARNING: Cloud")]
-    assert [line.split("'")[1] for line in told] == ["closed", "gone"]
+    warnings = [line for line in done.stderr.splitlines() if line.startswith("WARNING")]
+    assert [name for line in warnings for name in re.findall(r"(?i)cloud '(\w+)'", line)] == [
+        "closed",
+        "gone",
+    ]
     assert "hunter22" not in done.stderr
     answered = ec2.calls().count("DescribeSecurityGroups")
     assert answered == 1  # two sections are for the same account
@@ -126,7 +130,7 @@ def test_cluster_is_adopted_through_another_section_of_its_account_and_stopped(
     cluster = forgotten(config)
     done = run(config, "adopt", "slurm", "--template", "other")
     assert done.returncode == 77
-    assert done.stderr.startswith("Error: Cannot list machines: AuthFailure: ")
+    assert re.match(r"Error: .*\bAuthFailure\b", done.stderr)
     done = run(config, "adopt", "slurm", "--template", "same")
     assert done.returncode == 0, done.stderr
     record = creator_of(config).load_cluster("slurm").record

@@ -241,7 +241,7 @@ def test_secrets_are_stored_before_they_are_used_and_made_once(world, cluster, s
     first = world.start(cluster).cluster
     assert world.store.load("slurm").secrets == {"munge_key": snapshot(cluster.uuid)}
     assert world.start(first).cluster.secrets == first.secrets
-    assert "secret of" not in repr(first)
+    assert first.secrets["munge_key"] not in repr(first)
 
 
 @pytest.mark.parametrize("error", [FlavorError("No such flavor."), CredentialsError("Wrong password.")])
@@ -593,7 +593,7 @@ def test_machine_that_does_not_start_again_stays_paused_and_is_tried_again(
     assert world.start(world.store.load("slurm")).verdict is Verdict.READY
 
 
-def test_machines_that_may_have_been_made_unseen_are_told_of(world, cluster):
+def test_machines_that_may_have_been_made_unseen_are_told_of(world, cluster, snapshot: Snapshot):
     world.cloud.tags_instances = False
     begun = replace(cluster.nodes[1], state=NodeState.CREATING, batch="b")
     world.store.save(cluster.with_nodes(begun))
@@ -602,4 +602,4 @@ def test_machines_that_may_have_been_made_unseen_are_told_of(world, cluster):
         world.store.save(cluster.with_nodes(begun))
         command(world.store.load("slurm"))
         texts = [event.text for event in world.told(Warned)]
-        assert any("was ended while it made compute001" in text for text in texts), command
+        assert snapshot("compute001") in texts, command

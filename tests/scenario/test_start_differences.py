@@ -1,6 +1,7 @@
 """What ``start`` says of a cluster that is not as its template says, and what becomes of it."""
 
 import os
+import re
 from dataclasses import replace
 
 import pytest
@@ -37,9 +38,16 @@ def edit(config):
     return edit
 
 
+def split_report(text):
+    """Return the applied and the skipped edits, which are indented under one heading each."""
+    applied, skipped = re.findall(r"(?m)^\S.*:\n((?:  .*\n)+)", text)
+    return applied, skipped
+
+
 def test_start_of_a_cluster_that_is_as_its_template_says_tells_nothing(run, cluster):
     result = run("start", "slurm", "--dry-run")
-    assert result.returncode == os.EX_UNAVAILABLE  # no engine answers here
+    assert result.returncode == os.EX_UNAVAILABLE  # Docker is unreachable
+    assert "slurm" not in result.stderr.partition("Error: ")[0]
     assert "template" not in result.stderr
 
 
@@ -53,10 +61,10 @@ def test_start_tells_differences_before_it_does_anything(run, cluster, edit, opt
         ("compute_groups=slurm_worker", "compute_groups=slurm_worker\nglobal_var_slurm_mpi=no"),
     )
     result = run("start", "slurm", *options)
-    assert result.returncode == os.EX_UNAVAILABLE  # no engine answers here
-    told, _, error = result.stderr.partition("Error: ")
+    assert result.returncode == os.EX_UNAVAILABLE  # Docker is unreachable
+    report, _, error = result.stderr.partition("Error: ")
     assert "docker" in error.lower()
-    applied, _, skipped = told.partition("Not applied")
+    applied, skipped = split_report(report)
     for value in ("ssh_to", "900", "compute_nodes_min", "2cpu-4ram", "compute_var_slurm_mpi"):
         assert value in applied
     assert "user_key_name" in skipped
@@ -74,7 +82,7 @@ def test_command_that_makes_the_numbers_equal_works_on_the_same_storage(run, clu
 def test_cluster_whose_template_is_gone_is_started_as_it_is_stored(run, cluster, edit):
     edit(("[cluster/slurm]", "[cluster/other]"))
     result = run("start", "slurm")
-    assert result.returncode == os.EX_UNAVAILABLE  # no engine answers here
+    assert result.returncode == os.EX_UNAVAILABLE  # Docker is unreachable
     assert "template" not in result.stderr.partition("Error: ")[0]
 
 
@@ -107,7 +115,7 @@ def test_start_says_of_new_nodes_what_the_plan_makes_of_them(run, config, edit, 
     cluster.repository.save_or_update(cluster)
     edit(("flavor=1cpu-2ram", "flavor=2cpu-4ram"))
     result = run("start", "slurm", "--dry-run")
-    applied, _, skipped = result.stderr.partition("Not applied")
-    assert "flavor of compute" in applied
-    assert "flavor of frontend" in skipped
+    applied, skipped = split_report(result.stderr)
+    assert re.search("flavor.*compute", applied)
+    assert re.search("flavor.*frontend", skipped)
     assert "  + compute001 (debian-13, 2cpu-4ram)" in result.stdout

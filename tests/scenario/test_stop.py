@@ -66,7 +66,7 @@ def test_stop_by_force_forgets_the_cluster_and_says_what_is_left(world, cluster)
     assert len(world.cloud.machines) == 1
 
 
-def test_stop_keeps_the_cluster_while_shared_resources_are_left(world, cluster):
+def test_stop_keeps_the_cluster_while_shared_resources_are_left(world, cluster, snapshot: Snapshot):
     class Stubborn(FakeCloud):
         def release(self, cluster):
             raise SubnetError("The network is in use.")
@@ -75,7 +75,7 @@ def test_stop_keeps_the_cluster_while_shared_resources_are_left(world, cluster):
     stubborn = Stubborn(clock=world.cloud.clock)
     stubborn.machines = world.cloud.machines
     world.cloud = stubborn
-    assert world.stop(record) == {"shared resources": "The network is in use."}
+    assert [*world.stop(record).items()] == [(snapshot(), "The network is in use.")]
     assert world.store.names() == ["slurm"]
 
 
@@ -124,7 +124,7 @@ def test_stop_that_waits_in_vain_keeps_the_cluster(world, cluster, snapshot: Sna
     assert world.store.names() == ["slurm"]
 
 
-def test_stop_by_force_goes_on_by_record_when_the_cloud_lists_nothing(world, cluster):
+def test_stop_by_force_goes_on_by_record_when_the_cloud_lists_nothing(world, cluster, snapshot: Snapshot):
     class Mute(FakeCloud):
         mute = False
 
@@ -139,7 +139,7 @@ def test_stop_by_force_goes_on_by_record_when_the_cloud_lists_nothing(world, clu
     with pytest.raises(InstanceError):
         world.stop(record)
     assert world.store.names() == ["slurm"]
-    assert world.stop(record, force=True) == {"machines in no record": "No listing today."}
+    assert [*world.stop(record, force=True).items()] == [(snapshot(), "No listing today.")]
     assert world.cloud.machines == {}
     assert world.store.names() == []
 

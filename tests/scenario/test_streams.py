@@ -1,5 +1,6 @@
 """Standard streams that are closed, full, narrow or read by nobody: one line and the right exit code."""
 
+import errno
 import os
 import subprocess
 import sys
@@ -37,10 +38,10 @@ def shell(home):
 @pytest.mark.parametrize("command", COMMANDS)
 def test_results_that_cannot_be_written_are_a_failure_of_one_line(shell, command, unbuffered):
     done = shell(f"program {command} >/dev/full", PYTHONUNBUFFERED=unbuffered)
-    assert (done.returncode, done.stderr) == (
-        ElastiClusterError.exit_code,
-        "Error: The results cannot be written: No space left on device.\n",
-    )
+    assert done.returncode == ElastiClusterError.exit_code
+    (line,) = done.stderr.splitlines()
+    assert line.startswith("Error: ")
+    assert os.strerror(errno.ENOSPC) in line
 
 
 @pytest.mark.parametrize("closed", [">&-", "<&- >&-", "<&- >&- 2>&-"])

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
 from elasticluster.conf import make_creator
@@ -75,12 +76,12 @@ def test_cluster_on_a_cloud_of_a_third_party_is_set_up_by_its_provider(home: Pat
 
 
 def test_failure_of_a_third_partys_setup_is_not_ready(
-    home: Path, cluster: Cluster, caplog: pytest.LogCaptureFixture
+    home: Path, cluster: Cluster, caplog: pytest.LogCaptureFixture, snapshot: Snapshot
 ) -> None:
     (home / "script.sh").write_text("echo no disk >&2; exit 3\n")
     report = cluster.bring_up(StartOptions())
-    assert (report.verdict, report.error) == (Verdict.NOT_READY, "ScriptSetup reported a failure")
-    assert "On worker002 the script ended with 3: no disk" in caplog.text
+    assert (report.verdict, report.error) == (Verdict.NOT_READY, snapshot("ScriptSetup"))
+    assert snapshot("worker002", 3, "no disk") in caplog.messages
     (home / "script.sh").write_text(SCRIPT.format(home=home))
     assert cluster.setup()
 
@@ -95,41 +96,29 @@ def test_new_process_finds_the_machines_of_a_third_partys_cloud(home: Path, clus
 
 
 @pytest.mark.parametrize(
-    ("right", "wrong", "problem"),
+    ("right", "wrong", "location", "values"),
     [
-        ("folder=", "fodler=", ":3: [cloud/here] fodler: unknown key; did you mean 'folder'?"),
-        (
-            "max_sessions=5",
-            "max_sessions=many",
-            ":20: [cluster/loop] max_sessions: expected a whole number, not 'many'",
-        ),
-        (
-            "script={home}/script.sh",
-            "scirpt=x",
-            ":11: [setup/script] scirpt: unknown key; did you mean 'script'?",
-        ),
+        ("folder=", "fodler=", "3: [cloud/here] fodler", ["folder"]),
+        ("max_sessions=5", "max_sessions=many", "20: [cluster/loop] max_sessions", ["many"]),
+        ("script={home}/script.sh", "scirpt=x", "11: [setup/script] scirpt", ["'script'"]),
         (
             "loopback_cloud:LoopbackCloud",
             "loopback_could:LoopbackCloud",
-            (
-                ":2: [cloud/here] provider: The cloud provider 'loopback_could:LoopbackCloud' "
-                "cannot be imported: No module named 'loopback_could'"
-            ),
+            "2: [cloud/here] provider",
+            ["loopback_could:LoopbackCloud", "'loopback_could'"],
         ),
         (
             "script_setup:ScriptSetup",
             "script_setup:Script",
-            (
-                ":10: [setup/script] provider: The setup provider 'script_setup:Script' cannot be imported: "
-                "module 'script_setup' has no attribute 'Script'"
-            ),
+            "10: [setup/script] provider",
+            ["script_setup:Script", "'Script'"],
         ),
     ],
 )
 def test_mistake_in_a_third_partys_section_is_located(
-    home: Path, right: str, wrong: str, problem: str
+    home: Path, right: str, wrong: str, location: str, values: list[str], snapshot: Snapshot
 ) -> None:
     write(home, CONFIG.replace(right, wrong))
     with pytest.raises(ConfigurationError) as caught:
         make_creator(str(home / "config")).create_cluster("loop")
-    assert f"{home}/config{problem}" in caught.value.message.splitlines()
+    assert snapshot(f"{home}/config:{location}:", *values) in caught.value.message.splitlines()

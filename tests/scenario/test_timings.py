@@ -7,10 +7,11 @@ import sys
 from pathlib import Path
 
 import pytest
+from tests.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
 from elasticluster.engine.timeline import PhaseSpan
-from elasticluster.exceptions import ClusterSizeError
+from elasticluster.exceptions import ClusterSizeError, InstanceError
 from elasticluster.model import ComponentRef
 from elasticluster.providers import AbstractCloudProvider
 from elasticluster.repository import JsonRepository, MemRepository
@@ -84,9 +85,9 @@ def test_trace_is_no_cluster(cluster, repository):
     assert [one.name for one in repository.get_all()] == ["mine"]
 
 
-def test_pause_is_traced_although_the_cloud_cannot_do_it(cluster):
+def test_pause_is_traced_although_the_cloud_cannot_do_it(cluster, snapshot: Snapshot):
     start(cluster)
-    with pytest.raises(Exception, match="cannot stop an instance"):
+    with snapshot.raises(InstanceError, "mine"):
         cluster.pause()
     trace = cluster.last_trace
     assert (trace.action, trace.error) == ("pause", "InstanceError")
@@ -124,11 +125,11 @@ PARTIAL = (
     '{"version": 1, "action": "start", "started": 1700000000.0}\n'
     '{"phase": "preflight", "nodes": 1, "at": 0.5}\n{"ended": "pre'
 )
-NOTHING = "No timings of cluster `mine` are recorded: no command has worked on its nodes yet.\n"
 
 
-def test_cluster_without_a_trace_is_said_in_one_line_and_no_error(listed):
-    assert listed("--timings") == (0, NOTHING)
+def test_cluster_without_a_trace_is_said_in_one_line_and_no_error(listed, snapshot: Snapshot):
+    status, printed = listed("--timings")
+    assert (status, printed.splitlines()) == (0, [snapshot("mine")])
     status, printed = listed("--timings", "--json")
     assert (status, json.loads(printed)["timings"]) == (0, None)
 
@@ -139,9 +140,9 @@ def test_listing_without_timings_is_as_ever(listed):
     assert "timings" not in json.loads(listed("--json")[1])
 
 
-def test_timings_of_a_killed_command_are_shown_as_far_as_they_go(listed):
+def test_timings_of_a_killed_command_are_shown_as_far_as_they_go(listed, snapshot: Snapshot):
     status, printed = listed("--timings", trace=PARTIAL)
     assert status == 0
-    assert printed.splitlines()[0].endswith(": 0.5 s so far; still running, or killed")
+    assert printed.splitlines()[0] == snapshot("start", "0.5 s")
     assert max(map(len, printed.splitlines())) <= 80
     assert json.loads(listed("--timings", "--json")[1])["timings"]["complete"] is False
