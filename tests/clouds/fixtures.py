@@ -1,4 +1,4 @@
-"""Fixtures of test clouds; a folder's ``conftest.py`` imports those that its tests use."""
+"""Test cloud fixtures; each ``conftest.py`` imports the ones it needs."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from tests.clouds.stand_in import StandIn
 
 @pytest.fixture(scope="session")
 def ec2_server() -> Iterator[Ec2Server]:
-    """Return EC2 without machines, for all tests of this process; see :func:`ec2`."""
+    """Run one EC2 server per test process, without backing containers; see :func:`ec2`."""
     with Ec2Server() as server:
         yield server
 
 
 @pytest.fixture
 def ec2(ec2_server: Ec2Server) -> Iterator[Ec2Server]:
-    """Return EC2 without machines, as if nobody had used it before."""
+    """Return the shared EC2 server in a clean state."""
     ec2_server.reset()
     yield ec2_server
     ec2_server.reset()
@@ -29,11 +29,11 @@ def ec2(ec2_server: Ec2Server) -> Iterator[Ec2Server]:
 
 @contextmanager
 def ec2_with_machines(prefix: str, **server_options: str) -> Iterator[Ec2Server]:
-    """Run EC2 whose instances are containers; all are gone afterwards.
+    """Run an EC2 server that backs each instance with a container.
 
     Args:
-        prefix: beginning of the names of what is made on the container engine.
-        **server_options: further arguments of :class:`Ec2Server`.
+        prefix: name prefix for Docker resources.
+        **server_options: passed to :class:`Ec2Server`.
     """
     with Machines(prefix) as machines:
 
@@ -49,7 +49,7 @@ def ec2_with_machines(prefix: str, **server_options: str) -> Iterator[Ec2Server]
 
 @contextmanager
 def ec2_with_stand_in(prefix: str) -> Iterator[Ec2Server]:
-    """Run EC2 whose instances are all one machine; both are gone afterwards."""
+    """Run an EC2 server that backs all instances with a single container."""
     with StandIn(prefix) as machine:
         public = [*ipaddress.ip_network(machine.subnet).subnets(new_prefix=19)][3]
         written = console("machine", [machine.host_key])

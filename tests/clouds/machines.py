@@ -1,8 +1,7 @@
-"""Machines for the instances of a test cloud: containers with the addresses that the cloud has given them.
+"""Containers that back a test cloud's instances, at the addresses that the cloud assigned.
 
-They are what a cloud's machines are: systemd, an SSH server, a user with the key pair's public key, user
-data, host keys of their own that are written to the console. ``/home`` is a volume that all of them share,
-and Slurm's packages are there.
+Like real instances, they run systemd, sshd and user data, authorize the key pair, and print unique host keys
+to the console. They share a ``/home`` volume and have the Slurm packages preinstalled.
 """
 
 from __future__ import annotations
@@ -34,10 +33,10 @@ LABEL = "elasticluster-tests"
 IMAGE = "debian-13"
 
 PRIVATE = ipaddress.ip_network("10.64.0.0/10")
-"""Where the networks of machines are, each of 16 bits."""
+"""Pool of /16 private networks."""
 
 PUBLIC = ipaddress.ip_network("198.51.100.0/24")
-"""Where their public addresses are, each network of 28 bits: nobody on earth has them (RFC 5737)."""
+"""Pool of /28 public networks, from a documentation range (RFC 5737)."""
 
 _AT_A_TIME = 2
 
@@ -49,21 +48,21 @@ for file in hostname hosts resolv.conf; do
 done
 : >/etc/.machine
 """
-"""A machine's own files, which the engine mounts into a container: nobody could put others in their place."""
+"""Script that turns the files Docker mounts into a container into regular, replaceable files."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Wanted:
-    """A machine as the cloud says that it is.
+    """The desired state of an instance's container.
 
     Attributes:
-        instance_id: its id on the cloud.
-        private_ip: its address in the network.
-        public_key: line of the public key that lets the user in; empty: nobody gets in.
-        user: the user that the image has.
-        user_data: script that is run once.
-        public_ip: its public address, one of :attr:`Machines.public`; None if it has none.
-        running: whether it is up.
+        instance_id: the cloud's instance ID.
+        private_ip: address in the private network.
+        public_key: authorized_keys line; empty to allow no logins.
+        user: the image's login user.
+        user_data: script to run on first boot.
+        public_ip: an address from :attr:`Machines.public`, or None.
+        running: whether the container should be running.
     """
 
     instance_id: str
@@ -76,16 +75,16 @@ class Wanted:
 
 
 class Machines:
-    """The machines of one test cloud.
+    """The containers that back one test cloud.
 
     Args:
-        prefix: beginning of the names of all that is made on the container engine.
-        subnet: addresses of the cloud's network (CIDR), the first one the gateway's; empty: some are chosen.
-        flavor: size of each machine, as the docker provider has it.
+        prefix: name prefix for Docker resources.
+        subnet: private CIDR block, whose first address is the gateway; empty to pick a free one.
+        flavor: container size, as a Docker provider flavor.
 
     Attributes:
-        subnet: addresses of the cloud's network.
-        public: public addresses (CIDR); the first one is taken.
+        subnet: private CIDR block.
+        public: public CIDR block; the first address is reserved.
     """
 
     def __init__(self, prefix: str, subnet: str = "", flavor: str = "1cpu-1ram") -> None:
@@ -123,7 +122,7 @@ class Machines:
         user_data: str = "",
         public_ip: str | None = None,
     ) -> None:
-        """Make and start a machine; return before it is up."""
+        """Create and start a container without waiting for it to boot."""
         wanted = Wanted(
             instance_id=instance_id,
             private_ip=private_ip,
@@ -140,23 +139,22 @@ class Machines:
         self.give_public(instance_id, public_ip)
 
     def stop(self, instance_id: str) -> None:
-        """Stop a machine; it keeps its disk."""
+        """Stop a container, keeping its disk."""
         self._present[instance_id] = replace(self._present[instance_id], running=False)
         self._api.stop(self._name(instance_id), timeout=10)
 
     def start(self, instance_id: str) -> None:
-        """Start a stopped machine again."""
         self._present[instance_id] = replace(self._present[instance_id], running=True)
         self._api.start(self._name(instance_id))
 
     def destroy(self, instance_id: str) -> None:
-        """Remove a machine; none is no error."""
+        """Remove a container if it exists."""
         self._present.pop(instance_id, None)
         with contextlib.suppress(NotFound):
             self._api.remove_container(self._name(instance_id), force=True, v=True)
 
     def give_public(self, instance_id: str, public_ip: str | None) -> None:
-        """Let a machine have a public address, or none; it answers on that as on its own."""
+        """Set a container's public address, or remove it if `public_ip` is None."""
         present = self._present[instance_id]
         if present.public_ip == public_ip:
             return
@@ -168,12 +166,12 @@ class Machines:
         self._present[instance_id] = replace(present, public_ip=public_ip)
 
     def console(self, instance_id: str) -> str:
-        """Return what a machine has written to its console: its host keys, as cloud-init does."""
+        """Return console output that lists the container's host keys in cloud-init's format."""
         keys = DockerProvider().host_keys([self._name(instance_id)])
         return console(instance_id, [key for found in keys.values() for key in found])
 
     def reconcile(self, wanted: Sequence[Wanted]) -> None:
-        """Make, start, stop and remove machines until they are as the cloud says."""
+        """Create, start, stop and remove containers to match the desired state."""
         with self._guard:
             there = {machine.instance_id: machine for machine in wanted}
             with ThreadPoolExecutor(_AT_A_TIME) as pool:
@@ -184,11 +182,11 @@ class Machines:
     def following(
         self, look: Callable[[], Sequence[Wanted]], say: Callable[[str, str], None] = lambda *_: None
     ) -> Iterator[None]:
-        """Keep the machines as the cloud says for the length of a ``with`` block.
+        """Keep the containers in sync with the cloud for the duration of a ``with`` block.
 
         Args:
-            look: returns what the cloud says.
-            say: hears a machine's id and its console, once its host keys are there.
+            look: returns the desired state.
+            say: called with an instance's ID and console output once it has host keys.
         """
         end = threading.Event()
         said: set[str] = set()
@@ -211,7 +209,6 @@ class Machines:
                 running.result()
 
     def close(self) -> None:
-        """Remove everything."""
         for container in self._api.containers(all=True, filters=self._ours):
             with contextlib.suppress(NotFound):
                 self._api.remove_container(container["Id"], force=True, v=True)
@@ -273,7 +270,7 @@ class Machines:
 
 
 def console(instance_id: str, host_keys: Sequence[str]) -> str:
-    """Return what cloud-init writes to a machine's console about its host keys; empty if it has none yet."""
+    """Format host keys as cloud-init prints them to the console; empty if there are none."""
     if not host_keys:
         return ""
     keys = [f"{key} root@{instance_id}" for key in host_keys]
@@ -282,7 +279,7 @@ def console(instance_id: str, host_keys: Sequence[str]) -> str:
 
 
 def networks_of(pool: ipaddress.IPv4Network | ipaddress.IPv6Network, bits: int) -> list[str]:
-    """Return the networks of a pool in an order of chance: others look for some at the same time."""
+    """Return a pool's subnets in random order, to avoid collisions with concurrent tests."""
     networks = [str(one) for one in pool.subnets(new_prefix=bits)]
     random.shuffle(networks)
     return networks
@@ -291,17 +288,9 @@ def networks_of(pool: ipaddress.IPv4Network | ipaddress.IPv6Network, bits: int) 
 def make_network(
     api: APIClient, name: str, subnets: Sequence[str], labels: dict[str, str], gateway: int = 1
 ) -> str:
-    """Make a network on the container engine.
+    """Create a Docker network on the first free subnet and return that subnet.
 
-    Args:
-        api: the engine.
-        name: its name.
-        subnets: what its addresses may be; the first that nobody else has are taken.
-        labels: its labels.
-        gateway: which of its addresses is this computer's.
-
-    Returns:
-        its addresses.
+    `gateway` is the index of the host's address within the subnet.
     """
     for subnet in subnets:
         pool = IPAMPool(subnet=subnet, gateway=str(ipaddress.ip_network(subnet)[gateway]))

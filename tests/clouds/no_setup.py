@@ -1,4 +1,4 @@
-"""A setup provider that has nothing to do: for tests of everything before it."""
+"""A no-op setup provider, for testing the phases before setup."""
 
 from __future__ import annotations
 
@@ -9,14 +9,13 @@ from elasticluster.providers import AbstractSetupProvider
 
 
 class NoSetup(AbstractSetupProvider):
-    """Configures nothing, with success."""
+    """Reports success without configuring anything."""
 
     def __init__(self, **_config: Any) -> None:
-        """Take whatever the section says."""
+        """Accept any configuration keys."""
 
     def setup_cluster(self, cluster: Any, extra_args: Sequence[str] = ()) -> bool:
-        """Return that all is well."""
         return True
 
     def cleanup(self, cluster: Any = None) -> None:
-        """Remove nothing."""
+        """There is nothing to clean up."""

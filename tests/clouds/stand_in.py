@@ -1,7 +1,7 @@
-"""One machine for all instances of a test cloud: it has every address of a network, and a real SSH server.
+"""A single container that stands in for all instances by serving SSH on a whole address range.
 
-So a thousand instances cost no more than one. They have one disk and one host key, and let in whoever has a
-key at all.
+A thousand instances therefore cost no more than one. They share a disk and a host key, and accept any client
+key.
 """
 
 from __future__ import annotations
@@ -37,13 +37,13 @@ exec /usr/sbin/sshd -D -e -o HostKey=/etc/host_key -o UsePAM=no -o PidFile=none 
 
 
 class StandIn:
-    """The machine.
+    """The stand-in container.
 
     Args:
-        prefix: beginning of the names of what is made on the container engine.
+        prefix: name prefix for Docker resources.
 
     Attributes:
-        subnet: addresses of the cloud's network; the machine has those of its first half.
+        subnet: the cloud's CIDR block; the container responds on its lower half.
     """
 
     def __init__(self, prefix: str) -> None:

@@ -1,4 +1,4 @@
-"""Templates of clusters on test clouds: the one that is shipped for all clouds, and a quick one."""
+"""Cluster templates for test clouds: the bundled multi-cloud example and a minimal one."""
 
 from __future__ import annotations
 
@@ -16,8 +16,7 @@ ON_MACHINES = {
     "global_var_slurm_accounting": "no",
     "global_var_slurm_mpi": "no",
 }
-"""Machines of the test clouds share ``/home`` by themselves: a container cannot be a server of NFS. The rest
-spares time."""
+"""Containers cannot serve NFS, so they share ``/home`` through a volume. The other settings save time."""
 
 _QUICK = """
 [cloud/{name}]
@@ -41,11 +40,9 @@ _TWO_NODES = {"frontend_nodes": "1", "compute_nodes": "1"}
 
 
 def configure_three_clouds(user: Any, values: Mapping[str, Mapping[str, str]]) -> None:
-    """Let a user have the shipped template for all clouds, as it is shipped; what differs is in ``config.d``.
+    """Install the bundled multi-cloud example unchanged, with overrides in ``config.d``.
 
-    Args:
-        user: the user.
-        values: by section, then by key.
+    `values` holds the overrides by section and key.
     """
     user.configure(THREE_CLOUDS.read_text(encoding="utf-8"))
     sections = {"setup/slurm": ON_MACHINES, **values}
@@ -60,7 +57,7 @@ def configure_three_clouds(user: Any, values: Mapping[str, Mapping[str, str]]) -
 
 
 def account(server: Ec2Server) -> dict[str, str]:
-    """Return the keys of ``[cloud/NAME]`` that lead to a server."""
+    """Return the ``[cloud/NAME]`` keys for connecting to a server."""
     return {
         "ec2_url": server.url,
         "ec2_region": server.region,
@@ -74,24 +71,24 @@ NO_SETUP = "provider=tests.clouds.no_setup:NoSetup"
 
 
 def quick(server: Ec2Server, setup: str = NO_SETUP, **cluster: str) -> str:
-    """Return a template of two nodes on EC2 that are up in a moment.
+    """Return a fast-starting two-node EC2 template.
 
     Args:
         server: the cloud.
-        setup: what ``[setup/mine]`` says.
-        **cluster: keys of ``[cluster/slurm]``, which take the place of those that it has.
+        setup: body of ``[setup/mine]``.
+        **cluster: overrides for ``[cluster/slurm]``.
     """
     cloud = {"provider": "ec2_boto", **account(server)}
     return _quick("ec2", cloud, setup, {"image_id": DEBIAN, "flavor": "t3.micro", **cluster})
 
 
 def quick_on_openstack(project: Project, cloud: Mapping[str, str], **cluster: str) -> str:
-    """Return a template of two nodes on OpenStack that are up in a moment, and not set up.
+    """Return a fast-starting two-node OpenStack template that skips setup.
 
     Args:
-        project: where.
-        cloud: further keys of ``[cloud/openstack]``, which take the place of those that it has.
-        **cluster: keys of ``[cluster/slurm]``, likewise.
+        project: the project to use.
+        cloud: overrides for ``[cloud/openstack]``.
+        **cluster: overrides for ``[cluster/slurm]``.
     """
     section = {**project.section, **cloud}
     return _quick("openstack", section, NO_SETUP, {"image_id": IMAGE, "flavor": FLAVOR, **cluster})

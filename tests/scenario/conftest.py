@@ -1,4 +1,4 @@
-"""A cluster of one frontend and two compute nodes on a cloud in memory."""
+"""Fixtures for a cluster with one frontend and two compute nodes on an in-memory cloud."""
 
 import os
 import subprocess
@@ -43,7 +43,7 @@ def _new_cluster(name="slurm", compute=2, **fields):
 
 @dataclass
 class World:
-    """Everything that a command touches, in memory."""
+    """In-memory fakes for all of the engine's dependencies."""
 
     cloud: FakeCloud
     network: FakeNetwork = field(default_factory=FakeNetwork)
@@ -102,18 +102,18 @@ def cluster():
     return _new_cluster()
 
 
-# -- the program itself ----------------------------------------------------------------------------------
+# -- command line ----------------------------------------------------------------------------------------
 
 
 @pytest.fixture
 def home(tmp_path):
-    """Return the home directory of a user of the program."""
+    """Return the test user's home directory."""
     return tmp_path / "home"
 
 
 @pytest.fixture
 def run(home, source_tree):
-    """Return a function that runs a command line where no container engine answers."""
+    """Return a function that runs the CLI with Docker unreachable."""
     home.mkdir()
 
     def run(*args, stdin=""):
@@ -145,9 +145,9 @@ def stored(home):
 
 @pytest.fixture
 def third_party(run, home, stored, monkeypatch):
-    """Return a function that stores a cluster whose providers are the classes of a module with this text.
+    """Return a function that stores a cluster whose providers are defined by the source code `module`.
 
-    With a `state`, each node has an instance.
+    If `state` is given, every node gets that state and an instance ID.
     """
 
     def store(module, *parts, state=None):
@@ -166,7 +166,7 @@ def third_party(run, home, stored, monkeypatch):
 
 @pytest.fixture
 def source_tree(monkeypatch):
-    """Let child processes find the package where it is not installed."""
+    """Make the package importable in child processes even if it is not installed."""
     source = Path(__file__).parents[2] / "src"
     path = os.pathsep.join(filter(None, [str(source), os.environ.get("PYTHONPATH")]))
     monkeypatch.setenv("PYTHONPATH", path)

@@ -1,4 +1,4 @@
-"""Credentials of another account than the one that a cluster is in: nothing that they see is believed."""
+"""Commands do not trust listings made with credentials for the wrong account."""
 
 from dataclasses import replace
 
@@ -19,7 +19,7 @@ from elasticluster.model import ComponentRef
 
 @pytest.fixture
 def started(world, cluster):
-    """Return a cluster of account 1234, which the world now uses as account 5678, where there is nothing."""
+    """Start a cluster in account 1234, then switch to the empty account 5678."""
     world.cloud.owner = "1234"
     record = world.start(cluster).cluster
     world.elsewhere = world.cloud

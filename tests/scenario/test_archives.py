@@ -1,4 +1,4 @@
-"""Clusters handed over at the keyboard, and by commands that are killed on the way."""
+"""Exporting and importing clusters, including commands that are killed partway."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def there(tmp_path: Path) -> Place:
 
 
 def started(place: Place) -> Place:
-    """Have the cluster in a place, with a key pair of its own."""
+    """Store the cluster and its own key pair in `place`."""
     key = place.write_key("key")
     place.store.save(CLUSTER)
     for end in ("", ".pub"):
@@ -43,7 +43,7 @@ def started(place: Place) -> Place:
 
 
 def run(place: Place, *args: str, **options: Any) -> subprocess.CompletedProcess[str]:
-    """Run a command in a place: with its configuration, storage and home, in its folder."""
+    """Run the CLI with the configuration, storage, home and working directory of `place`."""
     command = [sys.executable, "-m", "elasticluster", *args]
     places = ["-c", str(place.path / "config"), "-s", str(place.storage)]
     environment = os.environ | {"HOME": str(place.path)}
@@ -156,11 +156,11 @@ def test_frontend_that_does_not_answer_is_named_by_gc3pie_config(
     assert done.stderr == snapshot("compute001", "ssh slurm")
 
 
-# -- the end of the process ------------------------------------------------------------------------
+# -- crashes ---------------------------------------------------------------------------------------
 
 
 def killed(action: Callable[[], object], folder: Path, moment: int) -> bool:
-    """Run something in a child that dies at its n-th use of a file in a folder; tell whether it died."""
+    """Run `action` in a child that dies at file access number `moment` in `folder`; return whether it did."""
     seen = 0
 
     def watch(event: str, arguments: tuple[Any, ...]) -> None:

@@ -1,4 +1,4 @@
-"""Images for the nodes of a template: made of machines that are gone afterwards, used by whoever they fit."""
+"""Baking images on temporary instances, and booting matching nodes from them."""
 
 from dataclasses import replace
 
@@ -35,7 +35,7 @@ def world(world):
 
 @pytest.fixture
 def baking(new_cluster):
-    """Return a cluster of the template under the name that its bake has."""
+    """Return the temporary cluster that bakes the template's images."""
     return new_cluster("bake-slurm", owner="me")
 
 
@@ -45,12 +45,12 @@ def cluster(new_cluster):
 
 
 class Secretive(FakeCloud):
-    """A cloud where images may be used but not listed by everybody, and where they change.
+    """A cloud with restricted image listings and changing base images.
 
     Attributes:
-        forbidden: whether they may not be listed.
-        hidden: whether none is listed.
-        bases: what the base of an image is, one time after the other; the last one stays.
+        forbidden: listing images raises an error.
+        hidden: listing images returns nothing.
+        bases: successive results of the base image lookup; the last one repeats.
     """
 
     forbidden = False
@@ -69,7 +69,7 @@ class Secretive(FakeCloud):
 
 
 def booted(world):
-    """Return the prepared image that each node was made of; empty for none."""
+    """Map each node to the baked image that it booted from, or to an empty string."""
     return {one.tags.node: world.cloud.booted[one.id] for one in world.cloud.list_instances()}
 
 

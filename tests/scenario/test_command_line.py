@@ -1,4 +1,4 @@
-"""The command line as a user meets it: arguments in, text and exit status out; no cloud is needed."""
+"""CLI output and exit codes, tested without a cloud."""
 
 import json
 import os

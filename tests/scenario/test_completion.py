@@ -1,4 +1,4 @@
-"""Completion in real shells: the scripts are loaded by bash, zsh and fish, and asked as a Tab asks them."""
+"""Tab completion in real bash, zsh and fish shells."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ class Shells:
         return os.environ | {"HOME": str(self.home), "PATH": path, "TERM": "dumb", "ZDOTDIR": str(self.home)}
 
     def complete(self, shell: str, lines: Sequence[str]) -> list[list[str]]:
-        """Return what a shell offers for the last word of each line; zsh: what it writes at one Tab."""
+        """Return the completions for each line; for zsh, the result of pressing Tab once."""
         path = self.home / f"script.{shell}"
         path.write_text(generate_script(shell))
         return {"bash": self._bash, "zsh": self.zsh, "fish": self._fish}[shell](path, lines)
@@ -96,7 +96,7 @@ class Shells:
         return [answer.split("\n")[1:-1] for answer in "\n".join(["", *offered]).split("---")[:-1]]
 
     def zsh(self, path: Path, lines: Sequence[str], setting: str = ZSH_SESSION) -> list[list[str]]:
-        """Press Tab in a zsh on a terminal; return the last words of its lines then."""
+        """Press Tab after each line in an interactive zsh and return the resulting last words."""
         answers = self.home / "answers"
         answers.unlink(missing_ok=True)
         (self.home / ".zshrc").write_text(setting)
@@ -117,13 +117,13 @@ class Shells:
 
 
 def as_bash_cuts(word: str) -> list[str]:
-    """Cut a word at colons and equals signs as bash does."""
+    """Split a word at colons and equals signs, as bash does."""
     return [part for part in re.split("([:=])", word) if part] or [""]
 
 
 def drained(terminal: int) -> bool:
-    """Read what has been printed on a terminal, so that nobody waits for that."""
-    with contextlib.suppress(OSError):  # nothing is there, or the shell has gone
+    """Discard pending terminal output so that the shell does not block."""
+    with contextlib.suppress(OSError):  # no output, or the shell has exited
         while os.read(terminal, 65536):
             pass
     return True
@@ -185,7 +185,7 @@ LINES = {
 
 @pytest.fixture(scope="module", params=SHELLS)
 def offered(request: pytest.FixtureRequest, shells: Shells) -> Mapping[str, list[str]]:
-    """What a shell offers for each line."""
+    """Map each line to the shell's completions."""
     assert shutil.which(request.param), f"these tests need {request.param}: install the package of that name"
     return dict(zip(LINES, shells.complete(request.param, list(LINES)), strict=True)) | {"": [request.param]}
 

@@ -1,4 +1,4 @@
-"""``elasticluster config`` as a user meets it."""
+"""The ``elasticluster config`` command."""
 
 import json
 import os

@@ -1,4 +1,4 @@
-"""What a configuration means to the program: which file counts, what is let pass, what is refused."""
+"""How the CLI finds and validates its configuration."""
 
 import json
 import os
@@ -72,7 +72,7 @@ def configure(run, home):
 
 @pytest.fixture
 def plain_cloud(tmp_path, monkeypatch):
-    """Let configurations name a cloud provider of somebody else's, on which nothing may be started."""
+    """Install a third-party cloud provider that must not be asked to start instances."""
     (tmp_path / "plain_cloud.py").write_text(PLAIN_CLOUD)
     (tmp_path / "plain_cloud_bare.py").write_text(PLAIN_CLOUD.replace("CLOUD_KEYS", "_UNUSED"))
     monkeypatch.setenv("PYTHONPATH", os.pathsep.join([str(tmp_path), os.environ["PYTHONPATH"]]))

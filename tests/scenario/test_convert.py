@@ -1,4 +1,4 @@
-"""Stored clusters through conversions: as a user asks for them, and through crashes in the midst of them."""
+"""Migrating stored clusters, including crashes during a migration."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def run(storage: Path, config: Path) -> Run:
 
 
 def originals(folder: Path) -> None:
-    """Put what the original ElastiCluster has written into a folder: a YAML and a JSON file."""
+    """Copy the original ElastiCluster's YAML and JSON sample records into `folder`."""
     for sample in (HERE / "original").glob("*.*"):
         if sample.suffix != ".py":
             shutil.copy(sample, folder)
@@ -113,7 +113,7 @@ def test_storage_type_is_the_format_of_new_clusters_and_of_migrate(
     assert "name:           slurm\n" in run("list").stdout
 
 
-# -- clusters of the original, without any conversion ------------------------------------------------
+# -- unconverted records from the original ElastiCluster ---------------------------------------------
 
 
 def test_cluster_of_the_original_can_be_looked_at(run: Run, storage: Path) -> None:
@@ -204,7 +204,7 @@ def test_crash_before_any_change_of_a_file_leaves_the_cluster(tmp_path: Path, ol
 
 
 def go_on(store: DiskStore, cluster: ClusterRecord, new: str) -> None:
-    """Use a cluster after a crash: it is changed, converted, and deleted, and nothing is left."""
+    """Check that a cluster can be updated, converted and fully deleted after a crash."""
     changed = cluster.with_nodes(replace(node_of(cluster), ssh_port=5))
     store.journal(changed, [node_of(cluster).name])
     assert store.load("slurm") == changed

@@ -1,4 +1,4 @@
-"""Whatever call a command dies before or after, `start` carries on from there and `stop` leaves nothing."""
+"""After a crash before or after any call, `start` recovers and `stop` leaks nothing."""
 
 import copy
 import os
@@ -23,11 +23,11 @@ from elasticluster.state.store import DiskStore
 
 
 class Killed(BaseException):
-    """The end of a process: nothing that it would still have done is done."""
+    """Simulates the death of the process."""
 
 
 class Recorder:
-    """Counts the moments before and after every call, and is dead from one of them on."""
+    """Counts the crash points before and after each call, and raises Killed from `dies_at` onward."""
 
     def __init__(self, dies_at=0):
         self.moments = []
@@ -40,7 +40,7 @@ class Recorder:
 
 
 class Recorded:
-    """An adapter whose every call is two moments."""
+    """Wraps an adapter with a crash point before and after each call."""
 
     def __init__(self, adapter, recorder):
         self._adapter = adapter
@@ -61,7 +61,7 @@ class Recorded:
 
 
 class Process:
-    """A command at work, with everything it touches; the cloud and the disk outlive it."""
+    """A simulated process that runs one command; only the cloud and the disk outlive it."""
 
     def __init__(self, cloud, path, recorder=None):
         self.recorder = recorder or Recorder()
@@ -76,7 +76,7 @@ def start(record, tools):
 
 
 def start_again(record, tools):
-    """Start a cluster of which one machine is broken and one has stopped."""
+    """Start a cluster that has one broken and one stopped instance."""
     return start(record, tools)
 
 
@@ -101,7 +101,7 @@ def resume(record, tools):
 
 
 def add_two(record, tools):
-    """Let a cluster of three nodes grow to five."""
+    """Grow the cluster from three nodes to five."""
     spec, names = record.node("compute001").spec, ["compute003", "compute004"]
     grown = replace(record, nodes=(*record.nodes, *(NodeRecord(name=name, spec=spec) for name in names)))
     return add_nodes(grown, tools, names, StartOptions()).cluster
@@ -120,12 +120,12 @@ def destroy_one(record, tools):
 
 
 def bake(record, tools):
-    """Make an image for each kind of node; the cluster for that has the name of the others here."""
+    """Bake an image for each node kind, using the same cluster name as the other commands."""
     return bake_images(record, tools, {node.kind: node.spec for node in record.nodes})
 
 
 def prepare(cloud, path, cluster, command):
-    """Bring a cluster to where a command begins; return its record."""
+    """Put the cluster in the state that `command` expects and return its record."""
     if command in (start, start_one_by_one, bake):
         return cluster
     record = start(cluster, Process(cloud, path).tools)
@@ -136,7 +136,7 @@ def prepare(cloud, path, cluster, command):
 
 
 def branch(cloud):
-    """Return a cloud in the same state, to go on from in another way."""
+    """Return an independent copy of the cloud."""
     other = copy.copy(cloud)
     other.machines = {name: copy.copy(machine) for name, machine in cloud.machines.items()}
     other.shared = set(cloud.shared)
@@ -145,7 +145,7 @@ def branch(cloud):
 
 
 def carry_on(cloud, path, command, then):
-    """Run another command after a crash of `command`, then `stop`; return what is left."""
+    """After `command` has crashed, run `then` and `stop`; return any leaked resources."""
     store = DiskStore(path)
     if store.names():
         record = store.load("slurm")
@@ -185,8 +185,8 @@ NODES_AFTER_START = {  # else 3
 
 @pytest.fixture
 def folder(tmp_path):
-    """Return a folder, in memory where that can be had: to be on the disk takes time in a thousand flows."""
-    memory = Path("/dev/shm")  # noqa: S108 - in a folder of our own
+    """Return a temporary directory, in memory if possible: a thousand runs are slow on disk."""
+    memory = Path("/dev/shm")  # noqa: S108 - uses a private subdirectory
     if not os.access(memory, os.W_OK):
         yield tmp_path
         return

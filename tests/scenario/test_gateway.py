@@ -1,4 +1,4 @@
-"""Clusters of which only the frontend has a public address."""
+"""Clusters where only the frontend has a public address."""
 
 from dataclasses import replace
 
@@ -15,7 +15,7 @@ DEAF = Failure(layer=Layer.REFUSED, message="192.0.2.1:22 refuses connections")
 
 
 class Heard(FakeNetwork):
-    """A network that remembers who was tried through whom, round by round."""
+    """Records the nodes probed in each round, and their gateways."""
 
     rounds = ()
 
@@ -130,12 +130,12 @@ def test_status_names_the_gateway_that_bars_the_way(world, cluster, snapshot: Sn
     }
 
 
-# -- host keys that the cloud may tell ---------------------------------------------------------------------
+# -- host keys from the console ----------------------------------------------------------------------------
 
 
 @pytest.fixture
 def telling(world):
-    """A cloud whose consoles may show host keys, up to 15 seconds after SSH has answered."""
+    """A cloud whose consoles may show host keys up to 15 seconds after SSH responds."""
     world.cloud.inner_kinds = frozenset()
     world.cloud.host_key_patience = 15
     return world

@@ -1,4 +1,4 @@
-"""Options that go with every command, and what is handed on after `--`."""
+"""Global options, and arguments passed through after `--`."""
 
 import argparse
 import os
@@ -29,7 +29,6 @@ frontend_nodes=1
 
 
 def parsed(line):
-    """Return what a command line is understood as."""
     params = argparse.Namespace()
     parser, _ = build_parser(params, ["list"])
     parser.parse_args(shlex.split(line), namespace=params)

@@ -1,4 +1,4 @@
-"""What commands print with `--json` is as the published schemas say."""
+"""`--json` output conforms to the published schemas."""
 
 import argparse
 import json
@@ -31,12 +31,12 @@ TRACE = """\
 
 
 def check(name, data):
-    """Check data against a published schema; its keys have to be all there, and no others."""
+    """Validate data against a published schema, which allows neither missing nor extra keys."""
     Draft202012Validator(SCHEMAS[name]).validate(data)
 
 
 def objects(schema):
-    """Every schema of an object with given keys that is within a schema."""
+    """Return all nested schemas that define properties."""
     if isinstance(schema, dict):
         found = [schema] if "properties" in schema else []
         return found + [one for value in schema.values() for one in objects(value)]

@@ -1,4 +1,4 @@
-"""What the manual promises at the keyboard, with a cloud of files: a machine is one."""
+"""Documented CLI behavior, on a fake cloud that stores each instance as a file."""
 
 from __future__ import annotations
 
@@ -94,7 +94,7 @@ work_nodes=1
 
 @dataclass
 class Desk:
-    """Somebody at a keyboard, whose machines are files."""
+    """A CLI user of the file-backed cloud."""
 
     home: Path
 
@@ -143,7 +143,7 @@ def desk(tmp_path: Path) -> Desk:
 
 @pytest.fixture
 def begun(desk: Desk) -> Desk:
-    """Start a cluster; nobody answers SSH on its machines."""
+    """Start a cluster whose nodes never respond to SSH."""
     assert desk.run("start", "plain").returncode == 4
     assert desk.machines == {"plain-front001", "plain-work001", "plain-work002"}
     return desk

@@ -15,7 +15,7 @@ KIND = ("debian-13", "debian", "1cpu-1ram", "default")
 
 
 class Cloud(AbstractCloudProvider):
-    """Machines that never answer; notes who would get a signal while one is made, and may send one."""
+    """Creates unreachable instances, recording the signal handlers and optionally sending a signal."""
 
     def __init__(self, send=None):
         self.send = send
@@ -41,7 +41,7 @@ class Cloud(AbstractCloudProvider):
 
 @pytest.fixture
 def new_cluster(tmp_path):
-    """Return a function from a cloud to a cluster of two nodes, stored on disk."""
+    """Return a function that creates a two-node cluster on a given cloud, with disk storage."""
 
     def make(cloud):
         repository = JsonRepository(str(tmp_path / "storage"))
@@ -55,7 +55,7 @@ def new_cluster(tmp_path):
 
 @pytest.fixture
 def handler():
-    """Handle Ctrl-C in a way of one's own for the length of a test."""
+    """Install a custom SIGINT handler for the duration of a test."""
 
     def mine(_number, _frame):
         raise KeyboardInterrupt("mine")

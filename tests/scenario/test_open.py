@@ -1,4 +1,4 @@
-"""``elasticluster open``, on machines that are SSH servers of this computer."""
+"""``elasticluster open``, with local SSH servers as nodes."""
 
 import contextlib
 import getpass
@@ -50,12 +50,12 @@ class Answers(BaseHTTPRequestHandler):
         self.wfile.write(self.path.encode())
 
     def log_message(self, *_args):
-        """Say nothing."""
+        """Suppress request logging."""
 
 
 @pytest.fixture
 def served():
-    """A server of web pages, for as long as it is not closed."""
+    """Run a local web server."""
     with ThreadingHTTPServer(("127.0.0.1", 0), Answers) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield server
@@ -64,7 +64,7 @@ def served():
 
 @pytest.fixture
 def cluster(run, home, served, monkeypatch):
-    """Start a cluster with a page; return the folder of its machines."""
+    """Start a cluster that serves a page; return the directory that holds its instances."""
     monkeypatch.setenv("PYTHONPATH", f"{CLOUD}{os.pathsep}{os.environ['PYTHONPATH']}")
     monkeypatch.delenv("DISPLAY", raising=False)
     role, machines = home / ".elasticluster/roles/pages", home / "machines"
@@ -83,7 +83,7 @@ def cluster(run, home, served, monkeypatch):
 
 @contextlib.contextmanager
 def opened(home, **environment):
-    """Run the command until it is no longer needed."""
+    """Run ``elasticluster open`` for the duration of a ``with`` block."""
     with subprocess.Popen(
         [sys.executable, "-m", "elasticluster", "open", "pages"],
         env=os.environ | {"HOME": str(home)} | environment,
@@ -98,10 +98,10 @@ def opened(home, **environment):
 
 
 def content(command):
-    """Return what is at the address that the command prints."""
+    """Fetch the URL that the command prints."""
     address = command.stdout.readline().strip()
     assert address, command.stderr.read()
-    with urllib.request.urlopen(address, timeout=20) as answer:  # noqa: S310 - it is an http one
+    with urllib.request.urlopen(address, timeout=20) as answer:  # noqa: S310 - always an HTTP URL
         return answer.read().decode()
 
 

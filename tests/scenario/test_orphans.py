@@ -1,4 +1,4 @@
-"""Clusters that only their tags tell of."""
+"""Clusters that have lost their record and can only be found by their tags."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -25,7 +25,7 @@ def base(cluster):
 
 
 def lose_the_record(world, cluster):
-    """Forget a cluster, but not its key."""
+    """Delete a cluster's record but keep its key."""
     key = Path(world.store.key_pair(cluster).private_path)
     text = key.read_text()
     world.store.delete(cluster.name)

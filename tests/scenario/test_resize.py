@@ -32,7 +32,7 @@ def names(cluster):
 
 
 class Clinging(FakeCloud):
-    """Does not let go of one machine."""
+    """Fails to destroy the instance whose ID is `cling`."""
 
     cling = ""
 
@@ -307,7 +307,7 @@ def test_removed_name_is_given_again_to_a_machine_with_other_host_keys(world, cl
     assert report.cluster.node("compute001").host_keys != before.node("compute001").host_keys
 
 
-# -- which nodes go -----------------------------------------------------------------------------------
+# -- choosing nodes to remove -------------------------------------------------------------------------
 
 
 def test_newest_idle_nodes_go_first(world, new_cluster):

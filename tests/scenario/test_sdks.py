@@ -1,4 +1,4 @@
-"""The libraries of clouds: not loaded before they are needed, and one clear line where they are missing."""
+"""Cloud SDKs are imported lazily, and a missing one produces a one-line error."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ SDKS = ("boto3", "botocore", "docker", "keystoneauth1", "openstack", "requests",
 RUN = """
 import sys
 for name in {missing}:
-    sys.modules[name] = None  # an import of it fails
+    sys.modules[name] = None  # makes the import fail
 sys.argv[1:] = {words}
 from elasticluster.main import main
 try:

@@ -1,4 +1,4 @@
-"""`gc` and `adopt` with several clouds in the configuration, of which some do not answer."""
+"""`gc` and `adopt` with several configured clouds, some of which are unavailable."""
 
 from __future__ import annotations
 
@@ -82,7 +82,7 @@ def creator_of(config: Path) -> Creator:
 
 
 def forgotten(config: Path) -> Cluster:
-    """Make a cluster's machines and lose its record, but not its key."""
+    """Launch a cluster's instances, then delete its record but keep its key."""
     cluster = creator_of(config).create_cluster("slurm")
     cluster.launch([node.name for node in cluster.get_all_nodes()])
     for path in config.with_name("storage").glob("slurm.json*"):

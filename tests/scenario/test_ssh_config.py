@@ -1,4 +1,4 @@
-"""`ssh-config`: which nodes it names how, where it writes, and what it refuses."""
+"""`ssh-config`: host aliases, output files and errors."""
 
 import os
 import stat
@@ -16,7 +16,7 @@ KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZG
 
 @pytest.fixture
 def cluster(stored, home):
-    """Store a cluster whose nodes have addresses, but for the last one."""
+    """Return a function that stores a cluster in which all nodes but the last have addresses."""
 
     def store(name="slurm"):
         cluster = stored(name)

@@ -1,4 +1,4 @@
-"""The whole way of a `start`, with everything that can go wrong on it."""
+"""The `start` operation and its failure modes."""
 
 import time
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""What ``start`` says of a cluster that is not as its template says, and what becomes of it."""
+"""How ``start`` reports and applies differences between a cluster and its template."""
 
 import os
 import re
@@ -11,14 +11,14 @@ from elasticluster.conf import make_creator
 
 @pytest.fixture
 def config(run, home):
-    """Return the path of the configuration that a new user gets."""
+    """Create the default configuration and return its path."""
     run("list-templates")
     return home / ".elasticluster/config"
 
 
 @pytest.fixture
 def cluster(config, home):
-    """Store a cluster of that configuration, as after a start in which no node came into being."""
+    """Store a cluster from the default configuration, with no instances."""
     cluster = make_creator(str(config), str(home / ".elasticluster/storage")).create_cluster("slurm")
     cluster.repository.save_or_update(cluster)
     return cluster
@@ -26,7 +26,7 @@ def cluster(config, home):
 
 @pytest.fixture
 def edit(config):
-    """Return a function that changes lines of the configuration; the first of each is about Slurm."""
+    """Return a function that edits the first match of each string, which is in the Slurm template."""
 
     def edit(*changes):
         text = config.read_text()

@@ -1,4 +1,4 @@
-"""`status`: what it finds, what it costs, and that it changes nothing."""
+"""`status` reports problems with few cloud calls and changes nothing."""
 
 import argparse
 import json
@@ -20,7 +20,7 @@ IDLE = "compute001 idle\ncompute002 idle\n"
 
 @pytest.fixture
 def running(world, cluster):
-    """Start the cluster; its scheduler says that both workers are idle."""
+    """Start the cluster, with both workers idle in the scheduler."""
     world.setup.master = "frontend001"
     world.network.outputs["frontend001"] = IDLE
     started = world.start(cluster).cluster
@@ -196,7 +196,7 @@ def test_key_that_is_gone_is_the_reason_that_nobody_gets_in(world, running):
     assert set(problems(status).values()) == {"login: The private key is gone."}
 
 
-# -- what is printed -------------------------------------------------------------------------------
+# -- output ----------------------------------------------------------------------------------------
 
 
 def test_printed_form(world, running, snapshot: Snapshot):
@@ -256,7 +256,7 @@ def test_printed_form_of_a_cluster_that_was_never_set_up(world, cluster, snapsho
     [
         (IDLE, {"compute002": "no"}, "elasticluster setup slurm"),
         ("", {}, "elasticluster setup slurm"),
-        ("compute001 drained\n", {}, ""),  # that is for the administrator of the scheduler
+        ("compute001 drained\n", {}, ""),  # needs a scheduler administrator
     ],
 )
 def test_command_that_may_mend_it_is_named(world, cluster, capsys, said, failing, remedy, snapshot: Snapshot):

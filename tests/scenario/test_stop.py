@@ -1,4 +1,4 @@
-"""The whole way of a `stop`."""
+"""The `stop` operation and its failure modes."""
 
 from dataclasses import replace
 
@@ -12,7 +12,7 @@ from elasticluster.model import NodeState
 
 
 class Clinging(FakeCloud):
-    """Does not let go of one machine."""
+    """Fails to destroy the instance whose ID is `cling`."""
 
     cling = ""
 

@@ -1,4 +1,4 @@
-"""Standard streams that are closed, full, narrow or read by nobody: one line and the right exit code."""
+"""Closed streams, full disks, broken pipes and limited encodings are handled cleanly."""
 
 import errno
 import os
@@ -16,7 +16,7 @@ COMMANDS = ["list", "--help", "--version", "list --help"]
 
 @pytest.fixture
 def shell(home):
-    """Return a function that runs a line in which `program` is the program."""
+    """Return a function that runs a shell command in which `program` invokes the CLI."""
     home.mkdir()
     (home / ".elasticluster").mkdir()
     (home / ".elasticluster" / "config").touch()

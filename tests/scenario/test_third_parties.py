@@ -1,4 +1,4 @@
-"""Providers of a third party from a configuration, by import path: the examples, on real SSH servers."""
+"""The example third-party providers, loaded by import path and run against real SSH servers."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ SCRIPT = 'echo "$@" >>{home}/told\n'
 
 @pytest.fixture
 def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A folder with a configuration, and the examples as somebody's installed modules."""
+    """Return a directory with a configuration, and make the example providers importable."""
     for example in ("own-cloud", "own-setup-provider"):
         monkeypatch.syspath_prepend(EXAMPLES / example)
     write(tmp_path, CONFIG)

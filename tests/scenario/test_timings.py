@@ -1,4 +1,4 @@
-"""What users of the Python API and of the command line get to know of the time that things take."""
+"""Timings in the Python API and the CLI."""
 
 import json
 import os
@@ -18,7 +18,7 @@ from elasticluster.repository import JsonRepository, MemRepository
 
 
 class Cloud(AbstractCloudProvider):
-    """A third party's cloud, on which every second machine cannot be made, and none ever runs."""
+    """A third-party cloud where nodes whose names end in 2 fail to launch and the rest never boot."""
 
     polling_interval = 0.01
 

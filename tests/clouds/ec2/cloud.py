@@ -1,4 +1,4 @@
-"""moto's EC2 backend, its settings of ours, and the time that things take on it."""
+"""moto's EC2 backend, extended with test settings and timed state transitions."""
 
 from __future__ import annotations
 
@@ -39,22 +39,22 @@ NAMES = {
     STOPPED: "stopped",
 }
 OF_OTHER_CLOUDS = {"m1.tiny": "t3.small"}
-"""Flavors that clouds with EC2's API have and EC2 has not, each with the one of EC2 that it is like."""
+"""Flavors found only on EC2-compatible clouds, mapped to a similar EC2 instance type."""
 
 
 @dataclass
 class Settings:
-    """How the cloud behaves; a test changes what it is about.
+    """Cloud behavior that tests can override.
 
     Attributes:
-        latency: seconds before any call is looked at.
-        token_bucket: None: nobody is throttled; ``aws``: as AWS documents it; [size, rate]: each action so.
-        boot_seconds: time from the launch of an instance until it runs.
-        shutdown_seconds: time that stopping and terminating take.
-        consistency_seconds: time until listings show a new instance.
+        latency: delay before each request, in seconds.
+        token_bucket: None for no throttling, ``aws`` for the documented limits, or [size, rate] per action.
+        boot_seconds: time from launch until an instance is running.
+        shutdown_seconds: time to stop or terminate an instance.
+        consistency_seconds: time until a new instance appears in listings.
         volume_seconds: time until a new volume is available.
-        capacity: most instances by availability zone.
-        vcpu_limit: most virtual processors of all instances.
+        capacity: maximum number of instances, by availability zone.
+        vcpu_limit: vCPU quota across all instances.
     """
 
     latency: float = 0
@@ -69,11 +69,11 @@ class Settings:
 
 @dataclass
 class Change:
-    """An instance on its way to a state.
+    """A pending instance state transition.
 
     Attributes:
-        state: the code of that state.
-        due: when it will be there.
+        state: code of the target state.
+        due: cloud time at which the transition completes.
     """
 
     state: int
@@ -81,13 +81,13 @@ class Change:
 
 
 class Cloud:
-    """What the rules look at.
+    """The cloud state that the rules operate on.
 
     Args:
-        public: addresses that are handed out as public ones.
-        region: a region; it need not be one of AWS.
-        vpc: addresses of the default network; empty: as moto has it.
-        console: what instances have written to their consoles of which nobody said it.
+        public: CIDR block for public addresses.
+        region: region name, which need not exist on AWS.
+        vpc: CIDR block of the default VPC; empty for moto's default.
+        console: default console output of instances.
     """
 
     def __init__(self, public: str, region: str, vpc: str = "", console: str = "") -> None:
@@ -100,11 +100,11 @@ class Cloud:
         self.consoles: dict[str, str] = {}
         self.console = console
         self._public = ipaddress.ip_network(public)
-        self._addresses = itertools.cycle([*self._public.hosts()][1:])  # none is soon given again
+        self._addresses = itertools.cycle([*self._public.hosts()][1:])  # delays address reuse
         self._skipped = 0.0
         self._changes: dict[str, Change] = {}
         self._born: dict[str, float] = {}
-        self._public_keys: dict[str, str] = {}  # as they were at the launch
+        self._public_keys: dict[str, str] = {}  # captured at launch
         interfaces.random_public_ip = addresses.random_ip = self._public_ip  # type: ignore[attr-defined]
         key_pairs.public_key_fingerprint = _fingerprint(key_pairs.public_key_fingerprint)  # type: ignore[attr-defined]
         core.TaggedEC2Resource.get_tags = _tags_of  # type: ignore[assignment, method-assign]
@@ -115,7 +115,6 @@ class Cloud:
             _place_default_network(vpc)
 
     def reset(self) -> None:
-        """Forget everything."""
         for backends in ec2_backends.values():
             backends.reset()
         self.settings = Settings()
@@ -132,40 +131,39 @@ class Cloud:
             memory.clear()
 
     def backend(self, region: str) -> Any:
-        """Return moto's backend of a region."""
         return ec2_backends[ACCOUNT][region]
 
     def instances(self, region: str) -> list[Instance]:
-        """Return all instances but those that are gone."""
+        """Return all instances that are not terminated."""
         found = self.backend(region).all_instances()
         return [one for one in found if one.state_code != TERMINATED]
 
     # -- time ------------------------------------------------------------------------------------------
 
     def now(self) -> float:
-        """Return the cloud's time, in seconds since some moment."""
+        """Return the cloud's monotonic time in seconds."""
         return time.monotonic() + self._skipped
 
     def skip(self, seconds: float) -> None:
-        """Let time pass at once."""
+        """Advance the clock without sleeping."""
         self._skipped += seconds
 
     def launched(self, instance: Instance) -> None:
-        """Let an instance that was made boot."""
+        """Record a new instance and start its boot."""
         key = self.backend(instance.region_name).key_pairs.get(instance.key_name)
         self._born[instance.id] = self.now()
         self._public_keys[instance.id] = key.public_key if key else ""
         self.change(instance, PENDING, RUNNING, self.settings.boot_seconds)
 
     def change(self, instance: Instance, through: int, state: int, seconds: float) -> None:
-        """Let an instance be in one state for a while, then in another."""
+        """Hold an instance in state `through` for `seconds`, then move it to `state`."""
         self._changes.pop(instance.id, None)
         if seconds:
             instance._state = InstanceState(NAMES[through], through)
             self._changes[instance.id] = Change(state, self.now() + seconds)
 
     def tick(self, region: str) -> None:
-        """Let those changes happen that are due."""
+        """Complete the state transitions that are due."""
         due = {one for one, change in self._changes.items() if change.due <= self.now()}
         for instance in self.backend(region).all_instances() if due else ():
             if instance.id in due:
@@ -175,7 +173,7 @@ class Cloud:
                     self.keep_interfaces(instance, there=False)
 
     def keep_interfaces(self, instance: Instance, *, there: bool) -> None:
-        """Let the interfaces of an instance exist or not: moto forgets some too early, others never."""
+        """Add or remove an instance's interfaces; moto deletes some too early and leaks others."""
         interfaces_there = self.backend(instance.region_name).enis
         for interface in instance.nics.values():
             interfaces_there.pop(interface.id, None)
@@ -184,7 +182,7 @@ class Cloud:
 
     @contextmanager
     def without_the_newest(self, region: str) -> Iterator[None]:
-        """Hide instances that listings do not show yet."""
+        """Temporarily hide new instances to simulate eventual consistency."""
         reservations = self.backend(region).reservations
         horizon = self.now() - self.settings.consistency_seconds
         hidden = [
@@ -198,10 +196,10 @@ class Cloud:
         finally:
             reservations.update(taken)
 
-    # -- what the machines' side has to know -----------------------------------------------------------
+    # -- backing containers ----------------------------------------------------------------------------
 
     def machines(self, region: str) -> list[dict[str, Any]]:
-        """Return what a machine needs to be a given instance, for all that are not gone."""
+        """Return the container settings for each instance that is not terminated."""
         self.tick(region)
         return [self._machine(region, one) for one in self.instances(region)]
 
@@ -214,13 +212,13 @@ class Cloud:
             "private_ip": instance.private_ip,
             "public_ip": instance.public_ip,
             "public_key": self._public_keys.get(instance.id, ""),
-            "user": (image.description if image else "") or "admin",  # images of machines have none
+            "user": (image.description if image else "") or "admin",  # baked images have none
             "user_data": base64.b64decode(data).decode() if data else "",
             "running": instance.state_code in {PENDING, RUNNING},
         }
 
     def _public_ip(self) -> str:
-        """Return an address that nobody has, as long as there are such."""
+        """Return a public address, preferring an unused one."""
         backends = [backend for regions in ec2_backends.values() for backend in regions.values()]
         used = {one.public_ip for backend in backends for one in backend.enis.values()}
         used |= {one.public_ip for backend in backends for one in backend.addresses}
@@ -229,7 +227,7 @@ class Cloud:
 
 
 def _fingerprint(of_moto: Callable[..., str]) -> Callable[..., str]:
-    """EC2 gives that of an ED25519 key as `ssh-keygen -l` does (User Guide, "Verify the fingerprint")."""
+    """Fingerprint ED25519 keys like `ssh-keygen -l`, as EC2 does (User Guide, "Verify the fingerprint")."""
 
     def fingerprint(public_key: Any, *args: Any) -> str:
         kind, _, blob = public_key.public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH).partition(b" ")
@@ -241,7 +239,7 @@ def _fingerprint(of_moto: Callable[..., str]) -> Callable[..., str]:
 
 
 def _tags_of(resource: Any) -> list[dict[str, str]]:
-    """Return the tags of a resource; moto looks for each through those of all, a minute for 1000 machines."""
+    """Look up a resource's tags directly; moto's linear scan takes a minute for 1000 instances."""
     found = resource.ec2_backend.tags.get(resource.id, {}) if resource.id else {}
     kind = EC2_PREFIX_TO_RESOURCE[get_prefix(resource.id)] if found else ""
     return [
@@ -251,7 +249,7 @@ def _tags_of(resource: Any) -> list[dict[str, str]]:
 
 
 def _offer_region(region: str) -> None:
-    """Let there be a region of one zone, with all flavors, as clouds with EC2's API have it."""
+    """Register a single-zone region that offers every flavor, like an EC2-compatible cloud."""
     zones = availability_zones_and_regions.RegionsAndZonesBackend.zones
     if region in zones:
         return
@@ -275,7 +273,7 @@ def _offer_flavors() -> None:
 
 
 def _place_default_network(cidr: str) -> None:
-    """Let the default network have given addresses: machines of flesh and blood have to be in it."""
+    """Set the default VPC's CIDR block to match the network of the backing containers."""
     create = vpcs.VPCBackend.create_vpc
 
     def create_vpc(self: Any, cidr_block: str, *args: Any, **kwargs: Any) -> Any:

@@ -1,4 +1,4 @@
-"""Faults that a test asks for, and limits of how often anybody may ask."""
+"""Fault injection and rate limiting for the EC2 test cloud."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.clouds.ec2.messages import LISTED, NAMESPACE, Answer, Call, Refusal
 MUTATING = (50.0, 5.0)
 NON_MUTATING = (100.0, 20.0)
 REQUEST_BUCKETS = {"RunInstances": (5.0, 2.0), "StartInstances": (5.0, 2.0)}
-"""Size of the bucket and tokens a second, for each action by itself (EC2 Developer Guide, "Request throttling
+"""Bucket size and tokens per second, by action (EC2 Developer Guide, "Request throttling
 for the Amazon EC2 API")."""
 
 RESOURCE_BUCKETS = {
@@ -22,28 +22,28 @@ RESOURCE_BUCKETS = {
     "StopInstances": (1000.0, 20.0),
     "TerminateInstances": (1000.0, 20.0),
 }
-"""The same for the instances that a call is about (same page, "Resource rate limiting")."""
+"""Buckets that count instances instead of requests (same page, "Resource rate limiting")."""
 
 
-class ConnectionDropped(Exception):  # noqa: N818 - what the client is to see
-    """The connection ends without an answer."""
+class ConnectionDropped(Exception):  # noqa: N818 - named for what the client sees
+    """Raised to close the connection without a response."""
 
 
 @dataclass
 class Fault:
-    """What is to go wrong with calls of one action.
+    """A fault to inject into the requests for one action.
 
     Attributes:
-        action: name of the action; ``*``: any.
-        code: EC2's error code; empty: nothing is refused.
-        message: its message.
-        status: HTTP's status.
-        times: how often it still happens.
-        every: whether it happens always.
-        drop_reply: the work is done, then the connection ends without a reply.
-        then_down: the work is done, then the service refuses connections for so many seconds.
-        omits: ids of instances that the answer lacks, as one of a part of the cloud that lags behind.
-        bare: whether the instances in the answer lack their tags.
+        action: action name, or ``*`` for any.
+        code: EC2 error code; empty to accept the request.
+        message: error message.
+        status: HTTP status.
+        times: number of requests still to be affected.
+        every: affect every request, regardless of `times`.
+        drop_reply: process the request, then close the connection without responding.
+        then_down: process the request, then refuse connections for this many seconds.
+        omits: instance IDs to omit from the response, as a stale replica would.
+        bare: strip the tags from the instances in the response.
     """
 
     action: str
@@ -61,10 +61,10 @@ class Fault:
         return self.action in {"*", call.action} and (self.every or self.times > 0)
 
     def spoil(self, answer: Answer) -> Answer:
-        """Return a listing of instances without what it is to lack."""
+        """Apply `omits` and `bare` to an instance listing."""
         if not self.omits and not self.bare:
             return answer
-        root = ET.fromstring(answer.body)  # noqa: S314 - it is our own server's answer
+        root = ET.fromstring(answer.body)  # noqa: S314 - trusted test server
         for listed in root.iter(f"{LISTED}instancesSet"):
             for instance in list(listed):
                 if instance.findtext(f"{LISTED}instanceId") in self.omits:
@@ -77,7 +77,7 @@ class Fault:
 
 @dataclass
 class Faults:
-    """Everything that was injected; several threads use it."""
+    """A thread-safe collection of injected faults."""
 
     _faults: list[Fault] = field(default_factory=list)
     _guard: threading.Lock = field(default_factory=threading.Lock)
@@ -91,7 +91,7 @@ class Faults:
             self._faults.clear()
 
     def take(self, call: Call) -> Fault | None:
-        """Return the fault that a call meets, if any."""
+        """Consume and return the first fault that matches the call, if any."""
         with self._guard:
             found = next((fault for fault in self._faults if fault.concerns(call)), None)
             if found:
@@ -104,9 +104,9 @@ class Bucket:
     """A token bucket.
 
     Attributes:
-        size: most tokens that it holds.
-        rate: tokens that come a second.
-        now: returns the time, in seconds.
+        size: capacity in tokens.
+        rate: tokens added per second.
+        now: returns the time in seconds.
     """
 
     size: float
@@ -116,7 +116,7 @@ class Bucket:
     _filled: float = 0
 
     def take(self, count: float = 1) -> bool:
-        """Take tokens if there are so many; a full bucket gives to any call."""
+        """Take `count` tokens if available; a full bucket satisfies any request."""
         now = self.now()
         before = self.size if self._tokens < 0 else self._tokens + (now - self._filled) * self.rate
         self._tokens, self._filled = min(self.size, before), now
@@ -127,12 +127,12 @@ class Bucket:
 
 
 class Throttle:
-    """The buckets of an account.
+    """An account's rate limits.
 
     Args:
-        now: returns the time, in seconds.
-        size: tokens of each action's bucket; None: those that AWS documents, instances counted, too.
-        rate: tokens a second.
+        now: returns the time in seconds.
+        size: bucket size per action; None for AWS's documented request and resource limits.
+        rate: tokens added per second.
     """
 
     def __init__(
@@ -144,11 +144,7 @@ class Throttle:
         self._guard = threading.Lock()
 
     def check(self, call: Call) -> None:
-        """Let a call pass.
-
-        Raises:
-            Refusal: ``RequestLimitExceeded``.
-        """
+        """Charge a call to its buckets; raise a ``RequestLimitExceeded`` refusal if one runs out."""
         with self._guard:
             allowed = self._bucket("request", call).take()
             if allowed and not self._all and call.action in RESOURCE_BUCKETS:

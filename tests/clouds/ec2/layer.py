@@ -19,15 +19,15 @@ from tests.clouds.ec2.rules import RULES, check_filters
 
 
 class Layer:
-    """EC2 as it is seen from outside; in the folder ``/services/Cloud`` as OpenStack's service has it.
+    """The EC2 endpoint. Under ``/services/Cloud`` it imitates OpenStack's ec2-api.
 
     Attributes:
-        go_down: refuses connections for some seconds.
+        go_down: callback that refuses connections for a number of seconds.
 
     Args:
-        moto: what does the work.
-        cloud: its backend, and the settings.
-        keys: the secret of each access key that is let in.
+        moto: the wrapped WSGI application.
+        cloud: backend state and settings.
+        keys: secret keys by access key ID.
     """
 
     def __init__(self, moto: Application, cloud: Cloud, keys: dict[str, str]) -> None:
@@ -38,10 +38,10 @@ class Layer:
         self._cloud = cloud
         self._keys = keys
         self._throttle: Throttle | None = None
-        self._work = threading.Lock()  # moto's backends know nothing of threads
+        self._work = threading.Lock()  # moto is not thread-safe
 
     def set(self, **settings: Any) -> None:
-        """Change settings of the cloud."""
+        """Update the cloud's settings."""
         for name, value in settings.items():
             if not hasattr(self._cloud.settings, name):
                 raise AttributeError(f"there is no setting '{name}'")
@@ -52,7 +52,7 @@ class Layer:
             self._throttle = Throttle(self._cloud.now, *limits) if bucket else None
 
     def reset(self) -> None:
-        """Forget everything but the keys."""
+        """Reset all state except the access keys."""
         with self._work:
             self._cloud.reset()
             self.calls.clear()
@@ -60,7 +60,7 @@ class Layer:
             self._throttle = None
 
     def machines(self, region: str) -> list[dict[str, Any]]:
-        """Return what the machines' side has to know; see :meth:`Cloud.machines`."""
+        """Call :meth:`Cloud.machines` under the backend lock."""
         with self._work:
             return self._cloud.machines(region)
 
@@ -101,14 +101,14 @@ class Layer:
         return call.to(self._moto)
 
     def _authenticate(self, call: Call) -> None:
-        """Check the signature (General Reference, "Signature Version 4"; code as on the page of errors)."""
+        """Verify the signature (General Reference, "Signature Version 4"; API Reference, "Error codes")."""
         secret = self._keys.get(call.access_key)
         if secret is None or _signature(call, secret) not in call.environ.get("HTTP_AUTHORIZATION", ""):
             raise Refusal("AuthFailure", "AWS was not able to validate the provided access credentials", 401)
 
 
 def _signature(call: Call, secret: str) -> str:
-    """Return the signature that a call has if it was signed with a given secret."""
+    """Compute a call's expected signature."""
     given = call.environ["HTTP_AUTHORIZATION"]
     signed = given.partition("SignedHeaders=")[2].partition(",")[0].split(";")
     headers = {name: _header(call.environ, name) for name in signed}

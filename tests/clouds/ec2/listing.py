@@ -1,4 +1,4 @@
-"""Everything that an account has on EC2, for tests that look at what is left."""
+"""List an EC2 account's resources, for leak checks."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ PRESENT = ("pending", "running", "shutting-down", "stopping", "stopped")
 
 
 def everything(server: Ec2Server) -> dict[str, list[str]]:
-    """Return the names or ids of all that somebody made, by what it is; empty lists are left out."""
+    """Return the names or IDs of user-created resources by type, omitting empty lists."""
     client = server.client()
     found = {
         "instances": [one["InstanceId"] for one in _instances(client)],
@@ -36,7 +36,7 @@ def everything(server: Ec2Server) -> dict[str, list[str]]:
 
 
 def of_owner(server: Ec2Server, owner: str) -> list[str]:
-    """Return what carries the tag of an owner of clusters, each as ``what id``."""
+    """Return the resources tagged with an owner, each as ``TYPE ID``."""
     client = server.client()
     tag = {"Name": "tag:elasticluster.owner", "Values": [owner]}
     groups = client.describe_security_groups(Filters=[tag])["SecurityGroups"]
@@ -50,14 +50,14 @@ def of_owner(server: Ec2Server, owner: str) -> list[str]:
 
 
 def _instances(client: Any, *filters: dict[str, Any]) -> list[dict[str, Any]]:
-    """Return all instances but those that are gone: moto needs a second to describe hundreds of these."""
+    """List instances, skipping terminated ones: moto takes a second to describe a few hundred."""
     there = {"Name": "instance-state-name", "Values": [*PRESENT]}
     pages = client.get_paginator("describe_instances").paginate(Filters=[there, *filters])
     return [one for page in pages for group in page["Reservations"] for one in group["Instances"]]
 
 
 def nodes_of(server: Ec2Server, owner: str) -> list[str]:
-    """Return the ids of all instances of an owner of clusters."""
+    """Return the IDs of an owner's instances."""
     client = server.client()
     found = _instances(client, {"Name": "tag:elasticluster.owner", "Values": [owner]})
     client.close()

@@ -1,4 +1,4 @@
-"""EC2's requests and answers, as they are on the wire."""
+"""The wire format of EC2 requests and responses."""
 
 from __future__ import annotations
 
@@ -15,19 +15,19 @@ Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
 
 NAMESPACE = "http://ec2.amazonaws.com/doc/2016-11-15"
 LISTED = f"{{{NAMESPACE}}}"
-"""What the names of elements in an answer begin with."""
+"""Namespace prefix of the element names in a response."""
 _CREDENTIAL_RE = re.compile(r"Credential=([^/]+)/(\d{8})/([^/]+)/([^/]+)/")
 
 
 @dataclass(frozen=True, slots=True)
 class Call:
-    """A request.
+    """An API request.
 
     Attributes:
-        action: what is to be done, like ``RunInstances``.
-        parameters: the form's fields, flat as EC2's Query API has them (``InstanceId.1``).
-        environ: what WSGI says of the request.
-        body: its body.
+        action: action name, such as ``RunInstances``.
+        parameters: form fields, flattened as in the Query API (``InstanceId.1``).
+        environ: WSGI environment.
+        body: raw request body.
     """
 
     action: str
@@ -37,25 +37,24 @@ class Call:
 
     @classmethod
     def read(cls, environ: Environ) -> Call:
-        """Read a request."""
         body = environ["wsgi.input"].read(int(environ.get("CONTENT_LENGTH") or 0))
         target = environ.get("HTTP_X_AMZ_TARGET", "")
         form = {} if target else dict(urllib.parse.parse_qsl(body.decode(), keep_blank_values=True))
         return cls(form.get("Action") or target.rpartition(".")[2], form, environ, body)
 
     def changed(self, **parameters: str | None) -> Call:
-        """Return the call with other parameters; those that are None are left out."""
+        """Return a copy with updated parameters; None removes a parameter."""
         form = {key: value for key, value in {**self.parameters, **parameters}.items() if value is not None}
         return replace(self, parameters=form, body=urllib.parse.urlencode(form).encode())
 
     def listed(self, name: str) -> list[str]:
-        """Return the values of a list, as of ``InstanceId.1``, ``InstanceId.2`` …"""
+        """Return the values of a list parameter (``InstanceId.1``, ``InstanceId.2``, ...)."""
         of_list = re.compile(rf"{re.escape(name)}\.\d+")
         return [value for key, value in self.parameters.items() if of_list.fullmatch(key)]
 
     @property
     def access_key(self) -> str:
-        """Id of the access key that signed the call; empty if none did."""
+        """ID of the access key that signed the call; empty if unsigned."""
         match = _CREDENTIAL_RE.search(self.environ.get("HTTP_AUTHORIZATION", ""))
         return match[1] if match else ""
 
@@ -66,11 +65,11 @@ class Call:
         return match[3] if match else ""
 
     def to(self, application: Application) -> Answer:
-        """Let an application answer the call."""
+        """Forward the call to a WSGI application."""
         environ = self.environ | {
             "wsgi.input": io.BytesIO(self.body),
             "CONTENT_LENGTH": str(len(self.body)),
-            "PATH_INFO": "/",  # other clouds have EC2's API in a folder
+            "PATH_INFO": "/",  # EC2-compatible clouds use a path prefix
         }
         started: list[Any] = []
         body = b"".join(application(environ, lambda status, headers, *_: started.extend([status, headers])))
@@ -79,7 +78,7 @@ class Call:
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """What is said to a call."""
+    """An API response."""
 
     status: str
     body: bytes
@@ -87,30 +86,24 @@ class Answer:
 
     @property
     def good(self) -> bool:
-        """Whether the call did what it was to do."""
+        """Whether the call succeeded."""
         return self.status.startswith("2")
 
     @classmethod
     def of(cls, action: str, inner: str) -> Answer:
-        """Return the answer to a call that was done, around some XML."""
+        """Wrap XML in a success response."""
         body = f'<{action}Response xmlns="{NAMESPACE}"><requestId>test</requestId>{inner}</{action}Response>'
         return cls("200 OK", body.encode())
 
     def send(self, start: Callable[..., Any]) -> Iterable[bytes]:
-        """Send it by WSGI."""
+        """Send the response through WSGI."""
         kept = [header for header in self.headers if header[0].lower() != "content-length"]
         start(self.status, [*kept, ("Content-Length", str(len(self.body)))])
         return [self.body]
 
 
-class Refusal(Exception):  # noqa: N818 - it is an answer, not a failure of the server
-    """What EC2 says instead of doing something.
-
-    Args:
-        code: EC2's word for it, as on the API reference's page of error codes.
-        message: a sentence.
-        status: HTTP's number for it.
-    """
+class Refusal(Exception):  # noqa: N818 - a response, not a server failure
+    """An EC2 error response; `code` comes from the API Reference's list of error codes."""
 
     def __init__(self, code: str, message: str, status: int = 400) -> None:
         super().__init__(f"{code}: {message}")

@@ -1,4 +1,4 @@
-"""What OpenStack's service with EC2's API refuses (``ec2-api`` 17.0, ``api/cloud.py`` and ``api/tag.py``)."""
+"""Limitations of OpenStack's EC2 API (``ec2-api`` 17.0, ``api/cloud.py`` and ``api/tag.py``)."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from dataclasses import replace
 from tests.clouds.ec2.messages import Answer, Call, Refusal
 
 FOLDER = "/services/Cloud"
-"""Where the test cloud speaks like that service."""
+"""URL path at which the test cloud imitates ec2-api."""
 
 _ALWAYS = {"Action", "Version"}
 _TAGGABLE = {"ami", "i", "eni", "sg", "snap", "subnet", "vol", "vpc"}
@@ -56,16 +56,16 @@ ARGUMENTS: Mapping[str, str] = {
     "StopInstances": "InstanceId Force",
     "TerminateInstances": "InstanceId",
 }
-"""The arguments that each call takes, of those that the product makes."""
+"""Parameters that ec2-api accepts for each action that ElastiCluster uses."""
 
 
 def speaks(call: Call) -> bool:
-    """Return whether a call came to that service."""
+    """Return whether a call was sent to the ec2-api endpoint."""
     return str(call.environ["PATH_INFO"]) == FOLDER
 
 
 def check(call: Call) -> None:
-    """Refuse what the service does not know, in its words."""
+    """Reject unsupported requests with the same errors as ec2-api."""
     if call.action not in ARGUMENTS:
         raise Refusal("InvalidRequest", "The request received was invalid.")
     given = {name.partition(".")[0] for name in call.parameters}
@@ -80,9 +80,9 @@ def check(call: Call) -> None:
             if one.partition("-")[0] not in _TAGGABLE:
                 raise Refusal("InvalidID", f"The ID '{one}' is not valid")
         if any(text.isdecimal() for name, text in call.parameters.items() if name.endswith(".Value")):
-            raise Refusal("TypeError", "Unknown error occurred.", 500)  # it takes the length of a number
+            raise Refusal("TypeError", "Unknown error occurred.", 500)  # ec2-api calls len() on an int
 
 
 def numbered(answer: Answer) -> Answer:
-    """Return an answer as OpenStack's services give it: with such an id, and without what is empty."""
+    """Give a response an OpenStack-style request ID and drop its empty elements."""
     return replace(answer, body=_EMPTY_RE.sub(b"", _REQUEST_RE.sub(rb"\g<1>req-1a2b3c4d", answer.body)))

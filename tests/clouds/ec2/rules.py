@@ -1,6 +1,6 @@
-"""What EC2 does and moto does not. Each rule names the page of AWS's documents that it follows.
+"""EC2 behavior that moto lacks. Each rule cites the AWS documentation that it follows.
 
-A rule takes the cloud, a call, and what lets moto answer the call; it returns an answer or raises a refusal.
+A rule takes the cloud, a call and a function that forwards to moto. It returns a response or raises Refusal.
 """
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ def run_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
     count = _granted(cloud, call)
     complete = _with_disk_sizes(cloud, _in_a_network(cloud, call))
     answer = done(complete.changed(MinCount=str(count), MaxCount=str(count)))
-    if b"<Code>NoSuchEntity</Code>" in answer.body:  # IAM's word; EC2 has its own
+    if b"<Code>NoSuchEntity</Code>" in answer.body:  # IAM's error code; EC2 uses another
         name = call.parameters.get("IamInstanceProfile.Name") or call.parameters["IamInstanceProfile.Arn"]
         raise Refusal(
             "InvalidParameterValue",
@@ -69,12 +69,12 @@ def run_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def _made_by(answer: Answer) -> set[str]:
-    """Return the ids of the instances that an answer is about."""
+    """Return the instance IDs in a response."""
     return {one.decode() for one in re.findall(rb"<instanceId>(i-[0-9a-f]+)</instanceId>", answer.body)}
 
 
 def _in_a_network(cloud: Cloud, call: Call) -> Call:
-    """Choose a default subnet where none is named (API Reference, RunInstances, SubnetId)."""
+    """Use a default subnet if none is specified (API Reference, RunInstances, SubnetId)."""
     if _subnet(call):
         return call
     zone = _zone(cloud, call)
@@ -86,7 +86,7 @@ def _in_a_network(cloud: Cloud, call: Call) -> Call:
 
 
 def _with_disk_sizes(cloud: Cloud, call: Call) -> Call:
-    """Give a disk the size that it has in the image (API Reference, EbsBlockDevice, VolumeSize)."""
+    """Default each disk's size to its size in the image (API Reference, EbsBlockDevice, VolumeSize)."""
     image = cloud.backend(call.region).amis.get(call.parameters.get("ImageId"))
     sizes = (
         {one["DeviceName"]: one["Ebs"]["VolumeSize"] for one in image.block_device_mappings} if image else {}
@@ -101,7 +101,7 @@ def _with_disk_sizes(cloud: Cloud, call: Call) -> Call:
 
 
 def _check_launch(cloud: Cloud, call: Call) -> None:
-    """Refuse what can be seen from the call alone (API Reference, RunInstances)."""
+    """Validate the launch parameters (API Reference, RunInstances)."""
     least, most = int(call.parameters["MinCount"]), int(call.parameters["MaxCount"])
     if not 1 <= least <= most:
         raise Refusal(
@@ -118,7 +118,7 @@ def _check_launch(cloud: Cloud, call: Call) -> None:
 
 
 def _check_near(cloud: Cloud, call: Call, group: str) -> None:
-    """Refuse a second zone (User Guide, "Placement strategies for your placement groups")."""
+    """Keep a placement group in one zone (User Guide, "Placement strategies for your placement groups")."""
     there = [one for one in cloud.instances(call.region) if cloud.placed.get(one.id) == group]
     zones = {str(one.availability_zone) for one in there} - {_zone(cloud, call)}
     if zones:
@@ -129,7 +129,7 @@ def _check_near(cloud: Cloud, call: Call, group: str) -> None:
 
 
 def _granted(cloud: Cloud, call: Call) -> int:
-    """Return how many instances there will be: as many as can be (API Reference, RunInstances)."""
+    """Return how many instances to launch: as many as the limits allow (API Reference, RunInstances)."""
     least, most = int(call.parameters["MinCount"]), int(call.parameters["MaxCount"])
     present = cloud.instances(call.region)
     zone = _zone(cloud, call)
@@ -176,7 +176,7 @@ def _vcpus(flavor: str) -> int:
 
 
 def describe_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """DescribeInstances: eventual consistency, ids, pages counted in instances (API Reference)."""
+    """DescribeInstances: eventual consistency, ID validation and pagination by instance (API Reference)."""
     _check_ids(call)
     wanted = call.parameters.get("MaxResults")
     if wanted is not None and not 5 <= int(wanted) <= PAGE:
@@ -194,7 +194,7 @@ def describe_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 def _page(answer: Answer, start: int, size: int) -> Answer:
     """Return one page of a listing of instances."""
-    root = ET.fromstring(answer.body)  # noqa: S314 - it is our own server's answer
+    root = ET.fromstring(answer.body)  # noqa: S314 - trusted test server
     number = 0
     for reservation in root.iter(f"{LISTED}reservationSet"):
         for item in list(reservation):
@@ -215,7 +215,7 @@ def _page(answer: Answer, start: int, size: int) -> Answer:
 
 
 def create_tags(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """CreateTags: not for what listings do not show yet (API Reference, "Eventual consistency")."""
+    """CreateTags: fails for instances that are not visible yet (API Reference, "Eventual consistency")."""
     with cloud.without_the_newest(call.region):
         shown = {one.id for one in cloud.instances(call.region)}
     for resource in call.listed("ResourceId"):
@@ -225,9 +225,9 @@ def create_tags(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def terminate_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """TerminateInstances: ids, and the time that it takes; one that is gone is no error (API Reference).
+    """TerminateInstances: validates IDs, takes time and is idempotent (API Reference).
 
-    The interfaces that were made with a machine go with it (User Guide, "Elastic network interfaces").
+    Interfaces created with an instance are deleted with it (User Guide, "Elastic network interfaces").
     """
     going = [one for one in cloud.instances(call.region) if one.id in call.listed("InstanceId")]
     seconds = cloud.settings.shutdown_seconds
@@ -238,7 +238,7 @@ def terminate_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def stop_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """StopInstances: ids, and the time that it takes; not spot instances of one request (API Reference)."""
+    """StopInstances: validates IDs, takes time and rejects one-time Spot Instances (API Reference)."""
     for instance in cloud.instances(call.region):
         if instance.id in call.listed("InstanceId") and instance.lifecycle == "spot":
             raise Refusal(
@@ -251,7 +251,7 @@ def stop_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def start_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """StartInstances: ids, the time that it takes, and room for all of them or none (API Reference)."""
+    """StartInstances: validates IDs, takes time and needs capacity for every instance (API Reference)."""
     present = cloud.instances(call.region)
     for zone, most in cloud.settings.capacity.items():
         there = [one for one in present if one.availability_zone == zone]
@@ -273,14 +273,14 @@ def _changing(cloud: Cloud, call: Call, done: Done, states: tuple[int, int], sec
 
 
 def _check_ids(call: Call) -> None:
-    """Tell ids that cannot be any from those of nothing (API Reference, "Error codes")."""
+    """Reject malformed IDs, which get a different error than unknown ones (API Reference, "Error codes")."""
     for instance in call.listed("InstanceId"):
         if not _INSTANCE_RE.fullmatch(instance):
             raise Refusal("InvalidInstanceID.Malformed", f'Invalid id: "{instance}"')
 
 
 def delete_security_group(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """DeleteSecurityGroup: not while an instance has it (API Reference; until that is terminated)."""
+    """DeleteSecurityGroup: fails until all of the group's instances are terminated (API Reference)."""
     group = call.parameters.get("GroupId", "")
     if group and not _GROUP_RE.fullmatch(group):
         raise Refusal("InvalidGroupId.Malformed", f'Invalid id: "{group}" (expecting "sg-...")')
@@ -304,7 +304,7 @@ def create_volume(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 def describe_volumes(cloud: Cloud, call: Call, done: Done) -> Answer:
     answer = done(call)
-    root = ET.fromstring(answer.body)  # noqa: S314 - it is our own server's answer
+    root = ET.fromstring(answer.body)  # noqa: S314 - trusted test server
     for item in root.iterfind("{*}volumeSet/{*}item"):
         if cloud.volumes_due.get(item.findtext("{*}volumeId"), 0) > cloud.now():
             item.find("{*}status").text = "creating"
@@ -312,7 +312,7 @@ def describe_volumes(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def attach_volume(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """AttachVolume: only a volume that is `available` (API Reference)."""
+    """AttachVolume: the volume must be `available` (API Reference)."""
     volume = call.parameters["VolumeId"]
     if cloud.volumes_due.get(volume, 0) > cloud.now():
         raise Refusal("IncorrectState", f"{volume} is not 'available'.")
@@ -322,14 +322,14 @@ def attach_volume(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def delete_key_pair(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """DeleteKeyPair: by its id, too (API Reference)."""
+    """DeleteKeyPair: also accepts a key pair ID (API Reference)."""
     names = {one.id: name for name, one in cloud.backend(call.region).key_pairs.items()}
     name = names.get(call.parameters.get("KeyPairId", ""))
     return done(call.changed(KeyName=name) if name else call)
 
 
 def get_console_output(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """GetConsoleOutput: what the machine has written; nothing at first."""
+    """GetConsoleOutput: returns the instance's console output, which is initially empty."""
     found = call.parameters["InstanceId"]
     if found not in {one.id for one in cloud.instances(call.region)}:
         return done(call)
@@ -342,7 +342,7 @@ def get_console_output(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def create_image(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """CreateImage: tags of the copies of disks, too, for which moto has no words (API Reference)."""
+    """CreateImage: also tags the snapshots, which moto does not support (API Reference)."""
     number = next(
         (name.split(".")[1] for name, value in call.parameters.items() if value == "snapshot"), "none"
     )
@@ -360,7 +360,7 @@ def create_image(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def create_placement_group(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """CreatePlacementGroup, which moto has not."""
+    """CreatePlacementGroup (missing from moto)."""
     name = call.parameters["GroupName"]
     if name in cloud.placement_groups:
         raise Refusal("InvalidPlacementGroup.Duplicate", f"The Placement Group '{name}' already exists.")
@@ -373,7 +373,7 @@ def create_placement_group(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def delete_placement_group(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """DeletePlacementGroup, which moto has not: not while there are machines in it."""
+    """DeletePlacementGroup (missing from moto): fails while the group has instances."""
     name = call.parameters["GroupName"]
     if name not in cloud.placement_groups:
         raise Refusal("InvalidPlacementGroup.Unknown", f"The Placement Group '{name}' is unknown.")
@@ -384,7 +384,7 @@ def delete_placement_group(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def describe_placement_groups(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """DescribePlacementGroups, which moto has not."""
+    """DescribePlacementGroups (missing from moto)."""
     names = call.listed("GroupName") or call.listed("groupName") or [*cloud.placement_groups]
     for name in names:
         if name not in cloud.placement_groups:
@@ -407,7 +407,7 @@ def _group(name: str, cloud: Cloud, element: str) -> str:
 
 
 def check_filters(call: Call) -> None:
-    """Refuse a listing with more values in its filters than EC2 takes (User Guide, "Filter resources")."""
+    """Enforce EC2's limit on the number of filter values (User Guide, "Filter resources")."""
     if sum(bool(_FILTER_VALUE_RE.fullmatch(name)) for name in call.parameters) > FILTER_VALUES:
         raise Refusal(
             "FilterLimitExceeded",
@@ -416,7 +416,7 @@ def check_filters(call: Call) -> None:
 
 
 def describe_tags(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """DescribeTags: addresses are of the type elastic-ip (API Reference); moto has another word for that."""
+    """DescribeTags: translates the resource type elastic-ip (API Reference) to moto's name for it."""
     ours = {name: "vpc-elastic-ip" for name, value in call.parameters.items() if value == "elastic-ip"}
     answer = done(call.changed(**ours))
     items = "".join(
@@ -449,4 +449,4 @@ RULES: Mapping[str, Rule] = {
     "DeletePlacementGroup": delete_placement_group,
     "DescribePlacementGroups": describe_placement_groups,
 }
-"""Rule by action; what is not here is moto's alone."""
+"""Rules by action. All other actions go straight to moto."""

@@ -1,7 +1,7 @@
-"""The process of the test cloud: EC2 on one port, what tests say to it on another.
+"""The test cloud's server process, with the EC2 API on one port and a control API on another.
 
-``python -m tests.clouds.ec2.serve JSON`` prints a line with the two ports and serves until its standard input
-ends: so it ends with whoever started it.
+``python -m tests.clouds.ec2.serve JSON`` prints both ports and serves until standard input is closed, so it
+exits with its parent.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ HOST = "127.0.0.1"
 
 
 class Listener:
-    """A server on a port, which can be gone for a while."""
+    """An HTTP server that can simulate an outage."""
 
     def __init__(self, application: Application) -> None:
         self._application = application
@@ -62,7 +62,7 @@ class Listener:
 
 
 class Control:
-    """What tests say: ``POST /METHOD`` with arguments as JSON; the answer is JSON, too."""
+    """The control API for tests: ``POST /METHOD`` with JSON arguments and a JSON response."""
 
     def __init__(self, cloud: Cloud, layer: Layer, region: str) -> None:
         self._cloud = cloud
@@ -113,11 +113,11 @@ class Control:
 
 
 def main(options: dict[str, Any]) -> None:
-    """Serve until nobody is there any more."""
+    """Serve until standard input is closed."""
     logging.getLogger("werkzeug").setLevel(logging.ERROR)
     cloud = Cloud(options["public"], options["region"], options["vpc"], options["console"])
     layer = Layer(DomainDispatcherApplication(create_backend_app), cloud, options["keys"])
-    cloud.backend(options["region"])  # the first use takes a moment
+    cloud.backend(options["region"])  # warm up the backend
     control = Control(cloud, layer, options["region"])
     control.listener = Listener(layer)
     layer.go_down = control.down

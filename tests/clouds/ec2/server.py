@@ -1,4 +1,4 @@
-"""EC2 on loopback: moto's server behind a layer of ours that adds what it lacks, and faults."""
+"""EC2 on loopback: moto behind a layer that adds missing behavior and fault injection."""
 
 from __future__ import annotations
 
@@ -17,26 +17,26 @@ from elasticluster.engine.children import child
 
 ROOT = Path(__file__).parents[3]
 DEBIAN = "ami-0debdebdebdeb0013"
-"""An image that there is; see ``images.json`` for the others. Its description is the user that it lets in."""
+"""One of the images in ``images.json``. An image's description holds its login user."""
 
 
 @dataclass
 class Ec2Server:
-    """The server's process, and what a test says to it.
+    """Runs and controls the server process.
 
     Attributes:
-        region: the region that it is.
-        access_key: id of the only access key that it lets in.
-        secret_key: that key.
-        public: public addresses that it hands out, CIDR; by default some that nobody on earth has (RFC 5737).
-        written: what instances have on their consoles of which nobody said it.
-        vpc: addresses of the default network, CIDR of 16 bits; empty: as on EC2.
-        url: address of the service.
+        region: region name.
+        access_key: the only valid access key ID.
+        secret_key: the matching secret key.
+        public: CIDR block for public addresses; defaults to a documentation range (RFC 5737).
+        written: default console output of instances.
+        vpc: /16 block of the default VPC; empty for EC2's default.
+        url: endpoint URL.
     """
 
     region: str = "us-east-1"
     access_key: str = "AKIAIOSFODNN7EXAMPLE"
-    secret_key: str = "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"  # noqa: S105 - the documents' example
+    secret_key: str = "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"  # noqa: S105 - AWS's example key
     public: str = "203.0.113.0/24"
     vpc: str = ""
     written: str = ""
@@ -81,46 +81,35 @@ class Ec2Server:
         times: int = 1,
         **more: Any,
     ) -> None:
-        """Let calls of an action go wrong; see :class:`tests.clouds.ec2.faults.Fault`.
-
-        Args:
-            action: name of the action; ``*``: any.
-            code: EC2's error code; empty with ``drop_reply``.
-            message: its message.
-            status: HTTP's status.
-            times: how often.
-            **more: ``every``: always; ``drop_reply``: the work is done, and nobody says so; ``then_down``:
-                it is done, and nothing answers for so many seconds; ``omits``, ``bare``: what is listed lacks
-                these instances, or all tags.
-        """
+        """Inject a fault; the arguments are the fields of :class:`tests.clouds.ec2.faults.Fault`."""
         self._say("inject", action=action, code=code, message=message, status=status, times=times, **more)
 
     def mend(self) -> None:
-        """Take back all that was injected."""
+        """Clear all injected faults."""
         self._say("mend")
 
     def calls(self) -> list[str]:
-        """Return the actions of all calls up to now."""
+        """Return the action names in the call log."""
         return list(self._say("calls"))
 
     def forget_calls(self) -> None:
-        """Count from here."""
+        """Clear the call log."""
         self._say("forget_calls")
 
     def reset(self) -> None:
-        """Forget everything: machines, settings, faults, calls."""
+        """Reset instances, settings, faults and the call log."""
         self._say("reset")
 
     def machines(self) -> list[dict[str, Any]]:
-        """Return what a machine needs to be a given instance, for all that are not gone."""
+        """Return the container settings for each instance that is not terminated."""
         return list(self._say("machines"))
 
     def console(self, instance_id: str, text: str) -> None:
-        """Let an instance have written a text to its console."""
+        """Set an instance's console output."""
         self._say("console", instance_id=instance_id, text=text)
 
     def skip(self, seconds: float) -> None:
-        """Let time pass on the cloud at once: machines boot, buckets fill."""
+        """Advance the cloud's clock, so that instances boot and token buckets refill."""
         self._say("skip", seconds=seconds)
 
     def down(self, seconds: float) -> None:
@@ -128,7 +117,7 @@ class Ec2Server:
         self._say("down", seconds=seconds)
 
     def client(self, service: str = "ec2", **credentials: str) -> Any:
-        """Return a client of the SDK that takes an error for an error."""
+        """Return a boto3 client with retries disabled."""
         import boto3
         from botocore.config import Config
 
@@ -155,7 +144,7 @@ class Ec2Server:
 
 
 def _environment() -> Mapping[str, str]:
-    """Return the environment without what users keep for the SDK."""
+    """Return the environment without the user's AWS and moto settings."""
     kept = {
         name: value for name, value in os.environ.items() if not name.startswith(("AWS_", "EC2_", "MOTO_"))
     }

@@ -1,4 +1,4 @@
-"""The server with machines behind it, for programs that start clusters there."""
+"""The Google test cloud with backing containers, for tests that start clusters."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from elasticluster.providers.google.instances import TAGS, parse_tags_json
 
 @contextmanager
 def logged_in(server: GoogleServer) -> Iterator[None]:
-    """Let this process and its children use a server, and look for no login elsewhere."""
+    """Point this process and its children at the server's credentials and disable credential discovery."""
     with tempfile.TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as patch:
         patch.setenv("GOOGLE_APPLICATION_CREDENTIALS", str(server.write_credentials(Path(folder))))
         patch.setenv("NO_GCE_CHECK", "true")
@@ -29,7 +29,7 @@ def logged_in(server: GoogleServer) -> Iterator[None]:
 
 @contextmanager
 def google_with_machines(prefix: str) -> Iterator[GoogleServer]:
-    """Run the service with containers as machines; all are gone afterwards."""
+    """Run a server that backs each instance with a container."""
     with (
         Machines(prefix) as machines,
         GoogleServer(machines.subnet, machines.public) as server,
@@ -41,7 +41,7 @@ def google_with_machines(prefix: str) -> Iterator[GoogleServer]:
 
 @contextmanager
 def google_with_stand_in(prefix: str) -> Iterator[GoogleServer]:
-    """Run the service with one machine that has all addresses; both are gone afterwards."""
+    """Run a server that backs all instances with a single container."""
     with StandIn(prefix) as machine:
         public = [*ipaddress.ip_network(machine.subnet).subnets(new_prefix=19)][3]
         with GoogleServer(machine.subnet, str(public)) as server, logged_in(server):
@@ -56,7 +56,7 @@ def section(server: GoogleServer, **more: str) -> str:
 
 
 class Account:
-    """What there is of an owner."""
+    """Lists resources by owner."""
 
     def __init__(self, server: GoogleServer) -> None:
         self._server = server

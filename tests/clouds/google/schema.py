@@ -1,6 +1,6 @@
-"""Google's own description of the Compute Engine API, and what in a call or an answer does not fit it.
+"""Validate requests and responses against the Compute Engine discovery document.
 
-The description is part of Google's client library, which is fetched for it and never installed.
+The document is extracted from Google's client library, which is downloaded but not installed.
 """
 
 from __future__ import annotations
@@ -35,14 +35,14 @@ _KINDS = {
 
 @dataclass(frozen=True)
 class Method:
-    """A method of the API.
+    """An API method.
 
     Attributes:
-        name: as in ``instances.list``.
-        path: matches the path of its calls, with their parameters by name.
-        known: what is said of each parameter.
-        request: schema of the body; None: it has none.
-        response: schema of the answer.
+        name: method name, such as ``instances.list``.
+        path: pattern for the URL path, with a named group per parameter.
+        known: parameter definitions by name.
+        request: schema of the request body, if there is one.
+        response: schema of the response.
     """
 
     name: str
@@ -55,7 +55,7 @@ class Method:
 
 @functools.cache
 def document() -> Any:
-    """Return the description; it is fetched once, and kept."""
+    """Return the discovery document, downloading and caching it on first use."""
     CACHE.mkdir(parents=True, exist_ok=True)
     file = CACHE / f"{LIBRARY}.json"
     with (CACHE / "lock").open("w") as lock:
@@ -94,7 +94,7 @@ def _described(node: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
 
 
 def problems(schema: Mapping[str, Any], value: Any, place: str = "body") -> list[str]:
-    """Return what in a value does not fit its schema."""
+    """Return a value's schema violations."""
     schema = document()["schemas"][schema["$ref"]] if "$ref" in schema else schema
     kind = schema.get("type", "object")
     if not isinstance(value, _KINDS[kind]) or (kind != "boolean" and isinstance(value, bool)):

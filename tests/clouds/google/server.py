@@ -1,7 +1,7 @@
-"""Google Compute Engine on the loopback interface, held to Google's own description of it.
+"""A fake Google Compute Engine on loopback.
 
-A call that does not fit the description is refused, and so is an answer of ours. Operations run until
-somebody waits for them, listings have pages, and the same request id does nothing a second time.
+Requests and responses are validated against Google's discovery document. Operations stay pending until a
+client waits for them, listings are paginated, and request IDs make calls idempotent.
 """
 
 from __future__ import annotations
@@ -37,12 +37,12 @@ IMAGE = "debian-13-trixie-v20261201"
 FAMILY = "debian-13"
 PAGE = 500
 BOOT_SECONDS = 0.3
-_TOKEN = "token-of-the-tests"  # noqa: S105 - lets nobody in elsewhere
+_TOKEN = "token-of-the-tests"  # noqa: S105 - only valid on this server
 _FILTER_RE = re.compile(r"([\w.]+) ?(=|:) ?(\S+)")
 
 
 class RefusalError(Exception):
-    """An error that the service answers with."""
+    """An API error response."""
 
     def __init__(self, status: int, reason: str, message: str) -> None:
         super().__init__(message)
@@ -50,19 +50,19 @@ class RefusalError(Exception):
 
 
 class GoogleServer:
-    """The service, with one project, for a ``with`` block.
+    """A context manager that serves a single project.
 
     Args:
-        private: addresses of the network (CIDR), the first one the gateway's.
-        public: public addresses (CIDR); the first one is taken.
+        private: CIDR block of the network; the first address is the gateway.
+        public: CIDR block for public addresses; the first address is reserved.
 
     Attributes:
-        calls: how often each method was called.
-        running: how many operations have run at the same time at most.
-        asked: what was asked for by each call that makes machines.
-        room: how many machines more there is room for, by zone; others have room for any number.
-        instances: machines by name, as the API describes them.
-        console: what every machine has written to its console, unless `consoles` has it by its name.
+        calls: call counts by method.
+        running: peak number of concurrent operations.
+        asked: the requests to create instances.
+        room: remaining instance capacity by zone; unlisted zones are unlimited.
+        instances: instance resources by name.
+        console: console output of instances that have no entry in `consoles`.
     """
 
     def __init__(self, private: str = "10.128.0.0/16", public: str = "203.0.113.0/24") -> None:
@@ -95,7 +95,7 @@ class GoogleServer:
             def do_GET(self) -> None:
                 server._answer(self)
 
-            do_POST = do_PATCH = do_DELETE = do_GET  # noqa: N815 - as the library calls them
+            do_POST = do_PATCH = do_DELETE = do_GET  # noqa: N815 - names required by http.server
 
             def log_message(self, format: str, *args: Any) -> None:  # noqa: A002
                 pass
@@ -113,10 +113,10 @@ class GoogleServer:
         self._thread.join()
         self._http.server_close()
 
-    # -- what tests do ---------------------------------------------------------------------------------
+    # -- test controls ---------------------------------------------------------------------------------
 
     def write_credentials(self, folder: Path) -> Path:
-        """Write the key file of a service account that this server lets in."""
+        """Write a service account key file that this server accepts."""
         key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
         pem = key.private_bytes(
             serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
@@ -135,15 +135,15 @@ class GoogleServer:
         return file
 
     def drop_reply(self, method: str) -> None:
-        """Do what the next call of a method asks for, and do not answer."""
+        """Process the next call to a method without responding."""
         self._faults.append((method, "drop", None))
 
     def refuse(self, method: str, status: int, reason: str, message: str) -> None:
-        """Refuse the next call of a method."""
+        """Fail the next call to a method."""
         self._faults.append((method, "refuse", RefusalError(status, reason, message)))
 
     def things(self) -> dict[str, list[str]]:
-        """Return the names of all that somebody made, by what it is; empty lists are left out."""
+        """Return the names of user-created resources by type, omitting empty lists."""
         with self._lock:
             self._pass_time()
             found = {
@@ -155,7 +155,7 @@ class GoogleServer:
             return {what: sorted(names) for what, names in found.items() if names}
 
     def add_image(self, name: str, family: str) -> None:
-        """Add an image to the project, the newest of its family."""
+        """Add an image to the project as the newest in its family."""
         link = self._link(f"global/images/{name}")
         self.images[name] = {"name": name, "family": family, "status": "READY", "selfLink": link}
 
@@ -237,7 +237,7 @@ class GoogleServer:
             self._requests[again] = answer
         return fault[1] if fault else "", answer
 
-    # -- parts of answers ------------------------------------------------------------------------------
+    # -- response helpers ------------------------------------------------------------------------------
 
     def _link(self, path: str, project: str = PROJECT) -> str:
         return f"{self.url}projects/{project}/{path}"
@@ -279,7 +279,7 @@ class GoogleServer:
         return made
 
     def _pass_time(self) -> None:
-        """Let machines boot, and those that were deleted vanish."""
+        """Complete the boots and deletions that are due."""
         for name, since in [*self._since.items()]:
             if time.monotonic() - since < BOOT_SECONDS:
                 continue
@@ -605,7 +605,7 @@ def _of_operation(code: str, message: str) -> Any:
 
 
 def _passes(text: str, thing: Mapping[str, Any]) -> bool:
-    """Return whether a thing passes a filter, of which some simple forms are known."""
+    """Return whether a resource matches a filter. Only simple expressions are supported."""
     if not text:
         return True
     match = _FILTER_RE.fullmatch(text)

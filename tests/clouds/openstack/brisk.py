@@ -1,4 +1,4 @@
-"""The provider of OpenStack clouds, for tests that wait for many servers: it looks more often."""
+"""An OpenStack provider with faster polling, for tests that wait for many servers."""
 
 from __future__ import annotations
 
@@ -11,6 +11,6 @@ PROVIDER = "tests.clouds.openstack.brisk:Brisk"
 
 
 class Brisk(OpenStackCloudProvider):
-    """The provider; the services of the test cloud are at the other end of a wire, not of a country."""
+    """Polls more often, because the test cloud is local."""
 
     polling_interval = 0.5

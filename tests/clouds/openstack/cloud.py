@@ -26,23 +26,12 @@ IMAGE = "debian-13"
 FLAVOR = "m1.small"
 PUBLIC_NETWORK = "public"
 SUBNET = "10.20.0.0/16"
-DELETION = 60  # seconds that it may take to delete servers
+DELETION = 60  # timeout for deleting servers, in seconds
 
 
 @dataclass(frozen=True, kw_only=True)
 class Project:
-    """A project of its own, with a user, a network that a router joins to the public one, and quotas.
-
-    Attributes:
-        cloud: where it is.
-        id: its id.
-        name: its name.
-        username: its only user.
-        password: their password.
-        network: name of its network.
-        network_id: id of its network.
-        subnet_id: id of that network's only subnet.
-    """
+    """An isolated project with one user, its own quotas, and one subnet routed to the external network."""
 
     cloud: OpenStackCloud
     id: str
@@ -54,12 +43,12 @@ class Project:
     subnet_id: str
 
     def connect(self) -> Any:
-        """Return a connection of openstacksdk as the project's user, straight to the services."""
+        """Connect as the project's user, bypassing the proxies."""
         return self.cloud.connect(username=self.username, password=self.password, project_name=self.name)
 
     @property
     def section(self) -> dict[str, str]:
-        """Keys of a ``[cloud/NAME]`` section, whose traffic goes through the doors."""
+        """Keys for a ``[cloud/NAME]`` section that connects through the proxies."""
         return {
             "provider": "openstack",
             "auth_url": self.cloud.auth_url,
@@ -70,7 +59,7 @@ class Project:
         }
 
     def set_quota(self, **limits: int) -> None:
-        """Limit what there may be: Nova's ``instances``, ``cores``, ``ram`` …, else Neutron's."""
+        """Set Nova quotas (``instances``, ``cores``, ``ram``, ...); other names go to Neutron."""
         admin = self.cloud.admin
         compute = {name: limits.pop(name) for name in tuple(limits) if name in _NOVA_QUOTAS}
         if compute:
@@ -79,9 +68,9 @@ class Project:
             admin.network.update_quota(self.id, **limits)
 
     def things(self) -> dict[str, list[str]]:
-        """Return the names of everything in the project, by what it is; what every project has is left out.
+        """Return the names of the project's resources by type, excluding those that every project has.
 
-        Servers that are being deleted are waited for: Nova only takes the order.
+        Waits for pending server deletions, which are asynchronous in Nova.
         """
         user = self.connect()
         deadline = time.monotonic() + DELETION
@@ -105,13 +94,14 @@ class Project:
 
 
 class OpenStackCloud:
-    """Real services, joined or started on entering, with doors at which things can be made to go wrong.
+    """Real OpenStack services behind fault-injecting proxies.
 
-    They run until the processes that have used them end: whoever comes next need not wait for them.
+    Entering the context starts the services if needed. They keep running until every process that used them
+    has exited, so later tests skip the startup.
 
     Attributes:
-        auth_url: address of Keystone's door.
-        doors: the doors.
+        auth_url: URL of the Keystone proxy.
+        doors: the proxies.
     """
 
     auth_url: str
@@ -129,7 +119,7 @@ class OpenStackCloud:
         self.doors.close()
 
     def connect(self, **user: str) -> Any:
-        """Return a connection of openstacksdk straight to the services, by default the administrator's."""
+        """Connect as the given user (default: the administrator), bypassing the proxies."""
         import openstack
 
         login: dict[str, Any] = {**(user or ADMIN)}
@@ -144,13 +134,13 @@ class OpenStackCloud:
         )
 
     def new_project(self, subnet: str = SUBNET, pool: str = "", public: str = "", **quotas: int) -> Project:
-        """Make a project; nobody else sees anything of it.
+        """Create an isolated project.
 
         Args:
-            subnet: addresses of its network; projects may have the same.
-            pool: those of them that servers get; empty: all.
-            public: addresses of an external network of its own (CIDR); empty: it has that of all projects.
-            **quotas: limits, as for :meth:`Project.set_quota`.
+            subnet: CIDR block of its network; may overlap with other projects.
+            pool: the part of the subnet to allocate to servers; empty for all of it.
+            public: CIDR block for a dedicated external network; empty to use the shared one.
+            **quotas: passed to :meth:`Project.set_quota`.
         """
         admin = self.admin
         name = f"ectest-{uuid.uuid4().hex[:8]}"
@@ -165,22 +155,22 @@ class OpenStackCloud:
         made.set_quota(**quotas)
         return made
 
-    # -- what goes wrong ---------------------------------------------------------------------------------
+    # -- fault injection ---------------------------------------------------------------------------------
 
     def inject(self, method: str, path: str, **fault: Any) -> Fault:
-        """Let requests go wrong from now on; see :class:`tests.clouds.openstack.door.Fault`."""
+        """Inject a fault; see :class:`tests.clouds.openstack.door.Fault`."""
         made = Fault(method, path, **fault)
         self.doors.faults.append(made)
         return made
 
     def amend(self, method: str, path: str, change: Callable[[Any], None]) -> Fault:
-        """Change the content of answers from now on."""
+        """Apply `change` to the body of every matching response."""
         return self.inject(method, path, amend=change, times=0)
 
     def write_console(self, server: str, text: str) -> None:
-        """Let the console of a server (a regular expression for its id) show a text for good.
+        """Permanently set the console output of servers whose ID matches the regex `server`.
 
-        Nova's stand-in for a hypervisor keeps none.
+        Nova's fake hypervisor driver has no real console.
         """
 
         def change(content: Any) -> None:
@@ -190,26 +180,26 @@ class OpenStackCloud:
         self.inject("POST", f"/servers/{server}/action$", amend=change, times=0, lasting=True)
 
     def down(self, seconds: float, *services: str) -> None:
-        """Let services (all of them if none is named) end connections without an answer for a while."""
+        """Drop connections to the given services (default: all) for `seconds`."""
         self.doors.shut(seconds, *services)
 
     def expire_tokens(self) -> None:
-        """Let all tokens that were used up to now have expired."""
+        """Expire every token seen so far."""
         self.doors.expired |= self.doors.tokens
 
     def revoke(self, token: str) -> None:
-        """Let Keystone take back a token for good."""
+        """Revoke a token in Keystone."""
         self.admin.identity.delete("/auth/tokens", headers={"X-Subject-Token": token}).raise_for_status()
 
     def reset(self) -> None:
-        """Let everything work again, and forget which requests there were."""
+        """Clear temporary faults and the request log."""
         self.doors.faults[:] = [fault for fault in self.doors.faults if fault.lasting]
         self.doors.closed_until.clear()
         self.doors.expired.clear()
         self.doors.forget_calls()
 
     def servers(self, project: Project) -> list[Any]:
-        """Return all servers of a project with what only administrators see: their user data."""
+        """Return a project's servers, including the user data that only administrators can see."""
         found = self.admin.compute.servers(all_projects=True, project_id=project.id)
         return [server for server in found if server.project_id == project.id]
 
@@ -219,7 +209,7 @@ class OpenStackCloud:
         return self.connect()
 
     def calls(self) -> list[str]:
-        """Return the requests that came to the doors: ``"nova POST /v2.1/servers"``."""
+        """Return the request log, with entries such as ``"nova POST /v2.1/servers"``."""
         return self.doors.calls()
 
 
@@ -227,7 +217,7 @@ _NOVA_QUOTAS = {"instances", "cores", "ram", "key_pairs", "server_groups", "serv
 
 
 def _network(user: Any, cidr: str, pool: str, external: str) -> Mapping[str, str]:
-    """Make a network, joined to an external one."""
+    """Create a network that is routed to an external network."""
     network = user.network.create_network(name="private")
     addresses = ipaddress.ip_network(pool or cidr)
     pools = [{"start": str(addresses[2]), "end": str(addresses[-3])}]
@@ -241,7 +231,7 @@ def _network(user: Any, cidr: str, pool: str, external: str) -> Mapping[str, str
 
 
 def _external_network(admin: Any, cidr: str, project: str) -> str:
-    """Make a network that floating IPs of a project come from, and no other project sees; return its name."""
+    """Create a floating IP network that only this project can see, and return its name."""
     name = f"public-{uuid.uuid4().hex[:8]}"
     network = admin.network.create_network(
         name=name, provider_network_type="flat", provider_physical_network=name, is_router_external=True

@@ -1,9 +1,8 @@
-"""What stands between a test and the services: one door for each service, at which things can go wrong.
+"""Fault-injecting proxies ("doors"), one per OpenStack service.
 
-A door hands every request on to the real service, and its answer back, in which the services' addresses are
-replaced by those of the doors: so the whole of a client's traffic goes through them, from the catalog that
-Keystone hands out. The services themselves talk to each other directly and never see a door. Each test
-process has doors of its own; what goes wrong there troubles nobody else who uses the same cloud.
+A proxy rewrites the service addresses in responses, including Keystone's catalog, so that all client traffic
+goes through the proxies. The services talk to each other directly. Each test process has its own proxies, so
+its faults do not affect other users of the shared cloud.
 """
 
 from __future__ import annotations
@@ -24,31 +23,31 @@ from typing import Any
 
 HOST = "127.0.0.1"
 HOP = {"connection", "content-length", "keep-alive", "server", "date", "transfer-encoding"}
-RESET = struct.pack("ii", 1, 0)  # SO_LINGER: an end of the connection that the other side cannot mistake
+RESET = struct.pack("ii", 1, 0)  # SO_LINGER value that makes close() send a TCP reset
 UNAUTHORIZED = "The request you have made requires authentication."
 
 
 @dataclass
 class Fault:
-    """Something that goes wrong with requests.
+    """A fault to inject into matching requests.
 
     Attributes:
-        method: HTTP method of the requests concerned; empty: any.
-        path: regular expression found in their path.
-        service: service concerned; empty: all.
-        status: status of the answer; 0: the service's own.
-        message: what the answer says.
-        headers: headers of the answer.
-        times: how many requests are concerned; 0: all until the faults are mended.
-        skip: how many are let through first.
-        late: seconds after an answer of our own (`status`) that the service is handed the request all the
-            same, as by a proxy that lost patience; 0: it never is.
-        drop_reply: whether the service does the work, and nobody hears of it.
-        delay: seconds before anything happens.
-        outage: seconds for which, from this request on, no service answers.
-        amend: changes the content of the service's own answer, in place.
-        lasting: whether it is how the cloud always is; others that concern a request come first.
-        hits: how many requests it was about up to now.
+        method: HTTP method to match; empty for any.
+        path: regular expression to search for in the path.
+        service: service to match; empty for any.
+        status: response status; 0 to use the service's response.
+        message: error message.
+        headers: response headers.
+        times: number of requests to affect; 0 for no limit.
+        skip: number of matching requests to let through first.
+        late: if nonzero, forward the request this many seconds after responding with `status`, which
+            simulates a gateway timeout.
+        drop_reply: forward the request but drop the response.
+        delay: seconds to wait before handling the request.
+        outage: take all services down for this many seconds, starting with this request.
+        amend: modifies the service's response body in place.
+        lasting: survive resets; other matching faults take precedence.
+        hits: number of matching requests so far.
     """
 
     method: str
@@ -68,7 +67,7 @@ class Fault:
     hits: int = 0
 
     def concerns(self, service: str, method: str, path: str) -> bool:
-        """Return whether it is about such a request."""
+        """Return whether the fault matches a request."""
         return (
             self.service in {"", service}
             and self.method in {"", method}
@@ -76,14 +75,14 @@ class Fault:
         )
 
     def strikes(self) -> bool:
-        """Count one more request that it is about; return whether it goes wrong."""
+        """Count a matching request and return whether the fault applies to it."""
         self.hits += 1
         return self.hits > self.skip and (not self.times or self.hits <= self.skip + self.times)
 
 
 @dataclass(frozen=True)
 class Answer:
-    """An answer to a request."""
+    """An HTTP response."""
 
     status: int
     headers: list[tuple[str, str]]
@@ -91,11 +90,7 @@ class Answer:
 
 
 class Doors:
-    """A door for each service.
-
-    Args:
-        ports: ports of the real services, by their names.
-    """
+    """One proxy per service; `ports` maps service names to their real ports."""
 
     def __init__(self, ports: Mapping[str, int]) -> None:
         self.real = dict(ports)
@@ -115,7 +110,6 @@ class Doors:
             thread.start()
 
     def close(self) -> None:
-        """Let nobody in any more."""
         for server in self._servers.values():
             server.shutdown()
             server.server_close()
@@ -123,26 +117,26 @@ class Doors:
             thread.join()
 
     def calls(self) -> list[str]:
-        """Return the requests up to now: ``"nova POST /v2.1/servers"``."""
+        """Return the request log, with entries such as ``"nova POST /v2.1/servers"``."""
         with self._lock:
             return list(self._calls)
 
     def forget_calls(self) -> None:
-        """Begin anew with what :meth:`calls` returns."""
+        """Clear the request log."""
         with self._lock:
             self._calls.clear()
 
     def shut(self, seconds: float, *services: str) -> None:
-        """Let services (all of them if none is named) end connections without an answer for a while."""
+        """Drop connections to the given services (default: all) for `seconds`."""
         until = time.monotonic() + seconds
         self.closed_until |= dict.fromkeys(services or self.ports, until)
 
     def is_closed(self, service: str) -> bool:
-        """Return whether a service is as if it were not there."""
+        """Return whether a service is in a simulated outage."""
         return time.monotonic() < self.closed_until.get(service, 0.0)
 
     def fault_for(self, service: str, method: str, path: str, token: str) -> Fault | None:
-        """Note a request; return what goes wrong with it, if anything."""
+        """Log a request and return the fault to apply, if any."""
         with self._lock:
             self._calls.append(f"{service} {method} {path}")
             if token:
@@ -154,7 +148,7 @@ class Doors:
             return next((fault for fault in concerned if fault.strikes()), None)
 
     def translated(self, text: bytes) -> bytes:
-        """Return an answer with the doors' addresses in place of the services'."""
+        """Replace service addresses with proxy addresses."""
         for service, port in self.real.items():
             text = text.replace(_address(port), _address(self.ports[service]))
         return text
@@ -171,7 +165,7 @@ class _Server(ThreadingHTTPServer):
         super().__init__((HOST, 0), _Handler)
 
     def handle_error(self, request: Any, client_address: Any) -> None:
-        """Say nothing: clients that are killed by a test hang up."""
+        """Ignore errors, since tests kill clients mid-request."""
 
 
 class _Handler(BaseHTTPRequestHandler):
@@ -180,10 +174,10 @@ class _Handler(BaseHTTPRequestHandler):
     server: _Server
 
     def log_message(self, *_: object) -> None:
-        """Write nothing; :meth:`Doors.calls` tells."""
+        """Suppress logging; use :meth:`Doors.calls` instead."""
 
     def handle_any(self) -> None:
-        """Answer a request, or let something go wrong."""
+        """Proxy a request, applying any matching fault."""
         doors, service = self.server.doors, self.server.service
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
         if doors.is_closed(service):
@@ -198,13 +192,13 @@ class _Handler(BaseHTTPRequestHandler):
             return
         if fault and fault.status:
             if fault.late:
-                request = copy.copy(self)  # this one goes on to the connection's next request
+                request = copy.copy(self)  # self is reused for the next request
                 threading.Timer(fault.late, request._ask, (doors.real[service], body)).start()
             self._send(_failure(fault))
             return
         try:
             answer = self._ask(doors.real[service], body)
-        except (OSError, http.client.HTTPException):  # the service itself has gone
+        except (OSError, http.client.HTTPException):  # the real service is down
             self._hang_up()
             return
         if fault and fault.amend:
@@ -217,7 +211,7 @@ class _Handler(BaseHTTPRequestHandler):
     do_GET = do_POST = do_PUT = do_PATCH = do_DELETE = do_HEAD = do_OPTIONS = handle_any  # noqa: N815
 
     def _ask(self, port: int, body: bytes) -> Answer:
-        """Hand the request on to the real service."""
+        """Forward the request to the real service."""
         link = http.client.HTTPConnection(HOST, port, timeout=300)
         with contextlib.closing(link):
             headers = {name: value for name, value in self.headers.items() if name.lower() not in HOP}
@@ -242,7 +236,7 @@ class _Handler(BaseHTTPRequestHandler):
             self.wfile.write(answer.body)
 
     def _hang_up(self) -> None:
-        """End the connection without an answer."""
+        """Reset the connection without responding."""
         with contextlib.suppress(OSError):
             self.connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, RESET)
         self.close_connection = True
@@ -256,7 +250,7 @@ def _address(port: int) -> bytes:
 
 
 def _failure(fault: Fault) -> Answer:
-    """Return an error in the form that Keystone gives it; clients take the message out of any."""
+    """Build an error response in Keystone's format, which clients can parse for any service."""
     reason = http.client.responses.get(fault.status, "Error")
     content = {"error": {"code": fault.status, "message": fault.message or reason, "title": reason}}
     headers = {"Content-Type": "application/json", **fault.headers}

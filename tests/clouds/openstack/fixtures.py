@@ -10,14 +10,14 @@ from tests.clouds.openstack.cloud import OpenStackCloud, Project
 
 @pytest.fixture(scope="session")
 def openstack_services() -> Iterator[OpenStackCloud]:
-    """The cloud, as long as the tests of this process run."""
+    """The cloud shared by all tests in this process."""
     with OpenStackCloud() as cloud:
         yield cloud
 
 
 @pytest.fixture
 def openstack_cloud(openstack_services: OpenStackCloud) -> Iterator[OpenStackCloud]:
-    """The cloud, on which everything works at first."""
+    """The shared cloud, with injected faults cleared."""
     openstack_services.reset()
     yield openstack_services
     openstack_services.reset()
@@ -25,5 +25,5 @@ def openstack_cloud(openstack_services: OpenStackCloud) -> Iterator[OpenStackClo
 
 @pytest.fixture
 def openstack_project(openstack_cloud: OpenStackCloud) -> Project:
-    """A project of the test's own."""
+    """A new project for each test."""
     return openstack_cloud.new_project()

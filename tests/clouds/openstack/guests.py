@@ -1,4 +1,4 @@
-"""Machines for the servers of the OpenStack test cloud, as Nova's stand-in for a hypervisor makes none."""
+"""Backing containers for the OpenStack test cloud, whose fake hypervisor runs no guests."""
 
 from __future__ import annotations
 
@@ -15,18 +15,17 @@ from tests.clouds.openstack.cloud import OpenStackCloud, Project
 from tests.clouds.stand_in import StandIn
 
 USER = "debian"
-PAUSE = 0.5  # seconds between two looks: each costs the services as much as one of a client
+PAUSE = 0.5  # seconds between polls, which load the services like any other client
 
 
 @dataclass
 class Guests:
-    """A cloud whose servers have machines.
+    """A cloud whose servers are backed by containers.
 
     Attributes:
-        cloud: the cloud.
-        new_project: makes a project; its servers have machines until another one is made.
-        silent: addresses of which no machine answers, for projects whose servers are to be so.
-        floating: options of `new_project` with which floating IP addresses are answered, too.
+        new_project: creates a project; only the newest project's servers are backed.
+        silent: an address range where nothing responds, for testing unreachable servers.
+        floating: options for `new_project` that also make floating IPs reachable.
     """
 
     cloud: OpenStackCloud
@@ -36,7 +35,7 @@ class Guests:
 
 
 class _Look:
-    """What the cloud says that there is, in the project that was made last."""
+    """Polls the servers of the newest project."""
 
     def __init__(self, cloud: OpenStackCloud, **network: str) -> None:
         self._cloud = cloud
@@ -60,7 +59,7 @@ class _Look:
 
 
 def _machine(server: Any, public_key: str) -> Wanted | None:
-    """Return the machine that a server is to have; None while it has none."""
+    """Return the desired state of a server's container, or None if it should have none."""
     addresses = [one for network in (server.addresses or {}).values() for one in network]
     of_type = {one["OS-EXT-IPS:type"]: one["addr"] for one in addresses}
     if server.status not in {"ACTIVE", "SHUTOFF", "SHELVED", "SHELVED_OFFLOADED"} or "fixed" not in of_type:
@@ -87,7 +86,7 @@ def containers(prefix: str, flavor: str = "1cpu-1ram") -> Iterator[Guests]:
 
 @contextmanager
 def stand_in(prefix: str) -> Iterator[Guests]:
-    """Run a cloud whose servers are all one machine, which has their private addresses."""
+    """Run a cloud where a single container serves the private addresses of all servers."""
     with StandIn(prefix) as machine, OpenStackCloud() as cloud:
         eighths = [str(one) for one in ipaddress.ip_network(machine.subnet).subnets(3)]
         cloud.write_console("[^/]*", console("machine", [machine.host_key]))

@@ -1,4 +1,4 @@
-"""The services while they run: started by the first process that wants them, ended by the last one."""
+"""Share the OpenStack services between processes: the first starts them and the last stops them."""
 
 from __future__ import annotations
 
@@ -19,24 +19,24 @@ from tests.clouds.openstack import environment
 
 SERVICES = Path(__file__).parent / "services"
 PREPARING = ("databases.py", "seed.py")
-"""Files on which it depends what is there before the services start."""
+"""Files that determine the initial database contents."""
 
 TIMEOUT = 600  # seconds for the first start on a busy machine, databases included
-END = 30  # seconds that their end may take
+END = 30  # shutdown timeout in seconds
 
 
 @functools.cache
 def use() -> Use:
-    """Return the use of the services by this process, which ends with it."""
+    """Acquire the services until this process exits."""
     made = Use(environment.ready())
     atexit.register(made.end)
     return made
 
 
 class Use:
-    """The use of services that run for all who want them, by a lock that ends with its process.
+    """A lease on the shared services, held as a file lock that is released when the process dies.
 
-    Whoever finds none running starts them. They end with the last user, who waits for that.
+    The first user starts the services. The last one waits for them to shut down.
     """
 
     def __init__(self, python: Path) -> None:
@@ -47,10 +47,10 @@ class Use:
         self._users = (self._folder / "users").open("a")
 
     def ports(self) -> dict[str, int]:
-        """Return the services' ports, once they are ready; start those that do not run."""
+        """Start the services if needed, wait until they are ready, and return their ports."""
         with (self._folder / "starting").open("w") as starting:
             fcntl.flock(starting, fcntl.LOCK_EX)
-            fcntl.flock(self._users, fcntl.LOCK_SH)  # services that are about to end hold it until they have
+            fcntl.flock(self._users, fcntl.LOCK_SH)  # blocks while the services shut down
             if not self._running():
                 self._start()
             self._wait()
@@ -58,11 +58,11 @@ class Use:
             return found
 
     def end(self) -> None:
-        """Use them no more; the last one waits for their end."""
+        """Release the lease; the last user waits for the services to shut down."""
         fcntl.flock(self._users, fcntl.LOCK_UN)
         try:
             fcntl.flock(self._users, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:  # others go on
+        except BlockingIOError:  # still in use by other processes
             return
         else:
             if self._running():
@@ -77,12 +77,12 @@ class Use:
         return json.loads((self._folder / "cloud.json").read_text())
 
     def _running(self) -> bool:
-        """Return whether the services run: their process holds a lock."""
+        """Return whether the services' process holds its lock."""
         with (self._folder / "running").open("a") as file:
             return not _locked(file)
 
     def _start(self) -> None:
-        """Begin to start the services."""
+        """Start the services in the background."""
         (self._folder / "cloud.json").unlink(missing_ok=True)
         prepared = environment.CACHE / f"prepared-{_checksum(*PREPARING)}"
         with self._log.open("wb") as file:
@@ -92,11 +92,11 @@ class Use:
                 stdout=file,
                 stderr=file,
                 check=True,
-                start_new_session=True,  # they end with their users, not with Ctrl-C
+                start_new_session=True,  # shield the shared services from Ctrl-C
             )
 
     def _wait(self) -> None:
-        """Wait until the services can be used; those that somebody started who was killed since, too."""
+        """Wait until the services are ready, even if the process that started them was killed."""
         deadline = time.monotonic() + TIMEOUT
         while not (self._folder / "cloud.json").exists():
             if not self._running() or time.monotonic() > deadline:
@@ -106,7 +106,7 @@ class Use:
 
 
 def _locked(file: IO[str]) -> bool:
-    """Return whether a file could be locked; it is free again when it is closed."""
+    """Try to lock a file without blocking. Closing the file releases the lock."""
     try:
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
@@ -115,7 +115,7 @@ def _locked(file: IO[str]) -> bool:
 
 
 def _version() -> str:
-    """Return what changes with the services; what earlier versions have left is removed."""
+    """Return a hash of the services' code, and clean up after other versions."""
     version = _checksum(*(path.name for path in SERVICES.glob("*.py")))
     for other in environment.CACHE.glob("run-*"):
         if not other.name.endswith(version):
@@ -124,13 +124,13 @@ def _version() -> str:
 
 
 def _checksum(*files: str) -> str:
-    """Return what changes with files of the services and with the requirements."""
+    """Hash the given service files together with the requirements."""
     texts = [environment.checksum(), *((SERVICES / name).read_text() for name in sorted(files))]
     return hashlib.sha256("\0".join(texts).encode()).hexdigest()[:12]
 
 
 def _forget(folder: Path) -> None:
-    """Remove what an earlier version of the services has left, unless somebody uses it."""
+    """Delete an old version's run directory unless it is in use."""
     with (folder / "users").open("a") as users:
         if _locked(users):
             shutil.rmtree(folder, ignore_errors=True)

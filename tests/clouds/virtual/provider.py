@@ -1,8 +1,7 @@
-"""A cloud of virtual machines on this computer, without root or KVM, as a third party's provider.
+"""A third-party provider that runs local QEMU virtual machines without root or KVM.
 
-Each machine has two networks. By QEMU's own one it is reached: a port of 127.0.0.1 leads to its SSH server,
-and nothing else gets in or out. By the other one machines reach each other, as multicast on the loopback
-interface.
+Each VM has two networks. QEMU's user-mode network forwards a port on 127.0.0.1 to sshd and blocks all other
+traffic. The second network connects the VMs to each other through multicast on the loopback interface.
 """
 
 from __future__ import annotations
@@ -25,14 +24,14 @@ from elasticluster.model import Volume, VolumeSpec
 from elasticluster.providers import AbstractCloudProvider
 
 NETWORK = "10.77.0"
-FIRST = 11  # last number of the first machine's address
+FIRST = 11  # last octet of the first VM's address
 GROUP = "230.0.0.77"
 
 
 class VirtualMachines(AbstractCloudProvider):
-    """Machines are folders in `folder`, with a disk that has only what differs from the image.
+    """Stores each VM in a subdirectory of `folder`, with a copy-on-write disk.
 
-    An image is a folder of :func:`tests.clouds.virtual.image.disk`, a flavor ``CPUS-MEGABYTES``.
+    An image is a directory built by :func:`tests.clouds.virtual.image.disk`. A flavor is ``CPUS-MEGABYTES``.
     """
 
     polling_interval = 1
@@ -108,12 +107,12 @@ class VirtualMachines(AbstractCloudProvider):
         return (self._home(instance_id) / "console").read_text(errors="replace")
 
     def list_volumes(self) -> list[Volume]:
-        """Return the volumes: each is a file, with what is known of it beside it."""
+        """Return the volumes, each stored as a disk file and a metadata file."""
         found = (Volume(**json.loads(file.read_text())) for file in sorted(self.folder.glob("*.volume")))
         return [replace(one, devices=tuple(one.devices), instance=self._user(one)) for one in found]
 
     def ensure_volume(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
-        """Plug a disk into a running machine."""
+        """Hot-plug a disk into a running VM."""
         known = {one.name: one for one in self.list_volumes()}
         volume = known.get(spec.name) or Volume(
             id=spec.name,
@@ -157,14 +156,14 @@ class VirtualMachines(AbstractCloudProvider):
         return volume.instance if (self.folder / volume.instance / "machine").is_file() else ""
 
     def stop_all(self) -> list[str]:
-        """Stop whatever is there; return what it was."""
+        """Destroy all remaining VMs and return their names."""
         left = [home.name for home in self.folder.iterdir() if home.is_dir()]
         for name in left:
             self.stop_instance(name)
         return left
 
     def _new_home(self) -> tuple[int, Path]:
-        """Return the number of a new machine, which is the end of its address, and its folder."""
+        """Allocate a VM number (the last octet of its address) and a directory."""
         for number in range(FIRST, 255):
             with contextlib.suppress(FileExistsError):
                 (self.folder / f"{number}").touch(exist_ok=False)
@@ -182,11 +181,11 @@ class VirtualMachines(AbstractCloudProvider):
     def _boot(self, home: Path) -> None:
         machine = json.loads((home / "machine").read_text())
         nat, lan = machine["mac"]
-        # One network for each cloud: a folder has an inode of its own.
+        # Derive the port from the directory's inode to give each cloud its own network.
         port = 20000 + self.folder.stat().st_ino % 10000
         _run(
             *("qemu-system-x86_64", "-name", f"elasticluster-{home.name}", "-machine", "q35"),
-            *("-accel", "tcg,thread=multi,tb-size=256", "-cpu", "Nehalem"),  # later ones cost more to emulate
+            *("-accel", "tcg,thread=multi,tb-size=256", "-cpu", "Nehalem"),  # newer CPUs emulate more slowly
             *("-smp", machine["cpus"], "-m", machine["memory"]),
             *("-kernel", f"{machine['image']}/kernel", "-initrd", f"{machine['image']}/initrd"),
             *("-append", "root=/dev/vda ro console=ttyS0 quiet mitigations=off"),
@@ -204,11 +203,11 @@ class VirtualMachines(AbstractCloudProvider):
 
 
 def _command(home: Path, name: str, arguments: dict[str, Any]) -> None:
-    """Give a running machine's QEMU a command (QEMU Machine Protocol)."""
+    """Send a QEMU Machine Protocol command to a running VM."""
     with socket.socket(socket.AF_UNIX) as connection:
         connection.connect(str(home / "qmp"))
         answers = connection.makefile("r")
-        answers.readline()  # its greeting
+        answers.readline()  # skip the greeting
         for command in ({"execute": "qmp_capabilities"}, {"execute": name, "arguments": arguments}):
             connection.sendall(json.dumps(command).encode() + b"\n")
             said = next(one for one in map(json.loads, answers) if "event" not in one)
@@ -229,7 +228,7 @@ def _run(*command: str | Path) -> None:
 
 
 def _process(home: Path) -> int | None:
-    """Return the process of a machine; None if it does not run."""
+    """Return a VM's process ID, or None if it is not running."""
     with contextlib.suppress(OSError, ValueError):
         process = int((home / "pid").read_text())
         if os.fsencode(home) in Path(f"/proc/{process}/cmdline").read_bytes():
@@ -238,7 +237,7 @@ def _process(home: Path) -> int | None:
 
 
 def _end(home: Path) -> None:
-    """Take a machine's power away."""
+    """Kill a VM and wait for it to exit."""
     if process := _process(home):
         os.kill(process, signal.SIGKILL)
         while _process(home):
