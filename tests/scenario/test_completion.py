@@ -18,7 +18,7 @@ from pathlib import Path
 import pytest
 from tests.snapshots import Snapshot
 
-from elasticluster.cli.completion import SHELLS, Names, completed, script
+from elasticluster.cli.completion import SHELLS, CompletionCandidates, generate_script, get_completion_type
 from elasticluster.cli.config import ShowConfiguration
 from elasticluster.cluster import Cluster
 from elasticluster.engine.children import child
@@ -273,7 +273,7 @@ def test_what_is_completed_goes_by_the_name_of_the_value(command: str, dest: str
 @pytest.mark.parametrize("shell", SHELLS)
 def test_commands_are_described_in_one_short_line(shell: str) -> None:
     second_sentence = ShowConfiguration.description.split(".")[1].strip()
-    assert second_sentence not in script(shell)
+    assert second_sentence not in generate_script(shell)
 
 
 def test_node_is_offered_once_though_two_clusters_have_one_of_its_name(

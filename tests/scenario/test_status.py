@@ -268,8 +268,10 @@ def test_command_that_may_mend_it_is_named(world, cluster, capsys, said, failing
     assert capsys.readouterr().err == (snapshot(remedy) if remedy else "")
 
 
-def test_healthy_cluster_is_said_to_be_so_in_the_last_line(world, running):
-    assert format_status(read_status(running, world.tools)).splitlines()[-1] == "Cluster `slurm` is healthy."
+def test_healthy_cluster_is_said_to_be_so_in_the_last_line(world, running, snapshot: Snapshot):
+    assert format_status(read_status(running, world.tools)).splitlines()[-1] == snapshot(
+        "slurm", "is healthy"
+    )
 
 
 def test_data_names_what_the_text_names(world, running):

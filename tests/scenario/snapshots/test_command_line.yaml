@@ -1,61 +1,111 @@
 test_arguments_that_ansible_cannot_work_with_are_refused_before_machines_are_made[given0-problem0]:
-- '…After `--`: there is no file ''own.yml''.
+- 'Deploying default configuration file to …
 
-  …'
+  Error: Invalid arguments after `--`: file ''own.yml'' not found.
+
+  '
 test_arguments_that_ansible_cannot_work_with_are_refused_before_machines_are_made[given1-problem1]:
-- '…After `--`: Ansible has no terminal to ask on (--ask-vault-pass): name a file that has the password.
+- 'Deploying default configuration file to …
 
-  …'
+  Error: Invalid arguments after `--`: Ansible cannot prompt for a password here (--ask-vault-pass): use a password file.
+
+  '
 test_cloud_that_cannot_pause_says_so:
 - '…Some instances of cluster ''slurm'' could not be paused: m-frontend001: …'
 test_clouds_that_cannot_be_asked_are_named:
-- 'Nothing was found on the clouds that answered that no stored cluster owns.
+- 'No orphaned resources found on the clouds that responded.
 
   '
-- '…WARNING: Cloud ''local'' could not be asked: …'
-- …No cloud has a cluster 'slurm' that is not remembered here.…
+- 'Deploying default configuration file to …
+
+  WARNING: Could not query cloud ''local'': No container engine found at unix:///nonexistent/docker.sock.
+
+  Start it, or unset DOCKER_HOST to use the default engine.
+
+  '
+- 'Error: No orphaned cluster ''slurm'' found.
+
+  Could not query cloud ''local'': No container engine found at unix:///nonexistent/docker.sock.
+
+  Start it, or unset DOCKER_HOST to use the default engine.
+
+  '
 test_cluster_of_another_template_is_not_touched:
-- …There is a cluster 'mine' already, of template 'other'.…
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''mine'' already exists and uses template ''other''.
+
+  Choose another name: elasticluster start slurm --name NAME
+
+  '
 test_cluster_without_machines_cannot_be_paused:
-- …Cluster 'slurm' has no machines that could be paused.…
+- 'Deploying default configuration file to …
+
+  All nodes of cluster `slurm` will be shut down; their disks are kept.
+
+  Running jobs will be terminated.
+
+  Error: Cluster ''slurm'' has no instances to pause.
+
+  To start it again: elasticluster resume slurm
+
+  '
 test_commands_that_are_named_as_the_next_step_work_on_the_same_storage:
 - '…Nothing is left of the cluster.
 
   '
-- '…To carry on: elasticluster start slurm
-
-  To destroy the cluster and its data: elasticluster stop slurm
-
-  '
+- "Cluster `slurm` differs from template `slurm`.\nApplied by this command:\n  ssh_to: nothing -> frontend\n  flavors: nothing -> \n  flavor of frontend nodes: 1cpu-1ram -> 1cpu-2ram\n  security_group of frontend nodes: default -> nothing\n  flavor of compute nodes: 1cpu-1ram -> 1cpu-2ram\n  security_group of compute nodes: default -> nothing\n  frontend_groups: nothing -> slurm_master\n  compute_groups: nothing -> slurm_worker\n  image_sudo: nothing -> yes\n  image_user_sudo: nothing -> root\nError: No container engine found at unix:///nonexistent/docker.sock.\nStart it, or unset DOCKER_HOST to use the default engine.\nExisting resources were kept.\nTo continue: elasticluster start slurm\nTo destroy the cluster and its data: elasticluster stop slurm\n"
 test_first_command_writes_the_configuration_and_says_so:
 - 'Deploying default configuration file to …/.elasticluster/config
 
   '
 test_node_that_is_not_there_cannot_be_removed:
-- '…Error: Cluster ''slurm'' has no node ''compute009''.
+- 'Deploying default configuration file to …
 
-  Its nodes: frontend001, compute001, compute002.
+  Error: Node ''compute009'' not found in cluster ''slurm''.
+
+  Available nodes: frontend001, compute001, compute002.
 
   '
 test_nodes_to_be_removed_are_chosen_and_named_by_what_they_are_at_work_on:
-- "…\n  - compute002 (instance m-compute002, at work on job 17)\n…"
-- "…\n  - compute002 (instance m-compute002, at work on job 17)\n…"
-- …Cluster 'slurm' has 2 compute nodes; 3 cannot be removed.…
+- "Cluster `slurm` on third_party:Cloud:\n  - compute001 (instance m-compute001)\n  - compute002 (instance m-compute002, running job 17)\nNothing was changed.\n"
+- "Cluster `slurm` on third_party:Cloud:\n  - compute002 (instance m-compute002, running job 17)\nNothing was changed.\n"
+- 'Checking for running jobs …
+
+  Error: Cannot remove 3 compute nodes: cluster ''slurm'' has only 2.
+
+  Current nodes: 1 frontend, 2 compute.
+
+  '
 test_other_node_counts_of_an_existing_cluster_are_refused:
-- …Cluster 'slurm' has 2 compute nodes; `start` does not change that.…
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''slurm'' has 2 compute nodes; `start` cannot resize it.
+
+  Omit `--nodes`, and use `elasticluster resize` to add or remove nodes.
+
+  '
 test_page_at_a_port_that_no_computer_has_is_refused[-1]:
 - …`--port` is …; expected a number from 1 to 65535.…
 test_page_at_a_port_that_no_computer_has_is_refused[65536]:
 - …`--port` is …; expected a number from 1 to 65535.…
 test_page_of_a_node_that_does_not_exist_is_refused:
-- '…Error: Cluster ''slurm'' has no node ''compte001''.
+- 'Deploying default configuration file to …
 
-  Its nodes: frontend001, compute001, …'
+  Error: Node ''compte001'' not found in cluster ''slurm''.
+
+  Available nodes: frontend001, compute001, compute002.
+
+  '
 - 'This node has no web pages.
 
   '
 test_page_of_a_paused_cluster_says_how_to_resume_it:
-- '…Error: The node frontend001 of ''slurm'', whose page this is, was paused.
+- 'Deploying default configuration file to …
+
+  …
+
+  Error: Node frontend001 of cluster ''slurm'', which serves this page, was paused.
 
   Bring it up with: elasticluster resume slurm
 
@@ -71,12 +121,20 @@ test_resize_by_nothing_changes_nothing:
 
   '
 test_resize_by_wrong_numbers_or_kinds_is_refused:
-- '…--remove: there is no kind of node ''cmopute''; did you mean ''compute''?…'
-- …its template 'slurm' says nothing of such nodes…
-test_resize_needs_something_to_do:
-- '…Error: `resize` needs `--add` or `--remove`, or both.
+- 'Deploying default configuration file to …
 
-  As in: --add 2:compute
+  Error: --remove: unknown node kind ''cmopute''; did you mean ''compute''?
+
+  Example: --remove 2:compute,1:frontend.
+
+  Available node kinds: frontend, compute.
+
+  '
+- "Cluster `slurm` differs from template `slurm`.\nApplied by this command:\n  ssh_to: nothing -> frontend\n  flavors: nothing -> \nNot applied:\n  flavor of frontend nodes: 1cpu-1ram -> 1cpu-2ram\n  security_group of frontend nodes: default -> nothing\n    To apply, destroying the cluster and all data that is not on a volume: elasticluster stop slurm && elasticluster start slurm -n slurm\n  flavor of compute nodes: 1cpu-1ram -> 1cpu-2ram\n  security_group of compute nodes: default -> nothing\n    To apply, replacing these nodes and deleting their local files: elasticluster resize -t slurm --add 2:compute --remove 2:compute slurm\n  frontend_groups: nothing -> slurm_master\n  compute_groups: nothing -> slurm_worker\n  image_sudo: nothing -> yes\n  image_user_sudo: nothing -> root\n    To apply to all nodes: elasticluster setup slurm\nError: Cluster 'slurm' has no node of kind 'gpu' to copy, and its template 'slurm' does not define that kind.\nUse `--template` to select a template that defines the new nodes.\n"
+test_resize_needs_something_to_do:
+- 'Error: `resize` needs `--add` or `--remove`, or both.
+
+  Example: --add 2:compute
 
   '
 test_state_of_a_newer_version_is_said_to_be_so:
@@ -84,68 +142,102 @@ test_state_of_a_newer_version_is_said_to_be_so:
 test_stop_without_an_answer_is_refused:
 - …Add `--yes` if you are sure.…
 test_unknown_cloud_is_refused:
-- …There is no section [cloud/loacl]…
+- 'Deploying default configuration file to …
+
+  Error: Section [cloud/loacl] not found in …; did you mean ''local''?
+
+  '
 test_unknown_cluster_is_an_error_everywhere[command0]:
-- '…Error: There is no cluster ''x''.
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''x'' not found.
 
   Clusters: slurm.
 
   '
 test_unknown_cluster_is_an_error_everywhere[command1]:
-- '…Error: There is no cluster ''x''.
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''x'' not found.
 
   Clusters: slurm.
 
   '
 test_unknown_cluster_is_an_error_everywhere[command2]:
-- '…Error: There is no cluster ''x''.
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''x'' not found.
 
   Clusters: slurm.
 
   '
 test_unknown_cluster_is_an_error_everywhere[command3]:
-- '…Error: There is no cluster ''x''.
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''x'' not found.
 
   Clusters: slurm.
 
   '
 test_unknown_cluster_is_an_error_everywhere[command4]:
-- '…Error: There is no cluster ''x''.
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''x'' not found.
 
   Clusters: slurm.
 
   '
 test_unknown_cluster_is_an_error_everywhere[command5]:
-- '…Error: There is no cluster ''x''.
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''x'' not found.
 
   Clusters: slurm.
 
   '
 test_unknown_cluster_is_an_error_everywhere[command6]:
-- '…Error: There is no cluster ''x''.
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''x'' not found.
 
   Clusters: slurm.
 
   '
 test_unknown_cluster_is_an_error_everywhere[command7]:
-- '…Error: There is no cluster ''x''.
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''x'' not found.
 
   Clusters: slurm.
 
   '
 test_unknown_cluster_is_an_error_everywhere[command8]:
-- '…Error: There is no cluster ''x''.
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''x'' not found.
 
   Clusters: slurm.
 
   '
 test_unknown_cluster_is_an_error_everywhere[command9]:
-- '…Error: There is no cluster ''x''.
+- 'Deploying default configuration file to …
+
+  Error: Cluster ''x'' not found.
 
   Clusters: slurm.
 
   '
 test_unknown_template_is_an_error_with_a_guess:
-- …There is no template 'slrum'…
+- 'Deploying default configuration file to …
+
+  Error: Template ''slrum'' not found in …; did you mean ''slurm''?
+
+  Templates: …
+
+  '
 test_words_after_two_hyphens_are_refused_where_they_mean_nothing:
-- '…`stop` takes nothing after `--`, but got: --yes…'
+- 'usage: …
+
+  elasticluster: error: `stop` takes no arguments after `--`, but got: --yes
+
+  '

@@ -1,18 +1,26 @@
 test_cluster_whose_template_is_gone_is_not_stopped_and_it_is_said_what_to_do:
-- '…Error: Cluster ''slurm'' has no cloud provider.
+- 'Error: Cluster ''slurm'' has no cloud provider.
 
-  Give one as `cloud_provider` when you make the cluster, or write its template `[cluster/slurm-on-openstack]` into the configuration.
+  Pass `cloud_provider` when creating the cluster, or add the template `[cluster/slurm-on-openstack]` to the configuration.
 
   '
 test_migrate_goes_on_after_a_damaged_file_and_fails_in_the_end:
-- 'Error: …/bad.yaml is damaged: it is not YAML (…'
-test_migrate_says_what_it_would_do_and_then_does_it:
-- 'Cluster `paused` would be converted: paused.json, of the original ElastiCluster -> paused.json, version 2. The old file would be kept as paused.json.original.
+- 'Error: … is corrupt: it is not valid YAML (… on line 2).
 
-  Cluster `slurm` would be converted: slurm.yaml, of the original ElastiCluster -> slurm.json, version 2. The old file would be kept as slurm.yaml.original.
+  Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.
+
+  '
+test_migrate_says_what_it_would_do_and_then_does_it:
+- 'Cluster `paused` would be converted: paused.json, ElastiCluster 1.x format -> paused.json, version 2. The old file would be kept as paused.json.original.
+
+  Cluster `slurm` would be converted: slurm.yaml, ElastiCluster 1.x format -> slurm.json, version 2. The old file would be kept as slurm.yaml.original.
 
   '
 - …is kept as slurm.yaml.original.…
 - 'Cluster `slurm` is up to date: slurm.json, version 2.
+
+  '
+test_storage_type_is_the_format_of_new_clusters_and_of_migrate:
+- 'Cluster `slurm` was converted: slurm.json, version 1 -> slurm.yaml, version 2.
 
   '

@@ -1,0 +1,2 @@
+test_shell_has_to_be_named:
+- 'Error: `completion` needs the name of a shell: bash, zsh, fish.'
