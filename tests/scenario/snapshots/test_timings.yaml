@@ -5,4 +5,4 @@ test_pause_is_traced_although_the_cloud_cannot_do_it[json]:
 test_pause_is_traced_although_the_cloud_cannot_do_it[memory]:
 - 'Some instances of cluster ''mine'' could not be paused: mine-compute001: Cloud cannot pause instances: `pause_instance` is not implemented.; mine-compute003: Cloud cannot pause instances: `pause_instance` is not implemented.'
 test_timings_of_a_killed_command_are_shown_as_far_as_they_go:
-- 'start of …+00:00: … s so far; still running, or killed'
+- 'start of …: … s so far; still running, or killed'
