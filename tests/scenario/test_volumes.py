@@ -124,7 +124,7 @@ def test_imported_cluster_can_adopt_a_local_volume(world):
     stop(world)
     world.ok("start b", computer="desktop")
     world.ok(f"export b --save-keys --yes -o {world.directory}/b.zip", computer="desktop")
-    world.ok(f"import {world.directory}/b.zip")
+    world.ok(f"import {world.directory}/b.zip --yes")
     world.config["cluster/b"]["volumes"] = "results:10:/data"
     world.ok(world.run("setup b").find_command("volumes --adopt") + " --yes")
     world.ok("setup b")

@@ -14,6 +14,12 @@ from elasticluster.ssh.probe import ParamikoProber
 ZEROS, RANDOM, RAW_DATA, EXT4 = "zeros", "random bytes", "raw data", "ext4"
 
 
+def probe(targets):
+    """Reach every node, with a well-formed host key so that `import` accepts the cluster."""
+    keys = ("ssh-ed25519 AAAA",)
+    return FakeNetwork().probe([replace(target, host_keys=target.host_keys or keys) for target in targets])
+
+
 class Nodes:
     """Replaces everything that would connect to a node. Roles and variables are still validated.
 
@@ -29,7 +35,7 @@ class Nodes:
         self.jobs, self.homes, self.mounts = set(), set(), {}
         self.setup_fails = self.disks_hidden = False
         self._on_call = on_call
-        patch.setattr(ParamikoProber, "probe", FakeNetwork().probe)
+        patch.setattr(ParamikoProber, "probe", staticmethod(probe))
         patch.setattr(ParamikoProber, "output", self.output)
         for name in ("setup", "bake", "busy", "leave", "status"):
             patch.setattr(AnsibleSetupProvider, name, getattr(self, name))
