@@ -192,7 +192,7 @@ def _unique_names(*iterables: Iterable[str]) -> list[str]:
     return list(dict.fromkeys(name for names in iterables for name in names))
 
 
-_EMPTY: tuple[Json, ...] = (None, "", [], {})
+_EMPTY: tuple[Json, ...] = (None, "", (), [], {})
 
 
 def _differ(first: Json, second: Json) -> bool:
