@@ -49,6 +49,19 @@ class Browser:
         """Run a script in the page and return its result."""
         return call(f"{self._session}/execute/sync", {"script": script, "args": []})
 
+    def wait_for_text(self, text: str) -> None:
+        """Wait until the page has loaded and shows a text."""
+
+        def is_shown() -> bool:
+            # Chromium aborts pending requests when the host's interfaces change, as when a container starts.
+            log = call(f"{self._session}/se/log", {"type": "browser"})
+            if any("ERR_NETWORK_CHANGED" in entry["message"] for entry in log):
+                call(f"{self._session}/refresh", {})
+                return False
+            return text in self.run("return document.body.innerText")
+
+        wait_for(is_shown)
+
     def close(self) -> None:
         call(self._session, method="DELETE")
 

@@ -168,17 +168,13 @@ def test_pages_open_in_a_browser_and_lead_to_those_of_workers(cluster: Any, tmp_
     listed = cluster.ok("open", "hadoop").splitlines()
     assert {"hdfs: on frontend001", "spark: on frontend001", "datanode: on compute001"} < {*listed}
     with browser(tmp_path / "profile") as window:
-
-        def shows(text: str) -> bool:
-            return bool(wait_for(lambda: text in window.run("return document.body.innerText")))
-
         with page(cluster, "open", "hadoop", "spark", "--no-browser") as address:
             window.go(address)
-            assert shows("Spark Master at spark://")
+            window.wait_for_text("Spark Master at spark://")
             window.click("//a[starts-with(normalize-space(), 'worker-')]")
-            assert shows("Spark Worker at")
+            window.wait_for_text("Spark Worker at")
             window.click("//a[contains(., 'Back to Master')]")
-            assert shows("Spark Master at spark://")
+            window.wait_for_text("Spark Master at spark://")
         for words, path, text in (
             (["hdfs"], "dfshealth.html#tab-datanode", "compute001:9866"),
             (["yarn"], "cluster/nodes", "compute001:8042"),
@@ -187,7 +183,7 @@ def test_pages_open_in_a_browser_and_lead_to_those_of_workers(cluster: Any, tmp_
         ):
             with page(cluster, "open", "hadoop", *words, "--no-browser") as address:
                 window.go(address + path)
-                assert shows(text)
+                window.wait_for_text(text)
 
 
 def test_killed_data_node_comes_back(cluster: Any) -> None:

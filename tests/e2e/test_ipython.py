@@ -113,7 +113,7 @@ def test_notebook_in_a_browser_works_on_all_nodes_and_submits_jobs(
             window.go(file)
             wait_for(lambda: window.run("return document.title") == "JupyterLab")
             window.go(f"http://{urlsplit(address).netloc}/lab/tree/first.ipynb")
-            wait_for(lambda: "| Idle" in window.run("return document.body.innerText"))  # its kernel
+            window.wait_for_text("| Idle")  # its kernel
             window.click("//*[@data-command='notebook:run-cell-and-select-next']")
             wait_for(lambda: window.run(OUTPUT).count("\n") > 1)
             assert window.run(OUTPUT).splitlines() == ["compute001 compute001 frontend001", "compute001"]

@@ -22,7 +22,8 @@ TESTS = [
 
 
 @pytest.mark.requires("docker", "sshd", "linux")
-def test_lowest_dependency_versions_pass(tmp_path: Path) -> None:
+def test_lowest_dependency_versions_pass(tmp_path_factory: pytest.TempPathFactory) -> None:
+    tmp_path = tmp_path_factory.mktemp("v")  # short, because socket paths go below it
     venv = tmp_path / "venv"
     install = [sys.executable, "-m", "uv", "--quiet", "pip", "install", "--python", venv]
     options = ["-q", "-p", "no:cacheprovider", "-m", "not full", f"--basetemp={tmp_path}/t"]

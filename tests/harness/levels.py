@@ -72,7 +72,7 @@ GROUPS = [
 # Variants that only the full level runs, whatever their group.
 FULL = [
     "marker:full",
-    *_select_e2e("access", "bake", "clock_jumps", "ec2_bad_luck", "ec2_kill", "misfortune"),
+    *_select_e2e("access", "bake", "clock_jumps", "demo", "ec2_bad_luck", "ec2_kill", "misfortune"),
     *_select_e2e("package_sources", "repositories", "signals", "storage_trouble", "timings"),
     "scenario/test_openstack_bad_luck.py",
     "e2e/test_docker_provider.py::test_debian_12_*",

@@ -1,5 +1,5 @@
 test_busy_that_the_scheduler_does_not_answer_is_an_error:
-- 'Could not query the controller for running jobs: frontend001: setup: task ''slurm : Ask which workers run jobs'': slurm_load_jobs error: Unable to contact.'
+- 'Could not query the controller for running jobs: frontend001: setup: task ''slurm : List running jobs'': slurm_load_jobs error: Unable to contact.'
 - Run `elasticluster setup slurm` to repair the services.
 test_busy_without_a_master_is_an_error:
 - 'Could not query the controller for running jobs: the node is unreachable.
