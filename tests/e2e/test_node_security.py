@@ -72,7 +72,7 @@ CONTROL = "Package: web-extra\nVersion: 1\nArchitecture: all\nMaintainer: test\n
 IPV6_HOST = """
 ip netns add six
 ip link add six type veth peer name eth0 netns six
-unshare --mount-proc sh -c 'echo 0 >/proc/sys/net/ipv6/conf/six/disable_ipv6'
+unshare --mount-proc sh -c 'cd /proc/sys/net/ipv6/conf && echo 0 | tee lo/disable_ipv6 six/disable_ipv6'
 ip address add fd00:7::1/64 dev six nodad
 ip link set six up
 ip -n six address add fd00:7::2/64 dev eth0 nodad

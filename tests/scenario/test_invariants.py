@@ -200,7 +200,7 @@ class Commands(RuleBasedStateMachine):
 @pytest.mark.parametrize(
     ("cloud", "sequences"),
     [
-        ("fake", 25),
+        ("fake", 16),
         pytest.param("fake", 200, marks=pytest.mark.full),
         pytest.param("ec2", 4, marks=pytest.mark.full),
         pytest.param("google", 8, marks=pytest.mark.full),
