@@ -36,6 +36,7 @@ def test_conditions_are_true_or_false(tmp_path: Path) -> None:
     known = {name: value for task in tasks() for name, value in task.get("vars", {}).items()}
     known |= {"common_archive": ARCHIVE, "item": {"key": "10.0.0.2", "value": "compute001"}}
     known |= {"common_clock_spread": 0, "common_logins": ["debian"], "common_mounts_home": True}
+    known |= {"common_date": {"stdout": "0"}}
     steps = [
         {"ansible.builtin.assert": {"that": that}, "vars": {**known, "elasticluster": cluster(home)}}
         for home in homes
@@ -61,19 +62,33 @@ def test_exports_are_written_where_their_folder_does_not_exist(tmp_path: Path) -
     assert exported == [f"/home {worker}(rw,no_subtree_check)" for worker in sorted(WORKERS)]
 
 
-def test_node_whose_clock_is_wrong_is_refused_and_no_other(tmp_path: Path) -> None:
-    """This computer's own may be wrong, too: then all nodes differ from it by the same."""
-    clocks = "{{ {'clock': 3600 if inventory_hostname == 'compute001' else 2} }}"
+def check_clocks(tmp_path: Path, first_reading: int, actual_skew: int) -> list[str]:
+    """Return the failures. Only the clock of compute001 is suspect."""
+    clocks = f"{{{{ {{'clock': {first_reading} if inventory_hostname == 'compute001' else 2}} }}}}"
+    read_again = step("Read the clock again")
+    command = f"echo $(($({read_again['elasticluster_script']['cmd']}) + {actual_skew}))"
     done = play(
         tmp_path,
         {"ansible.builtin.set_fact": {"common_system": clocks}},
         step("Collect the nodes' clocks and addresses"),
-        step("Check for clock skew"),
+        {
+            "when": step("Check suspect clocks")["when"],
+            "block": [read_again | {"elasticluster_script": {"cmd": command}}, step("Check for clock skew")],
+        },
     )
     failed = [line for line in done.stdout.splitlines() if line.startswith("fatal")]
-    assert len(failed) == 1
-    assert failed[0].startswith("fatal: [compute001]")
-    assert "3600 seconds ahead" in failed[0]
+    assert bool(done.returncode) == bool(failed), done.stdout + done.stderr
+    return failed
+
+
+def test_only_the_node_with_a_skewed_clock_fails(tmp_path: Path) -> None:
+    (failure,) = check_clocks(tmp_path, first_reading=3600, actual_skew=3600)
+    assert failure.startswith("fatal: [compute001]")
+    assert "3600 seconds ahead" in failure
+
+
+def test_slow_connection_is_not_mistaken_for_clock_skew(tmp_path: Path) -> None:
+    assert check_clocks(tmp_path, first_reading=93, actual_skew=0) == []
 
 
 def stopped(folder: Path, *steps: dict[str, Any]) -> str:

@@ -9,12 +9,8 @@
     common_clocks: "{{ ansible_play_hosts | map('extract', hostvars, ['common_system', 'clock']) | select('defined') }}"
   run_once: true
 
-- name: Check for clock skew
-  ansible.builtin.fail:
-    msg: >-
-      the node's clock is {{ common_system.clock | abs }} seconds {{ 'ahead of' if common_system.clock > 0 else 'behind' }} the
-      local host's and out of sync with the other nodes, which would reject its messages. Enable time synchronization
-      (check with `timedatectl`), then run `elasticluster setup`
+- name: Check suspect clocks
+  ansible.builtin.include_tasks: clock.yml
   when: common_system.clock | abs > 60 and common_clock_spread > 60
 
 - name: Report bootstrap warnings
