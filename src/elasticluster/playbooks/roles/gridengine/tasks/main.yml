@@ -12,14 +12,13 @@
     common_resolver: frontend
   when: gridengine_needs_resolver
 
-- name: Put node names first in /etc/hosts # reverse lookups must not return an existing host's former name
-  ansible.builtin.replace:
-    path: /etc/hosts
-    regexp: ^({{ item.key | regex_escape }})[ \t]+(?![ \t]|{{ item.value | regex_escape }}\s)
-    replace: \g<1> {{ item.value }}{{ " " }}
-    unsafe_writes: true # in a container the file cannot be replaced
-  loop: "{{ elasticluster.addresses | dict2items if elasticluster.nodes[inventory_hostname].existing_host is defined else [] }}"
-  when: gridengine_is_master or item.value in [inventory_hostname, gridengine_master]
+- name: Make existing hosts resolve to their node names
+  ansible.builtin.include_role:
+    name: common
+    tasks_from: reverse-names
+  vars:
+    common_controller: "{{ gridengine_master }}"
+  when: elasticluster.nodes[inventory_hostname].existing_host is defined
 
 - name: Write the Grid Engine configuration
   elasticluster_files:

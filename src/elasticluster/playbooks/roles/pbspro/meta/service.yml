@@ -15,6 +15,7 @@ unauthenticated_ports:
 footprint:
   services: [munge.service, pbs.service]
   files:
+    - /etc/hosts
     - /etc/munge/munge.key
     - /etc/pbs.conf
     - /etc/postgresql-common/createcluster.conf

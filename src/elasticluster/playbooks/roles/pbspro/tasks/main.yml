@@ -10,6 +10,14 @@
     common_resolver: frontend
   when: pbspro_needs_resolver
 
+- name: Make existing hosts resolve to their node names
+  ansible.builtin.include_role:
+    name: common
+    tasks_from: reverse-names
+  vars:
+    common_controller: "{{ pbspro_master }}"
+  when: elasticluster.nodes[inventory_hostname].existing_host is defined
+
 - name: Write the OpenPBS configuration
   elasticluster_files:
     files: >-
