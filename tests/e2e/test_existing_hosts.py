@@ -10,6 +10,7 @@ import pytest
 from tests.e2e.custom_playbook import wait_for
 from tests.e2e.existing_hosts import Lab, build_config
 from tests.e2e.images import slurm_image
+from tests.lifecycle.driver import load_driver
 
 pytestmark = pytest.mark.e2e
 
@@ -234,12 +235,33 @@ def test_run_claims_and_releases_hosts(make_user, tmp_path):
     ids=["slurm", "gridengine", "htcondor", "glusterfs"],
 )
 def test_released_hosts_can_run_the_same_system_again(new_user, lab, engine, groups):
-    """The second cluster has the same hosts in swapped roles, and the third in the original ones."""
-    hosts = [lab.add(name, slurm_image(engine.api)) for name in ("one", "two")]
+    setup = "global_var_slurm_mpi=no\nglobal_var_gridengine_mpi=no"
+    start_and_release(new_user(), lab, slurm_image(engine.api), groups, setup)
+
+
+@pytest.mark.full
+@pytest.mark.parametrize(
+    ("system", "groups"),
+    [
+        pytest.param("hadoop", ("hadoop_master", "hadoop_worker"), marks=pytest.mark.requires("maven")),
+        ("spark", ("spark_master", "spark_worker")),
+        ("ipython", ("ipython_controller", "ipython_engine")),
+    ],
+    ids=["hadoop", "spark", "ipython"],
+)
+def test_released_hosts_can_run_the_same_data_system_again(new_user, lab, engine, gateway, system, groups):
+    driver = load_driver(system)
+    image = slurm_image(engine.api) if system == "ipython" else driver.build_image(engine.api)
+    with driver.serve_packages(gateway) as setup:
+        start_and_release(new_user(), lab, image, groups, f"{setup}\nglobal_var_hadoop_spark=no")
+
+
+def start_and_release(user, lab, image, groups, setup):
+    """Build three clusters on two hosts, swapping their roles each time."""
+    hosts = [lab.add(name, image) for name in ("one", "two")]
     before = [{line for line in host.snapshot() if "/" not in line} for host in hosts]
-    user = new_user()
+    setup += "\nglobal_var_common_shared_home=none"
     for head, worker in (hosts, hosts[::-1], hosts):
-        setup = "global_var_common_shared_home=none\nglobal_var_slurm_mpi=no\nglobal_var_gridengine_mpi=no"
         user.configure(build_config(lab.key, head.address, worker.address, groups, setup=setup))
         assert user.ok("start", "lab", "--yes").endswith("is ready!\n")
         user.ok("status", "lab")
