@@ -16,6 +16,7 @@ from __future__ import annotations
 
 import fcntl
 import hashlib
+import os
 import re
 import shutil
 import time
@@ -159,6 +160,7 @@ def ensure_file(dest: Path, options: dict[str, Any]) -> dict[str, Any]:
 
 
 def main() -> None:
+    os.umask(0o022)  # sudo keeps a stricter umask of the login user
     options = {
         "dest": {"type": "path", "required": True},
         "urls": {"type": "list", "elements": "str", "required": True, "no_log": True},

@@ -103,6 +103,7 @@ def _write(module: AnsibleModule, file: dict[str, Any]) -> bool:
 
 
 def main() -> None:
+    os.umask(0o022)  # sudo keeps a stricter umask of the login user
     files = {"type": "list", "elements": "dict", "required": True, "options": _FILE}
     module = UnloggedModule(argument_spec={"files": files}, supports_check_mode=True)
     written = [file["path"] for file in module.params["files"] if _write(module, file)]

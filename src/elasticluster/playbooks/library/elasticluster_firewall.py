@@ -14,6 +14,7 @@ Options:
 from __future__ import annotations
 
 import json
+import os
 from ipaddress import collapse_addresses, ip_network
 from pathlib import Path
 from typing import Any
@@ -126,6 +127,7 @@ def delete_rules(module: AnsibleModule) -> bool:
 
 
 def main() -> None:
+    os.umask(0o022)  # sudo keeps a stricter umask of the login user
     lists = ("ports", "subnets", "trusted")
     module = AnsibleModule(
         {

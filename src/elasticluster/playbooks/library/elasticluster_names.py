@@ -11,6 +11,7 @@ Options:
 
 from __future__ import annotations
 
+import os
 import subprocess
 from pathlib import Path
 
@@ -245,6 +246,7 @@ def apply(address: str, hosts: str | None) -> bool:
 
 
 def main() -> None:
+    os.umask(0o022)  # sudo keeps a stricter umask of the login user
     options = {"address": {"type": "str", "required": True}, "hosts": {"type": "str"}}
     module = AnsibleModule(argument_spec=options)
     try:

@@ -254,6 +254,7 @@ def apply(params: dict[str, Any]) -> bool:
 
 
 def main() -> None:
+    os.umask(0o022)  # sudo keeps a stricter umask of the login user
     text = {"type": "str", "required": True}
     options = {
         "authority": text,

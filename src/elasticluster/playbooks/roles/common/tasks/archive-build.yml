@@ -27,8 +27,9 @@
         args: ["{{ common_release }}", "{{ common_archive_file }}", "{{ common_archive_ready }}", "{{ common_archive.build }}"]
       changed_when: true
 
-- name: Pack the installed release # noqa: command-instead-of-module - not cached, as it may come from another source
-  ansible.builtin.command: >-
-    tar -czf {{ common_archive_ready | quote }} -C /opt {{ common_release | basename | quote }}
+- name: Pack the installed release # not cached, as it may come from another source
+  elasticluster_script:
+    cmd: tar -czf "$1" -C /opt "$2"
+    args: ["{{ common_archive_ready }}", "{{ common_release | basename }}"]
   changed_when: true
   when: common_built.rc != 0 and not common_lacks_release

@@ -57,9 +57,9 @@
     files: [/etc/munge/munge.key]
 
 - name: Initialize the spool database # the package does this, but releasing an existing host moves it aside
-  ansible.builtin.command:
+  ansible.builtin.shell:
     cmd: >-
-      runuser -u sgeadmin -- /usr/share/gridengine/scripts/init_cluster
+      umask 022; runuser -u sgeadmin -- /usr/share/gridengine/scripts/init_cluster
       /var/lib/gridengine default /var/spool/gridengine/spooldb sgeadmin
     chdir: /
     creates: /var/spool/gridengine/spooldb/sge
