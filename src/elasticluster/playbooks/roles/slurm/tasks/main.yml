@@ -49,6 +49,10 @@
     state: link
   when: slurm_node.pmix != "" and slurm_node.version < [23, 11]
 
+- name: Set up PBS compatibility # before the node can receive a queued job
+  ansible.builtin.include_tasks: pbs.yml
+  when: "'slurm_pbs' in group_names"
+
 - name: Set up the controller and submit hosts
   ansible.builtin.include_tasks: frontend.yml
   when: slurm_is_controller or slurm_is_submit_host or not slurm_is_worker
@@ -65,10 +69,6 @@
     files: [/etc/systemd/system/slurmd.service.d/elasticluster.conf, /etc/munge/munge.key]
     log: /var/log/slurm/slurmd.log
   when: slurm_is_worker
-
-- name: Set up PBS compatibility
-  ansible.builtin.include_tasks: pbs.yml
-  when: "'slurm_pbs' in group_names"
 
 - name: Reconfigure Slurm workers and requeue dead jobs
   elasticluster_script:
