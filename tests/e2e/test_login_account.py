@@ -3,7 +3,7 @@
 import pytest
 from tests.e2e.images import slurm_image
 from tests.e2e.nodes import container
-from tests.e2e.slurm_template import configure
+from tests.e2e.slurm_template import TEMPLATE
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
@@ -12,7 +12,7 @@ cd /home/debian
 mkdir -p bin .config/fish
 for name in python3 sinfo squeue timeout base64; do ln -sf /bin/false bin/$name; done
 for name in json base64 runpy; do echo 'raise SystemExit(9)' >$name.py; done
-printf 'echo Welcome\n' | tee .bashrc .tcshrc .config/fish/config.fish
+printf 'echo Welcome\nsh -c "echo Warning >&2"\n' | tee .bashrc .tcshrc .config/fish/config.fish
 for setting in PATH=$PWD/bin:/usr/bin PYTHONHOME=/none PYTHONPATH=$PWD LC_ALL=de_CH.ISO-8859-1 \
     SQUEUE_FORMAT=%u SINFO_PARTITION=none SLURM_PARTITION=none SLURM_CONF=/none; do
   echo "export $setting" | tee -a .bashrc .config/fish/config.fish
@@ -27,7 +27,8 @@ chown -R debian: .
 def cluster(new_user, engine):
     user = new_user("account")
     setup = "global_var_slurm_accounting=no\nglobal_var_slurm_mpi=no\nfrontend_var_common_packages=tcsh,fish"
-    configure(user, slurm_image(engine.api), setup=setup, cluster="compute_nodes=1")
+    template = TEMPLATE.replace("_groups=", "_groups=slurm_pbs,")
+    user.configure(template.format(release=slurm_image(engine.api), setup=setup, cluster="compute_nodes=1"))
     try:
         user.ok("start", "slurm")
         yield user
@@ -42,6 +43,14 @@ def as_root(cluster, engine):
         assert status == 0, output
 
     return run
+
+
+def test_new_worker_runs_queued_pbs_jobs_despite_a_strict_umask(cluster, as_root):
+    as_root("echo 'umask 077' >/home/debian/.bashrc; chsh -s /bin/bash debian")
+    cluster.ssh("echo 'until [ -e release ]; do sleep 1; done' | qsub; echo 'hostname >ran' | qsub")
+    cluster.ok("resize", "slurm", "--add", "1:compute")
+    assert cluster.ssh("timeout 60 sh -c 'until grep -s . ran; do sleep 1; done'") == "compute002\n"
+    cluster.ssh("touch release")
 
 
 @pytest.mark.parametrize("login_shell", ["bash", "tcsh", "fish"])

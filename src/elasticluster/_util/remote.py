@@ -63,6 +63,11 @@ def encode_command(argv: Iterable[str], *, root: bool = False) -> str:
     return f"""exec /bin/sh -c 'eval "$({_PATH}; echo $0 | base64 -d)"' {encoded}"""
 
 
+def mark_stderr(command: str) -> str:
+    """Prefix a POSIX shell command so that `extract_output` also works on its standard error."""
+    return f"echo {_MARKER} >&2; {command}"
+
+
 def extract_output(stdout: str) -> str:
     """Strip whatever the login shell printed around the output of an encoded command."""
     return stdout.replace("\r\n", "\n").split(f"{_MARKER}\n", 1)[-1].rsplit(_MARKER, 1)[0]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import re
 from functools import partial
 from http.server import HTTPServer, SimpleHTTPRequestHandler
 from pathlib import Path
@@ -36,7 +37,7 @@ def test_conditions_are_true_or_false(tmp_path: Path) -> None:
     known = {name: value for task in tasks() for name, value in task.get("vars", {}).items()}
     known |= {"common_archive": ARCHIVE, "item": {"key": "10.0.0.2", "value": "compute001"}}
     known |= {"common_clock_spread": 0, "common_logins": ["debian"], "common_mounts_home": True}
-    known |= {"common_date": {"stdout": "0"}, "common_controller": "frontend001"}
+    known |= {"common_date": {"stdout": "0", "finished_at": 0}, "common_controller": "frontend001"}
     steps = [
         {"ansible.builtin.assert": {"that": that}, "vars": {**known, "elasticluster": cluster(home)}}
         for home in homes
@@ -82,9 +83,9 @@ def check_clocks(tmp_path: Path, first_reading: int, actual_skew: int) -> list[s
 
 
 def test_only_the_node_with_a_skewed_clock_fails(tmp_path: Path) -> None:
-    (failure,) = check_clocks(tmp_path, first_reading=3600, actual_skew=3600)
+    (failure,) = check_clocks(tmp_path, first_reading=93, actual_skew=-3600)
     assert failure.startswith("fatal: [compute001]")
-    assert "3600 seconds ahead" in failure
+    assert re.search(r"36\d\d seconds behind", failure)
 
 
 def test_slow_connection_is_not_mistaken_for_clock_skew(tmp_path: Path) -> None:

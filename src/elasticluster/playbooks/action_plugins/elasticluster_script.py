@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import runpy
+import time
 from pathlib import Path
 from typing import Any
 
@@ -30,8 +31,11 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         command, stdin = REMOTE["encode_command"](argv), None
         if task["stdin"] or self._connection.is_pipelining_enabled():
             # Without input, Ansible allocates a terminal, which merges stderr into stdout.
-            command, stdin = f"read -r _; {command}", f"\n{task['stdin']}".encode()
+            command, stdin = REMOTE["mark_stderr"](f"read -r _; {command}"), f"\n{task['stdin']}".encode()
         result = self._low_level_execute_command(command, in_data=stdin)
-        stdout = REMOTE["extract_output"](result["stdout"]).rstrip("\n")
+        result["finished_at"] = time.time()
+        for stream in ("stdout", "stderr"):
+            result[stream] = REMOTE["extract_output"](result[stream]).rstrip("\n")
+            result[f"{stream}_lines"] = result[stream].splitlines()
         failure = {"failed": True, "msg": "non-zero return code"} if result["rc"] else {}
-        return {**result, **failure, "changed": True, "stdout": stdout, "stdout_lines": stdout.splitlines()}
+        return {**result, **failure, "changed": True}

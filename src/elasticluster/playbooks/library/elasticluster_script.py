@@ -10,3 +10,7 @@ options:
   args: {description: Arguments. Nested lists are flattened by one level., type: list}
   stdin: {description: Standard input., type: str}
 """
+
+RETURN = """
+finished_at: {description: Unix time on the control host when the script ended., type: float}
+"""

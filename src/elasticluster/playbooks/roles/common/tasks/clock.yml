@@ -9,7 +9,9 @@
 - name: Check for clock skew
   ansible.builtin.fail:
     msg: >-
-      the node's clock is {{ common_system.clock | abs }} seconds {{ 'ahead of' if common_system.clock > 0 else 'behind' }} the
+      the node's clock is {{ common_skew | abs }} seconds {{ 'ahead of' if common_skew > 0 else 'behind' }} the
       local host's and out of sync with the other nodes, which would reject its messages. Enable time synchronization
       (check with `timedatectl`), then run `elasticluster setup`
-  when: (common_date.stdout | int - now().timestamp()) | abs > 60
+  vars:
+    common_skew: "{{ common_date.stdout | int - common_date.finished_at | int }}"
+  when: common_skew | abs > 60

@@ -39,5 +39,5 @@
   ansible.builtin.set_stats:
     data:
       elasticluster_checks:
-        slurm_pbs: "{{ {inventory_hostname: slurm_qstat.stderr} }}"
+        slurm_pbs: "{{ {inventory_hostname: '' if slurm_qstat.rc == 0 else slurm_qstat.stderr or 'qstat -Q failed'} }}"
   when: "'slurm_pbs' in group_names"
