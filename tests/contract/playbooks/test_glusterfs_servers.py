@@ -41,3 +41,15 @@ def test_servers_join_in_their_order(tmp_path: Path) -> None:
     that = "command | flatten | join(' ') is search(expected ~ '$')"
     done = play(tmp_path, {"ansible.builtin.assert": {"that": that}, "vars": known, "run_once": True})
     assert done.returncode == 0, done.stdout
+
+
+@pytest.mark.parametrize(("marked", "main"), [(SERVERS[1:], "compute001"), ([], "frontend001")])
+def test_half_restored_server_does_not_manage_its_own_recovery(tmp_path, marked, main):
+    lines = f"['/var/lib/glusterd/vols/glusterfs'] + [glusterfs_mark] * (inventory_hostname in {marked})"
+    found = {"stdout_lines": f"{{{{ {lines} }}}}", "stdout": f"{{{{ ({lines}) | join(' ') }}}}"}
+    done = play(
+        tmp_path,
+        {"ansible.builtin.set_fact": {"elasticluster": with_servers(*SERVERS), "glusterfs_found": found}},
+        {"ansible.builtin.assert": {"that": f"glusterfs_main == '{main}'"}},
+    )
+    assert done.returncode == 0, done.stdout

@@ -3,14 +3,18 @@ glusterfs_is_server: "{{ 'glusterfs_server' in group_names }}"
 glusterfs_is_client: "{{ 'glusterfs_client' in group_names }}"
 glusterfs_servers: "{{ elasticluster.groups.glusterfs_server }}"
 
-# The first server with the volume definition manages the volume. A recreated server lacks the definition.
-glusterfs_main: "{{ (glusterfs_knowing + glusterfs_present) | first | default('') }}"
+# The first server with the volume definition manages the volume. A recreated server lacks the definition
+# at first, and the marker until its brick has been replaced.
+glusterfs_main: "{{ (glusterfs_knowing | select('in', glusterfs_marked) | list + glusterfs_knowing + glusterfs_present) | first | default('') }}"
 glusterfs_other: "{{ glusterfs_present | reject('equalto', glusterfs_main) | first | default('') }}"
 glusterfs_present: "{{ glusterfs_servers | select('in', ansible_play_hosts) }}"
 glusterfs_failed: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
 glusterfs_knowing: >-
   {{ glusterfs_present | map("extract", hostvars)
      | selectattr("glusterfs_found", "defined") | selectattr("glusterfs_found.stdout", "search", "/vols/")
+     | map(attribute="inventory_hostname") }}
+glusterfs_marked: >-
+  {{ glusterfs_knowing | map("extract", hostvars) | selectattr("glusterfs_found.stdout_lines", "contains", glusterfs_mark)
      | map(attribute="inventory_hostname") }}
 glusterfs_clients: "{{ elasticluster.groups.glusterfs_client | intersect(ansible_play_hosts) | sort }}"
 glusterfs_checks_client: "{{ glusterfs_written.rc | default(1) == 0 }}"
