@@ -31,8 +31,10 @@ EXECUTOR_MB = 512
 FAST_START_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"  # shortens JVM startup
 PROGRAM = """
 import os, sys
-from pyspark.sql import SparkSession
-context = SparkSession.builder.getOrCreate().sparkContext
+from pyspark import SparkContext
+SparkContext.setSystemProperty("spark.task.cpus", "1")
+SparkContext._jvm.System.clearProperty("spark.executor.cores")  # each executor takes its worker's free cores
+context = SparkContext()
 slots = int(sys.argv[1])
 tasks = context.parallelize(range(slots), slots).barrier()
 print("ran on", *set(tasks.mapPartitions(lambda _: [os.uname().nodename]).collect()))
