@@ -29,6 +29,11 @@ def test_release_is_that_of_the_daemon_which_is_there(
     assert facts(tmp_path)["version"] == version
 
 
+def test_version_is_detected_on_an_unconfigured_submit_host(tmp_path: Path) -> None:
+    install(tmp_path, "sinfo", '[ -s "${SLURM_CONF-}" ] && echo slurm-wlm 22.05.8')
+    assert facts(tmp_path)["version"] == [22, 5]
+
+
 def test_node_without_slurm_is_an_error(tmp_path: Path, snapshot: Snapshot) -> None:
     assert facts(tmp_path)["msg"] == snapshot()
 

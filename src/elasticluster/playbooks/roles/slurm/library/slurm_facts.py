@@ -27,6 +27,7 @@ import json
 import os
 import re
 import shutil
+import tempfile
 import time
 from pathlib import Path
 from typing import Any
@@ -43,18 +44,19 @@ def find_paths(*patterns: str) -> list[str]:
     return [str(path) for pattern in patterns for path in sorted(Path("/").glob(pattern.lstrip("/")))]
 
 
-def run_command(module: AnsibleModule, *command: str) -> str:
+def run_command(module: AnsibleModule, *command: str, **environment: str) -> str:
     """Return the command's output, or an empty string if it is not installed."""
     program = module.get_bin_path(command[0])
-    return str(module.run_command([program, *command[1:]])[1]) if program else ""
+    return str(module.run_command([program, *command[1:]], environ_update=environment)[1]) if program else ""
 
 
 def detect_version(module: AnsibleModule) -> list[int]:
-    """Return the Slurm version. Try daemons first, since client commands may need a configuration."""
-    for program in ("slurmctld", "slurmd", "sinfo"):
-        match = re.search(r"\b(\d\d)\.(\d\d)\b", run_command(module, program, "-V"))
-        if match:
-            return [int(number) for number in match.groups()]
+    with tempfile.NamedTemporaryFile("w") as conf:  # older clients need one even to print their version
+        print("ClusterName=any\nSlurmctldHost=localhost", file=conf, flush=True)
+        for program in ("slurmctld", "slurmd", "sinfo"):
+            output = run_command(module, program, "-V", SLURM_CONF=conf.name)
+            if match := re.search(r"\b(\d\d)\.(\d\d)\b", output):
+                return [int(number) for number in match.groups()]
     module.fail_json(msg="Cannot detect the Slurm version: could not run slurmctld, slurmd or sinfo")
     return []
 
