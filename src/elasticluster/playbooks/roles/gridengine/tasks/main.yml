@@ -17,7 +17,7 @@
     name: common
     tasks_from: reverse-names
   vars:
-    common_controller: "{{ gridengine_master }}"
+    common_controllers: ["{{ gridengine_master }}"]
   when: elasticluster.nodes[inventory_hostname].existing_host is defined
 
 - name: Write the Grid Engine configuration

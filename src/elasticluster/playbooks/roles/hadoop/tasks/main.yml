@@ -3,6 +3,14 @@
   ansible.builtin.include_tasks: install.yml
   when: hadoop_is_new or hadoop_is_namenode # the master serves the archive to new nodes
 
+- name: Make existing hosts resolve to their node names
+  ansible.builtin.include_role:
+    name: common
+    tasks_from: reverse-names
+  vars:
+    common_controllers: ["{{ hadoop_namenode }}", "{{ hadoop_resourcemanager }}"]
+  when: elasticluster.nodes[inventory_hostname].existing_host is defined
+
 - name: Recommission workers whose removal was cancelled
   elasticluster_script:
     name: members.py

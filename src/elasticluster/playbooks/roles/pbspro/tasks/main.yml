@@ -15,7 +15,7 @@
     name: common
     tasks_from: reverse-names
   vars:
-    common_controller: "{{ pbspro_master }}"
+    common_controllers: ["{{ pbspro_master }}"]
   when: elasticluster.nodes[inventory_hostname].existing_host is defined
 
 - name: Write the OpenPBS configuration
