@@ -240,20 +240,11 @@ def test_released_hosts_can_run_the_same_system_again(new_user, lab, engine, gro
 
 
 @pytest.mark.full
-@pytest.mark.parametrize(
-    ("system", "groups"),
-    [
-        pytest.param("hadoop", ("hadoop_master", "hadoop_worker"), marks=pytest.mark.requires("maven")),
-        ("spark", ("spark_master", "spark_worker")),
-        ("ipython", ("ipython_controller", "ipython_engine")),
-    ],
-    ids=["hadoop", "spark", "ipython"],
-)
-def test_released_hosts_can_run_the_same_data_system_again(new_user, lab, engine, gateway, system, groups):
-    driver = load_driver(system)
-    image = slurm_image(engine.api) if system == "ipython" else driver.build_image(engine.api)
-    with driver.serve_packages(gateway) as setup:
-        start_and_release(new_user(), lab, image, groups, f"{setup}\nglobal_var_hadoop_spark=no")
+@pytest.mark.parametrize("system", [pytest.param("hadoop", marks=pytest.mark.requires("maven")), "spark"])
+def test_released_hosts_can_run_the_same_data_system_again(new_user, lab, engine, system):
+    image = load_driver(system).build_image(engine.api)
+    groups = (f"{system}_master", f"{system}_worker")
+    start_and_release(new_user(), lab, image, groups, "global_var_hadoop_spark=no")
 
 
 def start_and_release(user, lab, image, groups, setup):

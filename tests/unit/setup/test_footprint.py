@@ -30,10 +30,13 @@ def test_footprint_covers_the_settings_and_services_of_a_role(system):
     files, services = (
         [item for f in footprints for item in getattr(f, key)] for key in ("files", "services")
     )
-    folders = (system.folder, ROLES / "common")
-    tasks = "".join(path.read_text() for folder in folders for path in folder.glob("tasks/*.yml"))
-    tasks = re.sub(r"{{.*?}}", "X", tasks)
+    own = "".join(path.read_text() for path in system.folder.glob("tasks/*.yml"))
+    common = [
+        path for path in ROLES.glob("common/tasks/*.yml") if path.stem != "reverse-names" or path.stem in own
+    ]
+    tasks = re.sub(r"{{.*?}}", "X", own + "".join(path.read_text() for path in common))
     paths = re.findall(r"(?:path|dest): (/etc/[\w./@-]+)", tasks)
+    paths += re.findall(r"path: (/usr/local/bin/[\w-]+)", own)
     units = re.findall(r"elasticluster_service:\n +name: (?!systemd-)([\w.-]+)", tasks)
     units = [unit if "." in unit else f"{unit}.service" for unit in units]
     assert paths

@@ -40,5 +40,17 @@ unauthenticated_ports:
   - 32768-60999 # NodeManagers and applications listen on ephemeral ports
 footprint:
   services: [hadoop-*.service]
-  files: [/etc/hadoop, /etc/spark, /etc/hosts, /etc/systemd/system/hadoop-*.service]
+  files:
+    - /etc/hadoop
+    - /etc/spark
+    - /etc/hosts
+    - /etc/systemd/system/hadoop-*.service
+    - /usr/local/bin/hadoop
+    - /usr/local/bin/hdfs
+    - /usr/local/bin/mapred
+    - /usr/local/bin/yarn
+    - /usr/local/bin/pyspark
+    - /usr/local/bin/spark-shell
+    - /usr/local/bin/spark-sql
+    - /usr/local/bin/spark-submit
   data: [/var/lib/hadoop/namenode, /var/lib/hadoop/datanode, /var/lib/hadoop/nodemanager]

@@ -18,3 +18,4 @@ footprint:
     - /etc/jupyter/cluster.json
     - /etc/systemd/system/ipython-*
     - /etc/systemd/system/jupyterlab.service
+    - /usr/local/bin/ipython

@@ -21,5 +21,12 @@ unauthenticated_ports:
   - 32768-60999 # workers, drivers and executors listen on ephemeral ports
 footprint:
   services: [spark-*.service]
-  files: [/etc/spark, /etc/hosts, /etc/systemd/system/spark-*.service]
+  files:
+    - /etc/spark
+    - /etc/hosts
+    - /etc/systemd/system/spark-*.service
+    - /usr/local/bin/pyspark
+    - /usr/local/bin/spark-shell
+    - /usr/local/bin/spark-sql
+    - /usr/local/bin/spark-submit
   data: [/var/lib/spark]
