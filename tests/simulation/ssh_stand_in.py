@@ -64,6 +64,8 @@ def answer(command):
         script = a2b_base64(max(command.replace("'", " ").split(), key=len)).decode()
         return f"{MARKER}\n{answer_script(script)}\n{MARKER}"
     module = stdin.rpartition("\nansible_module='")[2].partition("'")[0]
+    if "def detect_version" in stdin:  # JSONARGS modules are sent without their names
+        module = "slurm_facts"
     return to_json(MODULES.get(module, {"changed": True}))
 
 

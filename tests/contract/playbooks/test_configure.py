@@ -55,5 +55,31 @@ def test_secret_is_written_and_not_shown(folder: Path) -> None:
     assert done.returncode == 0, done.stdout + done.stderr
     assert (folder / "kept").read_text() == f"{KEY}\n{KEY}\n"
     assert KEY not in done.stdout
-    assert "VALUE_SPECIFIED_IN_NO_LOG_PARAMETER" in done.stdout
-    assert '"path": ' in done.stdout
+    assert '"written": ' in done.stdout
+
+
+@pytest.mark.parametrize("pipelining", ["True", "False"])
+def test_any_text_is_written_verbatim(folder, monkeypatch, pipelining):
+    monkeypatch.setenv("ANSIBLE_PIPELINING", pipelining)
+    (folder / "json.py").write_text("raise SystemExit('imported from the working directory')")
+    text = '""" \\" \\\\ \'\'\' \\u00e9 é 🐍 <<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>> \\'
+    done = play(folder, writing(owned(path=str(folder / "kept")), text))
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert (folder / "kept").read_text() == f"{text}\n"
+
+
+def test_check_mode_reports_changes_without_making_them(folder):
+    old, new = folder / "old", folder / "new"
+    old.write_text("text\n")
+    old.chmod(0o600)
+    steps = [writing(owned(path=str(path)), "text") | {"check_mode": True} for path in (old, new)]
+    assert "changed=2" in play(folder, *steps).stdout
+    assert old.stat().st_mode & 0o777 == 0o600
+    assert not new.exists()
+
+
+def test_unknown_option_is_rejected_without_showing_the_content(folder):
+    done = play(folder, writing(owned(path=str(folder / "kept"), onwer="root"), KEY))
+    assert "Unsupported parameters" in done.stdout
+    assert "onwer" in done.stdout
+    assert KEY not in done.stdout + done.stderr

@@ -4,19 +4,28 @@ from __future__ import annotations
 
 import json
 import os
+import runpy
 import subprocess
 import sys
 from pathlib import Path
 from typing import Any
 
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+
+from elasticluster.setup.settings import PLAYBOOKS
+
 
 def run_module(module: Path, node: Path, **options: Any) -> Any:
-    """Run a module with the `node` directory first on PATH, and return its result."""
+    """Run a JSONARGS module in the `node` directory, which is also first on PATH; return its result."""
+    if (action := PLAYBOOKS / "action_plugins" / module.name).exists():
+        validator = ArgumentSpecValidator(runpy.run_path(str(action))["OPTIONS"])
+        options = validator.validate(options).validated_parameters
+    arguments = json.dumps({"_ansible_check_mode": False, **options})
     result = subprocess.run(
-        [sys.executable, "-W", "ignore", module],
+        [sys.executable],
         cwd=node,
         env=os.environ | {"PATH": f"{node}:{os.environ['PATH']}"},
-        input=json.dumps({"ANSIBLE_MODULE_ARGS": options}),
+        input=module.read_text().replace("<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>", arguments),
         capture_output=True,
         text=True,
         check=False,

@@ -19,3 +19,25 @@ def test_comment_changes_can_be_ignored(tmp_path, content, ignore, changed):
     file |= {"owner": str(os.getuid()), "group": str(os.getgid())}
     run_module(PLAYBOOKS / "library/elasticluster_files.py", tmp_path, files=[file])
     assert (path.read_text() == content) == changed
+
+
+def write(directory, **options):
+    file = {"path": "a/file", "content": "text", "owner": str(os.getuid()), "group": str(os.getgid())}
+    return run_module(PLAYBOOKS / "library/elasticluster_files.py", directory, files=[file | options])
+
+
+@pytest.mark.parametrize("mode", ["0640", "640", "u=rw,g=r,o="])
+def test_mode_is_corrected_once_without_rewriting_the_file(tmp_path, mode):
+    write(tmp_path)
+    before = (tmp_path / "a/file").stat()
+    assert [write(tmp_path, mode=mode)["changed"] for _ in range(2)] == [True, False]
+    after = (tmp_path / "a/file").stat()
+    assert (after.st_mode & 0o777, after.st_mtime_ns) == (0o640, before.st_mtime_ns)
+
+
+@pytest.mark.parametrize("option", ["owner", "group", "mode", "validate"])
+def test_invalid_option_names_the_file_and_leaves_nothing(tmp_path, option):
+    message = write(tmp_path, **{option: "nonsense"})["msg"]
+    assert "a/file" in message
+    assert "nonsense" in message
+    assert not any((tmp_path / "a").iterdir())

@@ -15,7 +15,7 @@ from elasticluster.setup.settings import PLAYBOOKS
 
 
 def facts(node: Path) -> Any:
-    return run_module(PLAYBOOKS / "roles/slurm/library/slurm_facts.py", node, state=str(node))
+    return run_module(PLAYBOOKS / "roles/slurm/library/slurm_facts.py", node, state=str(node), tmp=str(node))
 
 
 @pytest.mark.parametrize(

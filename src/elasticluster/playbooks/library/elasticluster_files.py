@@ -1,5 +1,6 @@
-# ruff: noqa: INP001 - Ansible loads it by its path
-"""Ansible module that writes several text files in about the time of one ``template`` task.
+#!/usr/bin/python
+# ruff: noqa: E402, EXE001, T201 - JSONARGS module; see docs/architecture.md
+"""Ansible module that writes several text files in one task.
 
 Files are replaced atomically, and missing directories are created.
 
@@ -13,102 +14,121 @@ Options:
 
 from __future__ import annotations
 
+import sys
+
+sys.path = [*filter(None, sys.path)]  # never import from the login user's directory
+
+import grp
+import json
 import os
+import pwd
 import re
+import shlex
+import shutil
+import subprocess
 import tempfile
+from pathlib import Path
+from stat import S_IMODE
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
-
-_FILE = {
-    "path": {"type": "str", "required": True},
-    "owner": {"type": "str", "default": "root"},
-    "group": {"type": "str", "default": "root"},
-    "mode": {"type": "str", "default": "0644"},
-    "content": {"type": "str", "required": True, "no_log": True},
-    "validate": {"type": "str"},
-    "ignore_comments": {"type": "bool", "default": False},
-}
+_PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 
 
-class UnloggedModule(AnsibleModule):  # type: ignore[misc]
-    """A module that writes nothing to the node's journal.
-
-    Ansible does not mask multi-line values of nested options in the journal. The constructor's ``no_log``
-    argument does not help, because Ansible overrides it with the task's setting.
-    """
-
-    def log(self, *_args: object, **_kwargs: object) -> None:
-        """Discard the message."""
+def _run_command(*command: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(command, input="", capture_output=True, errors="replace", check=False)
 
 
-def _get_content(file: dict[str, Any]) -> str:
-    """Return the desired contents with a trailing newline."""
-    text: str = file["content"]
-    return text if text.endswith("\n") else text + "\n"
-
-
-def _read_text(path: str) -> str | None:
+def _read_text(path: Path) -> str | None:
     """Return a file's contents, or None if it is missing or not UTF-8."""
     try:
-        with open(path, encoding="utf-8") as file:  # noqa: PTH123 - Ansible's way
-            return file.read()
+        return path.read_text(encoding="utf-8")
     except (FileNotFoundError, UnicodeDecodeError):
         return None
 
 
-def _replace(module: AnsibleModule, file: dict[str, Any]) -> None:
+def _resolve_ids(owner: str, group: str) -> tuple[int, int]:
+    try:
+        uid = int(owner) if owner.isdigit() else pwd.getpwnam(owner).pw_uid
+        return uid, int(group) if group.isdigit() else grp.getgrnam(group).gr_gid
+    except KeyError:
+        raise ValueError(f"unknown user or group in '{owner}:{group}'") from None
+
+
+def _resolve_mode(mode: str, current: int) -> int:
+    """Return the permission bits for an octal or symbolic mode."""
+    if re.fullmatch("(0o)?[0-7]{1,5}", mode):
+        return int(mode, 8)
+    with tempfile.NamedTemporaryFile() as sample:
+        os.fchmod(sample.fileno(), current)
+        if _run_command("chmod", "--", mode, sample.name).returncode:
+            raise ValueError(f"invalid mode '{mode}': expected a value such as '0644' or 'u=rw,go=r'")
+        return S_IMODE(os.fstat(sample.fileno()).st_mode)
+
+
+def _set_attributes(path: Path, file: dict[str, Any], *, check_mode: bool = False) -> bool:
+    """Set the owner, group and mode, and return whether any changed."""
+    status = path.stat()
+    uid, gid = _resolve_ids(file["owner"], file["group"])
+    mode = _resolve_mode(file["mode"], S_IMODE(status.st_mode))
+    changed = (status.st_uid, status.st_gid, S_IMODE(status.st_mode)) != (uid, gid, mode)
+    if changed and not check_mode:
+        os.chown(path, uid, gid)
+        path.chmod(mode)
+    return changed
+
+
+def _validate(command: str, temp_path: Path, path: Path) -> None:
+    """Run the validation command, reporting errors under the file's final path."""
+    result = _run_command(*(word.replace("%s", str(temp_path)) for word in shlex.split(command)))
+    if result.returncode:
+        raise ValueError(result.stderr.strip().replace(str(temp_path), str(path)) or f"{path} is invalid")
+
+
+def _replace(path: Path, text: str, file: dict[str, Any]) -> None:
     """Replace a file atomically, without ever exposing it with looser permissions."""
-    directory = os.path.dirname(file["path"])  # noqa: PTH120
-    os.makedirs(directory, mode=0o755, exist_ok=True)  # noqa: PTH103
-    handle, temp_path = tempfile.mkstemp(prefix=".elasticluster-", dir=directory)
+    path.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
+    handle, name = tempfile.mkstemp(prefix=".elasticluster-", dir=path.parent)
+    temp_path = Path(name)
     try:
         with os.fdopen(handle, "w", encoding="utf-8") as stream:
-            stream.write(_get_content(file))
-        _set_attributes(module, {**file, "path": temp_path})
-        _validate(module, file, temp_path)
-        os.replace(temp_path, file["path"])  # noqa: PTH105
+            stream.write(text)
+        _set_attributes(temp_path, file)
+        if file["validate"]:
+            _validate(file["validate"], temp_path, path)
+        temp_path.replace(path)
     except BaseException:
-        os.unlink(temp_path)  # noqa: PTH108
+        temp_path.unlink()
         raise
-    module.set_default_selinux_context(file["path"], changed=False)
+    if restorecon := shutil.which("restorecon") or shutil.which("/usr/sbin/restorecon"):
+        _run_command(restorecon, "-F", str(path))  # does nothing unless SELinux is enabled
 
 
-def _validate(module: AnsibleModule, file: dict[str, Any], temp_path: str) -> None:
-    """Run the validation command, reporting errors under the file's final path."""
-    if not file["validate"]:
-        return
-    status, _, stderr = module.run_command(file["validate"].replace("%s", temp_path))
-    if status:
-        module.fail_json(msg=stderr.strip().replace(temp_path, file["path"]) or f"{file['path']} is invalid")
-
-
-def _set_attributes(module: AnsibleModule, file: dict[str, Any]) -> bool:
-    """Set the owner, group and mode, and return whether any changed."""
-    changed = module.set_owner_if_different(file["path"], file["owner"], changed=False)
-    changed = module.set_group_if_different(file["path"], file["group"], changed)
-    return bool(module.set_mode_if_different(file["path"], file["mode"], changed))
-
-
-def _write(module: AnsibleModule, file: dict[str, Any]) -> bool:
+def _write(file: dict[str, Any], *, check_mode: bool) -> bool:
     """Update a file if necessary, and return whether it changed."""
-    old, new = _read_text(file["path"]), _get_content(file)
+    path = Path(file["path"])
+    text = file["content"] if file["content"].endswith("\n") else file["content"] + "\n"
+    old, new = _read_text(path), text
     if old and file["ignore_comments"]:
-        old, new = (re.sub(r"(?m)^#.*\n", "", text) for text in (old, new))
+        old, new = (re.sub(r"(?m)^#.*\n", "", version) for version in (old, new))
     if old == new:
-        return _set_attributes(module, file)
-    if not module.check_mode:
-        _replace(module, file)
+        return not path.is_symlink() and _set_attributes(path, file, check_mode=check_mode)
+    if not check_mode:
+        _replace(path, text, file)
     return True
 
 
-def main() -> None:
+def main(params: dict[str, Any]) -> dict[str, Any]:
     os.umask(0o022)  # sudo keeps a stricter umask of the login user
-    files = {"type": "list", "elements": "dict", "required": True, "options": _FILE}
-    module = UnloggedModule(argument_spec={"files": files}, supports_check_mode=True)
-    written = [file["path"] for file in module.params["files"] if _write(module, file)]
-    module.exit_json(changed=bool(written), written=written)
+    written = []
+    for file in params["files"]:
+        try:
+            if _write(file, check_mode=params["_ansible_check_mode"]):
+                written.append(file["path"])
+        except (OSError, ValueError) as error:
+            message = str(error) if file["path"] in str(error) else f"{file['path']}: {error}"
+            return {"failed": True, "msg": message}
+    return {"changed": bool(written), "written": written}
 
 
 if __name__ == "__main__":
-    main()
+    print(json.dumps(main(json.loads(_PARAMS))))

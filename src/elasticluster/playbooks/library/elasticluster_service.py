@@ -1,4 +1,5 @@
-# ruff: noqa: INP001 - Ansible loads it by its path
+#!/usr/bin/python
+# ruff: noqa: E402, EXE001, T201 - JSONARGS module; see docs/architecture.md
 """Ansible module that keeps a systemd service running with its current configuration.
 
 The service is enabled and started, and restarted if one of its files has changed since it started. Unlike a
@@ -17,64 +18,74 @@ Options:
 
 from __future__ import annotations
 
+import sys
+
+sys.path = [*filter(None, sys.path)]  # never import from the login user's directory
+
 import json
+import os
 import re
-import socket
+import shlex
+import subprocess
 import time
-from datetime import datetime, timezone
+from datetime import datetime
 from pathlib import Path
+from typing import Any, NoReturn
 
-from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
-
+_PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 _PROPERTIES = "ActiveState,UnitFileState,NeedDaemonReload,ActiveEnterTimestamp"
 _ENVIRONMENT = {"SYSTEMCTL_SKIP_SYSV": "1"}  # enabling SysV scripts is slow and unnecessary
 _MAX_ERRORS = 3  # number of most recent errors to report
 _PREFIX_RE = r"^(\[[^]]*\] )?({name}: )?"
 
 
+class ServiceError(Exception):
+    """The service failed. The arguments are the message and the output that explains it."""
+
+
+def run_command(*command: str) -> subprocess.CompletedProcess[str]:
+    env = {**os.environ, **_ENVIRONMENT}
+    return subprocess.run(command, input="", env=env, capture_output=True, errors="replace", check=False)
+
+
 class Service:
     """A systemd service and its log output since the module started."""
 
-    def __init__(self, module: AnsibleModule, name: str, log: str | None = None) -> None:
-        self.module = module
+    def __init__(self, name: str, log: str | None = None) -> None:
         self.name = name
         self.log = Path(log or "/dev/null")
         self.began = time.time()
         self.logged = self.log.stat().st_size if self.log.is_file() else 0
 
-    def systemctl(self, *arguments: str) -> tuple[int, str]:
-        """Run systemctl and return its exit status and output."""
-        status, output, _ = self.module.run_command(["systemctl", *arguments], environ_update=_ENVIRONMENT)
-        return status, output
-
     def state(self) -> dict[str, str]:
         """Return the unit's systemd properties."""
-        _, output = self.systemctl("show", "--timestamp=us+utc", f"--property={_PROPERTIES}", self.name)
-        return dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
+        result = run_command(
+            "systemctl", "show", "--timestamp=us+utc", f"--property={_PROPERTIES}", self.name
+        )
+        return dict(line.split("=", 1) for line in result.stdout.splitlines() if "=" in line)
 
-    def fail(self, problem: str, output: str = "") -> None:
+    def fail(self, problem: str, output: str = "") -> NoReturn:
         """Fail the module, quoting the last errors from `output` or from the service's logs."""
         log_text = output or self._read_new_logs()
         lines = [line for line in log_text.splitlines() if line.strip()]
         errors = [line for line in lines if re.search("error|fatal", line, re.IGNORECASE)] or lines
         messages = dict.fromkeys(re.sub(_PREFIX_RE.format(name=self.name), "", line) for line in errors)
         detail = "; ".join([*messages][-_MAX_ERRORS:])
-        self.module.fail_json(msg=f"{self.name} {problem}{': ' if detail else ''}{detail}", stdout=log_text)
+        raise ServiceError(f"{self.name} {problem}{': ' if detail else ''}{detail}", log_text)
 
     def _read_new_logs(self) -> str:
         since = f"--since=@{int(self.began)}"
-        command = ["journalctl", f"--unit={self.name}", since, "--output=cat", "--no-pager"]
-        _, journal, _ = self.module.run_command(command)
+        journal = run_command("journalctl", f"--unit={self.name}", since, "--output=cat", "--no-pager").stdout
         if not self.log.is_file():
-            return str(journal)
-        return str(journal) + self.log.read_bytes()[self.logged :].decode(errors="replace")
+            return journal
+        return journal + self.log.read_bytes()[self.logged :].decode(errors="replace")
 
 
 def is_older(state: dict[str, str], files: list[str]) -> bool:
     """Return whether the service was started before one of its files was written."""
-    timestamp = state["ActiveEnterTimestamp"].split(" ", 1)[1]  # drop the locale-dependent weekday
-    started = datetime.strptime(timestamp, "%Y-%m-%d %H:%M:%S.%f UTC").replace(tzinfo=timezone.utc)
-    return any(Path(file).stat().st_mtime > started.timestamp() for file in files)
+    _weekday, day, clock, _zone = state["ActiveEnterTimestamp"].split()
+    started = datetime.fromisoformat(f"{day}T{clock}+00:00")
+    return any(Path(file).expanduser().stat().st_mtime > started.timestamp() for file in files)
 
 
 def has_running_jobs(url: str, key: str) -> bool:
@@ -82,7 +93,8 @@ def has_running_jobs(url: str, key: str) -> bool:
 
     A scheduler that is down is treated as idle. If its response times out, it is treated as busy.
     """
-    import urllib.request  # slow, and most services do not need it
+    import socket  # both are slow, and most services do not need them
+    import urllib.request
 
     try:
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=30) as response:
@@ -91,8 +103,7 @@ def has_running_jobs(url: str, key: str) -> bool:
         return isinstance(error, socket.timeout)
 
 
-def must_defer_restart(service: Service) -> bool:
-    params = service.module.params
+def must_defer_restart(service: Service, params: dict[str, Any]) -> bool:
     if not params["jobs_url"]:
         return False
     state = service.state()
@@ -100,60 +111,62 @@ def must_defer_restart(service: Service) -> bool:
     return is_outdated and has_running_jobs(params["jobs_url"], params["jobs_key"])
 
 
-def run(service: Service, files: list[str]) -> bool:
+def run(service: Service, files: list[str], *, check_mode: bool) -> bool:
     """Enable and start or restart the service, and return whether anything changed."""
     state = service.state()
     enabled = state["UnitFileState"] not in ("", "disabled")
     current = state["ActiveState"] == "active" and not is_older(state, files)
-    if service.module.check_mode:
+    if check_mode:
         return not (enabled and current)
     if not enabled:
-        service.systemctl("enable", "--quiet", "--no-reload", service.name)
+        run_command("systemctl", "enable", "--quiet", "--no-reload", service.name)
     if not (enabled and current) or state["NeedDaemonReload"] == "yes":
-        service.systemctl("daemon-reload")  # NeedDaemonReload can miss a new drop-in directory
-    if not current and service.systemctl("restart", service.name)[0]:
+        run_command("systemctl", "daemon-reload")  # NeedDaemonReload can miss a new drop-in directory
+    if not current and run_command("systemctl", "restart", service.name).returncode:
         service.fail("failed to start")
     return not (enabled and current)
 
 
-def wait(service: Service, command: str) -> None:
+def wait(service: Service, command: str, timeout: int) -> None:
     """Wait until the command succeeds."""
-    deadline = time.monotonic() + service.module.params["timeout"]
+    deadline = time.monotonic() + timeout
+    argv = [os.path.expandvars(word) for word in shlex.split(command)]
     while True:
-        status, output, errors = service.module.run_command(f"timeout 20 {command}")
-        if not status:
+        result = run_command("timeout", "20", *argv)
+        if not result.returncode:
             return
+        output = result.stdout + result.stderr
         if service.state()["ActiveState"] != "active":
             service.fail("exited unexpectedly")
-        if "fatal:" in output + errors:  # the command cannot read its own configuration
-            service.fail("could not be queried", output + errors)
+        if "fatal:" in output:  # the command cannot read its own configuration
+            service.fail("could not be queried", output)
         if time.monotonic() > deadline:
-            service.fail("is not responding", output + errors)
+            service.fail("is not responding", output)
         time.sleep(0.2)
 
 
-def main() -> None:
-    options = {
-        "name": {"type": "str", "required": True},
-        "files": {"type": "list", "elements": "path", "default": []},
-        "requires": {"type": "dict", "default": {}},
-        "jobs_url": {"type": "str"},
-        "jobs_key": {"type": "str", "no_log": False},
-        "ready": {"type": "str"},
-        "timeout": {"type": "int", "default": 60},
-        "log": {"type": "path"},
-    }
-    module = AnsibleModule(argument_spec=options, supports_check_mode=True)
-    service = Service(module, module.params["name"], module.params["log"])
-    if must_defer_restart(service):
+def apply(params: dict[str, Any]) -> dict[str, Any]:
+    service, check_mode = Service(params["name"], params["log"]), params["_ansible_check_mode"]
+    if must_defer_restart(service, params):
         warning = f"{service.name} keeps its old settings because jobs are running. Rerun `setup` afterwards."
-        module.exit_json(changed=False, elasticluster_warning=warning)
-    required = [run(Service(module, name), files) for name, files in module.params["requires"].items()]
-    changed = run(service, module.params["files"]) or any(required)
-    if module.params["ready"] and not module.check_mode:
-        wait(service, module.params["ready"])
-    module.exit_json(changed=changed)
+        return {"changed": False, "elasticluster_warning": warning}
+    required = [
+        run(Service(name), files, check_mode=check_mode) for name, files in params["requires"].items()
+    ]
+    changed = run(service, params["files"], check_mode=check_mode) or any(required)
+    if params["ready"] and not check_mode:
+        wait(service, params["ready"], params["timeout"])
+    return {"changed": changed}
+
+
+def main(params: dict[str, Any]) -> dict[str, Any]:
+    try:
+        return apply(params)
+    except ServiceError as error:
+        return {"failed": True, "msg": error.args[0], "stdout": error.args[1]}
+    except OSError as error:
+        return {"failed": True, "msg": f"{params['name']}: {error}"}
 
 
 if __name__ == "__main__":
-    main()
+    print(json.dumps(main(json.loads(_PARAMS))))

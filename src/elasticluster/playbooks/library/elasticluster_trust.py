@@ -1,4 +1,5 @@
-# ruff: noqa: INP001 - Ansible loads it by its path
+#!/usr/bin/python
+# ruff: noqa: E402, EXE001, T201 - JSONARGS module; see docs/architecture.md
 """Ansible module that configures SSH trust between nodes and password authentication.
 
 Installs host certificates, the cluster CA and user keys in ``/etc/ssh/elasticluster``, along with drop-in
@@ -9,20 +10,24 @@ Options:
     certificates: this node's host certificates.
     user: the login user. If this is root, no key pair is installed.
     user_key, user_public: key pair for logins between nodes.
-    passwords: whether to allow password authentication; defaults to the image's setting.
+    passwords: whether to allow password authentication; null keeps the image's setting.
     others: public keys of additional users, by user name.
 """
 
 from __future__ import annotations
 
+import sys
+
+sys.path = [*filter(None, sys.path)]  # never import from the login user's directory
+
+import json
 import os
 import pwd
 import subprocess
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
-
+_PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 KEY_DIR = Path("/etc/ssh/elasticluster")  # unmanaged files in this directory are deleted
 AUTHORITIES = KEY_DIR / "known_hosts"
 USER_KEY = KEY_DIR / "%u"  # sshd and ssh expand %u to the user name
@@ -253,26 +258,17 @@ def apply(params: dict[str, Any]) -> bool:
     return True
 
 
-def main() -> None:
+def main(params: dict[str, Any]) -> dict[str, Any]:
     os.umask(0o022)  # sudo keeps a stricter umask of the login user
-    text = {"type": "str", "required": True}
-    options = {
-        "authority": text,
-        "certificates": {"type": "list", "elements": "str", "required": True},
-        "user": text,
-        "user_key": {**text, "no_log": True},
-        "user_public": text,
-        "passwords": {"type": "bool"},
-        "others": {"type": "dict", "default": {}},
-    }
-    module = AnsibleModule(argument_spec=options)
+    if params["_ansible_check_mode"]:
+        return {"skipped": True, "msg": "check mode is not supported"}
     try:
-        module.exit_json(changed=apply(module.params))
+        return {"changed": apply(params)}
     except subprocess.CalledProcessError as exc:
-        module.fail_json(msg=f"{exc.cmd[0]}: {exc.stderr.strip() or exc}")
+        return {"failed": True, "msg": f"{exc.cmd[0]}: {exc.stderr.strip() or exc}"}
     except (OSError, ValueError) as exc:
-        module.fail_json(msg=str(exc))
+        return {"failed": True, "msg": str(exc)}
 
 
 if __name__ == "__main__":
-    main()
+    print(json.dumps(main(json.loads(_PARAMS))))

@@ -1,4 +1,5 @@
-# ruff: noqa: INP001 - Ansible loads this file by path
+#!/usr/bin/python
+# ruff: noqa: E402, EXE001, T201 - JSONARGS module; see docs/architecture.md
 """Ansible module that detects Slurm and node capabilities for the ``slurm_rules`` filter.
 
 Probes the installed programs, kernel and hardware instead of relying on the distribution name.
@@ -22,18 +23,22 @@ Returns:
 
 from __future__ import annotations
 
+import sys
+
+sys.path = [*filter(None, sys.path)]  # never import from the login user's directory
+
 import contextlib
 import json
 import os
 import re
 import shutil
+import subprocess
 import tempfile
 import time
 from pathlib import Path
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
-
+_PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 _PLUGINS = ("/usr/lib/*/slurm-wlm", "/usr/lib64/slurm")
 _PMIX = ("/usr/lib/*/pmix2/lib/libpmix.so.2", "/usr/lib/*/libpmix.so.2", "/usr/lib64/libpmix.so.2")
 _HARDWARE = ("Boards", "SocketsPerBoard", "CoresPerSocket", "ThreadsPerCore", "RealMemory")
@@ -44,20 +49,25 @@ def find_paths(*patterns: str) -> list[str]:
     return [str(path) for pattern in patterns for path in sorted(Path("/").glob(pattern.lstrip("/")))]
 
 
-def run_command(module: AnsibleModule, *command: str, **environment: str) -> str:
+def run_command(*command: str, **environment: str) -> str:
     """Return the command's output, or an empty string if it is not installed."""
-    program = module.get_bin_path(command[0])
-    return str(module.run_command([program, *command[1:]], environ_update=environment)[1]) if program else ""
+    env = {**os.environ, "PATH": f"{os.environ['PATH']}:/usr/local/sbin:/usr/sbin:/sbin", **environment}
+    try:
+        result = subprocess.run(
+            command, input="", env=env, capture_output=True, errors="replace", check=False
+        )
+    except FileNotFoundError:
+        return ""
+    return result.stdout
 
 
-def detect_version(module: AnsibleModule) -> list[int]:
+def detect_version() -> list[int]:
     with tempfile.NamedTemporaryFile("w") as conf:  # older clients need one even to print their version
         print("ClusterName=any\nSlurmctldHost=localhost", file=conf, flush=True)
         for program in ("slurmctld", "slurmd", "sinfo"):
-            output = run_command(module, program, "-V", SLURM_CONF=conf.name)
+            output = run_command(program, "-V", SLURM_CONF=conf.name)
             if match := re.search(r"\b(\d\d)\.(\d\d)\b", output):
                 return [int(number) for number in match.groups()]
-    module.fail_json(msg="Cannot detect the Slurm version: could not run slurmctld, slurmd or sinfo")
     return []
 
 
@@ -65,8 +75,8 @@ def detect_cgroup_plugin() -> str:
     return "cgroup_v2" if Path("/sys/fs/cgroup/cgroup.controllers").exists() else "cgroup_v1"
 
 
-def detect_hardware(module: AnsibleModule) -> dict[str, int]:
-    pairs = re.findall(r"(\w+)=(\d+)", run_command(module, "slurmd", "-C"))
+def detect_hardware() -> dict[str, int]:
+    pairs = re.findall(r"(\w+)=(\d+)", run_command("slurmd", "-C"))
     return {name: int(number) for name, number in pairs if name in _HARDWARE}
 
 
@@ -99,24 +109,25 @@ def load_saved_settings(state: Path) -> dict[str, Any]:
     return {"limits": "none", "workers": {}} if (state / "clustername").exists() else {}
 
 
-def main() -> None:
-    options = {"state": {"type": "path", "required": True}, "tmp": {"type": "path", "default": "/tmp"}}  # noqa: S108
-    module = AnsibleModule(argument_spec=options, supports_check_mode=True)
-    tmp = Path(module.params["tmp"])
+def main(params: dict[str, Any]) -> dict[str, Any]:
+    if not (version := detect_version()):
+        message = "Cannot detect the Slurm version: could not run slurmctld, slurmd or sinfo"
+        return {"failed": True, "msg": message}
+    tmp = Path(params["tmp"])
     is_machine = not Path("/run/systemd/container").exists()
-    module.exit_json(
-        version=detect_version(module),
-        plugins=[Path(path).stem for path in find_paths(*(f"{directory}/*.so" for directory in _PLUGINS))],
-        cgroups=detect_cgroup_plugin() if is_machine else "",
-        hardware=detect_hardware(module) if is_machine else {},
-        tmp_mb=shutil.disk_usage(tmp).total >> 20 if tmp.is_dir() else 0,
-        booted=detect_boot_time(),
-        jobs=list_live_jobs(),
-        gpus=find_paths("/dev/nvidia[0-9]*"),
-        pmix=next(iter(find_paths(*_PMIX)), ""),
-        memory=load_saved_settings(Path(module.params["state"])),
-    )
+    return {
+        "version": version,
+        "plugins": [Path(path).stem for path in find_paths(*(f"{directory}/*.so" for directory in _PLUGINS))],
+        "cgroups": detect_cgroup_plugin() if is_machine else "",
+        "hardware": detect_hardware() if is_machine else {},
+        "tmp_mb": shutil.disk_usage(tmp).total >> 20 if tmp.is_dir() else 0,
+        "booted": detect_boot_time(),
+        "jobs": list_live_jobs(),
+        "gpus": find_paths("/dev/nvidia[0-9]*"),
+        "pmix": next(iter(find_paths(*_PMIX)), ""),
+        "memory": load_saved_settings(Path(params["state"])),
+    }
 
 
 if __name__ == "__main__":
-    main()
+    print(json.dumps(main(json.loads(_PARAMS))))
