@@ -5,19 +5,19 @@ set -eu
 has_init() { [ -x /lib/systemd/systemd ] || [ -x /usr/lib/systemd/systemd ]; }
 has_sshd() { [ -x /usr/sbin/sshd ]; }
 
-# Includes the tools for login nodes, so that setup does not have to install them at every start.
+# Includes the firewall and the tools for login nodes, so that setup does not have to install them at every start.
 install_packages() {
     if command -v apt-get >/dev/null; then
         export DEBIAN_FRONTEND=noninteractive
         apt-get update
         apt-get install -y --no-install-recommends \
-            systemd systemd-sysv dbus openssh-server sudo python3 python3-apt iproute2 \
+            systemd systemd-sysv dbus openssh-server sudo python3 python3-apt iproute2 nftables \
             ca-certificates curl git less make nano python3-pip python3-venv rsync tmux
         rm -rf /var/lib/apt/lists/*
         # Application images ship this file to prevent packages from starting their services.
         rm -f /usr/sbin/policy-rc.d
     elif command -v dnf >/dev/null; then
-        dnf install -y systemd dbus openssh-server sudo python3 iproute \
+        dnf install -y systemd dbus openssh-server sudo python3 iproute nftables \
             git-core less make nano python3-pip rsync tmux
         dnf clean all
     else
