@@ -83,3 +83,12 @@ def test_unknown_option_is_rejected_without_showing_the_content(folder):
     assert "Unsupported parameters" in done.stdout
     assert "onwer" in done.stdout
     assert KEY not in done.stdout + done.stderr
+
+
+def test_task_can_be_retried(folder):
+    file = owned(
+        path=str(folder / "kept"), validate=f"sh -c 'test -e {folder}/seen || ! touch {folder}/seen'"
+    )
+    done = play(folder, writing(file, "text") | {"retries": 1, "delay": 0})
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert (folder / "kept").read_text() == "text\n"

@@ -18,7 +18,7 @@ from elasticluster.setup.settings import PLAYBOOKS
 def run_module(module: Path, node: Path, **options: Any) -> Any:
     """Run a JSONARGS module in the `node` directory, which is also first on PATH; return its result."""
     if (action := PLAYBOOKS / "action_plugins" / module.name).exists():
-        validator = ArgumentSpecValidator(runpy.run_path(str(action))["OPTIONS"])
+        validator = ArgumentSpecValidator(runpy.run_path(str(action))["ActionModule"].argument_spec)
         options = validator.validate(options).validated_parameters
     arguments = json.dumps({"_ansible_check_mode": False, **options})
     result = subprocess.run(

@@ -26,7 +26,7 @@ def write(directory, **options):
     return run_module(PLAYBOOKS / "library/elasticluster_files.py", directory, files=[file | options])
 
 
-@pytest.mark.parametrize("mode", ["0640", "640", "u=rw,g=r,o="])
+@pytest.mark.parametrize("mode", ["0640", "640", 0o640, 640, "u=rw,g=r,o="])
 def test_mode_is_corrected_once_without_rewriting_the_file(tmp_path, mode):
     write(tmp_path)
     before = (tmp_path / "a/file").stat()
@@ -41,3 +41,13 @@ def test_invalid_option_names_the_file_and_leaves_nothing(tmp_path, option):
     assert "a/file" in message
     assert "nonsense" in message
     assert not any((tmp_path / "a").iterdir())
+
+
+def test_file_with_crlf_is_written_once(tmp_path):
+    assert [write(tmp_path, content="a\r\nb\r\n")["changed"] for _ in range(2)] == [True, False]
+
+
+def test_validation_error_masks_the_content(tmp_path, monkeypatch):
+    monkeypatch.setenv("CHECKER", "sh")
+    result = write(tmp_path, content="s3cret", validate="$CHECKER -c 'cat %s >&2; exit 1'")
+    assert result["msg"] == "a/file: ********"

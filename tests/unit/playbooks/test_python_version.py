@@ -14,15 +14,21 @@ SCRIPTS = [PLAYBOOKS / "nodelib.py", *sorted(PLAYBOOKS.glob("roles/*/files/*.py"
 SCRIPTS += sorted(PLAYBOOKS.glob("hosts/*.py"))
 SCRIPTS = [path for path in SCRIPTS if "ipython" not in path.parts]  # that role installs a newer Python
 PBS_MODULES = sorted(PLAYBOOKS.glob("roles/slurm/files/pbs/*.py"))
+MODULES = sorted(PLAYBOOKS.glob("**/library/*.py"))
 NEWER_METHODS = {"removeprefix", "removesuffix", "is_relative_to", "with_stem", "total", "pairwise"}
 
 
-@pytest.mark.parametrize("script", SCRIPTS + PBS_MODULES, ids=lambda path: str(path.relative_to(PLAYBOOKS)))
+@pytest.mark.parametrize(
+    "script", SCRIPTS + PBS_MODULES + MODULES, ids=lambda path: str(path.relative_to(PLAYBOOKS))
+)
 def test_script_uses_no_newer_syntax_or_methods(script):
     tree = ast.parse(script.read_text(), feature_version=(3, 8))
     calls = [node for node in ast.walk(tree) if isinstance(node, ast.Call)]
     assert not NEWER_METHODS & {getattr(call.func, "attr", "") for call in calls}
     assert not any(call.keywords for call in calls if getattr(call.func, "id", "") == "zip")
+    aliases = [node.value for node in tree.body if isinstance(node, ast.Assign)]
+    generics = {ast.unparse(alias.value) for alias in aliases if isinstance(alias, ast.Subscript)}
+    assert not generics & {"dict", "list", "set", "tuple"}
 
 
 def test_scripts_load_with_only_the_standard_library(tmp_path):

@@ -1,13 +1,13 @@
 # ruff: noqa: INP001 - Ansible plugin
-"""Validates the options of the ``elasticluster_service`` module."""
+"""Argument spec of the ``elasticluster_service`` module."""
 
-from __future__ import annotations
+import runpy
+from pathlib import Path
 
-from typing import Any
-
-from ansible.plugins.action import normal  # type: ignore[import-untyped]
-
-OPTIONS = {
+ActionModule = runpy.run_path(str(Path(__file__).resolve().parents[1] / "validated_action.py"))[
+    "ValidatedAction"
+]
+ActionModule.argument_spec = {
     "name": {"type": "str", "required": True},
     "files": {"type": "list", "elements": "str", "default": []},
     "requires": {"type": "dict", "default": {}},
@@ -17,11 +17,3 @@ OPTIONS = {
     "timeout": {"type": "int", "default": 60},
     "log": {"type": "str"},
 }
-
-
-class ActionModule(normal.ActionModule):  # type: ignore[misc]
-    """Ansible's entry point."""
-
-    def run(self, tmp: None = None, task_vars: Any = None) -> Any:
-        _, self._task.args = self.validate_argument_spec(OPTIONS)
-        return super().run(tmp, task_vars)

@@ -16,7 +16,7 @@ from __future__ import annotations
 
 import sys
 
-sys.path = [*filter(None, sys.path)]  # never import from the login user's directory
+sys.path = [*filter(None, sys.path)]  # do not import from the login user's directory
 
 import grp
 import json
@@ -41,7 +41,7 @@ def _run_command(*command: str) -> subprocess.CompletedProcess[str]:
 def _read_text(path: Path) -> str | None:
     """Return a file's contents, or None if it is missing or not UTF-8."""
     try:
-        return path.read_text(encoding="utf-8")
+        return path.read_bytes().decode()
     except (FileNotFoundError, UnicodeDecodeError):
         return None
 
@@ -54,8 +54,13 @@ def _resolve_ids(owner: str, group: str) -> tuple[int, int]:
         raise ValueError(f"unknown user or group in '{owner}:{group}'") from None
 
 
-def _resolve_mode(mode: str, current: int) -> int:
+def _resolve_mode(mode: str | int, current: int) -> int:
     """Return the permission bits for an octal or symbolic mode."""
+    if isinstance(mode, int):
+        # YAML reads 0644 as 420. Take the digits of 644 as octal, if they give others no more than the owner.
+        owner, group, others = (mode // 10**place % 10 for place in (2, 1, 0))
+        is_octal = re.fullmatch("[4-7][0-7]{2}", str(mode)) and not group & ~owner and not others & ~group
+        return int(str(mode), 8) if is_octal else mode
     if re.fullmatch("(0o)?[0-7]{1,5}", mode):
         return int(mode, 8)
     with tempfile.NamedTemporaryFile() as sample:
@@ -79,7 +84,8 @@ def _set_attributes(path: Path, file: dict[str, Any], *, check_mode: bool = Fals
 
 def _validate(command: str, temp_path: Path, path: Path) -> None:
     """Run the validation command, reporting errors under the file's final path."""
-    result = _run_command(*(word.replace("%s", str(temp_path)) for word in shlex.split(command)))
+    words = [os.path.expanduser(os.path.expandvars(word)) for word in shlex.split(command)]  # noqa: PTH111
+    result = _run_command(*(word.replace("%s", str(temp_path)) for word in words))
     if result.returncode:
         raise ValueError(result.stderr.strip().replace(str(temp_path), str(path)) or f"{path} is invalid")
 
@@ -125,8 +131,12 @@ def main(params: dict[str, Any]) -> dict[str, Any]:
             if _write(file, check_mode=params["_ansible_check_mode"]):
                 written.append(file["path"])
         except (OSError, ValueError) as error:
-            message = str(error) if file["path"] in str(error) else f"{file['path']}: {error}"
-            return {"failed": True, "msg": message}
+            content = file["content"].strip()
+            message = str(error).replace(content, "********") if content else str(error)
+            return {
+                "failed": True,
+                "msg": message if file["path"] in message else f"{file['path']}: {message}",
+            }
     return {"changed": bool(written), "written": written}
 
 

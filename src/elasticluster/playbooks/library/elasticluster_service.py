@@ -20,7 +20,7 @@ from __future__ import annotations
 
 import sys
 
-sys.path = [*filter(None, sys.path)]  # never import from the login user's directory
+sys.path = [*filter(None, sys.path)]  # do not import from the login user's directory
 
 import json
 import os
@@ -43,6 +43,11 @@ class ServiceError(Exception):
     """The service failed. The arguments are the message and the output that explains it."""
 
 
+def expand(text: str) -> str:
+    """Expand ``~`` and environment variables, as Ansible does in paths and commands."""
+    return os.path.expanduser(os.path.expandvars(text))  # noqa: PTH111
+
+
 def run_command(*command: str) -> subprocess.CompletedProcess[str]:
     env = {**os.environ, **_ENVIRONMENT}
     return subprocess.run(command, input="", env=env, capture_output=True, errors="replace", check=False)
@@ -53,7 +58,7 @@ class Service:
 
     def __init__(self, name: str, log: str | None = None) -> None:
         self.name = name
-        self.log = Path(log or "/dev/null")
+        self.log = Path(expand(log or "/dev/null"))
         self.began = time.time()
         self.logged = self.log.stat().st_size if self.log.is_file() else 0
 
@@ -85,7 +90,7 @@ def is_older(state: dict[str, str], files: list[str]) -> bool:
     """Return whether the service was started before one of its files was written."""
     _weekday, day, clock, _zone = state["ActiveEnterTimestamp"].split()
     started = datetime.fromisoformat(f"{day}T{clock}+00:00")
-    return any(Path(file).expanduser().stat().st_mtime > started.timestamp() for file in files)
+    return any(Path(expand(file)).stat().st_mtime > started.timestamp() for file in files)
 
 
 def has_running_jobs(url: str, key: str) -> bool:
@@ -130,7 +135,7 @@ def run(service: Service, files: list[str], *, check_mode: bool) -> bool:
 def wait(service: Service, command: str, timeout: int) -> None:
     """Wait until the command succeeds."""
     deadline = time.monotonic() + timeout
-    argv = [os.path.expandvars(word) for word in shlex.split(command)]
+    argv = [expand(word) for word in shlex.split(command)]
     while True:
         result = run_command("timeout", "20", *argv)
         if not result.returncode:
@@ -164,7 +169,7 @@ def main(params: dict[str, Any]) -> dict[str, Any]:
         return apply(params)
     except ServiceError as error:
         return {"failed": True, "msg": error.args[0], "stdout": error.args[1]}
-    except OSError as error:
+    except (OSError, ValueError) as error:
         return {"failed": True, "msg": f"{params['name']}: {error}"}
 
 

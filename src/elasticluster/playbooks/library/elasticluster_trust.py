@@ -10,7 +10,7 @@ Options:
     certificates: this node's host certificates.
     user: the login user. If this is root, no key pair is installed.
     user_key, user_public: key pair for logins between nodes.
-    passwords: whether to allow password authentication; null keeps the image's setting.
+    passwords: whether to allow password authentication; defaults to the image's setting.
     others: public keys of additional users, by user name.
 """
 
@@ -18,14 +18,14 @@ from __future__ import annotations
 
 import sys
 
-sys.path = [*filter(None, sys.path)]  # never import from the login user's directory
+sys.path = [*filter(None, sys.path)]  # do not import from the login user's directory
 
 import json
 import os
 import pwd
 import subprocess
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, Dict, NamedTuple  # noqa: UP035
 
 _PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 KEY_DIR = Path("/etc/ssh/elasticluster")  # unmanaged files in this directory are deleted
@@ -65,7 +65,7 @@ class File(NamedTuple):
     mode: int = 0o644
 
 
-Files = dict[Path, "File | None"]
+Files = Dict[Path, "File | None"]  # noqa: UP006 - Python 3.8
 """Files by path. None means that the file is missing or should be deleted."""
 
 

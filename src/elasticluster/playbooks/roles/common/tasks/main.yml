@@ -19,7 +19,7 @@
     user: "{{ elasticluster.nodes[inventory_hostname].image_user }}"
     user_key: "{{ elasticluster_secrets.ssh_user_key }}"
     user_public: "{{ elasticluster_ssh.user_public }}"
-    passwords: "{{ common_ssh_password_auth | bool if common_ssh_password_auth | default(none) is not none else none }}"
+    passwords: "{{ common_ssh_password_auth | default(omit) }}"
     others: "{{ common_user_keys }}"
   # API callers may not have generated keys. In that case, fail instead of ignoring common_ssh_password_auth.
   when: common_is_new and (elasticluster_ssh is defined or common_ssh_password_auth is defined)

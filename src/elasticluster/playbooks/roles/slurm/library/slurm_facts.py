@@ -25,7 +25,7 @@ from __future__ import annotations
 
 import sys
 
-sys.path = [*filter(None, sys.path)]  # never import from the login user's directory
+sys.path = [*filter(None, sys.path)]  # do not import from the login user's directory
 
 import contextlib
 import json
