@@ -10,6 +10,7 @@ groups:
         - /etc/prometheus/prometheus.yml
         - /etc/prometheus/nodes.yml
         - /etc/prometheus/rules.yml
+        - /etc/prometheus/consoles/nodes.html
         - /etc/prometheus/dashboard
   prometheus_node:
 answers: prometheus_server
