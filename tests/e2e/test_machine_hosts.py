@@ -17,7 +17,11 @@ findmnt --noheadings --output FSTYPE --target /home; resolvectl dns; resolvectl 
 sudo find /etc -name '*elasticluster*'; sudo exportfs; sudo nft list tables
 systemctl is-active slurmd slurmctld condor munge nfs-server rpcbind; cat /srv/data
 """
-OPTIONS = "global_var_slurm_accounting=no\nglobal_var_slurm_mpi=no"
+OPTIONS = """\
+global_var_slurm_accounting=no
+global_var_slurm_mpi=no
+global_var_htcondor_check_timeout=600
+"""  # on emulated CPUs, HTCondor takes over a minute to start a job
 
 
 class Machines:
@@ -66,7 +70,10 @@ def test_machines_run_slurm_then_htcondor_and_are_restored(new_user, machines):
     def start(*groups):
         config = build_config(machines.key, *machines.hosts, groups, setup=OPTIONS)
         user.configure(config.replace("image_user=admin", "image_user=debian"))
-        assert user.ok("start", "lab", "--yes", timeout=2 * BOOT).endswith("is ready!\n")
+        started = user.run("start", "lab", "--yes", timeout=2 * BOOT)
+        if started.returncode:
+            print(*(machines.run(index, "sudo sh -c 'tail -n 40 /var/log/condor/*Log*'") for index in (0, 1)))
+        assert started.stdout.endswith("is ready!\n"), started.stdout + started.stderr
 
     start("slurm_master", "slurm_worker")
     assert user.ssh("srun sh -c 'hostname; cat thesis; echo 42 > result'", "lab") == "compute001\nthesis\n"
