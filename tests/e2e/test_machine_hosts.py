@@ -43,6 +43,10 @@ class Machines:
         done = subprocess.run(argv, capture_output=True, text=True, check=False)
         return None if done.returncode == 255 else done.stdout
 
+    def read_condor_logs(self):
+        command = "sudo sh -c 'tail -n 40 /var/log/condor/*Log*'"
+        return "".join(self.run(index, command) or "" for index in range(len(self.hosts)))
+
     def wait(self, index):
         wait_for(lambda: self.run(index, "cloud-init status --wait") is not None, BOOT)
 
@@ -71,9 +75,7 @@ def test_machines_run_slurm_then_htcondor_and_are_restored(new_user, machines):
         config = build_config(machines.key, *machines.hosts, groups, setup=OPTIONS)
         user.configure(config.replace("image_user=admin", "image_user=debian"))
         started = user.run("start", "lab", "--yes", timeout=2 * BOOT)
-        if started.returncode:
-            print(*(machines.run(index, "sudo sh -c 'tail -n 40 /var/log/condor/*Log*'") for index in (0, 1)))
-        assert started.stdout.endswith("is ready!\n"), started.stdout + started.stderr
+        assert started.stdout.endswith("is ready!\n"), started.stderr + machines.read_condor_logs()
 
     start("slurm_master", "slurm_worker")
     assert user.ssh("srun sh -c 'hostname; cat thesis; echo 42 > result'", "lab") == "compute001\nthesis\n"
