@@ -30,6 +30,7 @@ from ansible.executor import task_result
 from ansible.executor.task_executor import TaskExecutor
 from ansible.plugins import loader
 from ansible.plugins.strategy import linear
+from ansible.vars import clean, manager
 
 DOCUMENTATION = """
 name: elasticluster_linear
@@ -46,6 +47,7 @@ _LOCAL_ACTIONS = frozenset(
 _LOADS_FILE_RE = re.compile(r"\{%.?\s*(extends|from|import|include)\b")  # depends on the search path
 _HAS_UNIFIED_RESULTS = hasattr(TaskContext, "create")  # ansible-core 2.21 and later
 _POLL_SECONDS = 0.05
+_UNSET = object()
 _PRECOMPILE_AT = 2  # forks of one task; a task that runs on one host would only be templated twice
 
 
@@ -87,6 +89,24 @@ def _patch_templating() -> Iterator[None]:
         yield
 
 
+def _clean_facts(facts: dict[str, Any]) -> Any:
+    """Avoid scanning Ansible's plugin directories for every task and host if there are no facts."""
+    return clean.clean_facts(facts) if facts else {}
+
+
+def _drop_defaulted_options(task: Any, task_vars: dict[str, Any]) -> dict[str, Any]:
+    """Return the arguments of a role's validation task, without the options that have their default value."""
+    defaults = task._role.get_default_vars()
+    spec = {
+        name: option
+        for name, option in task.args["argument_spec"].items()
+        if option.get("required")
+        or name in task.args.get("provided_arguments", {})
+        or task_vars.get(name, _UNSET) is not defaults.get(name, _UNSET)
+    }
+    return {**task.args, "argument_spec": spec}
+
+
 @functools.cache
 def _is_bundled(path: str) -> bool:
     return bool(path) and Path(path).resolve().is_relative_to(_PLAYBOOKS)
@@ -109,6 +129,7 @@ class StrategyModule(linear.StrategyModule):  # type: ignore[misc]
 
     def __init__(self, tqm: Any) -> None:
         super().__init__(tqm)
+        manager.clean_facts = _clean_facts
         self._results = _Results()
         self._forks: Counter[str] = Counter()  # by task UUID
 
@@ -154,6 +175,8 @@ class StrategyModule(linear.StrategyModule):  # type: ignore[misc]
         copy = task.copy(exclude_parent=True, exclude_tasks=True)
         copy._parent = task._parent
         copy.squash()
+        if task.action == "ansible.builtin.validate_argument_spec" and task._role:
+            copy.args = _drop_defaulted_options(task, task_vars)
         plugins = loader.get_plugin_loader_namespace()
         shared = (play_context.copy(), self._loader, plugins, self._final_q, self._variable_manager)
         if _HAS_UNIFIED_RESULTS:
