@@ -14,6 +14,10 @@ MARKER = "--elasticluster-output--"
 BECOME = "BECOME-SUCCESS-"
 IS_CONTAINER = sys.argv[1] == "container"
 HARDWARE = {"Boards": 1, "SocketsPerBoard": 1, "CoresPerSocket": 2, "ThreadsPerCore": 1, "RealMemory": 3900}
+PACKAGES = (
+    "dnsmasq-base iproute2 mariadb-server munge nfs-common nfs-kernel-server nftables openmpi-bin "
+    "openssh-client slurm-client slurmctld slurmd slurmdbd"
+)
 SYSTEM = {
     "family": "debian",
     "name": "debian-13",
@@ -23,6 +27,7 @@ SYSTEM = {
     "warning": "",
     "changed": True,
     "login_uid": 1000,
+    "packages": " ".join([PACKAGES, *(f"lib{number}" for number in range(500))]),
     "os_release": {"ID": "debian", "ID_LIKE": "", "VERSION_ID": "13", "ARCHITECTURE": "x86_64"},
 }
 MODULES = {

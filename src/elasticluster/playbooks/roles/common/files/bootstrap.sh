@@ -67,6 +67,14 @@ install() {
   fi
 }
 
+list_packages() {
+  if [ "$family" = debian ]; then
+    dpkg-query --show --showformat='${db:Status-Status} ${Package}\n' | sed -n 's/^installed //p'
+  else
+    rpm --query --all --queryformat='%{NAME}\n'
+  fi
+}
+
 if [ -n "$missing" ]; then
   tries=1
   # shellcheck disable=SC2086
@@ -95,6 +103,7 @@ if [ -e /run/systemd/container ]; then container=true; fi
 clock=$(($(date +%s) - now - $(cut -d. -f1 /proc/uptime) + began))
 printf '{"family": "%s", "name": "%s", "processor": "%s", "container": %s, "clock": %s, "warning": "%s", "changed": %s, ' \
   "$family" "$system" "$(uname -m)" "$container" "$clock" "$warning" "$changed"
+printf '"packages": "%s", ' "$(list_packages | tr '\n' ' ')"
 printf '"login_uid": %s, ' "$(id -u "$login")"
 printf '"os_release": {"ID": "%s", "ID_LIKE": "%s", "VERSION_ID": "%s", "ARCHITECTURE": "%s"}}\n' \
   "$ID" "${ID_LIKE-}" "${VERSION_ID-}" "$(uname -m)"

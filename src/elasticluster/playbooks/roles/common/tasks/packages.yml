@@ -3,14 +3,6 @@
 # `common_repositories` has an upstream repository for this OS release. `common_own_packages` overrides both variables
 # with user-supplied package names, local files or URLs.
 
-- name: List installed packages
-  elasticluster_script:
-    cmd: >-
-      {{ common_package_query[common_system.family] }} "$@" | sed -n 's/^installed //p'
-    args: "{{ common_names }}"
-  register: common_present
-  changed_when: false
-
 - name: Install packages
   ansible.builtin.include_tasks: packages-install.yml
-  when: common_names is not subset(common_present.stdout_lines) or common_files | length > 0
+  when: common_names is not subset(common_system.packages | default("") | split) or common_files | length > 0
