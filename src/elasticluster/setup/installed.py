@@ -19,6 +19,7 @@ Any release may change the internals that it uses. To test one, see ``tests/cont
 _LAUNCHER = (
     "import sys; del sys.argv[0]; sys.path[:] = sys.argv.pop(1).split(':'); "
     "import gc; gc.set_threshold(20_000); "  # Ansible creates many objects, but little garbage
+    "import atexit; atexit.register(gc.freeze); "  # skip the final collection
     "from ansible.cli.playbook import main; main()"
 )
 

@@ -308,12 +308,23 @@ def _load_systems(folder: Path) -> tuple[System, ...]:
     return tuple(map(_load_system, sorted(folder.glob(f"[!.]*/{_SERVICE_FILE}"))))
 
 
+def load_yaml(path: Path) -> Any:
+    """Read a role's metadata. Every command that configures nodes reads dozens of these files."""
+    import yaml
+
+    text = path.read_text(encoding="utf-8-sig")
+    try:
+        return yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))  # noqa: S506 - both are safe
+    except yaml.YAMLError:
+        return yaml.safe_load(text)  # slower, but its errors quote the line
+
+
 def _load_system(path: Path) -> System:
     import yaml
     from voluptuous import Invalid
 
     try:
-        data = yaml.safe_load(path.read_text(encoding="utf-8-sig"))
+        data = load_yaml(path)
         return _build_system(path.parents[1], _build_schema()(data))
     except (OSError, ValueError, yaml.YAMLError) as exc:
         raise ConfigurationError(f"Could not read {path}: {exc}") from exc
@@ -324,6 +335,7 @@ def _load_system(path: Path) -> System:
         ) from exc
 
 
+@cache
 def _build_schema() -> Any:
     from voluptuous import All, Any, In, Length, Match, Optional, Required, Schema
 

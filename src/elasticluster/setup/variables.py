@@ -14,7 +14,7 @@ from elasticluster._compat.variables import OLD, VALUE_REPLACEMENTS
 from elasticluster._util.parsing import parse_bool, parse_float, parse_int, split_list
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import Json
-from elasticluster.setup.systems import ROLES, SOFTWARE_ROLES
+from elasticluster.setup.systems import ROLES, SOFTWARE_ROLES, load_yaml
 
 if TYPE_CHECKING:
     import yaml
@@ -47,7 +47,7 @@ def known_variables(
             if folder == SOFTWARE_ROLES and path.parents[1].name in without:
                 continue
             try:
-                specs = yaml.safe_load(path.read_text(encoding="utf-8-sig"))["argument_specs"]
+                specs = load_yaml(path)["argument_specs"]
                 for entry_point in specs.values():
                     options |= {
                         str(name): dict(spec or {}) for name, spec in entry_point.get("options", {}).items()
