@@ -123,7 +123,7 @@ def _write(file: dict[str, Any], *, check_mode: bool) -> bool:
     return True
 
 
-def main(params: dict[str, Any]) -> dict[str, Any]:
+def run_module(params: dict[str, Any]) -> dict[str, Any]:
     os.umask(0o022)  # sudo keeps a stricter umask of the login user
     written = []
     for file in params["files"]:
@@ -141,4 +141,4 @@ def main(params: dict[str, Any]) -> dict[str, Any]:
 
 
 if __name__ == "__main__":
-    print(json.dumps(main(json.loads(_PARAMS))))
+    print(json.dumps(run_module(json.loads(_PARAMS))))

@@ -164,7 +164,7 @@ def apply(params: dict[str, Any]) -> dict[str, Any]:
     return {"changed": changed}
 
 
-def main(params: dict[str, Any]) -> dict[str, Any]:
+def run_module(params: dict[str, Any]) -> dict[str, Any]:
     try:
         return apply(params)
     except ServiceError as error:
@@ -174,4 +174,4 @@ def main(params: dict[str, Any]) -> dict[str, Any]:
 
 
 if __name__ == "__main__":
-    print(json.dumps(main(json.loads(_PARAMS))))
+    print(json.dumps(run_module(json.loads(_PARAMS))))

@@ -258,7 +258,7 @@ def apply(params: dict[str, Any]) -> bool:
     return True
 
 
-def main(params: dict[str, Any]) -> dict[str, Any]:
+def run_module(params: dict[str, Any]) -> dict[str, Any]:
     os.umask(0o022)  # sudo keeps a stricter umask of the login user
     if params["_ansible_check_mode"]:
         return {"skipped": True, "msg": "check mode is not supported"}
@@ -271,4 +271,4 @@ def main(params: dict[str, Any]) -> dict[str, Any]:
 
 
 if __name__ == "__main__":
-    print(json.dumps(main(json.loads(_PARAMS))))
+    print(json.dumps(run_module(json.loads(_PARAMS))))

@@ -109,7 +109,7 @@ def load_saved_settings(state: Path) -> dict[str, Any]:
     return {"limits": "none", "workers": {}} if (state / "clustername").exists() else {}
 
 
-def main(params: dict[str, Any]) -> dict[str, Any]:
+def run_module(params: dict[str, Any]) -> dict[str, Any]:
     if not (version := detect_version()):
         message = "Cannot detect the Slurm version: could not run slurmctld, slurmd or sinfo"
         return {"failed": True, "msg": message}
@@ -130,4 +130,4 @@ def main(params: dict[str, Any]) -> dict[str, Any]:
 
 
 if __name__ == "__main__":
-    print(json.dumps(main(json.loads(_PARAMS))))
+    print(json.dumps(run_module(json.loads(_PARAMS))))
