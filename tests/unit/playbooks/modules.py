@@ -14,18 +14,23 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from elasticluster.setup.settings import PLAYBOOKS
 
+JSONARGS = "<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"
+
 
 def run_module(module: Path, node: Path, **options: Any) -> Any:
-    """Run a JSONARGS module in the `node` directory, which is also first on PATH; return its result."""
+    """Run a module in the `node` directory, which is also first on PATH; return its result."""
     if (action := PLAYBOOKS / "action_plugins" / module.name).exists():
         validator = ArgumentSpecValidator(runpy.run_path(str(action))["ActionModule"].argument_spec)
         options = validator.validate(options).validated_parameters
-    arguments = json.dumps({"_ansible_check_mode": False, **options})
+    if JSONARGS in (source := module.read_text()):
+        arguments, stdin = [], source.replace(JSONARGS, json.dumps({"_ansible_check_mode": False, **options}))
+    else:
+        arguments, stdin = [module], json.dumps({"ANSIBLE_MODULE_ARGS": options})
     result = subprocess.run(
-        [sys.executable],
+        [sys.executable, "-W", "ignore", *arguments],
         cwd=node,
         env=os.environ | {"PATH": f"{node}:{os.environ['PATH']}"},
-        input=module.read_text().replace("<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>", arguments),
+        input=stdin,
         capture_output=True,
         text=True,
         check=False,
