@@ -289,7 +289,8 @@ def test_settings_for_another_ansible_do_no_harm(
 def test_secret_is_not_shown_where_variables_are_refused(
     job: SetupJob, tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    play = "- {hosts: all, gather_facts: false, vars: {slurm_maxjobcount: many}, roles: [slurm]}"
+    variables = "{slurm_maxjobcount: many, slurm_munge_key: '{{ elasticluster_secrets.munge_key }}'}"
+    play = f"- {{hosts: all, gather_facts: false, vars: {variables}, roles: [slurm]}}"
     (tmp_path / "mine.yml").write_text(play)
     groups = {"frontend": ("slurm_master",), "compute": ("slurm_worker",)}
     settings = replace(own(tmp_path / "mine.yml"), groups=groups)
