@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import ipaddress
 import re
 from collections import Counter
@@ -16,7 +17,9 @@ _MAX_HOSTS = 10_000
 _SEPARATOR_RE = re.compile(r"[,\s]+(?![^\[]*\])")  # not inside brackets
 _RANGES_RE = re.compile(r"\[([0-9,\s-]+)\]")
 _RANGE_RE = re.compile(r"([0-9]{1,9})(?:-([0-9]{1,9}))?")
-_HOST_RE = re.compile(r"(?:([a-z0-9_][a-z0-9_.-]{0,252})|\[([0-9a-f:.]+)\])(?::([0-9]{1,5}))?")
+_HOST_RE = re.compile(r"(?:([^\[\]:]+)|\[(.+)\])(?::([0-9]{1,5}))?")
+_NAME_RE = re.compile(r"[a-z0-9_][a-z0-9_.-]{0,252}")
+_NUMERIC_RE = re.compile(r"[0-9.-]+")  # not a name: the resolver would read 10.0.0.010 as octal
 
 
 class Host(NamedTuple):
@@ -55,16 +58,25 @@ def parse_hosts(value: str | Iterable[str]) -> list[Host]:
 
 
 def parse_host(text: str) -> Host:
-    """Parse ``HOST``, ``HOST:PORT`` or ``[IPV6]:PORT``; raise ValueError if it is invalid."""
+    """Parse ``HOST``, ``HOST:PORT`` or ``[HOST]:PORT``; raise ValueError if it is invalid."""
     try:
         return Host(str(ipaddress.ip_address(text)))
     except ValueError:
         match = _HOST_RE.fullmatch(text.lower())
     if "@" in text:
         raise ValueError(f"invalid host {quote(text)}: set the user with `image_user`")
-    if not match or not 0 < int(match[3] or _SSH_PORT) <= _MAX_PORT:
-        raise ValueError(f"invalid host {quote(text)}: expected HOST, HOST:PORT or a range like node[01-08]")
-    return Host(match[1] or str(ipaddress.IPv6Address(match[2])), int(match[3] or _SSH_PORT))
+    if match and 0 < (port := int(match[3] or _SSH_PORT)) <= _MAX_PORT:
+        name = match[1] or match[2]
+        with contextlib.suppress(ValueError):
+            return Host(str(ipaddress.ip_address(name)), port)
+        if _NUMERIC_RE.fullmatch(name):
+            raise ValueError(
+                f"invalid IP address {quote(text)}: expected four numbers without leading zeros, "
+                "as in 10.0.0.5, 10.0.0.5:2222 or 10.0.0.[5-12]"
+            )
+        if _NAME_RE.fullmatch(name):
+            return Host(name, port)
+    raise ValueError(f"invalid host {quote(text)}: expected HOST, HOST:PORT or a range like node[01-08]")
 
 
 def _expand(entry: str) -> Iterator[str]:
