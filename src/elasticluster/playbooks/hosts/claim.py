@@ -32,8 +32,12 @@ ORIGINALS = STATE / "originals"
 ARCHIVE = Path("/var/lib/elasticluster-released")
 HEADER = "# Written by ElastiCluster: do not edit here.\n"
 FSTAB = Path("/etc/fstab")
+HOSTS = Path("/etc/hosts")
 RESOLV_CONF = Path("/etc/resolv.conf")
 UPSTREAM_RESOLV_CONF = Path("/etc/elasticluster/resolver/resolv.conf.theirs")
+HOST_NAME_FILES = ("/etc/hostname", "/etc/machine-info")
+SELINUX_CONFIG = "/etc/selinux/config"
+RELEASES = Path("/opt")
 OUR_KEYS = (
     "/etc/ssh/elasticluster/",
     "/etc/elasticluster/",
@@ -100,6 +104,12 @@ def expand(pattern: str) -> list[Path]:
     return found
 
 
+def list_link_targets(pattern: str) -> list[str]:
+    """Return patterns for the targets of the matching symbolic links that setup would write through."""
+    links = filter(Path.is_symlink, map(Path, glob.glob(pattern)))  # noqa: PTH207 - the pattern is absolute
+    return [glob.escape(str(link.resolve())) for link in links if link.is_dir() or link == HOSTS]
+
+
 def is_directory(path: Path) -> bool:
     return path.is_dir() and not path.is_symlink()
 
@@ -143,31 +153,49 @@ def claim(request: dict[str, Any]) -> None:
     run("sync", str(STATE), str(STATE.parent))
 
 
-def back_up(footprint: dict[str, list[str]]) -> None:
-    """Save the state of everything in the footprint that an earlier backup does not cover."""
-    empty: dict[str, Any] = {
+def load_backup() -> dict[str, Any]:
+    """Return the backup, or an empty one for the host as it is now."""
+    empty = {
+        "hostname": socket.gethostname(),
+        "selinux": run("getenforce", check=False).strip(),
+        "links": {str(path): os.readlink(path) for path in RELEASES.glob("*") if path.is_symlink()},  # noqa: PTH115
         "files": {},
         "services": [],
         "enabled": [],
         "running": {},
         "mounts": {},
+        "resolved_mounts": [],
         "data": [],
     }
-    backup = json.loads(read_text(BACKUP) or json.dumps({**empty, "hostname": socket.gethostname()}))
-    known = {path for pattern in backup["files"] for path in expand(pattern)}
-    for pattern in ("/etc/hostname", str(RESOLV_CONF), *footprint["files"]):
-        if pattern not in backup["files"]:
-            backup["files"][pattern] = [str(path) for path in expand(pattern)]
-            for path in expand(pattern):
-                if path not in known and not is_directory(path):
-                    copy(path, locate_copy(ORIGINALS, path))
+    return {**empty, **json.loads(read_text(BACKUP) or "{}")}
+
+
+def back_up_files(files: dict[str, list[str]], patterns: Iterable[str]) -> None:
+    """Copy the matches of the patterns that are not in `files` yet, and add them to it."""
+    known = {path for pattern in files for path in expand(pattern)}
+    new = [pattern for pattern in patterns if pattern not in files]
+    targets = [target for pattern in new for target in list_link_targets(pattern)]
+    for pattern in (*new, *targets):
+        paths = expand(pattern)
+        files.setdefault(pattern, [str(path) for path in paths])
+        for path in paths:
+            if path not in known and not is_directory(path):
+                copy(path, locate_copy(ORIGINALS, path))
+
+
+def back_up(footprint: dict[str, list[str]]) -> None:
+    """Save the state of everything in the footprint that an earlier backup does not cover."""
+    backup = load_backup()
+    back_up_files(backup["files"], (*HOST_NAME_FILES, str(RESOLV_CONF), *footprint["files"]))
     patterns = [pattern for pattern in footprint["services"] if pattern not in backup["services"]]
     enabled, running = list_units(patterns)
     backup["services"] += patterns
     backup["enabled"] += enabled
     backup["running"].update(running)
     for point in footprint["mounts"]:
-        backup["mounts"].setdefault(point, [line for line in read_fstab() if get_mount_point(line) == point])
+        if point not in backup["mounts"]:
+            backup["mounts"][point] = [line for line in read_fstab() if get_mount_point(line) == point]
+            backup["resolved_mounts"].append(os.path.realpath(point))  # later, a dead server could block this
     backup["data"] = sorted({*backup["data"], *footprint["data"]})
     run("sync", "--file-system", str(ORIGINALS))  # the copies must be on disk before their list
     write_text(BACKUP, json.dumps(backup))
@@ -199,9 +227,9 @@ def list_mount_points() -> set[str]:
     return {line.split()[1] for line in read_text(Path("/proc/mounts")).splitlines()}
 
 
-def unmount(mounts: dict[str, list[str]]) -> None:
+def unmount(mounts: dict[str, list[str]], resolved: list[str]) -> None:
     """Detach our mounts, which the SSH session itself may be using, and restore their fstab entries."""
-    for point in sorted(list_mount_points().intersection(mounts), reverse=True):
+    for point in sorted(list_mount_points().intersection([*mounts, *resolved]), reverse=True):
         run("sync", "--file-system", point, check=False, timeout=60)  # the server may be down
         run("umount", "--lazy", "--no-canonicalize", "--internal-only", point)
     lines = [line for line in read_fstab() if get_mount_point(line) not in mounts]
@@ -267,6 +295,17 @@ def restore_files(files: dict[str, list[str]], archive: Path) -> None:
                 path.unlink(missing_ok=True)
 
 
+def restore_links(links: dict[str, str]) -> None:
+    """Restore the links, such as /opt/spark, that now point to a release that setup unpacked."""
+    for name, target in links.items():
+        link = Path(name)
+        if link.is_symlink() and (link / ".elasticluster-source").exists():
+            temporary = link.with_name(f".{link.name}.new")
+            temporary.unlink(missing_ok=True)
+            temporary.symlink_to(target)
+            temporary.replace(link)
+
+
 def move_data_aside(directory: Path, label: str) -> Iterator[str]:
     """Move a directory's contents to a new one on the same file system, and yield the new path."""
     mounted = list_mount_points()
@@ -305,18 +344,21 @@ def release(tags: dict[str, str]) -> list[str]:
     """Undo the setup, then delete the claim. Return the directories that data was moved to."""
     moved: list[str] = []
     if BACKUP.exists():  # otherwise, setup never started
-        backup = json.loads(BACKUP.read_text())
+        backup = load_backup()
         label = f"{tags['name']}-{tags['batch'][:8]}"
         ARCHIVE.mkdir(mode=0o700, exist_ok=True)
         stop_services(backup)
-        unmount(backup["mounts"])
+        unmount(backup["mounts"], backup["resolved_mounts"])
         restore_resolver()
         remove_ssh_includes()
         restore_files(backup["files"], ARCHIVE / label)
+        restore_links(backup["links"])
         if socket.gethostname() != backup["hostname"]:
             socket.sethostname(backup["hostname"])
         moved = [new for path in backup["data"] for new in move_data_aside(Path(path), label)]
         reload_services(backup)
+        if SELINUX_CONFIG in backup["files"] and backup["selinux"] == "Enforcing":
+            run("setenforce", "1")
         run("sync", "--file-system", "/etc")
     released = STATE.with_name(f".{STATE.name}-{tags['batch']}")
     STATE.rename(released)

@@ -23,7 +23,7 @@ from typing import Any
 from elasticluster.playbooks.nodelib import output, run
 
 STATE = Path("/var/lib/elasticluster-host")
-SCHEDULERS = {
+SCHEDULERS = {  # process names, or main classes for Java
     "Slurm": ("slurmctld", "slurmd"),
     "HTCondor": ("condor_master",),
     "Grid Engine": ("sge_qmaster", "sge_execd"),
@@ -31,6 +31,11 @@ SCHEDULERS = {
     "LSF": ("mbatchd", "sbatchd"),
     "Kubernetes": ("kubelet",),
     "Nomad": ("nomad",),
+    "YARN": (
+        "org.apache.hadoop.yarn.server.resourcemanager.ResourceManager",
+        "org.apache.hadoop.yarn.server.nodemanager.NodeManager",
+    ),
+    "Spark": ("org.apache.spark.deploy.master.Master", "org.apache.spark.deploy.worker.Worker"),
 }
 LOGIN_FILES = {  # what merely logging in leaves in a home directory
     *(".ssh", ".ansible", ".cache", ".landscape", ".lesshst", ".viminfo", ".wget-hsts", ".Xauthority"),
@@ -75,7 +80,10 @@ def list_schedulers() -> list[str]:
     commands = set()
     for path in Path("/proc").glob("[0-9]*/comm"):
         with contextlib.suppress(OSError):  # the process has exited
-            commands.add(path.read_text(errors="replace").strip())
+            name = path.read_text(errors="replace").strip()
+            commands.add(name)
+            if name == "java":
+                commands.update(path.with_name("cmdline").read_text(errors="replace").split("\0"))
     return [name for name, daemons in SCHEDULERS.items() if commands.intersection(daemons)]
 
 
@@ -101,7 +109,7 @@ def find_user_files(directory: Path, login_home: Path) -> Iterator[Path]:
 
 
 def describe_mount_conflict(mount_point: str, login_home: Path) -> str:
-    if os.path.ismount(mount_point):
+    if os.path.ismount(os.path.realpath(mount_point)):
         return f"already has a file system mounted on {mount_point}"
     hidden = next(find_user_files(Path(mount_point), login_home), None)
     return f"has files that mounting {mount_point} would hide, such as {hidden}" if hidden else ""

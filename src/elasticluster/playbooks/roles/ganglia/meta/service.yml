@@ -3,7 +3,9 @@ class: monitoring
 groups:
   ganglia_master:
     nodes: 1
-    footprint: {services: [gmetad.service, apache2.service, httpd.service]}
+    footprint:
+      services: [gmetad.service, apache2.service, httpd.service]
+      data: [/var/lib/ganglia/rrds] # setup deletes the graphs of unknown hosts
   ganglia_monitor:
 answers: ganglia_master
 pages:

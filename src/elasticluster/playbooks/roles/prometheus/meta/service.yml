@@ -12,6 +12,7 @@ groups:
         - /etc/prometheus/rules.yml
         - /etc/prometheus/consoles/nodes.html
         - /etc/prometheus/dashboard
+      data: [/var/lib/prometheus/metrics2] # our retention time would delete an owner's history
   prometheus_node:
 answers: prometheus_server
 pages:
