@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from itertools import groupby
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli.command import say
 from elasticluster.naming import printable
@@ -21,6 +21,10 @@ RELEASE_EFFECTS = (
     "Files, users and installed software stay, but HDFS, GlusterFS and OrangeFS storage is taken out of "
     "service and is hard to read afterwards."
 )
+
+
+def add_yes_option(parser: Any) -> None:
+    parser.add_argument("-y", "--yes", action="store_true", help="Do not ask before changing existing hosts.")
 
 
 def claims_hosts(cluster: Cluster) -> bool:
@@ -41,11 +45,38 @@ def inspect_hosts(
         return cluster.dry_run(specs, only=only)
 
 
-def confirm_hosts(command: Command, plan: StartPlan) -> None:
-    """List the changes to the hosts that a plan would claim, and ask for confirmation."""
-    if plan.hosts:
-        say("\n".join(format_host_changes(plan.hosts)))
+def confirm_hosts(command: Command, cluster: Cluster, new: Sequence[HostPlan] = ()) -> None:
+    """List the changes to new hosts and any further changes to current ones, and ask for confirmation."""
+    if lines := [*format_further_changes(command, cluster), *format_host_changes(new)]:
+        say("\n".join(lines))
         command.confirm("Do you want to change these hosts?")
+
+
+def format_further_changes(command: Command, cluster: Cluster) -> list[str]:
+    """Describe what the template edits in `cluster` would change on the hosts that it has already claimed."""
+    if not cluster.record.uses_existing_hosts:
+        return []
+    confirmed, wanted = _list_changes(command.load(cluster.name)), _list_changes(cluster)
+    hosts: dict[tuple[str, ...], list[str]] = {}
+    for node in cluster.record.nodes:
+        changes = tuple(
+            item for item in wanted.get(node.name, ()) if item not in confirmed.get(node.name, ())
+        )
+        if changes and node.requested:
+            hosts.setdefault(changes, []).append(node.spec.host)
+    lines = []
+    for changes, names in hosts.items():
+        lines += [f"Further changes on {', '.join(names)}:", *(f"  {change}" for change in changes)]
+    note = "Any of these services that are already running may be reconfigured and restarted."
+    return [*map(printable, lines), note] if lines else []
+
+
+def _list_changes(cluster: Cluster) -> dict[str, tuple[str, ...]]:
+    from elasticluster.engine.footprint import FootprintSource
+
+    setup = cluster.setup_provider
+    footprints = setup.list_footprints(cluster.record) if isinstance(setup, FootprintSource) else {}
+    return {name: footprint.changes for name, footprint in footprints.items()}
 
 
 def format_host_changes(hosts: Sequence[HostPlan]) -> list[str]:
@@ -68,6 +99,6 @@ def format_release(cluster: ClusterRecord, jobs: Mapping[str, str] | None) -> li
     running = ["any running jobs"] if jobs is None else [f"{work} on {name}" for name, work in jobs.items()]
     return [
         f"Stopping cluster `{cluster.name}` releases its hosts: {', '.join(hosts) or 'none'}.",
-        f"This ends {', '.join([*running, 'all queued jobs'])}.",
+        f"This ends {' and '.join(filter(None, [', '.join(running), 'all queued jobs']))}.",
         RELEASE_EFFECTS,
     ]

@@ -8,7 +8,13 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
 from elasticluster.cli.command import Command, say
-from elasticluster.cli.hosts import claims_hosts, confirm_hosts, format_host_changes, inspect_hosts
+from elasticluster.cli.hosts import (
+    claims_hosts,
+    confirm_hosts,
+    format_further_changes,
+    format_host_changes,
+    inspect_hosts,
+)
 from elasticluster.cli.start import (
     add_start_options,
     bring_up,
@@ -195,12 +201,14 @@ class Resize(_RemovalCommand):
         check_bounds(cluster.record, add, leaving)
         losses = self._check(cluster, specs, add, leaving)
         if self.params.dry_run:
-            changes = format_host_changes(self._claims.hosts) if self._claims else []
+            changes = format_further_changes(self, cluster) + format_host_changes(
+                self._claims.hosts if self._claims else ()
+            )
             print(*changes, render.format_resize_plan(cluster.record, specs, add, leaving, losses), sep="\n")
             return 0
         additions = [(spec, add[kind]) for kind, spec in specs.items()]
         if self._claims:
-            confirm_hosts(self, self._claims)
+            confirm_hosts(self, cluster, self._claims.hosts)
             additions = [(batch.spec, 1) for batch in self._claims.create]  # exactly the confirmed hosts
         if leaving:
             self._confirm(cluster, leaving, losses)

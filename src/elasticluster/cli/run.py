@@ -13,7 +13,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, NoReturn, TextIO
 
 from elasticluster.cli.command import Command, add_options_to_hints, say
-from elasticluster.cli.hosts import claims_hosts, confirm_hosts, inspect_hosts
+from elasticluster.cli.hosts import add_yes_option, claims_hosts, confirm_hosts, inspect_hosts
 from elasticluster.cli.limits import format_forecast
 from elasticluster.cli.render import format_evidence
 from elasticluster.exceptions import (
@@ -62,9 +62,7 @@ class RunJob(Command):
         parser.add_argument("--results", metavar="DIR", help="Save the results here (default: results/NAME).")
         parser.add_argument("--keep", action="store_true", help="Keep the cluster and the job's directory.")
         parser.add_argument("--detach", action="store_true", help="Submit, print the run's name and exit.")
-        parser.add_argument(
-            "-y", "--yes", action="store_true", help="Do not ask before changing existing hosts."
-        )
+        add_yes_option(parser)
         mode = parser.add_mutually_exclusive_group()
         mode.add_argument("--on", dest="cluster", help="Use this running cluster, and leave it running.")
         mode.add_argument("--attach", metavar="NAME", help="Continue a detached or interrupted run.")
@@ -116,7 +114,7 @@ class RunJob(Command):
         if params.cluster is None:
             self.creator.check(cluster)
             if claims_hosts(cluster):
-                confirm_hosts(self, inspect_hosts(self, cluster))
+                confirm_hosts(self, cluster, inspect_hosts(self, cluster).hosts)
         return run
 
     def _attach(self, name: str) -> Run:

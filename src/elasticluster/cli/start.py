@@ -11,7 +11,13 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.cli import render
 from elasticluster.cli.autoscale import format_sizes, print_controller
 from elasticluster.cli.command import Command, say
-from elasticluster.cli.hosts import claims_hosts, confirm_hosts, inspect_hosts
+from elasticluster.cli.hosts import (
+    add_yes_option,
+    claims_hosts,
+    confirm_hosts,
+    format_further_changes,
+    inspect_hosts,
+)
 from elasticluster.cli.limits import format_forecast
 from elasticluster.cli.template_edits import Scope, apply_template
 from elasticluster.exceptions import (
@@ -67,9 +73,7 @@ class Start(Command):
             help="Override the template's node counts.",
         )
         add_start_options(parser)
-        parser.add_argument(
-            "-y", "--yes", action="store_true", help="Do not ask before changing existing hosts."
-        )
+        add_yes_option(parser)
         mode = parser.add_mutually_exclusive_group()
         mode.add_argument(
             "--adopt",
@@ -87,10 +91,14 @@ class Start(Command):
                 plan = cluster.dry_run(self._specs)
             if cluster.record.elastic:
                 print(f"Autoscaling: {format_sizes(cluster.record)}")
-            print(render.format_start_plan(cluster.record, plan))
+            print(
+                *format_further_changes(self, cluster),
+                render.format_start_plan(cluster.record, plan),
+                sep="\n",
+            )
             return 0
         if claims_hosts(cluster):
-            confirm_hosts(self, inspect_hosts(self, cluster, self._specs))
+            confirm_hosts(self, cluster, inspect_hosts(self, cluster, self._specs).hosts)
         report = bring_up(
             self, cluster, lambda options: cluster.bring_up(replace(options, specs=self._specs))
         )
@@ -162,11 +170,13 @@ class SetupCluster(Command):
     def add_arguments(self, parser: Any) -> None:
         parser.add_argument("cluster", help="Name of the cluster.")
         add_check_option(parser)
+        add_yes_option(parser)
 
     def execute(self) -> int:
         cluster = self.load(self.params.cluster)
         apply_template(self, cluster, Scope.SETUP)
         check_locally(self, cluster)
+        confirm_hosts(self, cluster)
         report = bring_up(self, cluster, cluster.configure, creates_nodes=False)
         return print_verdict(self, report)
 
