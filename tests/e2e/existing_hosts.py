@@ -63,7 +63,8 @@ class Lab:
         self._network = engine.networks.create(f"test-{uuid.uuid4().hex[:8]}", driver="bridge")
         self._containers = []
 
-    def add(self, name, image):
+    def add(self, name, image, home=None):
+        """Start a server. `home` is a directory to mount on /home, as a site's file server would be."""
         container = self._engine.containers.create(
             image,
             entrypoint=["/bin/sh", "-c", INIT],
@@ -74,6 +75,7 @@ class Lab:
             cap_add=["SYS_ADMIN", "NET_ADMIN", "SYS_PTRACE", "SYS_NICE"],
             security_opt=["seccomp=unconfined", "apparmor=unconfined"],
             devices=[f"{FUSE}:{FUSE}:rwm"] if FUSE.exists() else [],
+            volumes=[f"{home}:/home"] if home else [],
             cgroupns="private",
             stop_signal="SIGRTMIN+3",
         )

@@ -5,11 +5,14 @@ import os
 import signal
 import subprocess
 import sys
+import urllib.request
 
 import pytest
 from tests.e2e.custom_playbook import wait_for
 from tests.e2e.existing_hosts import Lab, build_config
 from tests.e2e.images import slurm_image
+from tests.e2e.pages import page
+from tests.e2e.python_index import python_index
 from tests.lifecycle.driver import load_driver
 
 pytestmark = pytest.mark.e2e
@@ -83,16 +86,19 @@ def test_all_unsuitable_hosts_are_named_before_any_change(make_user, hosts):
     head.run("mkdir -p /var/lib/slurm/slurmctld; touch /var/lib/slurm/slurmctld/job_state")
     head.run("systemd-run --unit=foreign /tmp/condor_master 600")
     first.run("useradd --uid 1501 --no-create-home ann; touch /home/admin/thesis.tex")
+    first.run("cp /bin/sh /tmp/java")
+    first.run("systemd-run --unit=foreign /tmp/java -c 'sleep 600; :' org.apache.spark.deploy.worker.Worker")
     second.run("mv /etc/sudoers.d/admin /root")
     try:
         errors = reject(make_user(count=2, setup=""), "--yes")
     finally:
         head.run("systemctl stop foreign; rm /var/lib/slurm/slurmctld/job_state")
-        first.run("rm /home/admin/thesis.tex")
+        first.run("systemctl stop foreign; rm /home/admin/thesis.tex")
         second.run("mv /root/admin /etc/sudoers.d")
         for host in (head, first):
             host.run("userdel ann")
     assert f"{head.address} already runs HTCondor" in errors
+    assert f"{first.address} already runs Spark" in errors
     assert f"{first.address} has UID 1501 for user ann, who has UID 1500 on {head.address}" in errors
     assert "/home/admin/thesis.tex" in errors
     assert "/var/lib/slurm/slurmctld/job_state" in errors
@@ -205,12 +211,72 @@ def test_resize_does_not_mount_over_the_files_of_the_frontend(make_user, lab, ho
     user.configure(build_config(lab.key, hosts[0].address, hosts[1].address, count=0, setup=setup))
     assert "/data/thesis" in user.run("resize", "lab", "--add", "1:compute", "--yes").stdout
     hosts[0].run("rm /data/thesis")
-    user.ok("setup", "lab")
+    user.ok("setup", "lab", "--yes")
     hosts[0].run(
         "mountpoint /data; systemctl stop ssh; /var/lib/elasticluster-host/release; systemctl start ssh"
     )
     user.ok("stop", "--yes", "lab")
     assert "/data" not in hosts[0].run("cat /proc/mounts")
+
+
+@pytest.mark.full
+def test_settings_behind_symbolic_links_are_restored(new_user, lab, engine):
+    host, user = lab.add("linked", slurm_image(engine.api)), new_user()
+    host.run("""set -e
+        echo PRETTY_HOSTNAME=Lab >/etc/machine-info
+        mkdir -p /srv/data /srv/settings /opt/mine /opt/tool-2; echo mine >/srv/settings/notes
+        ln -s /srv/data /data; ln -s /srv/settings /etc/elasticluster; ln -s mine /opt/tool""")
+    facts = "cat /etc/machine-info /proc/mounts; find /srv; cat /srv/settings/notes; readlink /opt/tool"
+    before = host.run(facts)
+    setup = f'{SLURM}global_var_common_mounts=["tmpfs /scratch/ tmpfs rw", "tmpfs /data tmpfs rw"]'
+    user.configure(build_config(lab.key, host.address, "localhost", count=0, setup=setup))
+    user.ok("start", "lab", "--yes")
+    assert host.run("grep -c ' /scratch \\| /srv/data ' /proc/mounts") == "2\n"
+    host.run("echo ours >/etc/elasticluster/notes")
+    host.run("touch /opt/tool-2/.elasticluster-source; ln -sfn /opt/tool-2 /opt/tool")  # as an archive would
+    user.ok("stop", "--yes", "lab")
+    assert [line for line in host.run(facts).splitlines() if "/run/user" not in line] == before.splitlines()
+
+
+@pytest.mark.full
+def test_added_group_needs_confirmation_and_spares_existing_metrics(new_user, lab, engine):
+    host, user = lab.add("monitored", slurm_image(engine.api)), new_user()
+    host.run("mkdir -p /var/lib/prometheus/metrics2; touch /var/lib/prometheus/metrics2/block")
+    config = build_config(lab.key, host.address, "localhost", count=0, setup=SLURM)
+    user.configure(config)
+    user.ok("start", "lab", "--yes", "--no-setup")
+    user.configure(config.replace("slurm_master", "slurm_master,prometheus_server"))
+    assert "prometheus: services" in user.ok("start", "lab", "--dry-run")
+    for command in ("setup", "start", "setup"):
+        declined = user.run(command, "lab")
+        assert declined.returncode == os.EX_TEMPFAIL
+        assert f"Further changes on {host.address}:\n  prometheus: services" in declined.stderr
+    rejected = user.run("setup", "lab", "--yes")
+    assert rejected.returncode
+    assert "/var/lib/prometheus/metrics2/block" in rejected.stdout + rejected.stderr
+    assert host.run("hostname") == "monitored\n"
+    user.ok("stop", "--yes", "lab")
+    host.run("test -e /var/lib/prometheus/metrics2/block")
+
+
+@pytest.mark.full
+def test_jupyter_opens_on_hosts_that_already_share_home(new_user, lab, engine, gateway, tmp_path):
+    hosts, user = [lab.add(name, slurm_image(engine.api), home=tmp_path) for name in "ab"], new_user()
+    hosts[0].run("chmod 755 /home")
+    addresses, groups = [host.address for host in hosts], ("ipython_controller", "ipython_engine")
+    user.configure(build_config(lab.key, *addresses, groups))
+    assert "=volume" in reject(user, "--yes")
+    with python_index(gateway, "ipyparallel", "jupyterlab", "joblib") as index:
+        setup = f"global_var_common_shared_home=volume\nglobal_var_ipython_index_url={index}"
+        user.configure(build_config(lab.key, *addresses, groups, setup=setup))
+        assert user.ok("start", "lab", "--yes", timeout=1200).endswith("is ready!\n")
+    with page(user, "open", "lab", "--no-browser") as url, urllib.request.urlopen(url) as response:  # noqa: S310
+        assert response.status == 200
+    user.ok("stop", "--yes", "lab")
+    for host in hosts:
+        assert not host.run(
+            "mountpoint -q /home && ! grep -l 'ipyparalle[l]\\|jupyte[r]' /proc/[0-9]*/cmdline"
+        )
 
 
 @pytest.mark.full

@@ -19,10 +19,17 @@ DEFAULT_KEYS = ("~/.ssh/id_rsa.pub", "~/.ssh/id_rsa")
 def resolve_key_paths(public: str, private: str) -> tuple[str, str]:
     """Return the public and private key paths with ``~`` expanded.
 
-    If both paths are the defaults and the private key does not exist, return two empty strings.
+    If both paths are the defaults and the private key does not exist, return two empty strings. If only
+    the private key is given, the public path is empty, so that the public key is derived from it.
     """
     if (public, private) == DEFAULT_KEYS and not Path(private).expanduser().exists():
         return "", ""
+    if (
+        public == DEFAULT_KEYS[0]
+        and private
+        and Path(private).expanduser() != Path(DEFAULT_KEYS[1]).expanduser()
+    ):
+        public = ""
     return os.path.expanduser(public), os.path.expanduser(private)  # noqa: PTH111 - plain strings are stored
 
 

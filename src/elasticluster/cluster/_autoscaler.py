@@ -13,6 +13,7 @@ from elasticluster.cluster._locks import has_controller, lock_controller
 from elasticluster.engine.autoscale import Round, apply_round, plan_round
 from elasticluster.engine.elastic import with_history
 from elasticluster.engine.events import Event, Notice, Warned
+from elasticluster.engine.hosts import NO_AUTOSCALING
 from elasticluster.engine.scale_plan import ScalePlan
 from elasticluster.engine.stop import pause_cluster_nodes
 from elasticluster.exceptions import (
@@ -62,6 +63,10 @@ class Autoscaler:
     """
 
     def __init__(self, cluster: Cluster, reload: Callable[[], Cluster] | None = None) -> None:
+        if cluster.record.uses_existing_hosts:
+            raise ConfigurationError(
+                f"Cluster '{cluster.name}' cannot autoscale, because {NO_AUTOSCALING}.", hint="Use `resize`."
+            )
         if not cluster.record.elastic:
             raise ConfigurationError(
                 f"Cluster '{cluster.name}' has no elastic node kind.",

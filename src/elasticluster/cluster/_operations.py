@@ -169,6 +169,8 @@ class ClusterOperations(ClusterView):
                 self._clean_up()
         if failures:
             hint = "Its record was deleted anyway." if force else "Its record was kept; run `stop` again."
+            if self.record.uses_existing_hosts and not force:
+                hint += " If a host will not return at this address, add `--force` and release it manually."
             lines = "\n".join(f"  {name}: {reason}" for name, reason in failures.items())
             raise ClusterError(f"Cluster '{self.name}' could not be stopped completely:\n{lines}", hint=hint)
 

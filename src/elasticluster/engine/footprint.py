@@ -24,7 +24,7 @@ class Footprint:
         data: directories that must be empty at first, and whose contents are moved aside afterwards.
         mounts: mount points.
         users: the UIDs of the accounts that setup creates, by name. They are not deleted.
-        shares_home: whether the node exports or mounts ``/home``.
+        shares_home: whether the node shares ``/home`` with the others.
         changes: a description of the changes, for the user to confirm.
     """
 

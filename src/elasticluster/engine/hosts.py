@@ -23,6 +23,7 @@ HOSTS = "hosts"
 """Key in ``NodeSpec.extra``: the hosts that the nodes of a kind may use."""
 
 NO_POWER_CONTROL = "ElastiCluster cannot power existing hosts back on"
+NO_AUTOSCALING = "claiming a host needs confirmation"
 
 
 class HostProblem(NamedTuple):
@@ -43,8 +44,7 @@ def find_host_problems(cluster: ClusterRecord, specs: Mapping[str, NodeSpec]) ->
     if cluster.extra.get("volumes"):
         yield HostProblem("", "volumes", "cannot be attached to existing hosts; use common_mounts")
     for kind in cluster.elastic:
-        reason = "not supported, because claiming a host needs confirmation; use `resize`"
-        yield HostProblem("", f"{kind}_nodes_max", reason)
+        yield HostProblem("", f"{kind}_nodes_max", f"not supported, because {NO_AUTOSCALING}; use `resize`")
     for kind, spec in specs.items():
         if spec.image_userdata:
             yield HostProblem(kind, "image_userdata", "existing hosts have no first boot; use a playbook")
@@ -62,7 +62,8 @@ def _check_host_lists(specs: Mapping[str, NodeSpec]) -> Iterator[HostProblem]:
             continue
         shared = next((host for host in hosts if host in seen), None)
         if shared and seen[shared][1] != hosts:
-            yield HostProblem(kind, HOSTS, f"host {shared} is listed twice: also for {seen[shared][0]} nodes")
+            conflict = f"host {shared} is listed twice: also for {seen[shared][0]} nodes"
+            yield HostProblem(kind, HOSTS, f"{conflict}; give kinds either the same list or distinct hosts")
         seen |= dict.fromkeys(hosts, (kind, hosts))
 
 

@@ -246,6 +246,8 @@ def _get_instance_ids(cluster: ClusterRecord, context: Context, names: Collectio
 
 
 def _release(operation: Operation) -> dict[str, str]:
+    if operation.cluster.uses_existing_hosts:  # they have no shared resources
+        return {}
     with operation.phase(Phase.RELEASE, 1):
         try:
             operation.context.provider.release(operation.cluster.uuid)

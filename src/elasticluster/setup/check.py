@@ -132,7 +132,8 @@ def _check_system(system: System, settings: Settings, cluster: ClusterRecord) ->
     kinds = [
         kind for kind, groups in settings.groups.items() if system in settings.catalog.find_systems(groups)
     ]
-    variables: dict[str, Json] = {}
+    controller = next((node for node in cluster.nodes if node.name in members[system.answers]), None)
+    variables: dict[str, Json] = {"image_user": controller.spec.image_user} if controller else {}
     for kind in kinds:
         try:
             variables |= convert_variables(

@@ -83,7 +83,9 @@ def _describe_resolver(variables: Mapping[str, Json], server: str) -> Footprint:
 
 
 def _describe_home(node: NodeRecord, variables: Mapping[str, Json], server: str) -> Footprint:
-    if not server or variables.get("common_shared_home") in ("none", "volume"):
+    if variables.get("common_shared_home") == "volume":
+        return Footprint(shares_home=True, changes=("/home: unchanged, so the hosts must already share it",))
+    if not server or variables.get("common_shared_home") == "none":
         return Footprint()
     if node.name == server:
         return _HOME_SERVER

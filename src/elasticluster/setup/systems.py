@@ -157,7 +157,7 @@ class System:
 
         Args:
             sizes: number of nodes in each group; empty if not yet known.
-            variables: variables set on the system's nodes.
+            variables: variables set on the system's nodes, and its controller's ``image_user`` if known.
         """
         return (
             verify_local_archive(self.name, variables)

@@ -6,9 +6,12 @@ from dataclasses import replace
 import pytest
 
 from elasticluster import images
+from elasticluster.cluster import Autoscaler, Cluster
 from elasticluster.conf import make_creator
-from elasticluster.exceptions import UnsupportedError
+from elasticluster.exceptions import ConfigurationError, UnsupportedError, UsageError
 from elasticluster.model import HOST
+from elasticluster.providers.ssh import SshProvider
+from elasticluster.state.keys import check_login
 
 CONFIG = """\
 [cloud/lab]
@@ -74,6 +77,20 @@ def test_invalid_setting_is_one_located_error(load, old, new, location, named):
     assert named in problem
 
 
+def test_ipython_rejects_a_root_login(load):
+    text = CONFIG.replace("slurm_master", "ipython_controller").replace("slurm_worker", "ipython_engine")
+    assert load(text).problems() == []
+    (problem,) = load(text.replace("image_user=me", "image_user=root")).problems()
+    assert "image_user" in problem.message
+
+
+@pytest.mark.usefixtures("load")
+def test_python_api_needs_only_the_private_key(tmp_path):
+    cluster = Cluster("lab", cloud_provider=SshProvider(), user_key_private=str(tmp_path / "key"))
+    public, _ = check_login(cluster.record.login)
+    assert public.path == tmp_path / "key.pub"
+
+
 def test_bake_is_rejected(load):
     with pytest.raises(UnsupportedError, match="existing hosts"):
         images.bake(load(), "lab")
@@ -90,3 +107,7 @@ def test_edited_list_applies_to_new_nodes_and_reports_dropped_hosts(load):
     assert (edit.unlisted, edit.stored) == (("compute001",), "node1")
     with pytest.raises(UnsupportedError, match="power"):
         cluster.pause()
+    with pytest.raises(UsageError, match="power"):
+        cluster.extend("1h")
+    with pytest.raises(ConfigurationError, match="confirmation"):
+        Autoscaler(cluster)

@@ -36,6 +36,11 @@ def test_uids_must_agree_where_files_or_jobs_cross_hosts(users, shares_home, con
     assert [host for host, _ in found] == ["b"] * conflicts
 
 
+def test_hosts_that_share_home_need_the_same_login_user():
+    assert [host for host, _ in checks.find_login_conflicts({"a": "me", "b": "root", "c": "me"})] == ["b"]
+    assert not [*checks.find_login_conflicts({})]
+
+
 def test_setup_may_not_change_the_uid_of_an_existing_user():
     facts = {"path_conflicts": {}, "users": {"ann": 1001}}
     assert not [*checks.find_conflicts(facts, Footprint(users={"ann": 1001, "bob": 2000}))]

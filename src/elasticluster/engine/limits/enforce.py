@@ -11,6 +11,7 @@ from dataclasses import replace
 from elasticluster._util.parsing import format_duration
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Phase
+from elasticluster.engine.hosts import NO_POWER_CONTROL
 from elasticluster.engine.limits import checks, timers
 from elasticluster.engine.limits.deadlines import check_budget, has_limits, plan_budget, plan_lifetime
 from elasticluster.engine.limits.ledger import (
@@ -165,6 +166,8 @@ def extend_lifetime(
 
     Return the updated record and ``{node name: error}`` for nodes that did not receive the new deadline.
     """
+    if cluster.uses_existing_hosts:
+        raise UsageError(f"Cluster '{cluster.name}' cannot have a lifetime, because {NO_POWER_CONTROL}.")
     resume = f"elasticluster resume --lifetime {format_duration(seconds)} {cluster.name}"
     if cluster.timers.expires is None:
         raise UsageError(f"Cluster '{cluster.name}' has no lifetime to extend.", hint=f"To set one: {resume}")

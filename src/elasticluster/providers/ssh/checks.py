@@ -10,7 +10,7 @@ from elasticluster.engine.footprint import Footprint
 from elasticluster.model import Json
 from elasticluster.naming import printable
 
-_NO_SHARED_HOME = "set global_var_common_shared_home=none"
+_NO_SHARED_HOME = "set global_var_common_shared_home=none (or =volume if the hosts already share /home)"
 
 
 def describe_claim(claim: Json) -> str:
@@ -52,6 +52,15 @@ def find_uid_conflicts(
             yield host, f"{conflict}; use the same UIDs on all hosts"
         elif all(users != known for _, known in seen):
             seen.append((host, users))
+
+
+def find_login_conflicts(logins: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+    """Given the hosts that share ``/home``, yield those whose login user differs from the first one's."""
+    first = next(iter(logins), "")
+    for host, user in logins.items():
+        if user != logins[first]:
+            conflict = f"has the login user {user}, but shares /home with {first}, which has {logins[first]}"
+            yield host, f"{conflict}; use the same image_user, or {_NO_SHARED_HOME}"
 
 
 def _compare_users(users: Mapping[str, int], others: Mapping[str, int]) -> Iterator[str]:

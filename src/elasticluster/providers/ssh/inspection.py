@@ -77,11 +77,10 @@ class Inspection:
             if host not in self._addresses:
                 where = f"in {self._network}" if self._network else "of its own"
                 yield host, f"has no IPv4 address {where}; check cluster_network in the cloud section"
-        yield from checks.find_uid_conflicts(
-            self._facts,
-            {host: candidate.client.target.user for host, candidate in self._hosts.items()},
-            {host: candidate.footprint.shares_home for host, candidate in self._hosts.items()},
-        )
+        logins = {host: candidate.client.target.user for host, candidate in self._hosts.items()}
+        shares_home = {host: candidate.footprint.shares_home for host, candidate in self._hosts.items()}
+        yield from checks.find_login_conflicts({host: logins[host] for host in logins if shares_home[host]})
+        yield from checks.find_uid_conflicts(self._facts, logins, shares_home)
 
     def get_address(self, host: str) -> Mapping[str, str]:
         """Return a host's ``address`` for cluster traffic, and its ``interface``."""

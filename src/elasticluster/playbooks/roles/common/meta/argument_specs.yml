@@ -37,7 +37,7 @@ argument_specs:
         choices: [volume, nfs, none]
         default: "{{ elasticluster.shared_home }}"
         description:
-          - How C(/home) is shared. V(volume) relies on a volume from the provider, as with local containers. V(nfs) exports
+          - How C(/home) is shared. V(volume) means that the nodes already share it, as local containers do. V(nfs) exports
             it from O(common_home_server). V(none) disables sharing.
           - By default set by the provider, otherwise V(nfs).
       common_home_server:

@@ -29,4 +29,6 @@ def cluster_problem(_sizes: Mapping[str, int], variables: Mapping[str, Any]) -> 
     """Return an error message if home directories are not shared."""
     if variables.get("common_shared_home") == "none":
         return "IPython requires shared home directories: remove common_shared_home=none"
+    if variables.get("image_user") == "root":
+        return "IPython requires shared home directories, but root's is not shared: set another image_user"
     return ""
