@@ -21,7 +21,7 @@ OPTIONS = """\
 global_var_slurm_accounting=no
 global_var_slurm_mpi=no
 global_var_htcondor_check_timeout=600
-"""  # on emulated CPUs, HTCondor takes over a minute to start a job
+"""  # emulated CPUs are slow
 
 
 class Machines:
