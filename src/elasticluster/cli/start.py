@@ -306,9 +306,25 @@ def check_locally(command: Command, cluster: Cluster) -> None:
     """Run the same checks as ``config check`` on a cluster, and validate the extra Ansible arguments."""
     from elasticluster.setup.arguments import check_arguments
 
+    if command.name != Start.name:
+        _check_agent(cluster)
     command.creator.check(cluster, configure=not getattr(command.params, "no_setup", False))
     if cluster.record.setup.type == "ansible" and (problem := check_arguments(command.params.rest)):
         raise UsageError(f"Invalid arguments after `--`: {problem}.")
+
+
+def _check_agent(cluster: Cluster) -> None:
+    """Raise KeyAgentError, which has its own exit code. Only `start` lists it as a configuration error."""
+    from elasticluster.exceptions import KeyAgentError, KeyFileError
+    from elasticluster.state.keys import check_login
+
+    try:
+        if cluster.record.login.names_key:
+            check_login(cluster.record.login)
+    except KeyAgentError:
+        raise
+    except KeyFileError:
+        return  # the template check reports it with its location
 
 
 def _build_options(params: Any, cluster: Cluster) -> StartOptions:
