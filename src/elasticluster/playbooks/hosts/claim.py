@@ -358,7 +358,7 @@ def release(tags: dict[str, str]) -> list[str]:
         moved = [new for path in backup["data"] for new in move_data_aside(Path(path), label)]
         reload_services(backup)
         if SELINUX_CONFIG in backup["files"] and backup["selinux"] == "Enforcing":
-            run("setenforce", "1")
+            run("setenforce", "1", check=False)  # fails if SELinux has been disabled since
         run("sync", "--file-system", "/etc")
     released = STATE.with_name(f".{STATE.name}-{tags['batch']}")
     STATE.rename(released)
