@@ -285,7 +285,7 @@ def test_new_cluster_that_is_to_be_stopped_on_failure_leaves_nothing_but_the_evi
         output, errors = starting.communicate(timeout=200)
     assert starting.returncode == 4, output + errors
     assert re.search(r"^  compute001: .*\b15 s\b", output, re.MULTILINE)
-    assert "compute001, " in errors  # with what its console said
+    assert "Output from compute001:\n" in errors, errors  # its console log
     assert user.ok("list") == "No clusters found.\n"
     left = engine.containers.list(all=True, filters={"label": f"elasticluster.uuid={seen[0]}"})
     assert left == []
