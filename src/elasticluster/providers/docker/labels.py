@@ -38,7 +38,6 @@ def short_id(container: str) -> str:
 def to_machine(summary: Mapping[str, Any]) -> Machine:
     state, reason = _parse_state(summary)
     running = state is InstanceState.RUNNING  # stopped containers may report stale addresses
-    networks = (summary.get("NetworkSettings") or {}).get("Networks") or {} if running else {}
     ports = (summary.get("Ports") or []) if running else []
     port = next((binding.get("PublicPort") for binding in ports if binding["PrivatePort"] == SSH_PORT), None)
     return Machine(
@@ -46,7 +45,7 @@ def to_machine(summary: Mapping[str, Any]) -> Machine:
         state=state,
         tags=to_tags(summary["Labels"] or {}),
         public_ip=_HOST if port else None,
-        private_ip=next((net["IPAddress"] for net in networks.values() if net.get("IPAddress")), None),
+        private_ip=_get_cluster_address(summary) if running else None,
         ssh_port=port or SSH_PORT,
         reason=reason,
     )
@@ -58,6 +57,16 @@ def init_failed(summary: Mapping[str, Any]) -> bool:
     The engine reports the same status for containers that were running when the engine or host crashed.
     """
     return summary["State"] == "exited" and _parse_exit_status(summary) == _INIT_FAILED
+
+
+def _get_cluster_address(summary: Mapping[str, Any]) -> str | None:
+    """Return the address on the network that the container was created with; users may connect others."""
+    networks = (summary.get("NetworkSettings") or {}).get("Networks") or {}
+    addresses: dict[str, str] = {
+        name: net["IPAddress"] for name, net in networks.items() if net.get("IPAddress")
+    }
+    primary = (summary.get("HostConfig") or {}).get("NetworkMode", "")
+    return addresses.get(primary) or next(iter(addresses.values()), None)
 
 
 def _parse_state(summary: Mapping[str, Any]) -> tuple[InstanceState, str]:

@@ -49,6 +49,12 @@ def test_running_container_has_its_published_port_and_its_own_address() -> None:
     assert (instance.public_ip, instance.ssh_port, instance.private_ip) == ("127.0.0.1", 49153, "172.18.0.2")
 
 
+def test_network_connected_later_does_not_change_the_address() -> None:
+    networks = {"database": {"IPAddress": "172.19.0.7"}, "net": {"IPAddress": "172.18.0.2"}}
+    entry = summary(NetworkSettings={"Networks": networks}, HostConfig={"NetworkMode": "net"})
+    assert to_machine(entry).private_ip == "172.18.0.2"
+
+
 def test_stopped_container_has_no_address() -> None:
     exited = summary(
         State="exited", Status="Exited (0) 1 second ago", Ports=[], NetworkSettings={"Networks": {}}
