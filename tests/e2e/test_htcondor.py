@@ -9,8 +9,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from docker.types import IPAMConfig, IPAMPool
 from tests.e2e.custom_playbook import wait_for
 from tests.e2e.demand import Demand
+from tests.e2e.nodes import container
 
 pytestmark = pytest.mark.e2e
 
@@ -27,6 +29,13 @@ arguments = "-c 'touch begun.$(Process); until ls begun.0 begun.1 begun.2; do sl
 output = array.$(Process)
 log = array.log
 queue 3
+"""
+BUSY = """
+executable = /bin/sh
+arguments = "-c 'echo started >>busy.starts; until test -e busy.end; do sleep 0.1; done'"
+requirements = Machine == "compute001.elasticluster.internal"
+log = busy.log
+queue
 """
 
 
@@ -129,3 +138,30 @@ def test_checks_tolerate_user_configuration_and_drained_nodes(pool: Any) -> None
         assert status(pool)["compute002"] == "drained"
     finally:
         on(pool, "rm .condor/user_config; sudo condor_drain -cancel compute002")
+
+
+@pytest.mark.full
+def test_node_with_a_second_network_advertises_its_cluster_address(pool, engine):
+    def get_advertised():
+        address = on(pool, "condor_status compute001.elasticluster.internal -af MyAddress")
+        return set(re.findall(r"addrs=([^&]*)", address))
+
+    node, before = container(engine, pool, "compute001"), get_advertised()
+    assert len(before) == 1
+    # HTCondor would prefer these addresses, because it considers them public. The name sorts first.
+    ipam = IPAMConfig(pool_configs=[IPAMPool(subnet="198.18.77.0/24"), IPAMPool(subnet="2001:2:77::/64")])
+    network = engine.networks.create(f"a-{node.name}", internal=True, enable_ipv6=True, ipam=ipam)
+    network.connect(node)
+    try:
+        submit(pool, "busy", BUSY)
+        wait_for(lambda: on(pool, "cat busy.starts 2>/dev/null || true"))
+        pool.ok("start", "htcondor")
+        assert on(pool, "touch busy.end; condor_wait -wait 60 busy.log >&2; cat busy.starts") == "started\n"
+
+        assert node.exec_run(["systemctl", "restart", "condor"]).exit_code == 0
+        submit(pool, "busy", BUSY)
+        on(pool, "condor_wait -wait 60 busy.log")
+        assert get_advertised() == before
+    finally:
+        network.disconnect(node)
+        network.remove()

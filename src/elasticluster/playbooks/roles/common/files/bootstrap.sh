@@ -104,6 +104,7 @@ clock=$(($(date +%s) - now - $(cut -d. -f1 /proc/uptime) + began))
 printf '{"family": "%s", "name": "%s", "processor": "%s", "container": %s, "clock": %s, "warning": "%s", "changed": %s, ' \
   "$family" "$system" "$(uname -m)" "$container" "$clock" "$warning" "$changed"
 printf '"packages": "%s", ' "$(list_packages | tr '\n' ' ')"
+printf '"addresses": "%s", ' "$(hostname -I 2>/dev/null)"
 printf '"login_uid": %s, ' "$(id -u "$login")"
 printf '"os_release": {"ID": "%s", "ID_LIKE": "%s", "VERSION_ID": "%s", "ARCHITECTURE": "%s"}}\n' \
   "$ID" "${ID_LIKE-}" "${VERSION_ID-}" "$(uname -m)"

@@ -3,6 +3,8 @@ htcondor_is_master: "{{ 'condor_master' in group_names }}"
 htcondor_master: "{{ elasticluster.groups.condor_master | first }}"
 htcondor_nodes: "{{ (elasticluster.groups.condor_master + elasticluster.groups.condor_worker) | unique }}"
 htcondor_domain: elasticluster.internal # the cluster's DNS domain
+htcondor_address: "{{ elasticluster.nodes[inventory_hostname].private_ip | default('', true) }}"
+htcondor_addresses: "{{ common_system.addresses | default('') | split }}"
 htcondor_home: "{{ common_shared_home | default(elasticluster.shared_home) }}"
 
 # Containers see all of the host's resources, so use the provider's sizes. On VMs, HTCondor detects them.
