@@ -172,7 +172,12 @@ def left_over(cloud, keyboard):
 
 def start_again(cloud, keyboard, command):
     """Rerun `start` and return any discrepancies between the cloud and the record."""
-    keyboard.ok(*START)
+    result = keyboard.run(*START)
+    if command.words == STOP and re.search(r"its instance \S+ is gone", result.stdout):
+        # Docker lists a container as running while it completes the killed command's deletion request.
+        # `start` reports an instance that disappears under it, and the next `start` replaces it.
+        result = keyboard.run(*START)
+    assert result.returncode == 0, f"{START}: {result.returncode}\n{result.stdout}\n{result.stderr}"
     nodes = json.loads(keyboard.ok("list-nodes", "--json", "slurm"))["nodes"]
     unsettled = {node["name"]: node["state"] for node in nodes if node["state"] not in SETTLED}
     recorded, exist = sorted(node["instance_id"] for node in nodes), cloud.nodes(keyboard.owner)
