@@ -40,6 +40,10 @@ RESUME = ("resume", "slurm")
 GC = ("gc", "--yes")
 FORGET = ("rm", "-r", ".elasticluster/storage")  # not one of ours
 
+IN_FLIGHT = {STOP: r"its instance \S+ is gone", PAUSE: r"its instance \S+ has stopped"}
+"""What `start` reports if a killed command's last request takes effect while it runs. Docker lists a
+container as running until it has been stopped or deleted. The next `start` must then succeed."""
+
 
 @dataclass(frozen=True)
 class Command:
@@ -173,9 +177,7 @@ def left_over(cloud, keyboard):
 def start_again(cloud, keyboard, command):
     """Rerun `start` and return any discrepancies between the cloud and the record."""
     result = keyboard.run(*START)
-    if command.words == STOP and re.search(r"its instance \S+ is gone", result.stdout):
-        # Docker lists a container as running while it completes the killed command's deletion request.
-        # `start` reports an instance that disappears under it, and the next `start` replaces it.
+    if command.words in IN_FLIGHT and re.search(IN_FLIGHT[command.words], result.stdout):
         result = keyboard.run(*START)
     assert result.returncode == 0, f"{START}: {result.returncode}\n{result.stdout}\n{result.stderr}"
     nodes = json.loads(keyboard.ok("list-nodes", "--json", "slurm"))["nodes"]
