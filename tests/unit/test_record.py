@@ -30,3 +30,10 @@ def test_result_has_every_outcome(tmp_path: Path) -> None:
         "outcome": "passed",
         "seconds": 0.25,
     }
+
+
+def test_second_run_keeps_the_first_result(tmp_path: Path) -> None:
+    for case in (FAILED, PASSED):
+        subprocess.run([RECORD, write_report(tmp_path, case), tmp_path / "results"], check=True)
+    results = sorted((tmp_path / "results").iterdir())
+    assert [json.loads(path.read_bytes())["summary"] for path in results] == [{"failure": 1}, {"passed": 1}]
