@@ -111,7 +111,12 @@ def list_link_targets(pattern: str) -> list[str]:
 
 
 def is_directory(path: Path) -> bool:
-    return path.is_dir() and not path.is_symlink()
+    return not path.is_symlink() and path.is_dir()  # a link's target may be unreadable or hang
+
+
+def read_link(path: Path) -> str:
+    """Return a symbolic link's target without following it, or an empty string for any other path."""
+    return os.readlink(path) if path.is_symlink() else ""  # noqa: PTH115 - Python 3.8
 
 
 def locate_copy(directory: Path, path: Path) -> Path:
@@ -155,10 +160,12 @@ def claim(request: dict[str, Any]) -> None:
 
 def load_backup() -> dict[str, Any]:
     """Return the backup, or an empty one for the host as it is now."""
-    empty = {
+    if BACKUP.exists():
+        return dict(json.loads(read_text(BACKUP)))
+    return {
         "hostname": socket.gethostname(),
         "selinux": run("getenforce", check=False).strip(),
-        "links": {str(path): os.readlink(path) for path in RELEASES.glob("*") if path.is_symlink()},  # noqa: PTH115
+        "links": {str(path): read_link(path) for path in RELEASES.glob("*") if path.is_symlink()},
         "files": {},
         "services": [],
         "enabled": [],
@@ -167,7 +174,6 @@ def load_backup() -> dict[str, Any]:
         "resolved_mounts": [],
         "data": [],
     }
-    return {**empty, **json.loads(read_text(BACKUP) or "{}")}
 
 
 def back_up_files(files: dict[str, list[str]], patterns: Iterable[str]) -> None:
@@ -265,7 +271,7 @@ def restore_file(path: Path) -> None:
 def is_unchanged(path: Path) -> bool:
     original = locate_copy(ORIGINALS, path)
     if path.is_symlink() or original.is_symlink():
-        return path.is_symlink() and original.is_symlink() and path.resolve() == original.resolve()
+        return read_link(path) == read_link(original)
     return path.is_file() and original.is_file() and filecmp.cmp(path, original, shallow=False)
 
 
@@ -284,7 +290,7 @@ def restore_files(files: dict[str, list[str]], archive: Path) -> None:
         elif not is_unchanged(path):
             if (
                 path in current
-                and (path.is_file() or path.is_symlink())
+                and (path.is_symlink() or path.is_file())
                 and not str(path).startswith(OUR_KEYS)
             ):
                 copy(path, locate_copy(archive, path))
@@ -296,10 +302,10 @@ def restore_files(files: dict[str, list[str]], archive: Path) -> None:
 
 
 def restore_links(links: dict[str, str]) -> None:
-    """Restore the links, such as /opt/spark, that now point to a release that setup unpacked."""
+    """Restore the links that setup has pointed to a release, such as /opt/spark to /opt/spark-VERSION."""
     for name, target in links.items():
         link = Path(name)
-        if link.is_symlink() and (link / ".elasticluster-source").exists():
+        if read_link(link) != target and read_link(link).startswith(f"{name}-"):
             temporary = link.with_name(f".{link.name}.new")
             temporary.unlink(missing_ok=True)
             temporary.symlink_to(target)
