@@ -111,6 +111,10 @@ def test_second_setup_changes_nothing(cluster: Any) -> None:
     assert changed(again.stdout + again.stderr) == dict.fromkeys(NODES, 0)
 
 
+def test_setup_can_be_limited_to_one_system(cluster: Any) -> None:
+    assert cluster.ok("setup", "slurm", "--", "--tags", "slurm").endswith("is ready!\n")
+
+
 @pytest.mark.parametrize("node", NODES)
 def test_scheduler_can_be_used_from_every_node(cluster: Any, node: str) -> None:
     found = on(

@@ -1,5 +1,5 @@
 ---
-# Only an SSH server is assumed; Python and sudo may be missing.
+# Only an SSH server is assumed; Python and sudo may be missing. Every role needs these facts, whatever `--tags` selects.
 
 - name: Install Ansible prerequisites
   elasticluster_script:
@@ -9,7 +9,9 @@
   become: false # there may be no sudo yet
   register: common_bootstrap
   changed_when: common_bootstrap.rc == 0 and (common_bootstrap.stdout_lines | last | from_json).changed
+  tags: always
 
 - name: Store OS facts
   ansible.builtin.set_fact:
     common_system: "{{ common_bootstrap.stdout_lines | last | from_json }}"
+  tags: always
