@@ -75,7 +75,13 @@ _OPT_IN_NAMES = frozenset(key.name for key in (*LIMIT_KEYS, *KIND_KEYS))
 
 STORAGE_KEYS = (
     Key("storage_path", "folder", default="", help="directory or database URL for cluster state"),
-    Key("storage_type", "str", default="", choices=("json", "yaml", "pickle"), help="state file format"),
+    Key(
+        "storage_type",
+        "str",
+        default="",
+        choices=("json", "yaml", "pickle"),
+        help="state file format; `json` if unset",
+    ),
 )
 
 SECTION_BY_KEY: Mapping[str, str] = {

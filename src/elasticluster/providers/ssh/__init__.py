@@ -51,6 +51,7 @@ NODE_KEYS: tuple[Key, ...] = (
     ),
     Key("image_id", "str", help="ignored"),
     Key("flavor", "str", help="ignored"),
+    Key("security_group", "str", default="", help="ignored: there is no cloud firewall"),
 )
 """Keys for ``[cluster/NAME]`` and ``[cluster/NAME/KIND]``."""
 
