@@ -269,12 +269,15 @@ def test_own_tasks_are_run_by_the_user_named(proxied: Any) -> None:
     assert set(proxied.ssh("cat /var/tmp/mine", "proxied").split()) == {"worker"}
 
 
-@pytest.mark.parametrize("socket", ["", "/nowhere"])
-def test_missing_agent_is_told(
-    proxied: Any, agent: Path, monkeypatch: pytest.MonkeyPatch, socket: str
+@pytest.mark.parametrize(
+    ("command", "socket"),
+    [("setup", ""), ("setup", "/nowhere"), ("resume", ""), ("resize --add 1:frontend", "")],
+)
+def test_missing_agent_is_reported(
+    proxied: Any, agent: Path, monkeypatch: pytest.MonkeyPatch, command: str, socket: str
 ) -> None:
     monkeypatch.setenv("SSH_AUTH_SOCK", socket)
-    refused = proxied.run("setup", "proxied")
+    refused = proxied.run(*command.split(), "proxied")
     assert refused.returncode == 69
     assert_mentions(refused.stderr, agent, "SSH_AUTH_SOCK", "`ssh-add ")
     assert (f"SSH_AUTH_SOCK={socket}" in refused.stderr) == bool(socket)
