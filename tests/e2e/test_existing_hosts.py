@@ -6,6 +6,7 @@ import signal
 import subprocess
 import sys
 import urllib.request
+from pathlib import Path
 
 import pytest
 from tests.e2e.custom_playbook import wait_for
@@ -22,6 +23,10 @@ global_var_common_shared_home=none
 global_var_slurm_accounting=no
 global_var_slurm_mpi=no
 """
+VARIABLES = {
+    kind: {"common_shared_home": "none", "slurm_accounting": False, "slurm_mpi": False}
+    for kind in ("frontend", "compute")
+}
 QUIET = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
 CLAIM_WITHOUT_RESULT = """
 import os, sys
@@ -209,7 +214,9 @@ def test_resize_does_not_mount_over_the_files_of_the_frontend(make_user, lab, ho
     hosts[0].run("mkdir /data; touch /data/thesis")
     setup = f'{SLURM}global_var_common_mounts=["tmpfs /data tmpfs defaults"]'
     user.configure(build_config(lab.key, hosts[0].address, hosts[1].address, count=0, setup=setup))
-    assert "/data/thesis" in user.run("resize", "lab", "--add", "1:compute", "--yes").stdout
+    assert "/data/thesis" in user.run("resize", "lab", "--add", "1:compute", "--yes").stderr
+    assert not hosts[1].is_claimed()
+    user.ok("status", "lab")
     hosts[0].run("rm /data/thesis")
     user.ok("setup", "lab", "--yes")
     hosts[0].run(
@@ -225,7 +232,8 @@ def test_settings_behind_symbolic_links_are_restored(new_user, lab, engine):
     host.run("""set -e
         echo PRETTY_HOSTNAME=Lab >/etc/machine-info
         mkdir -p /srv/data /srv/settings /opt/mine /opt/tool-2; echo mine >/srv/settings/notes
-        ln -s /srv/data /data; ln -s /srv/settings /etc/elasticluster; ln -s mine /opt/tool""")
+        ln -s /srv/data /data; ln -s /srv/settings /etc/elasticluster; ln -s mine /opt/tool
+        ln -s /$(printf %0300d 0) /opt/unreadable""")  # following this link fails even for root
     facts = "cat /etc/machine-info /proc/mounts; find /srv; cat /srv/settings/notes; readlink /opt/tool"
     before = host.run(facts)
     setup = f'{SLURM}global_var_common_mounts=["tmpfs /scratch/ tmpfs rw", "tmpfs /data tmpfs rw"]'
@@ -233,7 +241,7 @@ def test_settings_behind_symbolic_links_are_restored(new_user, lab, engine):
     user.ok("start", "lab", "--yes")
     assert host.run("grep -c ' /scratch \\| /srv/data ' /proc/mounts") == "2\n"
     host.run("echo ours >/etc/elasticluster/notes")
-    host.run("touch /opt/tool-2/.elasticluster-source; ln -sfn /opt/tool-2 /opt/tool")  # as an archive would
+    host.run("ln -sfn /opt/tool-2 /opt/tool")  # as setup would for an archive
     user.ok("stop", "--yes", "lab")
     assert [line for line in host.run(facts).splitlines() if "/run/user" not in line] == before.splitlines()
 
@@ -246,17 +254,73 @@ def test_added_group_needs_confirmation_and_spares_existing_metrics(new_user, la
     user.configure(config)
     user.ok("start", "lab", "--yes", "--no-setup")
     user.configure(config.replace("slurm_master", "slurm_master,prometheus_server"))
+    for arguments in (("start", "--dry-run"), ("start", "--yes"), ("setup", "--yes")):
+        rejected = user.run(*arguments, "lab")
+        assert rejected.returncode
+        assert "/var/lib/prometheus/metrics2/block" in rejected.stderr
+    host.run("mv /var/lib/prometheus/metrics2/block /root")
     assert "prometheus: services" in user.ok("start", "lab", "--dry-run")
     for command in ("setup", "start", "setup"):
         declined = user.run(command, "lab")
         assert declined.returncode == os.EX_TEMPFAIL
         assert f"Further changes on {host.address}:\n  prometheus: services" in declined.stderr
-    rejected = user.run("setup", "lab", "--yes")
-    assert rejected.returncode
-    assert "/var/lib/prometheus/metrics2/block" in rejected.stdout + rejected.stderr
     assert host.run("hostname") == "monitored\n"
     user.ok("stop", "--yes", "lab")
-    host.run("test -e /var/lib/prometheus/metrics2/block")
+
+
+@pytest.mark.full
+def test_removal_after_a_failed_setup_applies_no_unconfirmed_edit(make_user, lab, hosts, tmp_path):
+    after = tmp_path / "after.yml"
+    after.write_text("- {hosts: compute001, gather_facts: false, tasks: [fail: {msg: broken}]}\n")
+    setup = f"{SLURM}after={after}\n"
+    user = make_user(setup=setup)
+    assert "broken" in user.run("start", "lab", "--yes").stdout
+    setup += 'global_var_common_mounts=["tmpfs /unconfirmed tmpfs rw"]'
+    user.configure(build_config(lab.key, hosts[0].address, hosts[1].address, setup=setup))
+    user.ok("remove-node", "--yes", "lab", "compute001")
+    mounts, asked = hosts[0].run("cat /proc/mounts"), user.run("setup", "lab")
+    user.ok("stop", "--yes", "lab")
+    assert "/unconfirmed" not in mounts
+    assert asked.returncode == os.EX_TEMPFAIL
+
+
+@pytest.mark.full
+def test_resize_spares_a_recovered_host_that_has_a_conflict(new_user, lab, engine):
+    head, first, second = (lab.add(name, slurm_image(engine.api)) for name in ("x", "y", "z"))
+    user, groups = new_user(), ("slurm_master", "slurm_worker")
+    config = build_config(lab.key, head.address, second.address, groups, count=0, setup=SLURM)
+    config = config.replace("compute_groups", "submit_groups=slurm_submit\ncompute_groups")
+    config = config.replace("compute_nodes", "submit_nodes=1\nsubmit_nodes_min=0\ncompute_nodes")
+    config += f"[cluster/lab/submit]\nhosts={first.address}\n"
+    user.configure(config)
+    user.ok("start", "lab", "--yes")
+    first.run("mkdir /data; touch /data/thesis; systemctl stop ssh")
+    user.configure(config.replace(SLURM, f'{SLURM}submit_var_common_mounts=["tmpfs /data tmpfs rw"]'))
+    user.run("setup", "lab", "--yes")  # stores the edit without having checked the host
+    first.run("systemctl start ssh")
+    resized = user.run("resize", "lab", "--add", "1:compute", "--yes")
+    files = first.run("ls /data")
+    user.ok("stop", "--yes", "lab")
+    assert files == "thesis\n"
+    assert "/data/thesis" in resized.stdout
+
+
+@pytest.mark.full
+def test_python_example_of_the_manual_releases_its_hosts(new_user, lab, hosts, tmp_path):
+    manual = (Path(__file__).parents[2] / "docs/ssh.md").read_text()
+    program = manual.split("```python\n")[1].split("```")[0]
+    for old, new in {
+        "~/.ssh/id_ed25519": str(lab.key),
+        "head.example.org": hosts[0].address,
+        "node[01-08].example.org": hosts[1].address,
+        '"compute", 4': '"compute", 1',
+        '["slurm_worker"]}': f'["slurm_worker"]}}, environment_vars={VARIABLES}',
+    }.items():
+        assert old in program
+        program = program.replace(old, new)
+    command, environment = [sys.executable, "-c", program], new_user().environment()
+    assert subprocess.check_output(command, env=environment, cwd=tmp_path, text=True) == ""
+    assert not any(host.is_claimed() for host in hosts)
 
 
 @pytest.mark.full

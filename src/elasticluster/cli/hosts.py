@@ -12,7 +12,7 @@ from elasticluster.naming import printable
 if TYPE_CHECKING:
     from elasticluster.cli.command import Command
     from elasticluster.cluster import Cluster
-    from elasticluster.engine.footprint import HostPlan
+    from elasticluster.engine.footprint import Footprint, HostPlan
     from elasticluster.engine.plan import StartPlan
     from elasticluster.model import ClusterRecord, NodeSpec
 
@@ -47,36 +47,49 @@ def inspect_hosts(
 
 def confirm_hosts(command: Command, cluster: Cluster, new: Sequence[HostPlan] = ()) -> None:
     """List the changes to new hosts and any further changes to current ones, and ask for confirmation."""
-    if lines := [*format_further_changes(command, cluster), *format_host_changes(new)]:
+    if lines := [*inspect_further_changes(command, cluster), *format_host_changes(new)]:
         say("\n".join(lines))
         command.confirm("Do you want to change these hosts?")
 
 
-def format_further_changes(command: Command, cluster: Cluster) -> list[str]:
-    """Describe what the template edits in `cluster` would change on the hosts that it has already claimed."""
+def find_further_changes(command: Command, cluster: Cluster) -> dict[str, tuple[str, ...]]:
+    """Return what the template edits in `cluster` would change on its claimed hosts, by node name."""
     if not cluster.record.uses_existing_hosts:
+        return {}
+    stored = _list_footprints(command.load(cluster.name))
+    claimed = {node.name for node in cluster.record.nodes if node.requested}
+    further = {}
+    for name, footprint in _list_footprints(cluster).items():
+        confirmed = stored[name].changes if name in stored else ()
+        further[name] = tuple(change for change in footprint.changes if change not in confirmed)
+    return {name: changes for name, changes in further.items() if changes and name in claimed}
+
+
+def inspect_further_changes(command: Command, cluster: Cluster) -> list[str]:
+    """Check that the claimed hosts can take the template edits in `cluster`, and describe the changes."""
+    from elasticluster.engine.footprint import HostProvider
+
+    further = find_further_changes(command, cluster)
+    if not (further and isinstance(provider := cluster.cloud_provider, HostProvider)):
         return []
-    confirmed, wanted = _list_changes(command.load(cluster.name)), _list_changes(cluster)
+    footprints = _list_footprints(cluster)
+    provider.check_claimed_hosts(cluster.record, {name: footprints[name] for name in further})
     hosts: dict[tuple[str, ...], list[str]] = {}
     for node in cluster.record.nodes:
-        changes = tuple(
-            item for item in wanted.get(node.name, ()) if item not in confirmed.get(node.name, ())
-        )
-        if changes and node.requested:
-            hosts.setdefault(changes, []).append(node.spec.host)
+        if node.name in further:
+            hosts.setdefault(further[node.name], []).append(node.spec.host)
     lines = []
     for changes, names in hosts.items():
         lines += [f"Further changes on {', '.join(names)}:", *(f"  {change}" for change in changes)]
     note = "Any of these services that are already running may be reconfigured and restarted."
-    return [*map(printable, lines), note] if lines else []
+    return [*map(printable, lines), note]
 
 
-def _list_changes(cluster: Cluster) -> dict[str, tuple[str, ...]]:
+def _list_footprints(cluster: Cluster) -> Mapping[str, Footprint]:
     from elasticluster.engine.footprint import FootprintSource
 
     setup = cluster.setup_provider
-    footprints = setup.list_footprints(cluster.record) if isinstance(setup, FootprintSource) else {}
-    return {name: footprint.changes for name, footprint in footprints.items()}
+    return setup.list_footprints(cluster.record) if isinstance(setup, FootprintSource) else {}
 
 
 def format_host_changes(hosts: Sequence[HostPlan]) -> list[str]:

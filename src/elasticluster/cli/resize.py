@@ -11,8 +11,8 @@ from elasticluster.cli.command import Command, say
 from elasticluster.cli.hosts import (
     claims_hosts,
     confirm_hosts,
-    format_further_changes,
     format_host_changes,
+    inspect_further_changes,
     inspect_hosts,
 )
 from elasticluster.cli.start import (
@@ -201,7 +201,7 @@ class Resize(_RemovalCommand):
         check_bounds(cluster.record, add, leaving)
         losses = self._check(cluster, specs, add, leaving)
         if self.params.dry_run:
-            changes = format_further_changes(self, cluster) + format_host_changes(
+            changes = inspect_further_changes(self, cluster) + format_host_changes(
                 self._claims.hosts if self._claims else ()
             )
             print(*changes, render.format_resize_plan(cluster.record, specs, add, leaving, losses), sep="\n")

@@ -15,7 +15,7 @@ from elasticluster.cli.hosts import (
     add_yes_option,
     claims_hosts,
     confirm_hosts,
-    format_further_changes,
+    inspect_further_changes,
     inspect_hosts,
 )
 from elasticluster.cli.limits import format_forecast
@@ -92,7 +92,7 @@ class Start(Command):
             if cluster.record.elastic:
                 print(f"Autoscaling: {format_sizes(cluster.record)}")
             print(
-                *format_further_changes(self, cluster),
+                *inspect_further_changes(self, cluster),
                 render.format_start_plan(cluster.record, plan),
                 sep="\n",
             )

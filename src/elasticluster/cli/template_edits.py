@@ -8,6 +8,7 @@ from enum import Enum, auto
 from typing import TYPE_CHECKING
 
 from elasticluster.cli.command import Command, add_options_to_hints, say
+from elasticluster.cli.hosts import find_further_changes
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import Layer, NodeSpec, VolumeSpec
 
@@ -58,18 +59,21 @@ def prepare_removal(command: Command, cluster: Cluster) -> None:
 
     Draining a node reconfigures the controllers. If the last setup failed, the stored variables may have been
     the cause, so they are replaced with the template's. The stored groups are kept, because they show which
-    nodes have jobs and data.
+    nodes have jobs and data. Edits that need confirmation on existing hosts are left to `setup`.
     """
     from elasticluster.engine.configure import PENDING_EDITS
 
     try:
         edited = command.load(cluster.name)
         apply_template(command, edited, Scope.NOTHING)
+        if find_further_changes(command, edited):
+            return
     except ElastiClusterError:
         return
     record, wanted = cluster.record, edited.record
     failed = any(node.failure and node.failure.layer is Layer.SETUP for node in record.nodes)
     if failed and record.setup != wanted.setup and record.setup.type == wanted.setup.type == "ansible":
+        say("The last setup failed, so this removal uses the template's variables and stores them.")
         args = {**record.setup.args, "environment_vars": wanted.setup.args.get("environment_vars", {})}
         setup = replace(record.setup, args=args)
         cluster.describe(cloud=record.cloud, setup=setup, login=record.login, access=cluster.cloud_access)

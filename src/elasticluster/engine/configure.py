@@ -84,7 +84,9 @@ def _run_setup(
     if options.configure:
         names = joining or {node.name for node in operation.cluster.nodes}
         current = operation.cluster.with_nodes(*recovered)
-        operation.mark_down(Phase.SETUP, back_up_hosts(current, operation.context, names))
+        failures = back_up_hosts(current, operation.context, names)
+        operation.mark_down(Phase.SETUP, failures)
+        recovered = [node for node in recovered if node.name not in failures]
     shortage = describe_shortage(operation.cluster, options.optional_kinds)
     if shortage or not options.configure:
         verdict = Verdict.NOT_READY if shortage else Verdict.NOT_CONFIGURED

@@ -77,6 +77,13 @@ class HostProvider(Protocol):
             CloudProviderError: some cannot; the message names each host and the cause.
         """
 
+    def check_claimed_hosts(self, cluster: ClusterRecord, footprints: Mapping[str, Footprint]) -> None:
+        """Check that new footprints fit the named nodes' hosts, skipping those that are unreachable.
+
+        Raises:
+            CloudProviderError: some do not; the message names each host and the cause.
+        """
+
     def back_up_hosts(
         self, cluster: ClusterRecord, footprints: Mapping[str, Footprint]
     ) -> Mapping[str, CloudProviderError]:

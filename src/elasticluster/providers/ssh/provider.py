@@ -11,7 +11,7 @@ from ipaddress import IPv4Interface
 from typing import Any
 
 from elasticluster.engine.create import build_cluster_tags
-from elasticluster.engine.footprint import Footprint, HostPlan
+from elasticluster.engine.footprint import Footprint, HostPlan, HostUnreachableError
 from elasticluster.engine.hosts import NO_POWER_CONTROL
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import Created
@@ -133,6 +133,18 @@ class SshProvider(AbstractCloudProvider):
             raise InstanceError(f"host {host} {checks.describe_claim(result['claim'])}")
         return Created(instances=(_build_instance(member, result["claim"]["address"]),))
 
+    def check_claimed_hosts(self, cluster: ClusterRecord, footprints: Mapping[str, Footprint]) -> None:
+        self.adopt(cluster)
+        members = self._find_members(cluster)
+        names = [name for name in members if name in footprints]
+        errors = run_each(lambda name: _check_conflicts(members[name], footprints[name]), names, WORKERS)
+        if found := [
+            f"  {error}" for error in errors.values() if not isinstance(error, HostUnreachableError)
+        ]:
+            raise InstanceError(
+                "\n".join(["The template cannot be applied, so no host was changed:", *found])
+            )
+
     def back_up_hosts(
         self, cluster: ClusterRecord, footprints: Mapping[str, Footprint]
     ) -> Mapping[str, CloudProviderError]:
@@ -140,11 +152,7 @@ class SshProvider(AbstractCloudProvider):
 
         def back_up(name: str) -> None:
             member, footprint = members[name], footprints[name]
-            # The template or the host may have changed since the host was claimed.
-            with _name_host(member):
-                facts = Candidate(name, member.client, footprint).read_facts()
-            if conflict := next(checks.find_conflicts(facts, footprint), ""):
-                raise InstanceError(f"host {member.client.host} {conflict}")
+            _check_conflicts(member, footprint)  # the host may have changed since it was inspected
             _call(member, {"action": "back up", "footprint": asdict(footprint)})
 
         return run_each(back_up, [*footprints], WORKERS)
@@ -226,6 +234,13 @@ class SshProvider(AbstractCloudProvider):
     def _find_members(self, cluster: ClusterRecord) -> dict[str, _Member]:
         nodes = (node for node in cluster.nodes if node.instance_id in self._members)
         return {node.name: self._members[str(node.instance_id)] for node in nodes}
+
+
+def _check_conflicts(member: _Member, footprint: Footprint) -> None:
+    with _name_host(member):
+        facts = Candidate(member.tags.node, member.client, footprint).read_facts()
+        if conflict := next(checks.find_conflicts(facts, footprint), ""):
+            raise InstanceError(conflict)
 
 
 def _call(member: _Member, request: Mapping[str, Json], timeout: float = 300) -> Json:
