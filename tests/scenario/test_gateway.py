@@ -89,7 +89,7 @@ def test_nodes_behind_are_given_up_with_a_gateway_that_dies(world, cluster, snap
         return tried(targets)
 
     world.network.probe = dying
-    report = world.start(cluster)
+    report = world.start(cluster, max_parallel=1)  # for predictable IDs
     assert lost(report) == {
         "frontend001": snapshot("i-0001"),
         "compute001": snapshot("frontend001"),

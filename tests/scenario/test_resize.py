@@ -343,7 +343,7 @@ def test_more_nodes_than_there_are_cannot_go(world, cluster, snapshot: Snapshot)
 
 def test_failed_start_of_a_new_cluster_leaves_nothing_if_so_asked(world, cluster, snapshot: Snapshot):
     world.network.deaf["compute002"] = Failure(layer=Layer.LOGIN, message="denied")
-    report = world.start(cluster, stop_on_failure=True)
+    report = world.start(cluster, stop_on_failure=True, max_parallel=1)  # for predictable IDs
     assert report.verdict is Verdict.NOT_READY
     assert report.undone == ("frontend001", "compute001", "compute002")
     assert report.lost["compute002"].evidence == snapshot("i-0003")
@@ -411,7 +411,7 @@ def test_what_cannot_be_undone_is_kept_and_told(world, cluster):
     world.cloud = Clinging(clock=world.cloud.clock)
     world.cloud.cling = "i-0002"
     world.network.deaf["compute002"] = Failure(layer=Layer.LOGIN, message="denied")
-    report = world.start(cluster, stop_on_failure=True)
+    report = world.start(cluster, stop_on_failure=True, max_parallel=1)  # for predictable IDs
     assert report.undone == ("frontend001", "compute002")
     assert world.store.names() == ["slurm"]
     world.cloud.cling = ""
