@@ -8,7 +8,7 @@ from tests.fakes import FakeCloud, host_key
 from tests.snapshots import Snapshot
 
 from elasticluster.engine.configure import StartOptions
-from elasticluster.engine.events import NodeDone, Phase, PhaseStarted, Warned
+from elasticluster.engine.events import NodeDone, Notice, Phase, PhaseStarted, Warned
 from elasticluster.engine.start import (
     check_start,
     create_nodes,
@@ -118,6 +118,53 @@ def test_start_finds_the_machines_of_a_crash_between_call_and_reply(world, clust
     report = world.start(world.store.load("slurm"))
     assert report.verdict is Verdict.READY
     assert len(world.cloud.machines) == 3
+
+
+class SlowCloud(FakeCloud):
+    """Interrupts a command, and carries out its first request only when the next command sends one."""
+
+    interrupting = True
+    interrupted = None
+    late = ()
+
+    def create_instances(self, request):
+        if self.interrupting:
+            self.interrupted = self.interrupted or request
+            raise KeyboardInterrupt
+        self.late = self.late or super().create_instances(self.interrupted).instances
+        return super().create_instances(request)
+
+
+def interrupt_start(world, cluster, **options):
+    world.cloud = SlowCloud(clock=world.cloud.clock, **options)
+    with pytest.raises(KeyboardInterrupt):
+        world.start(cluster, max_parallel=1)
+    world.cloud.interrupting = False
+    return world.store.load("slurm")
+
+
+@pytest.mark.parametrize("tags_each", [True, False])
+def test_start_destroys_a_duplicate_from_a_request_that_was_still_in_flight(world, cluster, tags_each):
+    report = world.start(interrupt_start(world, cluster, tags_each=tags_each), max_parallel=1)
+    (duplicate,) = world.cloud.late
+    assert report.verdict is Verdict.READY
+    assert set(world.cloud.machines) == {node.instance_id for node in report.cluster.nodes}
+    assert any(duplicate.id in event.text for event in world.told(Notice))
+
+
+def test_start_keeps_an_unmatched_instance_that_it_saw_at_first(world, cluster):
+    stored = interrupt_start(world, cluster)
+    request = replace(world.cloud.interrupted, names=("compute009",))
+    (stray,) = FakeCloud.create_instances(world.cloud, request).instances
+    world.start(stored, max_parallel=1)
+    assert stray.id in world.cloud.machines
+
+
+def test_duplicate_that_cannot_be_destroyed_is_a_warning(world, cluster):
+    stored = interrupt_start(world, cluster)
+    world.cloud.stop_instances = lambda ids: dict.fromkeys(ids, ThrottledError("Slow down."))
+    assert world.start(stored, max_parallel=1).verdict is Verdict.READY
+    assert world.cloud.late[0].id in world.told(Warned)[-1].text
 
 
 def test_node_that_cannot_be_made_is_lost_and_stops_no_other(world, new_cluster, snapshot: Snapshot):

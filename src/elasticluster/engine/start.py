@@ -31,7 +31,7 @@ from elasticluster.engine.preflight import run_preflight
 from elasticluster.engine.rollback import delete_record, rollback
 from elasticluster.engine.stop import finish_removal, warn_about_untracked_instances
 from elasticluster.engine.volumes import check_volumes
-from elasticluster.exceptions import ElastiClusterError
+from elasticluster.exceptions import CloudProviderError, ElastiClusterError
 from elasticluster.model import (
     ClusterRecord,
     Failure,
@@ -92,12 +92,38 @@ def bring_up_nodes(
             f"Instance {instance.id} is tagged with this cluster's UUID but belongs to no node; "
             "it will be destroyed along with the cluster."
         )
+    unanswered = {
+        node.batch
+        for node in operation.cluster.nodes
+        if node.batch and not node.instance_id and node.name not in plan.present
+    }
     resumed = create_missing(operation, plan, key, max_parallel, only)
     if operation.cluster.uses_existing_hosts:
         timeout = min(timeout, _EXISTING_HOST_TIMEOUT)
     boot(operation, timeout, resumed, only)
     connect(operation, key, timeout, only)
     arm_timers(operation, only)
+    if unanswered:
+        _destroy_duplicates(operation, unanswered, {instance.id for instance in plan.unmatched})
+
+
+def _destroy_duplicates(operation: Operation, tokens: Collection[str], known: Collection[str]) -> None:
+    """Destroy the instances that an earlier command's requests created after this one had listed the cloud.
+
+    Their nodes have been created again, so they never joined the cluster. Those in `known` might have.
+    """
+    try:
+        unmatched = read_start_plan(operation.cluster, operation.context).unmatched
+    except CloudProviderError as error:
+        operation.warn(f"Could not check whether an interrupted command left duplicate instances: {error}")
+        return
+    ids = [
+        instance.id for instance in unmatched if instance.tags.batch in tokens and instance.id not in known
+    ]
+    if ids:
+        operation.note(f"Destroying unused duplicates from an interrupted command: {', '.join(ids)}.")
+        for instance, failure in operation.context.provider.stop_instances(ids).items():
+            operation.warn(f"The duplicate instance {instance} could not be destroyed: {failure}")
 
 
 def _observe_instances(operation: Operation) -> Sequence[Instance]:
