@@ -39,6 +39,7 @@ from elasticluster.providers.openstack.servers import (
     get_server,
     list_servers,
     wait_for_deletion,
+    wait_for_shelving,
 )
 from elasticluster.providers.openstack.shared import FloatingIps, OpenStackShared
 from elasticluster.providers.openstack.volumes import CinderVolumes
@@ -212,10 +213,8 @@ class OpenStackCloudProvider(BatchCloudProvider):
 
     def _destroy(self, ids: Sequence[str]) -> Failures:
         """Delete servers and wait up to a few minutes to confirm that they are gone."""
-        faults = {
-            str(server.id): str((server.fault or {}).get("message", ""))
-            for server in list_servers(self._cloud)
-        }
+        servers = wait_for_shelving(self._cloud, ids, _PAUSE_SECONDS)
+        faults = {str(server.id): str((server.fault or {}).get("message", "")) for server in servers}
         errors = run_each(lambda id_: delete_server(self._cloud, id_, faults.get(id_, "")), ids)
         return errors | wait_for_deletion(self._cloud, {id_ for id_ in ids if id_ not in errors})
 

@@ -92,6 +92,29 @@ def delete_server(cloud: Cloud, server: str, fault: str = "", *, force: bool = F
     )
 
 
+def wait_for_shelving(cloud: Cloud, ids: Collection[str], timeout: float) -> list[Any]:
+    """Wait while any of these servers with volumes is being shelved or unshelved; return the last listing.
+
+    Nova replaces the volume attachments at that time. If the server is deleted meanwhile, the new ones are
+    left behind, so its volumes stay reserved and its boot volume is never deleted.
+    """
+    servers: list[Any] = []
+
+    def is_settled() -> bool:
+        servers[:] = list_servers(cloud)
+        return not any(
+            server.id in ids and _is_shelving(server) and server.attached_volumes for server in servers
+        )
+
+    cloud.wait_until(is_settled, timeout)
+    return servers
+
+
+def _is_shelving(server: Any) -> bool:
+    task = str(server.task_state or "")
+    return "shelving" in task or (task == "spawning" and str(server.status).startswith("SHELVED"))
+
+
 def wait_for_deletion(cloud: Cloud, servers: Collection[str]) -> dict[str, CloudProviderError]:
     """Wait for servers to be deleted, and return an error for each one that remains.
 
