@@ -160,6 +160,20 @@ def test_start_keeps_an_unmatched_instance_that_it_saw_at_first(world, cluster):
     assert stray.id in world.cloud.machines
 
 
+def test_start_keeps_a_recorded_instance_that_one_listing_omitted(world, new_cluster):
+    world.cloud.broken["compute002"] = QuotaError("No cores left.")  # it shares a request with compute001
+    cluster = world.start(new_cluster(min_nodes={"compute": 1})).cluster
+    omitted, list_all = cluster.node("compute001").instance_id, world.cloud.list_instances
+
+    def omit_once(uuid):
+        world.cloud.list_instances = list_all
+        return [instance for instance in list_all(uuid) if instance.id != omitted]
+
+    world.cloud.list_instances = omit_once
+    assert world.start(cluster).cluster.node("compute001").instance_id != omitted
+    assert omitted in world.cloud.machines
+
+
 def test_duplicate_that_cannot_be_destroyed_is_a_warning(world, cluster):
     stored = interrupt_start(world, cluster)
     world.cloud.stop_instances = lambda ids: dict.fromkeys(ids, ThrottledError("Slow down."))

@@ -97,6 +97,8 @@ def bring_up_nodes(
         for node in operation.cluster.nodes
         if node.batch and not node.instance_id and node.name not in plan.present
     }
+    known = {node.instance_id for node in operation.cluster.nodes if node.instance_id}
+    known |= {*plan.discard, *(instance.id for instance in (*plan.present.values(), *plan.unmatched))}
     resumed = create_missing(operation, plan, key, max_parallel, only)
     if operation.cluster.uses_existing_hosts:
         timeout = min(timeout, _EXISTING_HOST_TIMEOUT)
@@ -104,13 +106,13 @@ def bring_up_nodes(
     connect(operation, key, timeout, only)
     arm_timers(operation, only)
     if unanswered:
-        _destroy_duplicates(operation, unanswered, {instance.id for instance in plan.unmatched})
+        _destroy_duplicates(operation, unanswered, known)
 
 
 def _destroy_duplicates(operation: Operation, tokens: Collection[str], known: Collection[str]) -> None:
     """Destroy the instances that an earlier command's requests created after this one had listed the cloud.
 
-    Their nodes have been created again, so they never joined the cluster. Those in `known` might have.
+    Their nodes have been created again, so they never joined the cluster. Those in `known` may have.
     """
     try:
         unmatched = read_start_plan(operation.cluster, operation.context).unmatched
