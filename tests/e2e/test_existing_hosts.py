@@ -27,6 +27,11 @@ VARIABLES = {
     kind: {"common_shared_home": "none", "slurm_accounting": False, "slurm_mpi": False}
     for kind in ("frontend", "compute")
 }
+TOOL_ROLE = {
+    "meta/service.yml": "{class: addon, groups: {tool: {}}, answers: tool, footprint: {links: [/opt/tool]}}",
+    "tasks/main.yml": "- command: ln -sfn /opt/tool-2 /opt/tool",
+    "tasks/check.yml": "- command: test -d /opt/tool",
+}
 QUIET = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
 CLAIM_WITHOUT_RESULT = """
 import os, sys
@@ -233,16 +238,24 @@ def test_settings_behind_symbolic_links_are_restored(new_user, lab, engine):
         echo PRETTY_HOSTNAME=Lab >/etc/machine-info
         mkdir -p /srv/data /srv/settings /opt/mine /opt/tool-2; echo mine >/srv/settings/notes
         ln -s /srv/data /data; ln -s /srv/settings /etc/elasticluster; ln -s mine /opt/tool
+        ln -s /opt/app-1 /opt/app
         ln -s /$(printf %0300d 0) /opt/unreadable""")  # following this link fails even for root
     facts = "cat /etc/machine-info /proc/mounts; find /srv; cat /srv/settings/notes; readlink /opt/tool"
     before = host.run(facts)
     setup = f'{SLURM}global_var_common_mounts=["tmpfs /scratch/ tmpfs rw", "tmpfs /data tmpfs rw"]'
-    user.configure(build_config(lab.key, host.address, "localhost", count=0, setup=setup))
+    groups = ("slurm_master,tool", "slurm_worker")
+    user.configure(build_config(lab.key, host.address, "localhost", groups, count=0, setup=setup))
+    for name, text in TOOL_ROLE.items():
+        path = user.home / ".elasticluster/roles/tool" / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
     user.ok("start", "lab", "--yes")
+    assert host.run("readlink /opt/tool") == "/opt/tool-2\n"
     assert host.run("grep -c ' /scratch \\| /srv/data ' /proc/mounts") == "2\n"
     host.run("echo ours >/etc/elasticluster/notes")
-    host.run("ln -sfn /opt/tool-2 /opt/tool")  # as setup would for an archive
+    host.run("ln -sfn /opt/app-2 /opt/app")  # the owner's own upgrade
     user.ok("stop", "--yes", "lab")
+    assert host.run("readlink /opt/app") == "/opt/app-2\n"
     assert [line for line in host.run(facts).splitlines() if "/run/user" not in line] == before.splitlines()
 
 

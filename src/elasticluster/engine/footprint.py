@@ -23,6 +23,7 @@ class Footprint:
         files: files and directories to back up and restore, as glob patterns.
         data: directories that must be empty at first, and whose contents are moved aside afterwards.
         mounts: mount points.
+        links: symbolic links that setup may point to another target.
         users: the UIDs of the accounts that setup creates, by name. They are not deleted.
         shares_home: whether the node shares ``/home`` with the others.
         changes: a description of the changes, for the user to confirm.
@@ -32,6 +33,7 @@ class Footprint:
     files: tuple[str, ...] = ()
     data: tuple[str, ...] = ()
     mounts: tuple[str, ...] = ()
+    links: tuple[str, ...] = ()
     users: Mapping[str, int] = field(default_factory=dict)
     shares_home: bool = False
     changes: tuple[str, ...] = ()

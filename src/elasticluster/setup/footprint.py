@@ -140,6 +140,7 @@ def _merge(*parts: Footprint) -> Footprint:
         files=join("files"),
         data=join("data"),
         mounts=join("mounts"),
+        links=join("links"),
         users={name: uid for part in parts for name, uid in part.users.items()},
         shares_home=any(part.shares_home for part in parts),
         changes=join("changes"),

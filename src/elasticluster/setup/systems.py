@@ -343,11 +343,13 @@ def _build_schema() -> Any:
     paths = [
         Match(r"(/(?![.*]+(/|$))[\w.@*-]+){2,}$", msg="expected an absolute path below a top-level directory")
     ]
+    exact_paths = [Match(r"(/[\w.-]+)+$", msg="expected an absolute path")]
     footprint = {
         "services": [Match(r"[\w.@*-]*\w[\w.@*-]*\.[a-z]+$", msg="expected a unit such as slurmd.service")],
         "files": paths,
         "data": paths,
-        "mounts": [Match(r"(/[\w.-]+)+$", msg="expected an absolute path")],
+        "mounts": exact_paths,
+        "links": exact_paths,
     }
     group = {
         Optional("nodes", default="0+"): _parse_count,

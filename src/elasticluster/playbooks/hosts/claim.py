@@ -37,7 +37,6 @@ RESOLV_CONF = Path("/etc/resolv.conf")
 UPSTREAM_RESOLV_CONF = Path("/etc/elasticluster/resolver/resolv.conf.theirs")
 HOST_NAME_FILES = ("/etc/hostname", "/etc/machine-info")
 SELINUX_CONFIG = "/etc/selinux/config"
-RELEASES = Path("/opt")
 OUR_KEYS = (
     "/etc/ssh/elasticluster/",
     "/etc/elasticluster/",
@@ -160,12 +159,10 @@ def claim(request: dict[str, Any]) -> None:
 
 def load_backup() -> dict[str, Any]:
     """Return the backup, or an empty one for the host as it is now."""
-    if BACKUP.exists():
-        return dict(json.loads(read_text(BACKUP)))
-    return {
+    empty = {
         "hostname": socket.gethostname(),
         "selinux": run("getenforce", check=False).strip(),
-        "links": {str(path): read_link(path) for path in RELEASES.glob("*") if path.is_symlink()},
+        "links": {},
         "files": {},
         "services": [],
         "enabled": [],
@@ -174,6 +171,7 @@ def load_backup() -> dict[str, Any]:
         "resolved_mounts": [],
         "data": [],
     }
+    return {**empty, **json.loads(read_text(BACKUP) or "{}")}
 
 
 def back_up_files(files: dict[str, list[str]], patterns: Iterable[str]) -> None:
@@ -202,6 +200,8 @@ def back_up(footprint: dict[str, list[str]]) -> None:
         if point not in backup["mounts"]:
             backup["mounts"][point] = [line for line in read_fstab() if get_mount_point(line) == point]
             backup["resolved_mounts"].append(os.path.realpath(point))  # later, a dead server could block this
+    for link in footprint["links"]:
+        backup["links"].setdefault(link, read_link(Path(link)))
     backup["data"] = sorted({*backup["data"], *footprint["data"]})
     run("sync", "--file-system", str(ORIGINALS))  # the copies must be on disk before their list
     write_text(BACKUP, json.dumps(backup))
@@ -302,10 +302,10 @@ def restore_files(files: dict[str, list[str]], archive: Path) -> None:
 
 
 def restore_links(links: dict[str, str]) -> None:
-    """Restore the links that setup has pointed to a release, such as /opt/spark to /opt/spark-VERSION."""
+    """Give links such as /opt/spark their old targets back. New ones stay, like the software."""
     for name, target in links.items():
         link = Path(name)
-        if read_link(link) != target and read_link(link).startswith(f"{name}-"):
+        if target and read_link(link) not in ("", target):
             temporary = link.with_name(f".{link.name}.new")
             temporary.unlink(missing_ok=True)
             temporary.symlink_to(target)

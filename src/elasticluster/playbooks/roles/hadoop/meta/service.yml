@@ -39,6 +39,7 @@ unauthenticated_ports:
   - 19888 # job history web UI
   - 32768-60999 # NodeManagers and applications listen on ephemeral ports
 footprint:
+  links: [/opt/hadoop, /opt/spark]
   services: [hadoop-*.service]
   files:
     - /etc/hadoop

@@ -21,6 +21,7 @@ unauthenticated_ports:
   - 3334
   - 8099 # archive server
 footprint:
+  links: [/opt/orangefs]
   services: [orangefs-server.service, orangefs-client.service]
   files: [/etc/orangefs, /etc/pvfs2tab, /etc/systemd/system/orangefs-*.service]
   data: [/var/lib/orangefs]

@@ -13,6 +13,7 @@ checked_release: 23.06.06
 unauthenticated_ports:
   - 8099 # archive server
 footprint:
+  links: [/opt/pbs]
   services: [munge.service, pbs.service]
   files:
     - /etc/hosts

@@ -20,6 +20,7 @@ unauthenticated_ports:
   - 8099 # archive server
   - 32768-60999 # workers, drivers and executors listen on ephemeral ports
 footprint:
+  links: [/opt/spark]
   services: [spark-*.service]
   files:
     - /etc/spark
