@@ -700,6 +700,7 @@ class SetupResult:
         refused: names of the nodes that cannot be removed without data loss.
         changed: number of changed tasks by node name.
         error: the error that aborted the run, such as an unreadable playbook, or empty.
+        partial: whether the user's arguments excluded tasks or nodes.
     """
 
     failures: Mapping[str, Failure] = field(default_factory=dict)
@@ -708,6 +709,7 @@ class SetupResult:
     refused: tuple[str, ...] = ()
     changed: Mapping[str, int] = field(default_factory=dict)
     error: str = ""
+    partial: bool = False
 
 
 class Verdict(StrEnum):

@@ -223,7 +223,8 @@ def test_resize_does_not_mount_over_the_files_of_the_frontend(make_user, lab, ho
     assert not hosts[1].is_claimed()
     user.ok("status", "lab")
     hosts[0].run("rm /data/thesis")
-    user.ok("setup", "lab", "--yes")
+    assert "Not applied" in user.run("setup", "lab", "--yes", "--", "--tags", "slurm").stderr
+    assert "common_mounts" in user.run("setup", "lab").stderr  # the edit is still pending
     hosts[0].run(
         "mountpoint /data; systemctl stop ssh; /var/lib/elasticluster-host/release; systemctl start ssh"
     )

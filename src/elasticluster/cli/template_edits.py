@@ -73,7 +73,7 @@ def prepare_removal(command: Command, cluster: Cluster) -> None:
     record, wanted = cluster.record, edited.record
     failed = any(node.failure and node.failure.layer is Layer.SETUP for node in record.nodes)
     if failed and record.setup != wanted.setup and record.setup.type == wanted.setup.type == "ansible":
-        say("The last setup failed, so this removal uses the template's variables and stores them.")
+        say("The last setup failed, so removing nodes will apply and store the template's variables.")
         args = {**record.setup.args, "environment_vars": wanted.setup.args.get("environment_vars", {})}
         setup = replace(record.setup, args=args)
         cluster.describe(cloud=record.cloud, setup=setup, login=record.login, access=cluster.cloud_access)
@@ -86,12 +86,17 @@ class _EditReport:
     def __init__(
         self, command: Command, cluster: Cluster, scope: Scope, outdated_kinds: Collection[str]
     ) -> None:
+        from elasticluster.setup.arguments import has_filters
+
         self._outdated_kinds = outdated_kinds
         self._command = command
         self._cluster = cluster
         self._scope = scope
         self._resizing = scope in (Scope.NEW_NODES, Scope.NOTHING)
-        self._full_setup = not (self._resizing or getattr(command.params, "no_setup", False))
+        partial = getattr(command.params, "no_setup", False) or has_filters(
+            getattr(command.params, "rest", ())
+        )
+        self._full_setup = not (self._resizing or partial)
         self._applied: list[str] = []
         self._skipped: dict[str, list[str]] = {}
         self._needs_setup: dict[str, str] = {}

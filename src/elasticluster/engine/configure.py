@@ -109,7 +109,7 @@ def _run_setup(
     with operation.phase(Phase.SETUP, len(targets)):
         result = operation.context.setup.setup(job, operation.tell)
         _store_results(operation, result, joining)
-    if not (joining or result.error or result.failures):
+    if not (joining or result.partial or result.error or result.failures):
         operation.cluster = operation.cluster.with_extra(PENDING_EDITS, None)
     report = _build_report(operation.cluster, result, options)
     operation.cluster = report.cluster

@@ -95,6 +95,11 @@ def drop_filters(options: Sequence[str]) -> list[str]:
     return [option for option in options if not _FILTER_RE.match(option)]
 
 
+def has_filters(args: Sequence[str]) -> bool:
+    """Return whether these arguments make Ansible skip tasks or hosts."""
+    return any(map(_FILTER_RE.match, split(args)[0]))
+
+
 def check_arguments(args: Sequence[str]) -> str:
     options, playbooks = split(args)
     for option in options:

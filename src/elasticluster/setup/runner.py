@@ -21,7 +21,7 @@ from elasticluster.engine.events import Listener
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import AnsibleError
 from elasticluster.model import Json, SetupResult
-from elasticluster.setup.arguments import drop_filters, split
+from elasticluster.setup.arguments import drop_filters, has_filters, split
 from elasticluster.setup.events import PlaybookEvents
 from elasticluster.setup.installed import ansible_playbook, select_strategy
 from elasticluster.setup.inventory import (
@@ -138,6 +138,7 @@ def set_up(settings: Settings, job: SetupJob, playbook_run: PlaybookRun, emit: L
         result,
         failures={name: failure for name, failure in result.failures.items() if name in selected},
         checked=result.checked.intersection(selected),
+        partial=has_filters(job.extra_args),
     )
 
 
