@@ -69,11 +69,14 @@ def inspect_further_changes(command: Command, cluster: Cluster) -> list[str]:
     """Check that the claimed hosts can take the template edits in `cluster`, and describe the changes."""
     from elasticluster.engine.footprint import HostProvider
 
-    further = find_further_changes(command, cluster)
-    if not (further and isinstance(provider := cluster.cloud_provider, HostProvider)):
+    if not (
+        cluster.record.uses_existing_hosts and isinstance(provider := cluster.cloud_provider, HostProvider)
+    ):
         return []
-    footprints = _list_footprints(cluster)
-    provider.check_claimed_hosts(cluster.record, {name: footprints[name] for name in further})
+    stored = _list_footprints(command.load(cluster.name))
+    edited = {name: item for name, item in _list_footprints(cluster).items() if item != stored.get(name)}
+    provider.check_claimed_hosts(cluster.record, edited)
+    further = find_further_changes(command, cluster)
     hosts: dict[tuple[str, ...], list[str]] = {}
     for node in cluster.record.nodes:
         if node.name in further:
@@ -82,7 +85,7 @@ def inspect_further_changes(command: Command, cluster: Cluster) -> list[str]:
     for changes, names in hosts.items():
         lines += [f"Further changes on {', '.join(names)}:", *(f"  {change}" for change in changes)]
     note = "Any of these services that are already running may be reconfigured and restarted."
-    return [*map(printable, lines), note]
+    return [*map(printable, lines), note] if lines else []
 
 
 def _list_footprints(cluster: Cluster) -> Mapping[str, Footprint]:
