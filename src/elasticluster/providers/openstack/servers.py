@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import functools
+import logging
 import re
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
@@ -26,6 +27,8 @@ from elasticluster.providers.openstack.instances import (
     to_machine,
     uuid_tag,
 )
+
+log = logging.getLogger("elasticluster")
 
 BATCH_SIZE = 20
 """Maximum servers per create call.
@@ -100,13 +103,22 @@ def wait_for_shelving(cloud: Cloud, ids: Collection[str], timeout: float) -> lis
     """
     servers: list[Any] = []
 
+    def find_busy() -> list[Any]:
+        return [item for item in servers if item.id in ids and _is_shelving(item) and item.attached_volumes]
+
     def is_settled() -> bool:
+        is_first = not servers
         servers[:] = list_servers(cloud)
-        return not any(
-            server.id in ids and _is_shelving(server) and server.attached_volumes for server in servers
-        )
+        if is_first and find_busy():
+            log.warning("Waiting for Nova to finish shelving or unshelving before deleting the servers.")
+        return not find_busy()
 
     cloud.wait_until(is_settled, timeout)
+    for server in find_busy():
+        volumes = ", ".join(volume["id"] for volume in server.attached_volumes)
+        log.warning(
+            "Server %s is still busy, so deleting it may leave volumes reserved: %s", server.id, volumes
+        )
     return servers
 
 
