@@ -28,7 +28,7 @@ VARIABLES = {
     for kind in ("frontend", "compute")
 }
 TOOL_ROLE = {
-    "meta/service.yml": "{class: addon, groups: {tool: {}}, answers: tool, footprint: {links: [/opt/tool]}}",
+    "meta/service.yml": "class: storage\ngroups: {tool: {}}\nanswers: tool\nfootprint: {links: [/opt/tool]}",
     "tasks/main.yml": "- command: ln -sfn /opt/tool-2 /opt/tool",
     "tasks/check.yml": "- command: test -d /opt/tool",
 }
