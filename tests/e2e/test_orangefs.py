@@ -25,7 +25,13 @@ pytestmark = [
     ),
 ]
 
-# These machines have no way to a mirror: apt must not look for newer lists.
+BEFORE = """
+- name: Mark the package lists as current, because these VMs cannot reach a mirror
+  hosts: all
+  gather_facts: false
+  tasks:
+    - ansible.builtin.command: install -D /dev/null /var/lib/apt/periodic/update-success-stamp
+"""
 CONFIGURATION = """
 [cloud/virtual]
 provider=tests.clouds.virtual.provider:VirtualMachines
@@ -40,15 +46,13 @@ server_groups=pvfs2
 client_groups=pvfs2_client
 global_var_orangefs_packages={package}
 global_var_common_shared_home=none
+before={before}
 
 [cluster/orangefs]
 cloud=virtual
 login=debian
 setup=orangefs
 image_id={image}
-image_userdata=#!/bin/sh
-  mkdir -p /var/lib/apt/periodic
-  touch /var/lib/apt/lists /var/lib/apt/periodic/update-success-stamp
 flavor=1-1024
 server_nodes=1
 client_nodes=1
@@ -61,7 +65,11 @@ BOOT = 900  # seconds that a machine may take: its processor is emulated
 def cluster(new_user: Any, engine: DockerClient, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
     folder = tmp_path_factory.mktemp("machines")
     user = new_user("orangefs")
-    user.configure(CONFIGURATION.format(folder=folder, image=disk(engine.api), package=PACKAGE))
+    before = user.home / "before.yml"
+    before.write_text(BEFORE)
+    user.configure(
+        CONFIGURATION.format(folder=folder, image=disk(engine.api), package=PACKAGE, before=before)
+    )
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("PYTHONPATH", str(Path(__file__).parents[2]), prepend=":")
         try:
