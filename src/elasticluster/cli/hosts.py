@@ -57,9 +57,15 @@ def find_further_changes(command: Command, cluster: Cluster) -> dict[str, tuple[
     if not cluster.record.uses_existing_hosts:
         return {}
     stored = _list_footprints(command.load(cluster.name))
-    claimed = {node.name for node in cluster.record.nodes if node.requested}
+    return _find_added_changes(cluster.record, stored, _list_footprints(cluster))
+
+
+def _find_added_changes(
+    cluster: ClusterRecord, stored: Mapping[str, Footprint], wanted: Mapping[str, Footprint]
+) -> dict[str, tuple[str, ...]]:
+    claimed = {node.name for node in cluster.nodes if node.requested}
     further = {}
-    for name, footprint in _list_footprints(cluster).items():
+    for name, footprint in wanted.items():
         confirmed = stored[name].changes if name in stored else ()
         further[name] = tuple(change for change in footprint.changes if change not in confirmed)
     return {name: changes for name, changes in further.items() if changes and name in claimed}
@@ -76,7 +82,7 @@ def inspect_further_changes(command: Command, cluster: Cluster) -> list[str]:
     stored = _list_footprints(command.load(cluster.name))
     edited = {name: item for name, item in _list_footprints(cluster).items() if item != stored.get(name)}
     provider.check_claimed_hosts(cluster.record, edited)
-    further = find_further_changes(command, cluster)
+    further = _find_added_changes(cluster.record, stored, edited)
     hosts: dict[tuple[str, ...], list[str]] = {}
     for node in cluster.record.nodes:
         if node.name in further:
