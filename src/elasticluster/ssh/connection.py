@@ -14,6 +14,7 @@ from typing import IO, Any
 
 from elasticluster._util.proxy import expand_proxy_command
 from elasticluster.model import Failure, Layer, SshTarget
+from elasticluster.ssh.aliases import explain_alias
 
 _PROXY_GRACE = 0.5  # seconds to wait for a proxy command to exit after it closes its output
 
@@ -112,7 +113,7 @@ def connect(target: SshTarget) -> Connection:
         found = socket.getaddrinfo(target.host, target.port, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError) as exc:
         reason = getattr(exc, "strerror", None) or "invalid host name"
-        message = f"cannot resolve '{target.host}': {reason}"
+        message = f"cannot resolve '{target.host}': {reason}{explain_alias(target.host)}"
         raise SshError(Failure(layer=Layer.NO_ADDRESS, message=message)) from exc
     *others, last = [address[:2] for *_, address in found]
     for address in others:

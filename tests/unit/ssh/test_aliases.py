@@ -1,0 +1,29 @@
+import socket
+
+import pytest
+
+from elasticluster.model import SshTarget
+from elasticluster.ssh.connection import SshError, connect
+
+
+@pytest.mark.parametrize(
+    ("host", "ending"),
+    [
+        ("head", "~/.ssh/config is not read, so use its HostName, head.example.org, with port 2222"),
+        ("inner", "set ssh_proxy_command to reach it through its jump host"),
+        ("Other", "unknown name"),
+    ],
+)
+def test_unresolvable_alias_is_explained(tmp_path, monkeypatch, host, ending):
+    def fail(*_args, **_kwargs):
+        raise socket.gaierror(socket.EAI_NONAME, "unknown name")
+
+    (tmp_path / ".ssh").mkdir()
+    (tmp_path / ".ssh/config").write_text(
+        "Host head\n HostName head.example.org\n Port 2222\nHost inner\n ProxyJump head\n"
+    )
+    monkeypatch.setenv("HOME", str(tmp_path))
+    monkeypatch.setattr(socket, "getaddrinfo", fail)
+    with pytest.raises(SshError) as caught:
+        connect(SshTarget(name="frontend001", host=host, port=22, user="me", key_path="", timeout=2))
+    assert caught.value.failure.message.endswith(ending)
