@@ -22,6 +22,7 @@ DOMAIN = "elasticluster.internal"  # .internal is reserved for private use
 UNITS = Path("/etc/systemd/system")
 CONFIG_DIR = Path("/etc/elasticluster/resolver")
 HOSTS = CONFIG_DIR / "hosts"
+LOCAL_NAMES = CONFIG_DIR / "local-names"  # like HOSTS, reread without a restart
 MANAGED_CONF = CONFIG_DIR / "resolv.conf"
 UPSTREAM_CONF = CONFIG_DIR / "resolv.conf.theirs"  # the node's original resolv.conf
 PENDING_MARKER = Path("/run/elasticluster-resolver")  # left behind by an interrupted run
@@ -59,7 +60,7 @@ addn-hosts={hosts}
 domain={domain}
 local=/{domain}/
 expand-hosts
-domain-needed
+servers-file={local_names}
 resolv-file={upstream}
 {servers}"""
 RESOLVED_CONF = """
@@ -160,13 +161,22 @@ def configure_dnsmasq(address: str, *, force: bool) -> bool:
     else:
         upstream, servers = UPSTREAM_CONF, ""
     values = {"address": address, "hosts": HOSTS, "domain": DOMAIN, "upstream": upstream, "servers": servers}
-    changed = write_file(CONFIG_DIR / "dnsmasq.conf", render(DNSMASQ_CONF, **values))
+    changed = write_file(CONFIG_DIR / "dnsmasq.conf", render(DNSMASQ_CONF, local_names=LOCAL_NAMES, **values))
     changed |= write_file(UNITS / SERVICE, render(SERVICE_UNIT, folder=CONFIG_DIR))
     if changed or force:
         enable(SERVICE, "restart")
     else:
         systemctl("reload-or-restart", SERVICE)
     return changed
+
+
+def format_local_names(hosts: str) -> str:
+    """Return the dnsmasq settings that keep all queries for the nodes' short names local.
+
+    Otherwise an IPv6 query for a node would wait for the upstream servers, and might return another host.
+    """
+    names = (name for line in hosts.splitlines() for name in line.partition("#")[0].split()[1:])
+    return "".join(f"server=/{name}/\n" for name in names if "." not in name)
 
 
 def get_global_servers() -> list[str]:
@@ -240,6 +250,7 @@ def apply(address: str, hosts: str | None) -> bool:
     else:  # configure the client first, which saves the upstream servers for dnsmasq
         changed = configure_client("127.0.0.1", force=force)
         changed |= write_file(HOSTS, hosts)
+        changed |= write_file(LOCAL_NAMES, format_local_names(hosts))
         changed |= configure_dnsmasq(address, force=force)
     PENDING_MARKER.unlink()
     return changed or force
