@@ -393,3 +393,11 @@ def test_full_local_disk_pauses_the_cluster_until_attach(simulation, monkeypatch
     assert simulation.run(result.find_command("run --attach")).code == 7
     assert (Path("out/result").read_text(), Path("count").read_text()) == ("data\n", "once\n")
     assert not simulation.records()
+
+
+def test_run_on_a_cluster_that_is_not_set_up_advises_setup(simulation):
+    simulation.ok("start a --no-setup")
+    result = simulation.run("run --on a job.sh")
+    assert result.code
+    assert "resume" not in result.output
+    simulation.ok(result.find_command("setup"))

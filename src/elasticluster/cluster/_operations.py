@@ -44,6 +44,7 @@ from elasticluster.exceptions import (
     ClusterNotFound,
     ElastiClusterError,
     StateError,
+    UsageError,
 )
 from elasticluster.model import (
     ClusterRecord,
@@ -93,11 +94,13 @@ class ClusterOperations(ClusterView):
     def bring_up(self, options: StartOptions) -> Report:
         """Start the nodes, configure them if `options` requests it, and report each node's outcome."""
         self._require_restorable_provider()
+        self._check_setup_arguments(options)
         with self._traced("resume" if self.record.paused else "start"):
             return self._adopt_report(start.start_cluster(self.record, self._context(), options))
 
     def configure(self, options: StartOptions) -> Report:
         """Configure and verify the nodes, and report each node's outcome."""
+        self._check_setup_arguments(options)
         with self._traced("setup"):
             return self._adopt_report(start.setup_cluster(self.record, self._context(), options))
 
@@ -106,6 +109,7 @@ class ClusterOperations(ClusterView):
         self._require_restorable_provider()
         with self._traced("resize"):
             try:
+                self._check_setup_arguments(options)
                 return self._adopt_report(resize.add_nodes(self.record, self._context(), names, options))
             except ElastiClusterError:
                 self._adopt(self._stored or self.record.without(names))  # rejected nodes are not kept
@@ -419,6 +423,17 @@ class ClusterOperations(ClusterView):
         """
         if self._cloud_provider and not isinstance(self._store, MemoryStore):
             check_storable(self._cloud_provider)
+
+    def _check_setup_arguments(self, options: StartOptions) -> None:
+        """Reject Ansible options that cannot work, before any node is created or the record is saved."""
+        from elasticluster.setup.arguments import check_mode, split
+        from elasticluster.setup.settings import custom_playbook
+
+        setup = self.record.setup
+        if options.configure and setup.type == "ansible":
+            bundled = setup.args.get("before") or not custom_playbook(setup.args.get("playbook_path") or "")
+            if problem := check_mode(split(options.extra_args)[0], bundled=bool(bundled)):
+                raise UsageError(f"Invalid Ansible arguments: {problem}.")
 
     def _load(self) -> ClusterRecord | None:
         try:

@@ -58,6 +58,11 @@ class StartOptions:
     lifetime: float | None = None
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DryRunResult(SetupResult):
+    """The result of a run that set nothing up, and so is no evidence of any node's state."""
+
+
 def configure(
     operation: Operation,
     options: StartOptions,
@@ -108,12 +113,28 @@ def _run_setup(
     operation.joined = in_use
     with operation.phase(Phase.SETUP, len(targets)):
         result = operation.context.setup.setup(job, operation.tell)
+        if isinstance(result, DryRunResult):
+            return _report_dry_run(operation, result, options)
         _store_results(operation, result, joining)
     if not (joining or result.partial or result.error or result.failures):
         operation.cluster = operation.cluster.with_extra(PENDING_EDITS, None)
     report = _build_report(operation.cluster, result, options)
     operation.cluster = report.cluster
     operation.save()
+    return report
+
+
+def _report_dry_run(operation: Operation, result: DryRunResult, options: StartOptions) -> Report:
+    """Report the run's failures, if any, and otherwise the state that earlier runs recorded."""
+    operation.save()
+    operation.note("With these options nothing was set up, so the nodes keep their previous state.")
+    cluster = operation.cluster
+    report = replace(_build_report(cluster, SetupResult(), options), cluster=cluster, changed=result.changed)
+    if result.error or result.failures:
+        lost, error = {**report.lost, **result.failures}, result.error or "the dry run failed"
+        return replace(report, verdict=Verdict.NOT_READY, lost=lost, error=error)
+    if any(node.usable and node.state not in SET_UP for node in cluster.nodes):
+        return replace(report, verdict=Verdict.NOT_CONFIGURED, unverified=())
     return report
 
 
@@ -173,7 +194,7 @@ def _apply_result(node: NodeRecord, result: SetupResult, joining: Collection[str
         return node.failed(failure.layer, failure.message, failure.evidence)
     if not node.usable or not _is_targeted(node, joining):
         return node
-    if result.error:
+    if result.error or (result.partial and node.name not in result.changed):
         return node  # no per-node result, so keep the previous state
     return replace(node, state=NodeState.READY if node.name in result.checked else NodeState.CONFIGURED)
 

@@ -7,7 +7,12 @@ import re
 import shlex
 from collections.abc import Sequence
 from getopt import GetoptError, getopt
+from itertools import dropwhile
 from pathlib import Path
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from elasticluster.setup.settings import Settings
 
 _OPTIONS = {  # ansible-playbook options: long name (with "=" if it takes a value) -> short name
     "ask-become-pass": "K",
@@ -58,6 +63,8 @@ _OPTIONS = {  # ansible-playbook options: long name (with "=" if it takes a valu
 _LONG = {f"-{short}": f"--{name.rstrip('=')}" for name, short in _OPTIONS.items() if short}
 _SHORT = "".join(short + ":" * name.endswith("=") for name, short in _OPTIONS.items() if short)
 _FILTER_RE = re.compile(r"--(check|limit|list-\w+|skip-tags|start-at-task|step|syntax-check|tags)\b")
+_NO_SETUP_RE = re.compile(r"--(help|list-\w+|syntax-check|version)")
+_CUSTOM_ONLY_RE = re.compile(r"--(check|start-at-task)\b")  # bundled roles need earlier tasks' results
 _PROMPT_RE = re.compile(r"--ask-.*|--vault-id=(.*@)?prompt")
 _PATH_RE = re.compile(  # captures the option prefix and the path
     r"(--extra-vars=@|--vault-id=(?!(?:.*@)?prompt$)(?:.*@)?"
@@ -100,8 +107,34 @@ def has_filters(args: Sequence[str]) -> bool:
     return any(map(_FILTER_RE.match, split(args)[0]))
 
 
+def list_options(command: Sequence[str], args: Sequence[str]) -> list[str]:
+    """Return the normalized options in `args` and those after ``ansible-playbook`` in a custom command."""
+    own = [*dropwhile(lambda word: Path(word).name != "ansible-playbook", command)][1:]
+    return split([*own, *args])[0]
+
+
+def check_mode(options: Sequence[str], *, bundled: bool = False) -> str:
+    """Return why setup cannot run with these options, if so. `bundled` means that it runs our playbooks."""
+    for option in options:
+        if _NO_SETUP_RE.fullmatch(option):
+            return f"with {option}, Ansible sets nothing up: omit it, or run ansible-playbook directly"
+        if option == "--step":
+            return "Ansible cannot prompt here (--step): select tasks with --tags"
+        if bundled and (match := _CUSTOM_ONLY_RE.match(option)):
+            return f"the bundled playbooks do not support {match[0]}: omit it, or select tasks with --tags"
+    return ""
+
+
+def find_option_problem(settings: Settings, args: Sequence[str] = ()) -> str:
+    """Return why setup cannot run with the configured Ansible options and `args`, or an empty string."""
+    options = list_options(settings.command, [*settings.extra_args, *args])
+    return check_mode(options, bundled=bool(settings.before or not settings.playbook))
+
+
 def check_arguments(args: Sequence[str]) -> str:
     options, playbooks = split(args)
+    if problem := check_mode(options):
+        return problem
     for option in options:
         if _PROMPT_RE.fullmatch(option):
             return f"Ansible cannot prompt for a password here ({option}): use a password file"

@@ -17,11 +17,12 @@ from secrets import token_urlsafe
 
 from elasticluster._util.openssh import ENVIRONMENT
 from elasticluster._util.subprocesses import child
+from elasticluster.engine.configure import DryRunResult
 from elasticluster.engine.events import Listener
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import AnsibleError
 from elasticluster.model import Json, SetupResult
-from elasticluster.setup.arguments import drop_filters, has_filters, split
+from elasticluster.setup.arguments import drop_filters, find_option_problem, has_filters, list_options, split
 from elasticluster.setup.events import PlaybookEvents
 from elasticluster.setup.installed import ansible_playbook, select_strategy
 from elasticluster.setup.inventory import (
@@ -117,6 +118,8 @@ def configure_nodes(settings: Settings, job: SetupJob, emit: Listener) -> SetupR
     When nodes are added, only they and the nodes that track membership are configured. A custom main
     playbook always runs on all nodes, since it may need to change any of them.
     """
+    if problem := find_option_problem(settings, job.extra_args):
+        raise AnsibleError(f"Ansible cannot run {', '.join(settings.playbooks)}: invalid options: {problem}.")
     if settings.playbook:
         job = replace(job, joining=())
     nodes = [node.name for node in get_active_nodes(job)]
@@ -134,6 +137,10 @@ def set_up(settings: Settings, job: SetupJob, playbook_run: PlaybookRun, emit: L
     events, error = play(settings, job, playbook_run, emit)
     selected = playbook_run.limit or [node.name for node in get_active_nodes(job)]
     result = events.result(_groups_in_use(settings, job, selected), settings, error)
+    options = list_options(settings.command, [*settings.extra_args, *job.extra_args])
+    ran_nothing = has_filters(options) and not (result.changed or result.failures or result.error)
+    if not playbook_run.whole and ("--check" in options or ran_nothing):
+        result = DryRunResult(failures=result.failures, changed=result.changed, error=result.error)
     return replace(
         result,
         failures={name: failure for name, failure in result.failures.items() if name in selected},

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 
+from elasticluster.engine.configure import DryRunResult
 from elasticluster.engine.events import Event, TaskDone, TaskStarted, TaskStatus, ignore
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import AnsibleError
@@ -238,6 +239,19 @@ def test_run_that_is_asked_for_a_list_sets_nothing_up(job: SetupJob, tmp_path: P
     (tmp_path / "mine.yml").write_text(PLAYBOOK)
     with pytest.raises(AnsibleError, match=r"mine\.yml: .*options"):
         configure_nodes(own(tmp_path / "mine.yml"), replace(job, extra_args=("--list-tasks",)), ignore)
+
+
+@pytest.mark.parametrize("args", [("-DC",), ("--che",), ("--start-at-task", "No such")])
+def test_run_that_sets_nothing_up_is_a_dry_run(job: SetupJob, tmp_path: Path, args: tuple[str, ...]) -> None:
+    (tmp_path / "mine.yml").write_text(PLAYBOOK)
+    result = configure_nodes(own(tmp_path / "mine.yml"), replace(job, extra_args=args), ignore)
+    assert isinstance(result, DryRunResult)
+
+
+def test_bundled_playbook_rejects_a_dry_run(job: SetupJob) -> None:
+    settings = Settings(groups={}, command=("ansible-playbook", "-C"), ansible=LOCAL)
+    with pytest.raises(AnsibleError, match="do not support --check"):
+        configure_nodes(settings, job, ignore)
 
 
 def test_argument_that_ansible_does_not_know_is_named(job: SetupJob, tmp_path: Path) -> None:

@@ -279,9 +279,10 @@ class Run:
                 if error := cluster.bring_up(StartOptions()).error:  # fetching needs only the master
                     self._warn(error)
             elif not is_up:
+                state, command = ("paused", "resume") if record.paused else ("not ready", "setup")
                 raise ClusterError(
-                    f"Cluster `{cluster.name}` is {'paused' if record.paused else 'not ready'}.",
-                    hint=f"Start it first: elasticluster resume {cluster.name}",
+                    f"Cluster `{cluster.name}` is {state}.",
+                    hint=f"Run this first: elasticluster {command} {cluster.name}",
                 )
             if not self._stored:
                 self._save()
