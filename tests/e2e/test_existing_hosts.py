@@ -115,6 +115,21 @@ def test_all_unsuitable_hosts_are_named_before_any_change(make_user, hosts):
     assert f"{second.address} has no passwordless sudo" in errors
 
 
+def test_conflicting_ids_are_rejected_without_a_shared_home(make_user, hosts):
+    head, worker, _ = hosts
+    head.run("useradd --uid 1500 -M alice; useradd --uid 700 -M -N --shell /bin/sh carol")
+    worker.run("useradd --uid 1500 -M bob; useradd --system --uid 700 -N --home-dir / backups")
+    try:
+        errors = reject(make_user(), "--yes")
+    finally:
+        head.run("userdel alice; userdel carol")
+        worker.run("userdel bob; userdel backups")
+    assert f"has UID 1500 for user bob, but that UID belongs to alice on {head.address}" in errors
+    assert "has GID 1500 for group bob, but that GID belongs to alice" in errors
+    assert "has UID 700 for user backups, but that UID belongs to carol" in errors
+    assert "usermod --uid" in errors
+
+
 def test_known_hosts_are_honored(make_user, hosts):
     user = make_user()
     known = user.home / ".ssh/known_hosts"
@@ -194,6 +209,40 @@ def test_slurm_survives_a_kill_resizes_and_waits_for_a_host_that_is_off(make_use
     user.ok("stop", "--yes", "lab")
     assert "4242" not in second.run("cat /proc/[0-9]*/cmdline || :")
     assert head.run("cat /home/admin/mark") == "kept\n"
+
+
+@pytest.mark.full
+def test_cluster_with_conflicting_ids_warns_and_stays_manageable(make_user, hosts):
+    head, worker, spare = hosts
+    user = make_user()
+    user.ok("start", "lab", "--yes")
+    head.run("useradd --uid 1500 -M alice")
+    worker.run("useradd --uid 1500 -M bob")
+    spare.run("useradd --uid 1500 -M eve")
+    try:
+        assert "for user eve" in user.run("resize", "lab", "--add", "1:compute", "--yes").stderr
+        assert not spare.is_claimed()
+        setup = user.run("setup", "lab")
+        assert (setup.returncode, "belongs to alice" in setup.stderr) == (0, True)
+        user.ok("remove-node", "--yes", "lab", "compute001")
+    finally:
+        user.ok("stop", "--yes", "lab")
+        for host, name in zip(hosts, ("alice", "bob", "eve"), strict=True):
+            host.run(f"userdel {name}")
+
+
+@pytest.mark.full
+def test_single_label_names_resolve_and_a_dry_run_changes_nothing(make_user, hosts):
+    user = make_user()
+    user.ok("start", "lab", "--yes")
+    try:
+        for host in hosts[:2]:
+            assert hosts[2].address in host.run("getent ahostsv4 gamma")
+            assert hosts[1].address in host.run("getent hosts compute001")
+        assert user.run("setup", "lab", "--", "-DC").returncode == 2
+        user.ok("status", "lab")
+    finally:
+        user.ok("stop", "--yes", "lab")
 
 
 @pytest.mark.full

@@ -1,7 +1,7 @@
 import pytest
 
 from elasticluster.engine.footprint import Footprint
-from elasticluster.providers.ssh import checks
+from elasticluster.providers.ssh import accounts, checks
 
 
 @pytest.mark.parametrize(
@@ -20,20 +20,32 @@ def test_address_is_one_that_the_other_hosts_can_reach(first, second, network, c
     assert checks.choose_addresses(addresses, {"a": "10.2.0.1", "b": "b"}, network).get("a") == chosen
 
 
+@pytest.mark.parametrize("table", ["users", "groups"])
 @pytest.mark.parametrize(
-    ("users", "shares_home", "conflicts"),
+    ("ids", "conflicts"),
     [
-        ({"me": 1000, "bob": 1002}, True, False),
-        ({"me": 1000, "ann": 1002}, True, True),
-        ({"me": 1000, "bob": 1001}, True, True),
-        ({"me": 1000, "bob": 1001}, False, False),
-        ({"me": 1003}, False, True),
+        ({"me": 1000, "bob": 1002}, False),
+        ({"ann": 1001, "alias": 1001}, False),
+        ({"me": 1000, "ann": 1002}, True),
+        ({"me": 1000, "bob": 1001}, True),
+        ({"me": 1003}, True),
     ],
 )
-def test_uids_must_agree_where_files_or_jobs_cross_hosts(users, shares_home, conflicts):
-    facts = {"a": {"users": {"me": 1000, "ann": 1001}}, "b": {"users": users}}
-    found = checks.find_uid_conflicts(facts, dict.fromkeys(facts, "me"), dict.fromkeys(facts, shares_home))
-    assert [host for host, _ in found] == ["b"] * conflicts
+def test_ids_must_agree_on_all_hosts(table, ids, conflicts):
+    empty = {"users": {}, "groups": {}}
+    facts = {"a": empty | {table: {"me": 1000, "ann": 1001}}, "b": empty | {table: ids}}
+    assert [host for host, _ in accounts.find_id_conflicts(facts)] == ["b"] * conflicts
+
+
+def test_host_is_compared_with_hosts_that_have_conflicts_themselves():
+    users = {"a": {"ann": 1001}, "b": {"ann": 1002, "bob": 1003}, "c": {"eve": 1003}}
+    facts = {host: {"users": ids, "groups": {}} for host, ids in users.items()}
+    assert "belongs to bob on b" in dict(accounts.find_id_conflicts(facts))["c"]
+
+
+def test_new_user_needs_a_free_gid():
+    facts = {"path_conflicts": {}, "users": {}, "groups": {"project": 2000}}
+    assert "project" in next(checks.find_conflicts(facts, Footprint(users={"ann": 2000})))
 
 
 def test_hosts_that_share_home_need_the_same_login_user():
@@ -42,7 +54,7 @@ def test_hosts_that_share_home_need_the_same_login_user():
 
 
 def test_setup_may_not_change_the_uid_of_an_existing_user():
-    facts = {"path_conflicts": {}, "users": {"ann": 1001}}
+    facts = {"path_conflicts": {}, "users": {"ann": 1001}, "groups": {}}
     assert not [*checks.find_conflicts(facts, Footprint(users={"ann": 1001, "bob": 2000}))]
     assert "ann" in next(checks.find_conflicts(facts, Footprint(users={"ann": 2000})))
 

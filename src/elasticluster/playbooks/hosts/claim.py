@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ruff: noqa: T201 - runs on hosts, with Python 3.8
+# ruff: noqa: T201 - runs on hosts, with Python 3.9
 """Claim an existing host for a cluster, back up its settings, or release it. Every action is idempotent.
 
 The optional argument is a JSON request. Without one, the host is released from whichever cluster has it.
@@ -115,7 +115,7 @@ def is_directory(path: Path) -> bool:
 
 def read_link(path: Path) -> str:
     """Return a symbolic link's target without following it, or an empty string for any other path."""
-    return os.readlink(path) if path.is_symlink() else ""  # noqa: PTH115 - Python 3.8
+    return os.readlink(path) if path.is_symlink() else ""  # noqa: PTH115 - Path would normalize the target
 
 
 def locate_copy(directory: Path, path: Path) -> Path:

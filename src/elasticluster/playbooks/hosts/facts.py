@@ -1,22 +1,23 @@
-# ruff: noqa: INP001, T201 - runs on hosts, with Python 3.8
+# ruff: noqa: INP001, T201 - runs on hosts, with Python 3.9
 """Print facts about an existing host as JSON, without changing it.
 
 Without an argument, prints the claim and the addresses, which any user can read. The optional argument is
-a JSON object with the ``users``, ``uids``, ``services``, ``mounts`` and ``data`` directories to inspect as
-root. The login user comes first.
+a JSON object with the ``users``, ``groups``, ``services``, ``mounts`` and ``data`` directories to inspect as
+root. Users and groups are names or IDs, and the login user's name comes first.
 """
 
 from __future__ import annotations
 
 import contextlib
 import filecmp
+import grp
 import json
 import os
 import pwd
 import shlex
 import socket
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -42,7 +43,7 @@ LOGIN_FILES = {  # what merely logging in leaves in a home directory
     *(".bash_history", ".python_history", ".zsh_history", ".selected_editor", ".motd_shown"),
     *(".sudo_as_admin_successful", ".cloud-locale-test.skip"),
 }
-REGULAR_UIDS = range(1000, 60000)
+REGULAR_IDS = range(1000, 60000)
 
 
 def read_json(path: Path) -> Any:
@@ -63,17 +64,36 @@ def read_os_release() -> dict[str, str]:
     return {**dict(word.split("=", 1) for word in words if "=" in word), "ARCHITECTURE": os.uname().machine}
 
 
-def list_users(names: list[str], uids: list[int]) -> dict[str, int]:
-    """Return the local users' UIDs, and look up the given ones, which may come from a directory service."""
-    rows = [line.split(":") for line in Path("/etc/passwd").read_text().splitlines()]
-    users = {row[0]: int(row[2]) for row in rows if row[2:] and row[2].isdigit()}
-    users = {name: uid for name, uid in users.items() if uid in REGULAR_UIDS}
-    keys: list[str | int] = [*names, *uids]
+def read_rows(path: str) -> list[list[str]]:
+    rows = (line.split(":") for line in Path(path).read_text(errors="replace").splitlines())
+    return [row for row in rows if row[2:] and row[2].isdigit()]
+
+
+def is_person(row: list[str]) -> bool:
+    """Return whether a passwd entry is a regular user. Some sites assign UIDs outside the usual range."""
+    can_log_in = not row[-1].endswith(("/nologin", "/false"))
+    return int(row[2]) in REGULAR_IDS or (can_log_in and row[-2].startswith("/home/"))
+
+
+def look_up(keys: list[Any], by_name: Callable[[str], Any], by_id: Callable[[int], Any]) -> list[Any]:
+    """Return the entries for those names and IDs that exist, locally or in a directory service."""
+    entries = []
     for key in keys:
         with contextlib.suppress(KeyError):
-            user = pwd.getpwnam(key) if isinstance(key, str) else pwd.getpwuid(key)
-            users[user.pw_name] = user.pw_uid
-    return users
+            entries.append(by_name(key) if isinstance(key, str) else by_id(key))
+    return entries
+
+
+def list_accounts(user_keys: list[Any], group_keys: list[Any]) -> dict[str, dict[str, int]]:
+    """Return the IDs of the regular local users and groups, the users' primary groups, and the given keys."""
+    people = [row[0] for row in read_rows("/etc/passwd") if is_person(row)]
+    users = look_up([*people, *user_keys], pwd.getpwnam, pwd.getpwuid)
+    regular = [row[0] for row in read_rows("/etc/group") if int(row[2]) in REGULAR_IDS]
+    groups = look_up([*regular, *(user.pw_gid for user in users), *group_keys], grp.getgrnam, grp.getgrgid)
+    return {
+        "users": {user.pw_name: user.pw_uid for user in users},
+        "groups": {group.gr_name: group.gr_gid for group in groups},
+    }
 
 
 def list_schedulers() -> list[str]:
@@ -140,7 +160,7 @@ def inspect(request: dict[str, Any]) -> dict[str, Any]:
         "memory_mb": int(Path("/proc/meminfo").read_text().split()[1]) // 1024,
         "container": Path("/run/systemd/container").exists(),
         "systemd": Path("/run/systemd/system").is_dir(),
-        "users": list_users(request["users"], request["uids"]),
+        **list_accounts(request["users"], request["groups"]),
         "schedulers": list_schedulers(),
         "running": list_running_services(request["services"]),
         "path_conflicts": {point: text for point, text in conflicts.items() if text},

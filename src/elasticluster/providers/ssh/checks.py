@@ -9,6 +9,7 @@ from ipaddress import IPv4Interface, IPv4Network
 from elasticluster.engine.footprint import Footprint
 from elasticluster.model import Json
 from elasticluster.naming import printable
+from elasticluster.providers.ssh import accounts
 
 _NO_SHARED_HOME = "set global_var_common_shared_home=none (or =volume if the hosts already share /home)"
 
@@ -31,27 +32,11 @@ def find_conflicts(facts: Json, footprint: Footprint) -> Iterator[str]:
     for point, conflict in facts["path_conflicts"].items():
         remedy = f"move the files, or {_NO_SHARED_HOME}" if point == "/home" else "move the files"
         yield f"{printable(conflict)}; {remedy}"
-    for conflict in _compare_users(facts["users"], footprint.users):
+    for conflict in accounts.compare("users", facts["users"], footprint.users):
         yield f"{conflict} in common_users; use the same UIDs"
-
-
-def find_uid_conflicts(
-    facts: Mapping[str, Json], logins: Mapping[str, str], shares_home: Mapping[str, bool]
-) -> Iterator[tuple[str, str]]:
-    """Yield ``(host, problem)`` for each host whose UIDs conflict with those of an earlier one.
-
-    Jobs need the same UID for the login user everywhere. A shared ``/home`` needs that for all users.
-    """
-    seen: list[tuple[str, Mapping[str, int]]] = []
-    for host, found in facts.items():
-        users = {
-            name: uid for name, uid in found["users"].items() if shares_home[host] or name == logins[host]
-        }
-        conflicts = (f"{text} on {other}" for other, known in seen for text in _compare_users(users, known))
-        if conflict := next(conflicts, ""):
-            yield host, f"{conflict}; use the same UIDs on all hosts"
-        elif all(users != known for _, known in seen):
-            seen.append((host, users))
+    new = {name: uid for name, uid in footprint.users.items() if name not in facts["users"]}
+    for conflict in accounts.compare("groups", facts["groups"], new):
+        yield f"{conflict} in common_users; choose a UID that is also free as a GID"
 
 
 def find_login_conflicts(logins: Mapping[str, str]) -> Iterator[tuple[str, str]]:
@@ -61,15 +46,6 @@ def find_login_conflicts(logins: Mapping[str, str]) -> Iterator[tuple[str, str]]
         if user != logins[first]:
             conflict = f"has the login user {user}, but shares /home with {first}, which has {logins[first]}"
             yield host, f"{conflict}; use the same image_user, or {_NO_SHARED_HOME}"
-
-
-def _compare_users(users: Mapping[str, int], others: Mapping[str, int]) -> Iterator[str]:
-    names = {uid: name for name, uid in others.items()}
-    for name, uid in users.items():
-        if others.get(name, uid) != uid:
-            yield printable(f"has UID {uid} for user {name}, who has UID {others[name]}")
-        elif name not in others and uid in names:
-            yield printable(f"has UID {uid} for user {name}, but that UID belongs to {names[uid]}")
 
 
 def find_aliases(facts: Mapping[str, Json]) -> Iterator[tuple[str, str]]:

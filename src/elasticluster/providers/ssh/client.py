@@ -97,7 +97,7 @@ class HostClient:
         if "sudo" in last:
             return f"has no passwordless sudo for user {self.target.user} ({last})"
         if result.returncode == _COMMAND_NOT_FOUND or "SyntaxError" in last or "'ip'" in last:
-            return f"needs Python 3.8 or later and iproute2 ({last})"
+            return f"needs Python 3.9 or later and iproute2 ({last})"
         return f"failed: {last}"
 
 

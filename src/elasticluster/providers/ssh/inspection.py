@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from ipaddress import IPv4Interface
 
@@ -11,7 +11,7 @@ from elasticluster.exceptions import CloudProviderError, InstanceError
 from elasticluster.model import Json
 from elasticluster.naming import printable
 from elasticluster.providers.common.errors import attempt_all
-from elasticluster.providers.ssh import checks
+from elasticluster.providers.ssh import accounts, checks
 from elasticluster.providers.ssh.client import FACTS_SCRIPT, WORKERS, HostClient
 from elasticluster.ssh.hostkeys import fingerprint
 
@@ -24,15 +24,38 @@ class Candidate:
     client: HostClient
     footprint: Footprint
 
-    def read_facts(self) -> Json:
+    def read_facts(self, users: Iterable[str | int] = (), groups: Iterable[str | int] = ()) -> Json:
+        """Read the host's facts, including those of the given accounts if it has them."""
+        planned = self.footprint.users
         request = {
-            "users": [self.client.target.user, *self.footprint.users],
-            "uids": [*self.footprint.users.values()],
+            "users": [self.client.target.user, *planned, *planned.values(), *users],
+            "groups": [*planned.values(), *groups],
             "services": self.footprint.services,
             "mounts": self.footprint.mounts,
             "data": self.footprint.data,
         }
         return self.client.call(FACTS_SCRIPT, request)
+
+
+def survey(hosts: Mapping[str, Candidate]) -> tuple[dict[str, Json], dict[str, CloudProviderError]]:
+    """Return the facts of the hosts that respond, and the errors of the others.
+
+    A host is then asked about accounts that only other hosts reported, because their names or IDs may
+    belong to one of its system accounts or to a user in its directory service.
+    """
+    results = attempt_all(lambda key: hosts[key].read_facts(), [*hosts], WORKERS)
+    facts = {key: item for key, item in results.items() if not isinstance(item, CloudProviderError)}
+    wanted = accounts.list_accounts(accounts.add_users(facts[k], hosts[k].footprint.users) for k in facts)
+    incomplete = [key for key in facts if accounts.list_accounts([facts[key]]) != wanted]
+    results |= attempt_all(lambda key: hosts[key].read_facts(**wanted), incomplete, WORKERS)
+    errors = {key: item for key, item in results.items() if isinstance(item, CloudProviderError)}
+    return {key: results[key] for key in hosts if key not in errors}, errors
+
+
+def find_id_conflicts(hosts: Mapping[str, Candidate], facts: Mapping[str, Json]) -> list[tuple[str, str]]:
+    """Return ``(host, problem)`` for the accounts that conflict now or will conflict after setup."""
+    planned = {host: accounts.add_users(facts[host], hosts[host].footprint.users) for host in facts}
+    return [*accounts.find_id_conflicts(planned)]
 
 
 class Inspection:
@@ -46,9 +69,7 @@ class Inspection:
         self._new = [candidate.client.host for candidate in new]
         self._hosts = {candidate.client.host: candidate for candidate in (*current, *new)}
         self._network = network
-        results = attempt_all(lambda host: self._hosts[host].read_facts(), [*self._hosts], WORKERS)
-        self._errors = {host: item for host, item in results.items() if isinstance(item, CloudProviderError)}
-        self._facts: dict[str, Json] = {host: results[host] for host in results if host not in self._errors}
+        self._facts, self._errors = survey(self._hosts)
         self._addresses = checks.choose_addresses(
             {host: facts["addresses"] for host, facts in self._facts.items()},
             {host: candidate.client.target.host for host, candidate in self._hosts.items()},
@@ -58,13 +79,14 @@ class Inspection:
     def check(self) -> None:
         """Raise InstanceError with every problem of the new hosts."""
         problems = [(host, error.message) for host, error in self._errors.items()]
-        problems += [*checks.find_aliases(self._facts)] or self._find_problems()
+        conflicts = [item for item in find_id_conflicts(self._hosts, self._facts) if item[0] in self._new]
+        problems += [*checks.find_aliases(self._facts)] or [*self._find_problems(), *conflicts]
         if lines := [f"  {host} {problem}" for host, problem in problems if host in self._new]:
             claimed = next((host for host in self._new if self._facts.get(host, {}).get("claim")), "")
             advice = f"Stop that cluster first. If its record is lost, {describe_manual_release(claimed)}"
             raise InstanceError(
                 "\n".join(["These hosts cannot be used, so none was changed:", *lines]),
-                hint=advice if claimed else "",
+                hint=advice if claimed else accounts.REMEDY if conflicts else "",
             )
 
     def _find_problems(self) -> Iterator[tuple[str, str]]:
@@ -80,7 +102,6 @@ class Inspection:
         logins = {host: candidate.client.target.user for host, candidate in self._hosts.items()}
         shares_home = {host: candidate.footprint.shares_home for host, candidate in self._hosts.items()}
         yield from checks.find_login_conflicts({host: logins[host] for host in logins if shares_home[host]})
-        yield from checks.find_uid_conflicts(self._facts, logins, shares_home)
 
     def get_address(self, host: str) -> Mapping[str, str]:
         """Return a host's ``address`` for cluster traffic, and its ``interface``."""

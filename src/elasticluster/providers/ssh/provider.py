@@ -34,9 +34,15 @@ from elasticluster.model import (
 from elasticluster.naming import printable
 from elasticluster.providers.base import AbstractCloudProvider
 from elasticluster.providers.common.errors import attempt_all, run_each
-from elasticluster.providers.ssh import checks
+from elasticluster.providers.ssh import accounts, checks
 from elasticluster.providers.ssh.client import CLAIM_SCRIPT, FACTS_SCRIPT, WORKERS, HostClient
-from elasticluster.providers.ssh.inspection import Candidate, Inspection, describe_manual_release
+from elasticluster.providers.ssh.inspection import (
+    Candidate,
+    Inspection,
+    describe_manual_release,
+    find_id_conflicts,
+    survey,
+)
 
 log = logging.getLogger("elasticluster")
 
@@ -135,27 +141,55 @@ class SshProvider(AbstractCloudProvider):
 
     def check_claimed_hosts(self, cluster: ClusterRecord, footprints: Mapping[str, Footprint]) -> None:
         self.adopt(cluster)
-        members = self._find_members(cluster)
-        names = [name for name in members if name in footprints]
-        errors = run_each(lambda name: _check_conflicts(members[name], footprints[name]), names, WORKERS)
-        if found := [
-            f"  {error}" for error in errors.values() if not isinstance(error, HostUnreachableError)
-        ]:
+        if not footprints:
+            return
+        hosts = self._list_claimed(cluster, footprints)
+        facts, errors = survey(hosts)
+        edited = [host for host, candidate in hosts.items() if candidate.node in footprints]
+        problems = [
+            (host, error.message)
+            for host, error in errors.items()
+            if host in edited and not isinstance(error, HostUnreachableError)
+        ]
+        for host in filter(facts.__contains__, edited):
+            problems += [(host, text) for text in checks.find_conflicts(facts[host], hosts[host].footprint)]
+        existing = {*accounts.find_id_conflicts(facts)}  # setup warns about these
+        conflicts = [item for item in find_id_conflicts(hosts, facts) if item not in existing]
+        if lines := [f"  host {host} {problem}" for host, problem in (*problems, *conflicts)]:
             raise InstanceError(
-                "\n".join(["The template cannot be applied, so no host was changed:", *found])
+                "\n".join(["The template cannot be applied, so no host was changed:", *lines]),
+                hint=accounts.REMEDY if conflicts else "",
             )
 
     def back_up_hosts(
         self, cluster: ClusterRecord, footprints: Mapping[str, Footprint]
     ) -> Mapping[str, CloudProviderError]:
+        """Back up the hosts. Conflicting IDs cause only a warning, so that the cluster stays manageable."""
         members = self._find_members(cluster)
+        claimed = self._list_claimed(cluster, footprints)
+        hosts = {host: candidate for host, candidate in claimed.items() if candidate.node in footprints}
+        facts, errors = survey(hosts)  # the hosts may have changed since they were inspected
+        if lines := [f"  {host} {problem}" for host, problem in find_id_conflicts(hosts, facts)]:
+            log.warning("These hosts have conflicting accounts:\n%s\n%s", "\n".join(lines), accounts.REMEDY)
 
         def back_up(name: str) -> None:
             member, footprint = members[name], footprints[name]
-            _check_conflicts(member, footprint)  # the host may have changed since it was inspected
+            with _name_host(member):
+                if error := errors.get(member.client.host):
+                    raise error
+                if conflict := next(checks.find_conflicts(facts[member.client.host], footprint), ""):
+                    raise InstanceError(conflict)
             _call(member, {"action": "back up", "footprint": asdict(footprint)})
 
         return run_each(back_up, [*footprints], WORKERS)
+
+    def _list_claimed(
+        self, cluster: ClusterRecord, footprints: Mapping[str, Footprint]
+    ) -> dict[str, Candidate]:
+        return {
+            member.client.host: Candidate(name, member.client, footprints.get(name, Footprint()))
+            for name, member in self._find_members(cluster).items()
+        }
 
     def list_instances(self, cluster: str | None = None) -> list[Instance]:
         """Read the claims on the hosts of the adopted clusters. Other hosts cannot be discovered."""
@@ -234,13 +268,6 @@ class SshProvider(AbstractCloudProvider):
     def _find_members(self, cluster: ClusterRecord) -> dict[str, _Member]:
         nodes = (node for node in cluster.nodes if node.instance_id in self._members)
         return {node.name: self._members[str(node.instance_id)] for node in nodes}
-
-
-def _check_conflicts(member: _Member, footprint: Footprint) -> None:
-    with _name_host(member):
-        facts = Candidate(member.tags.node, member.client, footprint).read_facts()
-        if conflict := next(checks.find_conflicts(facts, footprint), ""):
-            raise InstanceError(conflict)
 
 
 def _call(member: _Member, request: Mapping[str, Json], timeout: float = 300) -> Json:
