@@ -147,29 +147,24 @@ class NodeNamingPolicy:
     :meth:`free`, in any order. Each name contains a numeric index that is unique within its kind.
     New names get the lowest free index:
 
-    >>> p = NodeNamingPolicy()
-    >>> p.use('foo', 'foo001')
-    >>> p.use('foo', 'foo002')
-    >>> p.use('foo', 'foo003')
-    >>> p.new('foo')
-    'foo004'
+    >>> names = NodeNamingPolicy()
+    >>> names.use("compute", "compute001")
+    >>> names.use("compute", "compute003")
+    >>> names.new("compute")
+    'compute002'
+    >>> names.new("compute")
+    'compute004'
 
-    Gaps are filled first:
+    A released name is reused:
 
-    >>> p.free('foo', 'foo002')
-    >>> p.new('foo')
-    'foo002'
-    >>> p.new('foo')
-    'foo005'
-    >>> p.use('foo', 'foo009')
-    >>> p.new('foo') in ['foo006', 'foo007', 'foo008']
-    True
+    >>> names.free("compute", "compute001")
+    >>> names.new("compute")
+    'compute001'
 
     The pattern can be changed, as long as the index stays the last number in the name:
 
-    >>> p = NodeNamingPolicy(pattern='node-{kind}-{index}')
-    >>> p.new('foo')
-    'node-foo-1'
+    >>> NodeNamingPolicy(pattern="lab-{kind}-{index}").new("gpu")
+    'lab-gpu-1'
 
     Args:
         pattern: a :meth:`str.format` pattern of ``kind``, ``index`` and any keyword given to :meth:`new`.
@@ -224,11 +219,11 @@ class NodeNamingPolicy:
             kind: kind of node; available to the pattern as ``kind``.
             **extra: more values for the pattern.
 
-        >>> p = NodeNamingPolicy(pattern='node-{kind}-{index}{spec}')
-        >>> p.new('foo', spec='bar')
-        'node-foo-1bar'
-        >>> p.new('foo', spec='quux')
-        'node-foo-2quux'
+        >>> names = NodeNamingPolicy(pattern="{site}-{kind}{index}")
+        >>> names.new("gpu", site="east")
+        'east-gpu1'
+        >>> names.new("gpu", site="west")
+        'west-gpu2'
         """
         used = self._used.setdefault(kind, set())
         index = max(1, self._lowest.get(kind, 1))

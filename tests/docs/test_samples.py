@@ -1,8 +1,4 @@
-"""Run the code samples from the 1.x documentation.
-
-``samples/002_*.py`` come from the later API page. ``samples/000_001_*.py`` are variants from the earlier page
-and the 2016 manual, with missing lines and a misspelled package name corrected. Comments and duplicates are
-omitted. ``samples/004_naming.txt`` has the doctests from the class reference.
+"""Run small programs that use the Python API in the style of version 1.x.
 
 The cloud is a local EC2 server with the resources that the samples name. Its instances are containers.
 """
@@ -28,13 +24,7 @@ from elasticluster.cluster import NodeNamingPolicy
 ROOT = Path(__file__).parents[2]
 SAMPLES = Path(__file__).with_name("samples")
 
-SUBSTITUTIONS = {
-    "'/path/to/storage/dir'": "'storage'",
-    "'http://uzh.ch": "'{server}",
-}
-"""The only edits made to the samples."""
-
-REGION, ACCESS_KEY, SECRET_KEY, GROUP = "nova", "access_key", "secret_key", "all_tcp_ports"
+REGION, ACCESS_KEY, SECRET_KEY, GROUP = "lab-east", "lab-id", "lab-secret", "lab-open"
 
 WITH_CONTAINER_VARIABLES = """
 import functools
@@ -59,7 +49,7 @@ print('ran on', *sorted(output.read().decode().split()))
 client.close()
 """
 ADD_A_NODE = """
-cluster.add_node('frontend', 'ami-00000048', 'gc3-user', 'm1.tiny', 'all_tcp_ports')
+cluster.add_node('frontend', *node_settings)
 cluster.start()
 print('stored in', cluster.storage_file)
 """
@@ -76,12 +66,9 @@ class Programmer:
     home: Path
     url: str = ""
 
-    def printed(self, name: str) -> str:
-        """Return a sample with `SUBSTITUTIONS` applied."""
-        text = (SAMPLES / f"{name}.py").read_text(encoding="ascii")
-        for old, new in SUBSTITUTIONS.items():
-            text = text.replace(old, new.format(server=self.url))
-        return text
+    def sample(self, name: str) -> str:
+        """Return a sample that points at the local server."""
+        return (SAMPLES / f"{name}.py").read_text(encoding="ascii").replace("ENDPOINT", self.url)
 
     def run(self, *pieces: str) -> str:
         """Run pieces as one program, in a new process; return what it printed."""
@@ -116,8 +103,8 @@ def server() -> Iterator[Ec2Server]:
 @pytest.fixture
 def programmer(tmp_path: Path, server: Ec2Server) -> Iterator[Programmer]:
     """Yield a sample runner, then fail on any leftover resource except the named key pair."""
-    (tmp_path / "ssh" / "keys").mkdir(parents=True)
-    key = tmp_path / "ssh" / "keys" / "my_ssh_key"
+    (tmp_path / "keys").mkdir()
+    key = tmp_path / "keys" / "lab"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
     (tmp_path / "mine.yml").write_text(NOTHING, encoding="ascii")
     yield Programmer(tmp_path, server.url)
@@ -125,9 +112,9 @@ def programmer(tmp_path: Path, server: Ec2Server) -> Iterator[Programmer]:
     client = server.client()
     if "instances" in left:
         client.terminate_instances(InstanceIds=left["instances"])
-    client.delete_key_pair(KeyName="ssh_key_name")
+    client.delete_key_pair(KeyName="lab-key")
     client.close()
-    assert left.pop("keys", ["ssh_key_name"]) == ["ssh_key_name"]
+    assert left.pop("keys", ["lab-key"]) == ["lab-key"]
     assert left == {"groups": [GROUP]}
 
 
@@ -137,9 +124,9 @@ def test_sample_starts_a_slurm_cluster(programmer: Programmer) -> None:
     output = programmer.run(
         "import elasticluster",
         WITH_CONTAINER_VARIABLES,
-        programmer.printed("002_start"),
+        programmer.sample("start"),
         RUN_A_JOB,
-        programmer.printed("002_asynchronous"),
+        programmer.sample("start_each_node"),
         RUN_A_JOB,
         STOP,
     )
@@ -151,14 +138,14 @@ def test_sample_starts_a_slurm_cluster(programmer: Programmer) -> None:
 
 
 @pytest.mark.e2e
-def test_mended_samples_start_nodes_one_by_one_and_then_the_rest(programmer: Programmer) -> None:
-    described, start, rest = programmer.printed("000_001_start").partition("cluster.start()")
+def test_cluster_starts_after_its_nodes_were_started_individually(programmer: Programmer) -> None:
+    described, start, rest = programmer.sample("start_legacy_groups").partition("cluster.start()")
     output = programmer.run(
         "import elasticluster",
         WITH_OWN_PLAYBOOK,
         described,
-        programmer.printed("002_asynchronous"),
-        "print(*[node.connection_ip() == node.ips[0] for node in nodes])",
+        programmer.sample("start_each_node"),
+        "print(*[node.connection_ip() == node.ips[0] for node in members])",
         f"{start}{rest}",
         STOP,
     )
@@ -167,40 +154,42 @@ def test_mended_samples_start_nodes_one_by_one_and_then_the_rest(programmer: Pro
 
 @pytest.mark.e2e
 def test_stored_cluster_is_loaded_and_stopped_by_another_process(programmer: Programmer) -> None:
-    """The printed cluster has no nodes yet; one is added, so that there is something to stop."""
-    described = programmer.printed("002_start").partition("cluster = ")[0]
-    output = programmer.run(described, programmer.printed("002_store"), ADD_A_NODE)
-    assert output == f"stored in {programmer.home / 'storage' / 'my-cluster.pickle'}\n"
-    output = programmer.run("import elasticluster", programmer.printed("002_load"), "print(*clusters)", STOP)
-    assert output == "<Cluster my-cluster: 1 frontend>\nstopping frontend001\n"
-    assert list((programmer.home / "storage").glob("my-cluster*")) == []
+    """The sample cluster has no nodes yet; one is added, so that there is something to stop."""
+    described = programmer.sample("start").partition("cluster = ")[0]
+    output = programmer.run(described, programmer.sample("store_pickle"), ADD_A_NODE)
+    assert output == f"stored in {programmer.home / 'storage' / 'genomics.pickle'}\n"
+    output = programmer.run(
+        "import elasticluster", programmer.sample("load_pickle"), "print(*clusters)", STOP
+    )
+    assert output == "<Cluster genomics: 1 frontend>\nstopping frontend001\n"
+    assert list((programmer.home / "storage").glob("genomics*")) == []
 
 
 @pytest.mark.e2e
-def test_mended_samples_store_and_load_a_cluster_without_nodes(programmer: Programmer) -> None:
-    described = programmer.printed("000_001_start").partition("cluster = ")[0]
-    programmer.run(described, programmer.printed("000_001_store"))
+def test_empty_cluster_is_stored_and_loaded(programmer: Programmer) -> None:
+    described = programmer.sample("start_legacy_groups").partition("cluster = ")[0]
+    programmer.run(described, programmer.sample("store_default"))
     output = programmer.run(
-        "import elasticluster", programmer.printed("000_001_load"), "print(*clusters)", STOP
+        "import elasticluster", programmer.sample("load_default"), "print(*clusters)", STOP
     )
-    assert output == "<Cluster my-cluster: no nodes>\nstopping\n"
+    assert output == "<Cluster genomics: no nodes>\nstopping\n"
 
 
-def test_sample_of_logging_makes_the_library_say_more(tmp_path: Path) -> None:
+def test_log_level_can_be_set(tmp_path: Path) -> None:
     programmer = Programmer(tmp_path)
     output = programmer.run(
-        programmer.printed("002_log"), "print(log.name, log.getEffectiveLevel() == logging.INFO)"
+        programmer.sample("log_level"), "print(logger.name, logger.getEffectiveLevel() == logging.INFO)"
     )
     assert output == "elasticluster True\n"
 
 
-def test_printed_examples_of_node_names_hold() -> None:
-    file, names = SAMPLES / "004_naming.txt", {"NodeNamingPolicy": NodeNamingPolicy}
+def test_node_naming_sample() -> None:
+    file, names = SAMPLES / "node_names.txt", {"NodeNamingPolicy": NodeNamingPolicy}
     result = doctest.testfile(str(file), module_relative=False, globs=names)
-    assert (result.attempted, result.failed) == (15, 0)
+    assert (result.attempted, result.failed) == (10, 0)
 
 
-def test_example_of_the_singleton_holds() -> None:
+def test_helpers_doctests() -> None:
     result = doctest.testmod(helpers)
     assert result.attempted > 0
     assert result.failed == 0

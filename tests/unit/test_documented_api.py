@@ -1,7 +1,4 @@
-"""Every name, argument, default and attribute that the documents promise, beside those of the code.
-
-The rows quote the documents: the manual of 2016, the later pages on the API, and the 1.3 release.
-"""
+"""The names, arguments, defaults and attributes of the version 1.x API remain available."""
 
 from __future__ import annotations
 

@@ -19,7 +19,7 @@ SECTIONS = {
     ),
     "ec2_boto": (
         (
-            "ec2_url=https://ec2.us-east-1.amazonaws.com\nec2_region=us-east-1\nec2_access_key=a\n"
+            "ec2_url=https://ec2.eu-west-1.amazonaws.com\nec2_region=eu-west-1\nec2_access_key=a\n"
             "ec2_secret_key=b\nvpc=mine\nrequest_floating_ip=yes\nprice=0.08\ntimeout=60\ninstance_profile=p"
         ),
         (

@@ -1,0 +1,3 @@
+records = elasticluster.PickleRepository("storage")
+clusters = records.get_all()
+cluster = records.get("genomics")

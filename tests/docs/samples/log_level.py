@@ -1,0 +1,6 @@
+import logging
+
+import elasticluster
+
+logger = elasticluster.log
+logger.setLevel(logging.INFO)
