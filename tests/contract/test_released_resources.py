@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from dataclasses import asdict
 
+import pytest
 from tests.contract.clouds_under_test import CloudUnderTest, on
 from tests.released.record import HERE
 from tests.released.resources import CREATE, OWNER, select
@@ -13,12 +14,13 @@ from elasticluster.engine.ports import CloudProvider
 
 
 @on(*CREATE)
+@pytest.mark.parametrize("release", [pytest.param("a8d6ee0", marks=pytest.mark.full), "dc28b0ab"])
 def test_released_volume_and_image_are_found_and_deleted(
-    cloud: CloudUnderTest, provider: CloudProvider
+    cloud: CloudUnderTest, provider: CloudProvider, release: str
 ) -> None:
     name = type(cloud).__name__.lower()
-    sample = json.loads((HERE / f"a8d6ee0/resources/{name}.json").read_text())
-    if name == "docker":  # no state tag: the release wrongly reported these as blank, even with data
+    sample = json.loads((HERE / f"{release}/resources/{name}.json").read_text())
+    if (release, name) == ("a8d6ee0", "docker"):  # wrongly reported as blank, even with data
         del sample["volume"]["state"]
     with CREATE[name](cloud, *sample["stored"]):
         (volume,) = [found for found in provider.list_volumes() if found.owner == OWNER]

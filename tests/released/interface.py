@@ -38,6 +38,7 @@ MODULES = (
     "naming",
     "orphans",
     "packages",
+    "playbooks.nodelib",
     "providers",
     "providers.ansible_provider",
     "providers.docker",

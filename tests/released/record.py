@@ -17,7 +17,7 @@ from typing import Any
 from tests.released.interface import INVENTORIES, api
 
 HERE = Path(__file__).parent
-RELEASES = ("3b65a5c", "a8d6ee0")
+RELEASES = ("3b65a5c", "a8d6ee0", "dc28b0ab")
 
 
 class Home:

@@ -35,7 +35,8 @@ def remembered(home: Home, account: Account, sample: Path, closed_port: int) -> 
     ("release", "cloud"),
     [
         *(pytest.param("3b65a5c", cloud, marks=pytest.mark.full) for cloud in ("ec2", "openstack")),
-        *(("a8d6ee0", cloud) for cloud in CLOUDS),
+        *(pytest.param("a8d6ee0", cloud, marks=pytest.mark.full) for cloud in CLOUDS),
+        *(("dc28b0ab", cloud) for cloud in CLOUDS),
     ],
 )
 def test_stored_cluster_is_listed_resized_and_stopped(

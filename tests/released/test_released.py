@@ -19,6 +19,9 @@ from tests.released.record import HERE, RELEASES, Home, calls
 
 pytestmark = pytest.mark.usefixtures("source")
 
+# The slow tests of a8d6ee0 overlap with those of the releases before and after it.
+SLOW = [pytest.param(name, marks=pytest.mark.full if name == "a8d6ee0" else ()) for name in RELEASES]
+
 
 @pytest.fixture
 def source(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -63,9 +66,10 @@ def parse_features(lines: Iterable[str]) -> set[tuple[str, str]]:
     return {(subject, feature) for subject, features in rows for feature in features.split()}
 
 
+@pytest.mark.parametrize("release", RELEASES[1:])
 @pytest.mark.parametrize("name", INVENTORIES)
-def test_nothing_released_is_missing(name: str) -> None:
-    released = parse_features((HERE / "a8d6ee0" / name).read_text().splitlines())
+def test_nothing_released_is_missing(name: str, release: str) -> None:
+    released = parse_features((HERE / release / name).read_text().splitlines())
     assert sorted(released - parse_features(INVENTORIES[name]())) == []
 
 
@@ -81,7 +85,7 @@ def lacking(then: Any, now: Any) -> list[str]:
     return [] if "NoneType" in (then, now) or then == now else [f"{then} became {now}"]
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", SLOW)
 def test_command_lines_end_with_the_same_status_and_print_the_same_fields(home: Home, release: str) -> None:
     for then in calls(release):
         now = home.call(then["line"])
@@ -117,7 +121,7 @@ def list_and_stop(home: Home, name: str, command: str = "elasticluster") -> None
     assert home.run(f"{command} list-nodes {name}").returncode == os.EX_NOINPUT
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", SLOW)
 @pytest.mark.parametrize("form", ["json", "yaml", "pickle"])
 def test_stored_cluster_is_listed_and_stopped(home: Home, form: str, release: str) -> None:
     storage = home.path / ".elasticluster/storage"
@@ -126,13 +130,15 @@ def test_stored_cluster_is_listed_and_stopped(home: Home, form: str, release: st
     assert list(storage.glob(f"{form}.*")) == []
 
 
-def test_cluster_in_a_database_is_listed_and_stopped(home: Home) -> None:
+@pytest.mark.parametrize("release", SLOW[1:])
+def test_cluster_in_a_database_is_listed_and_stopped(home: Home, release: str) -> None:
     with contextlib.closing(sqlite3.connect(home.path / "clusters.db")) as database:
-        database.executescript((HERE / "a8d6ee0/database.sql").read_text())
+        database.executescript((HERE / release / "database.sql").read_text())
     list_and_stop(home, "sql", "elasticluster --storage sqlite:///clusters.db")
 
 
-def test_exported_cluster_is_imported_and_stopped(home: Home) -> None:
-    imported = home.run(f"elasticluster import --yes {HERE}/a8d6ee0/export.zip")
+@pytest.mark.parametrize("release", SLOW[1:])
+def test_exported_cluster_is_imported_and_stopped(home: Home, release: str) -> None:
+    imported = home.run(f"elasticluster import --yes {HERE}/{release}/export.zip")
     assert imported.returncode == 0, imported.stderr
     list_and_stop(home, "json")

@@ -1,0 +1,119 @@
+"""A directory that acts as a node, so that node-side scripts run unmodified and at their real paths.
+
+Each command runs in a chroot with its own mount, process, network and host name namespaces. The local host's
+programs are mounted read-only; `systemctl`, `ip` and `date` are stand-ins.
+"""
+
+import os
+import stat
+import subprocess
+import time
+import uuid
+from pathlib import Path
+
+ENTER = """#!/bin/sh
+exec unshare --map-root-user --mount --uts --net --pid --fork sh -ec '
+cd "${0%/*}"
+mount --rbind -o ro /usr .usr
+mount --rbind /dev dev
+mount -t proc proc proc
+mount --bind .boot_id proc/sys/kernel/random/boot_id
+hostname -F etc/hostname
+exec env -i HOME=/home/admin PATH=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin chroot . sh -c "$1"' "$0" "$1"
+"""
+SYSTEMCTL = r"""
+set -f
+verb= units=
+for word; do
+  case $word in -*) ;; *) if [ "$verb" ]; then units="$units $word"; else verb=$word; fi ;; esac
+done
+for unit in $units; do
+  case $verb in
+    enable) : >/var/units/enabled/$unit ;;
+    disable) rm -f /var/units/enabled/$unit ;;
+    start | restart) : >/var/units/active/$unit ;;
+    stop) rm -f /var/units/active/$unit ;;
+    is-active) [ -e /var/units/active/$unit ] || exit 3 ;;
+    list-unit-files) find /var/units/enabled -name $unit -printf '%f enabled\n' ;;
+    show) find /var/units/active -name $unit -printf 'Id=%f\nActiveState=active\n\n' ;;
+  esac
+done
+"""
+PROGRAMS = {
+    "systemctl": SYSTEMCTL,
+    "date": "exec /bin/date -d @$(cat /.now) +%s",
+    "ip": 'echo "2: eth0 inet $(cat /.address)/24 scope global eth0"',
+    "sync": "",
+    "wall": "",
+}
+BASE = {
+    "/etc/passwd": "admin:x:0:0::/home/admin:/bin/sh\n",
+    "/etc/os-release": 'ID=debian\nVERSION_ID=13\nPRETTY_NAME="Debian 13"\n',
+}
+DIRECTORIES = (
+    *(".usr", "dev", "proc", "tmp", "home/admin", "lib/systemd", "usr/local/sbin", "var/lib"),
+    *("etc/systemd/system", "run/systemd/system", "var/units/active", "var/units/enabled"),
+)
+
+
+def read_tree(root, *directories):
+    """Return the mode of each file and directory, and the text of each file, by path from `root`."""
+    tree = {}
+    for path in sorted(path for name in directories for path in (root / name).rglob("*")):
+        text = {} if path.is_dir() else {"text": path.read_text()}
+        tree[f"/{path.relative_to(root)}"] = {"mode": f"{stat.S_IMODE(path.stat().st_mode):o}", **text}
+    return tree
+
+
+def write_tree(root, tree):
+    for name, entry in tree.items():
+        path = root / name.lstrip("/")
+        path.parent.mkdir(parents=True, exist_ok=True)
+        if "text" in entry:
+            path.write_text(entry["text"])
+        else:
+            path.mkdir(exist_ok=True)
+        path.chmod(int(entry["mode"], 8))
+
+
+class Machine:
+    def __init__(self, root, address):
+        self.root, self.shell = root, root / ".enter"
+        for name in DIRECTORIES:
+            (root / name).mkdir(parents=True)
+        for path in Path("/usr").iterdir():
+            if path.name != "local":
+                (root / "usr" / path.name).symlink_to(f"/.usr/{path.name}")
+        for name in ("bin", "sbin", "lib64"):
+            (root / name).symlink_to(f"usr/{name}")
+        for path in Path("/usr/lib").iterdir():
+            if path.name != "systemd":
+                (root / "lib" / path.name).symlink_to(path)
+        self.write(
+            {**BASE, "/etc/hostname": f"{root.name}\n", "/.address": address, "/.boot_id": str(uuid.uuid4())}
+        )
+        self.write(
+            {f"/usr/local/sbin/{name}": f"#!/bin/sh\n{text}\n" for name, text in PROGRAMS.items()}, "755"
+        )
+        self.write({self.shell.name: ENTER}, "755")
+
+    def write(self, files, mode="644"):
+        write_tree(self.root, {name: {"mode": mode, "text": text} for name, text in files.items()})
+
+    def read(self, path):
+        return (self.root / path.lstrip("/")).read_text()
+
+    def exists(self, path):
+        return os.path.lexists(self.root / path.lstrip("/"))
+
+    def list_files(self):
+        return read_tree(self.root, "etc", "home", "lib/systemd", "run", "var")
+
+    def run(self, command):
+        self.write({"/.now": f"{time.time():.0f}"})
+        return subprocess.run([self.shell, command], input=b"", capture_output=True, check=False)
+
+    def output(self, command):
+        result = self.run(command)
+        assert result.returncode == 0, result.stderr.decode()
+        return result.stdout.decode()

@@ -1,0 +1,161 @@
+"""Clusters that a release left running can still be scaled, attached to and stopped; see README.md."""
+
+import json
+
+import pytest
+from tests.released.record import HERE
+from tests.released.running import HOUR, SETUP_FILES
+from tests.released.simulated_site import START
+
+pytestmark = pytest.mark.requires("linux", "root")
+
+SAMPLES = HERE / "dc28b0ab/running"
+LIMITS = "/var/lib/elasticluster-limits"
+
+
+@pytest.fixture
+def elastic(site):
+    """Restore the elastic cluster, whose only worker is busy."""
+    sample = site.restore(SAMPLES / "elastic.yaml")
+    (worker,) = site.world.records()["a"].of_kind("compute")
+    site.world.nodes.schedulers["a"].register([worker])
+    site.world.nodes.jobs.add(worker.instance_id)
+    return sample
+
+
+def list_workers(site):
+    return [node["name"] for node in site.json("list-nodes a")["nodes"] if node["kind"] == "compute"]
+
+
+def scale(site, after):
+    site.now += after
+    site.run("autoscale a --once")
+    return list_workers(site)
+
+
+def powers_off(site, name, at):
+    """Run a node's installed timer script at a given time, and return whether it powers the node off."""
+    now, site.now = site.now, at
+    machine = site.machine(name)
+    machine.output(f"rm -f /var/units/active/poweroff.target; sh {LIMITS}/check.sh")
+    site.now = now
+    return machine.exists("/var/units/active/poweroff.target")
+
+
+def assert_powers_off_at(site, name, deadline):
+    assert not powers_off(site, name, deadline - 60)
+    assert powers_off(site, name, deadline + 600)  # servers wait for their workers
+
+
+def assert_same_status(now, then):
+    for key in ("uuid", "state", "paused_by"):
+        assert now[key] == then[key]
+    for key in ("cost", "limits"):
+        assert {name: now[key][name] for name in then[key]} == pytest.approx(then[key], abs=0.001)
+    assert then["autoscaling"]["kinds"]["compute"].items() <= now["autoscaling"]["kinds"]["compute"].items()
+    for key in ("name", "state", "instance_id", "private_ip"):
+        assert [node[key] for node in now["nodes"]] == [node[key] for node in then["nodes"]]
+
+
+def test_elastic_cluster_keeps_its_nodes_limits_cost_and_history(site, elastic):
+    status = site.json("status a")
+    assert_same_status(status, elastic["status"])
+    assert "no such package" in json.dumps(status)
+    assert elastic["record"]["cluster"]["secrets"].items() <= site.world.records()["a"].secrets.items()
+
+
+def test_elastic_cluster_scales_within_its_bounds_after_the_recorded_backoff(site, elastic):
+    scheduler = site.world.nodes.schedulers["a"]
+    scheduler.submit(5)
+    assert scale(site, after=1) == ["compute001"]
+    assert len(scale(site, after=60)) == 3
+    scheduler.queue.clear()
+    scale(site, after=60)
+    assert scale(site, after=HOUR) == ["compute001"]
+    scheduler.finish_jobs()
+    scale(site, after=60)
+    assert scale(site, after=HOUR) == []
+    site.ok("stop a --yes")
+    assert not site.instances
+
+
+def test_growth_brings_the_budget_deadline_forward_on_old_and_new_nodes(site, elastic):
+    site.world.nodes.schedulers["a"].submit(2)
+    new = scale(site, after=60)[-1]
+    spent = elastic["status"]["cost"]["spent"] + 4 * 60 / HOUR
+    deadline = site.now + int((60 - spent) / 8 * HOUR)  # four nodes at 2 per hour
+    limits = site.json("status a")["limits"]
+    assert limits["budget_deadline"] == pytest.approx(deadline, abs=2)
+    assert limits["expires"] == START + 24 * HOUR
+    for name in ("frontend001", new):
+        assert_powers_off_at(site, name, deadline)
+
+
+def test_shrinking_postpones_the_deadline_on_a_node_with_the_released_timer(site, elastic):
+    site.ok("remove-node a compute001 --yes --force")
+    deadline = int(site.json("status a")["limits"]["budget_deadline"])
+    assert deadline > elastic["status"]["limits"]["budget_deadline"] + HOUR
+    assert_powers_off_at(site, "frontend001", min(deadline, START + 24 * HOUR))
+
+
+def test_paused_cluster_resumes_and_is_charged_until_it_powered_off(site):
+    sample = site.restore(SAMPLES / "paused.yaml")
+    assert_same_status(site.json("status a"), sample["status"])
+    assert "slurm_accounting" in site.ok("resume a")
+    status = site.json("status a")
+    assert (status["state"], status["paused_by"], status["healthy"]) == ("running", None, True)
+    assert status["cost"]["spent"] == pytest.approx(2 * 2 * 3, abs=0.5)  # two nodes, three of the five hours
+    for name in ("frontend001", "compute001"):
+        assert_powers_off_at(site, name, int(status["limits"]["budget_deadline"]))
+
+
+def test_detached_run_is_finished_and_fetched(site):
+    site.use_custom_role()
+    sample = site.restore(SAMPLES / "run.yaml")
+    (run,) = sample["record"]["cluster"]["extra"]["runs"]
+    result = site.run(f"run --attach {run['name']}")
+    assert result.code == 7, result.output
+    assert "the toy is busy" in result.output
+    for task in (1, 2):
+        assert result.output.count(f"task {task} got two words\n") == 1
+        assert (site.home / f"out/output.{task}").read_text() == "DATA\n"
+    assert not site.machine("frontend001").exists("/home/admin/elasticluster-runs")
+    assert not site.instances
+    assert not site.world.records()
+
+
+def assert_released(host, before):
+    files = host.list_files()
+    assert {path: files.get(path) for path in before} == before
+    assert not [path for path in SETUP_FILES if path in files and path not in before]
+    assert not [path for path in files if "elasticluster-host" in path or path.endswith("slurmd.service")]
+    (moved,) = host.root.glob("var/lib/slurm/slurmd.released-*/state")
+    assert moved.read_text() == SETUP_FILES["/var/lib/slurm/slurmd/state"]
+
+
+def test_stop_releases_claimed_hosts_and_restores_their_files(site):
+    sample = site.restore(SAMPLES / "hosts.yaml")
+    assert [node["instance_state"] for node in site.json("status a")["nodes"]] == ["running"] * 2
+    site.ok("stop a --yes")
+    for name, before in sample["before"].items():
+        assert_released(site.machine(name), before)
+    assert not site.world.records()
+
+
+@pytest.mark.full
+def test_claimed_hosts_are_rejected_for_another_cluster(site):
+    site.restore(SAMPLES / "hosts.yaml")
+    result = site.run("start a --name other --yes")
+    assert result.code
+    assert "claimed as compute001" in result.output
+    assert [*site.world.records()] == ["a"]
+
+
+@pytest.mark.full
+def test_new_setup_keeps_the_backup_usable_for_stop_and_for_the_script_on_the_host(site):
+    sample = site.restore(SAMPLES / "hosts.yaml")
+    site.ok("setup a --yes")
+    site.machine("beta").output("/var/lib/elasticluster-host/release")
+    assert_released(site.machine("beta"), sample["before"]["beta"])
+    site.ok("stop a --yes")
+    assert_released(site.machine("alpha"), sample["before"]["alpha"])
