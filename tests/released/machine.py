@@ -48,6 +48,7 @@ PROGRAMS = {
 }
 BASE = {
     "/etc/passwd": "admin:x:0:0::/home/admin:/bin/sh\n",
+    "/etc/group": "admin:x:0:\n",
     "/etc/os-release": 'ID=debian\nVERSION_ID=13\nPRETTY_NAME="Debian 13"\n',
 }
 DIRECTORIES = (
