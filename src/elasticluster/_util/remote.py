@@ -7,12 +7,14 @@ be installed in another environment.
 from __future__ import annotations
 
 import base64
+import re
 import shlex
 import zlib
 from collections.abc import Iterable
 from pathlib import Path
 
-_NODELIB = Path(__file__).parents[1] / "playbooks" / "nodelib.py"
+_NODELIB = "elasticluster.playbooks.nodelib"
+_IMPORT_RE = re.compile(r"(?m)^from (elasticluster\.playbooks\.[\w.]+) import ")
 _PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _MARKER = "--elasticluster-output--"
 _RESET = r"""
@@ -38,11 +40,14 @@ def isolate(argv: Iterable[str]) -> list[str]:
 
 
 def build_script_argv(script: Path, args: Iterable[object] = (), *, isolated: bool = True) -> list[str]:
-    """Return a command line that embeds a local Python or shell script and runs it."""
+    """Return a command line that embeds a local Python or shell script and runs it.
+
+    A Python script is sent with every module that it imports as ``from elasticluster.playbooks.X import``.
+    """
     source = script.read_text(encoding="utf-8")
     if script.suffix == ".py":
-        library = ("elasticluster.playbooks.nodelib", _NODELIB.name, _NODELIB.read_text(encoding="utf-8"))
-        program = _LOADER.format(modules=[library, ("__main__", script.name, source)])
+        modules = _collect_modules([_NODELIB, *_IMPORT_RE.findall(source)])
+        program = _LOADER.format(modules=[*modules, ("__main__", script.name, source)])
         packed = base64.b64encode(zlib.compress(program.encode())).decode()
         argv = ["python3", *(["-I"] if isolated else []), "-c", _UNPACK, packed]
     else:
@@ -50,6 +55,17 @@ def build_script_argv(script: Path, args: Iterable[object] = (), *, isolated: bo
         argv = [*shell, "-c", source, script.name]
     argv += map(str, args)
     return isolate(argv) if isolated else argv
+
+
+def _collect_modules(names: Iterable[str]) -> dict[tuple[str, str, str], None]:
+    """Return the name, file name and source of these bundled modules, each after those that it imports."""
+    modules = {}
+    for name in names:
+        path = Path(__file__).parents[2].joinpath(*name.split(".")).with_suffix(".py")
+        if path.is_file():  # otherwise the script reports the import error
+            source = path.read_text(encoding="utf-8")
+            modules.update({**_collect_modules(_IMPORT_RE.findall(source)), (name, path.name, source): None})
+    return modules
 
 
 def encode_command(argv: Iterable[str], *, root: bool = False) -> str:

@@ -97,6 +97,7 @@ class Demand:
         kinds: the size of an empty node for each of the scheduler's elastic kinds; None if unknown.
         jobs: eligible jobs, highest priority first.
         ignored: queued jobs that more nodes would not help.
+        lost: the IDs of running jobs that their workers did not know when asked, and that can be requeued.
     """
 
     master: str
@@ -104,3 +105,4 @@ class Demand:
     nodes: Mapping[str, NodeLoad] = field(default_factory=dict)
     jobs: Sequence[JobGroup] = ()
     ignored: Sequence[WaitingJobs] = ()
+    lost: Sequence[str] = ()

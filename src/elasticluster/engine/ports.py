@@ -380,6 +380,14 @@ class SetupProvider(Protocol):
         """Re-enable scheduling on nodes that :meth:`close_nodes` disabled."""
         return
 
+    def requeue_lost_jobs(self, cluster: ClusterRecord, ask: Ask) -> list[str]:
+        """Requeue the running jobs that their workers still do not know after a grace period.
+
+        Returns:
+            one line for each lost job, saying what was done.
+        """
+        return []
+
     def pages(self, cluster: ClusterRecord) -> Sequence[Page]:
         """Return the cluster's web interfaces, listing those on controllers first."""
         return ()

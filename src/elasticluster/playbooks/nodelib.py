@@ -17,6 +17,8 @@ from typing import Any, NamedTuple, TypeVar
 
 T = TypeVar("T")
 
+LOST_GRACE = 10  # seconds between the two observations of a lost job
+
 
 class Result(NamedTuple):
     """The outcome of a command. ``error`` is a one-line message, empty on success."""
@@ -26,6 +28,21 @@ class Result(NamedTuple):
     stderr: str
     error: str
     timed_out: bool
+
+
+class LostJob(NamedTuple):
+    """A job that the controller lists as running, but that its worker does not know.
+
+    `dispatch` distinguishes the job's runs, as its start time does.
+    """
+
+    id: str
+    node: str
+    dispatch: str
+    requeueable: bool
+
+    def __str__(self) -> str:
+        return f"job {self.id} is listed as running, but {self.node} has no process for it"
 
 
 def run(*command: str, timeout: float = 10, stdin: str = "", signal: str = "TERM") -> Result:
@@ -57,6 +74,25 @@ def poll(query: Callable[[], T], timeout: float, until: Callable[[T], Any] = boo
     while not until(result := query()) and time.monotonic() < deadline:
         time.sleep(delay)
     return result
+
+
+def confirm_lost(observe: Callable[[], Iterable[LostJob]]) -> list[LostJob]:
+    """Return the jobs that `observe` reports twice, a grace period apart.
+
+    One observation is not enough, because a job that is starting or has just ended looks the same.
+    """
+    first = set(observe())
+    if not first:
+        return []
+    time.sleep(LOST_GRACE)
+    return sorted(first.intersection(observe()))
+
+
+def describe_lost(job: LostJob, requeue: str, cancel: str) -> str:
+    """Return a lost job's entry for ``problems``, given the scheduler's commands to requeue and cancel."""
+    if job.requeueable:
+        return f"{job}. `setup` and the autoscaler requeue it, as does `{requeue} {job.id}`"
+    return f"{job}. It cannot be requeued: cancel it with `{cancel} {job.id}`, then submit it again"
 
 
 def map_parallel(function: Callable[[str], T], names: Iterable[str], limit: int = 50) -> dict[str, T]:

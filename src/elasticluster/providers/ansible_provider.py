@@ -190,6 +190,9 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
     def reopen_nodes(self, cluster: ClusterRecord, ask: Ask, names: Collection[str]) -> None:
         demand.reopen_nodes(self._settings, cluster, ask, names)
 
+    def requeue_lost_jobs(self, cluster: ClusterRecord, ask: Ask) -> list[str]:
+        return demand.requeue_lost_jobs(self._settings, cluster, ask)
+
     def find_job_script(self, cluster: ClusterRecord) -> tuple[str, Path] | None:
         """Return the node that accepts jobs and its role's ``files/job.py``, if there is one."""
         return jobs.find_job_script(self._settings, cluster)

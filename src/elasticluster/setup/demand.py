@@ -42,6 +42,15 @@ def reopen_nodes(settings: Settings, cluster: ClusterRecord, ask: Ask, names: Co
             script.run(ask, dict, "open", *workers)
 
 
+def requeue_lost_jobs(settings: Settings, cluster: ClusterRecord, ask: Ask) -> list[str]:
+    return [
+        line
+        for script in _find_scripts(settings, cluster)
+        if script.run(ask, script.parse_demand).lost  # other scripts need not know the verb
+        for line in script.run(ask, lambda output: _parse_lines(output["messages"]), "requeue")
+    ]
+
+
 @dataclass(frozen=True, slots=True)
 class _Script:
     path: Path
@@ -74,6 +83,7 @@ class _Script:
                 )
                 for job in output.get("ignored", ())
             ],
+            lost=_parse_lines(output.get("lost", [])),
         )
 
 
@@ -88,6 +98,12 @@ def _find_scripts(settings: Settings, cluster: ClusterRecord) -> Iterator[_Scrip
                 raise ReadinessError(f"{system.name} has no {system.answers} node")
             workers = {node.name for node in cluster.nodes if node.kind in kinds}
             yield _Script(path, members[system.answers][0], kinds, workers)
+
+
+def _parse_lines(entry: Json) -> list[str]:
+    if not isinstance(entry, list):
+        raise TypeError(f"expected a list, not {entry!r}")
+    return [printable(str(item)) for item in entry]
 
 
 def _parse_size(entry: Json) -> Size:

@@ -2,8 +2,10 @@
 
 import ast
 import os
+import re
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
@@ -34,6 +36,8 @@ def test_script_uses_no_newer_syntax_or_methods(script):
 def test_scripts_load_with_only_the_standard_library(tmp_path):
     """Set NODE_PYTHON to use an older interpreter."""
     loader = tmp_path / "load.py"
-    loader.write_text("import runpy, sys\nfor path in sys.argv[1:]: runpy.run_path(path)")
+    imports = re.findall(r"(?m)^from elasticluster\S+ import ", "".join(map(Path.read_text, SCRIPTS)))
+    lines = [*(f"{line}*" for line in set(imports)), "import runpy, sys"]
+    loader.write_text("\n".join([*lines, "for path in sys.argv[1:]: runpy.run_path(path)"]))
     _, *arguments = build_script_argv(loader, SCRIPTS, isolated=False)
     subprocess.run([os.environ.get("NODE_PYTHON", sys.executable), "-IS", *arguments], check=True)
