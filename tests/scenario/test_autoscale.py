@@ -635,3 +635,55 @@ def test_install_without_systemd_prints_the_command(world, elastic, systemctl):
     assert result.code == os.EX_UNAVAILABLE
     assert "nohup elasticluster autoscale a" in result.output
     assert not systemctl.with_name("systemd").exists()
+
+
+def test_failing_launches_are_unhealthy_only_while_jobs_wait(world, elastic):
+    assert "untested" in elastic.output
+    world.nodes.broken = {"compute001"}
+    elastic.scheduler.submit()
+    world.run(ONCE)
+    for _ in ("during the back-off", "when the retry is due"):
+        result = world.run("status a --json")
+        assert result.code == ReadinessError.exit_code
+        assert "no such package" in json.JSONDecoder().raw_decode(result.output)[0]["problems"][0]
+        assert "unhealthy" in world.ok("status")
+        world.advance(600)
+    elastic.scheduler.queue.clear()
+    world.ok("status a")
+
+
+def test_queued_job_without_workers_or_an_autoscaler_is_unhealthy(world, elastic):
+    elastic.scheduler.submit()
+    assert world.run("status a").code == ReadinessError.exit_code
+
+
+def test_worker_joining_above_the_floor_is_healthy(world, elastic, patch):
+    seen = []
+
+    def setup(provider, job, tell):
+        seen.append((elastic.load().status().problems, Autoscaler(elastic.load()).plan()))
+        return world.nodes.setup(job, tell)
+
+    patch.setattr(AnsibleSetupProvider, "setup", setup)
+    elastic.scheduler.submit()
+    elastic.run_rounds()
+    [(problems, plan)] = seen
+    assert (problems, plan.decisions, plan.launching) == ((), [], ["compute001"])
+
+
+def test_job_that_starts_during_a_removal_gets_no_new_node(world, elastic, patch):
+    def leave(provider, job, tell):
+        elastic.scheduler.queue.clear()
+        return world.nodes.leave(job, tell)
+
+    elastic.run_jobs(MAXIMUM + 1)
+    MemoryProvider.service.set_state(elastic.workers["compute001"], InstanceState.STOPPED)
+    patch.setattr(AnsibleSetupProvider, "leave", leave)
+    elastic.run_rounds()
+    assert (elastic.launches, len(elastic.instances)) == (MAXIMUM, MAXIMUM - 1)
+
+
+def test_pause_is_not_logged_as_a_fault(world, elastic):
+    world.ok("pause a --yes")
+    elastic.run_rounds(2)
+    assert [isinstance(event, Warned) for event in elastic.events] == [False]

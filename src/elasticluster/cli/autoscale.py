@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from elasticluster.cluster import Autoscaler, Cluster, ScalingStatus
     from elasticluster.engine.events import Event
     from elasticluster.engine.scale_plan import ScalePlan
+    from elasticluster.engine.status import Status
     from elasticluster.model import ClusterRecord
 
 _STALE_HEARTBEAT = 180  # seconds
@@ -24,7 +25,7 @@ class Autoscale(Command):
     name = "autoscale"
     help = "Add and remove nodes to follow a cluster's queue."
     description = (
-        "Run the autoscaling controller until the cluster is stopped. It adds nodes for queued jobs, up to "
+        "Run the autoscaler until the cluster is stopped. It adds nodes for queued jobs, up to "
         "`KIND_nodes_max`, replaces dead workers, and destroys idle workers along with their local files."
     )
     example = "elasticluster autoscale elastic"
@@ -34,7 +35,7 @@ class Autoscale(Command):
         mode = parser.add_mutually_exclusive_group()
         mode.add_argument("--once", action="store_true", help="Run one round and exit.")
         mode.add_argument(
-            "--install", action="store_true", help="Run the controller as a systemd user service."
+            "--install", action="store_true", help="Run the autoscaler as a systemd user service."
         )
         mode.add_argument("--uninstall", action="store_true", help="Stop and remove that service.")
         parser.add_argument(
@@ -113,11 +114,11 @@ class Autoscale(Command):
         if not systemd.is_available():
             raise UnsupportedError(
                 "Cannot install the service: no systemd user instance is running.",
-                hint="Run the controller in the background instead:\n"
+                hint="Run the autoscaler in the background instead:\n"
                 f"  nohup {self.line('autoscale', name)} >>autoscale-{name}.log 2>&1 &",
             )
         if not systemd.is_active(unit):
-            with autoscaler:  # fails if a controller was started by hand
+            with autoscaler:  # fails if an autoscaler was started by hand
                 pass
         path = systemd.install(unit, f"ElastiCluster autoscaling for {name}", command)
         print(
@@ -160,17 +161,33 @@ class Autoscale(Command):
             print(f"No autoscaling service is installed for cluster `{self.params.cluster}`.")
 
 
-def read_scaling(cluster: Cluster) -> ScalingStatus | None:
-    """Return a cluster's autoscaling status, or None if it has no elastic node kinds."""
-    from elasticluster.cluster import Autoscaler
+def read_scaling(cluster: Cluster, status: Status | None = None) -> ScalingStatus | None:
+    """Return a cluster's autoscaling status, or None if it has no elastic node kinds.
 
+    If `status` is given, its results are reused.
+    """
+    from elasticluster.cluster import Autoscaler, ScalingStatus
+
+    if status and (health := status.scaling):
+        running = Autoscaler(cluster).running
+        return ScalingStatus(
+            running=running, heartbeat_age=health.heartbeat_age, plan=health.plan, error=health.error
+        )
     return Autoscaler(cluster).status() if cluster.record.elastic else None
 
 
 def print_controller(command: Command, cluster: Cluster) -> None:
-    """Print whether an elastic cluster has a running autoscaling controller. Called after `start`."""
+    """Print whether an elastic cluster has a running autoscaler. Called after `start`."""
     if cluster.record.elastic and command.stored(cluster.name):
         print(*format_scaling(command, cluster.record, read_scaling(cluster))[1:], "", sep="\n")
+
+
+def print_untested_kinds(command: Command, record: ClusterRecord) -> None:
+    """Name the elastic kinds that have no worker, and whose configuration was therefore not tested."""
+    for kind in record.elastic:
+        if not record.of_kind(kind):
+            print(f"No {kind} node was started, so their configuration is untested.")
+            print(f"To test it now: {command.line('resize', record.name, '--add', f'1:{kind}')}\n")
 
 
 def format_scaling(command: Command, record: ClusterRecord, status: ScalingStatus | None) -> list[str]:
@@ -179,16 +196,16 @@ def format_scaling(command: Command, record: ClusterRecord, status: ScalingStatu
     age = status.heartbeat_age
     if not status.running:
         lines = [
-            "No controller is running, so nodes are neither added for queued jobs nor removed.",
+            "No autoscaler is running, so nodes are neither added for queued jobs nor removed.",
             f"To start one: {command.line('autoscale', record.name)}",
         ]
     elif age is not None and age < _STALE_HEARTBEAT:
-        lines = [f"A controller is running (last heartbeat {age} s ago). Its computer must stay online."]
-    elif status.error or record.paused:
-        lines = ["A controller is running."]
+        lines = [f"An autoscaler is running (last heartbeat {age} s ago). Its computer must stay online."]
+    elif status.error or status.plan.suspended:
+        lines = ["An autoscaler is running."]
     else:
         since = "yet" if age is None else f"for {age} s"
-        lines = [f"A controller is running, but has not reached the cluster {since}. Check its log."]
+        lines = [f"An autoscaler is running, but has not reached the cluster {since}. Check its log."]
     details = [status.error] if status.error else _list_obstacles(status.plan)
     if not status.running:  # otherwise they may describe a change that is in progress
         details += [f"Pending: {decision}" for decision in status.plan.decisions]
@@ -215,7 +232,12 @@ def scaling_data(record: ClusterRecord, status: ScalingStatus | None) -> dict[st
 
 
 def _list_obstacles(plan: ScalePlan) -> list[str]:
-    return [*(f"WARNING: {problem}" for problem in plan.problems), *map(str, plan.waiting)]
+    return [
+        *([f"Not scaling: {plan.suspended}"] if plan.suspended else []),
+        *(f"Wait for {name}: its launch is in progress" for name in plan.launching),
+        *(f"WARNING: {problem}" for problem in plan.problems),
+        *map(str, plan.waiting),
+    ]
 
 
 def format_sizes(record: ClusterRecord) -> str:

@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
-from elasticluster.cli.autoscale import format_sizes, print_controller
+from elasticluster.cli.autoscale import format_sizes, print_controller, print_untested_kinds
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.hosts import (
     add_yes_option,
@@ -105,6 +105,7 @@ class Start(Command):
         if report.verdict is not Verdict.NOT_READY:
             print_summary(self, cluster)
             print_controller(self, cluster)
+            print_untested_kinds(self, cluster.record)
         return print_verdict(self, report)
 
     def how_to_go_on(self) -> str:

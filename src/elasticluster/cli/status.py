@@ -102,7 +102,10 @@ class ShowStatus(Command):
         with open_screen(fullscreen=True) as draw:
             while True:
                 status = cluster.status()
-                lines = [format_status(status), *format_scaling(self, cluster.record, read_scaling(cluster))]
+                lines = [
+                    format_status(status),
+                    *format_scaling(self, cluster.record, read_scaling(cluster, status)),
+                ]
                 draw("\n".join([*lines, str(status.silent or "")]).strip())
                 time.sleep(WATCH_INTERVAL)
                 if self.stored(cluster.name) != cluster.record:  # otherwise, reuse the cloud session
@@ -111,9 +114,9 @@ class ShowStatus(Command):
     def _print_cluster(self) -> int:
         cluster = self.load(self.params.cluster)
         status = cluster.status()
-        scaling = read_scaling(cluster)
+        scaling = read_scaling(cluster, status)
         if self.params.json:
-            print_json(status_data(status) | scaling_data(cluster.record, scaling))
+            print_json(status_data(status) | scaling_data(cluster.record, scaling) | _health_data(status))
         else:
             print(format_status(status), *format_scaling(self, cluster.record, scaling), sep="\n", flush=True)
             print_unfinished_runs(self, cluster.record)
@@ -138,7 +141,7 @@ class ShowStatus(Command):
             resume = self.line("resume", status.cluster.name)
             say(f"To start it again{budget if status.paused_by == 'budget' else ''}: {resume}")
             return
-        faulty = [node for node in status.nodes if node.problem]
+        faulty = status.faulty_nodes
         if any(node.reachable is False for node in faulty) and not any(n.reachable for n in status.nodes):
             self.suggest_firewall_update(status.cluster)
         if status.limit_problems or not status.nodes or any(not node.reachable for node in faulty):
@@ -167,6 +170,7 @@ def format_status(status: Status) -> str:
         f"Cluster cloud:    {cluster.cloud.section or cluster.cloud.type}",
         *format_spent(cluster, status.cost),
         *format_forecast(cluster),
+        *_format_activity(status),
         "",
         format_table(nodes),
         "",
@@ -187,6 +191,17 @@ def format_status(status: Status) -> str:
     ]
     lines += [*notes, ""] if notes else []
     return "\n".join([*lines, *_format_conclusion(status)])
+
+
+def _health_data(status: Status) -> dict[str, Any]:
+    activity = status.activity and {"description": status.activity.description, "age": status.activity.age}
+    return {"problems": [*status.problems], "last_activity": activity}
+
+
+def _format_activity(status: Status) -> list[str]:
+    if status.activity is None:
+        return []
+    return [f"Last activity:    {status.activity.description} ({status.activity.age} s ago)"]
 
 
 def _format_conclusion(status: Status) -> list[str]:

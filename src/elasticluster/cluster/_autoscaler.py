@@ -1,20 +1,22 @@
-"""The autoscaling controller."""
+"""The autoscaler."""
 
 from __future__ import annotations
 
 import contextlib
 import threading
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from typing import Self
 
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._locks import has_controller, lock_controller
-from elasticluster.engine.autoscale import Round, apply_round, plan_round
+from elasticluster.engine.autoscale import apply_round
+from elasticluster.engine.cluster_state import read_state
 from elasticluster.engine.elastic import with_history
 from elasticluster.engine.events import Event, Notice, Warned
 from elasticluster.engine.hosts import NO_AUTOSCALING
 from elasticluster.engine.scale_plan import ScalePlan
+from elasticluster.engine.scale_round import Round, plan_round
 from elasticluster.engine.stop import pause_cluster_nodes
 from elasticluster.exceptions import (
     ClusterLocked,
@@ -35,8 +37,8 @@ class ScalingStatus:
     """A cluster's autoscaling status.
 
     Attributes:
-        running: whether a controller is running.
-        heartbeat_age: seconds since a controller last reached both the cloud and the scheduler, if known.
+        running: whether an autoscaler is running.
+        heartbeat_age: seconds since an autoscaler last reached both the cloud and the scheduler, if known.
         plan: what the next round would do.
         error: the error message if planning failed, otherwise empty.
     """
@@ -52,7 +54,7 @@ class Autoscaler:
 
     Each round checks the queue once and applies the resulting decisions, which are also sent to the cluster's
     ``listener``. To run rounds from your own loop, call :meth:`step` inside ``with autoscaler:``. The
-    ``with`` block prevents another controller from taking over between rounds.
+    ``with`` block prevents another autoscaler from taking over between rounds.
 
     Args:
         cluster: a started cluster.
@@ -78,6 +80,7 @@ class Autoscaler:
         self._needs_reload = False
         self._missed_rounds = False
         self._reported: set[object] = set()
+        self._last_error = ""
         self._last_pause: tuple[ClusterRecord, tuple[str, ...]] | None = None
         self._depth = 0
         self._stack = contextlib.ExitStack()
@@ -95,7 +98,7 @@ class Autoscaler:
 
     @property
     def running(self) -> bool:
-        """Whether any process is running an autoscaling controller for the cluster."""
+        """Whether any process is running an autoscaler for the cluster."""
         return has_controller(self.cluster._store, self.cluster.record)
 
     def plan(self) -> ScalePlan:
@@ -103,7 +106,7 @@ class Autoscaler:
         return self._plan_round().plan
 
     def status(self) -> ScalingStatus:
-        """Return the controller's state and the next round's plan, without changing anything."""
+        """Return the autoscaler's state and the next round's plan, without changing anything."""
         try:
             planned = self._plan_round()
         except ElastiClusterError as error:
@@ -115,7 +118,7 @@ class Autoscaler:
         """Keep autoscaling until `stop` is set, or the cluster is stopped or is no longer elastic.
 
         Raises:
-            ClusterLocked: the cluster already has a controller.
+            ClusterLocked: the cluster already has an autoscaler.
         """
         stop = stop or threading.Event()
         wall_time = self.cluster._context().wall_time
@@ -137,10 +140,10 @@ class Autoscaler:
                 self.cluster.listener(Notice(f"Cluster `{self.cluster.name}` has been stopped"))
                 return False
             except ClusterLocked as error:
-                self._report([("locked", Notice(f"Skipping this round. {error.message}"))])
+                self._report_error("locked", Notice(f"Skipping this round. {error.message}"))
             except ElastiClusterError as error:
                 self._needs_reload = True
-                self._report([(error.message, Warned(str(error)))])
+                self._report_error(error.message, Warned(str(error)))
         if not self.cluster.record.elastic:
             self.cluster.listener(Notice(f"Cluster `{self.cluster.name}` is no longer elastic"))
         return bool(self.cluster.record.elastic)
@@ -149,7 +152,7 @@ class Autoscaler:
         """Run one autoscaling round and return its plan.
 
         Raises:
-            ClusterLocked: there is another controller, or another command is changing the cluster.
+            ClusterLocked: there is another autoscaler, or another command is changing the cluster.
             ElastiClusterError: a query failed, so nothing was changed; or a change failed.
         """
         with self:
@@ -160,17 +163,13 @@ class Autoscaler:
                 raise
             planned.send_heartbeat()
             plan, record = planned.plan, self.cluster.record
+            self._report(plan)
             if plan.decisions or with_history(record, plan.history) != record:
                 self._apply(planned)
             elif planned.powered_off and (record, planned.powered_off) != self._last_pause:
                 self._pause(planned.powered_off)
-            self._missed_rounds = False
-            self._report(
-                [
-                    *((problem, Warned(problem)) for problem in plan.problems),
-                    *((jobs.reason, Notice(str(jobs))) for jobs in plan.waiting),
-                ]
-            )
+            self._missed_rounds = bool(plan.suspended)
+            self._last_error = ""
             return plan
 
     def _plan_round(self) -> Round:
@@ -180,7 +179,9 @@ class Autoscaler:
                 loaded.listener = self.cluster.listener
                 self.cluster, self._needs_reload = loaded, False
         self.cluster.reload()
-        return plan_round(self.cluster.record, self.cluster._context(), reset_timers=self._missed_rounds)
+        record, context = self.cluster.record, self.cluster._context()
+        state = read_state(record, context.store)
+        return plan_round(record, context, reset_timers=self._missed_rounds, state=state)
 
     @contextlib.contextmanager
     def _lock_cluster(self) -> Iterator[Cluster]:
@@ -207,9 +208,17 @@ class Autoscaler:
         if errors:
             raise errors[-1]
 
-    def _report(self, conditions: Iterable[tuple[object, Event]]) -> None:
-        """Emit the events in the ``(key, event)`` pairs, skipping keys that the previous call also had."""
-        events = dict(conditions)
+    def _report_error(self, key: str, event: Event) -> None:
+        if key != self._last_error:
+            self.cluster.listener(event)
+        self._last_error = key
+
+    def _report(self, plan: ScalePlan) -> None:
+        """Emit the plan's problems and waiting reasons, except those that the previous round also had."""
+        events: dict[str, Event] = {problem: Warned(problem) for problem in plan.problems}
+        events |= {jobs.reason: Notice(str(jobs)) for jobs in plan.waiting}
+        if plan.suspended:
+            events[plan.suspended] = Notice(f"Not scaling: {plan.suspended}")
         for key, event in events.items():
             if key not in self._reported:
                 self.cluster.listener(event)

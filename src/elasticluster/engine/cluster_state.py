@@ -70,6 +70,15 @@ def get_stored_state(cluster: ClusterRecord) -> ClusterState:
     return ClusterState.RUNNING if all(node.state in SET_UP for node in nodes) else ClusterState.UNCONFIGURED
 
 
+def was_set_up(cluster: ClusterRecord) -> bool:
+    """Return whether setup has ever been started on the cluster.
+
+    Stored secrets show that it has, because the first setup generates them. Node states are checked too,
+    since `export` may omit the secrets.
+    """
+    return bool(cluster.secrets) or any(node.state in SET_UP for node in cluster.nodes)
+
+
 def get_deadline(cluster: ClusterRecord) -> float | None:
     """Return the time at which the lifetime or the budget runs out, whichever is first."""
     budget = cluster.timers.budget_deadline if cluster.ledger.meters else None

@@ -10,12 +10,12 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 
 from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.cluster_state import was_set_up
 from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import find_instance_ids
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.ssh_targets import build_ssh_targets
-from elasticluster.engine.status import was_set_up
 from elasticluster.exceptions import KeypairError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
 

@@ -47,6 +47,9 @@ class ScalePlan:
         reopen: nodes on which an interrupted removal left scheduling disabled.
         waiting: queued jobs that get no new node.
         problems: conditions that hold up scaling.
+        faults: those conditions that keep queued jobs from running, and so make the cluster unhealthy.
+        launching: nodes that a running command is adding.
+        suspended: why nothing can be planned for now, such as a pause; otherwise empty.
         history: the state to store for the next round, by kind.
     """
 
@@ -57,6 +60,9 @@ class ScalePlan:
     reopen: list[str] = field(default_factory=list)
     waiting: list[WaitingJobs] = field(default_factory=list)
     problems: list[str] = field(default_factory=list)
+    faults: list[str] = field(default_factory=list)
+    launching: list[str] = field(default_factory=list)
+    suspended: str = ""
     history: dict[str, KindHistory] = field(default_factory=dict)
 
     @property
@@ -86,6 +92,8 @@ def plan_scale(
     demands: Sequence[Demand],
     now: float,
     unreachable: Collection[str] = (),
+    *,
+    changing: bool = False,
 ) -> ScalePlan:
     """Decide which nodes to add and remove.
 
@@ -94,8 +102,16 @@ def plan_scale(
         demands: one report per scheduler.
         now: seconds since the epoch.
         unreachable: names of the nodes that failed an SSH probe.
+        changing: whether a running command is changing the cluster.
     """
     plan = ScalePlan()
+    if changing:
+        unfinished = (node for node in cluster.nodes if node.state in _JOINING or not node.requested)
+        plan.launching += [
+            node.name
+            for node in unfinished
+            if node.kind in cluster.elastic and node.staying and not node.failure
+        ]
     unmatched = {item.id: item for item in instances if item.state is not InstanceState.TERMINATED}
     ids = find_instance_ids(cluster, {node.name for node in cluster.nodes}, instances)
     by_node = {name: unmatched.pop(id_) for name, id_ in ids.items() if id_ in unmatched}
@@ -128,6 +144,7 @@ def plan_scale(
         for job in demand.jobs:
             if skipped := min(stuck.get(job.id, 0), job.count):
                 packer.add_waiting(job, skipped, reason)
+                plan.faults.append(f"job {job.id} gets no more nodes: {reason}")
             packer.place(replace(job, count=job.count - skipped) if skipped else job)
         for planner in kinds:
             planner.finish(packer)
@@ -195,6 +212,7 @@ class _KindPlanner:
         self._working: dict[str, NodeLoad] = {}
         self._joining: list[str] = []
         self._below_floor = 0
+        self._blocked_reason = f"{kind} nodes cannot be added now"
 
     def remove_broken(
         self, instances: Mapping[str, Instance], silent: Mapping[str, float], unreachable: Collection[str]
@@ -204,7 +222,9 @@ class _KindPlanner:
             if node.state is NodeState.REMOVED or node.untagged:
                 continue
             load = self._demand.nodes.get(name)
-            if reason := _explain_loss(node, instances.get(name), load):
+            if name in self._plan.launching:
+                self._joining.append(name)
+            elif reason := _explain_loss(node, instances.get(name), load):
                 self._plan.discard[name] = broken[name] = reason
             elif reason := self._explain_fault(
                 node, timeout=silent.get(name), reachable=name not in unreachable
@@ -248,7 +268,7 @@ class _KindPlanner:
             size=self._size,
             maximum=self._limits.maximum,
             headroom=headroom - self._below_floor,
-            blocked=blocked and f"{self.kind} nodes cannot be added now",
+            blocked=blocked and self._blocked_reason,
             eager=not self._filter_queued(self._history.released_for),
         )
 
@@ -270,7 +290,8 @@ class _KindPlanner:
         closed = (name for name, load in self._working.items() if load.state is Availability.CLOSED)
         plan.reopen += [name for name in closed if name not in plan.retire]
         if not self._history.is_backing_off(self._now):
-            plan.join += self._joining
+            plan.join += [name for name in self._joining if name not in plan.launching]
+        self._report_failing_launches(packer)
         if count := packer.added[self.kind] + self._below_floor:
             jobs = tuple(dict.fromkeys(packer.triggers.get(self.kind, ())))
             reasons = [f"the floor is {self._limits.floor}"] if self._below_floor else []
@@ -281,6 +302,16 @@ class _KindPlanner:
         plan.history[self.kind] = replace(
             self._history, timers=self._timers, trials=self._trials, leaving=leaving
         )
+
+    def _report_failing_launches(self, packer: Packer) -> None:
+        """Report a fault if jobs are waiting for this kind, from a failed launch until one succeeds."""
+        history = self._history
+        blocked = any(self._blocked_reason in jobs.reason for jobs in packer.waiting)
+        retrying = history.retries and (packer.added[self.kind] or (self._joining and self._demand.jobs))
+        if blocked or retrying:
+            self._plan.faults.append(
+                f"queued jobs need {self.kind} nodes, but adding them failed: {history.error}"
+            )
 
     def _explain_fault(self, node: NodeRecord, *, timeout: float | None, reachable: bool) -> str:
         """Return the reason to replace a node whose instance is alive, or an empty string to keep it."""
@@ -381,7 +412,7 @@ class _KindPlanner:
                 held = min(self._measure("reserved", name), idle[name])
                 if held >= max(timeout, _RESERVATION_TIMEOUT) and not packer.added[self.kind]:
                     expired[name] = f"no queued job has started on it in {held:.0f} s"
-                elif held >= _DISPATCH_TIME:
+                elif held >= _DISPATCH_TIME and not (self._joining or packer.added[self.kind]):
                     self._plan.problems.append(
                         f"{name} is idle, but kept for a queued job that has not started"
                     )

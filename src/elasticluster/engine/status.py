@@ -7,7 +7,10 @@ from dataclasses import dataclass, replace
 
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.cluster_state import ClusterState, read_state
+from elasticluster.engine.cluster_state import was_set_up as was_set_up  # noqa: PLC0414 - re-exported
 from elasticluster.engine.connect import instance_state_failure, missing_instance_failure
+from elasticluster.engine.health import ScalingHealth, read_scaling_health
+from elasticluster.engine.limits.activity import Activity, read_activity
 from elasticluster.engine.limits.ledger import Cost, estimate_cost
 from elasticluster.engine.limits.observe import (
     PAUSED_BY,
@@ -67,6 +70,8 @@ class Status:
         silent: the error from the cloud query, or None if it succeeded.
         cost: the estimated cost of the instances.
         operation: what another command on this computer is doing to the cluster, if anything.
+        scaling: the health of the elastic node kinds; None if there are none.
+        activity: the last use that postponed an idle pause, if known.
     """
 
     cluster: ClusterRecord
@@ -76,6 +81,8 @@ class Status:
     cost: Cost | None = None
     limit_problems: tuple[str, ...] = ()
     operation: ClusterState | None = None
+    scaling: ScalingHealth | None = None
+    activity: Activity | None = None
 
     @property
     def state(self) -> ClusterState:
@@ -104,6 +111,12 @@ class Status:
         return next(batch, next((system for system in self.systems if system.workers), None))
 
     @property
+    def faulty_nodes(self) -> tuple[NodeStatus, ...]:
+        """The nodes that are unusable, except for elastic workers that are joining or leaving normally."""
+        expected = self.scaling.in_transition if self.scaling else ()
+        return tuple(item for item in self.nodes if item.problem and item.node.name not in expected)
+
+    @property
     def silent_systems(self) -> tuple[str, ...]:
         return tuple(system.name for system in self.systems if system.error)
 
@@ -124,11 +137,12 @@ class Status:
             yield from (f"{system.name}: {problem}" for problem in system.problems)
             closed = (item for item in system.partitions if item.state != UP)
             yield from (f"partition {item.name}: {item.state}" for item in closed)
-        yield from (f"{item.node.name}: {item.problem}" for item in self.nodes if item.problem)
+        yield from self.scaling.faults if self.scaling else ()
+        yield from (f"{item.node.name}: {item.problem}" for item in self.faulty_nodes)
 
 
 def read_status(cluster: ClusterRecord, context: Context) -> Status:
-    stored_state = read_state(cluster, context.store)
+    stored, stored_state = cluster, read_state(cluster, context.store)
     instances, cloud_error = _query_instances(cluster, context)
     cluster = assume_running(cluster) if cloud_error else apply_power_offs(cluster, context, instances)
     nodes = [_with_current_address(node, instances.get(node.name)) for node in cluster.nodes]
@@ -139,6 +153,7 @@ def read_status(cluster: ClusterRecord, context: Context) -> Status:
     systems, controllers = _query_systems(current, context, probed)
     serving = _find_serving(systems, controllers)
     nodes = [_with_current_state(node, probed.get(node.name), serving=node.name in serving) for node in nodes]
+    coordinator = probed.get(cluster.timers.coordinator)
     return Status(
         cluster=cluster,
         nodes=tuple(
@@ -152,6 +167,8 @@ def read_status(cluster: ClusterRecord, context: Context) -> Status:
         limit_problems=() if cloud_error else tuple(find_limit_problems(cluster, context.wall_time())),
         cost=estimate_cost(cluster, context.wall_time()),
         operation=stored_state if stored_state.in_progress else None,
+        scaling=read_scaling_health(stored, context) if stored.elastic and not cloud_error else None,
+        activity=read_activity(current, context) if coordinator and not coordinator.failure else None,
     )
 
 
@@ -242,15 +259,6 @@ def _with_current_state(node: NodeRecord, result: ProbeResult | None, *, serving
         return node
     unfinished = node.failure and node.failure.layer in {Layer.SETUP, Layer.CHECK}
     return replace(node, state=NodeState.REACHABLE if unfinished else NodeState.READY)
-
-
-def was_set_up(cluster: ClusterRecord) -> bool:
-    """Return whether setup has ever been started on the cluster.
-
-    Stored secrets show that it has, because the first setup generates them. Node states are checked too,
-    since `export` may omit the secrets.
-    """
-    return bool(cluster.secrets) or any(node.state in SET_UP for node in cluster.nodes)
 
 
 def _build_node_status(

@@ -130,3 +130,30 @@ def test_queued_jobs_count_only_with_a_controller(tmp_path, monkeypatch, output,
     os.utime(tmp_path, (0, 0))
     probe = {"argv": ["echo", json.dumps(output)], "demand": "jobs" in output}
     assert monitor.has_jobs(probe, heartbeat_age) == busy
+
+
+EDITOR = "/home/me/.vscode-server/bin/node server-main.js"
+
+
+@pytest.mark.parametrize(
+    ("session", "busy"),
+    [
+        ([(1, "sh")], False),
+        ([(1, "bash -c sh"), (2, "sh")], False),
+        ([(1, "sh"), (2, "sleep 600")], True),
+        ([(1, "bash -c ./loop.sh")], True),
+        ([(1, "rsync --server")], True),
+        ([(1, "tmux -C attach")], False),
+        ([(1, "sh"), (2, EDITOR), (2, "sleep 180"), (3, "clangd")], False),
+        ([(1, "sh"), (2, EDITOR), (3, "bash", "terminal")], False),
+        ([(1, "sh"), (2, EDITOR), (3, "bash", "terminal"), (4, "sleep 600", "terminal")], True),
+    ],
+)
+def test_idle_shells_and_editor_servers_are_not_activity(session, busy):
+    processes = {1: SSHD}
+    for pid, (parent, command, *terminal) in enumerate(session, 2):
+        name = command.split()[0].rpartition("/")[2]
+        processes[pid] = PROGRAM._replace(
+            name=name, parent=parent, command=command.replace(" ", "\0"), terminal=bool(terminal)
+        )
+    assert bool(monitor.find_busy_process(processes, processes, 10)) == busy

@@ -48,3 +48,14 @@ def test_deadline_is_the_earliest_or_zero(tmp_path: Path) -> None:
     assert PROGRAM["collect_deadline"](path) == 'cluster_deadline_seconds{limit=""} 0\n'
     path.write_text("serial 5\n1000 lifetime\n900 budget\n")
     assert PROGRAM["collect_deadline"](path) == 'cluster_deadline_seconds{limit="budget"} 900\n'
+
+
+def test_autoscaler_faults_are_exported_only_while_the_heartbeat_is_fresh(tmp_path):
+    heartbeat = tmp_path / "heartbeat"
+    assert PROGRAM["collect_scaling_faults"](heartbeat, 0) == []
+    heartbeat.write_text('no "quota"')
+    written = heartbeat.stat().st_mtime
+    assert PROGRAM["collect_scaling_faults"](heartbeat, written + 60) == [
+        'system_problem{system="autoscaler",problem="no \\"quota\\""} 1\n'
+    ]
+    assert PROGRAM["collect_scaling_faults"](heartbeat, written + 600) == []

@@ -29,6 +29,8 @@ POLL_SECONDS = 10
 LEASE_SECONDS = 1800  # how long a worker stays on with neither a coordinator nor work
 HEARTBEAT_SECONDS = 600
 JOB_SUPERVISORS = {"sge_shepherd", "condor_starter"}
+SHELLS = {"sh", "bash", "dash", "zsh", "ksh", "csh", "tcsh", "fish"}
+EDITOR_DIRECTORIES = ("/.vscode-server", "/.vscodium-server", "/.cursor-server")
 USER_IDS = range(1000, 60000)
 BUSY_CPU = 0.1  # of one core
 BUSY_BYTES = 100_000  # per second
@@ -91,18 +93,46 @@ def is_query(process: Process, processes: dict[int, Process]) -> bool:
     return ACTIVE_FLAG not in process.command
 
 
+def is_idle_shell(process: Process) -> bool:
+    """Return whether a process is a shell that was given no script or command, other than another shell."""
+    words = process.command.replace("\0", " ").split()[1:]
+    return process.name in SHELLS and all(word[0] == "-" or Path(word).name in SHELLS for word in words)
+
+
+def is_editor(process: Process) -> bool:
+    return any(directory in process.command for directory in EDITOR_DIRECTORIES)
+
+
+def is_remote_command(pid: int, before: dict[int, Process], after: dict[int, Process]) -> bool:
+    """Return whether a user started a process over SSH without a terminal, or in an editor's terminal."""
+    process = after[pid]
+    if is_idle_shell(process) or is_editor(process) or process.name.startswith("tmux"):
+        return False
+    if process.name == "sleep" and not process.terminal:  # an editor's startup script sleeps in a loop
+        siblings = (other for other in after.values() if other.parent == process.parent)
+        if any(map(is_editor, siblings)):
+            return False
+    while (parent := after.get(after[pid].parent)) is not None:
+        if is_editor(parent):
+            return process.terminal
+        if parent.name.startswith("sshd"):
+            return pid in before and not after[pid].terminal
+        pid = after[pid].parent
+    return False
+
+
 def find_busy_process(before: dict[int, Process], after: dict[int, Process], seconds: float) -> str:
     """Return the name of a process that shows that the node is in use, or an empty string.
 
     Jobs, remote commands, file transfers and active user processes all count as use.
     """
     for pid, process in after.items():
-        earlier, parent = before.get(pid, process), after.get(process.parent, process)
+        earlier = before.get(pid, process)
         if process.name.startswith("sshd"):
             busy = "internal-sftp" in process.command
         else:
             job = process.name in JOB_SUPERVISORS or process.command.startswith("slurmstepd: [")
-            remote = parent.name.startswith("sshd") and not process.terminal and pid in before
+            remote = is_remote_command(pid, before, after)
             working = (
                 process.cpu_seconds - earlier.cpu_seconds > BUSY_CPU * seconds
                 or process.transferred - earlier.transferred > BUSY_BYTES * seconds

@@ -22,6 +22,8 @@ DEADLINE_INTERVAL = 2
 STATUS_TIMEOUT = 60
 MAX_DUTY_CYCLE = 0.05
 DEADLINES = Path("/var/lib/elasticluster-limits/deadlines")
+HEARTBEAT = Path("/run/elasticluster-heartbeat")
+HEARTBEAT_SECONDS = 180
 ESCAPES = str.maketrans({"\\": r"\\", '"': r"\"", "\n": r"\n"})  # any other escape invalidates the file
 
 
@@ -38,6 +40,8 @@ def collect(system: str, command: list[str]) -> Iterator[str]:
         yield format_sample("system_up", 0, system=system)
         return
     yield format_sample("system_up", 1, system=system)
+    for problem in set(status.get("problems", ())):
+        yield format_sample("system_problem", 1, system=system, problem=problem)
     for name, worker in status.get("workers", {}).items():
         yield format_sample("system_worker", 1, system=system, worker=name, state=worker["state"])
         if not worker.get("usable", True):
@@ -47,6 +51,16 @@ def collect(system: str, command: list[str]) -> Iterator[str]:
         for state in ("running", "pending"):
             count = queue.get(state, 0)
             yield format_sample("system_jobs", count, system=system, queue=queue["name"], state=state)
+
+
+def collect_scaling_faults(path: Path, now: float) -> list[str]:
+    """Return a metric line for each fault in the autoscaler's heartbeat, unless that is out of date."""
+    try:
+        fresh = now - path.stat().st_mtime < HEARTBEAT_SECONDS
+        faults = set(path.read_text(encoding="utf-8", errors="replace").splitlines()) if fresh else set()
+    except OSError:
+        return []
+    return [format_sample("system_problem", 1, system="autoscaler", problem=fault) for fault in faults]
 
 
 def collect_deadline(path: Path) -> str:
@@ -86,7 +100,8 @@ def main(commands: str, metrics: str, user: str) -> None:
     threading.Thread(target=export_deadline, args=[path.with_name("deadline.prom")], daemon=True).start()
     while True:
         started = get_cpu_seconds()
-        write_metrics(path, (line for name, argv in systems.items() for line in collect(name, prefix + argv)))
+        lines = [line for name, argv in systems.items() for line in collect(name, prefix + argv)]
+        write_metrics(path, lines + collect_scaling_faults(HEARTBEAT, time.time()))
         time.sleep(max(MIN_INTERVAL, (get_cpu_seconds() - started) / MAX_DUTY_CYCLE))
 
 

@@ -23,12 +23,13 @@ function showTile(id, value, detail, color = "") {
   setText(tile.querySelector("small"), detail);
 }
 
-function showSummary({ name, nodes, queues, failedSystems }) {
+function showSummary({ name, nodes, queues, failedSystems, problems }) {
   document.title = `${name} · ElastiCluster`;
   setText(find("#cluster"), name);
   const count = (key) => nodes.filter((node) => node[key]).length;
-  const health = count("severity") ? `${pluralize(count("severity"), "node")} with problems` : "No problems";
-  const color = ["", "amber", "red"][Math.max(0, ...nodes.map(({ severity }) => severity))];
+  const overall = problems.length ? pluralize(problems.length, "cluster problem") : "No problems";
+  const health = count("severity") ? `${pluralize(count("severity"), "node")} with problems` : overall;
+  const color = ["", "amber", "red"][Math.max(problems.length ? 2 : 0, ...nodes.map(({ severity }) => severity))];
   showTile("nodes-up", `${count("up")} / ${nodes.length}`, nodes.length ? health : "No data", color);
   if (queues.length) {
     const sum = (key) => formatCount(queues.reduce((total, queue) => total + queue[key], 0));
@@ -38,9 +39,10 @@ function showSummary({ name, nodes, queues, failedSystems }) {
   } else {
     for (const id of ["running", "queued"]) showTile(id, MISSING, "No scheduler data");
   }
-  syncChildren(find("#alerts"), "p", failedSystems, String, (alert, system) => {
+  const failures = failedSystems.map((system) => `Cannot query ${system}. For details, run: elasticluster status ${name}`);
+  syncChildren(find("#alerts"), "p", [...failures, ...problems], String, (alert, text) => {
     alert.className = "banner red";
-    setText(alert, `Cannot query ${system}. For details, run: elasticluster status ${name}`);
+    setText(alert, text);
   });
 }
 

@@ -48,6 +48,7 @@ export async function fetchSnapshot() {
     nodes: listNodes(select),
     queues: listQueues(select("system_jobs")),
     failedSystems: select("system_up").filter(({ value }) => !value).map(({ system }) => system),
+    problems: select("system_problem").map(({ system, problem }) => `${system}: ${problem}`),
     deadline: select("cluster_deadline_seconds").sort((a, b) => a.value - b.value)[0],
   };
 }

@@ -1,0 +1,191 @@
+"""Read the live state and plan one autoscaling round."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.cluster_state import ClusterState, was_set_up
+from elasticluster.engine.configure import get_node_size
+from elasticluster.engine.demand import Availability, Demand, Size
+from elasticluster.engine.elastic import get_history, with_history
+from elasticluster.engine.limits.activity import is_powering_off
+from elasticluster.engine.limits.observe import PAUSED_BY, apply_power_offs
+from elasticluster.engine.operation import Context, with_address
+from elasticluster.engine.plan import plan_start
+from elasticluster.engine.scale_plan import ScalePlan, plan_scale
+from elasticluster.engine.ssh_targets import build_ssh_target, build_ssh_targets
+from elasticluster.engine.systems import Ask
+from elasticluster.exceptions import (
+    ElastiClusterError,
+    ReadinessError,
+    UnsupportedError,
+)
+from elasticluster.model import ClusterRecord, Instance, InstanceState, Layer, NodeSpec
+from elasticluster.naming import printable
+
+_MAX_FAULTS, _MAX_FAULT_LENGTH = 10, 500  # in a heartbeat
+_HEARTBEAT_FILE = "/run/elasticluster-heartbeat"
+_GROWTH_FILE = "/run/elasticluster-controller"  # while it is fresh, queued jobs prevent an idle pause
+_SCRIPT_TIMEOUT = 120  # seconds
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Round:
+    """The plan for one autoscaling round, plus a way to run commands on the schedulers' master nodes.
+
+    Attributes:
+        growing: whether queued jobs can expect new nodes.
+        busy: whether any worker is running a job.
+        powered_off: nodes that a limit has powered off. Some clouds bill for them until they are paused.
+    """
+
+    plan: ScalePlan
+    ask: Ask
+    masters: tuple[str, ...] = ()
+    growing: bool = False
+    busy: bool = False
+    powered_off: tuple[str, ...] = ()
+
+    def send_heartbeat(self) -> None:
+        """Write a heartbeat file on each master node, with the plan's faults for the dashboard.
+
+        While the cluster is growing, a second file is touched to show that queued jobs will get nodes.
+        """
+        script = f'printf %s "$1" >{_HEARTBEAT_FILE}.new && mv {_HEARTBEAT_FILE}.new {_HEARTBEAT_FILE}'
+        script += f"; touch {_GROWTH_FILE}" if self.growing else ""
+        faults = "\n".join(printable(fault)[:_MAX_FAULT_LENGTH] for fault in self.plan.faults[:_MAX_FAULTS])
+        for master in self.masters:
+            with contextlib.suppress(ElastiClusterError):  # the next query reports the problem
+                self.ask(master, encode_command(isolate(["sh", "-c", script, "sh", faults]), root=True))
+
+    def read_heartbeat_age(self) -> int | None:
+        """Return the seconds since the last heartbeat, or None if there was none."""
+        script = f"time=$(stat -c %Y {_HEARTBEAT_FILE}) && echo $(($(date +%s) - time))"
+        for master in self.masters:
+            with contextlib.suppress(ReadinessError, ValueError):
+                return int(extract_output(self.ask(master, encode_command(isolate(["sh", "-c", script])))))
+        return None
+
+
+def plan_round(
+    cluster: ClusterRecord, context: Context, *, reset_timers: bool = False, state: ClusterState | None = None
+) -> Round:
+    """Query the cloud and the schedulers, and plan the next changes. Changes nothing.
+
+    Args:
+        reset_timers: set this after a gap in the observations, during which nodes may have been working.
+        state: the cluster's state, which shows whether another command is changing it.
+
+    Raises:
+        ElastiClusterError: the cloud or a scheduler did not answer.
+    """
+    paused_by_user = cluster.paused and PAUSED_BY not in cluster.extra
+    instances = [] if paused_by_user else list_cluster_instances(cluster, context.provider, strict=True)
+    present = plan_start(cluster, instances).present
+    live = _with_live_addresses(cluster, present)
+
+    def ask(name: str, command: str) -> str:
+        node = live.node(name)
+        if node is None or not node.address or not node.host_keys:
+            raise ReadinessError(f"node {name} is not running")
+        target = build_ssh_target(live, node, context.store.key_pair(live))
+        return context.prober.output(target, command, _SCRIPT_TIMEOUT)
+
+    if present and PAUSED_BY in apply_power_offs(cluster, context, present).extra:
+        reason = f"the cluster has powered itself off. To restart it: elasticluster resume {cluster.name}"
+        off = tuple(name for name, item in present.items() if item.state is InstanceState.STOPPED)
+        finished = cluster.timers.coordinator in off  # it powers off after the workers
+        return Round(plan=ScalePlan(suspended=reason), ask=ask, powered_off=off if finished else ())
+    if state and (state.coming_up or state is ClusterState.PAUSING):
+        return Round(plan=ScalePlan(suspended=f"the cluster is {state}"), ask=ask)
+    if cluster.paused:
+        return Round(plan=ScalePlan(suspended="the cluster is paused"), ask=ask)
+    try:
+        demands = _query_demand(live, context, ask)
+    except ReadinessError:
+        if is_powering_off(live, context):
+            return Round(plan=ScalePlan(suspended="the cluster has reached a limit and is pausing"), ask=ask)
+        raise
+    if reset_timers:
+        cluster = with_history(
+            cluster, {kind: replace(get_history(cluster, kind), timers={}) for kind in cluster.elastic}
+        )
+    unreachable = _find_unreachable(live, context, demands)
+    plan = plan_scale(
+        cluster,
+        instances,
+        demands,
+        context.wall_time(),
+        unreachable,
+        changing=bool(state and state.in_progress),
+    )
+    busy = any(load.busy for demand in demands for load in demand.nodes.values())
+    masters = tuple(demand.master for demand in demands)
+    return Round(
+        plan=plan, ask=ask, masters=masters, busy=busy, growing=plan.expects_nodes(context.wall_time())
+    )
+
+
+def _with_live_addresses(cluster: ClusterRecord, present: Mapping[str, Instance]) -> ClusterRecord:
+    running = {name: item for name, item in present.items() if item.state is InstanceState.RUNNING}
+    return cluster.with_nodes(
+        *(
+            with_address(node, running[node.name])
+            if node.name in running
+            else replace(node, public_ip=None, private_ip=None)
+            for node in cluster.nodes
+            if not node.untagged
+        )
+    )
+
+
+def _query_demand(cluster: ClusterRecord, context: Context, ask: Ask) -> list[Demand]:
+    repair = f"elasticluster start {cluster.template} --name {cluster.name}"
+    if not was_set_up(cluster):
+        raise ReadinessError(f"Cluster '{cluster.name}' has not been set up.", hint=f"Set it up: {repair}")
+    try:
+        demands = context.setup.query_demand(cluster, ask)
+    except ReadinessError as error:
+        raise ReadinessError(
+            f"Could not query the scheduler of cluster '{cluster.name}': {error.message}",
+            hint=f"If this persists, repair the cluster and its firewall rules: {repair}",
+        ) from error
+    if not demands:
+        raise UnsupportedError(
+            f"The setup provider of cluster '{cluster.name}' does not support autoscaling."
+        )
+    return [
+        replace(
+            demand,
+            kinds={
+                kind: size or _get_flavor_size(context, cluster.elastic[kind].spec)
+                for kind, size in demand.kinds.items()
+            },
+        )
+        for demand in demands
+    ]
+
+
+def _get_flavor_size(context: Context, spec: NodeSpec) -> Size:
+    size = get_node_size(context, spec)
+    return Size(**{name: size[name] for name in Size._fields if size.get(name)})
+
+
+def _find_unreachable(cluster: ClusterRecord, context: Context, demands: Sequence[Demand]) -> set[str]:
+    """Probe the workers that the scheduler has lost contact with; return the names of those that are down.
+
+    The SSH probe is needed because such workers may still be running jobs.
+    """
+    loads = (item for demand in demands for item in demand.nodes.items())
+    known = {name for name, load in loads if not (load.busy and load.state is Availability.DOWN)}
+    workers = (node for node in cluster.nodes if node.kind in cluster.elastic and node.name not in known)
+    nodes = [node for node in workers if node.address and node.host_keys]
+    if not nodes:
+        return set()
+    results = context.prober.probe(build_ssh_targets(cluster, nodes, context.store.key_pair(cluster)))
+    silent = (Layer.TIMED_OUT, Layer.REFUSED)
+    return {name for name, result in results.items() if result.failure and result.failure.layer in silent}
