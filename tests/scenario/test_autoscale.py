@@ -24,6 +24,7 @@ from elasticluster.exceptions import ClusterLocked, CredentialsError, QuotaError
 from elasticluster.model import Failure, InstanceState, Layer, NodeState
 from elasticluster.playbooks.limits.monitor import HEARTBEAT
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
+from elasticluster.setup import demand
 from elasticluster.ssh.probe import ParamikoProber
 
 ONCE = "autoscale a --once"
@@ -686,4 +687,43 @@ def test_job_that_starts_during_a_removal_gets_no_new_node(world, elastic, patch
 def test_pause_is_not_logged_as_a_fault(world, elastic):
     world.ok("pause a --yes")
     elastic.run_rounds(2)
+    assert [isinstance(event, Warned) for event in elastic.events] == [False]
+
+
+@pytest.fixture
+def node_shell(tmp_path, patch):
+    """Run the commands for nodes in a local shell, and return the directory that stands for /run."""
+    run = tmp_path / "run"
+    (run / "elasticluster-limits").mkdir(parents=True)
+
+    def output(prober, target, command, seconds):
+        script = base64.b64decode(command.split()[-1]).decode().replace("/run/", f"{run}/")
+        return subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=False).stdout
+
+    def install():
+        patch.setattr(demand, "run_script", lambda *args, **kwargs: '{"nodes": {}, "jobs": [{"id": "1"}]}')
+        patch.setattr(ParamikoProber, "output", output)
+        return run
+
+    return install
+
+
+def test_heartbeat_carries_the_faults(world, elastic, node_shell):
+    world.nodes.broken = {"compute001"}
+    elastic.scheduler.submit()
+    elastic.run_rounds()
+    run = node_shell()
+    elastic.run_rounds()
+    assert "no such package" in (run / "elasticluster-heartbeat").read_text()
+
+
+def test_status_shows_the_last_activity_and_recognizes_an_idle_pause(world, patch, node_shell):
+    world.config["cluster/a"]["pause_when_idle"] = "30m"
+    elastic = Elastic(world)
+    limits = node_shell() / "elasticluster-limits"
+    (limits / "activity").write_text("Thu Jan  1 10:00:00 2026: 'process rsync on frontend001'\n")
+    assert "process rsync on frontend001 (" in world.run("status a").output
+    (limits / "stopped").touch()
+    patch.setattr(demand, "run_script", raiser(ReadinessError("the scheduler is down")))
+    elastic.run_rounds()
     assert [isinstance(event, Warned) for event in elastic.events] == [False]

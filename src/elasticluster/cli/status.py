@@ -116,7 +116,7 @@ class ShowStatus(Command):
         status = cluster.status()
         scaling = read_scaling(cluster, status)
         if self.params.json:
-            print_json(status_data(status) | scaling_data(cluster.record, scaling) | _health_data(status))
+            print_json(live_status_data(status) | scaling_data(cluster.record, scaling))
         else:
             print(format_status(status), *format_scaling(self, cluster.record, scaling), sep="\n", flush=True)
             print_unfinished_runs(self, cluster.record)
@@ -193,9 +193,9 @@ def format_status(status: Status) -> str:
     return "\n".join([*lines, *_format_conclusion(status)])
 
 
-def _health_data(status: Status) -> dict[str, Any]:
+def live_status_data(status: Status) -> dict[str, Any]:
     activity = status.activity and {"description": status.activity.description, "age": status.activity.age}
-    return {"problems": [*status.problems], "last_activity": activity}
+    return status_data(status) | {"problems": [*status.problems], "last_activity": activity}
 
 
 def _format_activity(status: Status) -> list[str]:
