@@ -22,7 +22,7 @@ def forbid_requests(monkeypatch, tmp_path):
         monkeypatch.delenv(name, raising=False)
 
 
-def build_spec(flavor="t3.medium", **extra):
+def build_spec(flavor="m6i.large", **extra):
     return NodeSpec(kind="compute", image_id="ami-1", image_user="admin", flavor=flavor, extra=extra)
 
 
@@ -73,3 +73,18 @@ def test_custom_endpoint_disables_lookups(monkeypatch, tmp_path, setting):
         monkeypatch.setenv(setting, url)
     provider = BotoCloudProvider(url if setting == "ec2_url" else "", **ACCOUNT)
     assert provider.get_price(build_spec()) is provider.get_price(build_spec(spot=True)) is None
+
+
+@pytest.mark.parametrize("spot", [False, True])
+@pytest.mark.parametrize(("flavor", "cpus"), [("t2.micro", 1), ("t3a.small", 2), ("t4g.2xlarge", 8)])
+def test_burstable_price_includes_cpu_credits_at_full_load(flavor, cpus, spot):
+    provider = BotoCloudProvider(**ACCOUNT)
+    with Stubber(provider._cloud.api) as ec2, Stubber(provider._cloud._get_client("pricing")) as pricing:
+        if spot:
+            offer = {"AvailabilityZone": "a", "SpotPrice": "0.02"}
+            ec2.add_response("describe_spot_price_history", {"SpotPriceHistory": [offer]})
+        else:
+            pricing.add_response("get_products", {"PriceList": [build_product("0.02")]})
+        info = {"InstanceType": flavor, "VCpuInfo": {"DefaultVCpus": cpus}}
+        ec2.add_response("describe_instance_types", {"InstanceTypes": [info]})
+        assert provider.get_price(build_spec(flavor, spot=spot)).hourly == pytest.approx(0.02 + 0.05 * cpus)

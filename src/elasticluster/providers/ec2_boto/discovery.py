@@ -63,7 +63,8 @@ class Ec2Discovery(Discovery):
             ) from (choice if subnets else None)
 
     def list_flavors(self) -> Sequence[str]:
-        return ("t3.small", "t3.medium", "t3.large", "m6i.large", "t4g.small", "t4g.medium")
+        free_plan = ("t3.small", "c7i-flex.large", "m7i-flex.large")
+        return (*free_plan, "t3.medium", "t3.large", "m6i.large", "t4g.small", "t4g.medium")
 
     def list_images(self) -> Sequence[str]:
         return [pattern.format(architecture) for pattern in _IMAGES for architecture in ("amd64", "arm64")]

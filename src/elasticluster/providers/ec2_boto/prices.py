@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+import re
 from collections.abc import Collection, Mapping
 from datetime import UTC, datetime
 from typing import Any
@@ -11,28 +12,37 @@ from urllib.parse import urlsplit
 
 from elasticluster.model import Json, Price
 from elasticluster.providers.common.keys import parse_string_list
+from elasticluster.providers.ec2_boto.catalog import Catalog
 from elasticluster.providers.ec2_boto.client import Cloud, is_aws_host
 from elasticluster.providers.ec2_boto.instances import is_spot
 
 _FILTERS = {"operatingSystem": "Linux", "tenancy": "Shared", "preInstalledSw": "NA", "capacitystatus": "Used"}
+_BURSTABLE_RE = re.compile(r"t\d")
+_CREDIT_PRICE = 0.05  # USD per vCPU-hour on Linux; the highest rate of any burstable family
 
 
-def look_up_price(cloud: Cloud, flavors: str, keys: Mapping[str, Json]) -> Price | None:
+def look_up_price(cloud: Cloud, catalog: Catalog, flavors: str, keys: Mapping[str, Json]) -> Price | None:
     """Return the price of the most expensive flavor, or None if any flavor's price is unknown."""
     host = urlsplit(cloud.url).hostname or ""  # an AWS profile can also redirect EC2
     if cloud.has_custom_url or not is_aws_host(host) or cloud.api.meta.partition != "aws":
         return None
     spot, zones = is_spot(keys), parse_string_list(keys.get("availability_zone"))
     try:
-        rates = [
-            _query_spot(cloud, flavor, zones) if spot else _query_on_demand(cloud, flavor)
+        rates = {
+            flavor: _query_spot(cloud, flavor, zones) if spot else _query_on_demand(cloud, flavor)
             for flavor in parse_string_list(flavors)
-        ]
+        }
     except (ValueError, KeyError, TypeError, AttributeError):  # a malformed response
         return None
-    if not rates or not all(0 < rate < math.inf for rate in rates):
+    if not rates or not all(0 < rate < math.inf for rate in rates.values()):
         return None
-    return Price(hourly=max(rates), currency="USD", source="AWS Spot price" if spot else "AWS price list")
+    source = "AWS Spot price" if spot else "AWS price list"
+    # Assume unlimited mode at full load: the mode can change at any time, even on a running instance.
+    for flavor in filter(_BURSTABLE_RE.match, rates):
+        if not (info := catalog.flavors([flavor]).get(flavor)):
+            return None
+        rates[flavor] += _CREDIT_PRICE * info["VCpuInfo"]["DefaultVCpus"]
+    return Price(hourly=max(rates.values()), currency="USD", source=source)
 
 
 def _query_on_demand(cloud: Cloud, flavor: str) -> float:

@@ -159,13 +159,15 @@ class BotoCloudProvider(BatchCloudProvider):
         return not self._cloud.has_custom_url
 
     def get_price(self, spec: NodeSpec) -> Price | None:
-        return prices.look_up_price(self._cloud, spec.flavor, merge_settings(spec, self.config))
+        keys = merge_settings(spec, self.config)
+        return prices.look_up_price(self._cloud, self._catalog, spec.flavor, keys)
 
     def describe_power_off(self, spec: NodeSpec) -> PowerOffEffect:
         spot = instances.is_spot(merge_settings(spec, self.config))
         effect = PowerOffEffect(loss="Spot Instances are terminated" if spot else "", remedy="spot=no")
         billing = (
-            "AWS keeps billing for the disks and Elastic IP addresses of instances that are powered off."
+            "AWS keeps billing for the disks and Elastic IP addresses of instances that are powered off. "
+            "Instance store volumes, if the flavor has any, are erased."
         )
         return replace(effect, billing=billing) if self._cloud.is_aws else effect
 

@@ -41,7 +41,7 @@ def test_keys_stay_in_the_environment(init, ec2, monkeypatch):
     monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", ec2.secret_key)
     assert "--region" in init.fail(2, "aws")
     settings = init.ok("aws", "--region", ec2.region, "--system=hadoop")
-    assert settings["flavor"] == "t3.medium"
+    assert settings["flavor"] == "c7i-flex.large"
     assert not {ec2.access_key, ec2.secret_key} & {*settings.values()}
 
 
