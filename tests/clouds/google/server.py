@@ -649,7 +649,8 @@ class GoogleServer:
         return self._operation(given, "start")
 
     def _on_instances_get_serial_port_output(self, given: Mapping[str, str], _body: Any) -> Any:
-        self._instance(given)
+        if self._instance(given)["status"] in ("STOPPING", "TERMINATED"):
+            raise RefusalError(400, "resourceNotReady", f"The resource '{given['instance']}' is not ready")
         return {"contents": self.consoles.get(given["instance"], self.console), "start": "0", "next": "0"}
 
     def _on_instances_get_guest_attributes(self, given: Mapping[str, str], _body: Any) -> Any:

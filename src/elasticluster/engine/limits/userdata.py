@@ -12,6 +12,11 @@ _CLOUD_INIT_FORMATS = (*_MIME_HEADERS, "#cloud-", "#include", "#part-handler", "
 _SCRIPT_PATH = "/var/lib/elasticluster-userdata"
 
 
+def needs_cloud_init(userdata: str) -> bool:
+    """Return whether `userdata` is in one of cloud-init's formats, as opposed to a script."""
+    return userdata.lstrip().lower().startswith(_CLOUD_INIT_FORMATS)
+
+
 def prepend_command(userdata: str, argv: Sequence[str]) -> str:
     """Return user data that runs `argv` before the original `userdata`.
 
@@ -21,7 +26,7 @@ def prepend_command(userdata: str, argv: Sequence[str]) -> str:
     text, installer = userdata.lstrip(), f"#!/bin/sh\n{shlex.join(argv)}\n"
     if not text:
         return installer
-    if text.lower().startswith(_CLOUD_INIT_FORMATS):
+    if needs_cloud_init(text):
         return _merge_cloud_config(text, argv) or _build_multipart(text, installer)
     shell = "" if text.startswith("#!") else '"$(command -v bash || echo sh)" '
     save = f"(umask 077; printf '%s\\n' {shlex.quote(text)} >{_SCRIPT_PATH})"

@@ -9,6 +9,7 @@ from dataclasses import replace
 from datetime import datetime
 from uuid import NAMESPACE_URL, uuid5
 
+from elasticluster.engine.limits.userdata import needs_cloud_init
 from elasticluster.exceptions import CloudProviderError, InstanceError
 from elasticluster.model import InstanceRequest, InstanceState, Json
 from elasticluster.naming import NODE_DOMAIN, object_name
@@ -201,12 +202,8 @@ class InstanceBatch(Batch):
     def _build_metadata(self) -> dict[str, str]:
         """Return the instance metadata (Compute Engine docs, "Predefined metadata keys")."""
         spec = self.request.spec
-        script = spec.image_userdata
-        user_data = (
-            {"user-data" if script.startswith("#cloud-config") else "startup-script": script}
-            if script
-            else {}
-        )
+        script = spec.image_userdata.lstrip()
+        user_data = {"user-data" if needs_cloud_init(script) else "startup-script": script} if script else {}
         if self.request.timer_script:  # many images have no cloud-init, and would ignore it in user-data
             user_data.setdefault("startup-script", self.request.timer_script)
         return {

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from elasticluster.engine.events import Listener, Warned
+from elasticluster.engine.limits.userdata import needs_cloud_init
 from elasticluster.exceptions import FlavorError, UnsupportedError
 from elasticluster.model import ClusterRecord, InstanceRequest, Json, NodeSpec
 from elasticluster.providers.common.keys import merge_settings, parse_string_list
@@ -64,11 +65,11 @@ class Preflight:
                     hint="Choose a matching image. Arm image families end in -arm64, as in debian-13-arm64.",
                 )
         project = get_resource_path(image).split("/")[1]
-        if spec.image_userdata.startswith("#cloud-config") and project in _NO_CLOUD_INIT:
+        if needs_cloud_init(spec.image_userdata) and project in _NO_CLOUD_INIT:
             self.tell(
                 Warned(
                     f"`image_userdata` of '{spec.kind}' nodes is ignored: image '{spec.image_id}' has no "
-                    "cloud-init. Use a shell script instead of #cloud-config, or an Ubuntu image."
+                    "cloud-init. Use a shell script instead, or an Ubuntu image."
                 )
             )
 

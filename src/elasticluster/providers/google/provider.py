@@ -12,7 +12,15 @@ from elasticluster.engine.events import Listener
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.volumes import VOLUME_ZONE
 from elasticluster.exceptions import InstanceError
-from elasticluster.model import ClusterRecord, Instance, InstanceRequest, KeyPair, NodeSpec, Resource
+from elasticluster.model import (
+    ClusterRecord,
+    Instance,
+    InstanceRequest,
+    InstanceState,
+    KeyPair,
+    NodeSpec,
+    Resource,
+)
 from elasticluster.providers.common.access import ssh_sources
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import (
@@ -112,7 +120,10 @@ class GoogleCloudProvider(BatchCloudProvider):
     def describe_power_off(self, spec: NodeSpec) -> PowerOffEffect:
         has_ssd = int(merge_settings(spec, self.config).get("local_ssd_count") or 0)
         return PowerOffEffect(
-            billing="Google keeps billing for the disks of instances that are powered off.",
+            billing=(
+                "Google keeps billing for the disks of instances that are powered off. "
+                "Local SSDs, if the flavor includes any, are erased."
+            ),
             loss="local SSDs are erased" if has_ssd else "",
             remedy="local_ssd_count=0",
         )
@@ -230,6 +241,9 @@ class GoogleCloudProvider(BatchCloudProvider):
         return collect_errors(results) | run_each(wait, [*operations])
 
     def _console(self, instance_id: str) -> str:
+        known = self._machines.known.get(instance_id)
+        if known and known.state not in (InstanceState.PENDING, InstanceState.RUNNING):
+            return ""  # Google serves the console only while the instance runs
         found = self._cloud.find(
             Action("read console", f"read the console of '{instance_id}'"),
             f"{self._get_instance_path(instance_id)}/serialPort",

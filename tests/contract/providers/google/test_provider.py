@@ -334,11 +334,33 @@ def test_private_cluster_allows_ssh_from_the_vpn_address(cloud, orders, monkeypa
     assert rule["sourceRanges"] == ["10.8.0.2/32", "127.0.0.1/32"]
 
 
-def test_cloud_config_without_cloud_init_causes_a_warning(cloud, orders):
+CLOUD_INIT_FORMATS = ["#cloud-config\n", "\n#include\n", "## template: jinja\n", "MIME-Version: 1.0\n"]
+
+
+@pytest.mark.parametrize("userdata", CLOUD_INIT_FORMATS)
+def test_cloud_init_formats_are_sent_as_user_data(cloud, orders, userdata):
+    orders.new(image_userdata=userdata).place(cloud.provider())
+    instance = next(iter(cloud.server.instances.values()))
+    metadata = {item["key"]: item["value"] for item in instance["metadata"]["items"]}
+    assert metadata["user-data"] == userdata.lstrip()
+
+
+def test_console_of_a_stopped_instance_is_not_requested(cloud, orders):
+    order, provider = orders.new(), cloud.provider()
+    order.place(provider)
+    for instance in cloud.server.instances.values():
+        instance["status"] = "TERMINATED"
+    stopped, *_ = provider.list_instances(order.cluster.uuid)
+    assert provider.console_output(stopped.id) == ""
+    assert not cloud.server.calls["instances.getSerialPortOutput"]
+
+
+@pytest.mark.parametrize("userdata", CLOUD_INIT_FORMATS)
+def test_cloud_config_without_cloud_init_causes_a_warning(cloud, orders, userdata):
     cloud.server.add_image("custom-1", "custom")
     events = []
     for image in ("debian-13", "custom"):
-        order = orders.new(image_id=image, image_userdata="#cloud-config\n")
+        order = orders.new(image_id=image, image_userdata=userdata)
         cloud.provider().preflight(order.cluster, [order.request], events.append)
     (warning,) = events
     assert_mentions(warning.text, "debian-13", "image_userdata")
