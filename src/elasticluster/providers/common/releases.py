@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from itertools import product
 
 from elasticluster.providers.common.keys import drop_empty
 
@@ -31,8 +32,8 @@ def infer_os_release(
         distribution: from the image metadata, such as ``debian`` (``os_distro`` on OpenStack).
         version: from the image metadata (``os_version`` on OpenStack).
     """
-    label = f"{distribution} {version}" if distribution and version else name
-    for pattern, system, family in _NAMES:
+    labels = [f"{distribution} {version}", name] if distribution and version else [name]
+    for label, (pattern, system, family) in product(labels, _NAMES):
         match = re.match(pattern, label, re.IGNORECASE)
         if match:
             optional = drop_empty({"ID_LIKE": family, "ARCHITECTURE": architecture})

@@ -77,6 +77,8 @@ class OpenStackDiscovery(Discovery):
         declared = (
             image.os_admin_user or properties.get("image_original_user") or properties.get("default_user")
         )
+        if not declared and (image.name or "").startswith("CC-"):  # Chameleon's images
+            return "cc"
         return str(declared or super().find_user(spec, distribution))
 
 

@@ -50,3 +50,8 @@ def test_what_the_image_says_of_itself_counts_more_than_its_name():
         "VERSION_ID": "9.4",
         "PRETTY_NAME": "rocky 9.4",
     }
+
+
+def test_name_is_used_if_the_metadata_is_not_recognized():
+    assert infer_os_release("Debian 12", "debian", "bookworm")["VERSION_ID"] == "12"
+    assert infer_os_release("Debian 12", "debian", "13")["VERSION_ID"] == "13"
