@@ -90,6 +90,8 @@ write_units
 mask_units
 mask_generators
 shorten_lists
+# Enterprise Linux uses mode 0000, which PAM cannot read under the unix-chkpwd AppArmor profile of Ubuntu hosts.
+[ ! -e /etc/shadow ] || chmod u+r /etc/shadow
 # Host keys and machine IDs must be unique per node.
 rm -f /etc/ssh/ssh_host_* /var/lib/dbus/machine-id
 : >/etc/machine-id
