@@ -93,8 +93,8 @@ if [ "$family" = redhat ]; then
   enable_crb || warning="${warning:+$warning; }'crb enable' failed, so EPEL packages may lack dependencies"
 fi
 create_gpu_devices
-if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 8))'; then
-  echo "Ansible needs Python 3.8 or newer, but $PRETTY_NAME has $(python3 --version)" >&2
+if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 9))'; then
+  echo "Ansible needs Python 3.9 or newer, but $PRETTY_NAME has $(python3 --version)" >&2
   exit 1
 fi
 [ "$selinux" != yes ] || relax_selinux
