@@ -727,3 +727,14 @@ def test_status_shows_the_last_activity_and_recognizes_an_idle_pause(world, patc
     patch.setattr(demand, "run_script", raiser(ReadinessError("the scheduler is down")))
     elastic.run_rounds()
     assert [isinstance(event, Warned) for event in elastic.events] == [False]
+
+
+def test_lost_jobs_are_requeued_except_in_a_dry_run(world, elastic, patch):
+    calls = []
+    patch.setattr(demand, "requeue_lost_jobs", lambda *args: calls.append(args) or ["Requeued job 17"])
+    world.ok(ONCE)
+    elastic.scheduler.mangle = lambda text: json.dumps(json.loads(text) | {"lost": ["17"]})
+    assert "job 17" in world.ok("autoscale a --dry-run")
+    assert not calls
+    assert "Requeued job 17" in world.ok(ONCE)
+    assert len(calls) == 1

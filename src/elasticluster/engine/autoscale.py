@@ -36,6 +36,7 @@ def apply_round(cluster: ClusterRecord, context: Context, planned: Round) -> lis
     executor = _Executor(cluster.name, context)
     with _send_heartbeats(planned):
         executor.remove(planned)
+        executor.requeue_lost_jobs(planned)
         plan = planned.plan
         if (plan.discard or plan.retire) and (plan.add or plan.join):  # the queue moves on during a removal
             with executor.collect_errors():
@@ -105,6 +106,12 @@ class _Executor:
             with self.collect_errors():
                 remove_nodes(cluster, context, names, ShrinkOptions(configure=joined, force=True))
                 context.tell(Notice(f"Removed {', '.join(names)}"))
+
+    def requeue_lost_jobs(self, planned: Round) -> None:
+        if planned.plan.lost:
+            with self.collect_errors():
+                for line in self._context.setup.requeue_lost_jobs(self.load(), planned.ask):
+                    self._context.tell(Notice(line))
 
     def grow(self, plan: ScalePlan) -> None:
         stuck = Counter(node.kind for node in self.load().nodes if node.name in plan.discard)

@@ -45,6 +45,7 @@ class ScalePlan:
         retire: reasons by node name, for nodes to remove once the scheduler confirms that they are empty.
         discard: reasons by node name, for dead nodes to remove unconditionally.
         reopen: nodes on which an interrupted removal left scheduling disabled.
+        lost: IDs of running jobs that their workers do not know, to requeue if that is confirmed.
         waiting: queued jobs that get no new node.
         problems: conditions that hold up scaling.
         faults: those conditions that keep queued jobs from running, and so make the cluster unhealthy.
@@ -58,6 +59,7 @@ class ScalePlan:
     retire: dict[str, str] = field(default_factory=dict)
     discard: dict[str, str] = field(default_factory=dict)
     reopen: list[str] = field(default_factory=list)
+    lost: list[str] = field(default_factory=list)
     waiting: list[WaitingJobs] = field(default_factory=list)
     problems: list[str] = field(default_factory=list)
     faults: list[str] = field(default_factory=list)
@@ -69,6 +71,10 @@ class ScalePlan:
     def decisions(self) -> list[str]:
         """A one-line description of each planned change and the reason for it."""
         return [
+            *(
+                f"Check job {job} and requeue it if it is lost: its worker does not know it"
+                for job in self.lost
+            ),
             *(f"Reopen {name}: its removal was interrupted" for name in self.reopen),
             *(f"Remove {name}: {reason}" for name, reason in (self.discard | self.retire).items()),
             *(f"Set up {name}: its launch was interrupted" for name in self.join),
@@ -148,6 +154,7 @@ def plan_scale(
             packer.place(replace(job, count=job.count - skipped) if skipped else job)
         for planner in kinds:
             planner.finish(packer)
+        plan.lost += demand.lost
         plan.waiting += [*packer.waiting, *demand.ignored]
     return plan
 
