@@ -9,7 +9,6 @@ as the login user.
 from __future__ import annotations
 
 import json
-import os
 import sys
 import time
 from collections.abc import Sequence
@@ -17,10 +16,8 @@ from operator import not_
 from typing import Any
 
 from elasticluster.playbooks.nodelib import home_marker, map_parallel, poll, report, run
+from elasticluster.playbooks.roles.pbspro.files.query import UNREACHABLE, WITHHELD, get_states
 
-os.environ["PATH"] += ":/opt/pbs/bin"
-UNREACHABLE = {"down", "state-unknown", "stale", "unresolvable"}
-WITHHELD = {"offline", "maintenance"}
 QSUB = ("qsub", "-N", "elasticluster-check", "-j", "oe", "-o", "/dev/null", "-l", "walltime=60")
 
 
@@ -36,7 +33,7 @@ def find_unreachable(workers: Sequence[str]) -> dict[str, str]:
     return {
         name: f"not responding to the server (state: {state})"
         for name, state in states.items()
-        if UNREACHABLE & {*state.lower().split(",")}
+        if UNREACHABLE & {*get_states(nodes.get(name, {}))}
     }
 
 
@@ -53,7 +50,7 @@ def describe_skipped(workers: Sequence[str], *, suspended: bool) -> dict[str, st
     reasons = dict.fromkeys(workers if suspended else (), "scheduling or the default queue is stopped")
     for name in nodes.keys() & workers:
         state, comment = nodes[name]["state"], nodes[name].get("comment")
-        if WITHHELD.intersection(state.split(",")):
+        if WITHHELD.intersection(get_states(nodes[name])):
             reasons[name] = f"node state is '{state}'" + (f" ({comment})" if comment else "")
     return {name: f"test job skipped: {reason}" for name, reason in reasons.items()}
 

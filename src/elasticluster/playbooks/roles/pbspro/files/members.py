@@ -8,27 +8,14 @@ any that are not rerunnable.
 
 from __future__ import annotations
 
-import json
-import os
 import re
 import sys
 from collections.abc import Iterable, Sequence
-from typing import Any
 
 from elasticluster.playbooks.nodelib import output, poll, report_busy, run
+from elasticluster.playbooks.roles.pbspro.files.query import get_states, query_nodes
 
-os.environ["PATH"] += ":/opt/pbs/bin"
 LEAVING = "leaves the cluster"  # configure.py resumes nodes that have this comment
-NO_NODES = "no node list"
-
-
-def query_nodes() -> dict[str, Any]:
-    """Return the server's nodes; exit if pbsnodes fails."""
-    result = run("pbsnodes", "-a", "-F", "json", timeout=60)
-    if result.error and NO_NODES not in result.stderr:
-        sys.exit(result.error)
-    nodes: dict[str, Any] = {} if result.returncode else json.loads(result.stdout)["nodes"]
-    return nodes
 
 
 def list_busy(node_names: Iterable[str] = ()) -> list[tuple[str, str]]:
@@ -36,9 +23,9 @@ def list_busy(node_names: Iterable[str] = ()) -> list[tuple[str, str]]:
     chosen = set(node_names)
     jobs = {
         (name, re.sub(r"[./].*", "", job))
-        for name, node in query_nodes().items()
+        for name, node in query_nodes(timeout=60).items()
         for job in node.get("jobs", [])
-        if (not chosen or name in chosen) and "down" not in node["state"].split(",")
+        if (not chosen or name in chosen) and "down" not in get_states(node)
     }
     return sorted(jobs)
 
@@ -48,10 +35,8 @@ def take_offline(node_names: Iterable[str]) -> None:
 
     Nodes that are already offline are skipped.
     """
-    nodes = query_nodes()
-    names = [
-        name for name in node_names if name in nodes and "offline" not in nodes[name]["state"].split(",")
-    ]
+    nodes = query_nodes(timeout=60)
+    names = [name for name in node_names if name in nodes and "offline" not in get_states(nodes[name])]
     if names:
         output("pbsnodes", "-C", LEAVING, "-o", *names, timeout=60)
 

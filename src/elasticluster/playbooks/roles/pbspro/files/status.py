@@ -7,28 +7,19 @@ Runs on the server and exits with OpenPBS's error if a query fails.
 from __future__ import annotations
 
 import json
-import os
 import re
-import sys
 from typing import Any
 
-from elasticluster.playbooks.nodelib import output, report, run
-
-os.environ["PATH"] += ":/opt/pbs/bin"
-REASONS = {  # by node state, in order of precedence
-    "offline": "bring it online with sudo /opt/pbs/bin/pbsnodes -r NODE",
-    "down": "not responding to the server",
-    "stale": "not responding to the server",
-    "state-unknown": "has not contacted the server yet",
-    "unresolvable": "hostname does not resolve",
-    "maintenance": "in maintenance by an administrator",
-}
+from elasticluster.playbooks.nodelib import output, report
+from elasticluster.playbooks.roles.pbspro.files.query import UNUSABLE, get_states, query_nodes
 
 
 def worker_status(name: str, node: dict[str, Any]) -> dict[str, Any]:
-    states = node["state"].lower().split(",")
-    bad_state = next((state for state in REASONS if state in states), "")
-    reason = str(node.get("comment") or REASONS.get(bad_state, "")).replace("NODE", name) if bad_state else ""
+    states = get_states(node)
+    bad_state = next((state for state in UNUSABLE if state in states), "")
+    reason = (
+        str(node.get("comment") or UNUSABLE.get(bad_state, "")).replace("NODE", name) if bad_state else ""
+    )
     return {
         "state": bad_state or ("busy" if node.get("jobs") else states[0].replace("free", "idle")),
         "usable": not bad_state,
@@ -51,12 +42,8 @@ def queue_status(name: str, settings: dict[str, Any]) -> dict[str, Any]:
 def main() -> None:
     queues = json.loads(output("qstat", "-Q", "-f", "-F", "json")).get("Queue", {})
     stopped = "state = down" in output("qmgr", "-c", "list sched")
-    listing = run("pbsnodes", "-a", "-F", "json")
-    if listing.error and "no node list" not in listing.stderr:
-        sys.exit(listing.error)
-    nodes = {} if listing.error else json.loads(listing.stdout)["nodes"]
     report(
-        workers={name: worker_status(name, node) for name, node in nodes.items()},
+        workers={name: worker_status(name, node) for name, node in query_nodes().items()},
         partitions=[queue_status(name, settings) for name, settings in queues.items()],
         problems=["the scheduler is not running: sudo systemctl restart pbs"] if stopped else [],
     )
