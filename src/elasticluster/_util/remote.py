@@ -59,7 +59,7 @@ def build_script_argv(script: Path, args: Iterable[object] = (), *, isolated: bo
 
 def _collect_modules(names: Iterable[str]) -> dict[tuple[str, str, str], None]:
     """Return the name, file name and source of these bundled modules, each after those that it imports."""
-    modules = {}
+    modules: dict[tuple[str, str, str], None] = {}
     for name in names:
         path = Path(__file__).parents[2].joinpath(*name.split(".")).with_suffix(".py")
         if path.is_file():  # otherwise the script reports the import error
