@@ -154,10 +154,12 @@ class CommonCloudProvider(AbstractCloudProvider):
     def node_vars(self, node_flavor: str) -> Mapping[str, Json]:
         """Return the smallest CPU, memory and GPU sizes among a node's candidate flavors.
 
-        The result is empty if a flavor is unknown.
+        The result is empty if a flavor is unknown. It has ``threads_per_core`` only if every flavor is known
+        to have more than one.
         """
         sizes = [self._size(flavor) for flavor in parse_string_list(node_flavor)] or [{}]
-        return drop_empty({name: min(size.get(name, 0) for size in sizes) for name in sizes[0]})
+        smallest = drop_empty({name: min(size.get(name, 0) for size in sizes) for name in sizes[0]})
+        return {name: value for name, value in smallest.items() if (name, value) != ("threads_per_core", 1)}
 
     def list_instances(self, cluster: str | None = None) -> list[Instance]:
         """List tagged instances, except those that this provider terminated.

@@ -131,7 +131,7 @@ class BotoCloudProvider(BatchCloudProvider):
             Preflight(self._cloud, self._catalog, self._shared, self.config, tell).check(cluster, resolved)
 
     def _size(self, flavor: str) -> Mapping[str, int]:
-        """Return a flavor's ``cpus``, ``memory_mb`` and ``gpus``; empty if unknown.
+        """Return a flavor's ``cpus``, ``threads_per_core``, ``memory_mb`` and ``gpus``; empty if unknown.
 
         The operating system sees less than the nominal memory, so report 95% of it, as AWS ParallelCluster
         does for Slurm (see "SchedulableMemory" in its documentation).
@@ -141,6 +141,7 @@ class BotoCloudProvider(BatchCloudProvider):
             return {}
         return {
             "cpus": info["VCpuInfo"]["DefaultVCpus"],
+            "threads_per_core": info["VCpuInfo"].get("DefaultThreadsPerCore", 0),
             "memory_mb": info["MemoryInfo"]["SizeInMiB"] * USABLE_PERCENT // 100,
             "gpus": sum(gpu.get("Count", 0) for gpu in info.get("GpuInfo", {}).get("Gpus", ())),
         }

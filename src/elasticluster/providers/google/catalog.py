@@ -28,6 +28,7 @@ _PUBLIC_IMAGE_PROJECTS = {
 _PATH_RE = re.compile(r"(?:projects/([^/]+)/)?(?:global/)?images/(family/)?([^/]+)")
 _DEFAULT_NETWORK = "global/networks/default"
 _UNUSABLE_STATES = ("OBSOLETE", "DELETED")
+_SERIES_WITHOUT_SMT = {"a4x", "c4a", "h3", "h4d", "n4a", "t2a", "t2d"}
 
 
 class Catalog:
@@ -203,3 +204,13 @@ def can_boot(flavor: ApiResource, image: ApiResource) -> bool:
     If either architecture is unknown, return True.
     """
     return {flavor.get("architecture"), image.get("architecture")} != {"ARM64", "X86_64"}
+
+
+def count_threads_per_core(flavor: ApiResource) -> int:
+    """Return a flavor's default number of vCPUs per core (Compute Engine docs, "CPU platforms")."""
+    is_single = (
+        flavor["guestCpus"] == 1
+        or flavor.get("architecture") == "ARM64"
+        or flavor["name"].partition("-")[0] in _SERIES_WITHOUT_SMT
+    )
+    return 1 if is_single else 2

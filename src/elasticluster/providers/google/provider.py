@@ -39,7 +39,7 @@ from elasticluster.providers.common.provider import USABLE_PERCENT, BatchCloudPr
 from elasticluster.providers.common.public_keys import host_keys
 from elasticluster.providers.common.releases import infer_os_release
 from elasticluster.providers.google import baked_images
-from elasticluster.providers.google.catalog import Catalog, can_boot
+from elasticluster.providers.google.catalog import Catalog, can_boot, count_threads_per_core
 from elasticluster.providers.google.client import ApiResource, Cloud, get_resource_path
 from elasticluster.providers.google.errors import is_missing
 from elasticluster.providers.google.instances import (
@@ -170,6 +170,7 @@ class GoogleCloudProvider(BatchCloudProvider):
         machine_type = self._catalog.flavor(flavor)
         return {
             "cpus": machine_type["guestCpus"],
+            "threads_per_core": count_threads_per_core(machine_type),
             "memory_mb": machine_type["memoryMb"] * USABLE_PERCENT // 100,
             "gpus": sum(
                 accelerator["guestAcceleratorCount"] for accelerator in machine_type.get("accelerators", ())

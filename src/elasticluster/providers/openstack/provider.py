@@ -148,7 +148,14 @@ class OpenStackCloudProvider(BatchCloudProvider):
 
     def _size(self, flavor: str) -> Mapping[str, int]:
         found = self._catalog.flavor(flavor)
-        return {"cpus": found.vcpus, "memory_mb": found.ram, "gpus": count_gpus(found.extra_specs or {})}
+        extra_specs = found.extra_specs or {}
+        threads = str(extra_specs.get("hw:cpu_threads", ""))
+        return {
+            "cpus": found.vcpus,
+            "threads_per_core": int(threads) if threads.isdecimal() else 0,
+            "memory_mb": found.ram,
+            "gpus": count_gpus(extra_specs),
+        }
 
     def check_capture(self, spec: NodeSpec) -> None:
         image = self._catalog.image(spec)

@@ -340,13 +340,18 @@ def test_size_that_the_cloud_does_not_tell_is_left_out(new: New, ec2: Ec2Server)
 
 def test_gpus_of_a_flavor_are_told(new: New) -> None:
     told = new().provider.node_vars("g4dn.12xlarge")
-    assert told == {"cpus": 48, "memory_mb": 196608 * 95 // 100, "gpus": 4}
+    assert told == {"cpus": 48, "threads_per_core": 2, "memory_mb": 196608 * 95 // 100, "gpus": 4}
 
 
 def test_of_several_flavors_that_is_told_which_is_true_of_all(new: New) -> None:
     """Slurm rejects a node with fewer resources than configured."""
     told = new().provider.node_vars("g4dn.12xlarge, t3.small")
-    assert told == {"cpus": 2, "memory_mb": 2048 * 95 // 100}
+    assert told == {"cpus": 2, "threads_per_core": 2, "memory_mb": 2048 * 95 // 100}
+
+
+@pytest.mark.parametrize("flavor", ["t4g.small", "t2.medium", "t3.small, t2.medium"])
+def test_threads_per_core_is_omitted_unless_all_flavors_have_several(new: New, flavor: str) -> None:
+    assert set(new().provider.node_vars(flavor)) == {"cpus", "memory_mb"}
 
 
 def test_documented_verb_names_what_is_wrong(new: New) -> None:
