@@ -6,4 +6,4 @@
   vars:
     common_check_group: cuda
     common_check: >-
-      {{ "nvidia-smi -L" if cuda_has_gpu else "true" }}
+      {{ "nvidia-smi -L && " ~ cuda_init if cuda_has_gpu else "true" }}

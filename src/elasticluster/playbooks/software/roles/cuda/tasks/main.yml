@@ -7,6 +7,14 @@
     name: load-driver.sh
   when: cuda_is_needed and cuda_has_gpu and "elasticluster_set_up" not in group_names
 
+- name: Start NVIDIA Fabric Manager if CUDA needs it
+  elasticluster_script:
+    name: start-fabric-manager.sh
+    args: ["{{ cuda_init }}"]
+  register: cuda_fabric
+  changed_when: "'changed' in cuda_fabric.stdout_lines"
+  when: cuda_has_gpu and "elasticluster_set_up" not in group_names
+
 - name: Warn that the node has no NVIDIA GPU
   ansible.builtin.set_stats:
     data:

@@ -5,6 +5,9 @@ cuda_has_gpu: "{{ cuda_facts.gpu | default(false) and not common_system.containe
 cuda_is_needed: "{{ not cuda_facts.works | default(true) and (not common_system.container or cuda_kernel_headers != '') }}"
 cuda_distribution: "{{ common_system.name.partition('-')[0] }}"
 cuda_headers: "{{ cuda_kernel_headers or ('linux-headers-' if common_system.family == 'debian' else 'kernel-devel-') ~ cuda_facts.kernel }}"
+cuda_init: >-
+  python3 -I -c 'import ctypes, sys; status = ctypes.CDLL("libcuda.so.1").cuInit(0);
+  sys.exit(f"cuInit failed with CUDA error {status}" if status else 0)'
 
 cuda_driver: "{{ cuda_drivers[common_system.name] | default(cuda_drivers[cuda_distribution]) }}"
 cuda_drivers:
