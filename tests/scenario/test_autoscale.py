@@ -1,9 +1,10 @@
-"""The autoscaling controller on an in-memory cloud with a simulated scheduler."""
+"""The autoscaler on an in-memory cloud with a simulated scheduler."""
 
 import base64
 import itertools
 import json
 import os
+import runpy
 import subprocess
 import sys
 import threading
@@ -17,22 +18,26 @@ from tests.simulation.memory_cloud import MemoryProvider, MemoryService
 from tests.simulation.world import KILLED, create_world
 
 from elasticluster.cli import progress
+from elasticluster.cli.data import status_data
 from elasticluster.cluster import Autoscaler
 from elasticluster.conf import make_creator
 from elasticluster.engine.events import Warned
+from elasticluster.engine.systems import SystemStatus, Worker
 from elasticluster.exceptions import ClusterLocked, CredentialsError, QuotaError, ReadinessError
 from elasticluster.model import Failure, InstanceState, Layer, NodeState
 from elasticluster.playbooks.limits.monitor import HEARTBEAT
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.setup import demand
+from elasticluster.setup.settings import PLAYBOOKS
 from elasticluster.ssh.probe import ParamikoProber
 
+COLLECTOR = runpy.run_path(str(PLAYBOOKS / "roles/prometheus/files/systems.py"))
 ONCE = "autoscale a --once"
 MAXIMUM = 4
 
 
 class Elastic:
-    """The running cluster `a` and a controller for it."""
+    """The running cluster `a` and an autoscaler for it."""
 
     def __init__(self, world, options=""):
         self.world, self.events = world, []
@@ -564,6 +569,7 @@ def test_plan_is_dropped_if_another_command_changed_the_cluster(world, elastic):
 
 BUSY_CONTROLLER = """
 import dataclasses, sys
+from elasticluster.cli.data import status_data
 from elasticluster.cluster import Autoscaler
 from elasticluster.repository import JsonRepository
 repository = JsonRepository(sys.argv[1])
@@ -639,7 +645,6 @@ def test_install_without_systemd_prints_the_command(world, elastic, systemctl):
 
 
 def test_failing_launches_are_unhealthy_only_while_jobs_wait(world, elastic):
-    assert "untested" in elastic.output
     world.nodes.broken = {"compute001"}
     elastic.scheduler.submit()
     world.run(ONCE)
@@ -662,14 +667,103 @@ def test_worker_joining_above_the_floor_is_healthy(world, elastic, patch):
     seen = []
 
     def setup(provider, job, tell):
-        seen.append((elastic.load().status().problems, Autoscaler(elastic.load()).plan()))
+        seen.append((status_data(elastic.load().status()), Autoscaler(elastic.load()).plan()))
         return world.nodes.setup(job, tell)
 
     patch.setattr(AnsibleSetupProvider, "setup", setup)
     elastic.scheduler.submit()
     elastic.run_rounds()
-    [(problems, plan)] = seen
-    assert (problems, plan.decisions, plan.launching) == ((), [], ["compute001"])
+    [(status, plan)] = seen
+    assert (status["problems"], plan.decisions, plan.launching) == ([], [], ["compute001"])
+    assert [node["problem"] for node in status["nodes"]] == [None, None]
+
+
+def test_node_that_waits_for_its_joining_partner_causes_no_warning(world, elastic, patch):
+    seen = []
+
+    def setup(provider, job, tell):
+        world.advance(120)
+        seen.append(Autoscaler(elastic.load()).plan().problems)
+        return world.nodes.setup(job, tell)
+
+    elastic.run_jobs(1)
+    elastic.scheduler.finish_jobs()
+    elastic.scheduler.submit(nodes=2)
+    patch.setattr(AnsibleSetupProvider, "setup", setup)
+    elastic.run_rounds()
+    assert seen == [[]]
+
+
+def test_worker_leaving_above_the_floor_is_healthy(world, elastic, patch):
+    seen = []
+    drained = SystemStatus(name="slurm", workers={"compute001": Worker(state="drained", usable=False)})
+
+    def observe():
+        seen.append((elastic.load().status().problems, Autoscaler(elastic.load()).plan().decisions))
+
+    def leave(provider, job, tell):
+        observe()
+        result = world.nodes.leave(job, tell)
+        observe()
+        return result
+
+    elastic.run_jobs(1)
+    elastic.expire_workers()
+    patch.setattr(AnsibleSetupProvider, "status", lambda *args: [drained])
+    patch.setattr(AnsibleSetupProvider, "leave", leave)
+    elastic.run_rounds()
+    assert seen == [((), [])] * 2
+
+
+def test_jobs_that_cannot_run_leave_the_cluster_healthy(world, elastic):
+    elastic.scheduler.submit(nodes=MAXIMUM + 1)
+    elastic.scheduler.ignored = [{"id": "7", "reason": "DependencyNeverSatisfied"}]
+    world.ok("status a")
+    elastic.scheduler.submit()
+    elastic.run_rounds(30, seconds=500)
+    assert "never started" in world.ok("status a")
+
+
+def test_elastic_cluster_without_setup_is_healthy(world):
+    world.ok("start a --no-setup")
+    assert json.JSONDecoder().raw_decode(world.ok("status a --json"))[0]["state"] == "unconfigured"
+
+
+def test_start_names_only_the_kinds_that_it_did_not_test(world, elastic):
+    assert "this command did not test" in elastic.output
+    elastic.run_jobs(1)
+    assert "did not test" not in world.ok("start a")
+
+
+@pytest.mark.parametrize("option", ["", "--dry-run"])
+def test_start_and_its_dry_run_reject_ansible_check_mode(world, option):
+    result = world.run(f"start a {option} -- --check")
+    assert (result.code, "do not support --check" in result.output) == (2, True)
+
+
+def test_waiting_reason_is_logged_before_the_launch(world, elastic, patch):
+    logged = []
+
+    def setup(provider, job, tell):
+        logged.extend(map(progress.message, elastic.events))
+        return world.nodes.setup(job, tell)
+
+    patch.setattr(AnsibleSetupProvider, "setup", setup)
+    elastic.scheduler.submit(MAXIMUM + 1)
+    elastic.run_rounds()
+    assert any("take up the maximum" in line for line in logged)
+
+
+def test_resume_is_not_logged_as_a_fault(world, elastic, patch):
+    def setup(provider, job, tell):
+        elastic.run_rounds()
+        return world.nodes.setup(job, tell)
+
+    world.ok("pause a --yes")
+    patch.setattr(AnsibleSetupProvider, "setup", setup)
+    patch.setattr(demand, "run_script", raiser(ReadinessError("the scheduler is down")))
+    world.ok("resume a")
+    assert [*map(progress.message, elastic.events)] == ["Not scaling: the cluster is resuming"]
 
 
 def test_job_that_starts_during_a_removal_gets_no_new_node(world, elastic, patch):
@@ -708,13 +802,27 @@ def node_shell(tmp_path, patch):
     return install
 
 
-def test_heartbeat_carries_the_faults(world, elastic, node_shell):
+def test_heartbeat_keeps_the_dashboard_current(world, elastic, patch, node_shell):
     world.nodes.broken = {"compute001"}
     elastic.scheduler.submit()
     elastic.run_rounds()
     run = node_shell()
     elastic.run_rounds()
-    assert "no such package" in (run / "elasticluster-heartbeat").read_text()
+    heartbeat = run / "elasticluster-heartbeat"
+
+    def read_metrics():
+        return "".join(COLLECTOR["collect_scaling"](heartbeat, heartbeat.stat().st_mtime, []))
+
+    def setup(provider, job, tell):
+        seen.append(read_metrics())
+        return world.nodes.setup(job, tell)
+
+    assert "no such package" in read_metrics()
+    seen, world.nodes.broken = [], set()
+    patch.setattr(AnsibleSetupProvider, "setup", setup)
+    elastic.run_rounds(seconds=600)
+    assert 'system_worker_transition{worker="compute001",state="joining"} 1' in seen[0]
+    assert read_metrics() == ""
 
 
 def test_status_shows_the_last_activity_and_recognizes_an_idle_pause(world, patch, node_shell):
@@ -726,7 +834,11 @@ def test_status_shows_the_last_activity_and_recognizes_an_idle_pause(world, patc
     (limits / "stopped").touch()
     patch.setattr(demand, "run_script", raiser(ReadinessError("the scheduler is down")))
     elastic.run_rounds()
+    patch.setattr(ParamikoProber, "output", raiser(ReadinessError("connection refused")))
+    elastic.run_rounds(2)
     assert [isinstance(event, Warned) for event in elastic.events] == [False]
+    elastic.run_rounds(seconds=600)  # the shutdown has failed
+    assert isinstance(elastic.events[-1], Warned)
 
 
 def test_lost_jobs_are_requeued_except_in_a_dry_run(world, elastic, patch):

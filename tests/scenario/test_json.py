@@ -10,8 +10,7 @@ from jsonschema import Draft202012Validator
 from elasticluster import volumes as volumes_of_clouds
 from elasticluster.cli import bake, orphans, volumes
 from elasticluster.cli.app import build_parser
-from elasticluster.cli.data import cluster_data, node_data
-from elasticluster.cli.status import live_status_data
+from elasticluster.cli.data import cluster_data, node_data, status_data
 from elasticluster.engine.bake import Kept
 from elasticluster.engine.cluster_state import get_stored_state
 from elasticluster.engine.orphans import Orphan
@@ -123,15 +122,15 @@ def test_status_of_healthy_and_ill_clusters_is_as_the_schema_says(world, cluster
     workers = {"compute001": Worker(state="down", usable=False, reason="why")}
     partitions = (Partition(name="main", state="up", running=1, pending=2),)
     world.setup.status = lambda *_: [SystemStatus(name="x", workers=workers, partitions=partitions)]
-    check("status", live_status_data(read_status(started, world.tools)))
+    check("status", status_data(read_status(started, world.tools)))
     world.setup.status = lambda *_: [SystemStatus(name="x", error="it is away", problems=("ill",))]
     world.network.deaf["compute001"] = Failure(layer=Layer.REFUSED, message="nobody listens")
     world.cloud.halt(started.node("compute002").instance_id)
-    check("status", live_status_data(read_status(started, world.tools)))
+    check("status", status_data(read_status(started, world.tools)))
     world.cloud.stop_instances([node.instance_id for node in started.nodes])
-    check("status", live_status_data(read_status(started, world.tools)))
+    check("status", status_data(read_status(started, world.tools)))
     world.cloud.outage = CloudProviderError("away")
-    check("status", live_status_data(read_status(started, world.tools)))
+    check("status", status_data(read_status(started, world.tools)))
 
 
 @pytest.mark.parametrize("left", [None, "", "network: in use"])

@@ -183,10 +183,10 @@ def print_controller(command: Command, cluster: Cluster) -> None:
 
 
 def print_untested_kinds(command: Command, record: ClusterRecord) -> None:
-    """Name the elastic kinds that have no worker, and whose configuration was therefore not tested."""
+    """Name the elastic kinds that have no worker, and whose configuration `start` therefore did not test."""
     for kind in record.elastic:
         if not record.of_kind(kind):
-            print(f"No {kind} node was started, so their configuration is untested.")
+            print(f"There are no {kind} nodes now, so this command did not test their configuration.")
             print(f"To test it now: {command.line('resize', record.name, '--add', f'1:{kind}')}\n")
 
 
@@ -235,6 +235,7 @@ def _list_obstacles(plan: ScalePlan) -> list[str]:
     return [
         *([f"Not scaling: {plan.suspended}"] if plan.suspended else []),
         *(f"Wait for {name}: its launch is in progress" for name in plan.launching),
+        *(f"Wait for {name}: its removal is in progress" for name in plan.leaving),
         *(f"WARNING: {problem}" for problem in plan.problems),
         *map(str, plan.waiting),
     ]

@@ -56,9 +56,12 @@ def template_data(template: TemplateSummary) -> dict[str, Any]:
 
 
 def status_data(status: Status) -> dict[str, Any]:
+    activity = status.activity and {"description": status.activity.description, "age": status.activity.age}
     return identity_data(status.cluster) | {
         "state": status.state,
         "healthy": status.healthy,
+        "problems": [*status.problems],
+        "last_activity": activity,
         "paused_by": status.paused_by or None,
         "cost": _cost_to_json(status.cost) if status.cost else None,
         "limits": _limits_to_json(status.cluster),

@@ -44,7 +44,9 @@ class Row:
     def working_nodes(self) -> int | None:
         if self.status is None:
             return None
-        return sum(bool(node.reachable) and not node.problem for node in self.status.nodes)
+        return sum(
+            bool(node.reachable) and not (node.problem or node.in_transition) for node in self.status.nodes
+        )
 
     @property
     def jobs(self) -> tuple[int, int] | None:

@@ -305,13 +305,16 @@ def _run_logged(command: Command, cluster: Cluster, action: Callable[[], Report]
 
 def check_locally(command: Command, cluster: Cluster) -> None:
     """Run the same checks as ``config check`` on a cluster, and validate the extra Ansible arguments."""
-    from elasticluster.setup.arguments import check_arguments
+    from elasticluster.setup.arguments import check_arguments, require_usable_mode
 
     if command.name != Start.name:
         _check_agent(cluster)
-    command.creator.check(cluster, configure=not getattr(command.params, "no_setup", False))
+    configure = not getattr(command.params, "no_setup", False)
+    command.creator.check(cluster, configure=configure)
     if cluster.record.setup.type == "ansible" and (problem := check_arguments(command.params.rest)):
         raise UsageError(f"Invalid arguments after `--`: {problem}.")
+    if configure:
+        require_usable_mode(cluster.record.setup, command.params.rest)
 
 
 def _check_agent(cluster: Cluster) -> None:

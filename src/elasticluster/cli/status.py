@@ -116,7 +116,7 @@ class ShowStatus(Command):
         status = cluster.status()
         scaling = read_scaling(cluster, status)
         if self.params.json:
-            print_json(live_status_data(status) | scaling_data(cluster.record, scaling))
+            print_json(status_data(status) | scaling_data(cluster.record, scaling))
         else:
             print(format_status(status), *format_scaling(self, cluster.record, scaling), sep="\n", flush=True)
             print_unfinished_runs(self, cluster.record)
@@ -191,11 +191,6 @@ def format_status(status: Status) -> str:
     ]
     lines += [*notes, ""] if notes else []
     return "\n".join([*lines, *_format_conclusion(status)])
-
-
-def live_status_data(status: Status) -> dict[str, Any]:
-    activity = status.activity and {"description": status.activity.description, "age": status.activity.age}
-    return status_data(status) | {"problems": [*status.problems], "last_activity": activity}
 
 
 def _format_activity(status: Status) -> list[str]:

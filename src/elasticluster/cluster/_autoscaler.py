@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Self
 
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._locks import has_controller, lock_controller
+from elasticluster.cluster._locks import has_autoscaler, lock_autoscaler
 from elasticluster.engine.autoscale import apply_round
 from elasticluster.engine.cluster_state import read_state
 from elasticluster.engine.elastic import with_history
@@ -30,6 +30,7 @@ INTERVAL = 15
 """Seconds between rounds."""
 
 _MAX_OVERSLEEP = 60  # seconds; a longer delay means that the computer was suspended
+_SHUTDOWN_TIMEOUT = 360  # seconds from reaching a limit until even a hung node is forced off
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -82,12 +83,13 @@ class Autoscaler:
         self._reported: set[object] = set()
         self._last_error = ""
         self._last_pause: tuple[ClusterRecord, tuple[str, ...]] | None = None
+        self._shutdown_deadline: float | None = None
         self._depth = 0
         self._stack = contextlib.ExitStack()
 
     def __enter__(self) -> Self:
         if not self._depth:
-            self._stack.enter_context(lock_controller(self.cluster._store, self.cluster.record))
+            self._stack.enter_context(lock_autoscaler(self.cluster._store, self.cluster.record))
         self._depth += 1
         return self
 
@@ -99,7 +101,7 @@ class Autoscaler:
     @property
     def running(self) -> bool:
         """Whether any process is running an autoscaler for the cluster."""
-        return has_controller(self.cluster._store, self.cluster.record)
+        return has_autoscaler(self.cluster._store, self.cluster.record)
 
     def plan(self) -> ScalePlan:
         """Return the changes that an autoscaling round would make now, without applying them."""
@@ -181,7 +183,11 @@ class Autoscaler:
         self.cluster.reload()
         record, context = self.cluster.record, self.cluster._context()
         state = read_state(record, context.store)
-        return plan_round(record, context, reset_timers=self._missed_rounds, state=state)
+        now, deadline = context.wall_time(), self._shutdown_deadline
+        pausing = deadline is not None and now < deadline
+        planned = plan_round(record, context, reset_timers=self._missed_rounds, state=state, pausing=pausing)
+        self._shutdown_deadline = (deadline or now + _SHUTDOWN_TIMEOUT) if planned.pausing else None
+        return planned
 
     @contextlib.contextmanager
     def _lock_cluster(self) -> Iterator[Cluster]:

@@ -1,4 +1,4 @@
-"""Locks that allow only one autoscaling controller per cluster and make commands wait for its rounds."""
+"""Locks that allow only one autoscaler per cluster and make commands wait for its rounds."""
 
 from __future__ import annotations
 
@@ -12,37 +12,37 @@ from elasticluster.exceptions import ClusterLocked, StateError
 from elasticluster.model import ClusterRecord
 from elasticluster.state.lock import acquire_with_retry
 
-_PROBE_TIME = 1  # seconds; `has_controller` holds the controller's lock for much less
+_PROBE_TIME = 1  # seconds; `has_autoscaler` holds the autoscaler's lock for much less
 _ROUND_TIMEOUT = 3600  # seconds
 
 _guard = threading.Lock()
-_controlled: set[str] = set()
-"""UUIDs of the clusters that this process controls. The store's locks only exclude other processes."""
+_autoscaled: set[str] = set()
+"""UUIDs of the clusters that this process autoscales. The store's locks only exclude other processes."""
 
 
 @contextlib.contextmanager
-def lock_controller(store: ClusterStore, cluster: ClusterRecord) -> Iterator[None]:
-    """Hold the cluster's autoscaling controller lock; raise :class:`ClusterLocked` if it is taken."""
-    message = f"Cluster `{cluster.name}` already has a controller"
+def lock_autoscaler(store: ClusterStore, cluster: ClusterRecord) -> Iterator[None]:
+    """Hold the cluster's autoscaler lock; raise :class:`ClusterLocked` if it is taken."""
+    message = f"Cluster `{cluster.name}` already has an autoscaler"
     hint = "Stop it first. If it is a service: elasticluster autoscale --uninstall " + cluster.name
     with contextlib.ExitStack() as stack:
         with _guard:
-            if cluster.uuid in _controlled:
+            if cluster.uuid in _autoscaled:
                 raise ClusterLocked(f"{message} in this process.")
             try:
                 stack.enter_context(acquire_with_retry(lambda: store.lock(_lock_name(cluster)), _PROBE_TIME))
             except ClusterLocked as error:
                 raise ClusterLocked(f"{message}: {error.holder}.", hint=hint) from error
-            _controlled.add(cluster.uuid)
-            stack.callback(_controlled.discard, cluster.uuid)
+            _autoscaled.add(cluster.uuid)
+            stack.callback(_autoscaled.discard, cluster.uuid)
         yield
 
 
-def has_controller(store: ClusterStore, cluster: ClusterRecord) -> bool:
+def has_autoscaler(store: ClusterStore, cluster: ClusterRecord) -> bool:
     try:
         with store.lock(_lock_name(cluster)):
-            return cluster.uuid in _controlled
-    except StateError as error:  # read-only storage cannot be locked, and has no controller
+            return cluster.uuid in _autoscaled
+    except StateError as error:  # read-only storage cannot be locked, and has no autoscaler
         return isinstance(error, ClusterLocked)
 
 
@@ -53,7 +53,7 @@ def lock_between_rounds(store: ClusterStore, cluster: ClusterRecord, tell: Liste
         try:
             stack.enter_context(store.lock(cluster.name))
         except ClusterLocked as error:
-            if not cluster.elastic or cluster.uuid in _controlled or not has_controller(store, cluster):
+            if not cluster.elastic or cluster.uuid in _autoscaled or not has_autoscaler(store, cluster):
                 raise
             tell(Notice(f"Waiting for {error.holder} to finish changing the cluster …"))
             stack.enter_context(acquire_with_retry(lambda: store.lock(cluster.name), _ROUND_TIMEOUT, 0.25))

@@ -44,7 +44,6 @@ from elasticluster.exceptions import (
     ClusterNotFound,
     ElastiClusterError,
     StateError,
-    UsageError,
 )
 from elasticluster.model import (
     ClusterRecord,
@@ -389,7 +388,7 @@ class ClusterOperations(ClusterView):
         with self._thread_lock, lock_between_rounds(self._store, self._base, self.listener):
             before = self._load()
             if before and before.elastic and before != self._stored and self._is_unedited(before.uuid):
-                self.reload()  # a controller changes the record at any time
+                self.reload()  # an autoscaler changes the record at any time
             self._require_unchanged(before)
             if before and lacks_pinned_keys(before, self.known_hosts_file):
                 with contextlib.suppress(StateError):  # a full disk must not prevent `stop`
@@ -426,14 +425,10 @@ class ClusterOperations(ClusterView):
 
     def _check_setup_arguments(self, options: StartOptions) -> None:
         """Reject Ansible options that cannot work, before any node is created or the record is saved."""
-        from elasticluster.setup.arguments import check_mode, split
-        from elasticluster.setup.settings import custom_playbook
+        from elasticluster.setup.arguments import require_usable_mode
 
-        setup = self.record.setup
-        if options.configure and setup.type == "ansible":
-            bundled = setup.args.get("before") or not custom_playbook(setup.args.get("playbook_path") or "")
-            if problem := check_mode(split(options.extra_args)[0], bundled=bool(bundled)):
-                raise UsageError(f"Invalid Ansible arguments: {problem}.")
+        if options.configure:
+            require_usable_mode(self.record.setup, options.extra_args)
 
     def _load(self) -> ClusterRecord | None:
         try:

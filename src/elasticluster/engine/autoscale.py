@@ -7,10 +7,12 @@ import threading
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
+from typing import Self
 
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.elastic import get_history, with_history
 from elasticluster.engine.events import Notice, Warned
+from elasticluster.engine.health import filter_above_floor
 from elasticluster.engine.operation import Context
 from elasticluster.engine.resize import ShrinkOptions, add_nodes, remove_nodes
 from elasticluster.engine.scale_plan import Growth, ScalePlan, plan_batch
@@ -33,8 +35,8 @@ def apply_round(cluster: ClusterRecord, context: Context, planned: Round) -> lis
     Returns:
         the errors of the steps that failed. One step's failure does not prevent the others.
     """
-    executor = _Executor(cluster.name, context)
-    with _send_heartbeats(planned):
+    with _Heartbeat(planned) as heartbeat:
+        executor = _Executor(cluster.name, context, heartbeat)
         executor.remove(planned)
         executor.requeue_lost_jobs(planned)
         plan = planned.plan
@@ -50,19 +52,44 @@ def apply_round(cluster: ClusterRecord, context: Context, planned: Round) -> lis
     return executor.errors
 
 
-@contextlib.contextmanager
-def _send_heartbeats(planned: Round) -> Iterator[None]:
-    finished = threading.Event()
+class _Heartbeat:
+    """Keeps the heartbeat, and the health that it reports to the dashboard, current during a round."""
 
-    def send() -> None:
-        while not finished.wait(_HEARTBEAT_INTERVAL):
-            planned.send_heartbeat()
+    def __init__(self, planned: Round) -> None:
+        self._planned = planned
+        self._transitions: Mapping[str, str] = {}
+        self._sending = threading.Lock()
+        self._finished = threading.Event()
 
-    threading.Thread(target=send, daemon=True).start()
-    try:
-        yield
-    finally:
-        finished.set()
+    def __enter__(self) -> Self:
+        threading.Thread(target=self._repeat, daemon=True).start()
+        return self
+
+    def __exit__(self, *_exc: object) -> None:
+        self._finished.set()
+
+    @contextlib.contextmanager
+    def report_transition(self, cluster: ClusterRecord, names: Collection[str], state: str) -> Iterator[None]:
+        self._transitions = dict.fromkeys(filter_above_floor(cluster, {*names}), state)
+        self._send()
+        try:
+            yield
+        finally:
+            self._transitions = {}
+        self._send()
+
+    def clear_faults(self) -> None:
+        if self._planned.plan.faults:
+            self._planned = replace(self._planned, plan=replace(self._planned.plan, faults=[]))
+            self._send()
+
+    def _repeat(self) -> None:
+        while not self._finished.wait(_HEARTBEAT_INTERVAL):
+            self._send()
+
+    def _send(self) -> None:
+        with self._sending:
+            self._planned.send_heartbeat(self._transitions)
 
 
 class _Executor:
@@ -71,11 +98,12 @@ class _Executor:
     Each step reloads the stored record, which is accurate even if the previous step failed.
     """
 
-    def __init__(self, name: str, context: Context) -> None:
+    def __init__(self, name: str, context: Context, heartbeat: _Heartbeat) -> None:
         self.errors: list[ElastiClusterError] = []
         self.has_failed_nodes = False
         self._name = name
         self._context = context
+        self._heartbeat = heartbeat
 
     def load(self) -> ClusterRecord:
         return self._context.store.load(self._name)
@@ -103,7 +131,7 @@ class _Executor:
         context.store.save(cluster)
         if names := [*plan.discard, *closed]:
             joined = any(node.host_keys for node in cluster.nodes if node.name in names)
-            with self.collect_errors():
+            with self._heartbeat.report_transition(cluster, names, "leaving"), self.collect_errors():
                 remove_nodes(cluster, context, names, ShrinkOptions(configure=joined, force=True))
                 context.tell(Notice(f"Removed {', '.join(names)}"))
 
@@ -156,7 +184,9 @@ class _Executor:
 
         To allow this, the minimum node counts of elastic kinds are not enforced.
         """
-        report = add_nodes(cluster, self._context, names, StartOptions(optional_kinds=tuple(cluster.elastic)))
+        options = StartOptions(optional_kinds=tuple(cluster.elastic))
+        with self._heartbeat.report_transition(cluster, names, "joining"):
+            report = add_nodes(cluster, self._context, names, options)
         cluster = self.load()
         nodes = [node for node in cluster.nodes if node.name in names]
         failed = [
@@ -173,6 +203,8 @@ class _Executor:
             self.has_failed_nodes = True
             lines = "".join(f"\n  {node.name}: {node.failure}" for node in failed)
             self.errors.append(ReadinessError(f"Could not add some nodes to cluster '{self._name}':{lines}"))
+        elif not any(get_history(cluster, kind).retries for kind in cluster.elastic.keys() - succeeded):
+            self._heartbeat.clear_faults()
 
     def _back_off(self, kinds: Collection[str], error: ElastiClusterError) -> None:
         cluster, now = self.load(), self._context.wall_time()

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import dataclass, field
 
-from elasticluster.engine.cluster_state import read_state
+from elasticluster.engine.cluster_state import ClusterState, read_state, was_set_up
 from elasticluster.engine.operation import Context
 from elasticluster.engine.scale_plan import ScalePlan
 from elasticluster.engine.scale_round import plan_round
-from elasticluster.exceptions import ElastiClusterError
+from elasticluster.exceptions import ElastiClusterError, UnsupportedError
 from elasticluster.model import SET_UP, ClusterRecord
 
-_HEARTBEAT_TIMEOUT = 600  # seconds; long enough for `autoscale --once` under cron
+HEARTBEAT_TIMEOUT = 600  # seconds; long enough for `autoscale --once` under cron
+UNATTENDED = "queued jobs need new workers, but no autoscaler has reached the cluster recently"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,31 +35,33 @@ class ScalingHealth:
     in_transition: frozenset[str] = frozenset()
 
 
-def read_scaling_health(cluster: ClusterRecord, context: Context) -> ScalingHealth:
-    state = read_state(cluster, context.store)
+def read_scaling_health(cluster: ClusterRecord, context: Context, state: ClusterState) -> ScalingHealth:
+    """Check the elastic kinds. `state` must be as old as the record, since a change may have ended since."""
+    state = state if state.in_progress else read_state(cluster, context.store)
     try:
         planned = plan_round(cluster, context, state=state)
     except ElastiClusterError as error:
-        return ScalingHealth(error=error.message, faults=(f"cannot autoscale: {error.message}",))
+        has_queue = was_set_up(cluster) and not isinstance(error, UnsupportedError)
+        fault = f"cannot autoscale: {error.message}"
+        return ScalingHealth(error=error.message, faults=(fault,) if has_queue else ())
     plan, age = planned.plan, planned.read_heartbeat_age()
     faults = [*plan.faults]
-    unattended = not state.in_progress and (age is None or age > _HEARTBEAT_TIMEOUT)
+    unattended = not state.in_progress and (age is None or age > HEARTBEAT_TIMEOUT)
     if unattended and not planned.busy and any(growth.jobs for growth in plan.add.values()):
-        faults.append("queued jobs need new workers, but no autoscaler has reached the cluster recently")
-    changing = {*plan.launching, *plan.retire} if state.in_progress else set()
+        faults.append(UNATTENDED)
     return ScalingHealth(
         plan=plan,
         heartbeat_age=age,
         faults=tuple(faults),
-        in_transition=_filter_above_floor(cluster, changing),
+        in_transition=filter_above_floor(cluster, {*plan.launching, *plan.leaving}),
     )
 
 
-def _filter_above_floor(cluster: ClusterRecord, names: set[str]) -> frozenset[str]:
+def filter_above_floor(cluster: ClusterRecord, names: Collection[str]) -> frozenset[str]:
     """Return those of the named workers whose kind reaches its floor without them."""
     above: set[str] = set()
     for kind, limits in cluster.elastic.items():
         nodes = cluster.of_kind(kind)
         if sum(node.state in SET_UP and node.name not in names for node in nodes) >= limits.floor:
-            above |= names.intersection(node.name for node in nodes)
+            above.update(node.name for node in nodes if node.name in names)
     return frozenset(above)

@@ -50,6 +50,7 @@ class ScalePlan:
         problems: conditions that hold up scaling.
         faults: those conditions that keep queued jobs from running, and so make the cluster unhealthy.
         launching: nodes that a running command is adding.
+        leaving: nodes that a running command is removing.
         suspended: why nothing can be planned for now, such as a pause; otherwise empty.
         history: the state to store for the next round, by kind.
     """
@@ -64,6 +65,7 @@ class ScalePlan:
     problems: list[str] = field(default_factory=list)
     faults: list[str] = field(default_factory=list)
     launching: list[str] = field(default_factory=list)
+    leaving: list[str] = field(default_factory=list)
     suspended: str = ""
     history: dict[str, KindHistory] = field(default_factory=dict)
 
@@ -118,6 +120,7 @@ def plan_scale(
             for node in unfinished
             if node.kind in cluster.elastic and node.staying and not node.failure
         ]
+        plan.leaving += _find_leaving(cluster, demands)
     unmatched = {item.id: item for item in instances if item.state is not InstanceState.TERMINATED}
     ids = find_instance_ids(cluster, {node.name for node in cluster.nodes}, instances)
     by_node = {name: unmatched.pop(id_) for name, id_ in ids.items() if id_ in unmatched}
@@ -150,7 +153,6 @@ def plan_scale(
         for job in demand.jobs:
             if skipped := min(stuck.get(job.id, 0), job.count):
                 packer.add_waiting(job, skipped, reason)
-                plan.faults.append(f"job {job.id} gets no more nodes: {reason}")
             packer.place(replace(job, count=job.count - skipped) if skipped else job)
         for planner in kinds:
             planner.finish(packer)
@@ -176,6 +178,18 @@ def plan_batch(
         trials = history.trials | {node.name: now for node in new if node.kind == kind}
         histories[kind] = replace(history, trials=trials)
     return with_history(grown, histories), [node.name for node in new]
+
+
+def _find_leaving(cluster: ClusterRecord, demands: Sequence[Demand]) -> Iterator[str]:
+    """Yield the names of the elastic workers whose removal has begun."""
+    loads = {name: load for demand in demands for name, load in demand.nodes.items()}
+    for kind in cluster.elastic:
+        chosen = get_history(cluster, kind).leaving
+        for node in cluster.of_kind(kind):
+            load = loads.get(node.name)
+            closed = load.state is Availability.CLOSED if load else node.instance_id in chosen
+            if closed or node.state is NodeState.LEAVING:
+                yield node.name
 
 
 def _find_silent(
@@ -226,7 +240,7 @@ class _KindPlanner:
     ) -> None:
         broken = {}
         for name, node in self._nodes.items():
-            if node.state is NodeState.REMOVED or node.untagged:
+            if node.state is NodeState.REMOVED or node.untagged or name in self._plan.leaving:
                 continue
             load = self._demand.nodes.get(name)
             if name in self._plan.launching:
@@ -450,7 +464,7 @@ class _KindPlanner:
         return any(load.busy for load in self._demand.nodes.values())
 
     def _count_staying(self) -> int:
-        removed = self._plan.discard.keys() | self._plan.retire.keys()
+        removed = {*self._plan.discard, *self._plan.retire, *self._plan.leaving}
         return sum(node.staying and name not in removed for name, node in self._nodes.items())
 
     def _measure_idle(self, name: str) -> float:

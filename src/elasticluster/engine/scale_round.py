@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -31,6 +32,7 @@ _MAX_FAULTS, _MAX_FAULT_LENGTH = 10, 500  # in a heartbeat
 _HEARTBEAT_FILE = "/run/elasticluster-heartbeat"
 _GROWTH_FILE = "/run/elasticluster-controller"  # while it is fresh, queued jobs prevent an idle pause
 _SCRIPT_TIMEOUT = 120  # seconds
+_MAX_TRANSITIONS = 1000  # in a heartbeat, which must fit on a command line
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,6 +42,7 @@ class Round:
     Attributes:
         growing: whether queued jobs can expect new nodes.
         busy: whether any worker is running a job.
+        pausing: whether a limit is about to power the nodes off.
         powered_off: nodes that a limit has powered off. Some clouds bill for them until they are paused.
     """
 
@@ -48,19 +51,22 @@ class Round:
     masters: tuple[str, ...] = ()
     growing: bool = False
     busy: bool = False
+    pausing: bool = False
     powered_off: tuple[str, ...] = ()
 
-    def send_heartbeat(self) -> None:
-        """Write a heartbeat file on each master node, with the plan's faults for the dashboard.
+    def send_heartbeat(self, transitions: Mapping[str, str] | None = None) -> None:
+        """Write a heartbeat file on each master node, with the faults and `transitions` for the dashboard.
 
         While the cluster is growing, a second file is touched to show that queued jobs will get nodes.
         """
         script = f'printf %s "$1" >{_HEARTBEAT_FILE}.new && mv {_HEARTBEAT_FILE}.new {_HEARTBEAT_FILE}'
         script += f"; touch {_GROWTH_FILE}" if self.growing else ""
-        faults = "\n".join(printable(fault)[:_MAX_FAULT_LENGTH] for fault in self.plan.faults[:_MAX_FAULTS])
+        faults = [printable(fault)[:_MAX_FAULT_LENGTH] for fault in self.plan.faults[:_MAX_FAULTS]]
+        transitions = dict([*(transitions or {}).items()][:_MAX_TRANSITIONS])
+        report = json.dumps({"faults": faults, "transitions": transitions})
         for master in self.masters:
             with contextlib.suppress(ElastiClusterError):  # the next query reports the problem
-                self.ask(master, encode_command(isolate(["sh", "-c", script, "sh", faults]), root=True))
+                self.ask(master, encode_command(isolate(["sh", "-c", script, "sh", report]), root=True))
 
     def read_heartbeat_age(self) -> int | None:
         """Return the seconds since the last heartbeat, or None if there was none."""
@@ -72,13 +78,19 @@ class Round:
 
 
 def plan_round(
-    cluster: ClusterRecord, context: Context, *, reset_timers: bool = False, state: ClusterState | None = None
+    cluster: ClusterRecord,
+    context: Context,
+    *,
+    reset_timers: bool = False,
+    state: ClusterState | None = None,
+    pausing: bool = False,
 ) -> Round:
     """Query the cloud and the schedulers, and plan the next changes. Changes nothing.
 
     Args:
         reset_timers: set this after a gap in the observations, during which nodes may have been working.
         state: the cluster's state, which shows whether another command is changing it.
+        pausing: whether a recent round saw a limit begin the shutdown, which ends SSH access too.
 
     Raises:
         ElastiClusterError: the cloud or a scheduler did not answer.
@@ -107,8 +119,9 @@ def plan_round(
     try:
         demands = _query_demand(live, context, ask)
     except ReadinessError:
-        if is_powering_off(live, context):
-            return Round(plan=ScalePlan(suspended="the cluster has reached a limit and is pausing"), ask=ask)
+        if pausing or is_powering_off(live, context):
+            plan = ScalePlan(suspended="the cluster has reached a limit and is pausing")
+            return Round(plan=plan, ask=ask, pausing=True)
         raise
     if reset_timers:
         cluster = with_history(

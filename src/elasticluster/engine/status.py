@@ -49,7 +49,8 @@ class NodeStatus:
         instance_state: None if the instance is not listed or the cloud query failed.
         reachable: whether SSH login works; None if it was not tried.
         worker: the scheduler's view of the node, if any.
-        problem: why the node is unusable; empty if it is healthy or being removed.
+        problem: why the node is unusable; empty if it is healthy, being removed or in transition.
+        in_transition: whether it is an elastic worker above the floor that is joining or leaving.
     """
 
     node: NodeRecord
@@ -57,6 +58,7 @@ class NodeStatus:
     reachable: bool | None = None
     worker: Worker | None = None
     problem: str = ""
+    in_transition: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,9 +114,7 @@ class Status:
 
     @property
     def faulty_nodes(self) -> tuple[NodeStatus, ...]:
-        """The nodes that are unusable, except for elastic workers that are joining or leaving normally."""
-        expected = self.scaling.in_transition if self.scaling else ()
-        return tuple(item for item in self.nodes if item.problem and item.node.name not in expected)
+        return tuple(item for item in self.nodes if item.problem)
 
     @property
     def silent_systems(self) -> tuple[str, ...]:
@@ -154,20 +154,27 @@ def read_status(cluster: ClusterRecord, context: Context) -> Status:
     serving = _find_serving(systems, controllers)
     nodes = [_with_current_state(node, probed.get(node.name), serving=node.name in serving) for node in nodes]
     coordinator = probed.get(cluster.timers.coordinator)
+    elastic = stored.elastic and not cloud_error
+    scaling = read_scaling_health(stored, context, stored_state) if elastic else None
+    changing = scaling.in_transition if scaling else frozenset()
+    statuses = (
+        _build_node_status(
+            node, instances.get(node.name), probed.get(node.name), systems, known=cloud_error is None
+        )
+        for node in nodes
+    )
     return Status(
         cluster=cluster,
         nodes=tuple(
-            _build_node_status(
-                node, instances.get(node.name), probed.get(node.name), systems, known=cloud_error is None
-            )
-            for node in nodes
+            replace(item, problem="", in_transition=True) if item.node.name in changing else item
+            for item in statuses
         ),
         systems=systems,
         silent=cloud_error,
         limit_problems=() if cloud_error else tuple(find_limit_problems(cluster, context.wall_time())),
         cost=estimate_cost(cluster, context.wall_time()),
         operation=stored_state if stored_state.in_progress else None,
-        scaling=read_scaling_health(stored, context) if stored.elastic and not cloud_error else None,
+        scaling=scaling,
         activity=read_activity(current, context) if coordinator and not coordinator.failure else None,
     )
 

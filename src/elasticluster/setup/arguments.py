@@ -11,7 +11,10 @@ from itertools import dropwhile
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from elasticluster.exceptions import UsageError
+
 if TYPE_CHECKING:
+    from elasticluster.model import ComponentRef
     from elasticluster.setup.settings import Settings
 
 _OPTIONS = {  # ansible-playbook options: long name (with "=" if it takes a value) -> short name
@@ -123,6 +126,16 @@ def check_mode(options: Sequence[str], *, bundled: bool = False) -> str:
         if bundled and (match := _CUSTOM_ONLY_RE.match(option)):
             return f"the bundled playbooks do not support {match[0]}: omit it, or select tasks with --tags"
     return ""
+
+
+def require_usable_mode(setup: ComponentRef, args: Sequence[str]) -> None:
+    """Raise UsageError if a cluster's playbooks cannot run with these arguments."""
+    from elasticluster.setup.settings import custom_playbook
+
+    if setup.type == "ansible":
+        bundled = setup.args.get("before") or not custom_playbook(setup.args.get("playbook_path") or "")
+        if problem := check_mode(split(args)[0], bundled=bool(bundled)):
+            raise UsageError(f"Invalid Ansible arguments: {problem}.")
 
 
 def find_option_problem(settings: Settings, args: Sequence[str] = ()) -> str:

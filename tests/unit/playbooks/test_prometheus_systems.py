@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from elasticluster.engine import health
 from elasticluster.setup.settings import PLAYBOOKS
 
 PROGRAM = runpy.run_path(str(PLAYBOOKS / "roles/prometheus/files/systems.py"))
@@ -50,12 +51,35 @@ def test_deadline_is_the_earliest_or_zero(tmp_path: Path) -> None:
     assert PROGRAM["collect_deadline"](path) == 'cluster_deadline_seconds{limit="budget"} 900\n'
 
 
-def test_autoscaler_faults_are_exported_only_while_the_heartbeat_is_fresh(tmp_path):
+def test_autoscaler_report_is_exported_only_while_it_is_fresh(tmp_path):
     heartbeat = tmp_path / "heartbeat"
-    assert PROGRAM["collect_scaling_faults"](heartbeat, 0) == []
-    heartbeat.write_text('no "quota"')
+    heartbeat.write_text(json.dumps({"faults": ['no "quota"'], "transitions": {"n1": "leaving"}}))
     written = heartbeat.stat().st_mtime
-    assert PROGRAM["collect_scaling_faults"](heartbeat, written + 60) == [
-        'system_problem{system="autoscaler",problem="no \\"quota\\""} 1\n'
+    assert [*PROGRAM["collect_scaling"](heartbeat, written + 60, [])] == [
+        'system_problem{system="autoscaler",problem="no \\"quota\\""} 1\n',
+        'system_worker_transition{worker="n1",state="leaving"} 1\n',
     ]
-    assert PROGRAM["collect_scaling_faults"](heartbeat, written + 600) == []
+    assert [*PROGRAM["collect_scaling"](heartbeat, written + 300, [])] == []
+
+
+@pytest.mark.parametrize(
+    ("busy", "jobs", "age", "reported"),
+    [
+        ([], [{}], None, True),
+        ([], [{}], health.HEARTBEAT_TIMEOUT + 1, True),
+        ([], [{}], health.HEARTBEAT_TIMEOUT - 1, False),
+        ([], [], None, False),
+        ([False], [{}], None, False),
+        ([False], [{"nodes": 2}], None, True),
+        ([False], [{"nodes": 2, "spread": True}], None, False),
+        ([True], [{"nodes": 2}], None, False),
+    ],
+)
+def test_queued_jobs_without_an_autoscaler_are_a_problem(tmp_path, busy, jobs, age, reported):
+    heartbeat, now = tmp_path / "heartbeat", 0
+    if age:
+        heartbeat.write_text('{"faults": [], "transitions": {}}')
+        now = heartbeat.stat().st_mtime + age
+    nodes = {f"n{index}": {"state": "up", "busy": value} for index, value in enumerate(busy)}
+    command = ["echo", json.dumps({"nodes": nodes, "jobs": jobs})]
+    assert (health.UNATTENDED in "".join(PROGRAM["collect_scaling"](heartbeat, now, [command]))) == reported

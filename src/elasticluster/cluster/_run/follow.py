@@ -63,11 +63,11 @@ class Follower:
                     self._state in ("queued", "stalled", "running") and self._cancel_deadline == math.inf
                 )
                 if scaler and needs_nodes and self._clock.now() >= next_round:
-                    with contextlib.suppress(ClusterLocked):  # take over when the other controller exits
+                    with contextlib.suppress(ClusterLocked):  # take over when the other autoscaler exits
                         controlling = controlling or bool(stack.enter_context(scaler))
                         scaler.step()
                     if not controlling and self._state == "stalled":
-                        self._report_once("Waiting for the running autoscaling controller to add nodes.")
+                        self._report_once("Waiting for the running autoscaler to add nodes.")
                     next_round = self._clock.now() + INTERVAL
                 if self._state != "finished":
                     self._clock.sleep(_POLL_DELAY)

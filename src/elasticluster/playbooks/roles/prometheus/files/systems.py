@@ -1,13 +1,14 @@
 # ruff: noqa: INP001 - standalone script
-"""Export worker states, job counts and the power-off deadline to the node exporter's textfile collector.
+"""Export worker states, job counts, scaling health and the power-off deadline to the node exporter.
 
-Arguments: a JSON file with each system's status command, the metrics file, and the login user.
+Arguments: a JSON file with each system's status and demand commands, the metrics file, and the login user.
 """
 
 from __future__ import annotations
 
 import contextlib
 import json
+import math
 import os
 import pwd
 import subprocess
@@ -23,7 +24,9 @@ STATUS_TIMEOUT = 60
 MAX_DUTY_CYCLE = 0.05
 DEADLINES = Path("/var/lib/elasticluster-limits/deadlines")
 HEARTBEAT = Path("/run/elasticluster-heartbeat")
-HEARTBEAT_SECONDS = 180
+REPORT_SECONDS = 180  # how long the contents of a heartbeat count as current
+HEARTBEAT_TIMEOUT = 600  # this and the message must match engine/health.py
+UNATTENDED = "queued jobs need new workers, but no autoscaler has reached the cluster recently"
 ESCAPES = str.maketrans({"\\": r"\\", '"': r"\"", "\n": r"\n"})  # any other escape invalidates the file
 
 
@@ -53,14 +56,30 @@ def collect(system: str, command: list[str]) -> Iterator[str]:
             yield format_sample("system_jobs", count, system=system, queue=queue["name"], state=state)
 
 
-def collect_scaling_faults(path: Path, now: float) -> list[str]:
-    """Return a metric line for each fault in the autoscaler's heartbeat, unless that is out of date."""
+def collect_scaling(path: Path, now: float, demand_commands: Iterable[list[str]]) -> Iterator[str]:
+    """Yield the health that the autoscaler reports in its heartbeat, or a problem if jobs wait for one."""
     try:
-        fresh = now - path.stat().st_mtime < HEARTBEAT_SECONDS
-        faults = set(path.read_text(encoding="utf-8", errors="replace").splitlines()) if fresh else set()
-    except OSError:
-        return []
-    return [format_sample("system_problem", 1, system="autoscaler", problem=fault) for fault in faults]
+        age, report = now - path.stat().st_mtime, json.loads(path.read_bytes())
+    except (OSError, ValueError):
+        age, report = math.inf, {}
+    if age < REPORT_SECONDS:
+        for fault in set(report["faults"]):
+            yield format_sample("system_problem", 1, system="autoscaler", problem=fault)
+        for name, state in report["transitions"].items():
+            yield format_sample("system_worker_transition", 1, worker=name, state=state)
+    elif age > HEARTBEAT_TIMEOUT and any(map(lacks_workers, demand_commands)):
+        yield format_sample("system_problem", 1, system="autoscaler", problem=UNATTENDED)
+
+
+def lacks_workers(command: list[str]) -> bool:
+    """Run a demand command, and return whether no job is running and a queued job has too few workers."""
+    try:
+        demand = json.loads(subprocess.check_output(command))
+    except (subprocess.CalledProcessError, ValueError):  # `system_up` reports an unresponsive scheduler
+        return False
+    nodes = demand["nodes"].values()
+    needed = max((1 if job.get("spread") else job.get("nodes") or 1 for job in demand["jobs"]), default=0)
+    return not any(node["busy"] for node in nodes) and needed > sum(node["state"] == "up" for node in nodes)
 
 
 def collect_deadline(path: Path) -> str:
@@ -94,14 +113,16 @@ def get_cpu_seconds() -> float:
 def main(commands: str, metrics: str, user: str) -> None:
     systems = json.loads(Path(commands).read_text(encoding="utf-8"))
     path = Path(metrics)
-    prefix = ["timeout", "--signal=KILL", str(STATUS_TIMEOUT)]
-    prefix += ["setpriv", f"--reuid={user}", f"--regid={pwd.getpwnam(user).pw_gid}", "--init-groups"]
+    timeout = ["timeout", "--signal=KILL", str(STATUS_TIMEOUT)]
+    as_user = ["setpriv", f"--reuid={user}", f"--regid={pwd.getpwnam(user).pw_gid}", "--init-groups"]
+    statuses = {name: timeout + as_user + system["status"] for name, system in systems.items()}
+    demands = [timeout + system["demand"] for system in systems.values() if "demand" in system]
     # A separate thread, so that a slow scheduler does not delay the deadline.
     threading.Thread(target=export_deadline, args=[path.with_name("deadline.prom")], daemon=True).start()
     while True:
         started = get_cpu_seconds()
-        lines = [line for name, argv in systems.items() for line in collect(name, prefix + argv)]
-        write_metrics(path, lines + collect_scaling_faults(HEARTBEAT, time.time()))
+        lines = [line for name, argv in statuses.items() for line in collect(name, argv)]
+        write_metrics(path, [*lines, *collect_scaling(HEARTBEAT, time.time(), demands)])
         time.sleep(max(MIN_INTERVAL, (get_cpu_seconds() - started) / MAX_DUTY_CYCLE))
 
 

@@ -68,11 +68,15 @@ function listNodes(select) {
     const entry = nodes.get(worker)?.workers.find((candidate) => candidate.system === system);
     if (entry) Object.assign(entry, { unusable: true, reason });
   }
+  for (const { worker, state } of select("system_worker_transition")) {
+    if (nodes.has(worker)) nodes.get(worker).transition = state;
+  }
   return [...nodes.values()].map((node) => ({ ...node, ...assessNode(node) }));
 }
 
 /** Return a node's status text, its problems, and a severity from 0 (healthy) to 2 (down). */
-function assessNode({ up, workers, memory, disk }) {
+function assessNode({ up, workers, memory, disk, transition }) {
+  if (transition) return { status: transition, problems: "", severity: 0, busy: false };
   if (!up) return { status: "unreachable", problems: "", severity: 2, busy: false };
   const states = workers.map(({ system, state }) => (workers.length > 1 ? `${system}: ${state}` : state));
   const problems = workers.filter(({ unusable }) => unusable).map(({ reason }) => reason ?? "Out of service");
