@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 import runpy
+import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -83,3 +85,20 @@ def test_queued_jobs_without_an_autoscaler_are_a_problem(tmp_path, busy, jobs, a
     nodes = {f"n{index}": {"state": "up", "busy": value} for index, value in enumerate(busy)}
     command = ["echo", json.dumps({"nodes": nodes, "jobs": jobs})]
     assert (health.UNATTENDED in "".join(PROGRAM["collect_scaling"](heartbeat, now, [command]))) == reported
+
+
+@pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
+def test_dashboard_does_not_flag_workers_in_transition():
+    samples = [
+        {"metric": {"__name__": "up", "job": "nodes", "node": "n1"}, "value": [0, "0"]},
+        {"metric": {"__name__": "up", "job": "nodes", "node": "n2"}, "value": [0, "0"]},
+        {
+            "metric": {"__name__": "system_worker_transition", "worker": "n1", "state": "leaving"},
+            "value": [0, "1"],
+        },
+    ]
+    script = (PLAYBOOKS / "roles/prometheus/files/dashboard/metrics.js").read_text()
+    script += f"globalThis.fetch = async () => Response.json({json.dumps({'data': {'result': samples}})});"
+    script += "console.log(JSON.stringify((await fetchSnapshot()).nodes));"
+    nodes = json.loads(subprocess.check_output(["node", "--input-type=module"], input=script, text=True))
+    assert [(node["status"], node["severity"]) for node in nodes] == [("leaving", 0), ("unreachable", 2)]
