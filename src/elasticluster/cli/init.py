@@ -71,7 +71,8 @@ class Init(Command):
         self._check_name_is_free()
         while True:
             try:
-                text = self._generate(discovery(settings))
+                account = discovery(settings)
+                text = self._generate(account)
                 break
             except MissingSettingError as missing:
                 settings[missing.key] = _prompt(missing, flags)
@@ -83,6 +84,8 @@ class Init(Command):
                 settings[cause.key] = _prompt(cause, flags)
         self._write(text)
         print(f"Wrote {self._path}:\n\n{text}")
+        for note in account.notes:
+            say(note)
         print(f"To start the cluster, which incurs charges: {self.line('start', self._template)}")
         return 0
 

@@ -12,6 +12,7 @@ class InitCommand:
     def __init__(self, home, capsys):
         self.home = home
         self.directory = home / ".elasticluster/config.d"
+        self.notes = ""
         self._capsys = capsys
 
     def ok(self, *args):
@@ -19,7 +20,8 @@ class InitCommand:
         before = self._read_files()
         assert main(["init", *args]) == 0, self._capsys.readouterr().err
         (path,) = self._read_files().keys() - before.keys()
-        assert self._capsys.readouterr().out.endswith(f"elasticluster start {path.stem}\n")
+        output, self.notes = self._capsys.readouterr()
+        assert output.endswith(f"elasticluster start {path.stem}\n")
         parser = configparser.ConfigParser()
         parser.read(path)
         return {key: value for section in parser.values() for key, value in section.items()}

@@ -25,6 +25,7 @@ class Discovery(ABC):
     Attributes:
         settings: configuration keys and values; those that the user chose are never replaced.
         frontend: settings for the frontend only.
+        notes: messages for the user about settings that could not be verified.
     """
 
     provider: ClassVar[str]
@@ -38,6 +39,7 @@ class Discovery(ABC):
     def __init__(self, settings: Mapping[str, str]) -> None:
         self.settings = {**settings}
         self.frontend: dict[str, str] = {}
+        self.notes: list[str] = []
 
     @abstractmethod
     def connect(self) -> None:

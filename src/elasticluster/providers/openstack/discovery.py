@@ -77,9 +77,15 @@ class OpenStackDiscovery(Discovery):
         declared = (
             image.os_admin_user or properties.get("image_original_user") or properties.get("default_user")
         )
-        if not declared and (image.name or "").startswith("CC-"):  # Chameleon's images
-            return "cc"
-        return str(declared or super().find_user(spec, distribution))
+        if declared:
+            return str(declared)
+        is_chameleon = (image.name or "").startswith("CC-")
+        guess = "cc" if is_chameleon else super().find_user(spec, distribution)
+        self.notes.append(
+            f"Image '{spec.image_id}' does not declare its login user, so '{guess}' is a guess. "
+            "Check your cloud's documentation, and correct `image_user` if needed."
+        )
+        return guess
 
 
 def _choose_entry() -> str:

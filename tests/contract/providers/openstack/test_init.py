@@ -28,5 +28,6 @@ def test_rc_file_variables_are_recorded_without_the_password(init, openstack_clo
         "request_floating_ip": "yes",
     }
     assert settings.items() >= expected.items()
+    assert_mentions(init.notes, "guess", "image_user")
     assert project.password not in settings.values()
     assert not project.things()
