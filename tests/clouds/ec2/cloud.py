@@ -56,6 +56,7 @@ class Settings:
         volume_seconds: time until a new volume is available.
         capacity: maximum number of instances, by availability zone.
         vcpu_limit: vCPU quota across all instances.
+        free_plan: whether the account can launch only instance types that are eligible for the Free Tier.
     """
 
     latency: float = 0
@@ -66,6 +67,7 @@ class Settings:
     volume_seconds: float = 0.3
     capacity: Mapping[str, int] = field(default_factory=dict)
     vcpu_limit: int | None = None
+    free_plan: bool = False
 
 
 @dataclass

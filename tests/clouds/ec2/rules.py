@@ -107,6 +107,11 @@ def _check_launch(cloud: Cloud, call: Call) -> None:
         raise Refusal(
             "InvalidParameterValue", f"Invalid value '{least}' for MinCount and '{most}' for MaxCount."
         )
+    flavor = INSTANCE_TYPES.get(call.parameters.get("InstanceType"), {})
+    if cloud.settings.free_plan and not flavor.get("FreeTierEligible"):  # User Guide, "Free Tier usage"
+        raise Refusal(
+            "InvalidParameterCombination", "The specified instance type is not eligible for Free Tier."
+        )
     data = base64.b64decode(call.parameters.get("UserData", ""))
     if len(data) > USER_DATA_LIMIT:  # User Guide, "Run commands when you launch an EC2 instance"
         raise Refusal("InvalidParameterValue", "User data is limited to 16384 bytes")

@@ -89,3 +89,16 @@ def test_older_release_is_chosen_if_the_system_needs_it(init, ec2):
         SourceImageId=DEBIAN, SourceRegion=ec2.region, Name="debian-12-amd64-20260810-2201"
     )
     assert init.ok("aws", "--system=ganglia")["image_id"] == "debian-12-amd64-*"
+
+
+@pytest.mark.parametrize("system", ["slurm", "hadoop"])
+def test_free_plan_can_launch_the_default_flavor(init, ec2, new, system):
+    log_in_to_aws(init.home, ec2)
+    ec2.set(free_plan=True)
+    assert new().with_spec(flavor=init.ok("aws", "--system", system)["flavor"]).ids()
+
+
+def test_free_plan_rejection_explains_how_to_list_eligible_flavors(ec2, new):
+    ec2.set(free_plan=True)
+    failures = new().with_spec(flavor="t3.medium").create().failures
+    assert_mentions(str(failures["compute001"]), "Free Tier", "free-tier-eligible")

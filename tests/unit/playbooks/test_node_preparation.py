@@ -1,0 +1,47 @@
+"""The scripts that prepare a node for Ansible, run on a scratch directory with stub commands."""
+
+import re
+import sys
+from importlib.resources import files
+
+import pytest
+from tests.unit.playbooks.programs import install, on
+
+from elasticluster.setup.systems import ROLES
+
+
+def relocate(script, root):
+    """Return a script with its system directories moved below `root`."""
+    return re.sub(r"(?<![\w/])/(?=(?:etc|lib|proc|run|usr|var)/)", f"{root}/", script)
+
+
+def create(root, contents):
+    for name, text in contents.items():
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        (root / name).write_text(text)
+
+
+@pytest.mark.parametrize(("before", "after"), [(0o000, 0o400), (0o640, 0o640)])
+def test_container_image_has_a_shadow_file_that_root_can_read(tmp_path, before, after):
+    create(tmp_path, dict.fromkeys(["etc/shadow", "etc/systemd/system/unit", "var/file"], ""))
+    (tmp_path / "etc/shadow").chmod(before)
+    install(tmp_path, "apt-get", "")
+    script = files("elasticluster.providers.docker").joinpath("prepare-image.sh").read_text()
+    result = on(tmp_path, "sh", "-c", relocate(script, tmp_path))
+    assert result.returncode == 0, result.stderr
+    assert (tmp_path / "etc/shadow").stat().st_mode & 0o777 == after
+
+
+@pytest.mark.parametrize(("minor", "accepted"), [(8, False), (9, True)])
+def test_bootstrap_requires_python_3_9(tmp_path, minor, accepted):
+    release = "ID=debian VERSION_ID=13 PRETTY_NAME=Debian"
+    create(tmp_path, {"etc/os-release": release, "proc/uptime": "1.0", "proc/sys/kernel/hostname": "node"})
+    for name in ("use_proxy", "use_mirror", "trust_certificates", "create_gpu_devices"):
+        install(tmp_path, name, "")
+    for name in ("apt-get", "cloud-init", "dpkg-query", "sudo", "systemctl", "touch"):
+        install(tmp_path, name, "")
+    install(tmp_path, "id", "echo 0")
+    install(tmp_path, "python3", f'{sys.executable} -c "import sys; sys.version_info = (3, {minor}, 1); $2"')
+    script = relocate((ROLES / "common/files/bootstrap.sh").read_text(), tmp_path)
+    result = on(tmp_path, "sh", "-c", script, "bootstrap", "node", "", "", "", "", "", "0", "", "admin")
+    assert (result.returncode == 0, "Python 3.9" in result.stderr) == (accepted, not accepted)
