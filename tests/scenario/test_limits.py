@@ -428,3 +428,20 @@ def test_nodes_running_past_the_deadline_are_not_reported_as_paused(site):
     MemoryProvider.service.set_state(site.record.nodes[0].instance_id, InstanceState.RUNNING)
     status = site.status()
     assert (status["paused_by"], status["cost"]["hourly"]) == (None, 1)
+
+
+def test_stored_price_that_is_too_low_is_replaced(site):
+    site.offer_prices(lambda _: Price(hourly=1, source="old"))
+    site.start(budget=20)
+    site.now += HOUR
+    site.patch.setattr(
+        MemoryProvider, "is_price_too_low", lambda *args: args[2].source == "old", raising=False
+    )
+    site.offer_prices(lambda _: None)
+    assert "too low" in site.run("resume a").output
+    site.offer_prices(lambda _: Price(hourly=2, source="new"))
+    site.ok("resize a --add 1:compute")
+    assert site.hours_left("budget") == (20 - 2) / 6
+    assert site.status()["cost"]["accuracy"] == "at least"
+    result = site.run("resume a")
+    assert (result.code, "too low" in result.output) == (0, False)

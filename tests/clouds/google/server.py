@@ -353,7 +353,8 @@ class GoogleServer:
     def _flavor(self, name: str) -> Any:
         cpus, memory = FLAVORS[name]
         architecture = "ARM64" if name.startswith("t2a") else "X86_64"
-        return {"name": name, "guestCpus": cpus, "memoryMb": memory, "architecture": architecture}
+        ssds = {"bundledLocalSsds": {"partitionCount": 12}} if name.startswith("z3") else {}
+        return {"name": name, "guestCpus": cpus, "memoryMb": memory, "architecture": architecture, **ssds}
 
     def _on_networks_list(self, given: Mapping[str, str], _body: Any) -> Any:
         return self._page(given, [{"name": name} for name in NETWORKS[given["project"]].values()])

@@ -7,7 +7,7 @@ from botocore.awsrequest import AWSResponse
 from botocore.endpoint import Endpoint
 from botocore.stub import Stubber
 
-from elasticluster.model import NodeSpec
+from elasticluster.model import NodeSpec, Price
 from elasticluster.providers.ec2_boto import BotoCloudProvider
 
 ACCOUNT = {"ec2_region": "eu-north-1", "ec2_access_key": "test", "ec2_secret_key": "test"}
@@ -87,4 +87,12 @@ def test_burstable_price_includes_cpu_credits_at_full_load(flavor, cpus, spot):
             pricing.add_response("get_products", {"PriceList": [build_product("0.02")]})
         info = {"InstanceType": flavor, "VCpuInfo": {"DefaultVCpus": cpus}}
         ec2.add_response("describe_instance_types", {"InstanceTypes": [info]})
-        assert provider.get_price(build_spec(flavor, spot=spot)).hourly == pytest.approx(0.02 + 0.05 * cpus)
+        price = provider.get_price(build_spec(flavor, spot=spot))
+    assert price.hourly == pytest.approx(0.02 + 0.05 * cpus)
+    assert not provider.is_price_too_low(build_spec(flavor), price)
+
+
+@pytest.mark.parametrize(("flavor", "too_low"), [("m6i.large, t3.small", True), ("trn1.2xlarge", False)])
+def test_stored_price_without_cpu_credits_is_too_low(flavor, too_low):
+    price = Price(hourly=0.02, source="AWS price list")
+    assert BotoCloudProvider(**ACCOUNT).is_price_too_low(build_spec(flavor), price) == too_low

@@ -5,11 +5,13 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 from dataclasses import replace
+from typing import Protocol, runtime_checkable
 
 from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
 from elasticluster.engine.limits.ledger import find_unpriced_kinds
 from elasticluster.engine.limits.ports import PowerOffDescriber, PowerOffEffect
+from elasticluster.engine.limits.prices import find_underpriced
 from elasticluster.engine.losses import describe_data
 from elasticluster.engine.ports import SetupJob, SetupProvider
 from elasticluster.engine.ssh_targets import login_node
@@ -17,6 +19,12 @@ from elasticluster.engine.systems import HOME, StoredData
 from elasticluster.engine.volumes import get_volume_specs
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, KeyPair, Limits, NodeSpec
+
+
+@runtime_checkable
+class LocalDiskSource(Protocol):
+    def has_local_disks(self, spec: NodeSpec) -> bool:
+        """Return whether a node's flavor includes disks that are erased at power-off."""
 
 
 def check_values(limits: Limits) -> None:
@@ -62,6 +70,16 @@ def describe_missing_prices(cluster: ClusterRecord) -> str:
     )
 
 
+def find_price_problems(cluster: ClusterRecord, provider: object) -> Iterator[str]:
+    """Yield a problem if a cluster's budget relies on stored prices that are too low."""
+    kinds = dict.fromkeys(spec.kind for spec in find_underpriced(cluster, provider))
+    if kinds and cluster.limits.budget:
+        yield (
+            f"the stored price of {', '.join(kinds)} nodes is too low, so the budget may be exceeded; "
+            f"set hourly_cost, or look it up again with `elasticluster resume {cluster.name}`"
+        )
+
+
 def describe_unsafe_power_off(cluster: ClusterRecord, provider: object, setup: SetupProvider | None) -> str:
     """Return the reason automatic power-off is unsafe for the cluster, or an empty string if it is safe."""
     if not has_limits(cluster):
@@ -84,6 +102,10 @@ def describe_effects(cluster: ClusterRecord, provider: object) -> Iterator[str]:
     effects = {spec.kind: _get_effect(provider, spec) for spec in cluster.specs}
     yield "At a limit, the nodes power off and running jobs are terminated. /home and stored data are kept."
     yield from filter(None, dict.fromkeys(effect.billing for effect in effects.values()))
+    yield from (f"Note: {problem}." for problem in find_price_problems(cluster, provider))
+    if isinstance(provider, LocalDiskSource):
+        for kind in dict.fromkeys(spec.kind for spec in cluster.specs if provider.has_local_disks(spec)):
+            yield f"Power-off erases the built-in local disks of {kind} nodes, and any data on them."
     for kind, effect in effects.items():
         if effect.loss:
             yield f"Local files on {kind} nodes can be lost: {effect.loss} at power-off."

@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 import threading
 from dataclasses import replace
-from typing import TypeGuard
+from typing import Protocol, TypeGuard, runtime_checkable
 
 from elasticluster.engine.limits.ledger import HOUR, get_price_key
 from elasticluster.engine.limits.ports import PriceSource
@@ -21,13 +21,32 @@ def has_prices(provider: object) -> TypeGuard[PriceSource]:
     return isinstance(provider, PriceSource) and provider.has_prices()
 
 
+@runtime_checkable
+class PriceReviewer(Protocol):
+    def is_price_too_low(self, spec: NodeSpec, price: Price) -> bool:
+        """Return whether a stored price omits charges that lookups now include. Makes no API calls."""
+
+
+def find_underpriced(cluster: ClusterRecord, provider: object) -> list[NodeSpec]:
+    """Return the specs whose stored price is known to be too low."""
+    return [
+        spec
+        for spec in cluster.specs
+        if isinstance(provider, PriceReviewer)
+        and spec.kind not in cluster.limits.hourly_costs
+        and (price := cluster.ledger.prices.get(get_price_key(spec)))
+        and provider.is_price_too_low(spec, price)
+    ]
+
+
 class PriceLookup:
     def __init__(self) -> None:
+        self._too_low: set[str] = set()
         self._prices: dict[str, Price] = {}
         self._thread: threading.Thread | None = None
 
     def start(self, cluster: ClusterRecord, provider: object, now: float, *, refresh: bool) -> None:
-        """Start a background lookup of the prices that are missing or at least a week old.
+        """Start a background lookup of the prices that are missing, too low or at least a week old.
 
         With `refresh`, recent prices are looked up too. Prices set in the configuration are never looked up.
         """
@@ -39,6 +58,8 @@ class PriceLookup:
             if spec.kind not in cluster.limits.hourly_costs
         }
         recent = {key for key, price in cluster.ledger.prices.items() if now - price.fetched < _MAX_AGE}
+        self._too_low = {*map(get_price_key, find_underpriced(cluster, provider))}
+        recent -= self._too_low
         if wanted := [spec for key, spec in specs.items() if refresh or key not in recent]:
             self._thread = threading.Thread(target=self._fetch, args=(provider, wanted, now), daemon=True)
             self._thread.start()
@@ -48,9 +69,9 @@ class PriceLookup:
         if not self._thread:
             return cluster
         self._thread.join(timeout)
-        return replace(
-            cluster, ledger=replace(cluster.ledger, prices={**cluster.ledger.prices, **self._prices})
-        )
+        prices = {**cluster.ledger.prices, **self._prices}
+        incomplete = cluster.ledger.incomplete or bool(self._too_low)  # the total so far is a lower bound
+        return replace(cluster, ledger=replace(cluster.ledger, prices=prices, incomplete=incomplete))
 
     def _fetch(self, source: PriceSource, specs: list[NodeSpec], now: float) -> None:
         for spec in specs:

@@ -34,6 +34,7 @@ are excluded because their images require a subscription. The account IDs come f
 documentation.
 """
 
+_FREE_PLATFORMS = ("", "Linux/UNIX", "Red Hat BYOL Linux")  # EC2 user guide, "AMI billing information"
 _IMAGE_ID_RE = re.compile(r"[ae]mi-[0-9a-fA-F]+")
 _OWNER_RE = re.compile(r"(\d{12}|self|amazon|aws-marketplace)/(.+)")
 
@@ -46,6 +47,7 @@ class Image:
         architecture: for example ``x86_64`` or ``arm64``; empty if unknown.
         disk_size: root volume size in GiB; 0 if the image has no EBS root volume.
         kept_devices: devices whose volumes are not deleted on termination by default.
+        has_fees: whether license fees may apply, as for RHEL or an image from AWS Marketplace.
     """
 
     id: str
@@ -54,6 +56,7 @@ class Image:
     device: str = ""
     disk_size: int = 0
     kept_devices: tuple[str, ...] = ()
+    has_fees: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -294,4 +297,5 @@ def _to_image(image: Mapping[str, Any]) -> Image:
         device=device if image.get("RootDeviceType", "ebs") == "ebs" else "",
         disk_size=disks.get(device, {}).get("VolumeSize", 0),
         kept_devices=tuple(name for name, disk in disks.items() if not disk.get("DeleteOnTermination", True)),
+        has_fees=bool(image.get("ProductCodes")) or image.get("PlatformDetails", "") not in _FREE_PLATFORMS,
     )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -114,6 +114,18 @@ class Preflight:
             self._check_profile(profile)
         self._check_quotas(kinds)
         self._warn_about_addresses(cluster, kinds)
+        if cluster.limits.budget:
+            self._warn_about_fees(cluster, specs)
+
+    def _warn_about_fees(self, cluster: ClusterRecord, specs: Iterable[NodeSpec]) -> None:
+        for spec in specs:
+            if spec.kind not in cluster.limits.hourly_costs and self.catalog.image(spec).has_fees:
+                self.tell(
+                    Warned(
+                        f"The budget does not count any license fees of image '{spec.image_id}'. To include "
+                        f"them, set `hourly_cost` in [cluster/{cluster.template}/{spec.kind}]."
+                    )
+                )
 
     def _warn_about_addresses(self, cluster: ClusterRecord, kinds: Sequence[Kind]) -> None:
         public = [kind.spec for kind in kinds if not kind.subnets or any(net.public for net in kind.subnets)]

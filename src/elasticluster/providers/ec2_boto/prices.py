@@ -18,7 +18,8 @@ from elasticluster.providers.ec2_boto.instances import is_spot
 
 _FILTERS = {"operatingSystem": "Linux", "tenancy": "Shared", "preInstalledSw": "NA", "capacitystatus": "Used"}
 _BURSTABLE_RE = re.compile(r"t\d")
-_CREDIT_PRICE = 0.05  # USD per vCPU-hour on Linux; the highest rate of any burstable family
+_CREDIT_PRICE = 0.05  # USD per vCPU-hour on Linux; T2 and T3 cost this much, T4g 0.04
+_WITH_CREDITS = " plus CPU credits"
 
 
 def look_up_price(cloud: Cloud, catalog: Catalog, flavors: str, keys: Mapping[str, Json]) -> Price | None:
@@ -42,7 +43,17 @@ def look_up_price(cloud: Cloud, catalog: Catalog, flavors: str, keys: Mapping[st
         if not (info := catalog.flavors([flavor]).get(flavor)):
             return None
         rates[flavor] += _CREDIT_PRICE * info["VCpuInfo"]["DefaultVCpus"]
-    return Price(hourly=max(rates.values()), currency="USD", source=source)
+    suffix = _WITH_CREDITS if _is_burstable(flavors) else ""
+    return Price(hourly=max(rates.values()), currency="USD", source=source + suffix)
+
+
+def omits_credits(flavors: str, price: Price) -> bool:
+    """Return whether a price lacks the CPU credits of a burstable flavor, as in earlier releases."""
+    return _is_burstable(flavors) and not price.source.endswith(_WITH_CREDITS)
+
+
+def _is_burstable(flavors: str) -> bool:
+    return any(map(_BURSTABLE_RE.match, parse_string_list(flavors)))
 
 
 def _query_on_demand(cloud: Cloud, flavor: str) -> float:

@@ -163,14 +163,20 @@ class BotoCloudProvider(BatchCloudProvider):
         keys = merge_settings(spec, self.config)
         return prices.look_up_price(self._cloud, self._catalog, spec.flavor, keys)
 
+    def is_price_too_low(self, spec: NodeSpec, price: Price) -> bool:
+        return prices.omits_credits(spec.flavor, price)
+
     def describe_power_off(self, spec: NodeSpec) -> PowerOffEffect:
         spot = instances.is_spot(merge_settings(spec, self.config))
         effect = PowerOffEffect(loss="Spot Instances are terminated" if spot else "", remedy="spot=no")
         billing = (
-            "AWS keeps billing for the disks and Elastic IP addresses of instances that are powered off. "
-            "Instance store volumes, if the flavor has any, are erased."
+            "AWS keeps billing for the disks and Elastic IP addresses of instances that are powered off."
         )
         return replace(effect, billing=billing) if self._cloud.is_aws else effect
+
+    def has_local_disks(self, spec: NodeSpec) -> bool:
+        flavors = self._catalog.flavors(parse_string_list(spec.flavor)).values()
+        return any(flavor.get("InstanceStorageSupported") for flavor in flavors)
 
     def image_base(self, spec: NodeSpec) -> str:
         return self._catalog.image(spec).id

@@ -120,13 +120,14 @@ class GoogleCloudProvider(BatchCloudProvider):
     def describe_power_off(self, spec: NodeSpec) -> PowerOffEffect:
         has_ssd = int(merge_settings(spec, self.config).get("local_ssd_count") or 0)
         return PowerOffEffect(
-            billing=(
-                "Google keeps billing for the disks of instances that are powered off. "
-                "Local SSDs, if the flavor includes any, are erased."
-            ),
+            billing="Google keeps billing for the disks of instances that are powered off.",
             loss="local SSDs are erased" if has_ssd else "",
             remedy="local_ssd_count=0",
         )
+
+    def has_local_disks(self, spec: NodeSpec) -> bool:
+        flavors = map(self._catalog.flavor, parse_string_list(spec.flavor))
+        return any(flavor.get("bundledLocalSsds", {}).get("partitionCount") for flavor in flavors)
 
     def image_base(self, spec: NodeSpec) -> str:
         return get_resource_path(self._catalog.image(spec))

@@ -17,6 +17,7 @@ from tests.contract.clouds_under_test import Google, quick
 from tests.contract.orders import Order, Orders
 
 from elasticluster.engine.events import ignore
+from elasticluster.engine.limits.checks import describe_effects
 from elasticluster.exceptions import (
     CapacityError,
     CloudProviderError,
@@ -449,3 +450,9 @@ def test_missing_project_is_reported_every_time(cloud):
     for _ in range(2):
         with pytest.raises(CloudProviderError, match="gce_project_id"):
             provider.account()
+
+
+@pytest.mark.parametrize(("flavor", "erased"), [("e2-small", False), ("z3-highmem-88", True)])
+def test_power_off_notice_covers_bundled_ssds(cloud, orders, flavor, erased):
+    notice = " ".join(describe_effects(orders.new(flavor=flavor).cluster, cloud.provider()))
+    assert ("local disks of worker nodes" in notice) == erased
