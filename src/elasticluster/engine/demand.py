@@ -10,11 +10,15 @@ from typing import NamedTuple
 
 
 class Size(NamedTuple):
-    """A quantity of GPUs, CPUs and memory. Sizes are compared by those fields, in that order."""
+    """A quantity of GPUs, CPUs and memory. Sizes are compared by those fields, in that order.
+
+    `threads` is the number of CPUs in a core if the scheduler allocates only whole cores.
+    """
 
     gpus: float = 0
     cpus: float = 1
     memory_mb: float = math.inf
+    threads: int = 1
 
     def __str__(self) -> str:
         amounts = {"CPU": self.cpus, "MB": self.memory_mb, "GPU": self.gpus}
@@ -57,6 +61,8 @@ class JobGroup:
 
     Attributes:
         id: the first job's ID.
+        memory_per_cpu: whether the memory grows if the CPUs are rounded up to whole cores.
+        threads: how many CPUs of each core a job may use, or 0 for all.
         spread: whether a job may be packed onto fewer than `nodes` nodes.
         kinds: the node kinds that may run them, or None for all.
     """
@@ -66,6 +72,8 @@ class JobGroup:
     nodes: int = 1
     cpus: float = 1
     memory_mb: float = 0
+    memory_per_cpu: bool = False
+    threads: int = 0
     gpus: float = 0
     exclusive: bool = False
     spread: bool = False

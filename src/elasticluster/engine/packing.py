@@ -6,7 +6,7 @@ import itertools
 import math
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from elasticluster.engine.demand import JobGroup, Size, WaitingJobs
 
@@ -24,18 +24,32 @@ class Bin:
         """Return how many times the job's per-node resource request fits on this node."""
         if (job.exclusive and not self.empty) or (job.kinds is not None and self.kind not in job.kinds):
             return 0
-        count = self.free.cpus / job.cpus
-        if job.memory_mb:
-            count = min(count, self.free.memory_mb / job.memory_mb)
-        if job.gpus:
-            count = min(count, self.free.gpus / job.gpus)
+        need = self._measure(job, 1, whole_cores=not _shares_cores(job))
+        count = self.free.cpus / need.cpus
+        if need.memory_mb:
+            count = min(count, self.free.memory_mb / need.memory_mb)
+        if need.gpus:
+            count = min(count, self.free.gpus / need.gpus)
         one_per_node = not job.spread if job.nodes > 1 else job.exclusive
         return int(min(count, 1) if one_per_node else count)
 
+    def _measure(self, job: JobGroup, parts: int, *, whole_cores: bool = True) -> Size:
+        """Return the resources that the scheduler allocates on this node for `parts` parts of one job."""
+        threads = self.free.threads
+        usable = min(threads, job.threads or threads)
+        cores = parts * job.cpus / usable
+        if whole_cores and threads > 1:
+            cores = math.ceil(cores)
+        memory = job.memory_mb * (cores * usable / job.cpus if job.memory_per_cpu else parts)
+        return Size(parts * job.gpus, cores * threads, memory)
+
     def allocate(self, job: JobGroup, parts: int) -> None:
-        gpus, cpus, memory = self.free
-        cpus = 0 if job.exclusive else cpus - parts * job.cpus
-        self.free = Size(gpus - parts * job.gpus, cpus, memory - parts * job.memory_mb)
+        jobs, need = (1, self._measure(job, parts)) if _shares_cores(job) else (parts, self._measure(job, 1))
+        self.free = self.free._replace(
+            gpus=self.free.gpus - jobs * need.gpus,
+            cpus=0 if job.exclusive else self.free.cpus - jobs * need.cpus,
+            memory_mb=self.free.memory_mb - jobs * need.memory_mb,
+        )
         self.empty = False
 
 
@@ -100,7 +114,7 @@ class Packer:
         pools = self._select_pools(job)
         # Capacity only shrinks, so a shape that failed once needs no second scan.
         kinds = tuple(pool.kind for pool in pools)
-        shape = (job.nodes, job.cpus, job.gpus, job.exclusive, job.spread, job.kinds, kinds)
+        shape = replace(job, id="", count=1, memory_mb=0), kinds
         remaining = job.count
         while remaining and job.memory_mb < self._too_much_memory.get(shape, math.inf):
             placed = self._place_jobs(job, remaining, kinds)
@@ -183,6 +197,11 @@ class Packer:
         if reason:
             first, total = self._waiting.get(reason, (job.id, 0))
             self._waiting[reason] = first, total + count
+
+
+def _shares_cores(job: JobGroup) -> bool:
+    """Return whether the parts on a node are tasks of one job. Separate jobs never share a core."""
+    return job.spread and job.nodes > 1
 
 
 def _fits_at_maximum(job: JobGroup, pools: Iterable[Pool], fixed: int = 0) -> bool:

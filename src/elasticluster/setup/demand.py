@@ -111,6 +111,7 @@ def _parse_size(entry: Json) -> Size:
         cpus=_get_number(entry, "cpus", 1),
         memory_mb=_get_number(entry, "memory_mb", math.inf),
         gpus=_get_number(entry, "gpus", 0),
+        threads=int(_get_number(entry, "threads", 1)) or 1,
     )
 
 
@@ -136,6 +137,8 @@ def _parse_job(entry: Json) -> JobGroup:
         nodes=int(_get_number(entry, "nodes", 1)) or 1,
         cpus=_get_number(entry, "cpus", 1) or 1,
         memory_mb=_get_number(entry, "memory_mb", 0),
+        memory_per_cpu=bool(entry.get("memory_per_cpu")),
+        threads=int(_get_number(entry, "threads", 0)),
         gpus=_get_number(entry, "gpus", 0),
         exclusive=bool(entry.get("exclusive")),
         spread=bool(entry.get("spread")),
