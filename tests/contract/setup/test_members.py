@@ -134,8 +134,9 @@ def here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Settings:
     playbooks = shutil.copytree(
         BUSY.parent, tmp_path / "playbooks", ignore=shutil.ignore_patterns("action_plugins")
     )
-    script = playbooks / "roles/slurm/files/members.sh"
-    script.write_text(f'PATH="{tmp_path}:$PATH"\n{script.read_text()}')
+    script = playbooks / "roles/slurm/files/members.py"
+    path = f"import os; os.environ['PATH'] = '{tmp_path}:' + os.environ['PATH']\n"
+    script.write_text(script.read_text().replace("import sys\n", f"import sys\n{path}"))
     monkeypatch.setattr("elasticluster.setup.members.BUSY", playbooks / BUSY.name)
     groups = {"frontend": ("slurm_master",), "compute": ("slurm_clients",)}
     local = {"ansible_connection": "local", "ansible_become": "false"}
@@ -148,7 +149,7 @@ def install(folder: Path, name: str, script: str) -> None:
 
 
 def test_busy_names_the_jobs_of_each_node(job: SetupJob, here: Settings, tmp_path: Path) -> None:
-    install(tmp_path, "squeue", "printf '17 compute[001-002]\\n18_3 compute001\\n19 \\n'")
+    install(tmp_path, "squeue", "printf 'RUNNING|%s|\\n' '17|compute[001-002]' '18_3|compute001' '19|'")
     install(tmp_path, "scontrol", "printf 'compute001\\ncompute002\\n'")
     assert query_jobs_by_node(here, job) == {"compute001": "jobs 17, 18_3", "compute002": "job 17"}
 
@@ -184,7 +185,7 @@ NARROWED = [
 def test_arguments_that_leave_tasks_out_do_not_keep_the_scheduler_from_being_asked(
     job: SetupJob, here: Settings, tmp_path: Path, arguments: list[str]
 ) -> None:
-    install(tmp_path, "squeue", "echo 17 compute001")
+    install(tmp_path, "squeue", "echo 'RUNNING|17|compute001|'")
     here = replace(here, extra_args=("-e", "a=b", *arguments))
     assert query_jobs_by_node(here, replace(job, extra_args=tuple(arguments))) == {"compute001": "job 17"}
 
@@ -192,7 +193,7 @@ def test_arguments_that_leave_tasks_out_do_not_keep_the_scheduler_from_being_ask
 def test_variables_that_leave_tasks_out_do_not_keep_the_scheduler_from_being_asked(
     job: SetupJob, here: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    install(tmp_path, "squeue", "echo 17 compute001")
+    install(tmp_path, "squeue", "echo 'RUNNING|17|compute001|'")
     monkeypatch.setenv("ANSIBLE_RUN_TAGS", "mine")
     assert query_jobs_by_node(here, job) == {"compute001": "job 17"}
     monkeypatch.delenv("ANSIBLE_RUN_TAGS")

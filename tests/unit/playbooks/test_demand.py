@@ -24,9 +24,20 @@ def test_slurm_measurements_outlive_nodes_but_not_the_flavor() -> None:
     assert kind_facts([large], table, nodes, cached) == {"compute": {}}
 
 
+@pytest.mark.parametrize(
+    ("limits", "variables", "threads"),
+    [("cgroup", {}, 2), ("cgroup", {"slurm_cpus": 2}, None), ("none", {}, None)],
+)
+def test_slurm_placeholder_has_the_threads_that_its_worker_will_have(limits, variables, threads) -> None:
+    kind = {"kind": "compute", "cpus": 2, "memory_mb": 2000, "threads_per_core": 2, "absent": ["compute001"]}
+    build_table = load("slurm/filter_plugins/slurm_nodes.py")["placeholder_table"]
+    table = build_table([kind | {"vars": variables}], {"compute": {}}, limits)
+    assert table["compute001"]["options"].get("ThreadsPerCore") == threads
+
+
 @pytest.mark.parametrize(("requested", "expected"), [(1, [10, 1, 100, True]), (2, [2, 5, 500, False])])
 def test_slurm_tasks_spread_unless_nodes_are_requested(requested: int, expected: list) -> None:
-    job = defaultdict(str, NumNodes="2", NumCPUs="10", MinMemory="100M")
+    job = defaultdict(str, NumNodes="2", NumCPUs="10", MinMemory="100M", MemoryPerCPU="yes")
     job["tres-alloc"] = f"cpu=10,mem=1000M,node={requested}"
     shape = load("slurm/files/demand.py")["get_shape"](job, ())
     assert [shape[key] for key in ("nodes", "cpus", "memory_mb", "spread")] == expected

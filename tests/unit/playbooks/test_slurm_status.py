@@ -1,51 +1,25 @@
-"""The slurm role's status script, run against fake Slurm commands."""
-
-from __future__ import annotations
-
-import json
-import sys
-from pathlib import Path
-from typing import Any
+"""The slurm role's status script, run against stub commands."""
 
 import pytest
-from tests.snapshots import Snapshot
-from tests.unit.playbooks.programs import install, on
-
-from elasticluster.setup.settings import PLAYBOOKS
-
-PROGRAM = PLAYBOOKS / "roles/slurm/files/status.py"
-NODES = """\
-compute001|idle|none
-compute001|idle|none
-compute002|drained|disk is full | see /var
-compute003|down*|Not responding
-compute004|idle*|none
-compute005|mixed-|none
-"""
-PARTITIONS = "main|up\nbig|down\nbig|up\n"
-JOBS = """\
-main|RUNNING
-main|RUNNING
-main|COMPLETING
-main|PENDING
-gone|PENDING
-main,big|PENDING
-main|COMPLETED
-"""
+from tests.unit.playbooks.fake_slurm import FakeSlurm
+from tests.unit.playbooks.programs import install
 
 
-def show(text: str) -> str:
-    return f"cat <<'EOF'\n{text}EOF"
+@pytest.fixture
+def slurm(tmp_path):
+    return FakeSlurm(tmp_path)
 
 
-def run_status(node: Path, nodes: str = NODES, jobs: str = show(JOBS)) -> Any:
-    install(node, "sinfo", f"case $* in *--Node*) {show(nodes)}\n;; *) {show(PARTITIONS)}\n;; esac")
-    install(node, "squeue", jobs)
-    return on(node, sys.executable, str(PROGRAM))
-
-
-def test_workers_are_described(tmp_path: Path, snapshot: Snapshot) -> None:
-    assert json.loads(run_status(tmp_path).stdout)["workers"] == {
+def test_workers_are_described(slurm, snapshot):
+    slurm.set_workers(
+        "compute001 idle none",
+        "compute001 idle none",
+        "compute002 drained disk is full | see /var",
+        "compute003 down* Not responding",
+        "compute004 idle* none",
+        "compute005 mixed- none",
+    )
+    assert slurm.query("status.py")["workers"] == {
         "compute001": {"state": "idle", "usable": True, "reason": ""},
         "compute002": {"state": "drained", "usable": False, "reason": "disk is full | see /var"},
         "compute003": {"state": "down", "usable": False, "reason": "Not responding"},
@@ -54,31 +28,41 @@ def test_workers_are_described(tmp_path: Path, snapshot: Snapshot) -> None:
     }
 
 
-def test_jobs_are_counted_by_partition(tmp_path: Path) -> None:
-    assert json.loads(run_status(tmp_path).stdout)["partitions"] == [
+def test_jobs_are_counted_by_partition(slurm):
+    (slurm.path / "partitions").write_text("main|up\nbig|down\nbig|up\n")
+    jobs = [("main", state) for state in ("RUNNING", "RUNNING", "COMPLETING", "REQUEUED", "COMPLETED")]
+    jobs += [("gone", "PENDING"), ("main,big", "PENDING")]
+    slurm.set_jobs(*({"Partition": partition, "State": state} for partition, state in jobs))
+    assert slurm.query("status.py")["partitions"] == [
         {"name": "main", "state": "up", "running": 3, "pending": 2},
         {"name": "big", "state": "down", "running": 0, "pending": 1},
         {"name": "gone", "state": "unknown", "running": 0, "pending": 1},
     ]
 
 
-@pytest.mark.parametrize(
-    ("state", "usable"),
-    [(state, True) for state in ("idle", "allocated", "mixed", "completing", "planned", "reserved")]
-    + [(state, True) for state in ("blocked", "perfctrs", "powered_down", "idle~")]
-    + [(state, False) for state in ("down", "drained", "draining", "fail", "unknown", "inval", "maint")],
-)
-def test_worker_is_usable_while_jobs_are_started_there(state: str, usable: object, tmp_path: Path) -> None:
-    output = json.loads(run_status(tmp_path, f"c1|{state}|none\n").stdout)
-    assert output["workers"]["c1"]["usable"] is usable
+def test_worker_is_usable_only_if_it_can_start_jobs(slurm):
+    usable = ["idle", "allocated", "mixed", "completing", "planned", "reserved", "blocked", "perfctrs"]
+    usable += ["powered_down", "idle~"]
+    unusable = ["down", "drained", "draining", "fail", "unknown", "inval", "maint"]
+    slurm.set_workers(*(f"{state} {state} none" for state in usable + unusable))
+    workers = slurm.query("status.py")["workers"]
+    assert [name for name, worker in workers.items() if worker["usable"]] == usable
 
 
-def test_program_fails_with_the_words_of_slurm_where_the_controller_is_away(tmp_path: Path) -> None:
-    done = run_status(tmp_path, jobs="echo 'Unable to contact slurm controller' >&2; exit 1")
+def test_unreachable_controller_fails_with_slurms_error(slurm):
+    install(slurm.path, "squeue", "echo 'Unable to contact slurm controller' >&2; exit 1")
+    done = slurm.call("status.py")
     assert (done.returncode, done.stdout, done.stderr) == (1, "", "Unable to contact slurm controller\n")
 
 
-def test_jobs_that_cannot_start_are_noted(tmp_path: Path) -> None:
-    jobs = show("main|PENDING|Resources\nmain|PENDING|DependencyNeverSatisfied\n")
-    (note,) = json.loads(run_status(tmp_path, jobs=jobs).stdout)["notes"]
+def test_jobs_that_cannot_start_are_noted(slurm):
+    reasons = ("Resources", "JobHeldUser", "DependencyNeverSatisfied")
+    slurm.set_jobs(*({"Partition": "main", "State": "PENDING", "Reason": reason} for reason in reasons))
+    (note,) = slurm.query("status.py")["notes"]
     assert "DependencyNeverSatisfied" in note
+
+
+def test_requeued_job_is_queued_for_both_status_and_run(slurm):
+    slurm.set_jobs({"ArrayJobID": 7, "Partition": "main", "State": "REQUEUED", "Reason": "BeginTime"})
+    assert slurm.query("status.py")["partitions"][0]["pending"] == 1
+    assert slurm.query("job.py", "state", "7")["state"] == "queued"

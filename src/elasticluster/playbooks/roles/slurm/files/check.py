@@ -16,38 +16,22 @@ from functools import partial
 from typing import NamedTuple
 
 from elasticluster.playbooks.nodelib import home_marker, map_parallel, poll, report, run
+from elasticluster.playbooks.roles.slurm.files.query import (
+    BUSY,
+    CHECK_JOB,
+    FAULT_RE,
+    NOT_RESPONDING,
+    OFFLINE,
+    Worker,
+    query_workers,
+)
 
 # Node states and suffixes, from sinfo(1).
-BUSY = ("allocated", "mixed", "planned", "blocked", "perfctrs", "npc")
-OFFLINE = ("drain", "down", "fail")  # set by an administrator or by Slurm
 WITHHELD = ("reserved", "maint", "future", "power")
 WITHHELD_FLAGS = set("$~!%")  # maintenance, power saving
 IN_TRANSITION = ("completing", "reboot", "powering_up")
 TRANSITION_FLAGS = set("#@^")  # powering up, rebooting
-NOT_RESPONDING = "*"
-# Reasons that Slurm sets itself. Those from slurmd are recorded under root, like an administrator's.
-FAULT_RE = re.compile(
-    r"Not responding|Node unexpectedly rebooted|Low (RealMemory|TmpDisk|CPUs|socket)|gres/\S+ count"
-    r"|Kill task failed|(Prolog|Epilog) error|batch job complete failure|Duplicate jobid|SlurmdSpoolDir"
-)
 NOT_ALLOCATED = 75  # exit status of srun --immediate
-NAME = "elasticluster-check"
-
-
-class ControllerError(Exception):
-    """The check failed because of the scheduler itself, not a particular worker."""
-
-
-class Worker(NamedTuple):
-    """A worker's state, as reported by sinfo.
-
-    `partition` is one of the worker's partitions that is up, if any. `user` is the user who set `reason`.
-    """
-
-    state: str = "missing"
-    partition: str = ""
-    user: str = ""
-    reason: str = "none"
 
 
 class Verdict(NamedTuple):
@@ -56,19 +40,6 @@ class Verdict(NamedTuple):
     error: str = ""
     warning: str = ""
     final: bool = True
-
-
-def query_workers() -> dict[str, Worker]:
-    result = run("sinfo", "--noheader", "--all", "--Node", "--format=%N|%T|%a|%P|%u|%E", timeout=30)
-    if result.error:
-        raise ControllerError(f"the controller is not responding: {result.error}")
-    workers: dict[str, Worker] = {}
-    for line in result.stdout.splitlines():
-        node, state, available, partition, user, reason = line.split("|", 5)
-        previous = workers.get(node, Worker()).partition
-        preferred = available == "up" and (not previous or partition.endswith("*"))  # the default
-        workers[node] = Worker(state, partition.rstrip("*") if preferred else previous, user, reason)
-    return workers
 
 
 def judge_state(worker: Worker) -> Verdict | None:
@@ -94,7 +65,7 @@ def has_user_jobs() -> bool:
     """Return whether any user job could delay a test job or count against the same limits."""
     lines = run("squeue", "--noheader", "--all", "--format=%r|%j").stdout.splitlines()
     ineligible = ("JobHeld", "Dependency", "BeginTime")
-    return any(not line.startswith(ineligible) and not line.endswith(f"|{NAME}") for line in lines)
+    return any(not line.startswith(ineligible) and not line.endswith(f"|{CHECK_JOB}") for line in lines)
 
 
 def check_worker(workers: dict[str, Worker], marker: str, deadline: float, wait: int, node: str) -> Verdict:
@@ -105,7 +76,7 @@ def check_worker(workers: dict[str, Worker], marker: str, deadline: float, wait:
     worker = workers.get(node, Worker())
     if verdict := judge_state(worker):
         return verdict
-    job = ["srun", "--quiet", f"--job-name={NAME}", "--time=1", "--chdir=/", "--ntasks=1"]
+    job = ["srun", "--quiet", f"--job-name={CHECK_JOB}", "--time=1", "--chdir=/", "--ntasks=1"]
     job += [f"--immediate={wait}", f"--partition={worker.partition}", f"--nodelist={node}"]
     timeout = max(wait + 10, deadline - time.monotonic())
     result = run(*job, "sh", "-c", 'hostname; test -e "$0"', marker, timeout=timeout)
@@ -152,7 +123,9 @@ def check_submit(nodes: Sequence[str], marker: str, deadline: float) -> str:
         deadline - time.monotonic(),
         until=lambda found: not found or any(not w.state.startswith("unknown") for w in found.values()),
     )
-    checks = run("squeue", "--noheader", "--states=RUNNING", f"--name={NAME}", "--format=%N").stdout.split()
+    checks = run(
+        "squeue", "--noheader", "--states=RUNNING", f"--name={CHECK_JOB}", "--format=%N"
+    ).stdout.split()
     for node in workers.keys() & checks:  # the controller's test jobs end in a moment
         workers[node] = workers[node]._replace(state="idle")
     free = [node for node in nodes if not judge_state(workers.get(node, Worker()))]
@@ -165,7 +138,7 @@ def check_submit(nodes: Sequence[str], marker: str, deadline: float) -> str:
     partition = next((worker.partition for worker in workers.values() if worker.partition), "")
     if error or not partition:
         return error
-    job = ["sbatch", "--parsable", "--hold", f"--job-name={NAME}", "--output=/dev/null", "--wrap=:"]
+    job = ["sbatch", "--parsable", "--hold", f"--job-name={CHECK_JOB}", "--output=/dev/null", "--wrap=:"]
     result = run(*job, f"--partition={partition}")
     return result.error or run("scancel", result.stdout.strip()).error
 
@@ -202,8 +175,9 @@ def main(node: str, groups: str, shared_home: str, seconds: str, *workers: str) 
             if "slurm_submit" in groups:
                 error = "" if verdicts else check_submit(workers, marker, deadline)
                 checks["slurm_submit"] = {node: error or unwritable}
-        except ControllerError as exc:
-            checks = {min(groups.split(",")): {node: str(exc)}}
+        except SystemExit as error:  # from a failed query
+            problem = f"the controller is not responding: {str(error).splitlines()[-1]}"
+            checks = {min(groups.split(",")): {node: problem}}
     report(checks=checks, warnings={name: v.warning for name, v in verdicts.items() if v.warning})
 
 

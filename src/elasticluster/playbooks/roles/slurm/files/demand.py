@@ -2,6 +2,7 @@
 """Report Slurm's free resources and pending jobs to the autoscaler. Runs on the master as root.
 
 ``close NODE...`` disables scheduling on each listed node that is idle. ``open NODE...`` re-enables it.
+``requeue`` requeues the running jobs that their workers do not know.
 """
 
 from __future__ import annotations
@@ -12,12 +13,27 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Collection
-from functools import lru_cache
 from typing import Any
 
-from elasticluster.playbooks.nodelib import output, report
+from elasticluster.playbooks.nodelib import report
+from elasticluster.playbooks.roles.slurm.files.dispatch import observe_lost_jobs, requeue_lost_jobs
+from elasticluster.playbooks.roles.slurm.files.query import (
+    CHECK_JOB,
+    ENDED,
+    FAULT_RE,
+    LEAVING,
+    Fields,
+    expand,
+    is_active,
+    query,
+    query_config,
+    query_jobs,
+    query_nodes,
+    query_running,
+    query_version,
+)
 
-REASON = "elasticluster-leaving"  # shared with members.sh
+MAX_WORKERS_ASKED = 100  # per poll, about lost jobs
 LOOKAHEAD = 180  # seconds; covers the delay after a requeue
 NEEDS_NODES = (
     "None",
@@ -29,71 +45,38 @@ NEEDS_NODES = (
     "Nodes required",
     "JobArrayTaskLimit",
 )
-ACTIVE = {
-    "RUNNING",
-    "COMPLETING",
-    "SUSPENDED",
-    "CONFIGURING",
-    "STOPPED",
-    "STAGE_OUT",
-    "SIGNALING",
-    "RESIZING",
-}
 JOB_FIELDS = (
-    *("ArrayJobID", "ArrayTaskID", "State", "Reason", "Dependency", "EligibleTime", "EndTime", "NodeList"),
-    *("NumNodes", "NumCPUs", "MinCpus", "MinMemory", "OverSubscribe", "Partition", "ReqNodes", "Reservation"),
-    *("NumTasks", "tres-alloc", "tres-per-node", "tres-per-job", "tres-per-task", "Feature"),
-)
-# Reasons that Slurm sets itself, as in check.py.
-FAULT_RE = re.compile(
-    r"Not responding|Node unexpectedly rebooted|Low (RealMemory|TmpDisk|CPUs|socket)|gres/\S+ count"
-    r"|Kill task failed|(Prolog|Epilog) error|batch job complete failure|Duplicate jobid|SlurmdSpoolDir"
-    r"|.*\[slurm@"
+    *("ArrayJobID", "ArrayTaskID", "JobID", "Reason", "Dependency", "EligibleTime", "EndTime", "NodeList"),
+    *("NumNodes", "NumCPUs", "MinCpus", "MinMemory", "Partition", "ReqNodes", "Reservation", "Threads"),
+    *("NTPerCore", "NumTasks", "tres-alloc", "tres-per-node", "tres-per-job", "tres-per-task", "Feature"),
 )
 
 
-def query(*command: str) -> str:
-    return output("env", "SLURM_TIME_FORMAT=%s", "SLURM_BITSTR_LEN=0", *command, timeout=30)
-
-
-def query_nodes() -> dict[str, dict[str, str]]:
-    """Return each node's ``scontrol`` fields by node name, including placeholder (FUTURE) nodes."""
-    nodes = {}
-    for text in re.split(
-        r"(?m)^(?=NodeName=)", query("scontrol", "--all", "--future", "--details", "show", "node")
-    )[1:]:
-        node = dict(reversed(re.findall(r"(?<!\S)(\w+)=(\S*)", text)))  # free text comes last
-        node["Reason"] = "".join(re.findall(r"(?m)^ +Reason=(.*)", text))
-        name, features = node["NodeName"], node["AvailableFeatures"].split(",")
-        node["Kind"] = next(
-            (kind for kind in features if re.fullmatch(re.escape(kind) + r"\d{3,}", name)), ""
-        )
-        nodes[name] = node
-    return nodes
-
-
-def query_jobs(*options: str) -> list[dict[str, str]]:
-    """Return jobs by descending priority, including recently finished ones. Unset fields are empty."""
-    columns = ",".join(f"{field}:0|" for field in JOB_FIELDS)
-    text = query(
-        "squeue", "--noheader", "--all", "--states=all", "--sort=-p,i", f"--Format={columns}", *options
+def query_queue() -> list[Fields]:
+    """Return jobs by descending priority. ``Exclusive`` and ``MemoryPerCPU`` are empty if they are false."""
+    # Before 26.05, OverSubscribe=NO meant an exclusive job. Since then, every ordinary job has that value.
+    field, exclusive = (
+        ("Exclusive", ("NODE", "TOPO")) if query_version() >= (26, 5) else ("OverSubscribe", ("NO", "TOPO"))
     )
-    rows = (line.rstrip()[:-1].split("|", len(JOB_FIELDS) - 1) for line in text.splitlines())
-    return [
-        {field: "" if row[n] in ("(null)", "N/A") else row[n] for n, field in enumerate(JOB_FIELDS)}
-        for row in rows
-    ]
+    jobs = query_jobs(field, *JOB_FIELDS, options=("--sort=-p,i",))
+    # Unlike squeue, scontrol shows whether the memory is per CPU or per node.
+    details = (
+        query("scontrol", "--all", "--oneliner", "show", "job")
+        if any(job["State"] == "PENDING" for job in jobs)
+        else ""
+    )
+    per_cpu = set(re.findall(r"(?m)^JobId=(\d+) .* MinMemoryCPU=", details))
+    for job in jobs:
+        job["Exclusive"] = "yes" if job[field] in exclusive else ""
+        job["MemoryPerCPU"] = "yes" if job["JobID"] in per_cpu else ""
+    return jobs
 
 
-@lru_cache(maxsize=None)  # noqa: UP033 - Python 3.8
-def expand(hostlist: str) -> list[str]:
-    return (
-        query("scontrol", "show", "hostnames", hostlist) if "[" in hostlist else hostlist.replace(",", " ")
-    ).split()
-
-
-def find_busy(jobs: list[dict[str, str]]) -> set[str]:
-    return {node for job in jobs if job["State"] in ACTIVE for node in expand(job["NodeList"])}
+def get_kind(node: Fields) -> str:
+    features = node["AvailableFeatures"].split(",")
+    return next(
+        (kind for kind in features if re.fullmatch(re.escape(kind) + r"\d{3,}", node["NodeName"])), ""
+    )
 
 
 def parse_megabytes(text: str) -> int:
@@ -107,10 +90,10 @@ def parse_gpus(text: str) -> tuple[str, int]:
     return (match[1] or "", int(match[2] or 1)) if match else ("", 0)
 
 
-def get_state(node: dict[str, str]) -> str:
+def get_state(node: Fields) -> str:
     state = node["State"]
     if re.search("DRAIN|FAIL|^DOWN", state):
-        if node["Reason"].startswith(REASON):
+        if node["Reason"].startswith(LEAVING):
             return "closed"
         return "down" if FAULT_RE.match(node["Reason"]) else "drained"
     if re.search("MAINT|RESERVED|REBOOT|POWER", state):
@@ -118,16 +101,18 @@ def get_state(node: dict[str, str]) -> str:
     return "down" if re.search(r"NOT_RESPONDING|UNKNOWN|INVAL|\*", state) else "up"
 
 
-def get_size(node: dict[str, str]) -> dict[str, int]:
+def get_size(node: Fields) -> dict[str, int]:
     return {
         "cpus": int(node.get("CPUEfctv", node["CPUTot"])),
         "memory_mb": int(node["RealMemory"]) - int(node.get("MemSpecLimit", 0)),
         "gpus": parse_gpus(node["Gres"])[1],
+        "threads": 1 if "CR_CPU" in query_config()["SelectTypeParameters"] else int(node["ThreadsPerCore"]),
     }
 
 
-def describe_nodes(nodes: dict[str, dict[str, str]], jobs: list[dict[str, str]]) -> dict[str, Any]:
-    busy, now = find_busy(jobs), int(time.time())
+def describe_nodes(nodes: dict[str, Fields], jobs: list[Fields]) -> dict[str, Any]:
+    busy = {node for job in jobs if is_active(job) for node in expand(job["NodeList"])}
+    now = int(time.time())
     described: dict[str, Any] = {}
     for name, node in nodes.items():
         if "FUTURE" not in node["State"]:
@@ -140,13 +125,9 @@ def describe_nodes(nodes: dict[str, dict[str, str]], jobs: list[dict[str, str]])
                 described[name]["idle_seconds"] = (
                     0 if name in busy else max(0, now - int(node["LastBusyTime"]))
                 )
-    checks = {job["ArrayJobID"] for job in query_jobs("--name=elasticluster-check")}
+    checks = {job["ArrayJobID"] for job in query_jobs("ArrayJobID", options=(f"--name={CHECK_JOB}",))}
     for job in sorted(jobs, key=lambda job: job["EndTime"]):
-        if (
-            job["State"] not in {*ACTIVE, "PENDING"}
-            and job["ArrayJobID"] not in checks
-            and job["EndTime"].isdigit()
-        ):
+        if job["State"] in ENDED and job["ArrayJobID"] not in checks and job["EndTime"].isdigit():
             for name in described.keys() & expand(job["NodeList"]):
                 described[name]["last_job_seconds"] = max(0, now - int(job["EndTime"]))
     return described
@@ -171,7 +152,14 @@ def satisfies(constraint: str, features: Collection[str]) -> bool:
     return evaluate()
 
 
-def get_shape(job: dict[str, str], variants: Collection[tuple[str, ...]]) -> dict[str, Any]:
+def count_usable_threads(job: Fields) -> int:
+    """Return how many of a core's threads a job may use, or 0 for all."""
+    if job["Threads"].isdigit():  # also set by --hint=nomultithread
+        return int(job["Threads"])
+    return int(job["NTPerCore"]) * int(job["MinCpus"] or 1) if job["NTPerCore"].isdigit() else 0
+
+
+def get_shape(job: Fields, variants: Collection[tuple[str, ...]]) -> dict[str, Any]:
     """Return a job's resource requirements and the node kinds that can run it.
 
     `variants` holds the distinct ``(kind, partitions, features, GRES)`` combinations among the nodes.
@@ -182,7 +170,7 @@ def get_shape(job: dict[str, str], variants: Collection[tuple[str, ...]]) -> dic
         parse_megabytes(job["MinMemory"]),
         parse_megabytes(job["tres-alloc"].partition("mem=")[2]),
     )
-    if math.isclose(memory * total_cpus, total_memory, rel_tol=0.01):  # squeue does not say if it is per CPU
+    if job["MemoryPerCPU"]:
         memory *= cpus
     gpus, gpu_type = 0, ""
     for field, factor in (("node", count), ("job", 1), ("task", int(job["NumTasks"] or 1))):
@@ -195,7 +183,7 @@ def get_shape(job: dict[str, str], variants: Collection[tuple[str, ...]]) -> dic
         and satisfies(job["Feature"], features.split(","))
         and gpu_type in ("", parse_gpus(gres)[0])
     }
-    exclusive = job["OverSubscribe"] == "NO" or (not memory and total_memory > 0)  # --mem=0 takes it all
+    exclusive = bool(job["Exclusive"]) or (not memory and total_memory > 0)  # --mem=0 takes it all
     # Without --nodes, NumNodes is only an estimate, and the tasks may be distributed unevenly.
     spread = count > 1 and "node=1" in job["tres-alloc"].split(",") and not (gpus or exclusive)
     if spread:
@@ -206,13 +194,15 @@ def get_shape(job: dict[str, str], variants: Collection[tuple[str, ...]]) -> dic
         "nodes": count,
         "cpus": cpus,
         "memory_mb": memory,
+        "memory_per_cpu": bool(job["MemoryPerCPU"]),
+        "threads": count_usable_threads(job),
         "gpus": gpus,
         "exclusive": exclusive,
         "kinds": sorted(kinds - {""}),
     }
 
 
-def find_obstacle(job: dict[str, str]) -> str:
+def find_obstacle(job: Fields) -> str:
     """Return the reason a job could not start even with more nodes, or an empty string.
 
     The job's ``Reason`` field is not enough, because it may mention only the lack of nodes.
@@ -234,11 +224,11 @@ def count_tasks(indexes: str) -> int:
 
 
 def report_demand() -> None:
-    jobs, nodes = query_jobs(), query_nodes()
+    jobs, nodes = query_queue(), query_nodes()
     variants = {
-        (n["Kind"], n.get("Partitions", ""), n["AvailableFeatures"], n["Gres"]) for n in nodes.values()
+        (get_kind(n), n.get("Partitions", ""), n["AvailableFeatures"], n["Gres"]) for n in nodes.values()
     }
-    started = Counter(job["ArrayJobID"] for job in jobs if job["State"] in ACTIVE)
+    started = Counter(job["ArrayJobID"] for job in jobs if is_active(job))
     groups: dict[str, dict[str, Any]] = {}
     for job in (job for job in jobs if job["State"] == "PENDING"):
         job_id, obstacle = job["ArrayJobID"], find_obstacle(job)
@@ -256,10 +246,11 @@ def report_demand() -> None:
                 groups.setdefault(repr(fields), {"id": job_id, "count": 0, **fields})["count"] += count
     placeholders_last = sorted(nodes.values(), key=lambda node: "FUTURE" in node["State"])
     report(
-        kinds={node["Kind"]: get_size(node) for node in placeholders_last if node["Kind"]},
+        kinds={get_kind(node): get_size(node) for node in placeholders_last if get_kind(node)},
         nodes=describe_nodes(nodes, jobs),
         jobs=[group for group in groups.values() if "reason" not in group],
         ignored=[group for group in groups.values() if "reason" in group],
+        lost=[job.id for job in observe_lost_jobs(MAX_WORKERS_ASKED) if job.requeueable],
     )
 
 
@@ -273,9 +264,9 @@ def update_nodes(names: Collection[str], states: Collection[str], *settings: str
 
 
 def close_nodes(names: Collection[str]) -> None:
-    empty = set(names) - find_busy(query_jobs())  # reopening a busy node would erase its fault
-    closed = update_nodes(empty, ("up", "down", "closed"), "State=DRAIN", f"Reason={REASON}")
-    busy = find_busy(query_jobs()).intersection(names)
+    empty = set(names) - dict(query_running()).keys()  # reopening a busy node would erase its fault
+    closed = update_nodes(empty, ("up", "down", "closed"), "State=DRAIN", f"Reason={LEAVING}")
+    busy = dict(query_running()).keys() & names
     update_nodes(busy, ("closed",), "State=UNDRAIN")
     report(closed=sorted(closed - busy))
 
@@ -286,7 +277,9 @@ def reopen_nodes(names: Collection[str]) -> None:
 
 
 if __name__ == "__main__":
-    if sys.argv[1:]:
+    if sys.argv[1:] == ["requeue"]:
+        report(messages=list(requeue_lost_jobs().values()))
+    elif sys.argv[1:]:
         {"close": close_nodes, "open": reopen_nodes}[sys.argv[1]](sys.argv[2:])
     else:
         report_demand()

@@ -9,24 +9,21 @@ from collections.abc import Callable
 from pathlib import Path
 
 from elasticluster.playbooks.nodelib import output, report
+from elasticluster.playbooks.roles.slurm.files.query import (
+    CHECK_JOB,
+    ENDED,
+    KILLED,
+    QUEUED,
+    STUCK_RE,
+    is_active,
+    query_jobs,
+)
 
 PROLOGUE = (
     "export ELASTICLUSTER_TASK=${SLURM_ARRAY_TASK_ID:-0} ELASTICLUSTER_TASKS=${SLURM_ARRAY_TASK_COUNT:-1}"
 )
-KILLED = {"BOOT_FAIL", "CANCELLED", "DEADLINE", "NODE_FAIL", "OUT_OF_MEMORY", "PREEMPTED", "TIMEOUT"}
-ENDED = {"COMPLETED", "FAILED", *KILLED}
-QUEUED = {"PENDING", "REQUEUE_HOLD", "RESV_DEL_HOLD", "SPECIAL_EXIT"}
-PERMANENT_RE = re.compile(
-    r"DependencyNeverSatisfied|Partition(Config|NodeLimit|TimeLimit)|BadConstraints|InvalidQOS"
-    r"|NotAllowed|Max\w+Per(Job|Node)|MaxMemPerLimit|[Hh]eld|JobHold"
-)
+PERMANENT_RE = re.compile(f"{STUCK_RE.pattern}|JobHeld")
 BLOCKING_RE = re.compile(rb"(?m)^(#SBATCH\b.*)[ \t](?:--wait|-W)(?!\S)|^(#PBS\b.*)[ \t]-W ?block=true(?!\S)")
-
-
-def query_jobs(*fields: str) -> list[list[str]]:
-    text = output("squeue", "--all", "--noheader", "--states=all", f"--format={'|'.join(fields)}", timeout=30)
-    rows = (line.split("|", len(fields) - 1) for line in text.splitlines())
-    return [row for row in rows if len(row) == len(fields)]
 
 
 def describe() -> None:
@@ -49,8 +46,8 @@ def submit(script: str) -> None:
 
 
 def report_state(job: str) -> None:
-    jobs = query_jobs("%F", "%T", "%r")
-    tasks = [(state, reason) for number, state, reason in jobs if number == job]
+    jobs = query_jobs("ArrayJobID", "Reason")
+    tasks = [(task["State"], task["Reason"]) for task in jobs if task["ArrayJobID"] == job]
     states, reasons = {state for state, _ in tasks}, {reason for state, reason in tasks if state in QUEUED}
     if states <= ENDED:
         killed = ", ".join(sorted(states & KILLED))
@@ -58,7 +55,7 @@ def report_state(job: str) -> None:
     elif states - ENDED - QUEUED:
         report(state="running")
     else:
-        busy = any(state not in ENDED | QUEUED for _, state, _ in jobs)
+        busy = any(map(is_active, jobs))
         waiting = busy or reasons & {"BeginTime", "Reservation", "Dependency"}
         state = "blocked" if all(map(PERMANENT_RE.search, reasons)) else "queued" if waiting else "stalled"
         down = any(reason.startswith(("Nodes required", "ReqNodeNotAvail", "NodeDown")) for reason in reasons)
@@ -71,12 +68,9 @@ def cancel(job: str) -> None:
 
 
 def list_jobs() -> None:
-    jobs = query_jobs("%T", "%j", "%Z")
-    report(
-        directories=[
-            path for state, name, path in jobs if state not in ENDED and name != "elasticluster-check"
-        ]
-    )
+    jobs = [job for job in query_jobs("JobID", "WorkDir") if job["State"] not in ENDED]
+    checks = {job["JobID"] for job in query_jobs("JobID", options=(f"--name={CHECK_JOB}",))}
+    report(directories=[job["WorkDir"] for job in jobs if job["JobID"] not in checks])
 
 
 if __name__ == "__main__":

@@ -144,6 +144,8 @@ def worker_table(
         options, mem_per_cpu = (
             _size_from_hardware(measured) if measured else _size_from_settings(name, size, provider_info)
         )
+        if not measured and (threads := variables.get("slurm_threads_per_core")):
+            options = {**options, "ThreadsPerCore": threads}
         features = [*dict.fromkeys([provider_info["kind"], *variables.get("slurm_features", ())])]
         table[name] = {
             # slurmctld resolves names only once, and a node's address can change after a pause.
@@ -192,12 +194,14 @@ def placeholder_table(
     """
     table: dict[str, Options] = {}
     for kind in elastic:
-        size = dict(kind)
+        size, variables = dict(kind), kind["vars"]
         if limits != "none" and kind.get("memory_mb") and not kind["vars"].get("slurm_cpus"):
             size["memory_mb"] = kind["memory_mb"] * 9 // 10  # until measured; the kernel takes its share
+            if not variables.get("slurm_memory_mb"):  # otherwise its workers are not measured either
+                variables = {"slurm_threads_per_core": kind.get("threads_per_core"), **variables}
         for name in kind["absent"]:
             worker = worker_table(
-                [name], {name: kind["vars"]}, {name: size}, {name: facts[kind["kind"]]}, limits
+                [name], {name: variables}, {name: size}, {name: facts[kind["kind"]]}, limits
             )[name]
             table[name] = {**worker, "options": {**worker["options"], "State": "FUTURE"}}
     return table

@@ -118,6 +118,11 @@ argument_specs:
         description:
           - Memory per worker, in MB. The system reserves 10%, up to 512 MB.
           - By default detected on virtual machines, reported by the provider in containers.
+      slurm_threads_per_core:
+        type: int
+        description:
+          - Hardware threads per core, for workers whose size is not detected. Slurm allocates whole cores to jobs.
+          - By default detected on virtual machines, and 1 in containers or with `slurm_cpus` or `slurm_memory_mb`.
       slurm_selecttype:
         type: str
         default: select/cons_tres

@@ -1,7 +1,7 @@
 ---
 - name: List running jobs
   elasticluster_script:
-    name: members.sh
+    name: members.py
     args: [busy]
   register: slurm_busy
   changed_when: false

@@ -17,8 +17,10 @@
   ansible.builtin.set_stats:
     data:
       elasticluster_checks: "{{ slurm_result.checks }}"
-      elasticluster_warnings: "{{ slurm_worker_table | default({}) | slurm_warnings(elasticluster.nodes) | combine(slurm_result.warnings) }}"
+      elasticluster_warnings: >-
+        {{ slurm_worker_table | default({}) | slurm_warnings(elasticluster.nodes) | combine(slurm_result.warnings, slurm_lost_jobs) }}
   vars:
+    slurm_lost_jobs: "{{ (slurm_updated.stdout | default('{}', true) | from_json).warnings | default({}) }}"
     slurm_result: "{{ slurm_check.stdout | from_json }}"
     slurm_master_result: "{{ hostvars[slurm_master].slurm_check.stdout | default('{}', true) | from_json }}"
     slurm_master_error: "{{ slurm_master_result.checks.slurm_master[slurm_master] | default('') }}"

@@ -1,7 +1,7 @@
 ---
 - name: Drain Slurm workers
   elasticluster_script:
-    name: members.sh
+    name: members.py
     args:
       - leave
       - "{{ 'wait' if elasticluster_leave.wait else 'end' }}"

@@ -70,9 +70,9 @@
     log: /var/log/slurm/slurmd.log
   when: slurm_is_worker
 
-- name: Reconfigure Slurm workers and requeue dead jobs
+- name: Reconfigure Slurm workers and requeue dead and lost jobs
   elasticluster_script:
-    name: members.sh
+    name: members.py
     args:
       - tell
       - "{{ slurm_state }}"
@@ -81,4 +81,4 @@
     stdin: "{{ slurm_workers | intersect(ansible_play_hosts) | slurm_boots(hostvars) }}"
   when: slurm_is_controller
   register: slurm_updated
-  changed_when: "'changed' in slurm_updated.stdout_lines"
+  changed_when: slurm_updated.rc == 0 and (slurm_updated.stdout | from_json).changed

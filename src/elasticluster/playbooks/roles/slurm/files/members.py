@@ -1,0 +1,173 @@
+# ruff: noqa: INP001 - standalone script
+"""List, drain and resume Slurm workers, and apply configuration changes. Runs on the controller as root.
+
+``busy``
+    Print ``busy NODE JOB`` for each running job.
+``leave wait|end SECONDS NODE...``
+    Drain the nodes (``end`` also stops their jobs), then print the jobs still running after SECONDS.
+``restart CONF FILE...``
+    Restart slurmctld if it started before its files in the directory CONF, or the other files, were written.
+``tell STATE CONF NODE...``
+    Push configuration changes to the workers, requeue dead and lost jobs, then resume these nodes and
+    any that we drained. STATE is the controller's state directory. Reads ``NODE BOOT_TIME LIVE_JOB...`` for
+    each worker that was just set up.
+
+The last two report whether anything ``changed``, and ``tell`` also reports ``warnings`` by node.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import sys
+import time
+from collections.abc import Callable, Collection, Iterable
+from datetime import datetime
+from pathlib import Path
+
+from elasticluster.playbooks.nodelib import output, poll, report, report_busy, run
+from elasticluster.playbooks.roles.slurm.files.dispatch import pause_dispatch, requeue_lost_jobs
+from elasticluster.playbooks.roles.slurm.files.query import (
+    LEAVING,
+    OFFLINE,
+    Worker,
+    expand,
+    query,
+    query_jobs,
+    query_running,
+    query_workers,
+)
+
+CONF_FILES = ("slurm.conf", "cgroup.conf", "gres.conf")
+
+
+def drain_nodes(names: Collection[str]) -> list[str]:
+    """Drain the named nodes that Slurm knows, and return them.
+
+    A node that is offline for another reason keeps it, so that we never resume an administrator's drain.
+    """
+    workers = {name: worker for name, worker in query_workers().items() if name in names}
+    for name, (state, _, _, reason) in workers.items():
+        may_return = reason in ("none", LEAVING) or reason.startswith("Not responding")
+        if not state.startswith(OFFLINE) or (may_return and not state.startswith("drain")):
+            query("scontrol", "update", f"NodeName={name}", "State=DRAIN", f"Reason={LEAVING}")
+    return list(workers)
+
+
+def end_jobs(jobs: Iterable[str]) -> None:
+    """Requeue the jobs if possible, and otherwise cancel them. They may already have finished."""
+    for job in sorted(set(jobs)):
+        if run("scontrol", "requeue", job, timeout=30).error:
+            run("scancel", job, timeout=30)
+
+
+def leave(mode: str, seconds: str, *names: str) -> None:
+    nodes = drain_nodes(names)
+
+    def wait_for_jobs(timeout: float) -> list[tuple[str, str]]:
+        def list_jobs() -> list[tuple[str, str]]:
+            return [(node, job) for node, job in query_running() if node in nodes]
+
+        return poll(list_jobs, timeout, until=lambda jobs: not jobs, delay=1)
+
+    if nodes and mode == "end":
+        end_jobs(job for _, job in wait_for_jobs(0))
+        if wait_for_jobs(float(seconds)):  # DOWN ends jobs even on unresponsive nodes
+            query("scontrol", "update", f"NodeName={','.join(nodes)}", "State=DOWN", f"Reason={LEAVING}")
+    report_busy(wait_for_jobs(float(seconds)) if nodes else ())
+
+
+def resume_nodes(selected: Callable[[str, Worker], bool]) -> bool:
+    """Resume the selected nodes that are offline, and return whether there were any."""
+    workers = query_workers().items()
+    names = [name for name, worker in workers if worker.state.startswith(OFFLINE) and selected(name, worker)]
+    for name in names:  # an empty Reason would not clear it
+        if error := run("scontrol", "update", f"NodeName={name}", "State=RESUME", "Reason=none").error:
+            time.sleep(1)  # the node may just have resumed on its own
+            if query_workers().get(name, Worker()).state.startswith(OFFLINE):
+                sys.exit(f"cannot resume {name}: {error}")
+    return bool(names)
+
+
+def recover_workers(boots: str) -> bool:
+    """End the jobs that died when their workers went down, resume the workers, and return whether any did.
+
+    Slurm misses a reboot if the job or the controller started only seconds before the worker registers again.
+    """
+    rows = [line.split() for line in boots.splitlines() if line.strip()]
+    if not rows:
+        return False
+    booted, alive = {row[0]: int(row[1]) for row in rows}, {(row[0], job) for row in rows for job in row[2:]}
+    dead = [
+        job["JobArrayID"]
+        for job in query_jobs("JobArrayID", "JobID", "StartTime", "NodeList")
+        if job["State"] in ("RUNNING", "SUSPENDED", "STOPPED") and job["StartTime"].isdigit()
+        for node in expand(job["NodeList"])
+        if int(job["StartTime"]) < booted.get(node, 0) and (node, job["JobID"]) not in alive
+    ]
+    end_jobs(dead)
+    reasons = ("Node unexpectedly rebooted", "Not responding")  # with ReturnToService below 2, it stays down
+    resumed = resume_nodes(
+        lambda name, worker: (
+            name in booted and worker.state.startswith("down") and worker.reason.startswith(reasons)
+        )
+    )
+    return resumed or bool(dead)
+
+
+def is_newer(paths: Iterable[Path], than: float) -> bool:
+    return any(path.stat().st_mtime > than for path in paths)
+
+
+def restart(conf: str, *files: str) -> None:
+    show = ("systemctl", "show", "--timestamp=us+utc", "--property=ActiveState,ActiveEnterTimestamp")
+    unit = dict(line.split("=", 1) for line in output(*show, "slurmctld").splitlines())
+    outdated = unit["ActiveState"] == "active"
+    if outdated:
+        _weekday, day, clock, _zone = unit["ActiveEnterTimestamp"].split()
+        started = datetime.fromisoformat(f"{day}T{clock}+00:00").timestamp()
+        outdated = is_newer([*(Path(conf, name) for name in CONF_FILES), *map(Path, files)], started)
+    if outdated:
+        with contextlib.ExitStack() as stack:
+            if not run("scontrol", "ping", timeout=20).error:  # a restart may be what the controller needs
+                stack.enter_context(pause_dispatch(Path(conf, "slurm.conf")))
+            run("systemctl", "daemon-reload", timeout=120)
+            run("systemctl", "restart", "slurmctld", timeout=300)  # the next task reports a failure
+    report(changed=outdated)
+
+
+def reconfigure(state: Path, conf: Path) -> bool:
+    """Push the configuration to the workers if it is newer than theirs, and return whether it was."""
+    stamp = state / "elasticluster-told"  # its mtime records the last reconfigure
+    # The controller creates `clustername` when it first starts, before any worker.
+    reference = stamp if stamp.exists() else state / "clustername"
+    if not is_newer((conf / name for name in CONF_FILES), reference.stat().st_mtime):
+        return False
+    with pause_dispatch(conf / "slurm.conf"):
+        output("scontrol", "reconfigure", timeout=300)
+    # Slurm drains workers if the controller sees added GPUs first. It drains again any that lack them.
+    resume_nodes(lambda _, worker: worker.reason.startswith("gres/gpu count reported lower than configured"))
+    stamp.touch()
+    return True
+
+
+def tell(state: str, conf: str, *joining: str) -> None:
+    changes = [
+        reconfigure(Path(state), Path(conf)),
+        recover_workers("" if sys.stdin.isatty() else sys.stdin.read()),
+        resume_nodes(lambda name, worker: name in joining or worker.reason.startswith(LEAVING)),
+    ]
+    lost = requeue_lost_jobs()
+    warnings = {
+        job.node: "; ".join(text for other, text in lost.items() if other.node == job.node) for job in lost
+    }
+    report(changed=any(changes) or any(job.requeueable for job in lost), warnings=warnings)
+
+
+if __name__ == "__main__":
+    VERBS: dict[str, Callable[..., None]] = {
+        "busy": lambda: report_busy(query_running()),
+        "leave": leave,
+        "restart": restart,
+        "tell": tell,
+    }
+    VERBS[sys.argv[1]](*sys.argv[2:])

@@ -1,0 +1,189 @@
+"""Draining, resuming and reconfiguring Slurm workers, against stub commands."""
+
+import os
+
+import pytest
+from tests.unit.playbooks.fake_slurm import FakeSlurm, running
+from tests.unit.playbooks.programs import install, told
+
+TELL = ["members.py", "tell", ".", "."]
+DRAIN = "update NodeName={} State=DRAIN Reason=elasticluster-leaving"
+RESUME = "update NodeName={} State=RESUME Reason=none"
+PAUSE, REOPEN = "update PartitionName=main State=down", "update PartitionName=main State=up"
+
+
+@pytest.fixture
+def slurm(tmp_path):
+    slurm = FakeSlurm(tmp_path)
+    slurm.set_workers(
+        "compute001 allocated none",
+        "compute002 drained mine",
+        "compute003 idle none",
+        "compute004 drained elasticluster-leaving",
+        "compute005 down* Not responding",
+    )
+    slurm.set_jobs(
+        running("1", "compute001"),
+        running("2", "compute[001,003]"),
+        running("3", "compute003"),
+        running("4", "compute001", State="COMPLETED"),
+    )
+    return slurm
+
+
+def leave(slurm, *args):
+    return slurm.run("members.py", "leave", *args).splitlines()
+
+
+def test_busy_lists_each_node_of_each_job(slurm):
+    pairs = ["compute001 1", "compute001 2", "compute003 2", "compute003 3"]
+    assert slurm.run("members.py", "busy").splitlines() == [f"busy {pair}" for pair in pairs]
+    assert told(slurm.path) == []
+
+
+def test_leaving_worker_is_drained_and_its_jobs_are_listed(slurm):
+    assert leave(slurm, "wait", "0", "compute001") == ["busy compute001 1", "busy compute001 2"]
+    assert told(slurm.path) == [DRAIN.format("compute001")]
+
+
+def test_drained_and_unknown_workers_leave_without_a_change(slurm):
+    assert leave(slurm, "wait", "9", "compute002", "compute004", "compute009") == []
+    assert told(slurm.path) == []
+
+
+@pytest.mark.parametrize("args", [["busy"], ["leave", "wait", "0", "compute001"], TELL[1:]], ids=" ".join)
+def test_unresponsive_controller_is_an_error(slurm, args):
+    install(slurm.path, "sinfo", "exit 1")
+    install(slurm.path, "squeue", "exit 1")
+    assert slurm.call("members.py", *args).returncode == 1
+
+
+def test_forced_removal_requeues_or_cancels_jobs(slurm):
+    assert leave(slurm, "end", "0", "compute003") == ["busy compute003 2", "busy compute003 3"]
+    assert told(slurm.path) == [
+        DRAIN.format("compute003"),
+        "requeue 2",
+        "requeue 3",
+        "scancel 3",
+        "update NodeName=compute003 State=DOWN Reason=elasticluster-leaving",
+    ]
+
+
+def test_only_workers_that_we_drained_are_resumed(slurm):
+    reasons = ("like compute001 now", "elasticluster-leaving", "not elasticluster-leaving at all")
+    slurm.set_workers(*(f"compute00{number} drained {reason}" for number, reason in enumerate(reasons, 3)))
+    assert slurm.query(*TELL)["changed"]
+    assert told(slurm.path) == [RESUME.format("compute004")]
+
+
+@pytest.mark.parametrize("state", ["down", "down*", "fail", "failing", "drained", "draining"])
+def test_administrators_reason_is_kept(slurm, state):
+    slurm.set_workers(f"compute002 {state} mine")
+    assert leave(slurm, "wait", "0", "compute002") == []
+    assert not slurm.query(*TELL)["changed"]
+    assert told(slurm.path) == []
+
+
+@pytest.mark.parametrize(
+    "found", ["down none", "down* Not responding", "down elasticluster-leaving", "idle left over"]
+)
+def test_worker_that_might_return_by_itself_is_drained(slurm, found):
+    slurm.set_workers(f"compute002 {found}")
+    assert leave(slurm, "wait", "0", "compute002") == []
+    assert told(slurm.path) == [DRAIN.format("compute002")]
+
+
+def test_joining_worker_is_resumed_whatever_its_reason(slurm):
+    assert slurm.query(*TELL, "compute001", "compute002", "compute005")["changed"]
+    assert told(slurm.path) == [RESUME.format(f"compute00{n}") for n in (2, 4, 5)]
+
+
+@pytest.mark.parametrize(("reference", "newer"), [("elasticluster-told", True), ("clustername", False)])
+def test_workers_are_reconfigured_only_if_the_configuration_is_newer(slurm, reference, newer):
+    slurm.set_workers()
+    (slurm.path / "elasticluster-told").unlink()
+    (slurm.path / reference).touch()
+    written = (slurm.path / reference).stat().st_mtime + (1 if newer else -1)
+    for name in ("slurm.conf", "cgroup.conf", "gres.conf"):
+        os.utime(slurm.path / name, (written, written))
+    assert slurm.query(*TELL)["changed"] is newer
+    assert told(slurm.path) == (["reconfigure"] if newer else [])
+
+
+def test_worker_drained_for_newly_added_gpus_is_resumed(slurm):
+    reason = "gres/gpu count reported lower than configured (0 < 2)"
+    slurm.set_workers(f"compute001 drained {reason}", "compute002 drained gres/gpu is broken")
+    assert not slurm.query(*TELL)["changed"]
+    os.utime(slurm.path / "elasticluster-told", (0, 0))
+    assert slurm.query(*TELL)["changed"]
+    assert told(slurm.path) == ["reconfigure", RESUME.format("compute001")]
+
+
+def test_only_jobs_that_died_in_a_reboot_are_requeued(slurm):
+    """Job 2 has processes, job 3 started after the boot, and the node of job 4 was not examined."""
+    slurm.set_jobs(
+        running("9", "compute[001,003]", StartTime=90, JobArrayID="1_5"),
+        running("2", "compute001", StartTime=90),
+        running("3", "compute001", StartTime=110),
+        running("4", "compute002", StartTime=90),
+    )
+    slurm.set_workers("compute001 down Node unexpectedly rebooted", "compute002 down* Not responding")
+    slurm.run(*TELL, stdin="compute001 100 2")
+    assert told(slurm.path) == ["requeue 1_5", RESUME.format("compute001")]
+
+
+@pytest.fixture
+def outdated(slurm):
+    """Return a controller that started, and last reconfigured its workers, before slurm.conf was written."""
+    slurm.set_workers()
+    (slurm.path / "partitions").write_text("main|up\n")
+    (slurm.path / "slurm.conf").write_text("PartitionName=main State=UP\n")
+    os.utime(slurm.path / "elasticluster-told", (0, 0))
+    unit = "ActiveState=active\nActiveEnterTimestamp=Thu 2020-01-02 03:04:05.000006 UTC"
+    install(
+        slurm.path, "systemctl", f"case $1 in show) echo '{unit}' ;; restart) echo restart >>done ;; esac"
+    )
+    return slurm
+
+
+@pytest.mark.parametrize(("args", "action"), [(["restart", "."], "restart"), (TELL[1:], "reconfigure")])
+def test_controller_restarts_only_once_dispatched_jobs_have_arrived(outdated, args, action):
+    outdated.set_jobs(running("7", "compute001", age=-60))  # stays new, however slow this test is
+    outdated.set_steps("compute001", "NONE")
+    scontrol = outdated.path / "scontrol"
+    deliver = (
+        'test "$*" != "show slurmd" || { echo asked >>done; test ! -e asked || sed -i s/NONE/7/ slurmd-*; }'
+    )
+    scontrol.write_text(
+        scontrol.read_text().replace("\n", f"\n{deliver}; ! grep -sq asked done || touch asked\n", 1)
+    )
+    assert outdated.query("members.py", *args)["changed"]
+    assert told(outdated.path) == [PAUSE, "asked", "asked", action, REOPEN]
+
+
+def test_partitions_reopen_after_a_failed_reconfiguration(outdated):
+    install(outdated.path, "scontrol", 'echo "$*" >>done; test "$1" != reconfigure')
+    outdated.set_jobs()
+    assert outdated.call(*TELL).returncode == 1
+    assert told(outdated.path) == [PAUSE, "reconfigure", REOPEN]
+
+
+def test_partitions_that_were_closed_or_are_now_configured_as_closed_stay_closed(outdated):
+    (outdated.path / "partitions").write_text("main|up\nold|down\nlast|drain\ngone|up\n")
+    lines = ["main State=DOWN", "old State=UP", "last State=UP"]
+    (outdated.path / "slurm.conf").write_text("".join(f"PartitionName={line}\n" for line in lines))
+    outdated.run(*TELL)
+    assert told(outdated.path)[-2:] == ["reconfigure", "update PartitionName=last State=drain"]
+
+
+def test_unresponsive_controller_is_still_restarted(outdated):
+    (outdated.path / "unresponsive").touch()
+    assert outdated.query("members.py", "restart", ".")["changed"]
+    assert told(outdated.path) == ["restart"]
+
+
+def test_controller_with_current_files_is_not_restarted(outdated):
+    for name in ("slurm.conf", "cgroup.conf", "gres.conf"):
+        os.utime(outdated.path / name, (0, 0))
+    assert not outdated.query("members.py", "restart", ".")["changed"]
+    assert told(outdated.path) == []
