@@ -8,12 +8,16 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 from pathlib import Path
 
 import pytest
+from tests.e2e import slurm_template
 from tests.e2e.images import slurm_image
 from tests.e2e.nodes import container
 from tests.e2e.python_index import CACHE, GLIBC, PYTHON
+
+from elasticluster.state.store import DiskStore
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
@@ -66,6 +70,17 @@ with dask_jobqueue.{name}(cores=1, memory="500MB", nanny=False, **{options}) as 
     with distributed.Client(cluster) as client:
         print(client.submit(sum, client.map(abs, range(-4, 0))).result())
         print(client.submit(lambda: "{variable}" in os.environ).result())
+"""
+ADAPTIVE_DASK = """
+import os, dask_jobqueue, distributed
+
+def work(number):
+    return number if "SLURM_JOB_ID" in os.environ else 0
+
+with dask_jobqueue.SLURMCluster(cores=1, memory="500MB", nanny=False) as cluster:
+    cluster.adapt(minimum=0, maximum_jobs=3)
+    with distributed.Client(cluster) as client:
+        print(sum(client.gather(client.map(work, range(90)))))
 """
 SNAKEFILE = """
 rule second:
@@ -122,13 +137,13 @@ def build_client_archive() -> Path:
     return archive
 
 
-def install_clients(engine, user) -> None:
-    user.ssh(f"python3 -m venv --without-pip {VENV}", "clients")
+def install_clients(engine, user, name="clients") -> None:
+    user.ssh(f"python3 -m venv --without-pip {VENV}", name)
     with build_client_archive().open("rb") as archive:
         container(engine, user, "frontend001").put_archive(
             f"{VENV}/lib/python{PYTHON}/site-packages", archive
         )
-    user.ssh(f"sudo chown -R debian: {VENV}", "clients")
+    user.ssh(f"sudo chown -R debian: {VENV}", name)
 
 
 @pytest.fixture(scope="module")
@@ -207,3 +222,30 @@ def test_reframe_reports_job_results(run, scheduler):
 def test_drmaa_returns_the_exit_status(run):
     settings = "DRMAA_LIBRARY_PATH=/usr/lib/gridengine-drmaa/lib/libdrmaa.so.1.0 LD_PRELOAD=libjemalloc.so.2"
     assert run("grid", f"{settings} python client.py", {"client.py": DRMAA}) == "3\n"
+
+
+def test_adaptive_dask_completes_repeatedly_from_zero_workers(new_user, engine, tmp_path):
+    user, log = new_user("adaptive"), tmp_path / "autoscale.log"
+    setup = "global_var_slurm_mpi=no\nglobal_var_slurm_accounting=no"
+    scaling = "compute_nodes=0\ncompute_nodes_max=3\nscale_down_after=10s"
+    slurm_template.configure(user, slurm_image(engine.api), setup=setup, cluster=scaling)
+    try:
+        user.ok("start", "slurm")
+        install_clients(engine, user, "slurm")
+        with (
+            log.open("w") as output,
+            user.begin("autoscale", "slurm", stdout=output, stderr=output) as autoscaler,
+        ):
+            try:
+                for cycle in range(1, 11):
+                    user.ok("ssh", "slurm", "--", "cat >client.py", stdin=ADAPTIVE_DASK)
+                    assert user.ssh(f"timeout 500 {VENV}/bin/python client.py") == "4005\n", log.read_text()
+                    deadline = time.monotonic() + 500
+                    while DiskStore(user.home / ".elasticluster/storage").load("slurm").of_kind("compute"):
+                        assert time.monotonic() < deadline, (cycle, log.read_text())
+                        time.sleep(1)
+            finally:
+                autoscaler.terminate()
+        assert "equeued job" not in log.read_text()
+    finally:
+        user.run("stop", "--yes", "--force", "slurm")

@@ -1,0 +1,215 @@
+"""An elastic Slurm cluster whose workers have two threads per core: the planner, and lost jobs."""
+
+import os
+import re
+from collections import Counter
+from functools import partial
+from operator import itemgetter
+
+import pytest
+from tests.e2e.images import slurm_image
+from tests.lifecycle.cluster import ClusterUnderTest
+
+from elasticluster._util.remote import build_script_argv, encode_command
+
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
+
+CONFIGURATION = """
+[cloud/test]
+provider=docker
+
+[login/test]
+image_user=debian
+
+[setup/test]
+provider=ansible
+frontend_groups=slurm_master
+compute_groups=slurm_worker
+global_var_slurm_mpi=no
+global_var_slurm_accounting=no
+global_var_slurm_maxarraysize=2001
+global_var_slurm_conf={{AuthInfo: cred_expire=30}}
+compute_var_slurm_cpus=4
+compute_var_slurm_memory_mb=4512
+compute_var_slurm_threads_per_core=2
+
+[cluster/test]
+cloud=test
+login=test
+setup=test
+image_id={image}
+flavor=1cpu-1ram
+frontend_nodes=1
+compute_nodes=0
+compute_nodes_max=6
+scale_down_after=1h
+"""
+# The controller dispatches on the full second, so reconfiguring just then makes it lose the jobs.
+COLLIDE = """
+import subprocess, sys, time
+subprocess.run("scontrol update partitionname=main state=down", shell=True, check=True)
+time.sleep(4)
+time.sleep((0.93 - time.time()) % 1)
+subprocess.run("scontrol update partitionname=main state=up", shell=True, check=True)
+time.sleep((1 - time.time()) % 1)
+exec(sys.argv[1])
+"""
+UNGUARDED = "subprocess.run(['scontrol', 'reconfigure'])"
+GUARDED = f"with pause_dispatch(Path('/etc/slurm/slurm.conf')): {UNGUARDED}"
+IMPORTS = """
+import os, subprocess
+from pathlib import Path
+from elasticluster.playbooks.roles.slurm.files.dispatch import pause_dispatch
+"""
+
+
+@pytest.fixture(scope="module")
+def started(engine, tmp_path_factory):
+    home = tmp_path_factory.mktemp("elastic")
+    (home / "config").write_text(CONFIGURATION.format(image=slurm_image(engine.api)))
+    cluster = ClusterUnderTest("test", "test", home / "config", home, os.environ | {"HOME": str(home)})
+    try:
+        cluster.run("start", "test")
+        cluster.refresh_ssh_config()
+        yield cluster
+    finally:
+        cluster.run("stop", "--yes", "--force", "test", expect=None)
+
+
+@pytest.fixture
+def cluster(started):
+    yield started
+    started.ssh("scancel --me; rm -f ran")
+    wait_for_empty_queue(started)
+
+
+def resize(cluster, count):
+    change = count - len(cluster.list_instances())
+    if change:
+        option = ["--add", f"{change}:compute"] if change > 0 else ["--remove", f"{-change}:compute"]
+        cluster.run("resize", "--yes", "test", *option)
+
+
+def run_as_root(cluster, program, *args, expect=0):
+    script = cluster.directory / "program.py"
+    script.write_text(IMPORTS + program)
+    cluster.ssh(encode_command(build_script_argv(script, args), root=True), expect=expect)
+
+
+def list_jobs(cluster, state):
+    return cluster.ssh(f"squeue --noheader --array --states={state} --format=%A").split()
+
+
+def wait_for_empty_queue(cluster):
+    def check():
+        assert cluster.ssh("squeue --noheader") == ""
+
+    cluster.retry(check)
+
+
+def submit_tasks(cluster, count, *options):
+    record = "echo $SLURM_ARRAY_TASK_ID >>ran"
+    cluster.ssh(f"sbatch --array=1-{count} --output=/dev/null {' '.join(options)} --wrap '{record}'")
+
+
+def check_each_task_ran_once(cluster, count):
+    """Wait for the queue to drain, for as long as tasks keep finishing."""
+
+    def check_progress(before):
+        finished = len(cluster.ssh("cat ran 2>/dev/null || :").split())
+        assert finished > before or finished >= count
+        return finished
+
+    finished = 0
+    while finished < count:
+        finished = cluster.retry(partial(check_progress, finished))
+    wait_for_empty_queue(cluster)
+    assert Counter(map(int, cluster.ssh("cat ran").split())) == Counter(range(1, count + 1))
+
+
+def lose_jobs(cluster):
+    """Reconfigure as an administrator would until the controller loses jobs; return their IDs."""
+    for _ in range(30):
+        run_as_root(cluster, COLLIDE, UNGUARDED)
+        running = list_jobs(cluster, "RUNNING")
+        if lost := {*running} & {*cluster.ssh("sleep 12; squeue -h -t RUNNING -o %A").split()}:
+            return lost
+    pytest.fail("Slurm did not lose any job")
+
+
+# A worker has two cores and 4000 MB, which is 1000 MB per CPU by default.
+@pytest.mark.parametrize(
+    ("jobs", "workers"),
+    [
+        (["--array=1-6"], 3),
+        (["-c3", "-c2", "-c1", "--exclusive", "--array=1-2 --mem=3000"], 5),
+        (["--array=1-3 --mem-per-cpu=1500", "--hint=nomultithread -c2"], 4),
+        (["-n7", "-N2", "--threads-per-core=1 -n2"], 4),
+    ],
+    ids=["one CPU each", "mixed sizes", "memory per CPU", "several nodes"],
+)
+def test_first_batch_is_exactly_large_enough_for_the_queue(cluster, jobs, workers):
+    for options in jobs:
+        cluster.ssh(f"sbatch --output=/dev/null {options} --wrap 'sleep 3600'")
+    try:
+        cluster.run("autoscale", "test", "--once")
+        assert len(cluster.list_instances()) == workers
+
+        def check_all_workers_are_used():
+            assert list_jobs(cluster, "PENDING") == []
+            assert "idle" not in cluster.ssh("sinfo --noheader --format=%T")
+
+        cluster.retry(check_all_workers_are_used)
+    finally:
+        cluster.ssh("scancel --me")
+        resize(cluster, 0)
+
+
+def test_forced_collision_with_our_reconfiguration_loses_nothing(cluster):
+    resize(cluster, 2)
+    submit_tasks(cluster, 100)
+    for _ in range(8):
+        run_as_root(cluster, COLLIDE, GUARDED)
+    check_each_task_ran_once(cluster, 100)
+
+
+def test_partitions_reopen_if_the_reconfiguration_is_killed(cluster):
+    program = GUARDED.replace(UNGUARDED, "os.system('sinfo -h -o %a >/tmp/paused'); os.kill(os.getpid(), 9)")
+    run_as_root(cluster, program, expect=None)
+
+    def check():
+        assert cluster.ssh("cat /tmp/paused; sinfo --noheader --format=%a").split() == ["down", "up"]
+
+    cluster.retry(check)
+
+
+@pytest.mark.parametrize("repair", [["setup", "test"], ["autoscale", "test", "--once"]], ids=itemgetter(0))
+def test_lost_jobs_are_reported_and_requeued(cluster, repair):
+    resize(cluster, 6 if "autoscale" in repair else 2)  # at the maximum, so that no setup runs
+    submit_tasks(cluster, 200)
+    lost = lose_jobs(cluster)
+    assert lost <= {*re.findall(r"job (\d+) is listed as running", cluster.run("status", "test", expect=4))}
+    assert lost <= {*re.findall(r"[Rr]equeued job (\d+)", cluster.run(*repair))}
+    check_each_task_ran_once(cluster, 200)
+    cluster.run("status", "test")
+
+
+def test_lost_job_that_cannot_be_requeued_is_only_reported(cluster):
+    resize(cluster, 2)
+    submit_tasks(cluster, 200, "--no-requeue")
+    lost = lose_jobs(cluster)
+    assert lost <= {*re.findall(r"scancel (\d+)", cluster.run("setup", "test"))}
+    assert lost <= {*list_jobs(cluster, "RUNNING")}
+
+
+def test_stream_of_jobs_survives_resizes_and_reconfigurations(cluster):
+    resize(cluster, 3)
+    submit_tasks(cluster, 2000)
+    for step in range(20):
+        assert list_jobs(cluster, "PENDING"), f"the stream ended before step {step}"
+        if step % 4 in (0, 2):
+            resize(cluster, 3 if step % 4 else 4)
+        else:
+            cluster.run("setup", "test", "--", "--extra-vars", f"slurm_maxjobcount={10001 + step}")
+    check_each_task_ran_once(cluster, 2000)
+    assert "equeued job" not in cluster.log.read_text().rpartition("sbatch --array=1-2000")[2]
