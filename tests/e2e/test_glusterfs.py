@@ -125,3 +125,15 @@ def test_number_of_servers_that_does_not_fit_is_refused_whatever_is_forced(clust
     assert re.search(r"glusterfs_server.*\b2\b", fewer.stderr)
     assert re.search(r"glusterfs_server.*\b4\b", more.stderr)
     assert 0 not in (fewer.returncode, more.returncode)
+
+
+def test_replica_is_discarded_only_on_request_and_can_be_replaced(cluster: Any) -> None:
+    remove = ("remove-node", "--yes", "slurm", "compute002")
+    cluster.ssh("echo kept >/glusterfs/file")
+    for option in ("--no-setup", "--force", "--dry-run"):
+        rejected = cluster.run(*remove, option)
+        assert (rejected.returncode, "--discard-data" in rejected.stderr) == (1, True)
+    assert "compute001" in cluster.ok(*remove, "--discard-data", "--dry-run")  # named by GlusterFS as a peer
+    cluster.ok(*remove, "--discard-data")
+    cluster.ok("resize", "--add", "1:compute", "slurm")
+    assert cluster.ok("ssh", "slurm", "-n", "compute002", "--", "cat /glusterfs/file") == "kept\n"

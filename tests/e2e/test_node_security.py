@@ -19,7 +19,7 @@ from tests.e2e.images import slurm_image
 from tests.e2e.nodes import container
 from tests.e2e.outsider import PROBE, create_outsider, run_in
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = pytest.mark.e2e
 
 CONFIGURATION = """
 [cloud/local]
@@ -145,6 +145,7 @@ def test_signed_urls_with_odd_names_are_installed_and_leave_no_trace(
     )
 
 
+@pytest.mark.full
 def test_second_setup_changes_nothing(cluster: Any) -> None:
     assert set(run_verbosely(cluster, "setup", "web").values()) == {0}
 
@@ -157,6 +158,7 @@ def test_ipv6_is_filtered(cluster: Any, engine: DockerClient) -> None:
     assert run_in(node, 'nsenter --net=/run/netns/six "$@"', *probe).split() == ["22"]
 
 
+@pytest.mark.full
 def test_rules_survive_other_firewalls(cluster: Any, engine: DockerClient) -> None:
     node = container(engine, cluster, "compute001")
     before = run_in(node, LIST_RULES)
@@ -171,6 +173,7 @@ def test_rules_survive_other_firewalls(cluster: Any, engine: DockerClient) -> No
         cluster.ok("start", "web")
 
 
+@pytest.mark.full
 def test_cifs_password_is_readable_only_by_root(cluster: Any, engine: DockerClient) -> None:
     """Nothing serves the share, so the mount itself may fail."""
     variables = cluster.home / "mounts.yml"
@@ -184,6 +187,7 @@ def test_cifs_password_is_readable_only_by_root(cluster: Any, engine: DockerClie
     assert f"credentials={path}" in run_in(node, "cat /etc/fstab")
 
 
+@pytest.mark.full
 def test_other_workers_are_updated_only_for_a_new_subnet(cluster: Any, engine: DockerClient) -> None:
     assert run_verbosely(cluster, "resize", "--add", "1:compute", "web").keys() == {
         "frontend001",
