@@ -16,15 +16,15 @@ from docker import DockerClient
 from tests.clouds.virtual.image import disk
 from tests.clouds.virtual.provider import VirtualMachines
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 # Built without PMIx, and knows only cgroups that its own kernel does not have.
 UBUNTU_22_04 = ["/usr/lib/*/slurm-wlm/mpi_pmix*.so", "/usr/lib/*/slurm-wlm/cgroup_v2.so"]
 IMAGES = [
     pytest.param(("trixie", []), id="debian-13"),
-    pytest.param(("bookworm", []), id="debian-12", marks=pytest.mark.full),
-    pytest.param(("forky", []), id="debian-14", marks=pytest.mark.full),
-    pytest.param(("bookworm", UBUNTU_22_04), id="like-ubuntu-22.04", marks=pytest.mark.full),
+    pytest.param(("bookworm", []), id="debian-12"),
+    pytest.param(("forky", []), id="debian-14"),
+    pytest.param(("bookworm", UBUNTU_22_04), id="like-ubuntu-22.04"),
 ]
 CONFIGURATION = """
 [cloud/virtual]
@@ -115,7 +115,6 @@ def test_job_that_takes_too_much_memory_ends_and_its_neighbour_lives(cluster: An
     wait_for(lambda: cluster.ssh("cat neighbour") == "alive\n")
 
 
-@pytest.mark.full
 def test_jobs_run_again_after_all_nodes_have_booted(cluster: Any) -> None:
     """Nothing but the machines themselves brings the cluster back."""
     before = cluster.ssh("srun --nodes=2 cat /proc/sys/kernel/random/boot_id").split()

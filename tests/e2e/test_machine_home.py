@@ -1,0 +1,63 @@
+"""The NFS ``/home`` of cloud clusters, on two virtual machines. There is no scheduler, to keep this short."""
+
+from pathlib import Path
+
+import pytest
+from tests.clouds.virtual.image import disk
+from tests.clouds.virtual.provider import VirtualMachines
+
+pytestmark = pytest.mark.e2e
+
+CONFIGURATION = """
+[cloud/virtual]
+provider=tests.clouds.virtual.provider:VirtualMachines
+folder={folder}
+
+[login/debian]
+image_user=debian
+
+[setup/home]
+provider=ansible
+frontend_groups=nfs_server
+compute_groups=
+
+[cluster/home]
+cloud=virtual
+login=debian
+setup=home
+image_id={image}
+flavor=1-1024
+frontend_nodes=1
+compute_nodes=1
+ssh_to=frontend
+"""
+
+
+@pytest.fixture
+def cluster(new_user, engine, tmp_path_factory, monkeypatch):
+    folder = tmp_path_factory.mktemp("machines")
+    user = new_user("home")
+    user.configure(CONFIGURATION.format(folder=folder, image=disk(engine.api)))
+    monkeypatch.setenv("PYTHONPATH", str(Path(__file__).parents[2]))
+    try:
+        user.ok("start", "home", timeout=1800)
+        yield user
+    finally:
+        user.run("stop", "--yes", "--force", "home")
+        left = VirtualMachines(str(folder)).stop_all()
+    assert left == []
+
+
+def test_home_is_shared_and_only_its_server_is_protected_from_removal(cluster):
+    cluster.ssh("echo frontend >file", cluster="home")
+    append = "stat -fc %T .; cat file; echo worker >>file"
+    assert cluster.ok("ssh", "home", "-n", "compute001", "--", append).split() == ["nfs", "frontend"]
+
+    for option in ("--force", "--no-setup"):
+        rejected = cluster.run("remove-node", "--yes", option, "home", "frontend001")
+        assert rejected.returncode == 1
+        assert "/home" in rejected.stderr
+        assert "--discard-data" in rejected.stderr
+
+    cluster.ok("remove-node", "--yes", "--no-setup", "home", "compute001")
+    assert cluster.ssh("cat file", cluster="home").split() == ["frontend", "worker"]
