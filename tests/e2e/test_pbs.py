@@ -21,8 +21,7 @@ provider=docker
 [login/local]
 image_user=debian
 
-[setup/ansible-pbs]
-provider=ansible
+[setup/batch]
 frontend_groups=pbs_master,maui_master
 compute_groups=pbs_clients
 global_var_slurm_accounting=no
@@ -30,7 +29,7 @@ global_var_slurm_accounting=no
 [cluster/torque]
 cloud=local
 login=local
-setup=ansible-pbs
+setup=batch
 image_id={image}
 flavor=2cpu-1ram
 frontend_nodes=1

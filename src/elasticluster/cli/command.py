@@ -37,8 +37,8 @@ class AbstractCommand(ABC):
 
     A minimal `setup` looks like this::
 
-        parser = subparsers.add_parser("start")
-        parser.set_defaults(func=self.execute)
+        command = subparsers.add_parser("report")
+        command.set_defaults(func=self.execute)
 
     Attributes:
         params: the parsed arguments, available by the time :meth:`pre_run` is called.
