@@ -438,6 +438,7 @@ def test_stored_price_that_is_too_low_is_replaced(site):
         MemoryProvider, "is_price_too_low", lambda *args: args[2].source == "old", raising=False
     )
     site.offer_prices(lambda _: None)
+    assert "too low" in site.run("status a").output
     assert "too low" in site.run("resume a").output
     site.offer_prices(lambda _: Price(hourly=2, source="new"))
     site.ok("resize a --add 1:compute")

@@ -176,7 +176,7 @@ def read_scaling(cluster: Cluster, status: Status | None = None) -> ScalingStatu
     return Autoscaler(cluster).status() if cluster.record.elastic else None
 
 
-def print_controller(command: Command, cluster: Cluster) -> None:
+def print_autoscaler(command: Command, cluster: Cluster) -> None:
     """Print whether an elastic cluster has a running autoscaler. Called after `start`."""
     if cluster.record.elastic and command.stored(cluster.name):
         print(*format_scaling(command, cluster.record, read_scaling(cluster))[1:], "", sep="\n")

@@ -228,7 +228,7 @@ class Command(AbstractCommand):
     description: str
     example: str
     changes_cluster = False
-    """Whether an elastic cluster stays locked throughout, so that its controller cannot interfere."""
+    """Whether an elastic cluster stays locked throughout, so that its autoscaler cannot interfere."""
     log_path: Path | None = None
     """The log that this command wrote while starting or configuring nodes."""
 

@@ -187,7 +187,7 @@ class RunJob(Command):
         from elasticluster.cluster import Autoscaler
 
         if run.cluster.record.elastic:
-            with contextlib.suppress(ClusterLocked):  # it already has a controller
+            with contextlib.suppress(ClusterLocked):  # it already has an autoscaler
                 Autoscaler(run.cluster).step()
                 _say(f"To keep scaling while detached: {self.line('autoscale', run.cluster.name)}")
         _say(self.how_to_go_on())

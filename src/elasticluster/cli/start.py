@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
-from elasticluster.cli.autoscale import format_sizes, print_controller, print_untested_kinds
+from elasticluster.cli.autoscale import format_sizes, print_autoscaler, print_untested_kinds
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.hosts import (
     add_yes_option,
@@ -104,7 +104,7 @@ class Start(Command):
         )
         if report.verdict is not Verdict.NOT_READY:
             print_summary(self, cluster)
-            print_controller(self, cluster)
+            print_autoscaler(self, cluster)
             print_untested_kinds(self, cluster.record)
         return print_verdict(self, report)
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
-from elasticluster.cli.autoscale import print_controller
+from elasticluster.cli.autoscale import print_autoscaler
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.hosts import format_release
 from elasticluster.cli.limits import format_spent
@@ -187,7 +187,7 @@ class Resume(Command):
         )
         if report.verdict is not Verdict.NOT_READY:
             print_summary(self, cluster)
-            print_controller(self, cluster)
+            print_autoscaler(self, cluster)
         return print_verdict(self, report)
 
     def how_to_go_on(self) -> str:

@@ -155,9 +155,10 @@ class ComputeProvider(Protocol):
     def node_vars(self, node_flavor: str) -> Mapping[str, Json]:
         """Return the flavor's properties that are passed to Ansible roles.
 
-        ``cpus``, ``memory_mb`` and ``gpus`` are integers used to configure schedulers. ``shared_home`` is
-        ``"volume"`` if the provider shares ``/home`` itself. ``resolver`` is ``"provider"`` if its DNS
-        resolves node names. Omit unknown values; users can supply them as variables.
+        ``cpus``, ``threads_per_core``, ``memory_mb`` and ``gpus`` are integers used to configure schedulers.
+        ``shared_home`` is ``"volume"`` if the provider shares ``/home`` itself. ``resolver`` is
+        ``"provider"`` if its DNS resolves node names. Omit unknown values; users can supply them as
+        variables.
         """
         return {}
 

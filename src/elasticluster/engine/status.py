@@ -11,6 +11,7 @@ from elasticluster.engine.cluster_state import was_set_up as was_set_up  # noqa:
 from elasticluster.engine.connect import instance_state_failure, missing_instance_failure
 from elasticluster.engine.health import ScalingHealth, read_scaling_health
 from elasticluster.engine.limits.activity import Activity, read_activity
+from elasticluster.engine.limits.checks import find_price_problems
 from elasticluster.engine.limits.ledger import Cost, estimate_cost
 from elasticluster.engine.limits.observe import (
     PAUSED_BY,
@@ -171,7 +172,12 @@ def read_status(cluster: ClusterRecord, context: Context) -> Status:
         ),
         systems=systems,
         silent=cloud_error,
-        limit_problems=() if cloud_error else tuple(find_limit_problems(cluster, context.wall_time())),
+        limit_problems=()
+        if cloud_error
+        else (
+            *find_limit_problems(cluster, context.wall_time()),
+            *find_price_problems(cluster, context.provider),
+        ),
         cost=estimate_cost(cluster, context.wall_time()),
         operation=stored_state if stored_state.in_progress else None,
         scaling=scaling,

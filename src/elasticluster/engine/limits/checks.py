@@ -5,12 +5,11 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import Protocol, runtime_checkable
 
 from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
 from elasticluster.engine.limits.ledger import find_unpriced_kinds
-from elasticluster.engine.limits.ports import PowerOffDescriber, PowerOffEffect
+from elasticluster.engine.limits.ports import LocalDiskSource, PowerOffDescriber, PowerOffEffect
 from elasticluster.engine.limits.prices import find_underpriced
 from elasticluster.engine.losses import describe_data
 from elasticluster.engine.ports import SetupJob, SetupProvider
@@ -19,12 +18,6 @@ from elasticluster.engine.systems import HOME, StoredData
 from elasticluster.engine.volumes import get_volume_specs
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, KeyPair, Limits, NodeSpec
-
-
-@runtime_checkable
-class LocalDiskSource(Protocol):
-    def has_local_disks(self, spec: NodeSpec) -> bool:
-        """Return whether a node's flavor includes disks that are erased at power-off."""
 
 
 def check_values(limits: Limits) -> None:

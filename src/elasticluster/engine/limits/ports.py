@@ -53,5 +53,17 @@ class PriceSource(Protocol):
 
 
 @runtime_checkable
+class LocalDiskSource(Protocol):
+    def has_local_disks(self, spec: NodeSpec) -> bool:
+        """Return whether a node's flavor includes disks that are erased at power-off."""
+
+
+@runtime_checkable
+class PriceReviewer(Protocol):
+    def is_price_too_low(self, spec: NodeSpec, price: Price) -> bool:
+        """Return whether a stored price omits charges that lookups now include. Makes no API calls."""
+
+
+@runtime_checkable
 class ProbeSource(Protocol):
     def list_activity_probes(self, cluster: ClusterRecord) -> Iterable[Probe]: ...

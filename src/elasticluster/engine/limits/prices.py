@@ -5,10 +5,10 @@ from __future__ import annotations
 import logging
 import threading
 from dataclasses import replace
-from typing import Protocol, TypeGuard, runtime_checkable
+from typing import TypeGuard
 
 from elasticluster.engine.limits.ledger import HOUR, get_price_key
-from elasticluster.engine.limits.ports import PriceSource
+from elasticluster.engine.limits.ports import PriceReviewer, PriceSource
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import ClusterRecord, NodeSpec, Price
 
@@ -19,12 +19,6 @@ _MAX_AGE = 7 * 24 * HOUR
 
 def has_prices(provider: object) -> TypeGuard[PriceSource]:
     return isinstance(provider, PriceSource) and provider.has_prices()
-
-
-@runtime_checkable
-class PriceReviewer(Protocol):
-    def is_price_too_low(self, spec: NodeSpec, price: Price) -> bool:
-        """Return whether a stored price omits charges that lookups now include. Makes no API calls."""
 
 
 def find_underpriced(cluster: ClusterRecord, provider: object) -> list[NodeSpec]:
