@@ -24,7 +24,6 @@ provider=docker
 image_user=debian
 
 [setup/gridengine]
-provider=ansible
 frontend_groups=gridengine_master
 compute_groups=gridengine_clients
 submit_groups=gridengine_submit

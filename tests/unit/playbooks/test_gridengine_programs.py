@@ -163,3 +163,23 @@ def test_only_a_dead_host_without_queues_loses_its_jobs(tmp_path: Path, state: s
     install(tmp_path, "qmod", 'echo "$*" >>done')
     calls = [line for line in configure(tmp_path) if line.startswith("-")]
     assert calls == (["-rj 7.0", "-de 127.0.0.1"] if removed else [])
+
+
+def test_status_shows_a_worker_without_slots_as_unusable(tmp_path: Path) -> None:
+    fake_qstat(tmp_path, queue("compute001").replace("<slots_total>2", "<slots_total>0"))
+    workers = json.loads(on(tmp_path, sys.executable, str(FILES / "status.py")).stdout)["workers"]
+    assert workers == {"compute001": {"state": "disabled", "usable": False, "reason": "no slots"}}
+
+
+@pytest.mark.parametrize(
+    ("command", "expected"),
+    [(["members.py", "busy"], "busy compute001 7.0"), (["job.py", "state", "7"], '{"state": "running"}')],
+)
+def test_default_filters_of_qstat_hide_no_job(tmp_path: Path, command: list[str], expected: str) -> None:
+    fake_qstat(tmp_path, queue("compute001", jobs=1))
+    install(tmp_path, "qstat", 'test "$AS_NOBODY" && cat said || echo "<job_info/>"')
+    install(tmp_path, "sudo", 'shift 3; AS_NOBODY=1 exec "$@"')
+    install(tmp_path, "runuser", 'shift 2; AS_NOBODY=1 exec "$@"')
+    (tmp_path / ".sge_qstat").write_text("-q other.q\n")
+    result = on(tmp_path, sys.executable, str(FILES / command[0]), *command[1:], home=str(tmp_path))
+    assert result.stdout.strip() == expected

@@ -14,40 +14,29 @@ import sys
 import time
 from collections.abc import Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
-from pathlib import Path
 from typing import NamedTuple
 from xml.etree import ElementTree as ET
 
 from elasticluster.playbooks.nodelib import Result, home_marker, report, run
+from elasticluster.playbooks.roles.gridengine.files.query import (
+    BROKEN,
+    CHECK_JOB,
+    ELIGIBLE,
+    FULL,
+    WITHHELD,
+    Queue,
+    build_qstat,
+    bypass,
+    group_by_node,
+    parse_pending,
+    parse_queues,
+)
 
-NAME = "elasticluster-check"
 MAX_PARALLEL = 50  # qmaster supports about 100 concurrent `qsub -sync` clients
-# Queue states, from qstat(1).
-BROKEN = {
-    "u": "not responding to the master",
-    "E": "queue is in an error state; see qstat -f -explain E, then clear it with sudo qmod -cq '*@{node}'",
-    "c": "queue has a conflicting configuration; see qstat -f -explain c",
-}
-WITHHELD = {
-    "d": "queue is disabled; enable it with sudo qmod -e '*@{node}' on the master",
-    "s": "queue is suspended; resume it with sudo qmod -usq '*@{node}' on the master",
-    "D": "queue is disabled by a calendar",
-    "C": "queue is suspended by a calendar",
-    "o": "queue has been removed from this node",
-}
-BUSY = set("aAS")  # over a load or suspend threshold, or subordinate to a busy queue
 
 
 class MasterError(Exception):
     """The check failed because of the scheduler itself, not a particular worker."""
-
-
-class Queue(NamedTuple):
-    """A queue instance (one queue on one host). `busy` means that user jobs or reservations hold slots."""
-
-    state: str
-    slots: int
-    busy: bool
 
 
 class Verdict(NamedTuple):
@@ -58,44 +47,35 @@ class Verdict(NamedTuple):
     final: bool = True
 
 
-def bypass(defaults: str) -> tuple[str, ...]:
-    """Return a command prefix that runs as ``nobody`` if the user's `defaults` file exists.
+def query_workers() -> tuple[dict[str, list[Queue]], bool]:
+    """Return ``(queue instances by worker name, whether any user jobs are waiting for slots)``.
 
-    Switching users bypasses the file. Changing $HOME would not, because Grid Engine ignores that variable.
+    Test jobs are omitted, so that they do not make a worker look busy.
     """
-    return ("sudo", "-n", "-u", "nobody") if os.path.lexists(Path.home() / defaults) else ()
-
-
-def query_queues() -> tuple[dict[str, list[Queue]], bool]:
-    """Return ``(queue instances by worker name, whether any user jobs are waiting for slots)``."""
-    result = run(*bypass(".sge_qstat"), "qstat", "-f", "-xml", "-u", "*", timeout=30)
+    result = run(*build_qstat("-f", "-xml", "-u", "*"), timeout=30)
     if result.error:
         raise MasterError(f"the master is not responding: {result.error}")
     root = ET.fromstring(result.stdout)  # noqa: S314 - trusted qmaster output
-    user_jobs = {job for job in root.iter("job_list") if not job.findtext("JB_name", "").startswith(NAME)}
-    by_node: dict[str, list[Queue]] = {}
-    for element in root.iter("Queue-List"):
-        busy = not user_jobs.isdisjoint(element) or element.findtext("slots_resv", "0") != "0"
-        queue = Queue(element.findtext("state", ""), int(element.findtext("slots_total", "0")), busy)
-        by_node.setdefault(element.findtext("name", "").rpartition("@")[2], []).append(queue)
-    return by_node, any(job.findtext("state") in ("qw", "Rq") for job in user_jobs)
+    queues = [
+        queue._replace(jobs=[job for job in queue.jobs if not job.is_check]) for queue in parse_queues(root)
+    ]
+    return group_by_node(queues), any(
+        job.state in ELIGIBLE and not job.is_check for job in parse_pending(root)
+    )
 
 
-def judge_queue(node: str, queue: Queue) -> Verdict | None:
+def judge_queue(queue: Queue) -> Verdict | None:
     """Return a check result based on a queue instance's state, or None if a test job should be run."""
-    for letter in WITHHELD.keys() & set(queue.state):
-        return Verdict(warning=f"test job skipped: {WITHHELD[letter].format(node=node)}")
-    for letter, error in BROKEN.items():
-        if letter in queue.state:
-            return Verdict(error.format(node=node), final=letter != "u")
-    if not queue.slots:
-        return Verdict(warning="test job skipped: queue has no slots")
-    return Verdict() if queue.busy or BUSY.intersection(queue.state) else None
+    if condition := queue.find_condition(WITHHELD):
+        return Verdict(warning=f"test job skipped: queue is {condition.name} ({condition.reason})")
+    if condition := queue.find_condition(BROKEN):
+        return Verdict(f"queue state is {condition.name}: {condition.reason}", final=queue.is_responding)
+    return Verdict() if queue.is_busy or queue.find_condition(FULL) else None
 
 
-def judge_worker(node: str, queues: Sequence[Queue]) -> Verdict | None:
+def judge_worker(queues: Sequence[Queue]) -> Verdict | None:
     """Return the best check result among a worker's queue instances, or None if a test job should be run."""
-    verdicts = [judge_queue(node, queue) for queue in queues]
+    verdicts = [judge_queue(queue) for queue in queues]
     if None in verdicts and Verdict() not in verdicts:
         return None
     return min(filter(None, verdicts), default=Verdict("not in any queue"))
@@ -126,7 +106,7 @@ def get_error(result: Result) -> str:
 
 
 def check_submission() -> None:
-    result = submit("-terse", "-h", "-N", NAME, "/bin/true")
+    result = submit("-terse", "-h", "-N", CHECK_JOB, "/bin/true")
     if not result.error:
         result = run(*get_submit_prefix(), "qdel", result.stdout.split()[-1])
     if result.error:
@@ -149,15 +129,15 @@ def check_workers(nodes: Sequence[str], marker: str, seconds: int) -> dict[str, 
     The queues are polled while the test jobs wait, because a user's job may take a free slot first.
     """
     deadline = time.monotonic() + seconds
-    name = f"{NAME}-{os.urandom(4).hex()}"
+    name = f"{CHECK_JOB}-{os.urandom(4).hex()}"
     verdicts: dict[str, Verdict] = {}
     jobs: dict[str, Future[Result]] = {}
     with ThreadPoolExecutor(MAX_PARALLEL) as pool:
         try:
             while waiting := [node for node in nodes if node not in verdicts]:
-                queues, contended = query_queues()
+                queues, contended = query_workers()
                 for node in waiting:
-                    verdict = judge_worker(node, queues.get(node, ()))
+                    verdict = judge_worker(queues.get(node, ()))
                     if node in jobs and jobs[node].done() and not (verdict and jobs[node].result().timed_out):
                         verdicts[node] = judge_job(jobs[node].result(), contended=contended)
                     elif verdict and (verdict.final or time.monotonic() > deadline):
@@ -174,8 +154,8 @@ def check_workers(nodes: Sequence[str], marker: str, seconds: int) -> dict[str, 
 
 
 def check_submit_host(nodes: Sequence[str], marker: str, seconds: int) -> str:
-    queues, _ = query_queues()
-    free = [node for node in nodes if not judge_worker(node, queues.get(node, ()))]
+    queues, _ = query_workers()
+    free = [node for node in nodes if not judge_worker(queues.get(node, ()))]
     verdicts = check_workers(free[:3], marker, seconds)  # a broken worker is not this host's fault
     return min(verdicts.values(), default=Verdict()).error
 

@@ -14,12 +14,16 @@ import sys
 import tempfile
 from pathlib import Path
 from typing import Any, Mapping, Sequence  # noqa: UP035 - Python 3.8 is enough
-from xml.etree import ElementTree as ET
 
 from elasticluster.playbooks.nodelib import map_parallel, output, poll, run
+from elasticluster.playbooks.roles.gridengine.files.query import (
+    LEAVING,
+    query_queues,
+    read_closed,
+    requeue_or_delete,
+)
 
 WORKERS = "@workers"  # the queue's host group
-LEAVING = Path("/var/lib/gridengine/elasticluster-leaving")  # written by members.py
 JOB_SHELL = "/usr/local/libexec/gridengine-job-shell"
 EXECD_PORT = 6445
 # `qsub -w e` ignores load values, so it rejects requests for any that the queue does not declare.
@@ -118,13 +122,6 @@ def set_submit_hosts(hosts: Sequence[str], unreachable: Sequence[str]) -> None:
         print("submit hosts")
 
 
-def query_queue_states(node: str) -> list[str]:
-    queues = ET.fromstring(output("qstat", "-f", "-xml", timeout=60)).iter("Queue-List")  # noqa: S314
-    return [
-        queue.findtext("state", "") for queue in queues if queue.findtext("name", "").endswith(f"@{node}")
-    ]
-
-
 def may_be_alive(node: str) -> bool:
     """Return whether a node's execd may still be running.
 
@@ -134,7 +131,7 @@ def may_be_alive(node: str) -> bool:
         socket.create_connection((node, EXECD_PORT), timeout=15).close()
     except OSError as error:
         return not isinstance(error, socket.gaierror) and any(
-            "u" not in state for state in query_queue_states(node)
+            queue.is_responding for queue in query_queues(node)
         )
     return True
 
@@ -158,13 +155,9 @@ def requeue_dead_jobs(node: str) -> None:
 
     Otherwise, qmaster would wait for them forever.
     """
-    listing = output("qstat", "-f", "-xml", "-u", "*", "-s", "rs", timeout=60)
-    for queue in ET.fromstring(listing).iter("Queue-List"):  # noqa: S314 - trusted qmaster output
-        for element in queue.iter("job_list") if queue.findtext("name", "").endswith(f"@{node}") else ():
-            job = ".".join(filter(None, map(element.findtext, ("JB_job_number", "tasks"))))
-            if "not restartable" in run("qmod", "-rj", job).stdout:
-                run("qdel", "-f", job)
-            print("job", job)
+    for job in sorted({job.id for queue in query_queues(node) for job in queue.jobs}):
+        requeue_or_delete(job, "-f")
+        print("job", job)
 
 
 def write_json(path: Path, value: object) -> None:
@@ -186,8 +179,8 @@ def recover_replaced_workers(workers: Mapping[str, Any], state_file: Path) -> No
 
 def remove_workers(keep: Sequence[str]) -> None:
     for name in sorted(list_names("-sel") - set(keep)):
-        states = query_queue_states(name)  # a removed queue instance is orphaned while it has jobs
-        if any("o" not in state for state in states) or (states and may_be_alive(name)):
+        queues = query_queues(name)  # a removed queue instance is orphaned while it has jobs
+        if any("o" not in queue.state for queue in queues) or (queues and may_be_alive(name)):
             continue  # it serves an administrator's queue, or its jobs are still running
         requeue_dead_jobs(name)
         qconf("-de", name)
@@ -263,10 +256,8 @@ def enable_queues(workers: Sequence[str], joining: Sequence[str]) -> None:
 
     A new worker's queues may be disabled if it reuses the name of a removed node.
     """
-    drained = LEAVING.read_text().split() if LEAVING.exists() else []
-    queues = [name for name in drained if name.rpartition("@")[2] in workers] + [
-        f"*@{name}" for name in joining
-    ]
+    queues = [name for name in read_closed() if name.rpartition("@")[2] in workers]
+    queues += [f"*@{name}" for name in joining]
     if queues:
         output("qmod", "-e", ",".join(queues))
         print("\n".join(queues))

@@ -20,44 +20,38 @@ from typing import Any
 from xml.etree import ElementTree as ET
 
 from elasticluster.playbooks.nodelib import output, report, run
+from elasticluster.playbooks.roles.gridengine.files.query import (
+    BROKEN,
+    CHECK_JOB,
+    ELIGIBLE,
+    FULL,
+    LEAVING,
+    WITHHELD,
+    Job,
+    Queue,
+    close_queues,
+    group_by_node,
+    parse_job,
+    parse_pending,
+    parse_queues,
+    qstat,
+    query_jobs,
+    query_queues,
+    read_closed,
+)
 
 STATE = Path("/var/lib/gridengine")
-LEAVING = STATE / "elasticluster-leaving"  # the queues that we disabled; shared with members.py
 ACCOUNTING_TAIL = 1 << 20  # bytes
 
 
-def qstat(*options: str) -> ET.Element:
-    # Root may be the login user and have default filters in ~/.sge_qstat.
-    text = output("runuser", "--user=nobody", "--", "qstat", "-xml", "-u", "*", *options, timeout=30)
-    return ET.fromstring(text)  # noqa: S314 - trusted qmaster output
-
-
-def group_queues(root: ET.Element) -> dict[str, dict[str, ET.Element]]:
-    """Return ``{node: {queue instance name: XML element}}``, skipping placeholders that have no slots."""
-    nodes: dict[str, dict[str, ET.Element]] = {}
-    for queue in root.iter("Queue-List"):
-        name = queue.findtext("name", "")
-        if queue.findtext("slots_total") != "0" or is_busy([queue]):
-            nodes.setdefault(name.rpartition("@")[2], {})[name] = queue
-    return nodes
-
-
-def is_busy(queues: Collection[ET.Element]) -> bool:
-    return any(queue.findall("job_list") or queue.findtext("slots_resv", "0") != "0" for queue in queues)
-
-
-def read_closed() -> list[str]:
-    return LEAVING.read_text().split() if LEAVING.exists() else []
-
-
-def get_state(queues: dict[str, ET.Element]) -> str:
-    states = {name: set(queue.findtext("state", "")) for name, queue in queues.items()}
-    if any("d" in states.get(name, ()) for name in read_closed()):
+def get_state(queues: Collection[Queue]) -> str:
+    closed = read_closed()
+    if any(queue.is_disabled and queue.name in closed for queue in queues):
         return "closed"
-    enabled = [state for state in states.values() if state.isdisjoint("dDsCo")]
+    enabled = [queue for queue in queues if not queue.find_condition(WITHHELD)]
     if not enabled:
         return "drained"
-    return "up" if any(state.isdisjoint("uEc") for state in enabled) else "down"
+    return "down" if all(queue.find_condition(BROKEN) for queue in enabled) else "up"
 
 
 def parse_megabytes(text: str) -> int:
@@ -72,18 +66,17 @@ def parse_megabytes(text: str) -> int:
 def read_last_jobs() -> dict[str, int]:
     """Map each node name to the time at which its most recent user job ended."""
     text = run("tail", f"--bytes={ACCOUNTING_TAIL}", f"{STATE}/default/common/accounting").stdout
-    pattern = r"(?m)^[^:\n]+:([^:.]+)[^:]*:(?:[^:]*:){2}(?!elasticluster-check)(?:[^:]*:){6}([1-9]\d+):"
+    pattern = rf"(?m)^[^:\n]+:([^:.]+)[^:]*:(?:[^:]*:){{2}}(?!{CHECK_JOB})(?:[^:]*:){{6}}([1-9]\d+):"
     return {node: int(ended) for node, ended in re.findall(pattern, text)}
 
 
-def describe_node(queues: dict[str, ET.Element], default_queue: str) -> dict[str, Any]:
-    queue = queues.get(default_queue, next(iter(queues.values())))
-    total, used = (int(queue.findtext(name, "0")) for name in ("slots_total", "slots_used"))
+def describe_node(queues: Collection[Queue], default_queue: str) -> dict[str, Any]:
+    queue = max(queues, key=lambda queue: (queue.slots > 0, queue.name == default_queue))
     return {
         "state": get_state(queues),
-        "busy": is_busy(queues.values()),
-        "cpus": 0 if set("aAS") & set(queue.findtext("state", "")) else max(0, total - used),
-        "memory_mb": parse_megabytes(queue.findtext("resource[@name='mem_free']", "")),
+        "busy": any(queue.is_busy for queue in queues),
+        "cpus": 0 if queue.find_condition(FULL) else max(0, queue.slots - queue.used),
+        "memory_mb": parse_megabytes(queue.mem_free),
         "gpus": 0,
     }
 
@@ -133,55 +126,48 @@ def get_shape(job: ET.Element) -> dict[str, Any]:
     return {"nodes": math.ceil(slots / cpus), "cpus": cpus, "memory_mb": memory * cpus, "spread": spread}
 
 
-def count_tasks(indexes: str) -> int:
-    ranges = re.findall(r"(\d+)(?:-(\d+))?(?::(\d+))?", indexes)
-    return sum(len(range(int(low), int(high or low) + 1, int(step or 1))) for low, high, step in ranges) or 1
-
-
-def get_id(job: ET.Element) -> str:
-    return job.findtext("JB_job_number", "")
-
-
-def query_task_limits(pending: list[ET.Element]) -> dict[str, int]:
+def query_task_limits(pending: list[Job]) -> dict[str, int]:
     """Map each pending array job's ID to its limit on concurrent tasks (``-tc``), or to 0 if it has none."""
-    arrays = {get_id(job) for job in pending if job.findtext("tasks")}
+    arrays = {job.number for job in pending if job.tasks}
     details = qstat("-j", ",".join(arrays)).findall("djob_info/*") if arrays else []
-    return {get_id(job): int(job.findtext("JB_ja_task_concurrency", "0")) for job in details}
+    return {parse_job(job).number: int(job.findtext("JB_ja_task_concurrency", "0")) for job in details}
 
 
 def report_demand() -> None:
     cluster = json.loads((STATE / "elasticluster.scaling").read_text())
     root = qstat("-f", "-F", "mem_free", "-r")
+    queues = [queue for queue in parse_queues(root) if not queue.is_placeholder]
     nodes = {
-        node: describe_node(queues, f"{cluster['queue']}@{node}")
-        for node, queues in group_queues(root).items()
+        node: describe_node(own, f"{cluster['queue']}@{node}") for node, own in group_by_node(queues).items()
     }
     for node, ended in read_last_jobs().items():
         if node in nodes:
             nodes[node]["last_job_seconds"] = max(0, int(time.time()) - ended)
-    pending = root.findall("job_info/job_list")
-    deferred = set(map(get_id, qstat("-s", "ha").iter("job_list")))
-    limits = query_task_limits(pending)
-    running = {(get_id(job), job.findtext("tasks")) for job in root.findall("queue_info/*/job_list")}
-    started = Counter(job_id for job_id, _ in running)
+    deferred = {job.number for job in query_jobs("ha")}
+    limits = query_task_limits(parse_pending(root))
+    running = {job.id: job.number for queue in queues for job in queue.jobs}
+    started = Counter(running.values())
     groups: dict[str, dict[str, Any]] = {}
-    for job in pending:
-        job_id, state = get_id(job), job.findtext("state", "")
-        kinds = find_kinds(job, cluster["queue"], cluster["kinds"])
-        kinds = [kind for kind in kinds if has_requested_size(job, cluster["sizes"].get(kind, {}))]
+    for element in root.findall("job_info/job_list"):
+        job = parse_job(element)
+        job_id, total = job.number, job.task_count
+        kinds = find_kinds(element, cluster["queue"], cluster["kinds"])
+        kinds = [kind for kind in kinds if has_requested_size(element, cluster["sizes"].get(kind, {}))]
         obstacles = {
-            "in an error state": "E" in state,
-            "held or waiting for another job": state not in ("qw", "Rq"),
+            "in an error state": job.has_failed,
+            "held or waiting for another job": job.state not in ELIGIBLE,
             "waiting for its start time": job_id in deferred,
             "no new node matches its host, queue or size request": not kinds,
         }
         obstacle = next(filter(obstacles.get, obstacles), "")
-        total = count_tasks(job.findtext("tasks", ""))
         allowed = max(0, limits[job_id] - started[job_id]) if limits.get(job_id) else total
         eligible = 0 if obstacle else min(total, allowed)
         started[job_id] += eligible
         ignored = {"reason": obstacle or "over the array's task limit"}
-        for count, fields in ((eligible, {**get_shape(job), "kinds": kinds}), (total - eligible, ignored)):
+        for count, fields in (
+            (eligible, {**get_shape(element), "kinds": kinds}),
+            (total - eligible, ignored),
+        ):
             if count:
                 groups.setdefault(repr(fields), {"id": job_id, "count": 0, **fields})["count"] += count
     report(
@@ -193,26 +179,17 @@ def report_demand() -> None:
 
 
 def enable_queues(names: Collection[str]) -> None:
-    closed, nodes = set(read_closed()), group_queues(qstat("-f"))
-    if queues := closed & {queue for name in names for queue in nodes.get(name, ())}:
+    closed = set(read_closed())
+    if queues := closed & {queue.name for queue in query_queues() if queue.node in names}:
         output("qmod", "-e", ",".join(queues))
         LEAVING.write_text("".join(f"{queue}\n" for queue in closed - queues))
 
 
 def close_nodes(names: Collection[str]) -> None:
-    nodes = group_queues(qstat("-f"))
+    nodes = group_by_node(query_queues())
     selected = {name for name in nodes.keys() & names if get_state(nodes[name]) != "drained"}
-    queues = [
-        name
-        for node in selected
-        for name, queue in nodes[node].items()
-        if "d" not in queue.findtext("state", "")
-    ]
-    if queues:
-        with LEAVING.open("a") as file:
-            file.writelines(f"{queue}\n" for queue in queues)
-        output("qmod", "-d", ",".join(queues))
-    busy = {name for name, current in group_queues(qstat("-f")).items() if is_busy(current.values())}
+    close_queues(queue for name in selected for queue in nodes[name])
+    busy = {queue.node for queue in query_queues() if queue.is_busy}
     enable_queues(selected & busy)
     report(closed=sorted(selected - busy))
 

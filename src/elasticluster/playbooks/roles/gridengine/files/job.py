@@ -7,22 +7,13 @@ import re
 import sys
 from collections.abc import Callable
 from pathlib import Path
-from xml.etree import ElementTree as ET
 
 from elasticluster.playbooks.nodelib import output, report, run
+from elasticluster.playbooks.roles.gridengine.files.query import build_qstat, query_jobs
 
 PROLOGUE = """export ELASTICLUSTER_TASK=0 ELASTICLUSTER_TASKS=1
 [ "$SGE_TASK_ID" = undefined ] || ELASTICLUSTER_TASK=$SGE_TASK_ID \
   ELASTICLUSTER_TASKS=$(((SGE_TASK_LAST - SGE_TASK_FIRST) / SGE_TASK_STEPSIZE + 1))"""
-
-
-def query_jobs(states: str = "prs") -> list[tuple[str, str, str]]:
-    """Return the ID, state and name of each job."""
-    root = ET.fromstring(output("qstat", "-xml", "-u", "*", "-s", states, timeout=30))  # noqa: S314 - trusted
-    return [
-        (job.findtext("JB_job_number", ""), job.findtext("state", ""), job.findtext("JB_name", ""))
-        for job in root.iter("job_list")
-    ]
 
 
 def describe() -> None:
@@ -38,20 +29,24 @@ def submit(script: str) -> None:
     report(id=number[0])
 
 
+def is_listed(job: str, states: str) -> bool:
+    return any(task.number == job for task in query_jobs(states))
+
+
 def report_state(job: str) -> None:
     jobs = query_jobs()
-    states = {state for number, state, _ in jobs if number == job}
-    if not states:
+    tasks = [task for task in jobs if task.number == job]
+    if not tasks:
         limit = re.search(r"(?m)^failed +37 +: *(.*)", run("qacct", "-j", job).stdout)
         report(state="finished", reason=limit[1].strip() if limit else "")
-    elif any("q" not in state for state in states):
+    elif not all(task.is_pending for task in tasks):
         report(state="running")
-    elif all("E" in state for state in states):
-        error = re.search(r"(?m)^error reason +\d*: *(.*)", run("qstat", "-j", job).stdout)
+    elif all(task.has_failed for task in tasks):
+        error = re.search(r"(?m)^error reason +\d*: *(.*)", run(*build_qstat("-j", job)).stdout)
         report(state="blocked", reason=error[1] if error else "it is in an error state")
-    elif all("h" in state for state in states) and any(row[0] == job for row in query_jobs("huhohs")):
+    elif all("h" in task.state for task in tasks) and is_listed(job, "huhohs"):
         report(state="blocked", reason="it is held")
-    elif any("q" not in state for _, state, _ in jobs) or any(row[0] == job for row in query_jobs("hahj")):
+    elif not all(other.is_pending for other in jobs) or is_listed(job, "hahj"):
         report(state="queued")
     else:
         lines = run("qalter", "-w", "p", job).stdout.splitlines()
@@ -64,14 +59,15 @@ def report_state(job: str) -> None:
 
 def cancel(job: str) -> None:
     error = run("qdel", job, timeout=60).error
-    if error and any(number == job and "d" not in state for number, state, _ in query_jobs()):
+    if error and any(task.number == job and "d" not in task.state for task in query_jobs()):
         sys.exit(error)
     report()
 
 
 def list_jobs() -> None:
-    jobs = {number for number, _, name in query_jobs() if not name.startswith("elasticluster-check")}
-    paths = re.findall(r"(?m)^sge_o_workdir: *(.*)", output("qstat", "-j", "*", timeout=60)) if jobs else []
+    jobs = {job.number for job in query_jobs() if not job.is_check}
+    details = output(*build_qstat("-j", "*"), timeout=60) if jobs else ""
+    paths = re.findall(r"(?m)^sge_o_workdir: *(.*)", details)
     report(directories=paths + [""] * (len(jobs) - len(paths)))
 
 
