@@ -57,3 +57,44 @@ def test_member_that_does_not_answer_keeps_its_jobs(tmp_path: Path) -> None:
     arguments = ("update", "elasticluster.internal", "master", "master,compute001")
     result = on(tmp_path, sys.executable, str(FILES / "members.py"), *arguments)
     assert (result.returncode, result.stdout) == (0, "")
+
+
+def run_demand(node: Path, slot: dict) -> dict:
+    """Describe a node that is named by a removed job, which no longer occupies it."""
+    install(node, "condor_config_val", """echo '{"sizes": {}, "nodes": {"compute001": "compute"}}'""")
+    install(node, "condor_status", f"echo '{json.dumps([{'Machine': MACHINE, **slot}])}'")
+    install(node, "condor_q", f"case $* in *JobStatus*) ;; *) echo slot1_1@{MACHINE} ;; esac")
+    install(node, "condor_history", ":")
+    return json.loads(on(node, sys.executable, str(FILES / "demand.py")).stdout)["nodes"]["compute001"]
+
+
+@pytest.mark.parametrize(
+    ("state", "expected"), [("Unclaimed", "up"), ("Owner", "drained"), ("Drained", "drained")]
+)
+def test_autoscaler_counts_only_on_usable_nodes(tmp_path: Path, state: str, expected: str) -> None:
+    assert run_demand(tmp_path, {"State": state})["state"] == expected
+
+
+def test_removed_job_does_not_keep_a_node_busy(tmp_path: Path) -> None:
+    assert not run_demand(tmp_path, {"State": "Unclaimed"})["busy"]
+
+
+@pytest.mark.parametrize(("answer", "lost"), [({}, ["7.0"]), ({"JobId": "7.0"}, []), (None, [])])
+def test_job_is_lost_only_if_its_restarted_node_denies_it(
+    tmp_path: Path, answer: dict | None, lost: list
+) -> None:
+    slot = {
+        "Machine": MACHINE,
+        "State": "Unclaimed",
+        "MyAddress": "a",
+        "MyCurrentTime": 9,
+        "MonitorSelfTime": 200,
+    }
+    direct = "exit 1" if answer is None else f"echo '{json.dumps([slot | answer])}'"
+    install(
+        tmp_path, "condor_status", f"case $* in *-direct*) {direct} ;; *) echo '{json.dumps([slot])}' ;; esac"
+    )
+    install(tmp_path, "condor_q", f"case $* in *RemoteHost*) echo 7.0 slot1_1@{MACHINE} 100 ;; esac")
+    install(tmp_path, "condor_config_val", """echo '{"sizes": {}, "nodes": {}}'""")
+    install(tmp_path, "condor_history", ":")
+    assert json.loads(on(tmp_path, sys.executable, str(FILES / "demand.py")).stdout)["lost"] == lost

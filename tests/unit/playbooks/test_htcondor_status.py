@@ -23,7 +23,8 @@ TOTALS = "Total for all users: 7 jobs; 0 completed, 0 removed, 4 idle, 2 running
 def run_status(node: Path, slots: list[dict[str, Any]]) -> Any:
     (node / "slots").write_text(json.dumps(slots) if slots else "")
     install(node, "condor_status", "cat slots")
-    install(node, "condor_q", f"echo 'Total for debian: 0 jobs; 9 idle, 9 running'; echo '{TOTALS}'")
+    totals = f"echo 'Total for debian: 0 jobs; 9 idle, 9 running'; echo '{TOTALS}'"
+    install(node, "condor_q", f'test "$1" != -totals || {{ {totals}; }}')
     return on(node, sys.executable, str(PROGRAM))
 
 
@@ -49,6 +50,7 @@ def test_jobs_of_all_users_are_counted(tmp_path: Path) -> None:
     found = json.loads(run_status(tmp_path, []).stdout)
     assert found == {
         "workers": {},
+        "problems": [],
         "notes": [],
         "partitions": [{"name": "queue", "state": "up", "running": 2, "pending": 4}],
     }

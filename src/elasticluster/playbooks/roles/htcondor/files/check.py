@@ -7,16 +7,27 @@ Arguments: the master's name, the /home sharing mode, a timeout in seconds, and 
 
 from __future__ import annotations
 
-import json
 import os
 import sys
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from elasticluster.playbooks.nodelib import home_marker, poll, report, run
+from elasticluster.playbooks.roles.htcondor.files.query import (
+    COMPLETED,
+    HELD,
+    IDLE,
+    LIST_SLOTS,
+    OCCUPIES_NODE,
+    Ads,
+    get_drain_reason,
+    get_state,
+    group_by_node,
+    ignore_user_config,
+    is_claimed,
+    parse_ads,
+)
 
-IDLE, COMPLETED, HELD = 1, 4, 5
-IN_USE = {"Matched", "Claimed", "Preempting"}
 AS_USER = ("runuser", "--user=nobody", "--") if os.getuid() == 0 else ()  # HTCondor rejects jobs from root
 OWN_JOBS = f"ElasticlusterCheck =?= {os.getpid()}"
 SUBMIT_TEMPLATE = """
@@ -53,43 +64,37 @@ def run_condor(*command: str, stdin: str = "") -> str:
     return result.stdout
 
 
-def query_by_node(attributes: str, *command: str) -> dict[str, list[dict[str, Any]]]:
-    """Run an HTCondor query and return its ClassAds, grouped by node name.
-
-    The node name is read from the first of the comma-separated `attributes`.
-    """
-    nodes: dict[str, list[dict[str, Any]]] = {}
-    for ad in json.loads(run_condor(*command, "-json", "-attributes", attributes).strip() or "[]"):
-        machine = ad.get(attributes.partition(",")[0], "").rpartition("@")[2]
-        nodes.setdefault(machine.partition(".")[0], []).append(ad)
-    return nodes
+def query_jobs(constraint: str, host: str, *attributes: str) -> dict[str, Ads]:
+    """Return jobs, grouped by the node in their `host` attribute."""
+    options = ("-constraint", constraint, "-json", "-attributes", ",".join([host, *attributes]))
+    return group_by_node(parse_ads(run_condor("condor_q", "-allusers", *options)), host)
 
 
-def judge_slots(slots: list[dict[str, Any]], *, busy: bool) -> Verdict | None:
+def judge_slots(slots: Ads, *, busy: bool) -> Verdict | None:
     """Return a check result based on the state of a node's slots, or None if a test job is needed."""
-    if not slots:
+    state = get_state(slots)
+    if state == "down":
         return Verdict("not registered with the master", final=False)
-    for slot in slots:
-        if slot.get("Draining") or slot["State"] == "Drained":
-            return Verdict(
-                warning=f"test job skipped: node is drained ({slot.get('DrainReason', 'no reason')})"
-            )
+    if state in ("closed", "drained"):
+        return Verdict(
+            warning=f"test job skipped: node is drained ({get_drain_reason(slots) or 'no reason'})"
+        )
     if busy:
         return Verdict()
-    disabled = all(slot.get("Start") is False for slot in slots)
-    if disabled or all(slot["State"] == "Owner" for slot in slots):  # slots also start in this state
+    if state == "owner":  # slots also start in this state
+        disabled = all(slot.get("Start") is False for slot in slots)
         return Verdict(warning="test job skipped: START expression rejects all jobs", final=disabled)
     return None
 
 
-def judge_job(job: dict[str, Any], slots: list[dict[str, Any]]) -> Verdict:
+def judge_job(job: dict[str, Any], slots: Ads) -> Verdict:
     if job["JobStatus"] == HELD:
         return Verdict(f"test job is held: {job['HoldReason']}")
     if job["JobStatus"] == COMPLETED:
         errors = {0: "", 1: "test job cannot see the master's home directory"}
         return Verdict(errors.get(job.get("ExitCode", -1), "test job was killed"))
     never_started = job["JobStatus"] == IDLE and not job.get("NumShadowStarts")
-    if never_started and any(slot["State"] in IN_USE for slot in slots):
+    if never_started and is_claimed(slots):
         return Verdict(final=False)
     return Verdict("test job timed out", final=False)
 
@@ -98,10 +103,11 @@ def check_nodes(nodes: Sequence[str], marker: str, seconds: int) -> dict[str, Ve
     verdicts = dict.fromkeys(nodes, Verdict(final=False))
 
     def advance() -> bool:
-        slots = query_by_node("Machine,State,Start,Draining,DrainReason", "condor_status")
-        queue = ("condor_q", "-allusers", "-constraint")
-        busy = query_by_node("RemoteHost", *queue, f"member(JobStatus, {{2, 6, 7}}) && !({OWN_JOBS})")
-        jobs = query_by_node("CheckedMachine,JobStatus,ExitCode,HoldReason,NumShadowStarts", *queue, OWN_JOBS)
+        slots = group_by_node(parse_ads(run_condor(*LIST_SLOTS)))
+        busy = query_jobs(f"{OCCUPIES_NODE} && !({OWN_JOBS})", "RemoteHost")
+        jobs = query_jobs(
+            OWN_JOBS, "CheckedMachine", "JobStatus", "ExitCode", "HoldReason", "NumShadowStarts"
+        )
         machines = []
         for node in [node for node in nodes if not verdicts[node].final]:
             by_job = judge_job(jobs.get(node, [{"JobStatus": IDLE}])[0], slots.get(node, []))
@@ -122,8 +128,7 @@ def check_nodes(nodes: Sequence[str], marker: str, seconds: int) -> dict[str, Ve
 
 
 def main(master: str, shared_home: str, seconds: str, *nodes: str) -> None:
-    # Only the configuration itself can disable ~/.condor/user_config.
-    os.environ["CONDOR_CONFIG"] = "/bin/sed $aUSER_CONFIG_FILE= /etc/condor/condor_config |"
+    ignore_user_config()
     with home_marker(shared_home) as (marker, unwritable):
         try:
             verdicts = check_nodes(nodes, marker, int(seconds))

@@ -2,6 +2,7 @@
 """Report HTCondor's free resources and pending jobs to the autoscaler. Runs on the master as root.
 
 ``close NODE...`` disables scheduling on each listed node that is idle. ``open NODE...`` re-enables it.
+``requeue`` requeues lost jobs.
 """
 
 from __future__ import annotations
@@ -13,15 +14,26 @@ import tempfile
 from collections.abc import Collection
 from typing import Any
 
-from elasticluster.playbooks.nodelib import map_parallel, output, report, run
+from elasticluster.playbooks.nodelib import confirm_lost, map_parallel, output, report, run
+from elasticluster.playbooks.roles.htcondor.files.members import requeue
+from elasticluster.playbooks.roles.htcondor.files.query import (
+    HELD,
+    IDLE,
+    LEAVING,
+    Ads,
+    find_lost,
+    get_node,
+    get_state,
+    group_by_node,
+    query_running,
+    query_slots,
+    query_startd,
+)
 
-REASON = "elasticluster-leaving"  # shared with members.py
 RESOURCES = {"cpus": "Cpus", "memory_mb": "Memory", "gpus": "GPUs"}
-SLOTS = ("condor_status", "-constraint", "PartitionableSlot")
-SLOT_ATTRIBUTES = "Machine,State,Start,Draining,DrainReason,NumDynamicSlots,Cpus,Memory,GPUs"
 UNKNOWN_DISK_KB = 1 << 40  # satisfies any request
-OBSTACLE = """
-    JobStatus == 5 ? "held" :
+OBSTACLE = f"""
+    JobStatus == {HELD} ? "held" :
     JobUniverse == 11 ? "the parallel universe is not set up" :
     (DeferralTime ?: 0) > time() + (DeferralPrepTime ?: 300) ? "waiting for its start time" : "none"
 """
@@ -31,36 +43,18 @@ def query_table(*command: str) -> list[list[str]]:
     return [line.split("\t") for line in output(*command, timeout=30).splitlines()]
 
 
-def parse_slots(text: str) -> dict[str, dict[str, Any]]:
-    return {get_node(slot["Machine"]): slot for slot in json.loads(text.strip() or "[]")}
-
-
-def get_node(slot_name: str) -> str:
-    return slot_name.rpartition("@")[2].partition(".")[0]
-
-
-def query_busy() -> set[str]:
-    rows = query_table(
-        "condor_q", "-allusers", "-constraint", "RemoteHost isnt undefined", "-af", "RemoteHost"
-    )
-    return {get_node(row[0]) for row in rows}
-
-
-def get_state(slot: dict[str, Any]) -> str:
-    if not slot:
-        return "down"
-    if slot.get("Draining"):
-        return "closed" if slot.get("DrainReason") == REASON else "drained"
-    return "drained" if slot.get("Start") is False else "up"
+def get_partitionable(slots: Ads) -> dict[str, Any]:
+    return next((slot for slot in slots if slot.get("PartitionableSlot")), {})
 
 
 def describe_nodes(names: Collection[str]) -> dict[str, dict[str, Any]]:
-    slots, busy = parse_slots(output(*SLOTS, "-json", "-attributes", SLOT_ATTRIBUTES)), query_busy()
-    nodes = {}
+    slots, busy = group_by_node(query_slots()), {job.node for job in query_running()}
+    nodes: dict[str, dict[str, Any]] = {}
     for name in names:
-        slot = slots.get(name, {})
-        free = {key: slot.get(attribute, 0) for key, attribute in RESOURCES.items()}
-        nodes[name] = {"state": get_state(slot), "busy": name in busy, **free}
+        state = get_state(slots.get(name, []))
+        unassigned = get_partitionable(slots.get(name, []))
+        free = {key: unassigned.get(attribute, 0) for key, attribute in RESOURCES.items()}
+        nodes[name] = {"state": "drained" if state == "owner" else state, "busy": name in busy, **free}
     fields = ("LastRemoteHost", "time() - EnteredCurrentStatus", "ElasticlusterCheck")
     for line in run("condor_history", "-limit", "500", "-af", *fields).stdout.splitlines():  # newest first
         match = re.fullmatch(r"(\S+) (\d+) undefined", line)
@@ -75,7 +69,9 @@ def build_empty_slots(cluster: dict[str, Any]) -> dict[str, dict[str, Any]]:
     If a kind has no nodes, its ClassAd is derived from another kind's.
     """
     ads = {}
-    for text in output(*SLOTS, "-long", timeout=30).split("\n\n"):
+    for text in output("condor_status", "-constraint", "PartitionableSlot", "-long", timeout=30).split(
+        "\n\n"
+    ):
         ad = dict(re.findall(r"(?m)^(\w+) = (.*)", text))
         if kind := cluster["nodes"].get(get_node(ad.get("Machine", "").strip('"'))):
             ads[kind] = {
@@ -108,7 +104,7 @@ def query_pending() -> list[dict[str, Any]]:
 
     Jobs in the scheduler, grid and local universes are omitted, because they need no slot.
     """
-    waiting = "member(JobStatus, {1, 5}) && !member(JobUniverse, {7, 9, 12})"
+    waiting = f"member(JobStatus, {{{IDLE}, {HELD}}}) && !member(JobUniverse, {{7, 9, 12}})"
     requests = ("int(RequestCpus)", "int(quantize(RequestMemory, 128))", "int(RequestGPUs)")
     fields = ("JobPrio", OBSTACLE.strip(), *requests, "AutoClusterId", "unparse(Requirements)")
     rows = query_table("condor_q", "-allusers", "-constraint", waiting, "-af:jt", *fields)
@@ -134,16 +130,8 @@ def report_demand() -> None:
         else:
             reason = group.get("reason", "its requirements match no new node")
             ignored.append({"id": group["id"], "count": group["count"], "reason": reason})
-    report(kinds=cluster["sizes"], nodes=describe_nodes(cluster["nodes"]), jobs=jobs, ignored=ignored)
-
-
-def query_startd(node: str) -> dict[str, Any]:
-    """Return a node's slot attributes, or an empty dictionary if the query fails.
-
-    The node is queried directly, because the collector's data may be stale.
-    """
-    result = run(*SLOTS, "-direct", node, "-json", "-attributes", SLOT_ATTRIBUTES)
-    return {} if result.error else parse_slots(result.stdout).get(node, {})
+    nodes, lost = describe_nodes(cluster["nodes"]), [job.id for job in find_lost()]
+    report(kinds=cluster["sizes"], nodes=nodes, jobs=jobs, ignored=ignored, lost=lost)
 
 
 def open_node(node: str) -> None:
@@ -153,14 +141,14 @@ def open_node(node: str) -> None:
 
 def close_node(node: str) -> bool:
     if get_state(query_startd(node)) == "up":
-        run("condor_drain", "-reason", REASON, "-check", "NumDynamicSlots =?= 0", node)  # fails if busy
-    slot = query_startd(node)
-    if not slot:  # a node that has dropped out of the pool gets no jobs
-        return node not in {*map(get_node, output(*SLOTS, "-af", "Machine").split()), *query_busy()}
-    if slot.get("NumDynamicSlots"):
+        run("condor_drain", "-reason", LEAVING, "-check", "NumDynamicSlots =?= 0", node)  # fails if busy
+    slots = query_startd(node)
+    if not slots:  # a node that has dropped out of the pool gets no jobs
+        return node not in {*group_by_node(query_slots()), *(job.node for job in query_running())}
+    if get_partitionable(slots).get("NumDynamicSlots"):
         open_node(node)
         return False
-    return get_state(slot) == "closed"
+    return get_state(slots) == "closed"
 
 
 def close_nodes(names: Collection[str]) -> None:
@@ -172,8 +160,18 @@ def reopen_nodes(names: Collection[str]) -> None:
     report()
 
 
+def requeue_lost_jobs() -> None:
+    lost = {(job.id, job.dispatch): job for job in confirm_lost(find_lost)}
+    jobs = {job: lost[key] for job in query_running() if (key := (job.id, str(job.started))) in lost}
+    requeue(jobs, grace=0)
+    stuck = query_running()
+    report(messages=[f"{'Could not requeue' if job in stuck else 'Requeued'}: {jobs[job]}" for job in jobs])
+
+
 if __name__ == "__main__":
-    if sys.argv[1:]:
+    if sys.argv[1:] == ["requeue"]:
+        requeue_lost_jobs()
+    elif sys.argv[1:]:
         {"close": close_nodes, "open": reopen_nodes}[sys.argv[1]](sys.argv[2:])
     else:
         report_demand()

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from elasticluster.playbooks.nodelib import output, report, run
+from elasticluster.playbooks.roles.htcondor.files.query import COMPLETED, HELD, IDLE, REMOVED
 
 PROLOGUE = """export ELASTICLUSTER_TASK=$(sed -n 's/^ProcId = //p' "$_CONDOR_JOB_AD")
 export ELASTICLUSTER_TASKS=$(sed -n 's/^TotalSubmitProcs = //p' "$_CONDOR_JOB_AD")"""
@@ -16,7 +17,7 @@ DEFAULTS = """getenv = true
 should_transfer_files = no
 output = condor-$(Cluster).$(Process).out
 error = condor-$(Cluster).$(Process).err"""
-IDLE, HELD = "1", "5"
+WAITING = {str(IDLE), str(HELD)}
 REASON = (
     'HoldReason ?: (isUndefined(LastRejMatchReason) ? "-" : '
     'strcat("no free node meets ", unparse(Requirements)))'
@@ -24,7 +25,7 @@ REASON = (
 
 
 def query_jobs(*fields: str) -> list[list[str]]:
-    unfinished = "JobStatus != 4 && ElasticlusterCheck is undefined"
+    unfinished = f"JobStatus != {COMPLETED} && ElasticlusterCheck is undefined"
     text = output("condor_q", "-allusers", "-constraint", unfinished, "-af:t", *fields, timeout=30)
     rows = (line.split("\t", len(fields) - 1) for line in text.splitlines())
     return [row for row in rows if len(row) == len(fields)]
@@ -55,21 +56,21 @@ def report_state(job: str) -> None:
         # With max_idle or max_materialize, more tasks may be yet to appear.
         factory = output("condor_q", "-factory", job, "-af", "ClusterId", timeout=30).split()
         report(state="stalled" if job in factory else "finished")
-    elif any(task[0] not in (IDLE, HELD) for task in tasks):
+    elif any(task[0] not in WAITING for task in tasks):
         report(state="running")
     else:
         status, deferred, reason = tasks[0]
-        waiting = deferred == "true" or any(row[1] not in (IDLE, HELD) for row in jobs)
+        waiting = deferred == "true" or any(row[1] not in WAITING for row in jobs)
         report(
-            state="blocked" if status == HELD else "queued" if waiting else "stalled",
-            reason="" if waiting and status == IDLE else reason.strip("-"),
+            state="blocked" if int(status) == HELD else "queued" if waiting else "stalled",
+            reason="" if waiting and int(status) == IDLE else reason.strip("-"),
             jobs=len(jobs),
         )
 
 
 def cancel(job: str) -> None:
     error = run("condor_rm", job, timeout=60).error
-    if error and [job, "true"] in query_jobs("ClusterId", "JobStatus != 3"):
+    if error and [job, "true"] in query_jobs("ClusterId", f"JobStatus != {REMOVED}"):
         sys.exit(error)
     report()
 

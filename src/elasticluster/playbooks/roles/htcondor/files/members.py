@@ -14,47 +14,32 @@ line per change.
 from __future__ import annotations
 
 import contextlib
-import json
 import os
 import re
 import signal
 import sys
 from collections.abc import Collection
 from pathlib import Path
-from typing import Any, NamedTuple
 
 from elasticluster.playbooks.nodelib import map_parallel, output, poll, report_busy, run
+from elasticluster.playbooks.roles.htcondor.files.query import (
+    LEAVING,
+    LIST_SLOTS,
+    Job,
+    get_node,
+    get_start_time,
+    get_state,
+    has_died,
+    query_running,
+    query_slots,
+    query_startd,
+)
 
-REASON = "elasticluster-leaving"
-SLOT_ATTRIBUTES = "Machine,MyAddress,MyCurrentTime,DrainReason,JobId,MonitorSelfTime,MonitorSelfAge"
-STARTUP_TIMEOUT = 60
-
-
-class Job(NamedTuple):
-    """A job that the schedd considers to be running."""
-
-    id: str
-    machine: str
-    started: int
-
-
-def get_node(machine: str) -> str:
-    return machine.partition(".")[0]
-
-
-def query_jobs() -> list[Job]:
-    """Return the running jobs.
-
-    They are read from the schedd, because the collector learns of a job only after it has started.
-    """
-    active = "RemoteHost isnt undefined && member(JobStatus, {2, 6, 7})"  # running, transferring, suspended
-    fields = ("RemoteHost", "JobCurrentStartDate ?: time()")
-    lines = output("condor_q", "-allusers", "-constraint", active, "-af:j", *fields, timeout=60).splitlines()
-    return [Job(job, slot.rpartition("@")[2], int(started)) for job, slot, started in map(str.split, lines)]
+STARTUP_TIMEOUT = 150  # a restarted collector may wait a full UPDATE_INTERVAL to hear from a node
 
 
 def list_busy(nodes: Collection[str] = ()) -> list[tuple[str, str]]:
-    jobs = [(get_node(job.machine), job.id) for job in query_jobs()]
+    jobs = [(job.node, job.id) for job in query_running()]
     return [(node, job) for node, job in jobs if not nodes or node in nodes]
 
 
@@ -81,7 +66,7 @@ def requeue(jobs: Collection[Job], grace: int) -> None:
     """
 
     def list_remaining() -> list[str]:
-        return [job.id for job in query_jobs() if job in jobs]
+        return [job.id for job in query_running() if job in jobs]
 
     def force() -> bool:
         if remaining := list_remaining():
@@ -96,36 +81,14 @@ def requeue(jobs: Collection[Job], grace: int) -> None:
 
 def drain(mode: str, seconds: str, *nodes: str) -> None:
     # Ignore failures: unreachable or already drained nodes get no jobs anyway.
-    map_parallel(lambda node: run("condor_drain", "-reason", REASON, node, timeout=20), nodes)
+    map_parallel(lambda node: run("condor_drain", "-reason", LEAVING, node, timeout=20), nodes)
     if mode == "end":
-        requeue({job for job in query_jobs() if get_node(job.machine) in nodes}, grace=10)
+        requeue({job for job in query_running() if job.node in nodes}, grace=10)
     report_busy(poll(lambda: list_busy(nodes), int(seconds), until=lambda jobs: not jobs, delay=1))
 
 
-def query_slots(*options: str) -> list[dict[str, Any]]:
-    result = run("condor_status", "-json", "-attributes", SLOT_ATTRIBUTES, *options, timeout=20)
-    return [] if result.error else json.loads(result.stdout.strip() or "[]")
-
-
-def query_startd(machine: str) -> list[dict[str, Any]]:
-    """Query a node directly for its slot ClassAds.
-
-    Return an empty list if the node does not respond at its latest address.
-    """
-    slots = sorted(query_slots("-constraint", f'Machine == "{machine}"'), key=lambda ad: ad["MyCurrentTime"])
-    return query_slots("-direct", slots[-1]["MyAddress"]) if slots else []
-
-
-def get_start_time(slots: list[dict[str, Any]]) -> int:
-    """Return the time at which a node's startd started, or 0 if it is unknown.
-
-    ``DaemonStartTime`` is not available when a node is queried directly.
-    """
-    return max((slot.get("MonitorSelfTime", 0) - slot.get("MonitorSelfAge", 0) for slot in slots), default=0)
-
-
 def list_drained() -> set[str]:
-    return {slot["Machine"] for slot in query_slots() if slot.get("DrainReason") == REASON}
+    return {slot["Machine"] for slot in query_slots(60) if get_state([slot]) == "closed"}
 
 
 def invalidate(daemon: str, constraint: str) -> None:
@@ -139,23 +102,18 @@ def remove_from_pool(machine: str) -> None:
         invalidate(daemon, f'Machine == "{machine}"')
 
 
-def has_died(job: Job, slots: list[dict[str, Any]]) -> bool:
-    """Return whether a job was lost because its node restarted."""
-    return job.started < get_start_time(slots) and all(slot.get("JobId") != job.id for slot in slots)
-
-
 def update(domain: str, *node_lists: str) -> None:
     active, members = ({f"{node}.{domain}" for node in nodes.split(",")} for nodes in node_lists)
     poll(lambda: not run("condor_q", "-totals").error, STARTUP_TIMEOUT)
-    jobs = query_jobs()
-    query_pool = ("condor_status", "-af", "Machine")
-    if not poll(lambda: not run(*query_pool, timeout=60).error, STARTUP_TIMEOUT):  # it may still be starting
-        output(*query_pool, timeout=60)  # a collector failure must not look like an empty pool
-    slots = query_slots()
+    jobs = query_running()
+    poll(lambda: not run(*LIST_SLOTS, timeout=60).error, STARTUP_TIMEOUT)  # it may still be starting
+    slots = query_slots(60)
     busy = {job.machine for job in jobs}
     known = {name for name in busy | {slot["Machine"] for slot in slots} if name.endswith(f".{domain}")}
     live = map_parallel(
-        lambda machine: poll(lambda: query_startd(machine), STARTUP_TIMEOUT if machine in active else 0),
+        lambda machine: poll(
+            lambda: query_startd(get_node(machine), 20), STARTUP_TIMEOUT if machine in active else 0
+        ),
         known & members - (active - busy),
     )
     removed = known - members  # a member that does not answer may still be running its jobs

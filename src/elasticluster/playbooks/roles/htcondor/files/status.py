@@ -6,29 +6,35 @@ Runs on the master and exits with HTCondor's error if a query fails.
 
 from __future__ import annotations
 
-import json
-import os
 import re
 from typing import Any
 
-from elasticluster.playbooks.nodelib import output, report
+from elasticluster.playbooks.nodelib import confirm_lost, output, report
+from elasticluster.playbooks.roles.htcondor.files.query import (
+    HELD,
+    IDLE,
+    RUNNING,
+    Ads,
+    find_lost,
+    get_drain_reason,
+    get_state,
+    group_by_node,
+    ignore_user_config,
+    is_claimed,
+    query_slots,
+)
 
 RESOURCES = ("Cpus", "Memory", "Disk", "GPUs")
-SLOT_ATTRIBUTES = "Machine,State,Start,Draining,DrainReason,DedicatedScheduler"
-SLOT_ATTRIBUTES += "".join(f",Total{name}" for name in RESOURCES)
-IN_USE = {"Matched", "Claimed", "Preempting"}
 
 
-def worker_status(slots: list[dict[str, Any]]) -> dict[str, Any]:
+def worker_status(slots: Ads) -> dict[str, Any]:
     """Summarize a node's partitionable slot and its per-job dynamic slots."""
-    busy = any(slot["State"] in IN_USE for slot in slots)
-    drained = [slot for slot in slots if slot.get("Draining") or slot["State"] == "Drained"]
-    if drained:
-        state = "draining" if busy else "drained"
-        return {"state": state, "usable": False, "reason": drained[0].get("DrainReason", "")}
-    if all(slot["State"] == "Owner" or slot.get("Start") is False for slot in slots):
-        return {"state": "owner", "usable": False, "reason": "START expression rejects all jobs"}
-    return {"state": "busy" if busy else "idle", "usable": True}
+    state, busy = get_state(slots), is_claimed(slots)
+    if state == "up":
+        return {"state": "busy" if busy else "idle", "usable": True}
+    if state == "owner":
+        return {"state": state, "usable": False, "reason": "START expression rejects all jobs"}
+    return {"state": "draining" if busy else "drained", "usable": False, "reason": get_drain_reason(slots)}
 
 
 def queue_status(totals: str) -> dict[str, Any]:
@@ -43,19 +49,21 @@ def queue_status(totals: str) -> dict[str, Any]:
     }
 
 
-def describe_stuck_jobs(slots: list[dict[str, Any]]) -> list[str]:
+def describe_stuck_jobs(slots: Ads) -> list[str]:
     """Return a ``CAUSE: COUNT`` line for each category of stuck jobs, such as held jobs."""
-    causes = {"Held jobs (see condor_q -allusers -hold)": "JobStatus == 5"}
+    causes = {"Held jobs (see condor_q -allusers -hold)": f"JobStatus == {HELD}"}
     causes["Running jobs that lost contact with their node"] = (
-        "JobStatus == 2 && JobDisconnectedDate > JobCurrentStartDate"
+        f"JobStatus == {RUNNING} && JobDisconnectedDate > JobCurrentStartDate"
     )
     for name in RESOURCES if slots else ():
         largest = max(slot.get(f"Total{name}", 0) for slot in slots)
         causes[f"Jobs whose request_{name.lower()} fits no node"] = (
-            f"JobStatus == 1 && Request{name} > {largest}"
+            f"JobStatus == {IDLE} && Request{name} > {largest}"
         )
     if not any("DedicatedScheduler" in slot for slot in slots):
-        causes["Jobs in the parallel universe, which is not set up"] = "JobStatus == 1 && JobUniverse == 11"
+        causes["Jobs in the parallel universe, which is not set up"] = (
+            f"JobStatus == {IDLE} && JobUniverse == 11"
+        )
     table = output(
         "condor_q", "-allusers", "-constraint", " || ".join(causes.values()), "-af", *causes.values()
     )
@@ -64,15 +72,13 @@ def describe_stuck_jobs(slots: list[dict[str, Any]]) -> list[str]:
 
 
 def main() -> None:
-    # Only the configuration itself can disable ~/.condor/user_config.
-    os.environ["CONDOR_CONFIG"] = "/bin/sed $aUSER_CONFIG_FILE= /etc/condor/condor_config |"
-    slots = json.loads(output("condor_status", "-json", "-attributes", SLOT_ATTRIBUTES) or "[]")
-    nodes: dict[str, list[dict[str, Any]]] = {}
-    for slot in slots:
-        nodes.setdefault(slot["Machine"].partition(".")[0], []).append(slot)
+    ignore_user_config()
+    slots = query_slots()
     report(
-        workers={name: worker_status(own_slots) for name, own_slots in nodes.items()},
+        workers={name: worker_status(own_slots) for name, own_slots in group_by_node(slots).items()},
         partitions=[queue_status(output("condor_q", "-totals"))],
+        # No HTCondor command requeues a job whose node has restarted.
+        problems=[f"{job}. `setup` and the autoscaler requeue it" for job in confirm_lost(find_lost)],
         notes=describe_stuck_jobs(slots),
     )
 
