@@ -44,14 +44,15 @@ compute_nodes=0
 compute_nodes_max=6
 scale_down_after=1h
 """
-# The controller dispatches on the full second, so reconfiguring just then makes it lose the jobs.
+# The controller dispatches on the full second, and loses the jobs if it reconfigures within milliseconds.
 COLLIDE = """
-import subprocess, sys, time
+import random, sys, time
 subprocess.run("scontrol update partitionname=main state=down", shell=True, check=True)
-time.sleep(4)
+subprocess.run(["runuser", "debian", "-c", sys.argv[2]], cwd="/home/debian", check=True)
+time.sleep(3)
 time.sleep((0.93 - time.time()) % 1)
 subprocess.run("scontrol update partitionname=main state=up", shell=True, check=True)
-time.sleep((1 - time.time()) % 1)
+time.sleep((random.uniform(0.99, 1.002) - time.time()) % 1)
 exec(sys.argv[1])
 """
 UNGUARDED = "subprocess.run(['scontrol', 'reconfigure'])"
@@ -107,9 +108,8 @@ def wait_for_empty_queue(cluster):
     cluster.retry(check)
 
 
-def submit_tasks(cluster, count, *options):
-    record = "echo $SLURM_ARRAY_TASK_ID >>ran"
-    cluster.ssh(f"sbatch --array=1-{count} --output=/dev/null {' '.join(options)} --wrap '{record}'")
+def build_submission(first, last):
+    return f"sbatch --array={first}-{last} --output=/dev/null --wrap 'echo $SLURM_ARRAY_TASK_ID >>ran'"
 
 
 def check_each_task_ran_once(cluster, count):
@@ -127,14 +127,23 @@ def check_each_task_ran_once(cluster, count):
     assert Counter(map(int, cluster.ssh("cat ran").split())) == Counter(range(1, count + 1))
 
 
-def lose_jobs(cluster):
-    """Reconfigure as an administrator would until the controller loses jobs; return their IDs."""
-    for _ in range(30):
-        run_as_root(cluster, COLLIDE, UNGUARDED)
-        running = list_jobs(cluster, "RUNNING")
-        if lost := {*running} & {*cluster.ssh("sleep 12; squeue -h -t RUNNING -o %A").split()}:
-            return lost
-    pytest.fail("Slurm did not lose any job")
+def lose_last_task(cluster, *options):
+    """Start an array of two tasks and kill the second behind Slurm's back. Return both tasks' IDs."""
+    submit = f"sbatch --parsable --array=1-2 --output=/dev/null {' '.join(options)}"
+    job = cluster.ssh(f"{submit} --wrap 'echo $SLURM_ARRAY_TASK_ID >>ran; sleep 3600'").strip()
+
+    def check_started():
+        assert len(cluster.ssh("cat ran").split()) == 2
+
+    cluster.retry(check_started)
+    worker = cluster.ssh(f"squeue --noheader --jobs={job}_2 --format=%N").strip()
+    find = f"grep -las '^slurmstepd: .{job}[.]' /proc/[0-9]*/cmdline | cut -d/ -f3"
+    cluster.ssh(f"sudo kill -9 $({find}) && sleep 11", node=worker)  # until it is old enough to be lost
+    return f"{job}_1", f"{job}_2"
+
+
+def count_restarts(cluster, task):
+    return int(cluster.ssh(f"squeue --noheader --jobs={task} --Format=RestartCnt"))
 
 
 # A worker has two cores and 4000 MB, which is 1000 MB per CPU by default.
@@ -144,7 +153,7 @@ def lose_jobs(cluster):
         (["--array=1-6"], 3),
         (["-c3", "-c2", "-c1", "--exclusive", "--array=1-2 --mem=3000"], 5),
         (["--array=1-3 --mem-per-cpu=1500", "--hint=nomultithread -c2"], 4),
-        (["-n7", "-N2", "--threads-per-core=1 -n2"], 4),
+        (["-n7", "--threads-per-core=1 -n2", "-N2"], 5),
     ],
     ids=["one CPU each", "mixed sizes", "memory per CPU", "several nodes"],
 )
@@ -167,10 +176,19 @@ def test_first_batch_is_exactly_large_enough_for_the_queue(cluster, jobs, worker
 
 def test_forced_collision_with_our_reconfiguration_loses_nothing(cluster):
     resize(cluster, 2)
-    submit_tasks(cluster, 100)
-    for _ in range(8):
-        run_as_root(cluster, COLLIDE, GUARDED)
-    check_each_task_ran_once(cluster, 100)
+    for first in range(1, 81, 4):
+        run_as_root(cluster, COLLIDE, GUARDED, build_submission(first, first + 3))
+    check_each_task_ran_once(cluster, 80)
+
+
+def test_jobs_that_an_administrators_reconfiguration_loses_are_requeued(cluster):
+    resize(cluster, 2)
+    for last in range(4, 401, 4):
+        run_as_root(cluster, COLLIDE, UNGUARDED, build_submission(last - 3, last))
+        if list_jobs(cluster, "RUNNING") and cluster.ssh("sleep 11; squeue --noheader --states=RUNNING"):
+            break
+    assert "equeued job" in cluster.run("setup", "test")
+    check_each_task_ran_once(cluster, last)
 
 
 def test_partitions_reopen_if_the_reconfiguration_is_killed(cluster):
@@ -184,27 +202,31 @@ def test_partitions_reopen_if_the_reconfiguration_is_killed(cluster):
 
 
 @pytest.mark.parametrize("repair", [["setup", "test"], ["autoscale", "test", "--once"]], ids=itemgetter(0))
-def test_lost_jobs_are_reported_and_requeued(cluster, repair):
-    resize(cluster, 6 if "autoscale" in repair else 2)  # at the maximum, so that no setup runs
-    submit_tasks(cluster, 200)
-    lost = lose_jobs(cluster)
-    assert lost <= {*re.findall(r"job (\d+) is listed as running", cluster.run("status", "test", expect=4))}
-    assert lost <= {*re.findall(r"[Rr]equeued job (\d+)", cluster.run(*repair))}
-    check_each_task_ran_once(cluster, 200)
-    cluster.run("status", "test")
+def test_only_the_lost_task_is_reported_and_requeued(cluster, repair):
+    resize(cluster, 2)
+    healthy, lost = lose_last_task(cluster)
+    assert {*re.findall(r"job (\S+) is listed as running", cluster.run("status", "test", expect=4))} == {lost}
+    assert {*re.findall(r"[Rr]equeued job (\S+):", cluster.run(*repair))} == {lost}
+    assert [count_restarts(cluster, task) for task in (healthy, lost)] == [0, 1]
 
 
 def test_lost_job_that_cannot_be_requeued_is_only_reported(cluster):
     resize(cluster, 2)
-    submit_tasks(cluster, 200, "--no-requeue")
-    lost = lose_jobs(cluster)
-    assert lost <= {*re.findall(r"scancel (\d+)", cluster.run("setup", "test"))}
-    assert lost <= {*list_jobs(cluster, "RUNNING")}
+    _, lost = lose_last_task(cluster, "--no-requeue")
+    assert f"scancel {lost}" in cluster.run("setup", "test")
+    assert len(list_jobs(cluster, "RUNNING")) == 2
+
+
+def test_heterogeneous_job_without_a_step_is_not_lost(cluster):
+    resize(cluster, 2)
+    cluster.ssh("sbatch --output=/dev/null -c4 : -c4 --wrap 'touch ran; sleep 3600'")
+    cluster.retry(partial(cluster.ssh, "test -e ran && sleep 11"))
+    cluster.run("status", "test")
 
 
 def test_stream_of_jobs_survives_resizes_and_reconfigurations(cluster):
     resize(cluster, 3)
-    submit_tasks(cluster, 2000)
+    cluster.ssh(build_submission(1, 2000))
     for step in range(20):
         assert list_jobs(cluster, "PENDING"), f"the stream ended before step {step}"
         if step % 4 in (0, 2):

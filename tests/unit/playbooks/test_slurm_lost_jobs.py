@@ -58,7 +58,9 @@ def test_job_that_cannot_be_requeued_is_reported_but_not_cancelled(slurm, job, a
 
 
 @pytest.mark.parametrize(
-    "fields", [{"age": -60}, {"BatchFlag": 0}, {"State": "CONFIGURING"}, {"State": "COMPLETING"}], ids=str
+    "fields",
+    [{"age": -60}, {"BatchFlag": 0}, {"HetJobOffset": 1}, {"State": "CONFIGURING"}, {"State": "COMPLETING"}],
+    ids=str,
 )
 def test_job_that_needs_no_process_now_is_not_lost(slurm, fields):
     slurm.set_jobs(running("5", "compute001", **fields))
@@ -80,6 +82,15 @@ def test_job_is_not_lost_unless_both_observations_agree(slurm, change):
     (slurm.path / "meanwhile").write_text(change)
     assert slurm.query("demand.py", "requeue") == {"messages": []}
     assert told(slurm.path) == []
+
+
+def test_only_the_lost_task_of_an_array_is_requeued(slurm):
+    """The last task has the number of the array itself."""
+    slurm.set_jobs(
+        running("5", "compute001", JobArrayID="5_2"), running("15", "compute001", JobArrayID="5_1")
+    )
+    slurm.run("demand.py", "requeue")
+    assert told(slurm.path) == ["requeue 5_2"]
 
 
 def test_worker_that_cannot_be_asked_keeps_its_jobs(slurm):

@@ -176,8 +176,9 @@ def test_partitions_that_were_closed_or_are_now_configured_as_closed_stay_closed
     assert told(outdated.path)[-2:] == ["reconfigure", "update PartitionName=last State=drain"]
 
 
-def test_unresponsive_controller_is_still_restarted(outdated):
-    (outdated.path / "unresponsive").touch()
+@pytest.mark.parametrize("command", ["scontrol", "sinfo"])
+def test_unresponsive_controller_is_still_restarted(outdated, command):
+    install(outdated.path, command, "exit 1")
     assert outdated.query("members.py", "restart", ".")["changed"]
     assert told(outdated.path) == ["restart"]
 

@@ -1,5 +1,7 @@
 """The slurm role's status script, run against stub commands."""
 
+import time
+
 import pytest
 from tests.unit.playbooks.fake_slurm import FakeSlurm
 from tests.unit.playbooks.programs import install
@@ -66,3 +68,16 @@ def test_requeued_job_is_queued_for_both_status_and_run(slurm):
     slurm.set_jobs({"ArrayJobID": 7, "Partition": "main", "State": "REQUEUED", "Reason": "BeginTime"})
     assert slurm.query("status.py")["partitions"][0]["pending"] == 1
     assert slurm.query("job.py", "state", "7")["state"] == "queued"
+
+
+@pytest.mark.parametrize("reason", ["JobHeldUser", "job requeued in held state", "InvalidAccount"])
+def test_job_that_needs_intervention_blocks_its_run(slurm, reason):
+    slurm.set_jobs({"ArrayJobID": 7, "State": "PENDING", "Reason": reason})
+    assert slurm.query("job.py", "state", "7")["state"] == "blocked"
+
+
+def test_workers_get_time_to_register_with_a_restarted_controller(slurm):
+    slurm.set_config(BOOT_TIME=int(time.time()) + 60)  # stays recent, however slow this test is
+    slurm.set_workers("compute001 unknown none")
+    install(slurm.path, "sinfo", "case $* in *--Node*) cat workers; sed -i s/unknown/idle/ workers ;; esac")
+    assert slurm.query("status.py")["workers"]["compute001"]["usable"]

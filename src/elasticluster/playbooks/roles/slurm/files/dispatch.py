@@ -8,14 +8,18 @@ between, it forgets to send the job, which then stays RUNNING without a process.
 from __future__ import annotations
 
 import contextlib
+import fcntl
+import os
 import random
 import re
 import socket
-import subprocess
 import tempfile
 import time
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
+from subprocess import DEVNULL, PIPE, Popen
+from typing import NamedTuple
 
 from elasticluster.playbooks.nodelib import LostJob, confirm_lost, describe_lost, map_parallel, poll, run
 from elasticluster.playbooks.roles.slurm.files.query import (
@@ -29,6 +33,8 @@ from elasticluster.playbooks.roles.slurm.files.query import (
 
 PROLOG_SECONDS = 600  # allowed for a prolog, during which the worker does not list the job
 MAX_PAUSE = 30  # seconds to wait for dispatches in flight
+LOCKED_DIRECTORY = "/etc/slurm"
+LOCK_TIMEOUT = 12  # seconds
 PAUSED_STATES = {"up": "down", "drain": "inactive"}  # each accepts the same submissions as the other
 # Waits for the end of its input, so it runs however the script that started it ends.
 RESTORE = """
@@ -40,16 +46,27 @@ done
 """
 
 
-def query_dispatched() -> dict[LostJob, float]:
-    """Return each running batch job with its age in seconds. Other jobs need not have a process."""
-    jobs = query_jobs("JobID", "BatchFlag", "BatchHost", "StartTime", "RestartCnt", "Requeue")
-    return {
-        LostJob(
-            job["JobID"], job["BatchHost"], f"{job['StartTime']}/{job['RestartCnt']}", job["Requeue"] != "0"
-        ): time.time() - int(job["StartTime"])
-        for job in jobs
-        if job["State"] == "RUNNING" and job["BatchFlag"] != "0" and job["StartTime"].isdigit()
-    }
+class Dispatch(NamedTuple):
+    """A running batch job, with the number under which its worker lists it and its age in seconds."""
+
+    job: LostJob
+    number: str
+    age: float
+
+
+def query_dispatched() -> list[Dispatch]:
+    """Return the running jobs that must have a process: batch jobs, and heterogeneous ones' first parts."""
+    ids = ("JobID", "JobArrayID", "HetJobOffset")
+    dispatches = []
+    for job in query_jobs(*ids, "BatchFlag", "BatchHost", "StartTime", "RestartCnt", "Requeue"):
+        has_script = job["BatchFlag"] != "0" and job["HetJobOffset"] in ("", "0")
+        if has_script and job["State"] == "RUNNING" and job["StartTime"].isdigit():
+            # The number of an array's last task would make scontrol and scancel act on the whole array.
+            name = job["JobID"] if job["HetJobOffset"] else job["JobArrayID"]
+            attempt = f"{job['StartTime']}/{job['RestartCnt']}"
+            found = LostJob(name, job["BatchHost"], attempt, job["Requeue"] != "0")
+            dispatches.append(Dispatch(found, job["JobID"], time.time() - int(job["StartTime"])))
+    return dispatches
 
 
 def ask_worker(node: Fields) -> set[str] | None:
@@ -88,19 +105,21 @@ def observe_lost_jobs(max_workers: int | None = None) -> list[LostJob]:
 
     A caller that polls can limit its cost with `max_workers`; a random sample of workers is then asked.
     """
-    ages = query_dispatched()
-    if not ages:
+    dispatches = query_dispatched()
+    if not dispatches:
         return []
     has_prolog = any(
         value for name, value in query_config().items() if re.fullmatch(r"Prolog(\[\d+])?", name)
     )
     min_age = get_launch_timeout() + (PROLOG_SECONDS if has_prolog else 0)
-    jobs = [job for job, age in ages.items() if age > min_age]
-    workers = sorted({job.node for job in jobs})
+    due = [dispatch for dispatch in dispatches if dispatch.age > min_age]
+    workers = sorted({dispatch.job.node for dispatch in due})
     known = ask_workers({*random.sample(workers, min(len(workers), max_workers or len(workers)))})
-    unknown = [job for job in jobs if (ids := known.get(job.node)) is not None and job.id not in ids]
-    running = query_dispatched() if unknown else {}  # some have simply ended
-    return [job for job in unknown if job in running]
+    unknown = {
+        job for job, number, _ in due if (ids := known.get(job.node)) is not None and number not in ids
+    }
+    # Query again, because some of them have simply ended.
+    return [job for job, _, _ in query_dispatched() if job in unknown] if unknown else []
 
 
 def describe_lost_job(job: LostJob) -> str:
@@ -123,9 +142,27 @@ def requeue_lost_jobs() -> dict[LostJob, str]:
 
 
 def has_dispatch_in_flight() -> bool:
-    jobs = [job for job, age in query_dispatched().items() if age <= get_launch_timeout()]
-    known = ask_workers({job.node for job in jobs})
-    return any(job.id not in (known[job.node] or ()) for job in jobs)
+    recent = [dispatch for dispatch in query_dispatched() if dispatch.age <= get_launch_timeout()]
+    known = ask_workers({dispatch.job.node for dispatch in recent})
+    return any(number not in (known[job.node] or ()) for job, number, _ in recent)
+
+
+@contextlib.contextmanager
+def lock_pauses(mode: int) -> Iterator[None]:
+    """Keep status queries (shared mode) from seeing our pauses (exclusive mode), waiting only briefly."""
+
+    def try_lock() -> bool:
+        with contextlib.suppress(BlockingIOError):
+            fcntl.flock(descriptor, mode | fcntl.LOCK_NB)
+            return True
+        return False
+
+    with contextlib.ExitStack() as stack:
+        with contextlib.suppress(OSError):
+            descriptor = os.open(LOCKED_DIRECTORY, os.O_RDONLY)
+            stack.callback(os.close, descriptor)
+            poll(try_lock, LOCK_TIMEOUT, delay=0.1)
+        yield
 
 
 @contextlib.contextmanager
@@ -143,9 +180,8 @@ def pause_dispatch(conf: Path) -> Iterator[None]:
         if name in options and not re.search(r"(?i) State=\W?(DOWN|DRAIN|INACTIVE)", options[name])
         for word in (name, state)
     ]
-    quiet = subprocess.DEVNULL
-    command = ["sh", "-c", RESTORE, "sh", *restored]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=quiet, stderr=quiet, start_new_session=True):
+    restorer = partial(Popen, stdout=DEVNULL, stderr=DEVNULL, start_new_session=True)
+    with lock_pauses(fcntl.LOCK_EX), restorer(["sh", "-c", RESTORE, "sh", *restored], stdin=PIPE):
         for name, state in states.items():
             query("scontrol", "update", f"PartitionName={name}", f"State={PAUSED_STATES[state]}")
         poll(has_dispatch_in_flight, MAX_PAUSE, until=lambda in_flight: not in_flight, delay=0.1)

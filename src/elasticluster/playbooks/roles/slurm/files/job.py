@@ -22,7 +22,7 @@ from elasticluster.playbooks.roles.slurm.files.query import (
 PROLOGUE = (
     "export ELASTICLUSTER_TASK=${SLURM_ARRAY_TASK_ID:-0} ELASTICLUSTER_TASKS=${SLURM_ARRAY_TASK_COUNT:-1}"
 )
-PERMANENT_RE = re.compile(f"{STUCK_RE.pattern}|JobHeld")
+PERMANENT_RE = re.compile(f"{STUCK_RE.pattern}|[Hh]eld")
 BLOCKING_RE = re.compile(rb"(?m)^(#SBATCH\b.*)[ \t](?:--wait|-W)(?!\S)|^(#PBS\b.*)[ \t]-W ?block=true(?!\S)")
 
 

@@ -128,7 +128,8 @@ def restart(conf: str, *files: str) -> None:
         outdated = is_newer([*(Path(conf, name) for name in CONF_FILES), *map(Path, files)], started)
     if outdated:
         with contextlib.ExitStack() as stack:
-            if not run("scontrol", "ping", timeout=20).error:  # a restart may be what the controller needs
+            with contextlib.suppress(SystemExit):  # a controller that fails a query may need the restart
+                output("scontrol", "ping", timeout=20)
                 stack.enter_context(pause_dispatch(Path(conf, "slurm.conf")))
             run("systemctl", "daemon-reload", timeout=120)
             run("systemctl", "restart", "slurmctld", timeout=300)  # the next task reports a failure

@@ -6,11 +6,17 @@ Runs on the controller and exits with Slurm's error if a query fails.
 
 from __future__ import annotations
 
+import fcntl
+import time
 from collections import Counter
 from typing import Any
 
-from elasticluster.playbooks.nodelib import confirm_lost, report
-from elasticluster.playbooks.roles.slurm.files.dispatch import describe_lost_job, observe_lost_jobs
+from elasticluster.playbooks.nodelib import confirm_lost, poll, report
+from elasticluster.playbooks.roles.slurm.files.dispatch import (
+    describe_lost_job,
+    lock_pauses,
+    observe_lost_jobs,
+)
 from elasticluster.playbooks.roles.slurm.files.query import (
     BUSY,
     ENDED,
@@ -19,11 +25,13 @@ from elasticluster.playbooks.roles.slurm.files.query import (
     Fields,
     Worker,
     is_active,
+    query_config,
     query_jobs,
     query_partitions,
     query_workers,
 )
 
+REGISTRATION_SECONDS = 5
 POWER_SAVING = {"power_down", "powered_down", "powering_down", "powering_up"}  # started on demand
 USABLE = {"idle", "completing", "reserved", *BUSY, *POWER_SAVING}
 FLAGS = "~#!%$@^-+"  # other sinfo state suffixes, ignored here
@@ -52,16 +60,23 @@ def summarize_partitions(states: dict[str, str], jobs: list[Fields]) -> list[dic
     ]
 
 
+def query_settled_workers() -> dict[str, Worker]:
+    """Return the workers' states, giving them time to register if the controller has just started."""
+    started = query_config().get("BOOT_TIME", "")
+    timeout = int(started) + REGISTRATION_SECONDS - time.time() if started.isdigit() else 0
+    return poll(query_workers, timeout, until=lambda found: all(w.state != "unknown" for w in found.values()))
+
+
 def main() -> None:
-    lost = confirm_lost(observe_lost_jobs)
-    jobs = [
-        job for job in query_jobs("Partition", "Reason", options=("--array",)) if job["State"] not in ENDED
-    ]
+    with lock_pauses(fcntl.LOCK_SH):
+        jobs = query_jobs("Partition", "Reason", options=("--array",))
+        partitions, workers = query_partitions(), query_settled_workers()
+    jobs = [job for job in jobs if job["State"] not in ENDED]
     stuck = Counter(job["Reason"] for job in jobs if STUCK_RE.search(job["Reason"]))
     report(
-        workers={name: describe_worker(worker) for name, worker in query_workers().items()},
-        partitions=summarize_partitions(query_partitions(), jobs),
-        problems=[describe_lost_job(job) for job in lost],
+        workers={name: describe_worker(worker) for name, worker in workers.items()},
+        partitions=summarize_partitions(partitions, jobs),
+        problems=[describe_lost_job(job) for job in confirm_lost(observe_lost_jobs)],
         notes=[f"Jobs that cannot start ({reason}): {count}" for reason, count in sorted(stuck.items())],
     )
 
