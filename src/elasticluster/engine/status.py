@@ -37,8 +37,8 @@ from elasticluster.model import (
     ProbeResult,
 )
 
-QUERY_TIMEOUT = 30
-"""Timeout for a service's status command, in seconds."""
+QUERY_TIMEOUT = 60
+"""Timeout for a service's status command, in seconds. It may have to observe lost jobs twice."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
