@@ -137,6 +137,7 @@ def lose_last_task(cluster, *options):
 
     cluster.retry(check_started)
     worker = cluster.ssh(f"squeue --noheader --jobs={job}_2 --format=%N").strip()
+    cluster.refresh_ssh_config()
     find = f"grep -las '^slurmstepd: .{job}[.]' /proc/[0-9]*/cmdline | cut -d/ -f3"
     cluster.ssh(f"sudo kill -9 $({find}) && sleep 11", node=worker)  # until it is old enough to be lost
     return f"{job}_1", f"{job}_2"
