@@ -82,8 +82,8 @@ class Site:
         return json.JSONDecoder().raw_decode(output, output.index("{"))[0]
 
     def offer_prices(self, get_price):
-        self.patch.setattr(MemoryProvider, "has_prices", lambda _: True, raising=False)
-        self.patch.setattr(MemoryProvider, "get_price", staticmethod(get_price), raising=False)
+        self.patch.setattr(MemoryProvider, "has_prices", lambda _: True)
+        self.patch.setattr(MemoryProvider, "get_price", staticmethod(get_price))
 
 
 @pytest.fixture
@@ -434,9 +434,7 @@ def test_stored_price_that_is_too_low_is_replaced(site):
     site.offer_prices(lambda _: Price(hourly=1, source="old"))
     site.start(budget=20)
     site.now += HOUR
-    site.patch.setattr(
-        MemoryProvider, "is_price_too_low", lambda *args: args[2].source == "old", raising=False
-    )
+    site.patch.setattr(MemoryProvider, "is_price_too_low", lambda *args: args[2].source == "old")
     site.offer_prices(lambda _: None)
     assert "too low" in site.run("status a").output
     assert "too low" in site.run("resume a").output

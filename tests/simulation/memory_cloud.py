@@ -111,6 +111,18 @@ class MemoryProvider(ToyProvider):
     captures_instances = True
     host_key_patience = 0
 
+    # Tests replace these three. Adding them temporarily would not work, because `isinstance` caches whether
+    # a class implements a protocol.
+
+    def has_prices(self):
+        return False
+
+    def get_price(self, spec):
+        return None
+
+    def is_price_too_low(self, spec, price):
+        return False
+
     def __init__(self, **config):
         super().__init__(self.service, **config)
         self._images = MemoryImages(self._cloud)
