@@ -57,7 +57,10 @@ def answer_script(script):
         return to_json(SYSTEM)
     if "dpkg-query" in script:
         return "\n".join(words)
-    if "zlib.decompress" in script and b"check.py" in zlib.decompress(a2b_base64(words[0])):
+    program = zlib.decompress(a2b_base64(words[0])) if "zlib.decompress" in script else b""
+    if b"members.py" in program:
+        return to_json({"changed": False, "warnings": {}})
+    if b"check.py" in program:
         checks = {"slurm_master": {words[1]: ""}, "slurm_worker": dict.fromkeys(words[5:], "")}
         return to_json({"checks": checks, "warnings": {}})
     return ""
