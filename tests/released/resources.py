@@ -78,6 +78,8 @@ def read_openstack(cloud: OpenStack, volume_id: str, image_id: str) -> tuple[Sam
 def create_openstack(cloud: OpenStack, volume: Sample, image: Sample) -> Iterator[None]:
     api = cloud.project.connect()
     api.block_storage.wait_for_status(api.block_storage.create_volume(**volume), "available", interval=0.2)
+    if source := image.get("elasticluster.source"):  # Nova sets this field, which is not a property
+        image = image | {"instance_uuid": source}
     created = api.image.post("/images", json=image | {"disk_format": "raw", "container_format": "bare"})
     created.raise_for_status()
     headers = {"Content-Type": "application/octet-stream"}
