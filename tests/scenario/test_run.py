@@ -30,7 +30,7 @@ from elasticluster.exceptions import ClusterError
 from elasticluster.model import InstanceState, Limits
 from elasticluster.playbooks.limits import monitor
 from elasticluster.playbooks.nodelib import poll
-from elasticluster.playbooks.run import agent
+from elasticluster.playbooks.run import agent, tree
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 
 pytestmark = pytest.mark.requires("linux")
@@ -164,17 +164,17 @@ def test_directory_is_deleted_only_if_unchanged_since_the_fetch():
 
 def test_fetch_resumes_within_a_file(monkeypatch):
     run = LocalRun().submit("head -c 3000000 /dev/urandom | tee ~/expected >large")
-    receive, counts = agent.receive_chunks, []
+    receive, counts = tree.receive_chunks, []
 
     def receive_one_chunk(source, target, count):
         counts.append(count)
-        receive(source, target, min(count, agent.CHUNK))
-        if count > agent.CHUNK:
+        receive(source, target, min(count, tree.CHUNK))
+        if count > tree.CHUNK:
             raise DisconnectedError("dropped")
 
     monkeypatch.setattr(agent, "receive_chunks", receive_one_chunk)
     run.retry(run.fetch)
-    assert counts == [*range(3_000_000, 0, -agent.CHUNK)]
+    assert counts == [*range(3_000_000, 0, -tree.CHUNK)]
     assert Path("out/large").read_bytes() == Path("expected").read_bytes()
 
 

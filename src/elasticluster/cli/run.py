@@ -59,6 +59,13 @@ class RunJob(Command):
         parser.add_argument(
             "--upload", metavar="DIR", help="Copy the contents of DIR to the job's directory."
         )
+        parser.add_argument(
+            "--exclude",
+            action="append",
+            default=[],
+            metavar="PATTERN",
+            help="Do not upload files that match this .gitignore pattern; can be repeated.",
+        )
         parser.add_argument("--results", metavar="DIR", help="Save the results here (default: results/NAME).")
         parser.add_argument("--keep", action="store_true", help="Keep the cluster and the job's directory.")
         parser.add_argument("--detach", action="store_true", help="Submit, print the run's name and exit.")
@@ -109,7 +116,13 @@ class RunJob(Command):
         else:
             cluster = self.load(target)
         run = Run.create(
-            cluster, script, params.rest, upload=params.upload, results=params.results, keep=params.keep
+            cluster,
+            script,
+            params.rest,
+            upload=params.upload,
+            exclude=params.exclude,
+            results=params.results,
+            keep=params.keep,
         )
         if params.cluster is None:
             self.creator.check(cluster)
@@ -122,8 +135,10 @@ class RunJob(Command):
         from elasticluster.cluster._run.record import list_runs
 
         params = self.params
-        if params.template or params.upload or params.rest:
-            raise UsageError("`--attach` takes no template, script, `--upload` or script arguments.")
+        if params.template or params.upload or params.exclude or params.rest:
+            raise UsageError(
+                "`--attach` takes no template, script, `--upload`, `--exclude` or script arguments."
+            )
         names = self.creator.create_repository().store.names()
         clusters: dict[str, str] = {}
         for record in filter(None, map(self.stored, names)):

@@ -9,6 +9,7 @@ from dataclasses import replace
 from typing import Any
 
 from elasticluster._compat.signatures import DEFAULT_TIMEOUT, accept_legacy_order
+from elasticluster.cluster._access import ClusterAccess
 from elasticluster.cluster._arguments import (
     DEFAULT_KEY_NAME,
     DEFAULT_KEYS,
@@ -19,7 +20,6 @@ from elasticluster.cluster._arguments import (
     resolve_key_paths,
 )
 from elasticluster.cluster._node import Node
-from elasticluster.cluster._operations import ClusterOperations
 from elasticluster.cluster._view import Repository, describe_provider
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.limits.deadlines import parse_lifetime
@@ -39,7 +39,7 @@ from elasticluster.naming import NodeNamingPolicy, check_cluster_name, check_kin
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
 
 
-class Cluster(ClusterOperations):
+class Cluster(ClusterAccess):
     """A set of nodes that are started, configured and stopped together.
 
     The legacy signature ``Cluster(name, cloud_provider, setup_provider, user_key_name, user_key_public,

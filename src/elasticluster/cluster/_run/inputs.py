@@ -9,7 +9,7 @@ from pathlib import Path
 
 from elasticluster.cluster._run.record import RunRecord
 from elasticluster.exceptions import UsageError
-from elasticluster.playbooks.run.agent import Entry, scan
+from elasticluster.playbooks.run.tree import Entry, scan
 
 
 def read_script(path: str) -> str:

@@ -40,6 +40,7 @@ class RunRecord:
     script: str
     args: list[str] = field(default_factory=list)
     upload: str = ""
+    exclude: list[str] = field(default_factory=list)
     results: str
     owns_cluster: bool
     keep: bool = False

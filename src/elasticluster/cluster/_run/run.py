@@ -79,6 +79,7 @@ class Run:
         args: Sequence[str] = (),
         *,
         upload: str | Path | None = None,
+        exclude: Sequence[str] = (),
         results: str | Path | None = None,
         keep: bool = False,
     ) -> Self:
@@ -89,6 +90,7 @@ class Run:
             script: path of the job script.
             args: the script's arguments.
             upload: directory whose contents are copied to the job's working directory.
+            exclude: patterns in ``.gitignore`` syntax for the files that are not uploaded.
             results: directory for the files that the job creates or changes; ``results/NAME`` by default.
             keep: keep the cluster and the job's working directory.
 
@@ -110,6 +112,7 @@ class Run:
             script=str(Path(_resolve(Path(script).parent), Path(script).name)),
             args=[*map(str, args)],
             upload=_resolve(upload) if upload else "",
+            exclude=[exclude] if isinstance(exclude, str) else [*exclude],
             results=_resolve(results or Path("results", name)),
             owns_cluster=is_new,
             keep=keep,

@@ -20,7 +20,7 @@ from elasticluster.engine.removal import format_names
 from elasticluster.exceptions import ClusterError
 from elasticluster.naming import printable
 from elasticluster.playbooks.run import agent
-from elasticluster.playbooks.run.agent import Entry, copy_bytes
+from elasticluster.playbooks.run.tree import Entry, copy_bytes, receive_chunks
 
 
 def upload_input(remote: Remote, run: RunRecord, tell: Listener) -> None:
@@ -103,7 +103,7 @@ def _download(remote: Remote, staged: dict[Entry, Path]) -> None:
     def read(stream: IO[bytes]) -> None:
         for entry, offset in offsets.items():
             with staged[entry].open("ab") as file:
-                agent.receive_chunks(stream, file, entry.size - offset)
+                receive_chunks(stream, file, entry.size - offset)
                 file.flush()
                 os.fsync(file.fileno())
 

@@ -7,89 +7,28 @@ request is safe to repeat.
 
 from __future__ import annotations
 
-import base64
 import contextlib
 import fcntl
 import hashlib
 import json
 import os
-import pwd
-import re
-import shlex
 import stat
 import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
-from typing import IO, Any, NamedTuple
+from typing import Any
 
 from elasticluster.playbooks.nodelib import poll, run
+from elasticluster.playbooks.run.script import install_script, read_login_environment, read_output, summarize
+from elasticluster.playbooks.run.tree import CHUNK, Entry, copy_bytes, scan
 
 REPLY = b"elasticluster-reply "
-CHUNK = 1 << 20  # bytes
-OUTPUT_LIMIT = 8 * CHUNK  # per reply
 WAIT_SECONDS = 3  # a much longer SSH command would keep an idle cluster from pausing
-DIRECTIVE_RE = re.compile(r"(?m)^(#SBATCH|#PBS|#CONDOR|#\$(?=[ \t]+-))[ \t]")
-
-
-class Entry(NamedTuple):
-    """A file, directory or symbolic link. Only files have a size, and `mtime` is in nanoseconds."""
-
-    path: str
-    mode: int
-    size: int
-    mtime: int
-    link: str
 
 
 class RequestError(Exception):
     """A failure that is reported to the user."""
-
-
-def scan(root: Path, *, follow: bool = False, skip: Path | None = None) -> Iterator[Entry]:
-    """List a tree, parents first. With `follow`, links that leave it are replaced by their targets."""
-    root = root.resolve()
-
-    def visit(directory: Path, ancestors: tuple[Path, ...]) -> Iterator[Entry]:
-        for path in sorted({*directory.iterdir()} - {skip}):
-            info, link, real = path.lstat(), "", ancestors[-1] / path.name
-            if stat.S_ISLNK(info.st_mode):
-                real = Path(os.path.realpath(path))
-                is_cycle = any(real in (ancestor, *ancestor.parents) for ancestor in ancestors)
-                if root in (real, *real.parents):
-                    link = os.path.relpath(real, directory)
-                elif follow and real.exists() and not is_cycle:
-                    info = real.stat()
-                else:
-                    link = os.readlink(path)  # noqa: PTH115 - Python 3.8
-            name = str(path.relative_to(root))
-            if stat.S_ISREG(info.st_mode):
-                yield Entry(name, info.st_mode, info.st_size, info.st_mtime_ns, "")
-            elif link:
-                yield Entry(name, info.st_mode, 0, 0, link)
-            elif stat.S_ISDIR(info.st_mode):
-                yield Entry(name, info.st_mode, 0, 0, "")
-                yield from visit(path, (*ancestors, real))
-
-    return visit(root, (root,))
-
-
-def copy_bytes(source: IO[bytes], target: IO[bytes], count: int, name: str) -> None:
-    while count:
-        data = source.read(min(count, CHUNK))
-        if not data:
-            raise EOFError(f"{name} ended {count} bytes early")
-        target.write(data)
-        count -= len(data)
-
-
-def receive_chunks(source: IO[bytes], target: IO[bytes], count: int) -> None:
-    """Read a file from `Agent.send`. A NUL precedes each chunk, to tell it from the text after a failure."""
-    for offset in range(0, count, CHUNK):
-        size = min(CHUNK, count - offset)
-        if source.read(1) != b"\0" or len(data := source.read(size)) < size:
-            raise EOFError
-        target.write(data)
 
 
 def digest(value: object) -> str:
@@ -98,31 +37,6 @@ def digest(value: object) -> str:
 
 def reply(**fields: Any) -> None:
     sys.stdout.buffer.write(REPLY + json.dumps(fields).encode() + b"\n")
-
-
-def build_wrapper(script: str, prefix: str, commands: str) -> tuple[str, list[str]]:
-    """Return a script that has the directives of `script` but runs `commands`, and the original interpreter.
-
-    Comments stay before or after the first command, because most schedulers ignore the later ones.
-    """
-    lines = script.split("\n")
-    interpreter = lines[0][2:].strip().split(None, 1) if script.startswith("#!") else []
-    if prefix in ("#$", "#PBS"):
-        for index, line in enumerate(lines):
-            if line.startswith(prefix) and (shell := re.search(r"\s-S\s+([^\s@,]+)\S*", line)):
-                interpreter, lines[index] = [shell[1].strip("'\"")], line.replace(shell[0], " -S /bin/bash")
-    first = next((n for n, line in enumerate(lines) if line.strip()[:1] not in ("", "#")), len(lines))
-    header = lines[int(script.startswith("#!")) : first]
-    comments = [line for line in lines[first:] if line.startswith("#")]
-    return "\n".join(["#!/bin/bash", *header, commands, *comments, ""]), interpreter or ["/bin/bash"]
-
-
-def read_login_environment() -> dict[str, str]:
-    """Return the environment that a job would inherit if the user logged in to submit it."""
-    shell = f"SHELL={pwd.getpwuid(os.getuid()).pw_shell}"
-    login = ("/bin/bash", "-lc", r"printf '\0'; exec /usr/bin/env -0")
-    items = run("env", "-u", "LC_ALL", "LANG=C.UTF-8", shell, *login, timeout=60).stdout.split("\0")[1:-1]
-    return dict(item.split("=", 1) for item in items) or dict(os.environ)
 
 
 class Agent:
@@ -160,23 +74,10 @@ class Agent:
     def install(self, path: str, script: str, args: list[str], launcher: str) -> None:
         """Write the script and its wrapper, and record which files exist before the job."""
         with self._lock():
-            system, used = self._call("describe"), set(DIRECTIVE_RE.findall(script))
-            prefix = next((prefix for prefix in system["directives"] if prefix in used), "")
-            launch = shlex.join(["/usr/bin/python3", "-I", str(self.root / "launcher.py")])
-            wrapper, interpreter = build_wrapper(
-                script, prefix, f'{system.get("prologue", "")}\nexec {launch} "$@"'
-            )
-            # The wrapper's name is the default job name, which schedulers restrict.
-            name = re.sub(r"^(?![A-Za-z])", "job", re.sub(r"[^A-Za-z0-9_.-]", "_", Path(path).name))[:60]
-            for target, text in ((path, script), (f"wrapper/{name}", wrapper), ("launcher.py", launcher)):
-                file = self.root / target
-                file.parent.mkdir(parents=True, exist_ok=True)
-                file.unlink(missing_ok=True)
-                file.write_bytes(os.fsencode(text))
-                file.chmod(0o755)
-            self._save("command", [*interpreter, str(self.root / path), *args])
+            command, ignored = install_script(self.root, self._call("describe"), path, script, launcher)
+            self._save("command", [*command, *args])
             self._save("baseline", {entry.path: self._fingerprint(entry) for entry in scan(self.work)})
-        reply(ignored=[] if prefix else sorted(used))
+        reply(ignored=ignored)
 
     def submit(self) -> None:
         with self._lock():
@@ -213,8 +114,10 @@ class Agent:
             job = {"error": state.get("reason", ""), **job, "finished": True}
             with contextlib.suppress(OSError):  # the job may have filled the disk
                 self._save("job", job)
-        chunks = poll(lambda: self._read_output(offsets, finished=finished), 0 if finished else WAIT_SECONDS)
-        outcome = self._summarize(job["error"]) if finished and not chunks else None
+        chunks = poll(
+            lambda: read_output(self.tasks, offsets, finished=finished), 0 if finished else WAIT_SECONDS
+        )
+        outcome = summarize(self.tasks, job["error"]) if finished and not chunks else None
         reply(state=state, output=chunks, outcome=outcome, started=len(list(self.tasks.glob("*.json"))))
 
     def list_changes(self) -> None:
@@ -278,31 +181,6 @@ class Agent:
             return self._call("state", job["id"])
         except RequestError as error:
             return {"state": "unknown", "reason": str(error)}
-
-    def _read_output(self, offsets: dict[str, int], *, finished: bool) -> dict[str, str]:
-        chunks, budget = {}, OUTPUT_LIMIT
-        for path in sorted(self.tasks.iterdir(), key=lambda path: (len(path.name), path.name)):
-            offset = offsets.get(path.name, 0)
-            if path.suffix in (".out", ".err") and budget > 0 and path.stat().st_size > offset:
-                with path.open("rb") as file:
-                    file.seek(offset)
-                    data = file.read(OUTPUT_LIMIT)
-                if not finished and len(data) < OUTPUT_LIMIT:  # do not mix the lines of different tasks
-                    data = data[: max(data.rfind(b"\n"), data.rfind(b"\r")) + 1]
-                if data:
-                    chunks[path.name] = base64.b64encode(data).decode()
-                    budget -= len(data)
-        return chunks
-
-    def _summarize(self, error: str) -> dict[str, Any]:
-        paths = sorted(self.tasks.glob("*.json"), key=lambda path: (len(path.name), path.name))
-        tasks = {path.stem: json.loads(path.read_text()) for path in paths}
-        total = max((task["tasks"] for task in tasks.values()), default=1)
-        return {
-            "codes": {name: task["exit_code"] for name, task in tasks.items()},
-            "total": total,
-            "error": error,
-        }
 
     def _fingerprint(self, entry: Entry) -> list[Any]:
         changed = (self.work / entry.path).lstat().st_ctime_ns if stat.S_ISREG(entry.mode) else 0
