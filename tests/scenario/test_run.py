@@ -17,7 +17,7 @@ from tests.simulation.world import KILLED, create_world
 from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.cli.app import main
 from elasticluster.cluster import Run
-from elasticluster.cluster._run import follow
+from elasticluster.cluster._run import follow, transfer
 from elasticluster.cluster._run.follow import Follower
 from elasticluster.cluster._run.record import RUNS, RunRecord
 from elasticluster.cluster._run.remote import DisconnectedError, Remote
@@ -172,7 +172,7 @@ def test_fetch_resumes_within_a_file(monkeypatch):
         if count > tree.CHUNK:
             raise DisconnectedError("dropped")
 
-    monkeypatch.setattr(agent, "receive_chunks", receive_one_chunk)
+    monkeypatch.setattr(transfer, "receive_chunks", receive_one_chunk)
     run.retry(run.fetch)
     assert counts == [*range(3_000_000, 0, -tree.CHUNK)]
     assert Path("out/large").read_bytes() == Path("expected").read_bytes()
