@@ -386,7 +386,7 @@ def test_requeued_job_returns_all_output_and_its_last_exit_code():
 
 def test_full_local_disk_pauses_the_cluster_until_attach(simulation, monkeypatch):
     with monkeypatch.context() as patch:
-        patch.setattr(agent, "receive_chunks", Mock(side_effect=OSError(errno.ENOSPC, "No space left")))
+        patch.setattr(transfer, "receive_chunks", Mock(side_effect=OSError(errno.ENOSPC, "No space left")))
         result = simulation.run("run a job.sh --results out")
     (record,) = simulation.records().values()
     assert (result.code, record.paused) == (255, True)
