@@ -11,13 +11,12 @@ from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
-from typing import Any, Self, TypeAlias
+from typing import Any, Literal, Self, TypeAlias
 
 Json: TypeAlias = Any
 """None, bool, int, float, str, or a list or dict of these."""
 
-HOST = "existing_host"
-"""Key in ``NodeSpec.extra``: the existing host that is assigned to a node."""
+_MIN_BACKOFF, _MAX_BACKOFF = 60, 600  # seconds
 
 _VOLUME_FIELDS = (
     ("name", r"([a-z][a-z0-9-]{0,30})", "up to 31 lowercase letters, digits and '-', starting with a letter"),
@@ -99,6 +98,8 @@ class NodeSpec:
         security_group: existing security group, or empty to use a per-cluster group.
         image_userdata: optional shell script, run once as root after boot.
         extra: additional provider-specific keys, e.g. ``boot_disk_size``.
+        host: the existing host that is assigned to a node, as ``HOST`` or ``HOST:PORT``; empty on a cloud.
+        volume_zone: the zone of the cluster's volumes when the node was requested, if it had any.
     """
 
     kind: str
@@ -108,11 +109,8 @@ class NodeSpec:
     security_group: str = ""
     image_userdata: str = ""
     extra: Mapping[str, Json] = field(default_factory=dict)
-
-    @property
-    def host(self) -> str:
-        """The existing host that the node uses, as ``HOST`` or ``HOST:PORT``; empty on a cloud."""
-        return str(self.extra.get(HOST, ""))
+    host: str = ""
+    volume_zone: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -326,6 +324,83 @@ class Ledger:
     upper_bound: bool = False
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class KindHistory:
+    """Autoscaler state for one node kind, stored between rounds. Times are seconds since the epoch.
+
+    Attributes:
+        timers: when a node was first seen in a condition, by ``"CONDITION INSTANCE_ID"``.
+        trials: launch times of the nodes whose batch has not run a job yet, by node name.
+        leaving: IDs of the instances that the last round began to remove.
+        triggers: IDs of the jobs that the last batch was launched for.
+        released_for: IDs of queued jobs whose idle nodes were removed because they also need busy ones.
+        failed: consecutive batches whose nodes all broke before running a job.
+        unused: consecutive batches for the same jobs that were removed without running any.
+        stuck: job counts by group ID, for jobs that get no more nodes because earlier batches went unused.
+        contended: whether other jobs were running when the last unused batch was removed.
+        lost: when established workers were recently lost, by instance ID.
+        retries: consecutive launch errors, which determine `retry_at`.
+        error: the last launch error.
+    """
+
+    timers: dict[str, float] = field(default_factory=dict)
+    trials: dict[str, float] = field(default_factory=dict)
+    leaving: list[str] = field(default_factory=list)
+    triggers: list[str] = field(default_factory=list)
+    released_for: list[str] = field(default_factory=list)
+    failed: int = 0
+    unused: int = 0
+    stuck: dict[str, int] = field(default_factory=dict)
+    contended: bool = False
+    lost: dict[str, float] = field(default_factory=dict)
+    retries: int = 0
+    retry_at: float = 0
+    error: str = ""
+
+    def back_off(self, error: str, now: float) -> Self:
+        return replace(self.delay_launch(error, now, self.retries), retries=self.retries + 1)
+
+    def delay_launch(self, error: str, now: float, doublings: int) -> Self:
+        delay = min(_MIN_BACKOFF * 2**doublings, _MAX_BACKOFF)
+        return replace(self, retry_at=now + delay, error=" ".join(error.split()))
+
+    def is_backing_off(self, now: float) -> bool:
+        return 0 < self.retry_at - now <= _MAX_BACKOFF  # the clock may have been set back
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RunRecord:
+    """An unfinished run. Paths are local and absolute.
+
+    Attributes:
+        phase: the next step. A job may exist from ``job`` on, and its results are safe from ``clean`` on.
+        owns_cluster: whether the run created its cluster.
+        fetched: digest of the list of fetched files.
+    """
+
+    name: str
+    phase: Literal["start", "upload", "job", "clean", "stop"]
+    script: str
+    args: list[str] = field(default_factory=list)
+    upload: str = ""
+    exclude: list[str] = field(default_factory=list)
+    results: str
+    owns_cluster: bool
+    keep: bool = False
+    fetched: str = ""
+    exit_code: int = 255
+    error: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Interval:
+    """Running time that is charged at `hourly` from `start` to `end`, in seconds since the epoch."""
+
+    start: float
+    end: float
+    hourly: float
+
+
 class _NodeIndex:
     """Caches the position of each node in a cluster record.
 
@@ -352,8 +427,21 @@ class ClusterRecord(_NodeIndex):
         start_failure: whether to ``keep`` or ``stop`` newly created instances if too few nodes start.
         ready: whether all checks passed in the last setup.
         secrets: generated passwords and keys by name; never displayed.
-        extra: additional settings from the template or caller.
+        extra: the caller's metadata and constructor arguments. The engine stores nothing here.
         elastic: the scaling settings of each kind that has a maximum.
+        cloud_account: the cloud's identifier for the account, if it reports one.
+        home_server: the node that exports ``/home``; empty if none does, and None before the first setup.
+        adopted: whether the record was rebuilt from the tags on the cloud.
+        bake: whether this is a temporary cluster used to bake images.
+        pending_edits: the template keys that are stored, but not yet applied to every node.
+        former_groups: the groups that template edits removed, by instance ID. Setup uninstalls nothing, so
+            their data and jobs may still be there.
+        autoscale_history: the autoscaler's state for each elastic kind.
+        paused_by: ``lifetime``, ``budget``, ``idle`` or ``probably idle`` if a limit paused the cluster.
+        undelivered_limits: the nodes whose limits may differ from the stored ones.
+        unconfirmed_intervals: running time that an idle pause may have ended earlier. It is charged in full
+            until `resume` reads the time of the pause from the coordinator.
+        runs: the unfinished runs.
     """
 
     uuid: str
@@ -377,6 +465,18 @@ class ClusterRecord(_NodeIndex):
     limits: Limits = field(default_factory=Limits)
     timers: Timers = field(default_factory=Timers)
     ledger: Ledger = field(default_factory=Ledger)
+    cloud_account: str = ""
+    home_server: str | None = None
+    volumes: tuple[VolumeSpec, ...] = ()
+    adopted: bool = False
+    bake: bool = False
+    pending_edits: tuple[str, ...] = ()
+    former_groups: Mapping[str, list[str]] = field(default_factory=dict)
+    autoscale_history: Mapping[str, KindHistory] = field(default_factory=dict)
+    paused_by: str = ""
+    undelivered_limits: tuple[str, ...] = ()
+    unconfirmed_intervals: tuple[Interval, ...] = ()
+    runs: tuple[RunRecord, ...] = ()
 
     @property
     def paused(self) -> bool:

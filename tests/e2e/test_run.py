@@ -171,7 +171,7 @@ def check_impossible_jobs(user, cluster, system):
 def check_hangup_detaches_and_ctrl_c_cancels(user, cluster, _system):
     script = write_script("echo once >>partial; echo working; sleep 900")
     with run_until(user, "working", "--on", cluster, script, "--results", "out") as process:
-        name = open_repository(user).get(cluster).extra["runs"][-1]["name"]
+        name = open_repository(user).get(cluster).record.runs[-1].name
         second = user.run("run", "--attach", name)
         assert second.returncode == 255
         assert str(process.pid) in second.stderr
@@ -285,7 +285,7 @@ def test_attach_survives_a_kill_in_each_phase_and_a_failed_fetch(user, engine):
         with run_until(user, phase, "--attach", name):
             pass
     with run_until(user, "", "--attach", name):  # during submission
-        wait_for(lambda: open_repository(user).get(name).extra["runs"][0]["phase"] == "job")
+        wait_for(lambda: open_repository(user).get(name).record.runs[0].phase == "job")
     with run_until(user, "working", "--attach", name):
         assert open_repository(user).get(name).record.limits.pause_when_idle == 1800
 

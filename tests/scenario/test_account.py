@@ -8,7 +8,6 @@ from tests.snapshots import Snapshot
 
 from elasticluster.archives import export_cluster, import_cluster
 from elasticluster.conf import make_creator
-from elasticluster.engine.account import ACCOUNT
 from elasticluster.engine.live import read_live_state
 from elasticluster.engine.start import create_nodes, refresh_cluster
 from elasticluster.engine.status import read_status
@@ -107,7 +106,7 @@ def test_the_account_is_on_disk_before_anything_is_made(world, cluster):
 
     class Narrow(FakeCloud):
         def prepare(self, cluster, key):
-            assert world.store.load("slurm").extra[ACCOUNT] == "1234"
+            assert world.store.load("slurm").cloud_account == "1234"
             raise QuotaError("no more networks")
 
     world.cloud = Narrow(clock=world.cloud.clock, owner="1234")
@@ -117,11 +116,11 @@ def test_the_account_is_on_disk_before_anything_is_made(world, cluster):
 
 def test_a_record_without_an_account_gets_it_only_where_its_machines_are_seen(world, cluster):
     old = world.start(cluster).cluster
-    assert ACCOUNT not in old.extra
+    assert not old.cloud_account
     world.cloud.owner = "1234"
-    assert world.start(old).cluster.extra[ACCOUNT] == "1234"
+    assert world.start(old).cluster.cloud_account == "1234"
     world.cloud = FakeCloud(clock=world.cloud.clock, owner="5678")
-    assert ACCOUNT not in world.start(old).cluster.extra
+    assert not world.start(old).cluster.cloud_account
 
 
 def test_a_cloud_that_does_not_tell_is_used_as_ever(world, started):
@@ -151,11 +150,11 @@ def test_account_is_exported_and_imported_and_is_none_of_what_the_user_gave(star
     (path, _) = export_cluster(creator, "slurm", str(tmp_path / "archive"))
     repository.store.delete("slurm")
     cluster = import_cluster(creator, str(path)).cluster
-    assert cluster.record.extra[ACCOUNT] == "1234"
-    assert ACCOUNT not in cluster.extra
-    assert ACCOUNT not in str(cluster.to_dict())
+    assert cluster.record.cloud_account == "1234"
+    assert not cluster.extra
+    assert "cloud_account" not in str(cluster.to_dict())
 
 
 def test_provider_that_has_an_account_of_its_own_making_is_used_as_ever(world, cluster):
     world.cloud.account = "something else"
-    assert ACCOUNT not in world.start(cluster).cluster.extra
+    assert not world.start(cluster).cluster.cloud_account

@@ -19,7 +19,7 @@ from elasticluster.exceptions import (
     QuotaError,
     UnsupportedError,
 )
-from elasticluster.model import Failure, Layer, NodeSpec, Verdict
+from elasticluster.model import Failure, Layer, NodeSpec, Verdict, VolumeSpec
 
 FRONTEND = NodeSpec(kind="frontend", image_id="debian-13", image_user="debian", flavor="1cpu-1ram")
 COMPUTE = replace(FRONTEND, kind="compute", image_userdata="echo hello")
@@ -372,7 +372,7 @@ def test_unexpected_exception_leaves_no_instance(world, baking):
 
 
 def test_volumes_of_the_template_are_ignored(world, baking):
-    baked = bake_images(replace(baking, extra={"volumes": ["results:1:/data"]}), world.tools, SPECS)
+    baked = bake_images(replace(baking, volumes=(VolumeSpec.parse("results:1:/data"),)), world.tools, SPECS)
     assert all(result.image for result in baked)
     assert "volumes" not in world.setup.jobs[0].cluster.extra
 

@@ -96,7 +96,7 @@ def test_migrate_goes_on_after_a_damaged_file_and_fails_in_the_end(
     result = run("migrate", "--to", "pickle")
     assert result.returncode == os.EX_DATAERR
     assert (
-        result.stdout == "Cluster `slurm` was converted: slurm.json, version 1 -> slurm.pickle, version 3.\n"
+        result.stdout == "Cluster `slurm` was converted: slurm.json, version 1 -> slurm.pickle, version 4.\n"
     )
     assert result.stderr == snapshot(f"{storage}/bad.yaml", "YAML")
     assert len(run("list").stderr.splitlines()) == 2

@@ -10,4 +10,4 @@ def test_login_node_serves_home_without_a_batch_system(tmp_path):
             "compute_groups": "prometheus_node",
         }
         world.ok("start a")
-        assert world.records()["a"].extra["home_server"] == "frontend001"
+        assert world.records()["a"].home_server == "frontend001"

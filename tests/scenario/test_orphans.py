@@ -8,7 +8,6 @@ from tests.fakes import FakeCloud
 from tests.snapshots import Snapshot
 
 from elasticluster.engine import orphans
-from elasticluster.engine.live import ADOPTED
 from elasticluster.exceptions import InstanceError, KeypairError
 from elasticluster.model import Instance, InstanceState, NodeState, Tags, Verdict
 from elasticluster.state.store import DiskStore
@@ -45,7 +44,7 @@ def test_forgotten_cluster_is_remembered_again_and_can_be_started_and_stopped(wo
         node.name: node.instance_id for node in before.nodes
     }
     assert record.kinds == SPECS
-    assert record.extra[ADOPTED]
+    assert record.adopted
     assert world.start(record).verdict is Verdict.READY
     assert len(world.cloud.machines) == 3
     world.stop(world.store.load("slurm"))

@@ -6,7 +6,6 @@ import os
 import subprocess
 import sys
 import time
-from dataclasses import asdict
 from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import MagicMock, Mock
@@ -19,15 +18,13 @@ from elasticluster.cli.app import main
 from elasticluster.cluster import Run
 from elasticluster.cluster._run import follow, transfer
 from elasticluster.cluster._run.follow import Follower
-from elasticluster.cluster._run.record import RUNS, RunRecord
 from elasticluster.cluster._run.remote import DisconnectedError, Remote
 from elasticluster.cluster._run.transfer import fetch_results, upload_input
 from elasticluster.conf import open_creator
-from elasticluster.engine.elastic import KindHistory
 from elasticluster.engine.events import Warned
 from elasticluster.engine.scale_plan import ScalePlan
 from elasticluster.exceptions import ClusterError
-from elasticluster.model import InstanceState, Limits
+from elasticluster.model import InstanceState, KindHistory, Limits, RunRecord
 from elasticluster.playbooks.limits import monitor
 from elasticluster.playbooks.nodelib import poll
 from elasticluster.playbooks.run import agent, tree
@@ -272,7 +269,7 @@ def test_resume_keeps_the_idle_limit_of_an_unfinished_run():
     creator = open_creator(None, None, print)
     cluster = creator.create_cluster("slurm")
     cluster.update_limits(Limits(pause_when_idle=1800))
-    cluster.update_extra({RUNS: [asdict(LocalRun().record)]})
+    cluster._amend(runs=(LocalRun().record,))
     assert creator.update(cluster) == ()
     assert cluster.record.limits.pause_when_idle == 1800
 

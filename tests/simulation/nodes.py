@@ -78,7 +78,7 @@ class Nodes:
         self._on_call()
         cluster = job.cluster
         if not self.setup_fails:
-            self.homes.add(cluster.node(cluster.extra["home_server"]).instance_id)
+            self.homes.add(cluster.node(cluster.home_server).instance_id)
             self.mounts[cluster.name] = {*job.volumes}
         failing = {node.name: "no such package" for node in cluster.nodes if self.setup_fails}
         result = FakeSetup(failing=failing | dict.fromkeys(self.broken, "no such package")).setup(job, tell)

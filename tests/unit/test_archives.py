@@ -27,7 +27,7 @@ from elasticluster.exceptions import (
     StateError,
     UsageError,
 )
-from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec, NodeState
+from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec, NodeState, RunRecord
 from elasticluster.setup.authority import generate_key, get_public_key
 from elasticluster.state.archive import read, write
 from elasticluster.state.lock import process_lock
@@ -595,6 +595,7 @@ def test_cluster_that_cannot_be_stored_leaves_nothing(
 
 
 def test_import_drops_unfinished_runs(source: Place, target: Place) -> None:
-    source.store.save(CLUSTER.with_extra("runs", [{"name": "slurm", "upload": "/home/victim/.ssh"}]))
+    run = RunRecord(name="slurm", phase="upload", script="a", upload="~/.ssh", results="b", owns_cluster=True)
+    source.store.save(replace(CLUSTER, runs=(run,)))
     transfer(source, target, keys=True)
     assert target.store.load("slurm") == CLUSTER

@@ -10,7 +10,6 @@ from pathlib import Path
 from elasticluster._util.files import write_private
 from elasticluster.archives._keys import expand_path, generated_key_path, locate_key_files, read_if_exists
 from elasticluster.cluster import Cluster
-from elasticluster.cluster._run.record import RUNS
 from elasticluster.conf import Creator
 from elasticluster.config.clouds import restore_location
 from elasticluster.config.masking import MASK, is_secret, redact_value
@@ -79,7 +78,7 @@ def import_cluster(
     """
     found = read(Path(path).expanduser())
     record = replace(found.cluster, name=check_cluster_name(name or found.cluster.name))
-    record = record.with_extra(RUNS, None)  # attaching to a run would upload the local paths that it names
+    record = replace(record, runs=())  # attaching to a run would upload the local paths that it names
     store = creator.create_repository().store
     record, left_out = _restore_cloud_settings(creator, record, found.left_out), found.left_out
     if key:

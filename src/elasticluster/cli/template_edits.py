@@ -61,8 +61,6 @@ def prepare_removal(command: Command, cluster: Cluster) -> None:
     the cause, so they are replaced with the template's. The stored groups are kept, because they show which
     nodes have jobs and data. Edits that need confirmation on existing hosts are left to `setup`.
     """
-    from elasticluster.engine.configure import PENDING_EDITS
-
     try:
         edited = command.load(cluster.name)
         apply_template(command, edited, Scope.NOTHING)
@@ -77,7 +75,7 @@ def prepare_removal(command: Command, cluster: Cluster) -> None:
         args = {**record.setup.args, "environment_vars": wanted.setup.args.get("environment_vars", {})}
         setup = replace(record.setup, args=args)
         cluster.describe(cloud=record.cloud, setup=setup, login=record.login, access=cluster.cloud_access)
-        cluster.update_extra({PENDING_EDITS: wanted.extra.get(PENDING_EDITS, [])})
+        cluster._amend(pending_edits=wanted.pending_edits)  # noqa: SLF001
 
 
 class _EditReport:
@@ -103,10 +101,9 @@ class _EditReport:
 
     def add(self, edit: Difference) -> None:
         from elasticluster.config.differences import Disposition
-        from elasticluster.engine.volumes import VOLUMES
 
         line = _format_edit(edit.subject, edit.stored, edit.wanted)
-        if edit.subject == VOLUMES:
+        if edit.subject == "volumes":
             self._merge_volumes()
         elif edit.remedy:
             if not self._resizing:  # a resize is expected to differ from the template's node counts
@@ -128,13 +125,11 @@ class _EditReport:
 
         An edit that requires `setup` appears in every report until setup has succeeded on all nodes.
         """
-        from elasticluster.engine.configure import PENDING_EDITS
-
         cluster = self._cluster
-        pending = {key: f"{key}: changed" for key in cluster.record.extra.get(PENDING_EDITS, ())}
+        pending = {key: f"{key}: changed" for key in cluster.record.pending_edits}
         pending |= self._needs_setup
         if pending:
-            cluster.update_extra({PENDING_EDITS: [*pending]})
+            cluster._amend(pending_edits=(*pending,))  # noqa: SLF001
         paused = cluster.record.paused
         setup = self._command.line("resume" if paused else "setup", cluster.name)
         for line in pending.values():
@@ -155,19 +150,19 @@ class _EditReport:
         self._skipped.setdefault(remedy, []).append(line)
 
     def _merge_volumes(self) -> None:
-        from elasticluster.engine.volumes import VOLUMES, get_volume_specs, merge_volumes
+        from elasticluster.engine.volumes import get_volume_specs, merge_volumes
 
         cluster = self._cluster
         template = self._command.creator.configuration.template(cluster.template)
-        wanted = [VolumeSpec.parse(text) for text in template.extra.get(VOLUMES) or ()]
+        wanted = [*template.volumes]
         stored = get_volume_specs(cluster.record)
         merged, rejected = merge_volumes(cluster.record, wanted, cluster.cloud_provider)
         for message in rejected:
             self._skip(add_options_to_hints(message, self._command.params))
         if merged != stored:
-            self._needs_setup[VOLUMES] = _format_edit(VOLUMES, _join(stored), _join(merged))
+            self._needs_setup["volumes"] = _format_edit("volumes", _join(stored), _join(merged))
             if not self._resizing:  # the existing workers would not mount them
-                cluster.update_extra({VOLUMES: [str(spec) for spec in merged]})
+                cluster._amend(volumes=(*merged,))  # noqa: SLF001
 
     def _suggest_resize(self, arguments: Sequence[str]) -> str:
         kind = arguments[-1].partition(":")[2]

@@ -10,9 +10,9 @@ from elasticluster.engine.events import Listener, Notice
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import ClusterLocked, StateError
 from elasticluster.model import ClusterRecord
+from elasticluster.state.clients import lock_client, name_autoscaler_lock
 from elasticluster.state.lock import acquire_with_retry
 
-_PROBE_TIME = 1  # seconds; `has_autoscaler` holds the autoscaler's lock for much less
 _ROUND_TIMEOUT = 3600  # seconds
 
 _guard = threading.Lock()
@@ -30,7 +30,7 @@ def lock_autoscaler(store: ClusterStore, cluster: ClusterRecord) -> Iterator[Non
             if cluster.uuid in _autoscaled:
                 raise ClusterLocked(f"{message} in this process.")
             try:
-                stack.enter_context(acquire_with_retry(lambda: store.lock(_lock_name(cluster)), _PROBE_TIME))
+                stack.enter_context(lock_client(store, name_autoscaler_lock(cluster)))
             except ClusterLocked as error:
                 raise ClusterLocked(f"{message}: {error.holder}.", hint=hint) from error
             _autoscaled.add(cluster.uuid)
@@ -40,7 +40,7 @@ def lock_autoscaler(store: ClusterStore, cluster: ClusterRecord) -> Iterator[Non
 
 def has_autoscaler(store: ClusterStore, cluster: ClusterRecord) -> bool:
     try:
-        with store.lock(_lock_name(cluster)):
+        with store.lock(name_autoscaler_lock(cluster)):
             return cluster.uuid in _autoscaled
     except StateError as error:  # read-only storage cannot be locked, and has no autoscaler
         return isinstance(error, ClusterLocked)
@@ -58,7 +58,3 @@ def lock_between_rounds(store: ClusterStore, cluster: ClusterRecord, tell: Liste
             tell(Notice(f"Waiting for {error.holder} to finish changing the cluster …"))
             stack.enter_context(acquire_with_retry(lambda: store.lock(cluster.name), _ROUND_TIMEOUT, 0.25))
         yield
-
-
-def _lock_name(cluster: ClusterRecord) -> str:
-    return f"{cluster.uuid}.autoscale"

@@ -18,7 +18,6 @@ from elasticluster.cluster._node import Node
 from elasticluster.cluster._view import ClusterView, Repository
 from elasticluster.config.clouds import cloud_location
 from elasticluster.engine import removal, resize, start, stop, trace
-from elasticluster.engine.account import ACCOUNT
 from elasticluster.engine.bake import Baked, Kept, bake_images, list_baked
 from elasticluster.engine.configure import StartOptions, make_setup_job
 from elasticluster.engine.events import Listener, ignore
@@ -168,7 +167,7 @@ class ClusterOperations(ClusterView):
             failures = stop.stop_cluster(self.record, self._context(), force=force, wait=wait)
             if not failures or force:
                 nodes = (_without_instance(node.record) for node in self.get_all_nodes())
-                self._adopt(replace(self.record, nodes=tuple(nodes), ready=False).with_extra(ACCOUNT, None))
+                self._adopt(replace(self.record, nodes=tuple(nodes), ready=False, cloud_account=""))
                 self._clean_up()
         if failures:
             hint = "Its record was deleted anyway." if force else "Its record was kept; run `stop` again."
@@ -377,6 +376,7 @@ class ClusterOperations(ClusterView):
     def _traced(self, action: str) -> Iterator[None]:
         """Lock the cluster and record a timing trace for `action`."""
         with self._locked(), trace.recording(self._store.trace_path(self.name), action):
+            self._store.check_upgrade(self._base)
             yield
 
     @contextlib.contextmanager
@@ -395,7 +395,7 @@ class ClusterOperations(ClusterView):
                     write_known_hosts(before, self.known_hosts_file)
             if not self._base.owner:
                 self._base = replace(self._base, owner=self.repository.owner)
-            if self._base.extra.get("volumes"):
+            if self._base.volumes:
                 self.repository.pin_owner(self._base.owner)
             try:
                 yield

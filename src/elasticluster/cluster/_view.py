@@ -12,7 +12,6 @@ from elasticluster._compat.signatures import StartupTimeout
 from elasticluster.cluster._arguments import check_min_nodes, check_start_failure, parse_timeout
 from elasticluster.cluster._node import Node
 from elasticluster.config.masking import drop_secrets
-from elasticluster.engine.account import ACCOUNT
 from elasticluster.engine.limits.checks import check_values
 from elasticluster.engine.operation import require_provider
 from elasticluster.engine.ports import ClusterStore
@@ -145,7 +144,7 @@ class ClusterView(DictAccessMixin):
     @property
     def extra(self) -> Mapping[str, Any]:
         """Additional keyword arguments passed to the constructor (read-only)."""
-        reserved = {"availability_zone", "thread_pool_max_size", ACCOUNT}
+        reserved = {"availability_zone", "thread_pool_max_size"}
         return MappingProxyType({k: value for k, value in self._base.extra.items() if k not in reserved})
 
     @property
@@ -240,6 +239,10 @@ class ClusterView(DictAccessMixin):
         self._base = replace(
             base, limits=limits or base.limits, elastic=base.elastic if elastic is None else elastic
         )
+
+    def _amend(self, **fields: Any) -> None:
+        """Change fields of the record. The next operation that passes its preflight checks saves them."""
+        self._base = replace(self._base, **fields)
 
     def update_extra(self, values: Mapping[str, Any]) -> None:
         """Merge `values` into the record's ``extra`` mapping.

@@ -282,7 +282,7 @@ class Creator:
         """
         from elasticluster.cluster._run.record import list_runs
         from elasticluster.config.differences import cap_min_nodes, differences, extract_live_settings
-        from elasticluster.engine.losses import FORMER_GROUPS, find_former_groups
+        from elasticluster.engine.losses import find_former_groups
 
         if cluster.template not in self.configuration.template_names():
             return ()
@@ -295,8 +295,7 @@ class Creator:
         changes = differences(cluster.record, template, secrets)
         min_nodes = cap_min_nodes(cluster.record, template)
         former = find_former_groups(cluster.record, template.setup.args.get("groups", {}))
-        if former or FORMER_GROUPS in cluster.record.extra:
-            cluster.update_extra({FORMER_GROUPS: former})
+        cluster._amend(former_groups=former)  # noqa: SLF001
         _set_providers(cluster, template)
         _update_host_lists(cluster, template)
         cluster.update_config({**extract_live_settings(template.to_record()), "min_nodes": min_nodes})

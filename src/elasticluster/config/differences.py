@@ -12,8 +12,7 @@ from elasticluster._util.parsing import format_duration, truncate
 from elasticluster.config.masking import MASK, collect_secrets, format_config_value, is_secret, redact_value
 from elasticluster.config.template import Template
 from elasticluster.engine.hosts import HOSTS
-from elasticluster.engine.volumes import VOLUME_ZONE
-from elasticluster.model import HOST, ClusterRecord, Json, NodeRecord, NodeSpec
+from elasticluster.model import ClusterRecord, Json, NodeRecord, NodeSpec
 
 
 class Disposition(StrEnum):
@@ -117,7 +116,12 @@ def _pair_values(
     yield "provider", record.cloud.type, target.cloud.type, Disposition.APPLIED
     for name, value in extract_live_settings(record).items():
         yield name, value, extract_live_settings(target)[name], Disposition.APPLIED
-    yield "volumes", record.extra.get("volumes"), target.extra.get("volumes"), Disposition.KEPT
+    yield (
+        "volumes",
+        [*map(str, record.volumes)] or None,
+        [*map(str, target.volumes)] or None,
+        Disposition.KEPT,
+    )
     for kind in target.kinds:
         yield f"{kind}_nodes_min", record.min_nodes.get(kind), target.min_nodes.get(kind), Disposition.APPLIED
     yield from _pair_limits(record, target)
@@ -247,8 +251,7 @@ def _compare_hosts(
 def _flatten_spec(spec: NodeSpec) -> dict[str, Json]:
     """Convert a node spec back to configuration keys, omitting the internal ones."""
     names = ("image_id", "flavor", "security_group", "image_user", "image_userdata")
-    extra = {name: value for name, value in spec.extra.items() if name not in (VOLUME_ZONE, HOST)}
-    return {**{name: getattr(spec, name) for name in names}, **extra}
+    return {**{name: getattr(spec, name) for name in names}, **spec.extra}
 
 
 def _remaining_nodes(record: ClusterRecord, kind: str) -> Sequence[NodeRecord]:

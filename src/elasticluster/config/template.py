@@ -18,6 +18,7 @@ from elasticluster.model import (
     Login,
     NodeRecord,
     NodeSpec,
+    VolumeSpec,
 )
 from elasticluster.naming import NodeNamingPolicy, new_uuid
 
@@ -61,6 +62,11 @@ class Template:
     limits: Limits = field(default_factory=Limits)
     warnings: tuple[Problem, ...] = field(default=(), compare=False)
 
+    @property
+    def volumes(self) -> tuple[VolumeSpec, ...]:
+        """The declared volumes."""
+        return tuple(map(VolumeSpec.parse, self.extra.get("volumes") or ()))
+
     def to_record(self, name: str = "") -> ClusterRecord:
         """Return the record for a new cluster.
 
@@ -82,7 +88,8 @@ class Template:
             ssh_to=self.ssh_to,
             start_timeout=self.start_timeout,
             start_failure=self.start_failure,
-            extra=self.extra,
+            extra={key: value for key, value in self.extra.items() if key != "volumes"},
+            volumes=self.volumes,
             elastic=self.elastic,
             limits=self.limits,
         )

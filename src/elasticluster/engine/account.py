@@ -6,15 +6,14 @@ instances or create duplicates.
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import StartPlan
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.exceptions import CredentialsError
 from elasticluster.model import ClusterRecord, Instance
 from elasticluster.naming import printable
-
-ACCOUNT = "cloud_account"
-"""Key in ``ClusterRecord.extra``: the cloud's identifier for the account."""
 
 
 def list_cluster_instances(
@@ -32,12 +31,12 @@ def list_cluster_instances(
     """
     check_account(cluster, provider)
     instances = provider.list_instances(cluster.uuid)
-    recorded = cluster.extra.get(ACCOUNT)
+    recorded = cluster.cloud_account
     has_instances = any(node.instance_id for node in cluster.nodes)
     if strict and recorded and has_instances and not instances and not _get_account(provider):
         raise CredentialsError(
             f"Found no instances of cluster '{cluster.name}', and could not verify that the credentials "
-            f"belong to its account {printable(str(recorded))}.",
+            f"belong to its account {printable(recorded)}.",
             hint="Try again later. If you are sure that the instances are gone, "
             f"`elasticluster stop --force {cluster.name}` deletes the cluster's record.",
         )
@@ -46,12 +45,12 @@ def list_cluster_instances(
 
 def check_account(cluster: ClusterRecord, provider: CloudProvider) -> None:
     """Raise CredentialsError if the current account is known to differ from the recorded one."""
-    recorded = cluster.extra.get(ACCOUNT)
+    recorded = cluster.cloud_account
     current = _get_account(provider) if recorded else ""
     if current and current != recorded:
         section = f"[cloud/{cluster.cloud.section}] and " if cluster.cloud.section else ""
         raise CredentialsError(
-            f"Cluster '{cluster.name}' is in account {printable(str(recorded))}, "
+            f"Cluster '{cluster.name}' is in account {printable(recorded)}, "
             f"but the current credentials are for account {current}.",
             hint=f"Use the credentials that the cluster was started with: check {section}your profile or "
             "environment (AWS_PROFILE, OS_CLOUD, DOCKER_HOST …). On OpenStack, the account is the "
@@ -62,7 +61,7 @@ def check_account(cluster: ClusterRecord, provider: CloudProvider) -> None:
 def with_account(cluster: ClusterRecord, provider: CloudProvider) -> ClusterRecord:
     """Return the record with the provider's current account added, if the provider reports one."""
     current = _get_account(provider)
-    return cluster.with_extra(ACCOUNT, current) if current else cluster
+    return replace(cluster, cloud_account=current) if current else cluster
 
 
 def _get_account(provider: CloudProvider) -> str:
@@ -77,7 +76,7 @@ def record_account(operation: Operation, plan: StartPlan) -> None:
     account is recorded only if it contains some of the instances.
     """
     requested = any(node.requested for node in operation.cluster.nodes)
-    if operation.cluster.extra.get(ACCOUNT) or (requested and not (plan.present or plan.discard)):
+    if operation.cluster.cloud_account or (requested and not (plan.present or plan.discard)):
         return
     cluster = with_account(operation.cluster, operation.context.provider)
     if cluster != operation.cluster:

@@ -20,12 +20,11 @@ from elasticluster.engine.images import (
     list_all_images,
     list_owned_images,
 )
-from elasticluster.engine.operation import BAKE, Context, Operation
+from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.engine.start import bring_up_nodes
 from elasticluster.engine.stop import stop_cluster
-from elasticluster.engine.volumes import VOLUMES
 from elasticluster.exceptions import CloudProviderError, UnsupportedError
 from elasticluster.model import (
     ClusterRecord,
@@ -243,7 +242,8 @@ def _create_operation(cluster: ClusterRecord, context: Context, recipes: Sequenc
         min_nodes=dict.fromkeys(kinds, 0),
         elastic={},
         limits=Limits(),  # a timer must not end up in the image
-        extra={key: value for key, value in cluster.extra.items() if key != VOLUMES} | {BAKE: True},
+        volumes=(),
+        bake=True,
     )
     operation = Operation(record, context)
     operation.baking = True

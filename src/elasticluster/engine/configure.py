@@ -26,12 +26,6 @@ from elasticluster.model import (
     Verdict,
 )
 
-HOME_SERVER = "home_server"
-"""Key in ``ClusterRecord.extra``: the name of the node that exports ``/home``."""
-
-PENDING_EDITS = "pending_edits"
-"""Key in ``ClusterRecord.extra``: the template keys that are stored, but not yet applied to every node."""
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StartOptions:
@@ -103,10 +97,10 @@ def _run_setup(
             error=shortage,
         )
     require_provider(operation.cluster, operation.cluster.setup, "setup provider")
-    in_use = HOME_SERVER in operation.cluster.extra
+    in_use = operation.cluster.home_server is not None
     _choose_home_server(operation, options)  # first: existing secrets indicate an earlier setup
     _generate_secrets(operation)
-    volumes = attach_volumes(operation, str(operation.cluster.extra[HOME_SERVER]))
+    volumes = attach_volumes(operation, operation.cluster.home_server or "")
     job = make_setup_job(operation.cluster.with_nodes(*recovered), operation.context, options)
     job = replace(job, joining=tuple(joining), volumes=volumes)
     targets = [node.name for node in operation.cluster.nodes if node.usable and _is_targeted(node, joining)]
@@ -117,7 +111,7 @@ def _run_setup(
             return _report_dry_run(operation, result, options)
         _store_results(operation, result, joining)
     if not (joining or result.partial or result.error or result.failures):
-        operation.cluster = operation.cluster.with_extra(PENDING_EDITS, None)
+        operation.cluster = replace(operation.cluster, pending_edits=())
     report = _build_report(operation.cluster, result, options)
     operation.cluster = report.cluster
     operation.save()
@@ -170,10 +164,9 @@ def _generate_secrets(operation: Operation) -> None:
 
 
 def _choose_home_server(operation: Operation, options: StartOptions) -> None:
-    if HOME_SERVER not in operation.cluster.extra:
+    if operation.cluster.home_server is None:
         job = make_setup_job(operation.cluster, operation.context, options)
-        extra = {**operation.cluster.extra, HOME_SERVER: operation.context.setup.home_server(job)}
-        operation.cluster = replace(operation.cluster, extra=extra)
+        operation.cluster = replace(operation.cluster, home_server=operation.context.setup.home_server(job))
         operation.save()
 
 

@@ -5,73 +5,23 @@ from __future__ import annotations
 import itertools
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import asdict, dataclass, field, replace
-from typing import Self
+from dataclasses import replace
 
 from elasticluster.engine.plan import plan_start
 from elasticluster.exceptions import UsageError
-from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
+from elasticluster.model import ClusterRecord, Instance, InstanceState, KindHistory, NodeRecord, NodeState
 from elasticluster.naming import NodeNamingPolicy
-
-AUTOSCALE = "autoscale_history"
-"""Key in ``ClusterRecord.extra``: a :class:`KindHistory` for each elastic kind."""
-
-_MIN_BACKOFF, _MAX_BACKOFF = 60, 600
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class KindHistory:
-    """Autoscaler state for one node kind, stored between rounds. Times are seconds since the epoch.
-
-    Attributes:
-        timers: when a node was first seen in a condition, by ``"CONDITION INSTANCE_ID"``.
-        trials: launch times of the nodes whose batch has not run a job yet, by node name.
-        leaving: IDs of the instances that the last round began to remove.
-        triggers: IDs of the jobs that the last batch was launched for.
-        released_for: IDs of queued jobs whose idle nodes were removed because they also need busy ones.
-        failed: consecutive batches whose nodes all broke before running a job.
-        unused: consecutive batches for the same jobs that were removed without running any.
-        stuck: job counts by group ID, for jobs that get no more nodes because earlier batches went unused.
-        contended: whether other jobs were running when the last unused batch was removed.
-        lost: when established workers were recently lost, by instance ID.
-        retries: consecutive launch errors, which determine `retry_at`.
-        error: the last launch error.
-    """
-
-    timers: dict[str, float] = field(default_factory=dict)
-    trials: dict[str, float] = field(default_factory=dict)
-    leaving: list[str] = field(default_factory=list)
-    triggers: list[str] = field(default_factory=list)
-    released_for: list[str] = field(default_factory=list)
-    failed: int = 0
-    unused: int = 0
-    stuck: dict[str, int] = field(default_factory=dict)
-    contended: bool = False
-    lost: dict[str, float] = field(default_factory=dict)
-    retries: int = 0
-    retry_at: float = 0
-    error: str = ""
-
-    def back_off(self, error: str, now: float) -> Self:
-        return replace(self.delay_launch(error, now, self.retries), retries=self.retries + 1)
-
-    def delay_launch(self, error: str, now: float, doublings: int) -> Self:
-        delay = min(_MIN_BACKOFF * 2**doublings, _MAX_BACKOFF)
-        return replace(self, retry_at=now + delay, error=" ".join(error.split()))
-
-    def is_backing_off(self, now: float) -> bool:
-        return 0 < self.retry_at - now <= _MAX_BACKOFF  # the clock may have been set back
 
 
 def get_history(cluster: ClusterRecord, kind: str) -> KindHistory:
-    return KindHistory(**cluster.extra.get(AUTOSCALE, {}).get(kind, {}))
+    return cluster.autoscale_history.get(kind) or KindHistory()
 
 
 def with_history(cluster: ClusterRecord, histories: Mapping[str, KindHistory]) -> ClusterRecord:
-    changed = {kind: asdict(new) for kind, new in histories.items() if new != get_history(cluster, kind)}
+    changed = {kind: new for kind, new in histories.items() if new != get_history(cluster, kind)}
     if not changed:
         return cluster
-    return replace(cluster, extra={**cluster.extra, AUTOSCALE: cluster.extra.get(AUTOSCALE, {}) | changed})
+    return replace(cluster, autoscale_history={**cluster.autoscale_history, **changed})
 
 
 def list_free_names(kind: str, count: int, taken: Collection[str]) -> list[str]:
@@ -114,7 +64,7 @@ def restore_floor(cluster: ClusterRecord, instances: Sequence[Instance]) -> Clus
             gone.add(node.name)
             counts[node.kind] -= 1
     missing = {kind: limits.floor - counts[kind] for kind, limits in cluster.elastic.items()}
-    return with_new_nodes(cluster, missing).without(gone).with_extra(AUTOSCALE, None)
+    return replace(with_new_nodes(cluster, missing).without(gone), autoscale_history={})
 
 
 def check_bounds(cluster: ClusterRecord, add: Mapping[str, int], leaving: Collection[str] = ()) -> None:

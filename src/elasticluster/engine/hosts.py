@@ -17,7 +17,7 @@ from elasticluster.engine.footprint import (
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.plan import Batch, StartPlan
 from elasticluster.exceptions import ConfigurationError, UnsupportedError
-from elasticluster.model import HOST, ClusterRecord, Failure, InstanceRequest, Layer, NodeSpec
+from elasticluster.model import ClusterRecord, Failure, InstanceRequest, Layer, NodeSpec
 
 HOSTS = "hosts"
 """Key in ``NodeSpec.extra``: the hosts that the nodes of a kind may use."""
@@ -41,7 +41,7 @@ def find_host_problems(cluster: ClusterRecord, specs: Mapping[str, NodeSpec]) ->
     for key in ("lifetime", "pause_when_idle", "budget"):
         if getattr(cluster.limits, key):
             yield HostProblem("", key, f"not supported, because {NO_POWER_CONTROL}")
-    if cluster.extra.get("volumes"):
+    if cluster.volumes:
         yield HostProblem("", "volumes", "cannot be attached to existing hosts; use common_mounts")
     for kind in cluster.elastic:
         yield HostProblem("", f"{kind}_nodes_max", f"not supported, because {NO_AUTOSCALING}; use `resize`")
@@ -98,7 +98,7 @@ def _assign_hosts(cluster: ClusterRecord, batches: Sequence[Batch]) -> tuple[Bat
         free = (host for host in (*preferred, *listed) if host not in taken)
         for name in batch.names:
             taken.add(host := next(free, ""))
-            spec = replace(batch.spec, extra={**batch.spec.extra, HOST: host})
+            spec = replace(batch.spec, host=host)
             assigned.append(Batch(spec=spec, names=(name,)))
     return tuple(assigned)
 

@@ -11,7 +11,6 @@ from dataclasses import dataclass, replace
 
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.cluster_state import was_set_up
-from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import find_instance_ids
 from elasticluster.engine.ports import CloudProvider
@@ -20,9 +19,6 @@ from elasticluster.exceptions import KeypairError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
 
 log = logging.getLogger("elasticluster")
-
-ADOPTED = "adopted"
-"""Key in ``ClusterRecord.extra``: the record was rebuilt from the tags on the cloud."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,8 +41,8 @@ def may_have_services(cluster: ClusterRecord) -> bool:
 
     The result is True for adopted and version 1.x clusters, whose history is unknown.
     """
-    unknown = ADOPTED in cluster.extra or any(node.untagged for node in cluster.nodes)
-    return was_set_up(cluster) or HOME_SERVER in cluster.extra or unknown
+    unknown = cluster.adopted or any(node.untagged for node in cluster.nodes)
+    return was_set_up(cluster) or cluster.home_server is not None or unknown
 
 
 def read_live_state(cluster: ClusterRecord, context: Context) -> LiveState:

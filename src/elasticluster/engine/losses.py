@@ -13,12 +13,6 @@ from elasticluster.engine.volumes import get_volume_specs
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, PreparedImage, Volume
 
-FORMER_GROUPS = "former_groups"
-"""Key in ``ClusterRecord.extra``: the groups that template edits removed, by instance ID.
-
-Setup uninstalls nothing, so their data and jobs may still be there.
-"""
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StopImpact:
@@ -42,10 +36,10 @@ def find_former_groups(cluster: ClusterRecord, wanted: Mapping[str, Sequence[str
 
     `wanted` holds the groups that each node kind should now belong to.
     """
-    stored, earlier = cluster.setup.args.get("groups", {}), cluster.extra.get(FORMER_GROUPS, {})
+    stored, earlier = cluster.setup.args.get("groups", {}), cluster.former_groups
     former = {}
     for node in cluster.nodes if may_have_services(cluster) else ():
-        groups = {*earlier.get(node.instance_id, ()), *stored.get(node.kind, ())} - {
+        groups = {*earlier.get(node.instance_id or "", ()), *stored.get(node.kind, ())} - {
             *wanted.get(node.kind, ())
         }
         if groups and node.instance_id:

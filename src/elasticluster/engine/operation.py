@@ -36,9 +36,6 @@ from elasticluster.model import (
     NodeState,
 )
 
-BAKE = "bake"
-"""Key in ``ClusterRecord.extra``: marks a temporary cluster used to bake images."""
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Context:
@@ -189,7 +186,7 @@ def require_provider(cluster: ClusterRecord, provider: ComponentRef, label: str)
 
 
 def is_bake(cluster: ClusterRecord) -> bool:
-    return bool(cluster.extra.get(BAKE))
+    return cluster.bake
 
 
 def reject_bake_cluster(cluster: ClusterRecord) -> None:

@@ -8,7 +8,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
-from elasticluster.engine.live import ADOPTED
 from elasticluster.engine.operation import update_from_instance
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.exceptions import CloudProviderError
@@ -112,7 +111,7 @@ def rebuild(orphan: Orphan, base: ClusterRecord, specs: Mapping[str, NodeSpec]) 
         kinds=tuple(kinds),
         nodes=tuple(nodes),
         ready=False,
-        extra={**base.extra, ADOPTED: True},
+        adopted=True,
     ).without(())
 
 

@@ -475,6 +475,13 @@ class ClusterStore(Protocol):
             ClusterLocked: another process holds it.
         """
 
+    def check_upgrade(self, cluster: ClusterRecord) -> None:
+        """Check that saving the cluster would not upgrade a record that an earlier release is using.
+
+        Raises:
+            ClusterLocked: it would.
+        """
+
     def known_hosts_path(self, name: str) -> str:
         """Return the path of the cluster's known-hosts file."""
 

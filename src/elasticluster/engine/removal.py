@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
-from elasticluster.engine.configure import HOME_SERVER, StartOptions, make_setup_job
+from elasticluster.engine.configure import StartOptions, make_setup_job
 from elasticluster.engine.hosts import format_stop_hint
 from elasticluster.engine.live import LiveState, may_have_services, read_live_state
 from elasticluster.engine.losses import describe_data, find_data
@@ -100,7 +100,7 @@ def plan_removal(
 
 def _reject_releasing_home_server(cluster: ClusterRecord, names: Collection[str]) -> None:
     """Logins would hang on the other hosts, which could then not be released."""
-    server = cluster.extra.get(HOME_SERVER)
+    server = cluster.home_server
     if cluster.uses_existing_hosts and server in names and len(cluster.nodes) > 1:
         raise ClusterError(
             f"Node {server} cannot be released before the other hosts, which may mount its /home.",

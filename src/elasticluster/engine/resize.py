@@ -8,7 +8,6 @@ from dataclasses import replace
 
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import (
-    HOME_SERVER,
     StartOptions,
     collect_failures,
     configure,
@@ -112,7 +111,7 @@ def remove_nodes(
     if not leaving:
         _raise_failures(cluster, failures, {})
     instances = list_cluster_instances(cluster, context.provider, strict=True)
-    server = str(cluster.extra.get(HOME_SERVER) or cluster.nodes[0].name) if leaving else ""
+    server = (cluster.home_server or cluster.nodes[0].name) if leaving else ""
     if any(node.name == server for node in leaving):
         flush_volumes(operation, server)
     operation.update(replace(node, state=NodeState.LEAVING, failure=None) for node in leaving)

@@ -7,11 +7,19 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from elasticluster.engine.demand import Availability, Demand, NodeLoad, Size, WaitingJobs
-from elasticluster.engine.elastic import KindHistory, get_history, with_history, with_new_nodes
+from elasticluster.engine.elastic import get_history, with_history, with_new_nodes
 from elasticluster.engine.packing import Bin, Packer, Pool
 from elasticluster.engine.plan import find_instance_ids
 from elasticluster.engine.removal import format_names
-from elasticluster.model import SET_UP, ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
+from elasticluster.model import (
+    SET_UP,
+    ClusterRecord,
+    Instance,
+    InstanceState,
+    KindHistory,
+    NodeRecord,
+    NodeState,
+)
 
 MAX_ATTEMPTS = 3
 """Consecutive failed or unused batches after which no more are launched."""

@@ -14,7 +14,7 @@ from elasticluster.engine.configure import get_node_size
 from elasticluster.engine.demand import Availability, Demand, Size
 from elasticluster.engine.elastic import get_history, with_history
 from elasticluster.engine.limits.activity import is_powering_off
-from elasticluster.engine.limits.observe import PAUSED_BY, apply_power_offs
+from elasticluster.engine.limits.observe import apply_power_offs
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
 from elasticluster.engine.scale_plan import ScalePlan, plan_scale
@@ -95,7 +95,7 @@ def plan_round(
     Raises:
         ElastiClusterError: the cloud or a scheduler did not answer.
     """
-    paused_by_user = cluster.paused and PAUSED_BY not in cluster.extra
+    paused_by_user = cluster.paused and not cluster.paused_by
     instances = [] if paused_by_user else list_cluster_instances(cluster, context.provider, strict=True)
     present = plan_start(cluster, instances).present
     live = _with_live_addresses(cluster, present)
@@ -107,7 +107,7 @@ def plan_round(
         target = build_ssh_target(live, node, context.store.key_pair(live))
         return context.prober.output(target, command, _SCRIPT_TIMEOUT)
 
-    if present and PAUSED_BY in apply_power_offs(cluster, context, present).extra:
+    if present and apply_power_offs(cluster, context, present).paused_by:
         reason = f"the cluster has powered itself off. To restart it: elasticluster resume {cluster.name}"
         off = tuple(name for name, item in present.items() if item.state is InstanceState.STOPPED)
         finished = cluster.timers.coordinator in off  # it powers off after the workers

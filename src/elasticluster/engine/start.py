@@ -23,7 +23,6 @@ from elasticluster.engine.elastic import restore_floor
 from elasticluster.engine.events import Phase
 from elasticluster.engine.images import check_images, get_image_bases
 from elasticluster.engine.limits.enforce import arm_timers, check_limits, commit_limits, preview_limits
-from elasticluster.engine.limits.ledger import UNCONFIRMED
 from elasticluster.engine.limits.observe import apply_power_offs
 from elasticluster.engine.operation import Context, Operation, update_from_instance
 from elasticluster.engine.plan import Batch, StartPlan, plan_start
@@ -60,7 +59,7 @@ def start_cluster(cluster: ClusterRecord, context: Context, options: StartOption
     operation.starting, operation.lifetime = True, options.lifetime
     operation.fresh = cluster.name not in context.store.names()
     if operation.fresh:  # its key pair and trace need a record, which is deleted if the preflight fails
-        new = operation.cluster.with_extra(UNCONFIRMED, None)  # a program can restart a stopped cluster
+        new = replace(operation.cluster, unconfirmed_intervals=())  # a program can restart a stopped cluster
         operation.cluster = replace(new, timers=Timers(), ledger=Ledger())
         operation.save()
     try:

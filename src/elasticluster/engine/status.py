@@ -14,7 +14,6 @@ from elasticluster.engine.limits.activity import Activity, read_activity
 from elasticluster.engine.limits.checks import find_price_problems
 from elasticluster.engine.limits.ledger import Cost, estimate_cost
 from elasticluster.engine.limits.observe import (
-    PAUSED_BY,
     apply_power_offs,
     assume_running,
     find_limit_problems,
@@ -101,7 +100,7 @@ class Status:
     @property
     def paused_by(self) -> str:
         """Why the cluster paused itself: ``lifetime``, ``budget``, ``idle``, ``probably idle`` or empty."""
-        return str(self.cluster.extra.get(PAUSED_BY, ""))
+        return self.cluster.paused_by
 
     @property
     def healthy(self) -> bool:

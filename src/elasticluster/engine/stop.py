@@ -6,7 +6,6 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from elasticluster.engine.account import check_account, list_cluster_instances
-from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.connect import write_known_hosts
 from elasticluster.engine.events import Phase
 from elasticluster.engine.hosts import reject_pause, warn_still_claimed
@@ -54,7 +53,7 @@ def stop_cluster(
         if not force:
             raise
     warn_about_untracked_instances(operation)
-    flush_volumes(operation, str(cluster.extra.get(HOME_SERVER) or ""))
+    flush_volumes(operation, cluster.home_server or "")
     instances, errors = _find_instances_to_destroy(operation, force=force)
     names = {node.instance_id: node.name for node in cluster.nodes if node.instance_id}
     with operation.phase(Phase.STOP, len(instances)):
@@ -82,7 +81,7 @@ def _stop_instances(
     Logins hang on a host whose NFS server has gone, so that host could no longer be released.
     """
     provider = operation.context.provider
-    server = operation.cluster.node(str(operation.cluster.extra.get(HOME_SERVER)))
+    server = operation.cluster.node(operation.cluster.home_server or "")
     if not (server and server.spec.host and server.instance_id):
         return provider.stop_instances(instances)
     failures = provider.stop_instances([item for item in instances if item != server.instance_id])

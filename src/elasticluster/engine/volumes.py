@@ -33,15 +33,9 @@ from elasticluster.model import (
 )
 from elasticluster.naming import printable
 
-VOLUMES = "volumes"
-"""Key in a cluster's ``extra``: its volumes, as strings for :meth:`VolumeSpec.parse`."""
-
-VOLUME_ZONE = "volume_zone"
-"""Key in a requested node's ``extra``: the zone of the cluster's volumes."""
-
 
 def get_volume_specs(cluster: ClusterRecord) -> list[VolumeSpec]:
-    return [VolumeSpec.parse(str(text)) for text in cluster.extra.get(VOLUMES) or ()]
+    return [*cluster.volumes]
 
 
 def select_volume(volumes: Iterable[Volume], name: str, owner: str) -> Volume | None:
@@ -263,5 +257,4 @@ def _describe_mismatches(spec: VolumeSpec, volume: Volume, listed: Sequence[Volu
 
 
 def _place_in_zone(request: InstanceRequest, zone: str) -> InstanceRequest:
-    extra = {**request.spec.extra, VOLUME_ZONE: zone}
-    return replace(request, spec=replace(request.spec, extra=extra))
+    return replace(request, spec=replace(request.spec, volume_zone=zone))

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.model import ClusterRecord
 from elasticluster.setup.settings import Settings
@@ -28,8 +27,8 @@ def find_home_server(settings: Settings, cluster: ClusterRecord) -> str:
     }
     if len(configured) == 1:
         return configured.pop()
-    stored = cluster.extra.get(HOME_SERVER)
-    return str(stored) if stored is not None else _choose_home_server(settings, cluster)
+    stored = cluster.home_server
+    return stored if stored is not None else _choose_home_server(settings, cluster)
 
 
 def _choose_home_server(settings: Settings, cluster: ClusterRecord) -> str:
@@ -56,6 +55,6 @@ def _find_first_member(settings: Settings, cluster: ClusterRecord, group: str) -
 
 
 def check_home_server(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
-    server = cluster.extra.get(HOME_SERVER) and find_home_server(settings, cluster)
+    server = cluster.home_server and find_home_server(settings, cluster)
     if server and cluster.nodes and not any(node.name == server and node.staying for node in cluster.nodes):
         yield f"node '{server}' serves /home and cannot be removed"

@@ -7,9 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.events import Listener, Notice, Warned, ignore
-from elasticluster.engine.losses import FORMER_GROUPS
 from elasticluster.engine.ports import Clock, SetupJob
 from elasticluster.engine.systems import BATCH, HOME, StoredData
 from elasticluster.exceptions import SetupProviderError
@@ -39,7 +37,7 @@ def list_stored_data(settings: Settings, cluster: ClusterRecord) -> list[StoredD
     """
     members = group_members([node for node in cluster.nodes if node.staying], settings)
     stored = []
-    if cluster.extra.get(HOME_SERVER):
+    if cluster.home_server:
         stored.append(StoredData(description=HOME, nodes=(find_home_server(settings, cluster),)))
     for system in settings.systems:
         holders = tuple(dict.fromkeys(name for group in system.holds_data for name in members[group]))
@@ -57,11 +55,11 @@ def _list_abandoned_data(settings: Settings, cluster: ClusterRecord) -> Iterator
 
     The services of those groups can no longer be queried or drained.
     """
-    former, normalize = cluster.extra.get(FORMER_GROUPS, {}), settings.catalog.expand_aliases
+    former, normalize = cluster.former_groups, settings.catalog.expand_aliases
     left = {
         node.name: {*normalize(former[node.instance_id])} - {*settings.expand_groups(node.kind)}
         for node in cluster.nodes
-        if node.staying and node.instance_id in former
+        if node.staying and node.instance_id and node.instance_id in former
     }
     for system in settings.catalog.systems:
         for group in system.groups if system.kind in (BATCH, "data") else system.holds_data:

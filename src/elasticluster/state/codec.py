@@ -7,6 +7,7 @@ requires a new entry in :data:`MIGRATIONS`.
 
 from __future__ import annotations
 
+import contextlib
 import types
 from collections import Counter
 from collections.abc import Callable, Mapping
@@ -14,10 +15,10 @@ from dataclasses import fields, is_dataclass
 from enum import StrEnum
 from functools import cache, partial
 from math import isfinite
-from typing import Any, TypeAlias, Union, cast, get_args, get_origin, get_type_hints
+from typing import Any, Literal, TypeAlias, Union, cast, get_args, get_origin, get_type_hints
 
 from elasticluster.exceptions import StateError
-from elasticluster.model import ClusterRecord, Json
+from elasticluster.model import ClusterRecord, Json, KindHistory, RunRecord, VolumeSpec
 from elasticluster.naming import printable
 
 Migration: TypeAlias = Callable[[dict[str, Json]], dict[str, Json]]
@@ -41,7 +42,61 @@ def _to_version_3(cluster: dict[str, Json]) -> dict[str, Json]:
     }
 
 
-MIGRATIONS: tuple[Migration, ...] = (_to_version_2, _to_version_3)
+def _to_version_4(cluster: dict[str, Json]) -> dict[str, Json]:
+    """Move the engine's state from ``extra`` to fields. A value of another type is the user's, and stays."""
+    nodes, kinds = cluster.get("nodes"), cluster.get("elastic")
+    if isinstance(nodes, list):
+        cluster = {**cluster, "nodes": [*map(_upgrade_spec, nodes)]}
+    if isinstance(kinds, dict):
+        cluster = {**cluster, "elastic": {name: _upgrade_spec(kind) for name, kind in kinds.items()}}
+    return _move_extra(
+        cluster,
+        ("cloud_account", "", None),
+        ("home_server", None, None),
+        ("volumes", [], lambda texts: [plain(VolumeSpec.parse(str(text))) for text in texts]),
+        ("adopted", False, None),
+        ("bake", False, None),
+        ("pending_edits", [], None),
+        ("former_groups", {}, None),
+        (
+            "autoscale_history",
+            {},
+            lambda kinds: {kind: plain(KindHistory(**kinds[kind])) for kind in {**kinds}},
+        ),
+        ("paused_by", "", None),
+        ("undelivered_limits", [], None),
+        ("unconfirmed_intervals", [], lambda rows: [{"start": a, "end": b, "hourly": c} for a, b, c in rows]),
+        ("runs", [], lambda runs: [plain(RunRecord(**run)) for run in runs]),
+    )
+
+
+def _upgrade_spec(owner: Json) -> Json:
+    match owner:
+        case {"spec": {"extra": dict(extra)} as spec}:
+            extra = dict(extra)
+            moved = {"host": extra.pop("existing_host", ""), "volume_zone": extra.pop("volume_zone", "")}
+            return {**owner, "spec": {**spec, "extra": extra, **moved}}
+    return owner  # the decoder reports it
+
+
+def _move_extra(
+    cluster: dict[str, Json], *keys: tuple[str, Json, Callable[[Json], Json] | None]
+) -> dict[str, Json]:
+    """Turn each ``(key, default, conversion)`` of ``extra`` into the field of the same name."""
+    extra, hints = cluster.get("extra"), get_type_hints(ClusterRecord)
+    upgraded = {**cluster, **{key: default for key, default, _ in keys}}
+    if isinstance(extra, dict):
+        upgraded["extra"] = extra = dict(extra)
+        for key, _, convert in keys:
+            with contextlib.suppress(KeyError, TypeError, ValueError, _WrongTypeError):
+                value = convert(extra[key]) if convert else extra[key]
+                _build_decoder(hints[key])(value, key)
+                upgraded[key] = value
+                del extra[key]
+    return upgraded
+
+
+MIGRATIONS: tuple[Migration, ...] = (_to_version_2, _to_version_3, _to_version_4)
 """Migrations in order, starting with version 1 to 2."""
 
 CURRENT_VERSION = 1 + len(MIGRATIONS)
@@ -162,9 +217,11 @@ def _build_decoder(hint: Any) -> _Decoder:
     if origin in (Union, types.UnionType):
         inner = _build_decoder(args[0])
         return lambda value, where: None if value is None else inner(value, where)
-    if origin is tuple:
-        return partial(_decode_tuple, _build_decoder(args[0]))
-    if origin is Mapping:
+    if origin in (tuple, list):
+        return partial(_decode_sequence, origin, _build_decoder(args[0]))
+    if origin is Literal:
+        return partial(_decode_choice, {name: name for name in args})
+    if origin in (Mapping, dict):
         return partial(_decode_mapping, _build_decoder(args[1]))
     return _build_simple_decoder(hint)
 
@@ -175,13 +232,13 @@ def _build_simple_decoder(hint: Any) -> _Decoder:
     if is_dataclass(hint):
         return _build_record_decoder(cast("type", hint))
     if issubclass(hint, StrEnum):
-        return partial(_decode_enum, hint)
+        return partial(_decode_choice, {member.value: member for member in hint})
     return _decode_float if hint is float else partial(_check_type, hint)
 
 
-def _decode_tuple(inner: _Decoder, value: Json, where: str) -> tuple[Any, ...]:
+def _decode_sequence(kind: type, inner: _Decoder, value: Json, where: str) -> Any:
     _check_type(list, value, where)
-    return tuple([inner(item, f"{where}[{index}]") for index, item in enumerate(value)])
+    return kind([inner(item, f"{where}[{index}]") for index, item in enumerate(value)])
 
 
 def _decode_mapping(inner: _Decoder, value: Json, where: str) -> dict[str, Any]:
@@ -189,12 +246,10 @@ def _decode_mapping(inner: _Decoder, value: Json, where: str) -> dict[str, Any]:
     return {name: inner(item, f"{where}.{name}") for name, item in value.items()}
 
 
-def _decode_enum(kind: type[StrEnum], value: Json, where: str) -> StrEnum:
-    _check_type(str, value, where)
-    try:
-        return kind(value)
-    except ValueError as exc:
-        raise _WrongTypeError(f"{where}: expected one of {', '.join(kind)}, found '{value}'") from exc
+def _decode_choice(choices: Mapping[str, str], value: Json, where: str) -> str:
+    if _check_type(str, value, where) not in choices:
+        raise _WrongTypeError(f"{where}: expected one of {', '.join(choices)}, found '{value}'")
+    return choices[value]
 
 
 def _decode_float(value: Json, where: str) -> float:

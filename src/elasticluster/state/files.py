@@ -55,6 +55,9 @@ class ClusterFiles:
         with file_errors("write", self.path):
             make_private_directory(self.path)
 
+    def check_upgrade(self, cluster: ClusterRecord) -> None:
+        """Do nothing: only stores that processes share need this check."""
+
     def known_hosts_path(self, name: str) -> str:
         return str(self.file(name, KNOWN_HOSTS))
 

@@ -21,6 +21,7 @@ from elasticluster.model import ClusterRecord, Json, NodeRecord
 from elasticluster.naming import check_cluster_name
 from elasticluster.state import codec
 from elasticluster.state.checks import changed_nodes, check_same, not_found
+from elasticluster.state.clients import reject_earlier_clients
 from elasticluster.state.database import METADATA, open_database
 from elasticluster.state.files import ClusterFiles
 
@@ -122,6 +123,11 @@ class SqlStore(ClusterFiles):
     def lock(self, name: str) -> AbstractContextManager[Any]:
         return self._database.lock(check_cluster_name(name))
 
+    def check_upgrade(self, cluster: ClusterRecord) -> None:
+        with self._database.begin_read() as connection:
+            if connection:
+                self._check_overwrite(connection, cluster)
+
     def _format_source(self, name: str) -> str:
         return f"Cluster `{name}` in {self.place}"
 
@@ -142,13 +148,18 @@ class SqlStore(ClusterFiles):
 
         Raises:
             ClusterConflict: a different cluster has the same name.
+            ClusterLocked: an earlier release is using the record.
             StateError: the record was written by a newer version.
         """
         query = sa.select(_CLUSTERS.c.uuid, _CLUSTERS.c.version).where(_CLUSTERS.c.name == cluster.name)
         row = connection.execute(query).one_or_none()
         check_same(row.uuid if row else None, cluster)
-        stored = {"version": row.version} if row else None
-        return codec.read_version(stored, self._format_source(cluster.name)) if stored else None
+        if not row:
+            return None
+        version = codec.read_version({"version": row.version}, self._format_source(cluster.name))
+        if version < codec.CURRENT_VERSION:
+            reject_earlier_clients(self, cluster)
+        return version
 
     def _write(self, connection: sa.Connection, record: ClusterRecord, document: dict[str, Json]) -> None:
         """Replace all of a cluster's rows."""

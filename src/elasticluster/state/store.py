@@ -27,6 +27,7 @@ from elasticluster.model import ClusterRecord, Json
 from elasticluster.naming import CLUSTER_NAME_RE, new_uuid, printable
 from elasticluster.state import codec, formats, journal
 from elasticluster.state.checks import changed_nodes, check_same, not_found, read_owned
+from elasticluster.state.clients import reject_earlier_clients
 from elasticluster.state.files import ClusterFiles, remove
 from elasticluster.state.lock import acquire_with_retry, is_held, process_lock
 from elasticluster.state.snapshot import ORIGINAL, Snapshot, Snapshots, SnapshotStats
@@ -194,6 +195,11 @@ class DiskStore(ClusterFiles):
             self._journals.pop(name, None)  # another process may have written to it
         return process_lock(path, name, lambda: bool(self._snapshots.stat_files(name)))
 
+    def check_upgrade(self, cluster: ClusterRecord) -> None:
+        stored = self._read_metadata(cluster.name)
+        if stored and stored.version < codec.CURRENT_VERSION:
+            reject_earlier_clients(self, cluster)
+
     @property
     def default_format(self) -> str:
         if isinstance(self._default, str):
@@ -202,6 +208,7 @@ class DiskStore(ClusterFiles):
 
     def _write(self, cluster: ClusterRecord, stored: Snapshot | None, form: str) -> None:
         """Create or replace a snapshot. The caller must hold the lock."""
+        self.check_upgrade(cluster)
         path = self._snapshots.path(cluster.name, form)
         moved = stored is not None and stored.path != path
         document = codec.encode(cluster) | {"generation": new_uuid()}

@@ -13,7 +13,6 @@ from elasticluster.config.differences import (
 )
 from elasticluster.config.masking import MASK
 from elasticluster.config.template import KindTemplate, Template
-from elasticluster.engine.volumes import VOLUME_ZONE
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec, NodeState
 
 COMPUTE = NodeSpec(kind="compute", image_id="debian-13", image_user="debian", flavor="1cpu-2ram")
@@ -221,8 +220,9 @@ def test_nodes_of_one_kind_that_are_not_the_same_are_named():
 
 
 def test_zone_that_the_clusters_volumes_have_brought_nodes_to_is_no_difference():
-    zone = {VOLUME_ZONE: "us-east-1a"}
-    nodes = tuple(replace(node, spec=replace(node.spec, extra=zone)) for node in cluster().nodes)
+    nodes = tuple(
+        replace(node, spec=replace(node.spec, volume_zone="us-east-1a")) for node in cluster().nodes
+    )
     assert differences(cluster(nodes=nodes), TEMPLATE) == ()
 
 

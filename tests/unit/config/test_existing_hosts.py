@@ -9,7 +9,6 @@ from elasticluster import images
 from elasticluster.cluster import Autoscaler, Cluster
 from elasticluster.conf import make_creator
 from elasticluster.exceptions import ConfigurationError, UnsupportedError, UsageError
-from elasticluster.model import HOST
 from elasticluster.providers.ssh import SshProvider
 from elasticluster.state.keys import check_login
 
@@ -99,7 +98,7 @@ def test_bake_is_rejected(load):
 def test_edited_list_applies_to_new_nodes_and_reports_dropped_hosts(load):
     cluster = load().create_cluster("lab")
     for node, host in zip(cluster.get_all_nodes(), ("head", "node1", "node2"), strict=True):
-        spec = replace(node.record.spec, extra={**node.record.spec.extra, HOST: host})
+        spec = replace(node.record.spec, host=host)
         node.record = replace(node.record, spec=spec, instance_id=host, batch="token")
     assert load(CONFIG.replace("[1-3]", "[1-9]")).update(cluster) == ()
     assert cluster.record.nodes[-1].spec.extra["hosts"] == "node[1-9]"

@@ -163,7 +163,7 @@ def test_document_without_cluster_is_damaged(snapshot: Snapshot) -> None:
 def test_newer_version_says_so(snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         decode(document() | {"version": 7}, "/s/slurm.json")
-    assert str(caught.value) == snapshot("/s/slurm.json", "7", "3")
+    assert str(caught.value) == snapshot("/s/slurm.json", "7", str(CURRENT_VERSION))
 
 
 @pytest.mark.parametrize(

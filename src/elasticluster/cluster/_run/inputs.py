@@ -7,8 +7,8 @@ import os
 import re
 from pathlib import Path
 
-from elasticluster.cluster._run.record import RunRecord
 from elasticluster.exceptions import UsageError
+from elasticluster.model import RunRecord
 from elasticluster.playbooks.run.tree import Entry, scan
 
 

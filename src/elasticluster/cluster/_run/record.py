@@ -6,17 +6,14 @@ import contextlib
 import re
 import threading
 from collections.abc import Iterator
-from dataclasses import asdict, dataclass, field
-from typing import Literal
+from dataclasses import replace
 
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.engine.events import Notice
 from elasticluster.exceptions import ClusterLocked, StateError
-from elasticluster.model import ClusterRecord
+from elasticluster.model import ClusterRecord, RunRecord
+from elasticluster.state.clients import lock_client, name_run_lock
 from elasticluster.state.lock import acquire_with_retry
-
-RUNS = "runs"
-"""Key in ``ClusterRecord.extra``: a list of the unfinished runs."""
 
 _BRIEF_WAIT = 2  # seconds; the children of a killed command hold its locks for a moment
 _LOCK_TIMEOUT = 3600  # seconds
@@ -25,36 +22,10 @@ _guard = threading.Lock()
 _attached: set[str] = set()  # the store's locks only exclude other processes
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RunRecord:
-    """An unfinished run. Paths are local and absolute.
-
-    Attributes:
-        phase: the next step. A job may exist from ``job`` on, and its results are safe from ``clean`` on.
-        owns_cluster: whether the run created its cluster.
-        fetched: digest of the list of fetched files.
-    """
-
-    name: str
-    phase: Literal["start", "upload", "job", "clean", "stop"]
-    script: str
-    args: list[str] = field(default_factory=list)
-    upload: str = ""
-    exclude: list[str] = field(default_factory=list)
-    results: str
-    owns_cluster: bool
-    keep: bool = False
-    fetched: str = ""
-    exit_code: int = 255
-    error: str = ""
-
-
 def list_runs(cluster: ClusterRecord) -> list[RunRecord]:
-    with contextlib.suppress(TypeError):
-        runs = [RunRecord(**entry) for entry in cluster.extra.get(RUNS, ())]
-        if all(re.fullmatch(r"\w[\w.+-]*", run.name) for run in runs):
-            return runs
-    raise StateError(f"The record of cluster '{cluster.name}' has an invalid `{RUNS}` entry.")
+    if not all(re.fullmatch(r"\w[\w.+-]*", run.name) for run in cluster.runs):
+        raise StateError(f"The record of cluster '{cluster.name}' has a run with an invalid name.")
+    return [*cluster.runs]
 
 
 @contextlib.contextmanager
@@ -78,21 +49,21 @@ def lock_cluster(cluster: Cluster) -> Iterator[None]:
 
 def store_run(cluster: Cluster, run: RunRecord, *, delete: bool = False) -> None:
     with lock_cluster(cluster):
-        others = [asdict(other) for other in list_runs(cluster.record) if other.name != run.name]
-        cluster._store.save(cluster.record.with_extra(RUNS, others if delete else [*others, asdict(run)]))
+        others = [other for other in list_runs(cluster.record) if other.name != run.name]
+        cluster._store.save(replace(cluster.record, runs=(*others,) if delete else (*others, run)))
         cluster.reload()
 
 
 @contextlib.contextmanager
 def lock_run(cluster: Cluster, name: str) -> Iterator[None]:
     """Exclude other clients of a run; raise :class:`ClusterLocked` if it has one."""
-    key = f"{cluster.uuid}.{name[-10:]}"
+    key = name_run_lock(cluster.record, name)
     with contextlib.ExitStack() as stack:
         with _guard:
             if key in _attached:
                 raise ClusterLocked(f"Run `{name}` is already attached to this process.")
             try:
-                stack.enter_context(acquire_with_retry(lambda: cluster._store.lock(key), _BRIEF_WAIT))
+                stack.enter_context(lock_client(cluster._store, key, _BRIEF_WAIT))
             except ClusterLocked as error:
                 raise ClusterLocked(
                     f"Run `{name}` is already attached to {error.holder}.",

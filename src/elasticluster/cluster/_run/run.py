@@ -7,7 +7,7 @@ import os
 import secrets
 import shutil
 from collections.abc import Iterator, Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Self
 
@@ -15,7 +15,7 @@ from elasticluster.cluster._autoscaler import Autoscaler
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._run.follow import Follower, Writer
 from elasticluster.cluster._run.inputs import check_results, list_upload, read_script
-from elasticluster.cluster._run.record import RUNS, RunRecord, list_runs, lock_cluster, lock_run, store_run
+from elasticluster.cluster._run.record import list_runs, lock_cluster, lock_run, store_run
 from elasticluster.cluster._run.remote import Remote, flatten
 from elasticluster.cluster._run.transfer import fetch_results, upload_input
 from elasticluster.engine.configure import StartOptions
@@ -32,7 +32,7 @@ from elasticluster.exceptions import (
     UnsupportedError,
     UsageError,
 )
-from elasticluster.model import ClusterRecord, Verdict
+from elasticluster.model import ClusterRecord, RunRecord, Verdict
 
 _IDLE_SECONDS = 1800
 _CANCELLED = "it was cancelled"
@@ -235,7 +235,7 @@ class Run:
             listener(event)
 
         if not self._stored:
-            cluster.update_extra({RUNS: [asdict(self._record)]})
+            cluster._amend(runs=(self._record,))
             self._limit_idle_time()
         try:
             cluster.listener = announce

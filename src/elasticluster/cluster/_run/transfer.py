@@ -13,11 +13,11 @@ from typing import IO
 
 from elasticluster._util.files import sync_directory
 from elasticluster.cluster._run.inputs import list_upload, read_script
-from elasticluster.cluster._run.record import RunRecord
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.engine.removal import format_names
 from elasticluster.exceptions import ClusterError
+from elasticluster.model import RunRecord
 from elasticluster.naming import printable
 from elasticluster.playbooks.run import agent
 from elasticluster.playbooks.run.tree import Entry, copy_bytes, receive_chunks

@@ -6,7 +6,6 @@ import math
 from collections.abc import Iterator
 from dataclasses import replace
 
-from elasticluster.engine.configure import HOME_SERVER
 from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
 from elasticluster.engine.limits.ledger import find_unpriced_kinds
 from elasticluster.engine.limits.ports import LocalDiskSource, PowerOffDescriber, PowerOffEffect
@@ -47,7 +46,7 @@ def find_home_server(cluster: ClusterRecord, setup: SetupProvider | None) -> str
 
 def list_expected_data(cluster: ClusterRecord, setup: SetupProvider | None) -> list[StoredData]:
     """List the data that will be stored on the nodes' local disks after setup."""
-    data = [*setup.list_data(replace(cluster, extra={**cluster.extra, HOME_SERVER: ""}))] if setup else []
+    data = [*setup.list_data(replace(cluster, home_server=""))] if setup else []
     if all(volume.mount != HOME for volume in get_volume_specs(cluster)):
         data.insert(0, StoredData(description=HOME, nodes=(find_home_server(cluster, setup),)))
     return data

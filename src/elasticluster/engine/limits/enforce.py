@@ -15,14 +15,13 @@ from elasticluster.engine.hosts import NO_POWER_CONTROL
 from elasticluster.engine.limits import checks, timers
 from elasticluster.engine.limits.deadlines import check_budget, has_limits, plan_budget, plan_lifetime
 from elasticluster.engine.limits.ledger import (
-    UNCONFIRMED,
     confirm_pause,
     estimate_cost,
     format_amount,
     open_meters,
     settle,
 )
-from elasticluster.engine.limits.observe import PAUSED_BY, UNDELIVERED, apply_power_offs
+from elasticluster.engine.limits.observe import apply_power_offs
 from elasticluster.engine.limits.prices import has_prices
 from elasticluster.engine.operation import Context, Operation, with_address
 from elasticluster.engine.plan import StartPlan, plan_start
@@ -42,7 +41,7 @@ def check_limits(operation: Operation, plan: StartPlan) -> ClusterRecord:
         return operation.cluster
     context = operation.context
     cluster = _apply_specs(operation.cluster, plan)
-    if plan.create and PAUSED_BY in cluster.extra and not operation.starting:
+    if plan.create and cluster.paused_by and not operation.starting:
         raise LimitError(
             f"Cannot add nodes: cluster '{cluster.name}' has reached a limit and paused itself.",
             hint=f"Resume it first: elasticluster resume {cluster.name}",
@@ -75,11 +74,16 @@ def commit_limits(operation: Operation, plan: StartPlan) -> None:
         errors = _install(cluster, context, [coordinator])
         if errors and cluster.limits.budget:
             raise _build_delivery_error(cluster, errors, "No nodes were started.")
-        cluster = cluster.with_extra(UNDELIVERED, [*{*cluster.extra.get(UNDELIVERED, ()), *errors}])
+        cluster = replace(cluster, undelivered_limits=(*{*cluster.undelivered_limits, *errors},))
     elif coordinator and _deadlines_differ(cluster.timers, operation.cluster.timers):
-        cluster = cluster.with_extra(UNDELIVERED, [coordinator.name])  # in case the command dies
-    extra = {key: value for key, value in cluster.extra.items() if key != PAUSED_BY or not operation.starting}
-    operation.cluster = replace(operation.cluster, ledger=cluster.ledger, timers=cluster.timers, extra=extra)
+        cluster = replace(cluster, undelivered_limits=(coordinator.name,))  # in case the command dies
+    operation.cluster = replace(
+        operation.cluster,
+        ledger=cluster.ledger,
+        timers=cluster.timers,
+        undelivered_limits=cluster.undelivered_limits,
+        paused_by="" if operation.starting else cluster.paused_by,
+    )
     context.store.save(operation.cluster)  # Operation.save would close the meters of the planned nodes
     cost = estimate_cost(cluster, context.wall_time())
     if growing and cost.hourly is not None:
@@ -103,7 +107,7 @@ def arm_timers(operation: Operation, only: Collection[str] | None = None) -> Non
     now = operation.context.wall_time()
     cluster = open_meters(operation.prices.apply(settle(operation.cluster, now)), (), now)
     coordinator = cluster.node(cluster.timers.coordinator)
-    unconfirmed = UNCONFIRMED in cluster.extra
+    unconfirmed = cluster.unconfirmed_intervals
     if unconfirmed and coordinator and coordinator.usable:
         cluster = confirm_pause(cluster, timers.read_power_off_time(cluster, operation.context, coordinator))
     operation.cluster = cluster = plan_budget(cluster, now)
@@ -125,16 +129,16 @@ def _deliver_limits(operation: Operation, only: Collection[str] | None) -> None:
     ]
     # Workers must not get a later deadline than the node that serves their files.
     if errors := _install(cluster, context, [node for node in nodes if node.name == leader]):
-        operation.cluster = cluster.with_extra(UNDELIVERED, [node.name for node in nodes])
+        operation.cluster = replace(cluster, undelivered_limits=tuple(node.name for node in nodes))
         operation.save()
         raise _build_delivery_error(cluster, errors, "The instances are still running.")
     errors = _install(cluster, context, [node for node in nodes if node.name != leader])
     reached = {node.name: str(node.instance_id) for node in nodes if node.name not in errors}
     installed.update(reached.values())
     current = tuple(str(node.instance_id) for node in cluster.nodes if node.instance_id in installed)
-    missed = {leader, *cluster.extra.get(UNDELIVERED, ()), *errors} - reached.keys()
+    missed = {leader, *cluster.undelivered_limits, *errors} - reached.keys()
     operation.cluster = replace(
-        cluster.with_extra(UNDELIVERED, sorted(missed)), timers=replace(cluster.timers, installed=current)
+        cluster, undelivered_limits=(*sorted(missed),), timers=replace(cluster.timers, installed=current)
     )
     operation.save()
     # Without a monitor, a new node would power off at the deadlines in its user data, even under a job.
@@ -177,7 +181,7 @@ def extend_lifetime(
     running = {name: item for name, item in instances.items() if item.state is InstanceState.RUNNING}
     live = cluster.with_nodes(*(with_address(n, running[n.name]) for n in cluster.nodes if n.name in running))
     coordinator = timers.get_coordinator(live)
-    if not coordinator or PAUSED_BY in cluster.extra:
+    if not coordinator or cluster.paused_by:
         raise LimitError(
             f"Cluster '{cluster.name}' is paused or not fully started.",
             hint=f"To start it with a new lifetime: {resume}",
@@ -254,7 +258,8 @@ def _disarm_timers(operation: Operation) -> None:
         }
         _warn_about_missed_nodes(operation, errors)
         operation.cluster = replace(
-            cluster.with_extra(UNDELIVERED, [*errors]),
+            cluster,
+            undelivered_limits=(*errors,),
             timers=Timers(coordinator=cluster.timers.coordinator if errors else ""),
         )
 

@@ -9,10 +9,6 @@ from elasticluster.model import ClusterRecord, Meter, NodeSpec, NodeState, Price
 
 HOUR = 3600
 
-UNCONFIRMED = "unconfirmed_intervals"
-"""Key in ``ClusterRecord.extra``: ``[start, latest end, rate]`` of each interval that an idle pause may have
-ended earlier. They are charged in full until `resume` reads the time of the pause from the coordinator."""
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cost:
@@ -100,8 +96,8 @@ def settle(cluster: ClusterRecord, now: float) -> ClusterRecord:
 
 
 def sum_unconfirmed(cluster: ClusterRecord, after: float = 0) -> float:
-    intervals = cluster.extra.get(UNCONFIRMED, ())
-    return float(sum(rate * max(end - max(start, after), 0) / HOUR for start, end, rate in intervals))
+    intervals = cluster.unconfirmed_intervals
+    return float(sum(item.hourly * max(item.end - max(item.start, after), 0) / HOUR for item in intervals))
 
 
 def confirm_pause(cluster: ClusterRecord, paused_at: float) -> ClusterRecord:
@@ -109,9 +105,9 @@ def confirm_pause(cluster: ClusterRecord, paused_at: float) -> ClusterRecord:
 
     Any cost assumed after that time is subtracted. A timestamp left over from an earlier pause is ignored.
     """
-    valid = any(start < paused_at for start, *_ in cluster.extra[UNCONFIRMED])
+    valid = any(item.start < paused_at for item in cluster.unconfirmed_intervals)
     spent = cluster.ledger.spent - (sum_unconfirmed(cluster, paused_at) if valid else 0)
-    return replace(cluster.with_extra(UNCONFIRMED, None), ledger=replace(cluster.ledger, spent=spent))
+    return replace(cluster, unconfirmed_intervals=(), ledger=replace(cluster.ledger, spent=spent))
 
 
 def estimate_cost(cluster: ClusterRecord, now: float) -> Cost:

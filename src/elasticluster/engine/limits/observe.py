@@ -9,17 +9,11 @@ from dataclasses import replace
 
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.limits.deadlines import SERVER_DELAY, list_deadlines
-from elasticluster.engine.limits.ledger import UNCONFIRMED, Cost, close_meters, estimate_cost, open_meters
+from elasticluster.engine.limits.ledger import Cost, close_meters, estimate_cost, open_meters
 from elasticluster.engine.operation import Context
 from elasticluster.engine.plan import plan_start
 from elasticluster.exceptions import CloudProviderError
-from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeState
-
-PAUSED_BY = "paused_by"
-"""Key in ``ClusterRecord.extra``: ``lifetime``, ``budget``, ``idle`` or ``probably idle``."""
-
-UNDELIVERED = "undelivered_limits"
-"""Key in ``ClusterRecord.extra``: the nodes whose limits may differ from the stored ones."""
+from elasticluster.model import ClusterRecord, Instance, InstanceState, Interval, NodeState
 
 _SHUTDOWN_SECONDS = 600
 _MARKER_RE = re.compile(r"elasticluster-power-off (lifetime|budget|idle) ([0-9]{1,12})\b")
@@ -58,11 +52,14 @@ def apply_power_offs(
             stopped = replace(node, instance_id=instance.id, public_ip=None, private_ip=None)
             paused.append(replace(stopped, state=NodeState.PAUSED, failure=None))
     if cluster.limits.pause_when_idle and cluster.timers.coordinator in bounded:
-        intervals = [[meters[name].since, end, meters[name].hourly or 0] for name, end in bounded.items()]
-        cluster = cluster.with_extra(UNCONFIRMED, intervals)
+        intervals = [
+            Interval(start=meters[name].since, end=end, hourly=meters[name].hourly or 0)
+            for name, end in bounded.items()
+        ]
+        cluster = replace(cluster, unconfirmed_intervals=(*intervals,))
         reason = "probably idle" if reason == "budget" else reason
     cluster = close_meters(close_meters(cluster, exact), bounded, exact=False).with_nodes(*paused)
-    return cluster.with_extra(PAUSED_BY, reason) if reason else cluster
+    return replace(cluster, paused_by=reason) if reason else cluster
 
 
 def _meter_restarted_nodes(cluster: ClusterRecord, running: Collection[str], now: float) -> ClusterRecord:
@@ -72,13 +69,13 @@ def _meter_restarted_nodes(cluster: ClusterRecord, running: Collection[str], now
     if not restarted or not (cluster.ledger.spent or cluster.timers.coordinator):
         return cluster
     cluster = open_meters(replace(cluster, ledger=replace(cluster.ledger, incomplete=True)), restarted, now)
-    return cluster.with_extra(PAUSED_BY, None) if cluster.timers.coordinator in restarted else cluster
+    return replace(cluster, paused_by="") if cluster.timers.coordinator in restarted else cluster
 
 
 def find_limit_problems(cluster: ClusterRecord, now: float) -> Iterator[str]:
     """Yield messages about running nodes that have not received the current limits or missed a deadline."""
     running = cluster.ledger.meters
-    if missed := [name for name in cluster.extra.get(UNDELIVERED, ()) if name in running]:
+    if missed := [name for name in cluster.undelivered_limits if name in running]:
         yield f"the current limits have not reached {', '.join(missed)}; earlier ones may still apply"
     for time, key in list_deadlines(cluster)[:1]:
         if running and now > time + _SHUTDOWN_SECONDS:
@@ -120,7 +117,7 @@ def _explain_pause(
     """
     meter, paused_at = cluster.ledger.meters.get(cluster.timers.coordinator), 0.0
     if not meter:
-        return str(cluster.extra.get(PAUSED_BY, "")), 0
+        return cluster.paused_by, 0
     stopped = not coordinator or coordinator.state not in _BILLED
     if coordinator and stopped:
         with contextlib.suppress(CloudProviderError):

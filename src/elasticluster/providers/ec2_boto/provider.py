@@ -10,7 +10,6 @@ from typing import Any
 from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener
 from elasticluster.engine.limits.ports import PowerOffEffect
-from elasticluster.engine.volumes import VOLUME_ZONE
 from elasticluster.exceptions import (
     CapacityError,
     CloudProviderError,
@@ -187,7 +186,7 @@ class BotoCloudProvider(BatchCloudProvider):
 
     def _pin_to_volume_zone(self, spec: NodeSpec) -> NodeSpec:
         """Restrict a node to the zone of its cluster's volumes, overriding the template."""
-        if not (zone := str(spec.extra.get(VOLUME_ZONE) or "")):
+        if not (zone := spec.volume_zone):
             return spec
         configured = parse_string_list(spec.extra.get("network_ids"))
         subnets = [subnet.id for subnet in self._catalog.subnets(configured) if subnet.zone == zone]

@@ -10,7 +10,6 @@ from elasticluster._util.pool import run_all
 from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener
 from elasticluster.engine.limits.ports import PowerOffEffect
-from elasticluster.engine.volumes import VOLUME_ZONE
 from elasticluster.exceptions import InstanceError
 from elasticluster.model import (
     ClusterRecord,
@@ -185,7 +184,7 @@ class GoogleCloudProvider(BatchCloudProvider):
         keys = merge_settings(request.spec, self.config)
         # Traffic between zones is slower and billed, so prefer the zone that the cluster already uses.
         usage = Counter(machine.zone for machine in self._machines.list_cached(request.tags.uuid))
-        zones = parse_string_list(keys.get(VOLUME_ZONE)) or sorted(
+        zones = parse_string_list(request.spec.volume_zone) or sorted(
             self._cloud.zones, key=lambda zone: -usage[zone]
         )
         images = self._find_images(request, self._catalog.image)

@@ -7,7 +7,6 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from elasticluster.engine.volumes import VOLUME_ZONE
 from elasticluster.exceptions import (
     CapacityError,
     FlavorError,
@@ -114,7 +113,7 @@ class Catalog:
             if self._lookup.get_or_compute(("zone", zone), partial(self._check_zone, zone))
         ]
         # Only the operator knows whether volumes attach across zones, so try the volumes' zone first.
-        preferred = str(spec.extra.get(VOLUME_ZONE) or "")
+        preferred = spec.volume_zone
         if preferred and (preferred in zones if zones else self._list_zones().get(preferred)):
             return [*dict.fromkeys([preferred, *(zones or [""])])]
         return zones or [""]

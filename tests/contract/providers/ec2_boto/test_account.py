@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from tests.clouds.assertions import assert_mentions
 
-from elasticluster.engine.account import ACCOUNT, check_account, with_account
+from elasticluster.engine.account import check_account, with_account
 from elasticluster.exceptions import CredentialsError
 from elasticluster.providers.ec2_boto import BotoCloudProvider
 
@@ -22,9 +22,9 @@ def test_account_is_the_one_that_sts_tells(new, ec2, monkeypatch):
     monkeypatch.setenv("AWS_ENDPOINT_URL_STS", ec2.url)
     cluster = new()
     record = with_account(cluster.record, cluster.provider)
-    assert record.extra[ACCOUNT] == MOTOS
+    assert record.cloud_account == MOTOS
     check_account(record, cluster.new_provider())
-    other = replace(record, extra={ACCOUNT: "111122223333 (us-east-1)"})
+    other = replace(record, cloud_account="111122223333 (us-east-1)")
     assert_mentions(get_error(other, cluster.provider), "111122223333", MOTOS)
 
 

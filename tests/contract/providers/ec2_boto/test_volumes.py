@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from tests.clouds.ec2.server import Ec2Server
 from tests.contract.clouds_under_test import Ec2
-from tests.contract.orders import Orders
+from tests.contract.orders import Order, Orders
 
-from elasticluster.engine.volumes import VOLUME_ZONE
 from elasticluster.exceptions import SubnetError
+
+
+def place_in_zone(order: Order, zone: str) -> Order:
+    return replace(order, request=replace(order.request, spec=replace(order.request.spec, volume_zone=zone)))
 
 
 def test_subnets_of_other_zones_are_passed_over(ec2: Ec2Server, tmp_path: Path) -> None:
@@ -18,12 +22,12 @@ def test_subnets_of_other_zones_are_passed_over(ec2: Ec2Server, tmp_path: Path) 
     subnets = {one["AvailabilityZone"]: one["SubnetId"] for one in ec2.client().describe_subnets()["Subnets"]}
     zone, other = sorted(subnets)[1], min(subnets)
     order = Orders(cloud, tmp_path).new(network_ids=[*subnets.values()])
-    order.request.spec.extra[VOLUME_ZONE] = zone  # type: ignore[index]
+    order = place_in_zone(order, zone)
     order.place(cloud.provider())
     pages = ec2.client().describe_instances()["Reservations"]
     assert {one["Placement"]["AvailabilityZone"] for page in pages for one in page["Instances"]} == {zone}
 
     wrong = Orders(cloud, tmp_path).new(network_ids=[subnets[other]])
-    wrong.request.spec.extra[VOLUME_ZONE] = zone  # type: ignore[index]
+    wrong = place_in_zone(wrong, zone)
     with pytest.raises(SubnetError, match=zone):
         wrong.place(cloud.provider())
