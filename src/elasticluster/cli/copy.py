@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import os
-import sys
+from functools import partial
 from typing import Any
 
-from elasticluster.cli.command import Command, say
-from elasticluster.exceptions import UnsupportedError, UsageError
+from elasticluster.cli.command import Command
+from elasticluster.exceptions import UsageError
 from elasticluster.naming import CLUSTER_NAME_RE
 
 
@@ -16,7 +16,8 @@ class CopyFiles(Command):
     help = "Copy files to or from a cluster."
     description = (
         "Copy files and directories, replacing files of the same name. Write remote paths as CLUSTER:PATH. "
-        "A source that ends in / stands for the directory's contents. Rerun the command to resume a copy."
+        "A source that ends in / stands for the directory's contents. Uploads skip the files listed in "
+        ".elasticlusterignore. Rerun the command to resume a copy."
     )
     example = "elasticluster cp data slurm:"
     records = False
@@ -25,32 +26,26 @@ class CopyFiles(Command):
         parser.add_argument("file", nargs="+", metavar="SOURCE", help="File or directory to copy.")
         parser.add_argument("output", metavar="DEST", help="Destination file or directory.")
         parser.add_argument("-n", "--node", help="Node name or kind to connect to (default: the frontend).")
+        parser.add_argument(
+            "--exclude",
+            action="append",
+            default=[],
+            metavar="PATTERN",
+            help="Do not copy files that match this .gitignore pattern; can be repeated.",
+        )
 
     def execute(self) -> int:
-        """Replace this process with ``rsync`` or ``scp``."""
-        from elasticluster._util.openssh import ENVIRONMENT
-        from elasticluster.ssh import copy
+        from elasticluster.cli.progress import print_event
+        from elasticluster.cluster._copy import copy_files
 
         locations = [_parse_location(text) for text in (*self.params.file, self.params.output)]
         cluster = self.load(_find_cluster(locations))
-        target, known_hosts = self.entrance(cluster, self.params.node).ssh_target(), cluster.known_hosts_file
-        paths = [
-            copy.format_remote_path(target, path) if name else copy.format_path(path)
-            for name, path in locations
-        ]
-        try:
-            if reason := copy.explain_missing_rsync(target, known_hosts):
-                say(f"Using scp, which cannot resume an interrupted copy, because {reason}.")
-                argv = copy.scp_command(target, known_hosts, paths)
-            else:
-                argv = copy.rsync_command(target, known_hosts, paths, progress=sys.stdout.isatty())
-            os.execvpe(argv[0], argv, {**os.environ, **ENVIRONMENT})  # noqa: S606 - preserves signals
-        except PermissionError as error:
-            raise UsageError(f"Cannot start the copy: {error}.") from error
-        except OSError as error:
-            raise UnsupportedError(
-                f"Cannot start the copy: {error}.", hint="Install the OpenSSH client."
-            ) from error
+        node = self.entrance(cluster, self.params.node)
+        cluster.listener = partial(print_event, self.params.verbose)
+        *sources, destination = (path for _, path in locations)
+        upload = bool(locations[-1][0])
+        copy_files(cluster, sources, destination, upload=upload, exclude=self.params.exclude, node=node.name)
+        return 0
 
 
 def _parse_location(text: str) -> tuple[str, str]:

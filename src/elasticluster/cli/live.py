@@ -16,7 +16,7 @@ from rich.progress import (
 )
 from rich.text import Text
 
-from elasticluster.cli.progress import format_stage, is_failure, message, title
+from elasticluster.cli.progress import format_stage, format_transfer, is_failure, message, title
 from elasticluster.engine.events import (
     Event,
     NodeDone,
@@ -25,6 +25,7 @@ from elasticluster.engine.events import (
     PhaseStarted,
     TaskDone,
     TaskStarted,
+    Transferred,
 )
 from elasticluster.engine.removal import format_names
 from elasticluster.naming import printable
@@ -72,7 +73,9 @@ class Live:
     def show(self, event: Event) -> None:
         if (text := message(event)) and (self._shows_failures or not is_failure(event)):
             self.progress.console.print(Text(text))
-        if isinstance(event, PhaseStarted) and event.total:
+        if isinstance(event, Transferred):
+            self.progress.activity = "" if event.ended else format_transfer(event)
+        elif isinstance(event, PhaseStarted) and event.total:
             self._total, self._done, self._failed = event.total, set(), set()
             self._phase = self.progress.add_task(
                 title(event), total=event.total, count=f"0/{event.total}", ended=False

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import sys
+from datetime import timedelta
+
 from elasticluster.cli.streams import say
 from elasticluster.engine.events import (
     Event,
@@ -13,8 +16,10 @@ from elasticluster.engine.events import (
     TaskDone,
     TaskStarted,
     TaskStatus,
+    Transferred,
     Warned,
 )
+from elasticluster.engine.meter import format_bytes
 from elasticluster.naming import printable
 
 _TITLES = {
@@ -30,6 +35,7 @@ _TITLES = {
     Phase.RELEASE: "Deleting shared resources",
 }
 _FAILURE_STATUSES = (TaskStatus.FAILED, TaskStatus.UNREACHABLE)
+_TRANSFER_EVENTS_PER_LINE = 10
 
 
 def title(event: PhaseStarted) -> str:
@@ -41,6 +47,23 @@ def format_stage(task: TaskStarted) -> str:
     if task.role == "common":
         return "Preparing the nodes"
     return f"{'Checking' if task.checking else 'Setting up'} {printable(task.role)}" if task.role else ""
+
+
+def format_transfer(event: Transferred) -> str:
+    rate = event.done / event.seconds
+    text = f"{event.done * 100 // event.total}% of {format_bytes(event.total)}, {format_bytes(rate)}/s"
+    if event.ended or not rate:
+        return text
+    return f"{text}, {timedelta(seconds=round((event.total - event.done) / rate))} left"
+
+
+def _print_transfer(event: Transferred) -> None:
+    """Keep one line up to date on a terminal; otherwise, print a line now and then."""
+    if sys.stderr.isatty():
+        sys.stderr.write(f"\r  {format_transfer(event)}\x1b[K" + ("\n" if event.ended else ""))
+        sys.stderr.flush()
+    elif event.ended or event.number % _TRANSFER_EVENTS_PER_LINE == 1:
+        say(f"  {format_transfer(event)}")
 
 
 def is_failure(event: Event) -> bool:
@@ -70,6 +93,8 @@ def print_event(verbosity: int, event: Event) -> None:
             say(f"  {task}")
         case PhaseEnded(phase, seconds) if verbosity:
             say(f"  ({phase}: {seconds:.1f} s)")
+        case Transferred():
+            _print_transfer(event)
         case _:
             if text := message(event):
                 say(text)

@@ -119,7 +119,28 @@ class Warned:
     text: str
 
 
-Event: TypeAlias = PhaseStarted | NodeDone | PhaseEnded | TaskStarted | TaskDone | Notice | Warned
+@dataclass(frozen=True, slots=True)
+class Transferred:
+    """The progress of a file transfer, emitted about once a second. Short transfers emit none.
+
+    Attributes:
+        done: the bytes transferred so far.
+        total: the bytes to transfer.
+        seconds: the time since the transfer began.
+        number: counts the transfer's events, from 1.
+        ended: whether this is the last event. If `done` is less than `total`, the transfer failed.
+    """
+
+    done: int
+    total: int
+    seconds: float
+    number: int
+    ended: bool = False
+
+
+Event: TypeAlias = (
+    PhaseStarted | NodeDone | PhaseEnded | TaskStarted | TaskDone | Notice | Warned | Transferred
+)
 
 Listener: TypeAlias = Callable[[Event], None]
 

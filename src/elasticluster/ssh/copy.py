@@ -1,79 +1,224 @@
-"""Build rsync and scp command lines for copying files to and from a node."""
+"""Copy files to and from a node. File contents go through rsync if both ends have it."""
 
 from __future__ import annotations
 
+import contextlib
+import json
 import os
 import re
-import shutil
+import stat
 import subprocess
-from collections.abc import Sequence
+import tempfile
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
+from typing import IO, Any, TypeAlias
 
 from elasticluster._util.openssh import ENVIRONMENT, connection_options, destination
-from elasticluster._util.remote import encode_command
-from elasticluster.exceptions import ReadinessError
+from elasticluster._util.remote import build_script_argv, encode_command
+from elasticluster.engine.events import Listener, Notice
+from elasticluster.engine.meter import Meter, format_files
+from elasticluster.exceptions import ClusterError, ReadinessError, UnsupportedError, UsageError
 from elasticluster.model import SshTarget
 from elasticluster.naming import printable
+from elasticluster.playbooks.limits.monitor import ACTIVE_FLAG
+from elasticluster.playbooks.run import copier
+from elasticluster.playbooks.run.copier import Missing
+from elasticluster.playbooks.run.selection import Omissions, Selection
+from elasticluster.playbooks.run.tree import Entry
+from elasticluster.ssh.exclusions import IgnoreFiles, compile_patterns, report_omissions
+
+_Listing: TypeAlias = Sequence[tuple[str, Entry]]
+_Transfer: TypeAlias = Callable[[IO[bytes]], None]
 
 _SETTINGS = {"ConnectTimeout": "10", "ServerAliveInterval": "15"}
-_SSH_FAILED = 255
+_SSH_FAILED, _NOT_FOUND, _RSYNC_INCOMPLETE = 255, 127, 23
+_RESUME = "Repeat the copy to resume it."
+# Without --perms, a replaced file keeps its permissions.
+_RSYNC_OPTIONS = (
+    "--copy-links --executability --times --ignore-times --protect-args --no-human-readable --info=progress2 "
+    "--partial-dir=.elasticluster-partial"
+)
 
 
-def explain_missing_rsync(target: SshTarget, known_hosts: str) -> str:
-    """Return the reason rsync cannot be used with a node, or an empty string."""
-    version = _run("rsync", "--version").stdout if shutil.which("rsync") else ""
-    if not re.match(r"rsync +version v?(3\.[1-9]|[4-9])", version):
-        return "rsync 3.1 or later is not installed on this computer"
-    options = connection_options(target, known_hosts, _SETTINGS)
-    probe = _run("ssh", *options, destination(target), encode_command(["rsync", "--version"]))
-    if probe.returncode == _SSH_FAILED:
-        raise ReadinessError(f"Cannot connect to {target.name}: {printable(probe.stderr.strip())}")
-    return f"rsync is not installed on {target.name}" if probe.returncode else ""
+class Copier:
+    """Copies files between the local host and one node. Relative paths on the node start in its home."""
 
+    def __init__(self, target: SshTarget, known_hosts: str, listener: Listener) -> None:
+        self._target, self._listener = target, listener
+        self._ssh = ["ssh", *connection_options(target, known_hosts, _SETTINGS)]
+        self._has_rsync = False
 
-def format_remote_path(target: SshTarget, path: str) -> str:
-    host = f"[{target.host}]" if ":" in target.host else target.host
-    path = re.sub(r"^~(/+|$)", "", path)  # relative paths start in the home directory
-    return f"{target.user}@{host}:{format_path(path)}"
+    def upload(self, sources: Sequence[str], target: str, exclude: Sequence[str] = ()) -> None:
+        selection = Selection(compile_patterns(exclude), IgnoreFiles())
+        for source in sources:
+            if not os.path.lexists(source):
+                raise UsageError(f"Cannot copy {source}: No such file or directory.")
+        with self._translate_errors():
+            try:
+                listing = copier.list_sources(sources, selection)
+            except OSError:
+                self._has_rsync = copier.has_rsync()
+                raise
+            report_omissions(selection.omissions, self._listener)
+            args = {"destination": _strip_home(target), "single": copier.is_single_file(sources)}
+            reply = self._request("prepare", {**args, "entries": [entry for _, entry in listing]})
+            self._transfer(listing, [*map(Missing._make, reply["missing"])], upload=True)
 
+    def download(self, sources: Sequence[str], target: str, exclude: Sequence[str] = ()) -> None:
+        args = {"sources": [*map(_strip_home, sources)], "rules": compile_patterns(exclude)}
+        with self._translate_errors():
+            reply = self._request("list", args)
+            listing = [(base, Entry(*entry)) for base, entry in reply["listing"]]
+            entries = [entry for _, entry in listing]
+            self._validate(entries)
+            report_omissions(Omissions(*reply["omissions"]), self._listener)
+            self._transfer(listing, copier.prepare(target, entries, single=reply["single"]), upload=False)
 
-def format_path(path: str) -> str:
-    """Keep a path from being read as an option or a host. A trailing slash selects a directory's contents."""
-    return path if path.startswith("/") else f"./{path}"
+    def _validate(self, entries: Sequence[Entry]) -> None:
+        """Reject a listing that could write outside the destination."""
+        directories = {""}
+        for entry in entries:
+            parent, _, name = entry.path.rpartition("/")
+            if parent not in directories or name in ("", ".", "..") or entry.path.startswith("/"):
+                raise ClusterError(f"{self._target.name} listed an invalid path: {entry.path!r}")
+            if stat.S_ISDIR(entry.mode):
+                directories.add(entry.path)
 
+    def _transfer(self, listing: _Listing, missing: Sequence[Missing], *, upload: bool) -> None:
+        if not missing:
+            has_files = any(stat.S_ISREG(entry.mode) for _, entry in listing)
+            self._listener(
+                Notice("All files are up to date." if has_files else "There are no files to copy.")
+            )
+            return
+        listing = [listing[file.position] for file in missing]
+        total = sum(entry.size for _, entry in listing) - sum(file.offset for file in missing)
+        verb = "Uploading" if upload else "Downloading"
+        self._listener(Notice(f"{verb} {format_files(len(missing), total)} …"))
+        with Meter(total, self._listener) as meter:
+            if paths := self._choose_rsync_paths(listing, missing, upload=upload):
+                self._run_rsync(paths, listing, meter)
+                return
+            pairs = [*zip(listing, missing, strict=True)]
+            ranges = [(f"{base}/{entry.path}", file.offset, entry.size) for (base, entry), file in pairs]
+            files = [(file.target, file.offset, entry) for (_, entry), file in pairs]
+            if upload:
+                self._request(
+                    "receive", {"files": files}, write=lambda s: copier.send(ranges, s, meter.advance)
+                )
+            else:
+                self._request(
+                    "send", {"ranges": ranges}, read=lambda s: copier.receive(files, s, meter.advance)
+                )
 
-def rsync_command(target: SshTarget, known_hosts: str, paths: Sequence[str], *, progress: bool) -> list[str]:
-    words = ["ssh", *connection_options(target, known_hosts, _SETTINGS)]
-    shell = " ".join("'" + word.replace("'", "''") + "'" for word in words)  # rsync's own quoting
-    # With --perms, copying `shared/` could make the home directory writable, and sshd would refuse logins.
-    options = ["--recursive", "--links", "--executability", "--times", "--protect-args", "--human-readable"]
-    info = "--info=progress2" if progress else "--info=name1,stats1"
-    return [
-        "rsync",
-        *options,
-        "--copy-unsafe-links",
-        "--partial-dir=.elasticluster-partial",
-        info,
-        "--rsh",
-        shell,
-        *paths,
-    ]
-
-
-def scp_command(target: SshTarget, known_hosts: str, paths: Sequence[str]) -> list[str]:
-    """Return an scp command that uses SFTP (OpenSSH 8.7 or later), so that no shell interprets the paths."""
-    sources, options = [], ["-s", "-r", *connection_options(target, known_hosts, _SETTINGS)]
-    for path in paths[:-1]:
-        if path.endswith(("/", "/.")) and Path(path).is_dir():  # or the destination would get its mode
-            sources += [format_path(str(entry)) for entry in sorted(Path(path).iterdir())]
-            options.append("-d")
+    def _choose_rsync_paths(
+        self, listing: _Listing, missing: Sequence[Missing], *, upload: bool
+    ) -> list[str]:
+        """Return rsync's final arguments, or an empty list if it cannot do this transfer."""
+        if not self._has_rsync or any(file.offset for file in missing):
+            return []
+        (base, entry), target = listing[0], missing[0].target
+        if len(missing) == 1:  # it may be renamed
+            options, source = [], str(Path("/", base, entry.path))
         else:
-            sources.append(f"{path}." if path.endswith("/") else path)
-    return ["scp", *options, *sources, paths[-1]] if sources else ["true"]
+            options, source = ["--files-from=-", "--from0", "--no-implied-dirs"], "/"
+            target = target.removesuffix(entry.path)
+        if re.search(r"[*?[\\]", target if upload else source):  # rsync would expand it
+            return []
+        host = f"[{self._target.host}]" if ":" in self._target.host else self._target.host
+        node = f"{self._target.user}@{host}:"
+        return [*options, "--", *((source, node + target) if upload else (node + source, target))]
+
+    def _run_rsync(self, paths: Sequence[str], listing: _Listing, meter: Meter) -> None:
+        shell = " ".join("'" + word.replace("'", "''") + "'" for word in self._ssh)  # rsync's own quoting
+        command = ["rsync", *_RSYNC_OPTIONS.split(), "--rsh", shell, *paths]
+        with tempfile.TemporaryFile() as names, tempfile.TemporaryFile() as errors:
+            names.writelines(os.fsencode(f"{base}/./{entry.path}\0") for base, entry in listing)
+            names.seek(0)
+            with _start(command, names, errors) as process:
+                while output := process.stdout.read1():
+                    if counts := re.findall(rb"\r *(\d+) +\d+%", output):
+                        meter.update(int(counts[-1]))
+                if status := process.wait():
+                    raise _create_error(f"The copy failed: {_read_errors(errors)}", status, _RESUME)
+
+    def _request(
+        self, verb: str, args: object, *, write: _Transfer | None = None, read: _Transfer | None = None
+    ) -> Any:
+        """Send one request and return the reply. `write` and `read` transfer the data that follows each."""
+        script = ["/bin/sh", "-c", 'exec "$@" "$(umask)"', "sh", *build_script_argv(Path(copier.__file__))]
+        command = [*self._ssh, destination(self._target), encode_command(script), ACTIVE_FLAG]
+        with tempfile.TemporaryFile() as errors, _start(command, subprocess.PIPE, errors) as process:
+            with contextlib.suppress(BrokenPipeError), process.stdin:  # the exit status explains it
+                process.stdin.write(json.dumps([verb, args]).encode() + b"\n")
+                if write:
+                    write(process.stdin)
+            reply = None
+            for line in process.stdout:  # the login shell may print first
+                if line.startswith(copier.REPLY) and line.endswith(b"\n"):
+                    with contextlib.suppress(EOFError):
+                        if read:
+                            read(process.stdout)
+                        reply = json.loads(line.removeprefix(copier.REPLY))
+                    break
+            process.stdout.read()
+            status, reason = process.wait(), _read_errors(errors)
+        if reply and reply.get("rsync"):
+            self._has_rsync = copier.has_rsync()
+        if status or reply is None:
+            raise self._explain(status, reason or f"exit status {status}", begun=bool(write or read))
+        return reply
+
+    def _explain(self, status: int, reason: str, *, begun: bool) -> Exception:
+        node = self._target.name
+        if status == _SSH_FAILED and begun:
+            return _create_error(f"Lost the connection to {node}: {reason}", status, _RESUME)
+        if status == _SSH_FAILED:
+            return ReadinessError(f"Cannot connect to {node}: {reason}")
+        hint = "Copying needs Python 3 on the node, which `setup` installs." if status == _NOT_FOUND else ""
+        return _create_error(f"The copy failed on {node}: {reason}", self._get_exit_code(), hint)
+
+    def _get_exit_code(self) -> int:
+        return _RSYNC_INCOMPLETE if self._has_rsync else 1
+
+    @contextlib.contextmanager
+    def _translate_errors(self) -> Iterator[None]:
+        try:
+            yield
+        except OSError as error:
+            reason = printable(copier.describe_error(error))
+            raise _create_error(f"The copy failed: {reason}", self._get_exit_code()) from error
 
 
-def _run(*command: str) -> subprocess.CompletedProcess[str]:
+def _create_error(message: str, exit_code: int, hint: str = "") -> ClusterError:
+    error = ClusterError(message, hint=hint)
+    error.exit_code = exit_code if exit_code > 0 else 1
+    return error
+
+
+def _strip_home(path: str) -> str:
+    return re.sub(r"^~(/+|$)", "", path) or "."
+
+
+def _read_errors(file: IO[bytes]) -> str:
+    file.seek(0)
+    return "\n".join(map(printable, file.read().decode(errors="replace").strip().splitlines()[-10:]))
+
+
+@contextlib.contextmanager
+def _start(command: Sequence[str], stdin: IO[bytes] | int, stderr: IO[bytes]) -> Iterator[Any]:
+    """Start a process in our own process group, so that OpenSSH can prompt for a passphrase."""
     environment = {**os.environ, **ENVIRONMENT}
-    return subprocess.run(
-        command, input="", capture_output=True, errors="replace", env=environment, check=False
-    )
+    try:
+        process = subprocess.Popen(
+            command, stdin=stdin, stdout=subprocess.PIPE, stderr=stderr, env=environment
+        )
+    except FileNotFoundError as error:
+        raise UnsupportedError(
+            f"Cannot start the copy: {error}.", hint="Install the OpenSSH client."
+        ) from error
+    with process:
+        try:
+            yield process
+        finally:
+            process.terminate()

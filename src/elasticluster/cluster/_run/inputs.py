@@ -44,7 +44,7 @@ def list_upload(run: RunRecord) -> list[Entry]:
     results = Path(run.results)
     skip = results.parent if results.parts[-2:] == ("results", run.name) else results  # with earlier runs
     try:
-        entries = [*scan(Path(run.upload), follow=True, skip=skip)]
+        entries = [*scan(Path(run.upload), follow=True, skip=lambda name: run.upload / name == skip)]
     except OSError as error:
         raise UsageError(
             f"Cannot upload {error.filename}: {error.strerror}.",

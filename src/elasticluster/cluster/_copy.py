@@ -1,0 +1,51 @@
+"""Copy files to or from a cluster."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from typing import TypeAlias
+
+from elasticluster.cluster._operations import ClusterOperations
+from elasticluster.exceptions import ReadinessError, UsageError
+
+_Path: TypeAlias = str | os.PathLike[str]
+
+
+def copy_files(
+    cluster: ClusterOperations,
+    sources: _Path | Sequence[_Path],
+    destination: _Path,
+    *,
+    upload: bool,
+    exclude: str | Sequence[str] = (),
+    node: str | None = None,
+) -> None:
+    """Copy files and directories, creating missing directories. Progress goes to the cluster's listener.
+
+    Args:
+        sources: local paths for an upload, otherwise remote paths, which may contain wildcards. A trailing
+            slash selects a directory's contents.
+        destination: a directory, or the new name of a single file. Remote paths start in the home directory.
+        exclude: patterns in ``.gitignore`` syntax. Uploads also apply ``.elasticlusterignore`` files.
+        node: a node's name or kind; the frontend by default.
+
+    Raises:
+        UsageError: a pattern is invalid, or a local source does not exist.
+        ReadinessError: the node cannot be reached.
+        ClusterError: the copy failed. Repeating it resumes it.
+    """
+    from elasticluster.ssh.copy import Copier
+
+    paths = [*map(os.fspath, [sources] if isinstance(sources, str | os.PathLike) else sources)]
+    target = os.fspath(destination)
+    if not paths or "" in (paths if upload else [target]) or "\0" in "".join([*paths, target]):
+        raise UsageError(
+            f"Cannot copy {paths!r} to {target!r}; expected at least one source, and valid paths."
+        )
+    host = cluster.get_ssh_to_node(node)
+    if not host.preferred_ip:
+        raise ReadinessError(f"Node {host.name} has no address.")
+    copier = Copier(host.ssh_target(), cluster.known_hosts_file, cluster.listener)
+    patterns = [exclude] if isinstance(exclude, str) else exclude
+    (copier.upload if upload else copier.download)(paths, target, patterns)

@@ -1,0 +1,55 @@
+"""Measure the progress of a file transfer."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from typing import Self
+
+from elasticluster.engine.events import Listener, Transferred
+
+_INTERVAL = 1.0  # seconds between events
+_KILO = 1000
+
+
+class Meter:
+    """A context manager that counts bytes and emits :class:`Transferred` events."""
+
+    def __init__(self, total: int, listener: Listener, now: Callable[[], float] = time.monotonic) -> None:
+        self._total, self._listener, self._now = total, listener, now
+        self._started = self._emitted = now()
+        self._done = self._events = 0
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, error: object, *_details: object) -> None:
+        if self._events and error is not KeyboardInterrupt:
+            self._done = self._done if error else self._total
+            self._emit(ended=True)
+
+    def advance(self, count: int) -> None:
+        self.update(self._done + count)
+
+    def update(self, done: int) -> None:
+        self._done = min(done, self._total)
+        if self._total and self._now() - self._emitted >= _INTERVAL:
+            self._emit(ended=False)
+
+    def _emit(self, *, ended: bool) -> None:
+        self._emitted = self._now()
+        self._events += 1
+        seconds = self._emitted - self._started
+        self._listener(Transferred(self._done, self._total, seconds, self._events, ended))
+
+
+def format_bytes(count: float) -> str:
+    for unit in ("B", "kB", "MB", "GB"):
+        if round(count) < _KILO:
+            return f"{count:.3g} {unit}"
+        count /= _KILO
+    return f"{count:,.2f} TB"
+
+
+def format_files(count: int, size: int) -> str:
+    return f"{count:,} file{'' if count == 1 else 's'} ({format_bytes(size)})"

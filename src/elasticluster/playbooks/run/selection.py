@@ -1,0 +1,90 @@
+# ruff: noqa: INP001 - runs on nodes
+"""Select the files to transfer, and record those left out. Python 3.8, standard library only."""
+
+from __future__ import annotations
+
+import errno
+import os
+import re
+import stat
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from elasticluster.playbooks.run.tree import Entry, is_special, scan
+
+
+class Rule(NamedTuple):
+    """A compiled ``.gitignore`` pattern. `regex` captures a group if it matches only a parent directory."""
+
+    pattern: str
+    regex: str
+    excludes: bool
+    only_directories: bool
+
+    def matches(self, name: Path, path: Path) -> bool:
+        match = re.search(self.regex, str(name), re.DOTALL)
+        if not match or any(match.groups()):
+            return False
+        return not self.only_directories or os.path.isdir(path)  # noqa: PTH112 - never raises
+
+
+class Omissions(NamedTuple):
+    """The patterns that matched nothing, and the paths that are not copied as they are."""
+
+    unused: list[str]
+    excluded: list[str]
+    special: list[str]
+    broken_links: list[str]
+
+
+class Selection:
+    """Lists trees without the excluded files.
+
+    `is_ignored` takes a tree's root and a path in it, and decides if none of the `rules` matches.
+    """
+
+    def __init__(self, rules: Sequence[Rule], is_ignored: Callable[[Path, Path], bool] | None = None) -> None:
+        self._rules, self._is_ignored = rules, is_ignored
+        self.omissions = Omissions([*dict.fromkeys(rule.pattern for rule in rules)], [], [], [])
+
+    def excludes(self, name: Path, path: Path, root: Path | None = None) -> bool:
+        """Return whether to skip `path`, which patterns know as `name`. A named source has no `root`."""
+        matches = [rule for rule in self._rules if rule.matches(name, path)]
+        if matches:
+            self.omissions.unused[:] = [
+                pattern for pattern in self.omissions.unused if all(r.pattern != pattern for r in matches)
+            ]
+            excluded = matches[-1].excludes
+        else:
+            excluded = bool(root and self._is_ignored and self._is_ignored(root, path))
+        if excluded:
+            self.omissions.excluded.append(str(name))
+        return excluded
+
+    def scan(self, root: Path, prefix: str = "", skip: Callable[[Path], bool] | None = None) -> list[Entry]:
+        """List the files in `root`. Patterns and omissions see their paths below `prefix`."""
+
+        def is_skipped(name: Path) -> bool:
+            return self.excludes(prefix / name, root / name, root) or bool(skip and skip(name))
+
+        entries = []
+        for entry in scan(root, follow=True, skip=is_skipped):
+            if is_special(entry):
+                self.omissions.special.append(str(Path(prefix, entry.path)))
+                continue
+            if stat.S_ISREG(entry.mode):
+                require_readable(root / entry.path)
+            entries.append(entry)
+        real_root, names = root.resolve(), {".", *(entry.path for entry in entries)}
+        self.omissions.broken_links.extend(
+            str(Path(prefix, entry.path))
+            for entry in entries
+            if entry.link and os.path.relpath(os.path.realpath(root / entry.path), real_root) not in names
+        )
+        return entries
+
+
+def require_readable(path: Path) -> None:
+    if not os.access(path, os.R_OK):
+        raise OSError(errno.EACCES, os.strerror(errno.EACCES), str(path))

@@ -1,0 +1,97 @@
+"""Read ``--exclude`` patterns and ignore files, and report the files that a transfer leaves out."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Sequence
+from pathlib import Path
+
+from elasticluster._util.text import decode_text
+from elasticluster.engine.events import Listener, Notice, Warned
+from elasticluster.engine.removal import format_names
+from elasticluster.exceptions import UsageError
+from elasticluster.naming import printable
+from elasticluster.playbooks.run.selection import Omissions, Rule
+
+IGNORE_FILE = ".elasticlusterignore"
+
+
+def compile_patterns(patterns: Sequence[str]) -> list[Rule]:
+    """Compile ``--exclude`` patterns. A leading ``./`` anchors a pattern, and ``#`` starts no comment."""
+    rules = []
+    for pattern in patterns:
+        line = re.sub(r"^(!?)\./", r"\1/", re.sub(r"^#", r"\\#", pattern))
+        if not (rule := _compile(line, "`--exclude`")):
+            raise UsageError(f"Invalid pattern {pattern!r} in `--exclude`; expected .gitignore syntax.")
+        rules.append(rule._replace(pattern=pattern))
+    return rules
+
+
+def _compile(line: str, origin: str) -> Rule | None:
+    from pathspec import GitIgnoreSpec
+
+    only_directories = line.rstrip().endswith("/")
+    try:
+        spec = GitIgnoreSpec.from_lines([line.rstrip()[:-1] if only_directories else line])
+    except (ValueError, re.error) as error:
+        raise UsageError(f"Invalid pattern {line!r} in {origin}; expected .gitignore syntax.") from error
+    for pattern in spec.patterns:
+        if pattern.regex and pattern.include is not None:
+            return Rule(line, str(pattern.regex.pattern), pattern.include, only_directories)
+    return None
+
+
+class IgnoreFiles:
+    """Applies the ignore files in a source directory, and those above it up to the current directory.
+
+    As in Git, deeper files and later lines take precedence.
+    """
+
+    def __init__(self) -> None:
+        self._rules: dict[Path, list[Rule]] = {}
+        self._tops: dict[Path, Path] = {}
+
+    def __call__(self, root: Path, path: Path) -> bool:
+        if root not in self._tops:
+            self._tops[root] = self._find_top(root)
+        return self._matches(self._tops[root], path)
+
+    def _find_top(self, root: Path) -> Path:
+        """Return the outermost directory whose file applies. Naming an ignored directory overrides it."""
+        try:
+            top = Path.cwd()
+        except OSError:
+            return root
+        if top not in root.parents or ".." in root.parts:
+            return root
+        between = [path for path in (root, *root.parents) if top in path.parents]
+        return root if any(self._matches(top, path) for path in between) else top
+
+    def _matches(self, top: Path, path: Path) -> bool:
+        for directory in path.parents:
+            for rule in reversed(self._read(directory)):
+                if rule.matches(path.relative_to(directory), path):
+                    return rule.excludes
+            if directory == top:
+                break
+        return False
+
+    def _read(self, directory: Path) -> list[Rule]:
+        if directory not in self._rules:
+            path = directory / IGNORE_FILE
+            lines = decode_text(path.read_bytes()).split("\n") if os.path.lexists(path) else []
+            rules = (_compile(line, f"{path}, line {number}") for number, line in enumerate(lines, 1))
+            self._rules[directory] = [rule for rule in rules if rule]
+        return self._rules[directory]
+
+
+def report_omissions(omissions: Omissions, listener: Listener) -> None:
+    for event, text, names in (
+        (Warned, "These `--exclude` patterns match nothing", omissions.unused),
+        (Notice, "Excluded", omissions.excluded),
+        (Warned, "Sockets, named pipes and devices are not copied", omissions.special),
+        (Warned, "These links point to files that are missing or not copied", omissions.broken_links),
+    ):
+        if names:
+            listener(event(printable(f"{text}: {format_names(names)}")))

@@ -1,0 +1,191 @@
+"""Copies through a real OpenSSH server, in both directions, with rsync and without."""
+
+import os
+import stat
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+
+from elasticluster.cluster._copy import copy_files
+from elasticluster.engine import meter
+from elasticluster.engine.events import Notice, Transferred, Warned
+from elasticluster.exceptions import ClusterError, UsageError
+from elasticluster.playbooks.run import copier
+from elasticluster.playbooks.run.tree import CHUNK
+from elasticluster.ssh.copy import Copier
+
+pytestmark = pytest.mark.requires("linux")
+
+ODD_NAME = os.fsdecode(b"#-a 'b' \"c\" $(d):[e]*\n\xff")
+
+
+class Copy:
+    def __init__(self, server, *, upload, rsync):
+        Path("known_hosts").write_text(f"compute001 {server.host_key}\n")
+        self.upload, self.rsync, self.events = upload, rsync, []
+        node = SimpleNamespace(preferred_ip="127.0.0.1", ssh_target=server.target)
+        self.cluster = SimpleNamespace(
+            get_ssh_to_node=lambda _: node,
+            known_hosts_file=str(Path("known_hosts").resolve()),
+            listener=self.events.append,
+        )
+
+    def __call__(self, *paths, exclude=()):
+        self.events.clear()
+        *sources, target = (f"{Path.cwd()}/{path}" for path in paths)
+        copy_files(self.cluster, sources, target, upload=self.upload, exclude=exclude)
+
+    def read(self, kind):
+        return "\n".join(event.text for event in self.events if isinstance(event, kind))
+
+
+@pytest.fixture
+def copy(request, server, tmp_path, monkeypatch):
+    direction, tool = getattr(request, "param", "upload stream").split()
+    monkeypatch.chdir(tmp_path)
+    if tool == "stream":
+        monkeypatch.setattr(copier, "has_rsync", lambda: False)
+    return Copy(server, upload=direction == "upload", rsync=tool == "rsync")
+
+
+def over(*modes):
+    marks = {"rsync": [pytest.mark.requires("rsync")], "stream": []}
+    params = [pytest.param(mode, marks=marks[mode.split()[1]]) for mode in modes]
+    return pytest.mark.parametrize("copy", params, indirect=True)
+
+
+every_way = over("upload rsync", "upload stream", "download rsync", "download stream")
+both_directions = over("upload stream", "download stream")
+
+
+def create(*names):
+    for name in names:
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_bytes(os.fsencode(name))
+
+
+def list_files(root):
+    return {str(path.relative_to(root)) for path in Path(root).rglob("*") if not path.is_dir()}
+
+
+@every_way
+def test_copy_creates_parents_and_reports_what_it_leaves_out(copy):
+    create(f"data/sub/{ODD_NAME}", "data/run", "data/a.log", "data/keep.log", "data/.git/x", "far/x", "b/c")
+    Path("data/run").chmod(0o755)
+    Path("data/empty").mkdir()
+    os.mkfifo("data/pipe")
+    for name, target in {"in": "run", "out": "../far", "gone": "/absent", "log": "a.log"}.items():
+        Path("data", name).symlink_to(target)
+    Path("named").symlink_to("b/c")
+    copy("data", "named", "far/", "new/project/", exclude=["*.log", "!keep.log", ".git/", "typo"])
+
+    names = {f"sub/{ODD_NAME}", "run", "keep.log", "in", "out/x", "gone", "log"}
+    assert list_files("new/project") == {"named", "x", *(f"data/{name}" for name in names)}
+    assert Path("new/project/named").read_text() == "b/c"
+    assert Path("new/project/data/out/x").read_text() == "far/x"
+    assert Path("new/project/data/in").readlink() == Path("run")
+    assert Path("new/project/data/empty").is_dir()
+    assert os.access("new/project/data/run", os.X_OK)
+    assert "data/.git, data/a.log" in copy.read(Notice)
+    assert all(name in copy.read(Warned) for name in ("typo", "data/pipe", "data/gone, data/log"))
+
+
+@every_way
+def test_single_file_is_renamed_and_replaced_only_if_it_changed(copy):
+    create("a")
+    copy("a", "new/dir/b")
+    Path("new/dir/b").chmod(0o600)
+    copy("a", "new/dir/b")
+    assert "up to date" in copy.read(Notice)
+    Path("a").write_text("b")
+    copy("a", "new/dir/b")
+    assert list_files("new") == {"dir/b"}
+    assert Path("new/dir/b").read_text() == "b"
+    assert stat.S_IMODE(Path("new/dir/b").stat().st_mode) == 0o600
+
+
+@every_way
+def test_progress_is_reported(copy, monkeypatch):
+    monkeypatch.setattr(meter, "_INTERVAL", 0)
+    Path("large").write_bytes(bytes(3 * CHUNK))
+    copy("large", "copy")
+    *updates, last = (event for event in copy.events if isinstance(event, Transferred))
+    assert any(event.done for event in updates)
+    assert (last.done, last.total, last.ended) == (3 * CHUNK, 3 * CHUNK, True)
+
+
+@over("download rsync", "download stream")
+def test_remote_wildcards_are_expanded_and_a_missing_source_fails(copy):
+    create("a.csv", "b.csv", "c[1]", "c1")
+    copy("*.csv", "out", exclude="b*")
+    copy("c[1]", "out")
+    assert list_files("out") == {"a.csv", "c[1]"}
+    with pytest.raises(ClusterError, match="absent: No such file") as caught:
+        copy("absent", "out")
+    assert caught.value.exit_code == (23 if copy.rsync else 1)
+
+
+@pytest.mark.parametrize(
+    ("paths", "offender"),
+    [
+        ("a/x b/x out", "b/x"),
+        ("a/ b/ out", "b/x"),
+        ("pipe out", "pipe"),
+        ("gone out", "gone"),
+        ("a b/x", "b/x"),
+        ("a/x c", "c/x"),
+    ],
+)
+def test_sources_that_cannot_be_copied_are_rejected(copy, paths, offender):
+    create("a/x", "b/x", "c/x/y")
+    os.mkfifo("pipe")
+    Path("gone").symlink_to("absent")
+    with pytest.raises(ClusterError, match=offender):
+        copy(*paths.split())
+    assert not Path("out").exists()
+    assert Path("b/x").read_text() == "b/x"
+
+
+@both_directions
+def test_ignore_files_apply_to_uploads_only(copy):
+    create("project/a.out", "project/b")
+    Path("project/.elasticlusterignore").write_text(".*\n*.out\n")
+    copy("project/", "out")
+    assert list_files("out") == ({"b"} if copy.upload else {"a.out", "b", ".elasticlusterignore"})
+
+
+@both_directions
+@pytest.mark.parametrize("changed", [False, True])
+def test_interrupted_copy_resumes_unless_the_source_changed(copy, monkeypatch, changed):
+    def interrupt(_self, _count):
+        raise KeyboardInterrupt
+
+    Path("large").write_bytes(os.urandom(3 * CHUNK))
+    with monkeypatch.context() as patch:
+        patch.setattr(meter.Meter, "advance", interrupt)
+        with pytest.raises(KeyboardInterrupt):
+            copy("large", "out/")
+    assert not Path("out/large").exists()
+    if changed:
+        Path("large").write_bytes(os.urandom(3 * CHUNK))
+    copy("large", "out/")
+    assert list_files("out") == {"large"}
+    assert Path("out/large").read_bytes() == Path("large").read_bytes()
+    if not copy.upload:  # an interrupted upload may not have reached the node
+        assert ("3.15 MB" if changed else "2.1 MB") in copy.read(Notice)
+
+
+@over("download stream")
+@pytest.mark.parametrize("path", ["../x", "/x", "link/x", "a/../x"])
+def test_node_cannot_write_outside_the_destination(copy, monkeypatch, path):
+    listing = [("/", ("link", stat.S_IFLNK, 0, 0, "..")), ("/", (path, stat.S_IFDIR, 0, 0, ""))]
+    monkeypatch.setattr(Copier, "_request", lambda *_: {"listing": listing})
+    with pytest.raises(ClusterError, match="invalid path"):
+        copy("a", "out")
+
+
+@pytest.mark.parametrize("pattern", ["", "!", "a\\"])
+def test_invalid_pattern_is_rejected(copy, pattern):
+    with pytest.raises(UsageError, match="Invalid pattern"):
+        copy(".", "out", exclude=[pattern])
