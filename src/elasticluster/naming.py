@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Collection
 from typing import Any
 
 from elasticluster.exceptions import ConfigurationError
@@ -25,6 +26,8 @@ NODE_NAME_RE = re.compile(r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?")
 """Valid node names, which are used as host names (RFC 952, RFC 1123)."""
 
 _MAX_KIND_LENGTH = 57  # leaves six digits for the node index in a 63-character host name
+
+_MAX_NAMES = 5
 
 _OBJECT_NAME_LIMIT = 63  # GCE resource names and DNS labels, the strictest of all (RFC 1035)
 _MAX_SUFFIX_LENGTH = 52  # leaves room for the UUID prefix and one letter of the cluster name
@@ -87,6 +90,12 @@ def new_uuid() -> str:
 def printable(text: str) -> str:
     """Replace unprintable characters with ``?`` so that untrusted text is safe to display."""
     return "".join(char if char.isprintable() else "?" for char in text)
+
+
+def format_names(names: Collection[str]) -> str:
+    """Join the first few names and summarize the rest as a count."""
+    shown = ", ".join([*names][:_MAX_NAMES])
+    return f"{shown} and {len(names) - _MAX_NAMES} others" if len(names) > _MAX_NAMES else shown
 
 
 def is_uuid(text: str) -> bool:

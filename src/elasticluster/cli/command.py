@@ -118,9 +118,9 @@ class AbstractCommand(ABC):
 
     def read_state(self, record: ClusterRecord) -> ClusterState:
         """Return a cluster's state without contacting its cloud."""
-        from elasticluster.engine.cluster_state import read_state
+        from elasticluster.repository._listing import read_cluster_state
 
-        return read_state(record, self.creator.create_repository().store)
+        return read_cluster_state(self.creator.create_repository(), record)
 
     def reject_unavailable(self, record: ClusterRecord) -> None:
         """Raise ReadinessError if the cluster is paused or still coming up."""
@@ -204,12 +204,14 @@ class AbstractCommand(ABC):
         return f"To continue: {self.bring_up(record)}\nTo {effect}: {destroy}"
 
     def suggest_firewall_update(self, record: ClusterRecord) -> None:
-        """Suggest checking `ssh_from`, the usual cause of SSH timeouts on a cloud."""
-        if record.cloud.type in ("ec2_boto", "google", "openstack") and record.cloud.section:
+        """Suggest checking the cloud's firewall, the usual cause of SSH timeouts."""
+        from elasticluster.providers.registry import get_capabilities
+
+        hint = get_capabilities(record.cloud).firewall_hint.replace("{section}", record.cloud.section)
+        if hint and record.cloud.section:
             say(
-                "If your IP address has changed, the firewall may be blocking SSH. Check `ssh_from` in "
-                f"[cloud/{record.cloud.section}], or your own `security_group`, then update the rules: "
-                f"{self.bring_up(record)}"
+                f"If your IP address has changed, the firewall may be blocking SSH. {hint}, "
+                f"then update the rules: {self.bring_up(record)}"
             )
 
     def bring_up(self, record: ClusterRecord) -> str:

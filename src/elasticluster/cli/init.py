@@ -6,14 +6,15 @@ import contextlib
 import os
 import re
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli.command import Command, say
 from elasticluster.exceptions import ConfigurationError, ElastiClusterError, UsageError
-from elasticluster.model import ComponentRef
-from elasticluster.naming import check_cluster_name, printable
+from elasticluster.naming import CLOUD_GROUP, check_cluster_name, printable
+from elasticluster.packages import offered
+from elasticluster.providers.bundled import CLOUDS, VENDORS
 
 if TYPE_CHECKING:
     from elasticluster.config.problems import Problem
@@ -21,18 +22,29 @@ if TYPE_CHECKING:
     from elasticluster.providers.common.errors import MissingSettingError
 
 _OPTIONS = {
-    "profile": "AWS profile, or entry in OpenStack's clouds.yaml.",
-    "project": "Google Cloud or OpenStack project.",
+    "profile": "Named set of credentials in the cloud's own configuration.",
+    "project": "Project, on clouds that have them.",
     "region": "Region.",
-    "zone": "Zone; takes precedence over --region on Google Cloud.",
-    "network": "Google Cloud or OpenStack network.",
-    "subnet": "AWS or Google Cloud subnet.",
+    "zone": "Zone.",
+    "network": "Network, on clouds that select one by name.",
+    "subnet": "Subnet, on clouds that select one by name.",
     "image": "Image (default: a current one that supports the system).",
     "user": "Login user (default: the image's usual one).",
     "flavor": "Instance type (default: a small one with enough memory).",
 }
 _COMMON_FLAGS = {"image": "image_id", "user": "image_user", "flavor": "flavor"}
 _RESERVED_KEYS = ("provider", "cloud", "login", "setup")
+
+
+class _Vendors:
+    """The choices for the cloud argument. Plugins are looked up on use, and never imported."""
+
+    def __iter__(self) -> Iterator[str]:
+        plugins = (point.name for point in offered(CLOUD_GROUP) if point.name not in CLOUDS)
+        return iter(dict.fromkeys([*VENDORS, *plugins]))
+
+    def __contains__(self, name: str) -> bool:
+        return ":" in name or name in iter(self)
 
 
 class Init(Command):
@@ -46,9 +58,16 @@ class Init(Command):
     records = False
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("vendor", choices=("aws", "google", "openstack"), help="The cloud to use.")
+        parser.add_argument(
+            "vendor",
+            choices=_Vendors(),
+            metavar="cloud",
+            help="One of %(choices)s, or a provider's `package.module:Class`.",
+        )
         parser.add_argument("--name", help="Template name (default: SYSTEM-on-CLOUD).")
-        parser.add_argument("--system", default="slurm", help="Bundled template to adapt (default: slurm).")
+        parser.add_argument(
+            "--system", default="slurm", help="Bundled template to adapt (default: %(default)s)."
+        )
         for option, text in _OPTIONS.items():
             parser.add_argument(f"--{option}", help=text)
         parser.add_argument(
@@ -60,19 +79,17 @@ class Init(Command):
         )
 
     def execute(self) -> int:
-        from elasticluster.config.generate import DISCOVERIES
+        from elasticluster.config.generate import find_discovery
         from elasticluster.providers.common.errors import MissingSettingError
-        from elasticluster.providers.registry import check_installed
 
-        discovery = DISCOVERIES[self.params.vendor]
+        provider, discovery = find_discovery(self.params.vendor)
         flags = {**_COMMON_FLAGS, **discovery.flags}
         settings = self._read_settings(flags)
-        check_installed(ComponentRef(type=discovery.provider))
         self._check_name_is_free()
         while True:
             try:
                 account = discovery(settings)
-                text = self._generate(account)
+                text = self._generate(provider, account)
                 break
             except MissingSettingError as missing:
                 settings[missing.key] = _prompt(missing, flags)
@@ -91,7 +108,8 @@ class Init(Command):
 
     @property
     def _template(self) -> str:
-        return str(self.params.name or f"{self.params.system}-on-{self.params.vendor}")
+        cloud = self.params.vendor.rpartition(":")[2]
+        return str(self.params.name or f"{self.params.system}-on-{cloud}")
 
     @property
     def _config(self) -> str:
@@ -142,7 +160,7 @@ class Init(Command):
         if os.path.lexists(self._path):
             raise ConfigurationError(f"'{self._path}' already exists.", hint=hint)
 
-    def _generate(self, discovery: Discovery) -> str:
+    def _generate(self, provider: str, discovery: Discovery) -> str:
         """Generate a template, validate it and return its text.
 
         The template is combined with the existing configuration and checked as in ``start --dry-run``.
@@ -152,7 +170,8 @@ class Init(Command):
         from elasticluster.conf import make_creator
         from elasticluster.config.generate import TemplateGenerator, format_sections
 
-        text = format_sections(TemplateGenerator(discovery, self.params.system).generate(self._template))
+        generator = TemplateGenerator(provider, discovery, self.params.system)
+        text = format_sections(generator.generate(self._template))
         with tempfile.TemporaryDirectory(prefix="elasticluster-") as directory:
             draft = Path(directory, self._path.name)
             draft.write_text(text, encoding="utf-8")

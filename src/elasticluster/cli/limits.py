@@ -5,11 +5,13 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration
 from elasticluster.cli.command import Command, say
-from elasticluster.model import ClusterRecord, Limits
+from elasticluster.model import ClusterRecord
 
 if TYPE_CHECKING:
+    from elasticluster.cluster._costs import Forecast
     from elasticluster.engine.limits.ledger import Cost
 
 PAUSE_REASONS = {
@@ -19,7 +21,6 @@ PAUSE_REASONS = {
     "probably idle": "it was idle, reached another limit, or was shut down outside ElastiCluster",
 }
 _EXIT_NODES_MISSED = 3
-_BILLED_CLOUDS = ("ec2_boto", "google", "openstack")
 
 
 class Extend(Command):
@@ -59,12 +60,14 @@ class Extend(Command):
 
 def format_forecast(cluster: ClusterRecord) -> list[str]:
     """Return output lines that describe a cluster's hourly cost and spending limits."""
-    from elasticluster.engine.limits.ledger import HOUR, estimate_cost, format_amount
+    from elasticluster.cluster._costs import forecast_cost
 
-    if not shows_cost(cluster):
-        return []
-    now = time.time()
-    cost = estimate_cost(cluster, now)
+    forecast = forecast_cost(cluster, time.time())
+    return [*(_format_rates(cluster, forecast) if forecast else ()), *format_limits(cluster)]
+
+
+def _format_rates(cluster: ClusterRecord, forecast: Forecast) -> list[str]:
+    cost = forecast.cost
 
     def format_range(hours: float) -> str:
         current, largest = (
@@ -73,23 +76,22 @@ def format_forecast(cluster: ClusterRecord) -> list[str]:
         )
         return (
             f"{current} at this size, {largest} at maximum size"
-            if cluster.elastic and _list_sources(cluster)
+            if cluster.elastic and cost.prices
             else current
         )
 
-    notes = ["instances only", *_list_sources(cluster)] if cost.hourly is not None else []
+    notes = ["instances only", *_list_sources(cost)] if cost.hourly is not None else []
     notes += [f"set hourly_cost for {', '.join(cost.unpriced)} nodes"] if cost.unpriced else []
     lines = [f"Cost per hour:    {format_range(1)} ({'; '.join(notes)})"]
-    remaining = (cluster.timers.expires or 0) - now
-    if remaining > 0 and cost.hourly and not cluster.limits.budget:
-        lines.append(f"Cost to expiry:   {format_range(remaining / HOUR)}")
-    return [*lines, *format_limits(cluster)]
+    if forecast.hours_left:
+        lines.append(f"Cost to expiry:   {format_range(forecast.hours_left)}")
+    return lines
 
 
 def format_spent(cluster: ClusterRecord, cost: Cost | None) -> list[str]:
-    from elasticluster.engine.limits.ledger import format_amount
+    from elasticluster.cluster._costs import has_cost
 
-    if not shows_cost(cluster):
+    if not has_cost(cluster):
         return []
     if cost is None or cost.spent is None:
         return ["Cost so far:      unknown"]
@@ -97,8 +99,6 @@ def format_spent(cluster: ClusterRecord, cost: Cost | None) -> list[str]:
 
 
 def format_limits(cluster: ClusterRecord) -> list[str]:
-    from elasticluster.engine.limits.ledger import format_amount
-
     limits, timers, lines = cluster.limits, cluster.timers, []
     if timers.expires:
         lines.append(f"Lifetime:         until {_format_deadline(timers.expires)}")
@@ -111,22 +111,9 @@ def format_limits(cluster: ClusterRecord) -> list[str]:
     return lines
 
 
-def shows_cost(cluster: ClusterRecord) -> bool:
-    return (
-        cluster.cloud.type in _BILLED_CLOUDS
-        or cluster.limits != Limits()
-        or bool(cluster.ledger.prices or cluster.timers.expires)
-    )
-
-
-def _list_sources(cluster: ClusterRecord) -> list[str]:
-    from elasticluster.engine.limits.ledger import get_price
-
-    prices = {*filter(None, (get_price(cluster, spec) for spec in cluster.specs))}
-    dates = {
-        price: time.strftime(", %Y-%m-%d", time.localtime(price.fetched)) for price in prices if price.fetched
-    }
-    return sorted({f"from {price.source}{dates.get(price, '')}" for price in prices})
+def _list_sources(cost: Cost) -> list[str]:
+    dates = {p: time.strftime(", %Y-%m-%d", time.localtime(p.fetched)) for p in cost.prices if p.fetched}
+    return sorted({f"from {price.source}{dates.get(price, '')}" for price in cost.prices})
 
 
 def _format_deadline(deadline: float) -> str:

@@ -25,15 +25,15 @@ class ListClusters(Command):
         parser.add_argument("--json", action="store_true", help="Print JSON.")
 
     def execute(self) -> int:
-        from elasticluster.engine.cluster_state import read_state
-        from elasticluster.state.checks import load_readable
+        from elasticluster.repository._listing import list_records, read_cluster_state
 
-        store = self.creator.create_repository().store
-        clusters = [*load_readable(store.names(), store.load, lambda text: say(f"WARNING: {text}"))]
+        repository = self.creator.create_repository()
+        clusters = list_records(repository, lambda text: say(f"WARNING: {text}"))
+        states = (read_cluster_state(repository, cluster) for cluster in clusters)
         if self.params.json:
-            print_json([cluster_data(cluster, read_state(cluster, store)) for cluster in clusters])
+            print_json([*map(cluster_data, clusters, states)])
         elif clusters and sys.stdout.isatty():
-            print(render.format_cluster_table(clusters, [read_state(cluster, store) for cluster in clusters]))
+            print(render.format_cluster_table(clusters, [*states]))
         else:
             print(render.format_cluster_list(clusters))
         return 0
@@ -66,7 +66,7 @@ class ListNodes(Command):
         elif self.params.timings:
             print(_format_timings(cluster))
         else:
-            print(render.format_summary(cluster.record, frontend_name(cluster)))
+            print(render.format_summary(cluster.record, frontend_name(cluster), self.line))
             print(render.format_node_list(cluster.record))
         return 0
 

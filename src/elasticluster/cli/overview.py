@@ -1,135 +1,17 @@
-"""The live status of all clusters, one row each."""
+"""Format the live status of all clusters, one row each."""
 
 from __future__ import annotations
 
-import threading
 import time
 from collections.abc import Sequence
-from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from elasticluster._util.money import format_amount
 from elasticluster.cli.data import identity_data
-from elasticluster.cli.limits import shows_cost
 from elasticluster.cli.render import format_age, format_short_duration, format_table
-from elasticluster.engine.cluster_state import ClusterState, get_deadline
-from elasticluster.engine.limits.ledger import Cost, estimate_cost, format_amount
-from elasticluster.exceptions import ElastiClusterError
-from elasticluster.model import ClusterRecord
+from elasticluster.cluster._costs import has_cost
+from elasticluster.cluster._overview import Row
 from elasticluster.naming import printable
-from elasticluster.state.checks import load_readable
-
-if TYPE_CHECKING:
-    from elasticluster.cluster import Cluster
-    from elasticluster.conf import Creator
-    from elasticluster.engine.status import Status
-
-TIMEOUT = 20
-"""Seconds after which a cluster's state is reported as unknown."""
-
-
-@dataclass(frozen=True, slots=True)
-class Row:
-    """A cluster's summary. `state` is None until its first query has finished or timed out."""
-
-    record: ClusterRecord
-    state: ClusterState | None = None
-    status: Status | None = None
-    problems: Sequence[str] = ()
-
-    @property
-    def size(self) -> int:
-        return sum(node.staying for node in self.record.nodes)
-
-    @property
-    def working_nodes(self) -> int | None:
-        if self.status is None:
-            return None
-        return sum(
-            bool(node.reachable) and not (node.problem or node.in_transition) for node in self.status.nodes
-        )
-
-    @property
-    def jobs(self) -> tuple[int, int] | None:
-        """The numbers of running and pending jobs, or None if no scheduler reported them."""
-        systems = self.status.systems if self.status else ()
-        queues = [queue for system in systems for queue in system.partitions]
-        return (sum(q.running for q in queues), sum(q.pending for q in queues)) if queues else None
-
-    @property
-    def cost(self) -> Cost:
-        return (
-            self.status.cost if self.status and self.status.cost else estimate_cost(self.record, time.time())
-        )
-
-
-class _Monitor:
-    """Queries one cluster in the background, and keeps the latest result."""
-
-    def __init__(self, creator: Creator, record: ClusterRecord) -> None:
-        self._creator = creator
-        self._record = record
-        self._row = Row(record)
-        self._cluster: Cluster | None = None
-        self._query_started: float | None = None
-
-    @property
-    def row(self) -> Row:
-        started = self._query_started
-        if started is not None and time.monotonic() - started > TIMEOUT:
-            return self._build_error_row(f"no response within {TIMEOUT} seconds")
-        return self._row
-
-    def refresh(self, record: ClusterRecord) -> None:
-        """Start a query, unless the previous one is still running."""
-        if self._query_started is not None:
-            return
-        if record != self._record:  # otherwise, reuse the cloud session
-            self._record, self._cluster = record, None
-        try:
-            self._cluster = self._cluster or self._creator.load_cluster(record.name)
-        except ElastiClusterError as error:
-            self._row = self._build_error_row(error.message)
-            return
-        self._query_started = time.monotonic()
-        # Not a pool thread, which would delay the exit until an unreachable cloud's retries end.
-        threading.Thread(target=self._query, args=[self._cluster], daemon=True).start()
-
-    def _query(self, cluster: Cluster) -> None:
-        try:
-            status = cluster.status()
-            problems = status.problems if status.state is ClusterState.UNHEALTHY else ()
-            problems = (status.silent.message,) if status.silent else problems
-            self._row = Row(status.cluster, status.state, status, problems)
-        except ElastiClusterError as error:
-            self._row = self._build_error_row(error.message)
-        except Exception as error:  # noqa: BLE001 - one broken provider must not hide the other clusters
-            self._row = self._build_error_row(f"unexpected {type(error).__name__}")
-        self._query_started = None
-
-    def _build_error_row(self, problem: str) -> Row:
-        return Row(self._record, ClusterState.UNKNOWN, problems=[problem])
-
-
-class Overview:
-    """Queries all stored clusters concurrently. `warnings` describes the unreadable records."""
-
-    def __init__(self, creator: Creator) -> None:
-        self.warnings: list[str] = []
-        self._creator = creator
-        self._store = creator.create_repository().store
-        self._monitors: dict[tuple[str, str], _Monitor] = {}
-
-    @property
-    def rows(self) -> list[Row]:
-        return [monitor.row for monitor in self._monitors.values()]
-
-    def refresh(self) -> None:
-        """Reread the records and start new queries, without waiting for them."""
-        previous, self._monitors, self.warnings = self._monitors, {}, []
-        for record in load_readable(self._store.names(), self._store.load, self.warnings.append):
-            key = record.name, record.uuid
-            self._monitors[key] = previous.get(key) or _Monitor(self._creator, record)
-            self._monitors[key].refresh(record)
 
 
 def format_overview(rows: Sequence[Row]) -> str:
@@ -146,7 +28,7 @@ def format_problems(row: Row) -> str:
 
 
 def _format_row(row: Row) -> list[str]:
-    record, cost, deadline = row.record, row.cost, get_deadline(row.record)
+    record, cost, deadline = row.record, row.cost, row.deadline
     running, pending = row.jobs or ("-", 0)
     return [
         record.name,
@@ -155,7 +37,7 @@ def _format_row(row: Row) -> list[str]:
         f"{'?' if row.working_nodes is None else row.working_nodes}/{row.size}",
         f"{running}+{pending}" if pending else str(running),
         format_age(record),
-        format_amount(cost.spent, cost.currency) if shows_cost(record) else "-",
+        format_amount(cost.spent, cost.currency) if has_cost(record) else "-",
         format_short_duration(deadline - time.time()) if deadline else "-",
     ]
 
@@ -172,6 +54,6 @@ def row_data(row: Row) -> dict[str, Any]:
         "created": row.record.created or None,
         "spent": row.cost.spent,
         "currency": row.cost.currency or None,
-        "deadline": get_deadline(row.record),
+        "deadline": row.deadline,
         "problems": [*row.problems],
     }

@@ -14,7 +14,7 @@ from elasticluster._util.parsing import format_duration
 from elasticluster.cli.hosts import RELEASE_EFFECTS, format_host_changes
 from elasticluster.cli.limits import format_forecast
 from elasticluster.model import OUT_OF_USE, ClusterRecord, NodeRecord, NodeSpec, NodeState, Report, Verdict
-from elasticluster.naming import printable
+from elasticluster.naming import format_names, printable
 
 if TYPE_CHECKING:
     from elasticluster.config.configuration import TemplateSummary
@@ -86,13 +86,13 @@ Cluster name:     {cluster.name}
 Cluster template: {cluster.template}
 Frontend node: {frontend}
 {counts}
-To login on the frontend node, run the command:
+To log in to the frontend:
 
     {command("ssh", cluster.name)}
 
-To upload or download files to the cluster, use the command:
+To copy a file to the cluster:
 
-    {command("sftp", cluster.name)}
+    {command("cp", "FILE", f"{cluster.name}:")}
 """
 
 
@@ -169,8 +169,6 @@ def format_verdict(report: Report, *, width: int = 0) -> str:
 
 def _merge_nodes(texts: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
     """Combine the ``(node, text)`` pairs that have the same text."""
-    from elasticluster.engine.removal import format_names
-
     nodes: dict[str, list[str]] = {}
     for node, text in texts:
         nodes.setdefault(text, []).append(node)
@@ -206,8 +204,6 @@ def format_leftovers(report: Report, commands: str) -> str:
 
 
 def format_start_plan(cluster: ClusterRecord, plan: StartPlan) -> str:
-    from elasticluster.engine.volumes import get_volume_specs
-
     lines = []
     for batch in plan.create:
         details = batch.spec.host or f"{batch.spec.image_id}, {batch.spec.flavor}"
@@ -220,7 +216,7 @@ def format_start_plan(cluster: ClusterRecord, plan: StartPlan) -> str:
     lines += _format_pending_removals(cluster)
     lines += [
         f"  * volume {spec.name} ({spec.size} GB at {spec.mount}), created if it does not exist"
-        for spec in get_volume_specs(cluster)
+        for spec in cluster.volumes
     ]
     lines += format_host_changes(plan.hosts)
     lines += format_forecast(plan.forecast) if plan.forecast else []
@@ -252,8 +248,6 @@ def format_stop_impact(
     `jobs` maps busy nodes to their jobs, or is None if the jobs are unknown. `command` is called to format
     each suggested command line.
     """
-    from elasticluster.engine.operation import is_bake
-
     running = ["any running jobs"] if jobs is None else [f"{work} on {name}" for name, work in jobs.items()]
     lines = [f"Destroying cluster `{cluster.name}` permanently deletes:"]
     lines += [f"  {item}" for item in (*running, *impact.lost, "all other files on the nodes' disks")]
@@ -266,7 +260,7 @@ def format_stop_impact(
         delete = command("bake", cluster.template, "--remove")
         lines.append(f"  baked images ({len(impact.images)}); to delete them: {delete}")
     lines += [f"This list may be incomplete: {error}" for error in impact.errors]
-    if not is_bake(cluster) and any(node.instance_id for node in cluster.nodes):
+    if not cluster.bake and any(node.instance_id for node in cluster.nodes):
         lines.append(f"To shut the nodes down and keep their disks instead: {command('pause', cluster.name)}")
     return lines
 

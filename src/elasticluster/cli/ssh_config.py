@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -102,28 +102,18 @@ class PrintSshConfig(Command):
         return hosts
 
     def _build_hosts(self, cluster: Cluster) -> list[_Host]:
-        """Return a host entry for each node that has an address, loading the key pair only once."""
-        from elasticluster.engine.ssh_targets import build_ssh_targets
+        from elasticluster.cluster._ssh_hosts import list_ssh_targets
 
-        nodes = [node for node in cluster.record.nodes if node.address]
-        if not nodes:
-            return []
         known_hosts = str(Path(cluster.known_hosts_file).absolute())
         frontend = frontend_name(cluster)
         hosts = []
-        for target in build_ssh_targets(cluster.record, nodes, cluster.key_pair()):
+        for target in list_ssh_targets(cluster):
             names = [cluster.name] if target.name == frontend else []
             names.append(f"{cluster.name}-{target.name}")
             if self.params.bare and target.name not in names:
                 names.append(target.name)
-            hosts.append(_Host(_with_absolute_paths(target), known_hosts, names))
+            hosts.append(_Host(target, known_hosts, names))
         return hosts
-
-
-def _with_absolute_paths(target: SshTarget) -> SshTarget:
-    """Return a copy of `target` with absolute key paths, including its gateway's."""
-    key_path = str(Path(target.key_path).absolute()) if target.key_path else ""
-    return replace(target, key_path=key_path, via=target.via and _with_absolute_paths(target.via))
 
 
 def _format_host_blocks(hosts: Sequence[_Host]) -> Iterator[str]:

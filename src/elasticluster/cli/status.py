@@ -17,7 +17,7 @@ from elasticluster.exceptions import ReadinessError
 from elasticluster.model import SET_UP, InstanceState
 
 if TYPE_CHECKING:
-    from elasticluster.cli.overview import Overview, Row
+    from elasticluster.cluster._overview import Overview, Row
     from elasticluster.engine.status import Status
 
 WATCH_INTERVAL = 5  # seconds
@@ -46,7 +46,7 @@ class ShowStatus(Command):
     def execute(self) -> int:
         if self.params.cluster is not None:
             return self._watch_cluster() if self.params.watch else self._print_cluster()
-        from elasticluster.cli.overview import Overview
+        from elasticluster.cluster._overview import Overview
 
         overview = Overview(self.creator)
         overview.refresh()
@@ -154,8 +154,6 @@ class ShowStatus(Command):
 
 
 def format_status(status: Status) -> str:
-    from elasticluster.engine.status import was_set_up
-
     cluster, scheduler = status.cluster, status.scheduler
     nodes = [["node", "state", "instance", "ssh", *([scheduler.name] if scheduler else [])]]
     for node in status.nodes:
@@ -181,7 +179,7 @@ def format_status(status: Status) -> str:
     if partitions:
         lines += [format_table([["partition", "state", "running", "pending"], *partitions]), ""]
     elif not status.systems and not status.operation:
-        why = "has no scheduler managed by ElastiCluster" if was_set_up(cluster) else "was never set up"
+        why = "has no scheduler managed by ElastiCluster" if status.was_set_up else "was never set up"
         lines += [f"No scheduler status: the cluster {why}.", ""]
     notes = [note for system in status.systems for note in system.notes]
     notes += [

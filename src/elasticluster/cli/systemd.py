@@ -10,17 +10,12 @@ from pathlib import Path
 
 from elasticluster._util.files import file_errors, write_private
 from elasticluster.exceptions import ElastiClusterError
+from elasticluster.model import ComponentRef
 
 _TIMEOUT = 120  # seconds; longer than systemd waits for a service to stop
 
-# These select an account or a file. Variables that can hold secrets are never written to a unit.
-_INHERITED = (
-    *("PATH", "PYTHONPATH", "SSH_AUTH_SOCK", "SSL_CERT_FILE", "REQUESTS_CA_BUNDLE"),
-    *("AWS_PROFILE", "AWS_REGION", "AWS_DEFAULT_REGION", "AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE"),
-    *("OS_CLOUD", "OS_CLIENT_CONFIG_FILE", "OS_REGION_NAME", "OS_CACERT"),
-    *("GOOGLE_APPLICATION_CREDENTIALS", "CLOUDSDK_CONFIG"),
-    *("DOCKER_HOST", "DOCKER_CONTEXT", "DOCKER_CONFIG", "DOCKER_CERT_PATH", "DOCKER_TLS_VERIFY"),
-)
+# Variables that can hold secrets are never written to a unit.
+_INHERITED = ("PATH", "PYTHONPATH", "SSH_AUTH_SOCK", "SSL_CERT_FILE", "REQUESTS_CA_BUNDLE")
 
 _UNIT = """\
 [Unit]
@@ -49,9 +44,15 @@ def is_active(unit: str) -> bool:
     return _succeeds("is-active", unit)
 
 
-def install(unit: str, description: str, command: Sequence[str]) -> Path:
-    """Write, enable and start a service, and return the path of its unit file."""
-    variables = (_quote(f"{name}={os.environ[name]}") for name in _INHERITED if name in os.environ)
+def install(unit: str, description: str, command: Sequence[str], *clouds: ComponentRef) -> Path:
+    """Write, enable and start a service, and return the path of its unit file.
+
+    The service inherits the variables that select an account on `clouds` and on the bundled clouds.
+    """
+    from elasticluster.providers.registry import list_account_variables
+
+    names = (*_INHERITED, *list_account_variables(*clouds))
+    variables = (_quote(f"{name}={os.environ[name]}") for name in names if name in os.environ)
     words = [command[0], *(word.replace("$", "$$") for word in command[1:])]
     text = _UNIT.format(
         description=description, command=" ".join(map(_quote, words)), environment=" ".join(variables)

@@ -8,41 +8,55 @@ from collections.abc import Mapping
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
+from pkgutil import resolve_name
 
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.masking import is_secret, redact_value
 from elasticluster.config.variables import is_variable
 from elasticluster.exceptions import ConfigurationError, FlavorError, ImageError, UsageError
-from elasticluster.model import NodeSpec
+from elasticluster.model import ComponentRef, NodeSpec
 from elasticluster.providers import registry
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
+from elasticluster.providers.base import AbstractCloudProvider
+from elasticluster.providers.bundled import VENDORS
 from elasticluster.providers.common.discovery import Discovery
 from elasticluster.providers.common.errors import MissingSettingError
 from elasticluster.providers.common.keys import parse_string_list
 from elasticluster.providers.common.lookup import suggest_names
-from elasticluster.providers.common.provider import CommonCloudProvider
-from elasticluster.providers.ec2_boto.discovery import Ec2Discovery
-from elasticluster.providers.google.discovery import GoogleDiscovery
-from elasticluster.providers.openstack.discovery import OpenStackDiscovery
 
 Sections = dict[str, dict[str, str]]
-
-DISCOVERIES: Mapping[str, type[Discovery]] = {
-    "aws": Ec2Discovery,
-    "google": GoogleDiscovery,
-    "openstack": OpenStackDiscovery,
-}
 
 _KINDS = ("frontend", "compute")
 _MIN_MEMORY_MB = 1900  # the usable part of 2 GB
 _LOGIN_KEYS = ("image_user", "image_user_sudo", "image_sudo")
 
 
+def find_discovery(vendor: str) -> tuple[str, type[Discovery]]:
+    """Return the provider that a name given to `init` refers to, and the discovery class that it declares."""
+    ref = ComponentRef(type=VENDORS.get(vendor, vendor))
+    registry.cloud_class(ref.type)  # reports a provider that cannot be imported
+    registry.check_installed(ref)
+    path = registry.get_capabilities(ref).discovery
+    if not path:
+        raise UsageError(
+            f"The cloud provider '{vendor}' does not support `init`.",
+            hint=f"Write the template yourself, with `provider={vendor}` in its cloud section.",
+        )
+    subject = f"The discovery class '{path}' of cloud provider '{vendor}'"
+    try:
+        discovery = resolve_name(path)
+    except Exception as exc:  # a third party's code may raise anything
+        raise ConfigurationError(f"{subject} cannot be imported: {type(exc).__name__}: {exc}") from exc
+    if not isinstance(discovery, type) or not issubclass(discovery, Discovery):
+        raise ConfigurationError(f"{subject} is not a subclass of {Discovery.__module__}.Discovery.")
+    return ref.type, discovery
+
+
 class TemplateGenerator:
     """Generates a template for a cloud, based on the bundled template named by `system`."""
 
-    def __init__(self, discovery: Discovery, system: str) -> None:
-        self._discovery = discovery
+    def __init__(self, provider: str, discovery: Discovery, system: str) -> None:
+        self._provider_name, self._discovery = provider, discovery
         bundled = Configuration.read(Path(__file__).with_name("default.conf"))
         if system not in bundled.template_names():
             hint = suggest_names(system, bundled.template_names(), "systems")
@@ -51,7 +65,7 @@ class TemplateGenerator:
         self._elastic = bool(template.to_record().elastic)
         self._setup_section = {**bundled.section(f"setup/{template.setup.section}")}
         self._cloud_keys, self._node_keys = (
-            {key.name: key for key in keys} for keys in registry.cloud_keys(discovery.provider)
+            {key.name: key for key in keys} for keys in registry.cloud_keys(provider)
         )
 
     def generate(self, name: str) -> Sections:
@@ -69,7 +83,7 @@ class TemplateGenerator:
         chosen = {"image_user": user, "image_id": spec.image_id, "flavor": spec.flavor}
         if discovery.boot_disk_size:
             with contextlib.suppress(ImageError):  # a larger image keeps its own size
-                self._provider.check_boot(replace(spec, extra={"boot_disk_size": discovery.boot_disk_size}))
+                self._check_boot(replace(spec, extra={"boot_disk_size": discovery.boot_disk_size}))
                 chosen["boot_disk_size"] = str(discovery.boot_disk_size)
         chosen |= {"frontend_nodes": "1", "compute_nodes": str(discovery.workers), "ssh_to": "frontend"}
         if self._elastic:
@@ -77,7 +91,7 @@ class TemplateGenerator:
         chosen |= discovery.settings
         self._check_values(chosen)
         sections = {
-            f"cloud/{name}": {"provider": discovery.provider},
+            f"cloud/{name}": {"provider": self._provider_name},
             f"login/{name}": {},
             f"setup/{name}": self._setup_section,
             f"cluster/{name}": {"cloud": name, "login": name, "setup": name},
@@ -87,9 +101,9 @@ class TemplateGenerator:
         return sections | ({f"cluster/{name}/frontend": discovery.frontend} if discovery.frontend else {})
 
     @cached_property
-    def _provider(self) -> CommonCloudProvider:
+    def _provider(self) -> AbstractCloudProvider:
         section = {key: value for key, value in self._discovery.settings.items() if key in self._cloud_keys}
-        provider: CommonCloudProvider = registry.cloud_class(self._discovery.provider)(**section)
+        provider: AbstractCloudProvider = registry.cloud_class(self._provider_name)(**section)
         return provider
 
     @cached_property
@@ -146,10 +160,14 @@ class TemplateGenerator:
     def _check_support(self, spec: NodeSpec) -> None:
         self._setup.check_images(dict.fromkeys(_KINDS, self._provider.os_release(spec)))
 
+    def _check_boot(self, spec: NodeSpec) -> None:
+        if check := getattr(self._provider, "check_boot", None):  # an optional method
+            check(spec)
+
     def _fits(self, spec: NodeSpec) -> bool:
         required = max(_MIN_MEMORY_MB, *map(self._setup.least_memory, _KINDS))
         try:
-            self._provider.check_boot(spec)
+            self._check_boot(spec)
             memory: int = self._provider.node_vars(spec.flavor).get("memory_mb", 0)
         except FlavorError:
             return False

@@ -20,10 +20,10 @@ from elasticluster.exceptions import (
     SetupProviderError,
 )
 from elasticluster.model import ClusterRecord, NodeRecord
+from elasticluster.naming import format_names as format_names  # noqa: PLC0414 - re-exported
 
 FORCE_HINT = "`--force` removes nodes without waiting for their jobs, which are lost."
 _DISCARD_HINT = "To remove the nodes anyway and permanently delete their data, add `--discard-data`."
-_MAX_NAMES = 5
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -207,12 +207,6 @@ def can_replace_nodes(cluster: ClusterRecord, context: Context, names: Collectio
     except ConfigurationError:
         return False
     return True
-
-
-def format_names(names: Collection[str]) -> str:
-    """Join the first few names and summarize the rest as a count."""
-    shown = ", ".join([*names][:_MAX_NAMES])
-    return f"{shown} and {len(names) - _MAX_NAMES} others" if len(names) > _MAX_NAMES else shown
 
 
 def _find_held_data(

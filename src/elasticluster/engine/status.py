@@ -103,6 +103,10 @@ class Status:
         return self.cluster.paused_by
 
     @property
+    def was_set_up(self) -> bool:
+        return was_set_up(self.cluster)
+
+    @property
     def healthy(self) -> bool:
         return not self.problems
 

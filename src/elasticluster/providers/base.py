@@ -15,6 +15,7 @@ from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import CloudProvider, Created
 from elasticluster.exceptions import CloudProviderError, UnsupportedError
 from elasticluster.model import ClusterRecord, ImageRequest, Instance, InstanceRequest, NodeSpec
+from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.errors import run_each
 
 
@@ -62,6 +63,9 @@ class AbstractCloudProvider(InitArgumentsMixin, CloudProvider, ABC):
     """
 
     polling_interval = 10.0
+
+    capabilities = Capabilities()
+    """Enables `init`, cost lines and firewall hints. Read from the class, without an instance."""
 
     def __init__(self, **config: Any) -> None:
         self.config = config

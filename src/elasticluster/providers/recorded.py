@@ -38,8 +38,6 @@ def restore_secrets(ref: ComponentRef, keys: Collection[Key], *, shared: bool = 
     If the provider came from a configuration section or a `shared` database, the environment must specify the
     same endpoint. Otherwise an untrusted record could send the secrets to a server of its choice.
     """
-    if shared:
-        _check_token_endpoint(ref, keys)
     missing = [key for key in keys if key.secret and ref.args.get(key.name, "") is None]
     if not missing:
         return ref
@@ -59,15 +57,15 @@ def restore_secrets(ref: ComponentRef, keys: Collection[Key], *, shared: bool = 
     )
 
 
-def _check_token_endpoint(ref: ComponentRef, keys: Collection[Key]) -> None:
-    """Reject a stored ``gce_url`` unless it belongs to Google or matches the environment.
+def check_token_endpoints(ref: ComponentRef, keys: Collection[Key], trusted: Mapping[str, str]) -> None:
+    """Reject a stored URL unless it matches its `trusted` pattern or the environment.
 
-    The user's Google access token is sent to this URL, even if the configuration contains no secrets.
+    The user's access token is sent to this URL, even if the configuration contains no secrets.
     """
-    url = str(ref.args.get("gce_url") or "")
-    is_google = re.match(r"https://[a-z0-9.-]+\.googleapis\.com/", url)
-    if url and not is_google and url != environment.read_fallbacks(keys, {}).get("gce_url"):
-        raise _build_endpoint_error(ref, [key for key in keys if key.name == "gce_url"])
+    for name, pattern in trusted.items():
+        url = str(ref.args.get(name) or "")
+        if url and not re.match(pattern, url) and url != environment.read_fallbacks(keys, {}).get(name):
+            raise _build_endpoint_error(ref, [key for key in keys if key.name == name])
 
 
 def _build_endpoint_error(ref: ComponentRef, keys: Iterable[Key]) -> CredentialsError:

@@ -19,27 +19,15 @@ from elasticluster.model import ComponentRef
 from elasticluster.naming import CLOUD_GROUP, SETUP_GROUP
 from elasticluster.packages import offered
 from elasticluster.providers.base import AbstractCloudProvider, AbstractSetupProvider, format_redacted_error
+from elasticluster.providers.bundled import CLOUDS, EXTRAS
+from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.lookup import suggest_names
-from elasticluster.providers.recorded import build_stored_arguments, restore_secrets
+from elasticluster.providers.recorded import build_stored_arguments, check_token_endpoints, restore_secrets
 
 log = logging.getLogger("elasticluster")
 
-CLOUDS: Mapping[str, str] = {
-    "docker": "elasticluster.providers.docker:DockerProvider",
-    "ec2_boto": "elasticluster.providers.ec2_boto:BotoCloudProvider",
-    "google": "elasticluster.providers.google:GoogleCloudProvider",
-    "openstack": "elasticluster.providers.openstack:OpenStackCloudProvider",
-    "ssh": "elasticluster.providers.ssh:SshProvider",
-}
 _OVERRIDABLE = ("ssh",)
 """Bundled providers that a plugin of the same name replaces, because the plugin may be older."""
-
-EXTRAS: Mapping[str, tuple[str, str]] = {
-    "ec2_boto": ("boto3", "aws"),
-    "google": ("google.auth", "google"),
-    "openstack": ("openstack", "openstack"),
-}
-"""The SDK module that each bundled provider requires, and the extra that installs it."""
 
 SETUPS: Mapping[str, str] = {"ansible": "elasticluster.providers.ansible_provider:AnsibleSetupProvider"}
 """Bundled providers are listed here to avoid scanning entry points."""
@@ -109,6 +97,8 @@ def make_cloud_provider(ref: ComponentRef, *, shared: bool = False) -> AbstractC
     """
     provider_class = cloud_class(ref.type)
     check_installed(ref)
+    if shared:
+        check_token_endpoints(ref, cloud_keys(ref.type)[0], get_capabilities(ref).token_endpoints)
     resolved = restore_secrets(ref, cloud_keys(ref.type)[0], shared=shared)
     # A record with two endpoints could send the password for one of them to the other.
     for key in cloud_keys(ref.type)[0]:
@@ -130,6 +120,25 @@ def make_setup_provider(ref: ComponentRef) -> AbstractSetupProvider:
     args = {name: value for name, value in ref.args.items() if name in names}
     provider: AbstractSetupProvider = _instantiate("setup provider", replace(ref, args=args), provider_class)
     return provider
+
+
+def get_capabilities(ref: ComponentRef) -> Capabilities:
+    """Return what a cloud provider declares about itself, or the defaults if it cannot be imported."""
+    try:
+        capabilities = cloud_class(ref.type).capabilities
+    except ConfigurationError:
+        return Capabilities()
+    # A provider that predates this attribute may use its name for something else.
+    return capabilities if isinstance(capabilities, Capabilities) else Capabilities()
+
+
+def list_account_variables(*refs: ComponentRef) -> list[str]:
+    """Return the environment variables that select an account, for the given and all bundled providers.
+
+    A plugin or a proxy command may use the SDK of a bundled provider without declaring that.
+    """
+    providers = (*(ComponentRef(type=name) for name in CLOUDS), *refs)
+    return [*dict.fromkeys(name for ref in providers for name in get_capabilities(ref).account_variables)]
 
 
 def cloud_keys(name: str) -> tuple[tuple[Key, ...], tuple[Key, ...]]:

@@ -71,13 +71,13 @@ def test_summary():
         "- frontend nodes: 1\n"
         "- compute nodes: 2\n"
         "\n"
-        "To login on the frontend node, run the command:\n"
+        "To log in to the frontend:\n"
         "\n"
         "    elasticluster ssh slurm\n"
         "\n"
-        "To upload or download files to the cluster, use the command:\n"
+        "To copy a file to the cluster:\n"
         "\n"
-        "    elasticluster sftp slurm\n"
+        "    elasticluster cp FILE slurm:\n"
     )
 
 

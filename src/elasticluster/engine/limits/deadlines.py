@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration, parse_duration
-from elasticluster.engine.limits.ledger import HOUR, estimate_cost, format_amount, sum_unconfirmed
+from elasticluster.engine.limits.ledger import HOUR, estimate_cost, sum_unconfirmed
 from elasticluster.exceptions import LimitError, UsageError
 from elasticluster.model import ClusterRecord
 

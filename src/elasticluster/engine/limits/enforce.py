@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
+from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Phase
@@ -17,7 +18,6 @@ from elasticluster.engine.limits.deadlines import check_budget, has_limits, plan
 from elasticluster.engine.limits.ledger import (
     confirm_pause,
     estimate_cost,
-    format_amount,
     open_meters,
     settle,
 )

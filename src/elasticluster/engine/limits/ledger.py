@@ -21,6 +21,7 @@ class Cost:
         accuracy: how `spent` relates to the true total: ``about``, ``at least`` or ``at most``.
         currency: currency code, or empty if all prices are configured.
         unpriced: the node kinds that have no price.
+        prices: the distinct prices that the estimate is based on.
     """
 
     hourly: float | None
@@ -29,6 +30,7 @@ class Cost:
     accuracy: str
     currency: str
     unpriced: tuple[str, ...]
+    prices: tuple[Price, ...] = ()
 
 
 def get_price_key(spec: NodeSpec) -> str:
@@ -125,23 +127,8 @@ def estimate_cost(cluster: ClusterRecord, now: float) -> Cost:
         accuracy=accuracy.get((total.incomplete, total.upper_bound), "about"),
         currency=max((price.currency for price in prices), default=""),
         unpriced=unpriced,
+        prices=tuple(dict.fromkeys(prices)),
     )
-
-
-def format_amount(amount: float | None, currency: str = "") -> str:
-    """Format an amount of money, with enough digits that a small amount does not appear as zero.
-
-    >>> format_amount(0.0104, "USD"), format_amount(12), format_amount(None)
-    ('0.0104 USD', '12.00', 'unknown')
-    """
-    if amount is None:
-        return "unknown"
-    text = (
-        f"{max(amount, 0.0001):.4f}".removesuffix("0").removesuffix("0")
-        if 0 < amount < 1
-        else f"{amount:.2f}"
-    )
-    return f"{text} {currency}".rstrip()
 
 
 def _get_rate(cluster: ClusterRecord, spec: NodeSpec) -> float | None:

@@ -28,8 +28,7 @@ class Discovery(ABC):
         notes: messages for the user about settings that could not be verified.
     """
 
-    provider: ClassVar[str]
-    flags: ClassVar[Mapping[str, str]]
+    flags: ClassVar[Mapping[str, str]] = {}
     """The key that each cloud-specific option of `init` sets."""
 
     workers = 2

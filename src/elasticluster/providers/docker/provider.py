@@ -27,6 +27,7 @@ from elasticluster.model import (
     Resource,
     Tags,
 )
+from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import Failures, attempt_all, collect_created, run_each
 from elasticluster.providers.common.firewall import warn_ignored_groups
@@ -72,6 +73,16 @@ class DockerProvider(CommonCloudProvider):
         ConfigurationError: an entry in `flavors` is invalid.
     """
 
+    capabilities = Capabilities(
+        billed=False,
+        account_variables=(
+            "DOCKER_HOST",
+            "DOCKER_CONTEXT",
+            "DOCKER_CONFIG",
+            "DOCKER_CERT_PATH",
+            "DOCKER_TLS_VERIFY",
+        ),
+    )
     polling_interval = 0.5
     delivers_host_keys = True
     shares_kernel = True

@@ -22,7 +22,6 @@ _USERS = {"debian": "admin", **dict.fromkeys(("almalinux", "centos", "rhel"), "e
 
 
 class Ec2Discovery(Discovery):
-    provider = "ec2_boto"
     flags: ClassVar[Mapping[str, str]] = {
         "profile": "ec2_profile",
         "region": "ec2_region",

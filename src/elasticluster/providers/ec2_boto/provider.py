@@ -30,6 +30,7 @@ from elasticluster.model import (
     PreparedImage,
     Price,
 )
+from elasticluster.providers.capabilities import SSH_FROM_HINT, Capabilities
 from elasticluster.providers.common.batch import Batch, Choice
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import Failures
@@ -66,6 +67,18 @@ class BotoCloudProvider(BatchCloudProvider):
         **config: other ``[cloud/NAME]`` settings.
     """
 
+    capabilities = Capabilities(
+        billed=True,
+        firewall_hint=SSH_FROM_HINT,
+        account_variables=(
+            "AWS_PROFILE",
+            "AWS_REGION",
+            "AWS_DEFAULT_REGION",
+            "AWS_CONFIG_FILE",
+            "AWS_SHARED_CREDENTIALS_FILE",
+        ),
+        discovery="elasticluster.providers.ec2_boto.discovery:Ec2Discovery",
+    )
     captures_instances = True
     listing_lag = LISTING_LAG_SECONDS
     show_command = "aws ec2 describe-instances --instance-ids {}"

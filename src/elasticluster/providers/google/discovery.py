@@ -29,7 +29,6 @@ _PROPERTIES = {
 
 
 class GoogleDiscovery(Discovery):
-    provider = "google"
     flags: ClassVar[Mapping[str, str]] = {
         "project": "gce_project_id",
         "region": "region",  # only selects a zone

@@ -20,6 +20,7 @@ from elasticluster.model import (
     NodeSpec,
     Resource,
 )
+from elasticluster.providers.capabilities import SSH_FROM_HINT, Capabilities
 from elasticluster.providers.common.access import ssh_sources
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import (
@@ -72,6 +73,13 @@ class GoogleCloudProvider(BatchCloudProvider):
         **config: other settings from the cloud section.
     """
 
+    capabilities = Capabilities(
+        billed=True,
+        firewall_hint=SSH_FROM_HINT,
+        account_variables=("GOOGLE_APPLICATION_CREDENTIALS", "CLOUDSDK_CONFIG"),
+        discovery="elasticluster.providers.google.discovery:GoogleDiscovery",
+        token_endpoints={"gce_url": r"https://[a-z0-9.-]+\.googleapis\.com/"},
+    )
     captures_instances = True
     show_command = "gcloud compute instances describe {}"
 

@@ -23,7 +23,6 @@ _MIN_DISK_GB = 10
 
 
 class OpenStackDiscovery(Discovery):
-    provider = "openstack"
     flags: ClassVar[Mapping[str, str]] = {
         "profile": "os_cloud",
         "project": "project_name",

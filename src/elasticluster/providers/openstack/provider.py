@@ -13,6 +13,7 @@ from elasticluster.engine.events import Listener, Warned
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.exceptions import CredentialsError, InstanceError, InstanceNotFoundError, UnsupportedError
 from elasticluster.model import ClusterRecord, InstanceRequest, InstanceState, KeyPair, NodeSpec
+from elasticluster.providers.capabilities import SSH_FROM_HINT, Capabilities
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import WORKERS, Failures, NoAnswerError, run_each
 from elasticluster.providers.common.instances import Machine
@@ -77,6 +78,12 @@ class OpenStackCloudProvider(BatchCloudProvider):
         **config: other ``[cloud/NAME]`` settings.
     """
 
+    capabilities = Capabilities(
+        billed=True,
+        firewall_hint=SSH_FROM_HINT,
+        account_variables=("OS_CLOUD", "OS_CLIENT_CONFIG_FILE", "OS_REGION_NAME", "OS_CACERT"),
+        discovery="elasticluster.providers.openstack.discovery:OpenStackDiscovery",
+    )
     captures_instances = True
     show_command = "openstack server show {}"
     patience = 90.0

@@ -33,6 +33,7 @@ from elasticluster.model import (
 )
 from elasticluster.naming import printable
 from elasticluster.providers.base import AbstractCloudProvider
+from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.errors import attempt_all, run_each
 from elasticluster.providers.ssh import accounts, checks
 from elasticluster.providers.ssh.client import CLAIM_SCRIPT, FACTS_SCRIPT, WORKERS, HostClient
@@ -79,6 +80,7 @@ class SshProvider(AbstractCloudProvider):
         **config: other settings from the cloud section.
     """
 
+    capabilities = Capabilities(billed=False)
     polling_interval = 2.0
     delivers_host_keys = True
     tags_instances = True

@@ -1,0 +1,23 @@
+"""The names of the bundled cloud providers. Importing this module loads none of them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+CLOUDS: Mapping[str, str] = {
+    "docker": "elasticluster.providers.docker:DockerProvider",
+    "ec2_boto": "elasticluster.providers.ec2_boto:BotoCloudProvider",
+    "google": "elasticluster.providers.google:GoogleCloudProvider",
+    "openstack": "elasticluster.providers.openstack:OpenStackCloudProvider",
+    "ssh": "elasticluster.providers.ssh:SshProvider",
+}
+
+EXTRAS: Mapping[str, tuple[str, str]] = {
+    "ec2_boto": ("boto3", "aws"),
+    "google": ("google.auth", "google"),
+    "openstack": ("openstack", "openstack"),
+}
+"""The SDK module that each provider requires, and the extra that installs it."""
+
+VENDORS: Mapping[str, str] = {"aws": "ec2_boto", "google": "google", "openstack": "openstack"}
+"""The providers that `init` offers, by the name that it accepts."""

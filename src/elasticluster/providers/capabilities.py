@@ -1,0 +1,35 @@
+"""What a cloud provider declares about itself, so that no command needs a list of clouds."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+SSH_FROM_HINT = "Check `ssh_from` in [cloud/{section}], or your own `security_group`"
+"""The firewall hint of providers that support these two keys."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Capabilities:
+    """The value of a cloud provider's ``capabilities`` class attribute.
+
+    Attributes:
+        billed: whether instances cost money. If True, commands always show the cost, if only as unknown. If
+            False, they show it only when a price is known. If None, they also show it for a cluster with
+            limits.
+        firewall_hint: what to check when no node accepts SSH connections, as a sentence without a period.
+            ``{section}`` stands for the name of the cloud section.
+        account_variables: the environment variables that select an account or a credentials file. They are
+            written to the autoscaler's systemd unit, so none of them may hold a secret.
+        discovery: the ``package.module:Class`` path of the
+            :class:`~elasticluster.providers.common.discovery.Discovery` that `init` uses.
+        token_endpoints: the cloud keys that hold a URL to which the SDK sends credentials that it finds
+            itself, each with a regular expression for the cloud's own URLs. Any other URL in a shared
+            database is rejected, unless the key's environment variable confirms it.
+    """
+
+    billed: bool | None = None
+    firewall_hint: str = ""
+    account_variables: tuple[str, ...] = ()
+    discovery: str = ""
+    token_endpoints: Mapping[str, str] = field(default_factory=dict)
