@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from typing import Self
+from typing import IO, Self, cast
 
 from elasticluster.engine.events import Listener, Transferred
 
@@ -28,6 +28,10 @@ class Meter:
             self._done = self._done if error else self._total
             self._emit(ended=True)
 
+    def watch(self, stream: IO[bytes]) -> IO[bytes]:
+        """Return a stream that counts the bytes read from or written to `stream`."""
+        return cast("IO[bytes]", _CountingStream(stream, self.advance))
+
     def advance(self, count: int) -> None:
         self.update(self._done + count)
 
@@ -41,6 +45,20 @@ class Meter:
         self._events += 1
         seconds = self._emitted - self._started
         self._listener(Transferred(self._done, self._total, seconds, self._events, ended))
+
+
+class _CountingStream:
+    def __init__(self, stream: IO[bytes], advance: Callable[[int], None]) -> None:
+        self._stream, self._advance = stream, advance
+
+    def read(self, size: int) -> bytes:
+        data = self._stream.read(size)
+        self._advance(len(data))
+        return data
+
+    def write(self, data: bytes) -> None:
+        self._stream.write(data)
+        self._advance(len(data))
 
 
 def format_bytes(count: float) -> str:

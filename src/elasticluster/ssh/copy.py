@@ -104,11 +104,11 @@ class Copier:
             files = [(file.target, file.offset, entry) for (_, entry), file in pairs]
             if upload:
                 self._request(
-                    "receive", {"files": files}, write=lambda s: copier.send(ranges, s, meter.advance)
+                    "receive", {"files": files}, write=lambda s: copier.send(ranges, meter.watch(s))
                 )
             else:
                 self._request(
-                    "send", {"ranges": ranges}, read=lambda s: copier.receive(files, s, meter.advance)
+                    "send", {"ranges": ranges}, read=lambda s: copier.receive(files, meter.watch(s))
                 )
 
     def _choose_rsync_paths(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from elasticluster._util.text import decode_text
@@ -45,10 +45,11 @@ def _compile(line: str, origin: str) -> Rule | None:
 class IgnoreFiles:
     """Applies the ignore files in a source directory, and those above it up to the current directory.
 
-    As in Git, deeper files and later lines take precedence.
+    As in Git, deeper files and later lines take precedence. `default` decides if no line matches.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, default: Callable[[Path], bool] = lambda _: False) -> None:
+        self._default = default
         self._rules: dict[Path, list[Rule]] = {}
         self._tops: dict[Path, Path] = {}
 
@@ -75,7 +76,7 @@ class IgnoreFiles:
                     return rule.excludes
             if directory == top:
                 break
-        return False
+        return self._default(path)
 
     def _read(self, directory: Path) -> list[Rule]:
         if directory not in self._rules:

@@ -158,12 +158,14 @@ def test_ignore_files_apply_to_uploads_only(copy):
 @both_directions
 @pytest.mark.parametrize("changed", [False, True])
 def test_interrupted_copy_resumes_unless_the_source_changed(copy, monkeypatch, changed):
-    def interrupt(_self, _count):
-        raise KeyboardInterrupt
+    def interrupt(event):
+        if isinstance(event, Transferred) and event.done > 2 * CHUNK:
+            raise KeyboardInterrupt
 
     Path("large").write_bytes(os.urandom(3 * CHUNK))
     with monkeypatch.context() as patch:
-        patch.setattr(meter.Meter, "advance", interrupt)
+        patch.setattr(meter, "_INTERVAL", 0)
+        patch.setattr(copy.cluster, "listener", interrupt)
         with pytest.raises(KeyboardInterrupt):
             copy("large", "out/")
     assert not Path("out/large").exists()

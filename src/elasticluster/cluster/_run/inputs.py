@@ -2,14 +2,22 @@
 
 from __future__ import annotations
 
-import codecs
 import os
 import re
+import shlex
 from pathlib import Path
 
+from elasticluster._util.text import decode_text
+from elasticluster.engine.events import Listener, Notice, ignore
 from elasticluster.exceptions import UsageError
 from elasticluster.model import RunRecord
-from elasticluster.playbooks.run.tree import Entry, scan
+from elasticluster.naming import printable
+from elasticluster.playbooks.run.selection import Selection
+from elasticluster.playbooks.run.tree import Entry
+from elasticluster.ssh.exclusions import IgnoreFiles, compile_patterns, report_omissions
+
+_RUN_NAME = r"[^/]+-run-[0-9a-f]{6}"  # see `generate_name`
+_EARLIER_RESULTS_RE = re.compile(rf"/(results/{_RUN_NAME}|\.{_RUN_NAME}\.partial)$")
 
 
 def read_script(path: str) -> str:
@@ -20,9 +28,7 @@ def read_script(path: str) -> str:
         data = Path(path).read_bytes()
     except OSError as error:
         raise UsageError(f"Cannot read the job script {path}: {error.strerror}.") from error
-    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        data = data.decode("utf-16", "replace").encode()
-    text = data.decode("utf-8-sig", "surrogateescape").replace("\r\n", "\n")
+    text = decode_text(data)
     if not text.strip():
         raise UsageError(f"The job script {path} is empty.")
     if "\0" in text:
@@ -38,21 +44,35 @@ def read_script(path: str) -> str:
     return text
 
 
-def list_upload(run: RunRecord) -> list[Entry]:
+def list_upload(run: RunRecord, tell: Listener = ignore) -> list[Entry]:
+    """List the files to upload, and report those left out.
+
+    The default results directories of earlier runs count as ignored, so a ``!`` pattern can include them.
+    """
     if not run.upload:
+        if run.exclude:
+            raise UsageError(
+                "`--exclude` has no effect without `--upload`.",
+                hint="It selects the files to upload. All new and changed files are fetched.",
+            )
         return []
-    results = Path(run.results)
-    skip = results.parent if results.parts[-2:] == ("results", run.name) else results  # with earlier runs
+    ignore_files = IgnoreFiles(default=lambda path: bool(_EARLIER_RESULTS_RE.search(str(path))))
+    selection = Selection(compile_patterns(run.exclude), ignore_files)
     try:
-        entries = [*scan(Path(run.upload), follow=True, skip=lambda name: run.upload / name == skip)]
+        entries = selection.scan(Path(run.upload))
     except OSError as error:
+        is_root = error.filename == run.upload
         raise UsageError(
-            f"Cannot upload {error.filename}: {error.strerror}.",
-            hint="`--upload` takes a readable directory.",
+            printable(f"Cannot upload {error.filename}: {error.strerror}."),
+            hint="`--upload` takes a readable directory." if is_root else "To leave it out, use `--exclude`.",
         ) from error
-    for entry in entries:
-        if not entry.link and not os.access(Path(run.upload, entry.path), os.R_OK):
-            raise UsageError(f"Cannot upload {Path(run.upload, entry.path)}: Permission denied.")
+    report_omissions(selection.omissions, tell)
+    results = os.path.relpath(run.results, run.upload)
+    if not entries:
+        tell(Notice(f"There are no files to upload in {run.upload}."))
+    elif any(entry.path.startswith(f"{results}/") for entry in entries):
+        option = shlex.join(["--exclude", f"/{results}"])
+        tell(Notice(f"The upload includes the results directory. To leave it out, add `{option}`."))
     return entries
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import filecmp
-import math
 import os
 import shutil
 import stat
@@ -15,23 +14,25 @@ from elasticluster._util.files import sync_directory
 from elasticluster.cluster._run.inputs import list_upload, read_script
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.events import Listener, Notice, Warned
+from elasticluster.engine.meter import Meter, format_files
 from elasticluster.engine.removal import format_names
 from elasticluster.exceptions import ClusterError
 from elasticluster.model import RunRecord
 from elasticluster.naming import printable
 from elasticluster.playbooks.run import agent
-from elasticluster.playbooks.run.tree import Entry, copy_bytes, receive_chunks
+from elasticluster.playbooks.run.tree import Entry, copy_bytes, is_special, receive_chunks
 
 
 def upload_input(remote: Remote, run: RunRecord, tell: Listener) -> None:
     present = {*map(Entry._make, remote.request("prepare", {})["entries"])}
-    entries = [entry for entry in list_upload(run) if entry not in present]
+    entries = [entry for entry in list_upload(run, tell) if entry not in present]
 
     def write(stream: IO[bytes]) -> None:
-        for entry in entries:
-            if entry.size:
-                with Path(run.upload, entry.path).open("rb") as file:
-                    copy_bytes(file, stream, entry.size, entry.path)
+        with Meter(sum(entry.size for entry in entries), tell) as meter:
+            for entry in entries:
+                if entry.size:
+                    with Path(run.upload, entry.path).open("rb") as file:
+                        copy_bytes(file, meter.watch(stream), entry.size, entry.path)
 
     if entries:
         tell(Notice(f"Uploading {_format_size(entries)} from {run.upload} …"))
@@ -57,7 +58,10 @@ def _choose_script_path(run: RunRecord) -> str:
 def fetch_results(remote: Remote, run: RunRecord, tell: Listener) -> str:
     """Download the new and changed files, sync them to disk and return the digest of their listing."""
     listing = remote.request("list_changes", {})
-    entries = [*map(Entry._make, listing["entries"])]
+    changes = [*map(Entry._make, listing["entries"])]
+    entries = [entry for entry in changes if not is_special(entry)]
+    if special := [printable(entry.path) for entry in changes if is_special(entry)]:
+        tell(Warned(f"Sockets, named pipes and devices are not fetched: {format_names(special)}"))
     if entries:
         _fetch_entries(remote, run, entries, tell)
     else:
@@ -83,7 +87,7 @@ def _fetch_entries(remote: Remote, run: RunRecord, entries: Sequence[Entry], tel
     staged = {entry: staging / agent.digest(entry) for entry in entries}
     try:
         staging.mkdir(parents=True, exist_ok=True)
-        _download(remote, {entry: path for entry, path in staged.items() if stat.S_ISREG(entry.mode)})
+        _download(remote, {entry: path for entry, path in staged.items() if stat.S_ISREG(entry.mode)}, tell)
         directories = {Path(): root}
         for entry, source in staged.items():
             _move_result(entry, source, directories, tell)
@@ -97,15 +101,16 @@ def _fetch_entries(remote: Remote, run: RunRecord, entries: Sequence[Entry], tel
         ) from error
 
 
-def _download(remote: Remote, staged: dict[Entry, Path]) -> None:
+def _download(remote: Remote, staged: dict[Entry, Path], tell: Listener) -> None:
     offsets = {entry: path.stat().st_size if path.exists() else 0 for entry, path in staged.items()}
 
     def read(stream: IO[bytes]) -> None:
-        for entry, offset in offsets.items():
-            with staged[entry].open("ab") as file:
-                receive_chunks(stream, file, entry.size - offset)
-                file.flush()
-                os.fsync(file.fileno())
+        with Meter(sum(entry.size - offset for entry, offset in offsets.items()), tell) as meter:
+            for entry, offset in offsets.items():
+                with staged[entry].open("ab") as file:
+                    receive_chunks(stream, meter.watch(file), entry.size - offset)
+                    file.flush()
+                    os.fsync(file.fileno())
 
     remote.request(
         "send", {"ranges": [(entry.path, start, entry.size) for entry, start in offsets.items()]}, read=read
@@ -144,6 +149,5 @@ def _is_same(entry: Entry, source: Path, target: Path) -> bool:
 
 
 def _format_size(entries: Sequence[Entry]) -> str:
-    size = sum(entry.size for entry in entries)
     count = sum(not stat.S_ISDIR(entry.mode) for entry in entries)
-    return f"{count} file{'' if count == 1 else 's'} ({math.ceil(size / 1000):,} kB)"
+    return format_files(count, sum(entry.size for entry in entries))

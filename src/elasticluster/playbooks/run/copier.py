@@ -20,7 +20,7 @@ import shutil
 import stat
 import subprocess
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import IO, Any, NamedTuple
 
@@ -145,7 +145,7 @@ def _delete_outdated_parts(current: Sequence[Path]) -> None:
                 path.unlink()
 
 
-def send(ranges: Sequence[Any], stream: IO[bytes], advance: Callable[[int], None]) -> None:
+def send(ranges: Sequence[Any], stream: IO[bytes]) -> None:
     """Write each ``(path, start, end)`` in the format of `receive_chunks`."""
     for path, start, end in ranges:
         with Path(path).open("rb") as file:
@@ -155,19 +155,18 @@ def send(ranges: Sequence[Any], stream: IO[bytes], advance: Callable[[int], None
                 if len(data := file.read(size)) < size:
                     raise OSError(errno.EIO, "The file shrank during the copy", path)
                 stream.write(b"\0" + data)
-                advance(size)
 
 
-def receive(files: Sequence[Any], stream: IO[bytes], advance: Callable[[int], None]) -> None:
+def receive(files: Sequence[Any], stream: IO[bytes]) -> None:
     """Read each ``(target, offset, entry)``. A file replaces its target only when it is complete."""
     for name, offset, fields in files:
         target, entry = Path(name), Entry(*fields)
         partial = _get_partial_path(target, entry)
         try:
-            flags = os.O_WRONLY | os.O_CREAT | os.O_APPEND | os.O_NOFOLLOW
+            flags = os.O_WRONLY | os.O_CREAT | os.O_NOFOLLOW
             with os.fdopen(os.open(partial, flags, entry.mode & 0o777 | 0o600), "wb") as file:
-                file.truncate(offset)
-                receive_chunks(stream, file, entry.size - offset, advance)
+                file.seek(offset)  # an interrupted receiver may still be writing the same bytes
+                receive_chunks(stream, file, entry.size - offset)
             if target.is_file() and not target.is_symlink():  # a private file stays private
                 mode = target.stat().st_mode & 0o666
                 partial.chmod(mode | (mode & 0o444) >> 2 if entry.mode & 0o111 else mode)
@@ -202,9 +201,9 @@ def _serve(verb: str, args: Any) -> None:
         _reply(missing=prepare(args["destination"], entries, single=args["single"]), rsync=has_rsync())
     elif verb == "send":
         _reply()
-        send(args["ranges"], sys.stdout.buffer, lambda _: None)
+        send(args["ranges"], sys.stdout.buffer)
     else:
-        receive(args["files"], sys.stdin.buffer, lambda _: None)
+        receive(args["files"], sys.stdin.buffer)
         _reply()
 
 

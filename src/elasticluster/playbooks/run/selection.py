@@ -62,14 +62,12 @@ class Selection:
             self.omissions.excluded.append(str(name))
         return excluded
 
-    def scan(self, root: Path, prefix: str = "", skip: Callable[[Path], bool] | None = None) -> list[Entry]:
+    def scan(self, root: Path, prefix: str = "") -> list[Entry]:
         """List the files in `root`. Patterns and omissions see their paths below `prefix`."""
-
-        def is_skipped(name: Path) -> bool:
-            return self.excludes(prefix / name, root / name, root) or bool(skip and skip(name))
-
         entries = []
-        for entry in scan(root, follow=True, skip=is_skipped):
+        for entry in scan(
+            root, follow=True, skip=lambda name: self.excludes(prefix / name, root / name, root)
+        ):
             if is_special(entry):
                 self.omissions.special.append(str(Path(prefix, entry.path)))
                 continue

@@ -55,28 +55,19 @@ def scan(root: Path, *, follow: bool = False, skip: Callable[[Path], bool] | Non
     return visit(root, (root,))
 
 
-def _ignore(_count: int) -> None: ...
-
-
-def copy_bytes(
-    source: IO[bytes], target: IO[bytes], count: int, name: str, advance: Callable[[int], None] = _ignore
-) -> None:
+def copy_bytes(source: IO[bytes], target: IO[bytes], count: int, name: str) -> None:
     while count:
         data = source.read(min(count, CHUNK))
         if not data:
             raise EOFError(f"{name} ended {count} bytes early")
         target.write(data)
         count -= len(data)
-        advance(len(data))
 
 
-def receive_chunks(
-    source: IO[bytes], target: IO[bytes], count: int, advance: Callable[[int], None] = _ignore
-) -> None:
+def receive_chunks(source: IO[bytes], target: IO[bytes], count: int) -> None:
     """Read a file's chunks. A NUL precedes each chunk, to tell it from the text after a failure."""
     for offset in range(0, count, CHUNK):
         size = min(CHUNK, count - offset)
         if source.read(1) != b"\0" or len(data := source.read(size)) < size:
             raise EOFError
         target.write(data)
-        advance(size)

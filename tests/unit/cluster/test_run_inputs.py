@@ -1,0 +1,125 @@
+"""The files that `run` uploads."""
+
+import os
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from elasticluster.cluster._run.inputs import list_upload
+from elasticluster.cluster._run.run import generate_name
+from elasticluster.exceptions import UsageError
+from elasticluster.model import RunRecord
+from elasticluster.ssh.exclusions import IGNORE_FILE
+
+
+@pytest.fixture(autouse=True)
+def project(tmp_path, monkeypatch):
+    (tmp_path / "project").mkdir()
+    monkeypatch.chdir(tmp_path / "project")
+
+
+def create(*names):
+    for name in names:
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).touch()
+
+
+def upload(directory=".", *, exclude=(), results="results/a-run-000000"):
+    """Return the uploaded files, and the messages."""
+    paths = {"upload": directory and str(Path(directory).resolve()), "results": str(Path(results).resolve())}
+    run = RunRecord(name="a", phase="upload", script="", owns_cluster=True, exclude=[*exclude], **paths)
+    events = []
+    names = {entry.path for entry in list_upload(run, events.append)}
+    files = {name for name in names if not Path(directory, name).is_dir()} - {IGNORE_FILE}
+    return files, "\n".join(event.text for event in events)
+
+
+def test_only_the_results_of_earlier_runs_are_left_out():
+    earlier = f"results/{generate_name('slurm')}"
+    create("results/step1.txt", f"{earlier}/model")
+    files, messages = upload()
+    assert files == {"results/step1.txt"}
+    assert earlier in messages
+    assert upload(exclude=["!results/*"])[0] == upload(results="out")[0] | {f"{earlier}/model"}
+    assert upload(earlier)[0] == {"model"}
+
+
+@pytest.mark.parametrize("results", [".", "data", "data/raw", ".."])
+def test_results_directory_hides_no_input(results):
+    create("data/raw/x")
+    files, messages = upload(results=results)
+    assert files == {"data/raw/x"}
+    assert (f"--exclude /{results}`" in messages) == results.startswith("data")
+
+
+def test_special_files_and_broken_links_are_reported():
+    create("secret", "kept")
+    os.mkfifo("pipe")
+    links = {"dangling": "absent", "hidden": "secret", "parent": "..", "circle": "circle", "fine": "kept"}
+    for name, target in links.items():
+        Path(name).symlink_to(target)
+    files, messages = upload(exclude=["secret"])
+    assert files == {"kept", "dangling", "hidden", "circle", "fine"}
+    assert all(name in messages for name in ("pipe", "dangling", "hidden", "parent", "secret"))
+    assert "fine" not in messages
+
+
+def test_empty_upload_and_unused_pattern_are_reported():
+    create("a")
+    files, messages = upload(exclude=["./a", ".evn"])
+    assert not files
+    assert "no files" in messages
+    assert "nothing: .evn" in messages
+
+
+def test_exclude_requires_upload():
+    with pytest.raises(UsageError, match="--upload"):
+        upload("", exclude=["*.tmp"])
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_option_and_deeper_ignore_files_take_precedence(encoding):
+    create("é.log", "a.tmp", "b.tmp", "sub/c.tmp", "sub/d.log")
+    Path(IGNORE_FILE).write_text("*.log\n# comment\n\n*.tmp\n", encoding, newline="\r\n")
+    Path("sub", IGNORE_FILE).write_text("!c.tmp")
+    assert upload(exclude=["!a.tmp"])[0] == {"a.tmp", "sub/c.tmp", f"sub/{IGNORE_FILE}"}
+
+
+def test_current_directorys_ignore_file_applies_unless_it_ignores_the_upload():
+    create("src/a.pyc", "src/a.py", "data/b.pyc")
+    Path(IGNORE_FILE).write_text("*.pyc\ndata/\n")
+    assert (upload("src")[0], upload("data")[0]) == ({"a.py"}, {"b.pyc"})
+
+
+def test_invalid_line_is_located():
+    Path(IGNORE_FILE).write_text("a\nbuild\\\n")
+    with pytest.raises(UsageError, match=f"{IGNORE_FILE}, line 2"):
+        upload()
+
+
+@pytest.mark.skipif(not shutil.which("git"), reason="compares with Git")
+def test_patterns_mean_the_same_as_in_git():
+    create("a.py", "a/build/x", "a/b/c.py", "a/b/d", "build/y.py", "b/build", "b/a/z", "#c", "d e", "f1")
+    subprocess.run(["git", "init", "-q", "--bare", "../git"], check=True)
+    command = ["git", "--git-dir=../git", "--work-tree=.", "ls-files", "-oz", "-X", IGNORE_FILE]
+    for lines in (
+        "*,!*/,!*.py",
+        "build,!a/",
+        "build/",
+        "/build,/a.py",
+        "a/,!a/b/d",
+        "a/*,!a/b",
+        "a/**,!*.py",
+        "a/**/",
+        "**/b/*.py",
+        "a/**/d",
+        "/*,!/b",
+        "*/",
+        "\\#c,d e  ,f[0-9]",
+        "#c,?.py",
+    ):
+        Path(IGNORE_FILE).write_text(lines.replace(",", "\n"))
+        listed = subprocess.run(command, capture_output=True, text=True, check=True).stdout
+        assert upload()[0] == {*listed.split("\0")} - {"", IGNORE_FILE}, lines
