@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cluster import Cluster
 from elasticluster.conf import Creator
 from elasticluster.engine.bake import Baked, Kept, delete_images, list_template_images
@@ -104,7 +105,7 @@ def _delete_leftover_cluster(creator: Creator, template: str, listener: Listener
     if not is_bake(leftover.record):
         raise ClusterConflict(
             f"Cannot bake: the temporary cluster name '{name}' is already in use.",
-            hint=f"To destroy that cluster and its data: elasticluster stop {name}",
+            hint=f"To destroy that cluster and its data: {CommandLine('stop', name)}",
         )
     survey(creator, template)  # rejects an invalid template before anything is deleted
     listener(Notice(f"Deleting cluster '{name}', left over from an earlier bake."))

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.conf import Creator
 from elasticluster.config.scan import scan_clouds
 from elasticluster.exceptions import ClusterConflict, ElastiClusterError, UsageError
@@ -70,8 +70,7 @@ def named(survey: Survey, name: str) -> Found:
     if entry in survey.foreign:
         raise UsageError(
             printable(f"Volume '{name}' belongs to another owner: {entry.volume.owner}."),
-            hint="If it is yours, adopt it first: "
-            f"elasticluster volumes --adopt {shlex.quote(entry.volume.id)}",
+            hint=f"If it is yours, adopt it first: {CommandLine('volumes', '--adopt', entry.volume.id)}",
         )
     return entry
 
@@ -92,7 +91,7 @@ def find_adoptable(survey: Survey, name: str, owner: str) -> Found:
             raise ClusterConflict(
                 f"You already have a volume '{other.volume.name}' on cloud '{other.cloud}'.",
                 hint="To replace it, first delete it with all its data: "
-                f"elasticluster volumes --remove {shlex.quote(other.volume.id)}",
+                f"{CommandLine('volumes', '--remove', other.volume.id)}",
             )
     return entry
 

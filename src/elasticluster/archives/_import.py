@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from elasticluster._util.files import write_private
+from elasticluster._util.hints import CommandLine
 from elasticluster.archives._keys import expand_path, generated_key_path, locate_key_files, read_if_exists
 from elasticluster.cluster import Cluster
 from elasticluster.conf import Creator
@@ -167,7 +168,7 @@ def _install(store: ClusterStore, record: ClusterRecord, archive: Archive) -> No
     if private.exists() and not marker.exists() and read_if_exists(private) != archive.private_key:
         raise ClusterConflict(
             f"A private key from an earlier cluster named `{record.name}` still exists: {private}.",
-            hint="Recover that cluster with `elasticluster adopt`, or move the key elsewhere.",
+            hint=f"Recover that cluster with `{CommandLine('adopt')}`, or move the key elsewhere.",
         )
     files = {public: archive.public_key, private: archive.private_key} if archive.private_key else {}
     hosts = Path(store.known_hosts_path(record.name))

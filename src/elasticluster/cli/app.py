@@ -10,12 +10,13 @@ import sys
 from collections.abc import Sequence
 from typing import Any
 
+from elasticluster._util.hints import use_options
 from elasticluster.cli import plugins, streams
 from elasticluster.cli.abbreviations import RESERVED_COMMANDS, StableAbbreviationParser
 from elasticluster.cli.archives import ExportCluster, ImportCluster
 from elasticluster.cli.autoscale import Autoscale
 from elasticluster.cli.bake import Bake
-from elasticluster.cli.command import AbstractCommand, Command, add_options_to_hints, say
+from elasticluster.cli.command import AbstractCommand, Command, add_options_to_hints, list_global_options, say
 from elasticluster.cli.completion import PrintCompletion
 from elasticluster.cli.config import ShowConfiguration
 from elasticluster.cli.copy import CopyFiles
@@ -73,7 +74,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         try:
             command = _parse(sys.argv[1:] if argv is None else list(argv), params)
             interruptions.records = command.records
-            return _run(command)
+            with use_options(list_global_options(params)):
+                return _run(command)
         except KeyboardInterrupt:
             return interruptions.status
         except Exception as error:  # noqa: BLE001 - show a message instead of a traceback

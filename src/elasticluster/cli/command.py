@@ -263,12 +263,17 @@ class Command(AbstractCommand):
 
 def format_command(params: argparse.Namespace, *words: str) -> str:
     """Return a command line with the ``-c`` and ``-s`` options in `params`; passwords are masked."""
-    from elasticluster.config.masking import redact_value
+    return shlex.join(["elasticluster", *list_global_options(params), *words])
 
-    storage = redact_value("", params.storage or "")
-    options = [("-c", params.config), ("-s", storage)]
-    flags = [word for option, value in options if value for word in (option, value)]
-    return shlex.join(["elasticluster", *flags, *words])
+
+def list_global_options(params: argparse.Namespace) -> list[str]:
+    """Return the ``-c`` and ``-s`` options in `params`; passwords are masked."""
+    options = ["-c", params.config] if params.config else []
+    if params.storage:
+        from elasticluster.config.masking import redact_value
+
+        options += ["-s", redact_value("", params.storage)]
+    return options
 
 
 def add_options_to_hints(text: str, params: argparse.Namespace) -> str:

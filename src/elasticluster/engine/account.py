@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import StartPlan
 from elasticluster.engine.ports import CloudProvider
@@ -38,7 +39,7 @@ def list_cluster_instances(
             f"Found no instances of cluster '{cluster.name}', and could not verify that the credentials "
             f"belong to its account {printable(recorded)}.",
             hint="Try again later. If you are sure that the instances are gone, "
-            f"`elasticluster stop --force {cluster.name}` deletes the cluster's record.",
+            f"`{CommandLine('stop', '--force', cluster.name)}` deletes the cluster's record.",
         )
     return instances
 

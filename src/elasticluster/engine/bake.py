@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.engine.configure import StartOptions, make_setup_job
 from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Phase
@@ -309,7 +310,7 @@ def _destroy(operation: Operation) -> None:
     for resource, reason in errors.items():
         operation.warn(
             f"{resource} could not be destroyed: {reason} "
-            f"Retry with `elasticluster stop {operation.cluster.name}`."
+            f"Retry with `{CommandLine('stop', operation.cluster.name)}`."
         )
 
 

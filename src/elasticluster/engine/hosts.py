@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from elasticluster._util.hints import CommandLine
 from elasticluster._util.hostlist import Host, parse_hosts
 from elasticluster.engine.footprint import (
     Footprint,
@@ -187,12 +188,12 @@ def warn_still_claimed(operation: Operation, names: Collection[str]) -> None:
 def format_stop_hint(cluster: ClusterRecord) -> str:
     """Return the `stop` command for a cluster, and what it does to the nodes."""
     effect = "release its hosts" if cluster.uses_existing_hosts else "destroy the cluster and its data"
-    return f"To {effect}: elasticluster stop {cluster.name}"
+    return f"To {effect}: {CommandLine('stop', cluster.name)}"
 
 
 def reject_pause(cluster: ClusterRecord) -> None:
     if cluster.uses_existing_hosts:
         raise UnsupportedError(
             f"Cluster '{cluster.name}' cannot be paused or resumed, because {NO_POWER_CONTROL}.",
-            hint=f"To end its jobs and release the hosts: elasticluster stop {cluster.name}",
+            hint=f"To end its jobs and release the hosts: {CommandLine('stop', cluster.name)}",
         )

@@ -8,6 +8,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Protocol, runtime_checkable
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.exceptions import CloudProviderError, ConfigurationError, FlavorError, ImageError
@@ -145,5 +146,5 @@ def _note_outdated(operation: Operation, kinds: Collection[str]) -> None:
     template = operation.cluster.template
     operation.note(
         f"The images for template '{template}' are out of date, so these node kinds will be set up from "
-        f"scratch: {', '.join(sorted(kinds))}. To rebuild the images: elasticluster bake {template}"
+        f"scratch: {', '.join(sorted(kinds))}. To rebuild the images: {CommandLine('bake', template)}"
     )

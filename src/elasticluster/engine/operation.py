@@ -9,6 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Self
 
+from elasticluster._util.hints import CommandLine
 from elasticluster._util.pool import default_workers, run_all
 from elasticluster.engine.events import (
     Event,
@@ -194,8 +195,8 @@ def reject_bake_cluster(cluster: ClusterRecord) -> None:
     if is_bake(cluster):
         raise ClusterConflict(
             f"Cluster '{cluster.name}' is left over from a bake and cannot be used.",
-            hint=f"To destroy it: elasticluster stop {cluster.name}\n"
-            f"To retry the bake: elasticluster bake {cluster.template}",
+            hint=f"To destroy it: {CommandLine('stop', cluster.name)}\n"
+            f"To retry the bake: {CommandLine('bake', cluster.template)}",
         )
 
 

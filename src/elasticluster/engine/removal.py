@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.engine.configure import StartOptions, make_setup_job
 from elasticluster.engine.hosts import format_stop_hint
 from elasticluster.engine.live import LiveState, may_have_services, read_live_state
@@ -104,7 +105,7 @@ def _reject_releasing_home_server(cluster: ClusterRecord, names: Collection[str]
     if cluster.uses_existing_hosts and server in names and len(cluster.nodes) > 1:
         raise ClusterError(
             f"Node {server} cannot be released before the other hosts, which may mount its /home.",
-            hint=f"To end all jobs and release all hosts: elasticluster stop {cluster.name}",
+            hint=f"To end all jobs and release all hosts: {CommandLine('stop', cluster.name)}",
         )
 
 

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
+from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import (
     StartOptions,
@@ -169,7 +170,7 @@ def reject_paused(cluster: ClusterRecord) -> None:
     if paused:
         raise ClusterError(
             f"Cannot add nodes while cluster '{cluster.name}' is paused ({format_names(paused)}).",
-            hint=f"Resume it first: elasticluster resume {cluster.name}",
+            hint=f"Resume it first: {CommandLine('resume', cluster.name)}",
         )
 
 
@@ -188,7 +189,7 @@ def check_quorum(
             f"Cannot add nodes to cluster '{cluster.name}': even with them, {shortage}. "
             f"Unusable nodes: {format_names(collect_failures(expected))}.",
             hint="Remove those nodes, or recover them first: "
-            f"elasticluster start {cluster.template} --name {cluster.name}",
+            f"{suggest_start(cluster.template, cluster.name)}",
         )
     return recovered
 
@@ -270,7 +271,7 @@ def _raise_failures(
     verb = "released" if cluster.uses_existing_hosts else "destroyed"
     lines += [f"  {name} could not be {verb}: {reason}" for name, reason in destroy_errors.items()]
     if lines:
-        retry = f"To retry, run `elasticluster start {cluster.template} --name {cluster.name}`."
+        retry = f"To retry, run `{suggest_start(cluster.template, cluster.name)}`."
         if cluster.uses_existing_hosts:
             retry += " To give up on a host that is gone for good, add `--force` to `remove-node`."
         raise ClusterError(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.limits.enforce import relax_budget
 from elasticluster.engine.losses import find_data
@@ -60,7 +61,7 @@ def _undo(operation: Operation, report: Report | None, destroy: Callable[[], dic
     for resource, reason in errors.items():
         operation.warn(
             f"{resource} could not be destroyed: {reason} "
-            f"`elasticluster stop {operation.cluster.name}` destroys the whole cluster and its data."
+            f"`{CommandLine('stop', operation.cluster.name)}` destroys the whole cluster and its data."
         )
     gone = operation.requested - errors.keys()
     reset = [NodeRecord(name=n.name, spec=n.spec) for n in operation.cluster.nodes if n.name in gone]
@@ -93,7 +94,7 @@ def delete_record(operation: Operation) -> None:
     except CloudProviderError as error:
         operation.warn(
             f"{error.message} The partly created cluster was kept: "
-            f"`elasticluster stop {operation.cluster.name}` destroys it."
+            f"`{CommandLine('stop', operation.cluster.name)}` destroys it."
         )
         return
     operation.context.store.delete(operation.cluster.name)

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster.engine.demand import Availability, Demand, NodeLoad, Size, WaitingJobs
 from elasticluster.engine.elastic import get_history, with_history, with_new_nodes
 from elasticluster.engine.packing import Bin, Packer, Pool
@@ -156,7 +157,7 @@ def plan_scale(
         stuck = {job: count for planner in kinds for job, count in planner.find_stuck_jobs().items()}
         reason = (
             f"{MAX_ATTEMPTS} batches were launched for it, but it never started. "
-            f"To try again: elasticluster start {cluster.template} --name {cluster.name}"
+            f"To try again: {suggest_start(cluster.template, cluster.name)}"
         )
         for job in demand.jobs:
             if skipped := min(stuck.get(job.id, 0), job.count):
@@ -219,7 +220,7 @@ def _find_silent(
     plan.problems.append(
         f"most workers are not responding to {demand.master}, "
         f"so they get {_OUTAGE_TIMEOUT} s to recover. "
-        f"To repair the services: elasticluster setup {cluster.name}"
+        f"To repair the services: {CommandLine('setup', cluster.name)}"
     )
     return dict.fromkeys(silent, _OUTAGE_TIMEOUT)
 
@@ -358,7 +359,7 @@ class _KindPlanner:
             return f"unavailable to the scheduler for {timeout} s{_describe_lost_jobs(load)}"
         self._plan.problems.append(
             f"{node.name} is running but missing from the scheduler's report, so its jobs are unknown. "
-            f"To destroy it: elasticluster remove-node {self._cluster.name} {node.name}"
+            f"To destroy it: {CommandLine('remove-node', self._cluster.name, node.name)}"
         )
         return ""
 
@@ -422,7 +423,7 @@ class _KindPlanner:
     def _explain_block(self) -> str:
         history, cluster = self._history, self._cluster
         halted = f"stopped adding {self.kind} nodes after {MAX_ATTEMPTS} batches in a row"
-        retry = f"then run: elasticluster start {cluster.template} --name {cluster.name}"
+        retry = f"then run: {suggest_start(cluster.template, cluster.name)}"
         if history.failed >= MAX_ATTEMPTS:
             return f"{halted} failed ({history.error}). Fix the cause, {retry}"
         if history.is_backing_off(self._now):
@@ -463,9 +464,12 @@ class _KindPlanner:
         empty = [name for name, load in self._working.items() if not load.busy and name not in retire]
         retire |= dict.fromkeys(sorted(empty, reverse=True)[:surplus], f"the maximum is {maximum}")
         if surplus > len(empty):
+            drain = CommandLine(
+                "resize", self._cluster.name, "--remove", f"{surplus - len(empty)}:{self.kind}"
+            )
             self._plan.problems.append(
                 f"more than {maximum} {self.kind} nodes are still in use. To drain and destroy the surplus: "
-                f"elasticluster resize {self._cluster.name} --remove {surplus - len(empty)}:{self.kind}"
+                f"{drain}"
             )
 
     def _has_running_jobs(self) -> bool:

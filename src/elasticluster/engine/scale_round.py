@@ -7,6 +7,7 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster._util.remote import encode_command, extract_output, isolate
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.cluster_state import ClusterState, was_set_up
@@ -108,7 +109,7 @@ def plan_round(
         return context.prober.output(target, command, _SCRIPT_TIMEOUT)
 
     if present and apply_power_offs(cluster, context, present).paused_by:
-        reason = f"the cluster has powered itself off. To restart it: elasticluster resume {cluster.name}"
+        reason = f"the cluster has powered itself off. To restart it: {CommandLine('resume', cluster.name)}"
         off = tuple(name for name, item in present.items() if item.state is InstanceState.STOPPED)
         finished = cluster.timers.coordinator in off  # it powers off after the workers
         return Round(plan=ScalePlan(suspended=reason), ask=ask, powered_off=off if finished else ())
@@ -157,7 +158,7 @@ def _with_live_addresses(cluster: ClusterRecord, present: Mapping[str, Instance]
 
 
 def _query_demand(cluster: ClusterRecord, context: Context, ask: Ask) -> list[Demand]:
-    repair = f"elasticluster start {cluster.template} --name {cluster.name}"
+    repair = str(suggest_start(cluster.template, cluster.name))
     if not was_set_up(cluster):
         raise ReadinessError(f"Cluster '{cluster.name}' has not been set up.", hint=f"Set it up: {repair}")
     try:

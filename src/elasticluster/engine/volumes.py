@@ -9,6 +9,7 @@ import shlex
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster.engine.events import Warned
 from elasticluster.engine.filesystems import FORMATTED, VolumeServer
 from elasticluster.engine.operation import Context, Operation
@@ -83,10 +84,11 @@ def merge_volumes(
             reasons.append(f"Volume '{new.name}' cannot be added: {new.mount} is in use.")
         else:
             merged.append(new)
-    name, template = shlex.quote(cluster.name), shlex.quote(cluster.template)
+    name, template = cluster.name, cluster.template
     remedy = (
-        f"To apply the edit, save your files (`elasticluster sftp {name}`), run `elasticluster stop {name}`, "
-        f"which deletes all data that is not on a volume, then `elasticluster start {template} -n {name}`."
+        f"To apply the edit, save your files (`{CommandLine('sftp', name)}`), "
+        f"run `{CommandLine('stop', name)}`, which deletes all data that is not on a volume, "
+        f"then `{suggest_start(template, name)}`."
     )
     return merged, [*mismatches, *(f"{reason} {remedy}" for reason in reasons)]
 
@@ -171,7 +173,7 @@ def _enlarge(host: VolumeServer, volume: Volume, size: int) -> None:
     except (CloudProviderError, ReadinessError) as error:
         operation.warn(
             f"Volume '{volume.name}' was not enlarged: {error}\n"
-            f"To retry: elasticluster setup {shlex.quote(operation.cluster.name)}"
+            f"To retry: {CommandLine('setup', operation.cluster.name)}"
         )
 
 
@@ -252,7 +254,7 @@ def _describe_mismatches(spec: VolumeSpec, volume: Volume, listed: Sequence[Volu
     if others:
         yield (
             f"Several volumes are named '{spec.name}'; using {volume.id}, not {', '.join(others)}. "
-            "To list them: elasticluster volumes"
+            f"To list them: {CommandLine('volumes')}"
         )
 
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster.engine.events import Listener, Notice, Warned, ignore
 from elasticluster.engine.ports import Clock, SetupJob
 from elasticluster.engine.systems import BATCH, HOME, StoredData
@@ -214,8 +215,8 @@ _QUERY_FAILED = "Could not query the controller for running jobs: "
 def _repair_hint(job: SetupJob) -> str:
     cluster = job.cluster
     if not all(node.usable for node in cluster.nodes if node.staying):  # `setup` starts no instance
-        return f"Run `elasticluster start {cluster.template} --name {cluster.name}` to restart the nodes."
-    return f"Run `elasticluster setup {cluster.name}` to repair the services."
+        return f"Run `{suggest_start(cluster.template, cluster.name)}` to restart the nodes."
+    return f"Run `{CommandLine('setup', cluster.name)}` to repair the services."
 
 
 def _parse_response(lines: Sequence[str]) -> _QueryResult:

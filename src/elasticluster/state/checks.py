@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from elasticluster._util.files import file_errors
+from elasticluster._util.hints import CommandLine
 from elasticluster.exceptions import ClusterConflict, ClusterNotFound, NodeNotFound, StateError
 from elasticluster.model import ClusterRecord, NodeRecord
 
@@ -26,7 +27,9 @@ def load_readable(names: Iterable[str], load: Callable[[str], T], warn: Callable
 
 
 def not_found(name: str) -> ClusterNotFound:
-    return ClusterNotFound(f"Cluster `{name}` not found.", hint="`elasticluster list` shows all clusters.")
+    return ClusterNotFound(
+        f"Cluster `{name}` not found.", hint=f"`{CommandLine('list')}` shows all clusters."
+    )
 
 
 def read_owned(path: Path) -> bytes | None:

@@ -10,6 +10,7 @@ import contextlib
 from collections.abc import Iterator
 from functools import partial
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import ClusterLocked
 from elasticluster.model import ClusterRecord
@@ -43,15 +44,16 @@ def reject_earlier_clients(store: ClusterStore, cluster: ClusterRecord) -> None:
         store,
         name_autoscaler_lock(cluster),
         f"The autoscaler of cluster `{cluster.name}`",
-        f"Stop that process, then start it again: elasticluster autoscale {cluster.name}\n"
-        f"If it is a service, restart it instead: elasticluster autoscale --install {cluster.name}",
+        f"Stop that process, then start it again: {CommandLine('autoscale', cluster.name)}\n"
+        f"If it is a service, restart it instead: {CommandLine('autoscale', '--install', cluster.name)}",
     )
     for run in cluster.runs:
         _reject_earlier_client(
             store,
             name_run_lock(cluster, run.name),
             f"The client of run `{run.name}`",
-            f"Send it SIGTERM, which leaves the job running, then run: elasticluster run --attach {run.name}",
+            f"Send it SIGTERM, which leaves the job running, then run: "
+            f"{CommandLine('run', '--attach', run.name)}",
         )
 
 

@@ -17,6 +17,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.dialects import postgresql, sqlite
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.model import ClusterRecord, Json, NodeRecord
 from elasticluster.naming import check_cluster_name
 from elasticluster.state import codec
@@ -43,7 +44,7 @@ _NODES = sa.Table(
 )
 _CORRUPT_HINT = """\
 Restore the cluster's rows from a database backup. If you have none, delete its record with the statements \
-below. Its instances keep running, and `elasticluster adopt {name}` rebuilds the record.
+below. Its instances keep running, and `{adopt}` rebuilds the record.
   DELETE FROM elasticluster_nodes WHERE cluster = '{name}';
   DELETE FROM elasticluster_clusters WHERE name = '{name}';"""
 _LOCAL_FILES_ROOT = Path("~/.elasticluster/databases")
@@ -78,7 +79,7 @@ class SqlStore(ClusterFiles):
         try:
             return self._read(check_cluster_name(name))
         except codec.CorruptStateError as error:
-            error.hint = _CORRUPT_HINT.format(name=name)
+            error.hint = _CORRUPT_HINT.format(name=name, adopt=CommandLine("adopt", name))
             raise
 
     def _read(self, name: str) -> ClusterRecord:

@@ -17,6 +17,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from elasticluster._util.files import file_errors, sync_directory, write_private
+from elasticluster._util.hints import CommandLine
 from elasticluster.exceptions import (
     ClusterConflict,
     ClusterNotFound,
@@ -252,7 +253,7 @@ class DiskStore(ClusterFiles):
         for path in self._other_format_paths(name):
             raise ClusterConflict(
                 f"Cluster `{name}` is stored in another format: {path}.",
-                hint="Use MultiDiskRepository, or convert the cluster with `elasticluster migrate`.",
+                hint=f"Use MultiDiskRepository, or convert the cluster with `{CommandLine('migrate')}`.",
             )
 
     def _read_metadata(self, name: str) -> Snapshot | None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration, parse_duration
 from elasticluster.engine.limits.ledger import HOUR, estimate_cost, sum_unconfirmed
@@ -67,7 +68,7 @@ def plan_lifetime(
     else:
         raise LimitError(
             f"The lifetime of cluster '{cluster.name}' has expired.",
-            hint=f"To renew it: elasticluster resume {cluster.name}",
+            hint=f"To renew it: {CommandLine('resume', cluster.name)}",
         )
     expires = now + term if term else None
     return replace(cluster, timers=replace(timers, expires=expires, term=term, template_lifetime=configured))
@@ -97,5 +98,5 @@ def check_budget(cluster: ClusterRecord, now: float, *, growing: bool = False) -
         f"The budget of cluster '{cluster.name}' {problem}. It has spent {cost.accuracy} "
         f"{format_amount(cost.spent or 0)} of {format_amount(cluster.limits.budget, cost.currency)}.",
         hint=f"Raise `budget` in [cluster/{cluster.template}] (restore that template if it is missing), "
-        f"then run: elasticluster start {cluster.template} --name {cluster.name}",
+        f"then run: {suggest_start(cluster.template, cluster.name)}",
     )

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
+from elasticluster._util.hints import CommandLine
 from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration
 from elasticluster.engine.account import list_cluster_instances
@@ -44,7 +45,7 @@ def check_limits(operation: Operation, plan: StartPlan) -> ClusterRecord:
     if plan.create and cluster.paused_by and not operation.starting:
         raise LimitError(
             f"Cannot add nodes: cluster '{cluster.name}' has reached a limit and paused itself.",
-            hint=f"Resume it first: elasticluster resume {cluster.name}",
+            hint=f"Resume it first: {CommandLine('resume', cluster.name)}",
         )
     operation.prices.start(cluster, context.provider, context.wall_time(), refresh=operation.starting)
     cluster = _project(operation, plan, _BUDGET_PRICE_TIMEOUT if cluster.limits.budget else 0)
@@ -172,7 +173,7 @@ def extend_lifetime(
     """
     if cluster.uses_existing_hosts:
         raise UsageError(f"Cluster '{cluster.name}' cannot have a lifetime, because {NO_POWER_CONTROL}.")
-    resume = f"elasticluster resume --lifetime {format_duration(seconds)} {cluster.name}"
+    resume = str(CommandLine("resume", "--lifetime", format_duration(seconds), cluster.name))
     if cluster.timers.expires is None:
         raise UsageError(f"Cluster '{cluster.name}' has no lifetime to extend.", hint=f"To set one: {resume}")
     expires = max(cluster.timers.expires, context.wall_time()) + seconds
@@ -268,7 +269,7 @@ def _warn_about_missed_nodes(operation: Operation, errors: Mapping[str, str]) ->
     for name, error in errors.items():
         operation.warn(
             f"{name} keeps its previous deadline, if it has one ({error}). "
-            f"To retry: elasticluster setup {operation.cluster.name}"
+            f"To retry: {CommandLine('setup', operation.cluster.name)}"
         )
 
 
@@ -277,5 +278,5 @@ def _build_delivery_error(cluster: ClusterRecord, errors: Mapping[str, str], out
     return LimitError(
         f"Cannot set the deadline on {name} ({errors[name]}). {outcome}",
         hint="Limits require SSH access, systemd and passwordless sudo. "
-        f"To check the cluster: elasticluster status {cluster.name}",
+        f"To check the cluster: {CommandLine('status', cluster.name)}",
     )

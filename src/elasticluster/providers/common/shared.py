@@ -132,7 +132,7 @@ class SharedResources(ABC):
         if not configured and not self._own_ids.get(cluster) and self.lacks_group(cluster):
             raise SecurityGroupError(
                 "The cluster's security group no longer exists.",
-                hint="Run `elasticluster start` again to recreate it.",
+                hint="Run `start` again to recreate it.",
             )
         return [group.id for group in configured] or [self._own_ids[cluster]]
 

@@ -7,6 +7,7 @@ from collections.abc import Collection, Mapping
 from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.engine.filesystems import BLANK
 from elasticluster.engine.volumes import select_volume
 from elasticluster.exceptions import CloudProviderError, InstanceError, InstanceNotFoundError
@@ -123,7 +124,7 @@ class Volumes(ABC):
             if volume and volume.status is VolumeStatus.ERROR:
                 raise CloudProviderError(
                     f"Volume '{name}' ({volume.id}) is in an error state.",
-                    hint=f"To delete it with all its data: elasticluster volumes --remove {volume.id}",
+                    hint=f"To delete it with all its data: {CommandLine('volumes', '--remove', volume.id)}",
                 )
             return volume is not None and volume.status is VolumeStatus.READY and volume.instance in instances
 

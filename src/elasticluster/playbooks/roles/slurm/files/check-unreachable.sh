@@ -11,6 +11,6 @@ for node; do
   endpoint=$(sinfo --noheader --all --nodes="$node" --Format=NodeAddr:100,Port | awk '{ print $1 "/" $2; exit }')
   timeout 5 bash -c "</dev/tcp/$endpoint" 2>/dev/null || continue
   echo "$node is unreachable by SSH but still runs jobs ($jobs), which this setup would end. Restore SSH or wait for" \
-    "the jobs, then rerun the command. To end them instead: elasticluster remove-node --force $cluster $node"
+    "the jobs, then rerun the command. To end them instead, use: remove-node --force $cluster $node"
   exit 1
 done

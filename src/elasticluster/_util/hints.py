@@ -1,0 +1,40 @@
+"""The commands that messages suggest."""
+
+from __future__ import annotations
+
+import contextlib
+import shlex
+from collections.abc import Iterator, Sequence
+from contextvars import ContextVar
+
+_options: ContextVar[tuple[str, ...]] = ContextVar("options", default=())
+
+
+class CommandLine:
+    """An ``elasticluster`` command, given as its words, which work in a shell whatever they contain.
+
+    >>> with use_options(["-s", "my clusters"]):
+    ...     f"Resume it first: {CommandLine('resume', 'slurm')}"
+    "Resume it first: elasticluster -s 'my clusters' resume slurm"
+    """
+
+    def __init__(self, *words: object) -> None:
+        self.argv = ("elasticluster", *_options.get(), *map(str, words))
+
+    def __str__(self) -> str:
+        return shlex.join(self.argv)
+
+
+def suggest_start(template: str, name: str, *options: object) -> CommandLine:
+    """Return the command that completes a cluster and applies its template's edits."""
+    return CommandLine("start", template, "--name", name, *options)
+
+
+@contextlib.contextmanager
+def use_options(options: Sequence[str]) -> Iterator[None]:
+    """Give every suggested command these global options, so that it acts on the same cluster."""
+    token = _options.set(tuple(options))
+    try:
+        yield
+    finally:
+        _options.reset(token)
