@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Sequence
+from contextvars import copy_context
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -92,7 +93,7 @@ class _Monitor:
             return
         self._query_started = time.monotonic()
         # Not a pool thread, which would delay the exit until an unreachable cloud's retries end.
-        threading.Thread(target=self._query, args=[self._cluster], daemon=True).start()
+        threading.Thread(target=copy_context().run, args=[self._query, self._cluster], daemon=True).start()
 
     def _query(self, cluster: Cluster) -> None:
         try:
