@@ -87,7 +87,7 @@ def commit() -> str:
 
 def context(*, engine: bool = True) -> dict[str, object]:
     """Describe the environment in which the benchmark ran."""
-    from elasticluster.setup.installed import select_strategy
+    from elasticluster.setup.strategy import select_strategy
 
     return {
         "date": time.strftime("%Y-%m-%d"),

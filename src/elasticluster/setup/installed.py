@@ -10,11 +10,6 @@ from pathlib import Path
 from elasticluster.exceptions import AnsibleError
 
 _PACKAGE = "ansible-core"
-_TESTED_PATCHES = {"2.19": 15, "2.20": 10, "2.21": 6, "2.22": 0}
-"""The latest patch release of each Ansible series that was tested with the bundled strategy.
-
-Any release may change the internals that it uses. To test one, see ``tests/contract/setup/test_strategy.py``.
-"""
 
 _LAUNCHER = (
     "import sys; del sys.argv[0]; sys.path[:] = sys.argv.pop(1).split(':'); "
@@ -30,13 +25,6 @@ def ansible_home() -> str:
         return str(distribution(_PACKAGE).locate_file(""))
     except PackageNotFoundError:
         return ""
-
-
-def select_strategy() -> str:
-    """Return the bundled strategy if it supports the installed Ansible, otherwise the slower original."""
-    series, _, patch = (distribution(_PACKAGE).version if ansible_home() else "").rpartition(".")
-    is_supported = patch.isdigit() and int(patch) <= _TESTED_PATCHES.get(series, -1)
-    return "elasticluster_linear" if is_supported else "linear"
 
 
 def ansible_playbook() -> list[str]:

@@ -24,7 +24,7 @@ from elasticluster.exceptions import AnsibleError
 from elasticluster.model import Json, SetupResult
 from elasticluster.setup.arguments import drop_filters, find_option_problem, has_filters, list_options, split
 from elasticluster.setup.events import PlaybookEvents
-from elasticluster.setup.installed import ansible_playbook, select_strategy
+from elasticluster.setup.installed import ansible_playbook
 from elasticluster.setup.inventory import (
     build_run_inventory,
     build_tunnel_inventory,
@@ -34,6 +34,7 @@ from elasticluster.setup.inventory import (
 )
 from elasticluster.setup.releases import find_image_problems
 from elasticluster.setup.settings import PLAYBOOKS, Settings
+from elasticluster.setup.strategy import select_strategy
 from elasticluster.setup.systems import SOFTWARE_ROLES
 from elasticluster.setup.tunnels import tunnels
 
@@ -308,12 +309,12 @@ def environment(run_dir: Path, settings: Settings, job: SetupJob) -> dict[str, s
     overrides = {name.upper(): value for name, value in settings.ansible.items()}
     reserved = _FIXED_SETTINGS.keys() | {"ANSIBLE_SSH_ARGS"}
     inherited = {name: value for name, value in os.environ.items() if name not in reserved}
+    keeps_strategy = settings.command or "ANSIBLE_STRATEGY" in overrides  # a command may run any Ansible
     merged = {
         **defaults,
         **_FIXED_SETTINGS,
         **inherited,
-        # A custom command may run any release of Ansible.
-        **({} if settings.command else {"ANSIBLE_STRATEGY": select_strategy()}),
+        **({} if keeps_strategy else {"ANSIBLE_STRATEGY": select_strategy()}),
         "ANSIBLE_CONFIG": _find_config_file(run_dir),
         **overrides,
     }

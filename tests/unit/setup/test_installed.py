@@ -13,7 +13,7 @@ from tests.snapshots import Snapshot
 from elasticluster.exceptions import AnsibleError
 from elasticluster.model import ClusterRecord
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
-from elasticluster.setup.installed import ansible_playbook, select_strategy
+from elasticluster.setup.installed import ansible_playbook
 
 
 def test_ansible_that_comes_along_is_found_whatever_else_there_is(
@@ -41,20 +41,3 @@ def test_missing_ansible_is_said_before_any_machine_is_made(
     assert caught.value.message == snapshot(sys.prefix)
     program = f"{sys.prefix}/bin/python{sys.version_info.major}.{sys.version_info.minor}"
     assert caught.value.hint == f"Run `{program} -m pip install ansible-core`."
-
-
-@pytest.mark.parametrize(
-    ("version", "strategy"),
-    [
-        ("2.19.0", "elasticluster_linear"),
-        ("2.99.1", "linear"),
-        ("2.19.99", "linear"),
-        ("2.19.0rc1", "linear"),
-    ],
-)
-def test_bundled_strategy_is_used_only_with_tested_releases(monkeypatch, tmp_path, version, strategy):
-    metadata = tmp_path / f"ansible_core-{version}.dist-info/METADATA"
-    metadata.parent.mkdir()
-    metadata.write_text(f"Name: ansible-core\nVersion: {version}\n")
-    monkeypatch.syspath_prepend(tmp_path)
-    assert select_strategy() == strategy

@@ -6,7 +6,7 @@ Ansible forks a process for every task on every host, even to skip the task, and
 same templates. Here, tasks that need no connection run in the main process, and the others inherit its
 compiled templates. Task order and results are those of ``linear``, and custom tasks always fork.
 
-This relies on Ansible internals, so ``setup/installed.py`` selects it only for tested releases.
+This relies on Ansible internals, so ``setup/strategy.py`` lists them and selects it only if they are known.
 """
 
 from __future__ import annotations
