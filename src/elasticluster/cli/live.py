@@ -16,6 +16,7 @@ from rich.progress import (
 )
 from rich.text import Text
 
+from elasticluster.cli import signals
 from elasticluster.cli.progress import format_stage, format_transfer, is_failure, message, title
 from elasticluster.engine.events import (
     Event,
@@ -31,6 +32,7 @@ from elasticluster.engine.removal import format_names
 from elasticluster.naming import printable
 
 _CLUSTER_WIDE_PHASES = (Phase.PREFLIGHT, Phase.RELEASE)  # these emit no per-node events
+_MARGIN = 4  # columns for the ^C that the terminal echoes; if that wrapped, lines would be drawn twice
 
 
 class _StatusColumn(SpinnerColumn):
@@ -43,13 +45,34 @@ class _StatusColumn(SpinnerColumn):
 class _Bars(Progress):
     """Progress bars with details on separate lines, so that long task names cannot resize the bars."""
 
-    activity = failures = ""
+    activity = failures = notice = ""
+
+    def start(self) -> None:
+        super().start()
+        signals.displays.append(self._set_notice)
+
+    def stop(self) -> None:
+        for task in self.task_ids:
+            self.update(task, ended=True)
+        self.activity = ""
+        try:
+            super().stop()
+        finally:
+            signals.displays.remove(self._set_notice)
+
+    def _set_notice(self, text: str) -> None:
+        """Called by the signal handler, so it must not draw."""
+        self.notice = text
 
     def get_renderables(self) -> Iterable[RenderableType]:
         yield from super().get_renderables()
         for text, style in ((self.activity, "dim"), (self.failures, "red")):
             if text:
-                yield Text(f"  {printable(text)}", style, no_wrap=True, overflow="ellipsis")
+                line = Text(f"  {printable(text)}", style, no_wrap=True)
+                line.truncate(max(self.console.width - _MARGIN, 1), overflow="ellipsis")
+                yield line
+        if self.notice:
+            yield Text(self.notice)
 
 
 class Live:

@@ -12,15 +12,19 @@ import os
 import signal
 import sys
 import threading
+from collections.abc import Callable
 from types import FrameType
 from typing import NoReturn, Self
 
 _HANDLED_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 _EXIT_CODE_BASE = 128  # shells report 128 + the signal number
-_INTERRUPT_NOTICE = "\nInterrupted: saving state. Press Ctrl-C again to exit immediately.\n"
+_INTERRUPT_NOTICE = "Interrupted: saving state. Press Ctrl-C again to exit immediately."
 _RETRY_DELAY = 0.01  # seconds; usually enough for a destructor to finish
 _SHOW_CURSOR = "\x1b[?25h"
 _STDOUT, _STDERR = 1, 2
+
+displays: list[Callable[[str], None]] = []
+"""The active live displays. They would overwrite a printed notice, so the last one shows it instead."""
 
 
 class Interruptions:
@@ -61,10 +65,13 @@ class Interruptions:
     def _handle(self, signum: int, _frame: FrameType | None) -> None:
         if not self._first_signal:
             self._first_signal = signum
-            _write(_INTERRUPT_NOTICE if self.records else "\n")
+            if displays and signum != signal.SIGHUP:
+                displays[-1](_INTERRUPT_NOTICE if self.records else "")
+            else:
+                _write(f"\n{_INTERRUPT_NOTICE}\n" if self.records else "\n")
             raise KeyboardInterrupt
         if signum != signal.SIGHUP:  # closing a terminal sends SIGHUP more than once
-            _write(_SHOW_CURSOR if os.isatty(_STDERR) else "")
+            _write(("\n" if displays else "") + (_SHOW_CURSOR if os.isatty(_STDERR) else ""))
             os._exit(_EXIT_CODE_BASE + signum)
 
     def _handle_unraisable(self, unraisable: sys.UnraisableHookArgs) -> None:

@@ -6,7 +6,7 @@ import pytest
 from rich.console import Console
 
 from elasticluster.cli.live import Live
-from elasticluster.cli.progress import title
+from elasticluster.cli.progress import print_event, title
 from elasticluster.cli.start import Start
 from elasticluster.engine.events import (
     NodeDone,
@@ -19,6 +19,7 @@ from elasticluster.engine.events import (
     TaskStatus,
     Warned,
 )
+from elasticluster.engine.meter import Meter
 from elasticluster.setup.progress import ProgressEstimator
 
 LOST = [
@@ -129,3 +130,35 @@ def test_live_bar_advances_and_keeps_its_width_beside_any_task_name():
     assert first.index("%") == second.index("%")
     assert first.count("━") < second.count("━")
     assert "slurm: Install [/x]" in task
+
+
+def transfer(seconds):
+    """Return the events of a transfer at 1 MB/s."""
+    events, clock = [], [0]
+    with Meter(seconds * 10**6, events.append, lambda: clock[0]) as meter:
+        for step in range(1, seconds * 4):
+            clock[0] = step / 4
+            meter.advance(250_000)
+        clock[0] = seconds
+    return events
+
+
+def test_piped_transfer_prints_a_line_every_ten_seconds(capsys):
+    assert lines(capsys, transfer(1)) == []
+    assert lines(capsys, transfer(20)) == [
+        "  5% of 20 MB, 1 MB/s, 0:00:19 left",
+        "  55% of 20 MB, 1 MB/s, 0:00:09 left",
+        "  100% of 20 MB, 1 MB/s",
+    ]
+
+
+def test_transfer_on_a_terminal_updates_one_line(capsys, monkeypatch):
+    monkeypatch.setattr("sys.stderr.isatty", lambda: True)
+    live, shown = Live(), []
+    for event in transfer(4):
+        print_event(0, event)
+        live.show(event)
+        shown += [live.progress.activity[:3]]
+    output = capsys.readouterr().err
+    assert (output.count("\r"), output.count("\n")) == (4, 1)
+    assert shown == ["25%", "50%", "75%", ""]

@@ -10,7 +10,9 @@ import pytest
 from tests.snapshots import Snapshot
 
 from elasticluster.cli.app import main
+from elasticluster.cli.live import Live
 from elasticluster.cli.signals import Interruptions
+from elasticluster.engine.events import Phase, PhaseStarted, TaskStarted
 
 ALL = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
@@ -104,3 +106,22 @@ def test_command_line_that_is_called_from_python_gives_signals_back(tmp_path, ca
     before = handlers()
     assert main(["-s", str(tmp_path), "list"]) == 0
     assert handlers() == before
+
+
+def test_live_display_shows_the_notice_as_its_last_line(capfd, monkeypatch):
+    monkeypatch.setenv("FORCE_COLOR", "1")
+    monkeypatch.setenv("TERM", "xterm")
+    monkeypatch.setenv("COLUMNS", "80")
+    live = Live()
+
+    def work():
+        live.show(PhaseStarted(Phase.SETUP, 2))
+        live.show(TaskStarted("play", "long " * 30))
+        assert all(len(line) < 78 for line in [*live.progress.get_renderables()][1:])  # room for ^C
+        os.kill(os.getpid(), signal.SIGINT)
+
+    with pytest.raises(KeyboardInterrupt), Interruptions(), live.progress:
+        work()
+    bar, notice = capfd.readouterr().err.rpartition("\x1b[2K")[2].splitlines()[:2]
+    assert "✗" in bar
+    assert notice.startswith("Interrupted")
