@@ -52,6 +52,7 @@ COMMAND_GROUPS: dict[str, tuple[type[Command], ...]] = {
 COMMANDS = tuple(command for group in COMMAND_GROUPS.values() for command in group)
 
 _LOG_LEVELS = (logging.WARNING, logging.INFO, logging.DEBUG)  # indexed by verbosity
+_MIN_HELP_WIDTH = 20
 _TRACEBACK_VERBOSITY = 3  # -vvv
 _EXIT_CODES = "\n".join(f"  {code:3}  {meaning}" for code, meaning in EXIT_CODES.items())
 _EPILOG = f"""\
@@ -231,6 +232,19 @@ class _CommandParser(_Parser):
     """A parser that allows options before an optional positional argument, as Python 3.13 does."""
 
     _parsing = False
+
+    def format_help(self) -> str:
+        """Wrap the description, except for aligned lines. The formatter leaves it as it is written."""
+        import shutil
+        import textwrap
+
+        width = max(shutil.get_terminal_size().columns - 2, _MIN_HELP_WIDTH)
+        wrapper = textwrap.TextWrapper(width, break_long_words=False, break_on_hyphens=False)
+        lines = [
+            line if "  " in line else wrapper.fill(line) for line in (self.description or "").splitlines()
+        ]
+        self.description = "\n".join(lines) or None
+        return super().format_help()
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
         if split := self.get_default("split_arguments"):

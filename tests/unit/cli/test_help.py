@@ -84,3 +84,12 @@ def test_unknown_command_suggests_the_nearest(
 ) -> None:
     code, text = run(capsys, *line.split())
     assert (code, re.findall(r"'(\S+)'", text)) == (2, quoted)
+
+
+@pytest.mark.parametrize("columns", [60, 80])
+def test_descriptions_fit_the_terminal(monkeypatch: pytest.MonkeyPatch, columns: int) -> None:
+    monkeypatch.setenv("COLUMNS", str(columns))
+    for name, parser in parsers().items():
+        description = parser.format_help().split("\n\n")[1]
+        assert " ".join(description.split()) in " ".join((parser.description or "").split()), name
+        assert max(map(len, description.splitlines())) <= columns, name
