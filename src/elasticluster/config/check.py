@@ -16,7 +16,7 @@ from elasticluster.config.problems import Problem, Report, is_typo
 from elasticluster.config.reader import DEFAULT, Entry, Section
 from elasticluster.config.tables import SECTION_BY_KEY
 from elasticluster.config.values import absolute_path, convert
-from elasticluster.config.variables import nearest_variable
+from elasticluster.config.variables import GLOBAL, nearest_variable
 
 LOGIN_NODE_KEYS = ("image_user", "image_userdata")
 """Node keys that take their defaults from ``[login/NAME]``."""
@@ -135,6 +135,10 @@ def report_unknown(entry: Entry, guesses: Iterable[str], report: Report) -> None
     if section_type := SECTION_BY_KEY.get(entry.key):
         report.warnings.append(entry.problem(f"ignored: this key belongs in [{section_type}/NAME]"))
         return
+    if entry.section.partition("/")[0] in ("setup", "cluster") and _is_role_variable(entry.key):
+        guess = f"did you mean '{GLOBAL}_var_{entry.key}'?"
+        report.warnings.append(entry.problem(f"ignored: a role variable needs a prefix; {guess}"))
+        return
     variable = nearest_variable(entry.key)
     suggestion = variable or report.find_closest(entry.key, guesses)
     guess = f"; did you mean '{suggestion}'?" if suggestion else ""
@@ -143,6 +147,12 @@ def report_unknown(entry: Entry, guesses: Iterable[str], report: Report) -> None
     else:
         guess = guess if entry.key in suggestion else ""
         report.warnings.append(entry.problem(f"ignored: unknown key{guess}"))
+
+
+def _is_role_variable(name: str) -> bool:
+    from elasticluster.setup.variables import known_variables
+
+    return name in known_variables()
 
 
 def warn_if_obsolete(entry: Entry, report: Report, kind: str = "") -> bool:

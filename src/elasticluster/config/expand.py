@@ -55,9 +55,12 @@ class Sections(Mapping[str, Section]):
         self._defaults = default.entries if default else {}
         self._raw = document.sections
         self._literal = document.literal
-        self._expanded: dict[str, Section] = {}
+        self._expanded: dict[str, tuple[Section, _Interpolator]] = {}
 
     def __getitem__(self, name: str) -> Section:
+        return self._load(name)[0]
+
+    def _load(self, name: str) -> tuple[Section, _Interpolator]:
         if name not in self._expanded:
             self._expanded[name] = _expand(self._raw[name], self._defaults, literal=self._literal)
         return self._expanded[name]
@@ -85,28 +88,32 @@ class Sections(Mapping[str, Section]):
         """Return the environment variables that an entry references."""
         if self._literal or entry.key in SCRIPT_KEYS:
             return ()
-        known = self._raw[entry.section].entries
-        text = _Interpolator({**self._defaults, **known}).expand(known[entry.key].text)
-        names = (match[1] or match[2] for match in _VARIABLE_RE.finditer(text))
+        texts = [used.text for _, used in self._trace(entry)]
+        names = (match[1] or match[2] for text in texts for match in _VARIABLE_RE.finditer(text))
         return tuple(dict.fromkeys(name for name in names if name not in _BUILT_IN and name in os.environ))
 
     def find_secrets(self, entry: Entry) -> set[str]:
         """Return the values of the secret keys and environment variables that an entry references."""
         if self._literal:
             return set()
-        known = {**self._defaults, **self._raw[entry.section].entries}
-        interpolator = _Interpolator(known)
-        used = [
-            known[name] for name in interpolator.find_references(known[entry.key].text) if is_secret(name)
-        ]
-        variables = [name for name in self.list_environment_variables(entry) if is_secret(name)]
-        return {
-            *(_expand_text(secret, interpolator) for secret in used),
-            *(os.environ[name] for name in variables),
-        }
+        secrets = {os.environ[name] for name in self.list_environment_variables(entry) if is_secret(name)}
+        for interpolator, used in self._trace(entry):
+            if used.key != entry.key and is_secret(used.key):
+                with contextlib.suppress(ValueError):  # invalid in a section that does not use it
+                    secrets.add(_expand_text(used, interpolator))
+        return secrets
+
+    def _trace(self, entry: Entry) -> Iterator[tuple[_Interpolator, Entry]]:
+        """Yield an entry as it was written and those that it references, in each section that has it."""
+        has_references = bool(_NAME_RE.search(self._raw[entry.section].entries[entry.key].text))
+        for name in self._raw if entry.section == DEFAULT and has_references else [entry.section]:
+            _, interpolator = self._load(name)
+            if (written := interpolator.entries[entry.key]).section == entry.section:
+                for key in (entry.key, *sorted(interpolator.find_references(written.text))):
+                    yield interpolator, interpolator.entries[key]
 
 
-def _expand(raw: Section, defaults: Mapping[str, Entry], *, literal: bool) -> Section:
+def _expand(raw: Section, defaults: Mapping[str, Entry], *, literal: bool) -> tuple[Section, _Interpolator]:
     """Apply defaults, interpolate values (unless `literal` is set) and translate legacy keys."""
     section = Section(raw.name, raw.at, problems=list(raw.problems), warnings=list(raw.warnings))
     kind, *rest = raw.name.split("/")
@@ -129,7 +136,7 @@ def _expand(raw: Section, defaults: Mapping[str, Entry], *, literal: bool) -> Se
             except ValueError as exc:
                 section.problems.append(entry.problem(str(exc)))
         _add_entry(section, kind, expanded)
-    return section
+    return section, interpolator
 
 
 def _lint(entry: Entry, section: Section) -> Entry:
@@ -168,7 +175,7 @@ class _Interpolator:
     """Expands ``%(NAME)s`` references."""
 
     def __init__(self, entries: Mapping[str, Entry]) -> None:
-        self._entries = entries
+        self.entries = entries
         self._values: dict[str, str] = {}  # cache: nested references can repeat a key many times
 
     def expand(self, text: str, depth: int = _MAX_DEPTH, *, strict: bool = True) -> str:
@@ -181,7 +188,7 @@ class _Interpolator:
             raise ValueError("%(…)s references are circular or nested too deeply")
         parts, length, end = [], 0, 0
         for match in _NAME_RE.finditer(text):
-            keep_literal = not (strict or match[1] in {None, *self._entries, *_BUILT_IN})
+            keep_literal = not (strict or match[1] in {None, *self.entries, *_BUILT_IN})
             parts += [text[end : match.start()], match[0] if keep_literal else self._value(match[1], depth)]
             length += len(parts[-1])
             if length > _MAX_LENGTH:
@@ -194,8 +201,8 @@ class _Interpolator:
         referenced: set[str] = set()
         pending = [text]
         while pending:
-            new = {name for name in _NAME_RE.findall(pending.pop()) if name in self._entries} - referenced
-            pending += [self._entries[name].text for name in new]
+            new = {name for name in _NAME_RE.findall(pending.pop()) if name in self.entries} - referenced
+            pending += [self.entries[name].text for name in new]
             referenced |= new
         return referenced
 
@@ -203,12 +210,12 @@ class _Interpolator:
         if name is None:
             return "%"
         if name not in self._values:
-            if name in self._entries:
-                self._values[name] = self.expand(self._entries[name].text, depth - 1)
+            if name in self.entries:
+                self._values[name] = self.expand(self.entries[name].text, depth - 1)
             elif name in _BUILT_IN:
                 self._values[name] = _BUILT_IN[name]
             else:
-                guess = did_you_mean(name, {**self._entries, **_BUILT_IN})
+                guess = did_you_mean(name, {**self.entries, **_BUILT_IN})
                 raise ValueError(f"%({name})s is not defined in this section or in [{DEFAULT}]{guess}")
         return self._values[name]
 

@@ -56,6 +56,7 @@ _LIMIT_NAMES = frozenset(key.name for key in LIMIT_KEYS)
 _KIND_NAMES = frozenset(key.name for key in KIND_KEYS)
 _NODE_NAMES = frozenset(key.name for key in NODE_KEYS)
 _MAX_SOCKET_TIMEOUT = 2**31 - 1  # seconds
+_BOUND_RE = re.compile(r"(?:^|[_-])(min|max)(?:imum)?(?:$|[_-])")
 _MAX_LISTED = 10  # section names listed per message
 
 
@@ -218,6 +219,13 @@ class TemplateResolver:
             self.report.problems.append(problem)
         for kind, count in counts.kinds.items():
             if setup and f"{kind}_groups" not in setup.entries:
+                if key := _suggest_bound(kind, counts.kinds):
+                    problems = [problem for problem in self.report.problems if problem.at != count.entry.at]
+                    self.report.problems[:] = [
+                        *problems,
+                        count.entry.problem(f"unknown key; did you mean {key}?"),
+                    ]
+                    continue
                 defined = f"groups for {', '.join(groups)}" if groups else "no groups"
                 message = f"[{setup.name}] ({setup.at}) is missing {kind}_groups; it defines {defined}"
                 self.report.problems.append(count.entry.problem(message + did_you_mean(kind, groups)))
@@ -337,6 +345,15 @@ def _build_spec(kind: str, values: Values) -> NodeSpec:
     fields = {name: values[name] for name in _NODE_NAMES if name in values}
     extra = {name: value for name, value in values.items() if name not in fields}
     return NodeSpec(**{"image_id": "", "flavor": "", **fields}, kind=kind, extra=extra)
+
+
+def _suggest_bound(kind: str, kinds: Collection[str]) -> str:
+    """Return the quoted key that was meant if `kind` comes from one such as ``compute_max_nodes``."""
+    match = _BOUND_RE.search(kind)
+    if not match:
+        return ""
+    name = _BOUND_RE.sub("", kind)
+    return quote(f"{name if name in kinds else 'KIND'}_nodes_{match[1]}")
 
 
 def _is_node(name: str, kinds: Mapping[str, KindCount]) -> bool:

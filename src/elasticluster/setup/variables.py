@@ -79,6 +79,8 @@ def convert_value(
     spec = known_variables(folders, without).get(name)
     if spec is None:
         return _parse_unknown(value)
+    if not value and _is_unset_if_empty(spec):
+        return {} if spec.get("type") == "dict" else spec.get("default")
     if name in _URLS and value and not _URL_RE.fullmatch(value):
         raise ValueError("expected a URL such as http://HOST:PORT, without a user name or password")
     converted: Json = _CONVERTERS.get(spec.get("type", "str"), str)(
@@ -100,8 +102,15 @@ def convert_variables(
 ) -> dict[str, Json]:
     """Convert variables to their declared types.
 
-    A variable that has a legacy name is also set under its current name.
+    A variable that has a legacy name is also set under its current name. An empty value is omitted, so that
+    the role's default applies, unless it is a valid string or list.
     """
+    specs = known_variables(folders, without)
+    variables = {
+        name: value
+        for name, value in variables.items()
+        if value != "" or not _is_unset_if_empty(specs.get(OLD.get(name, name) if older else name, {}))
+    }
     values = {
         name: convert_value(name, value, older=older, folders=folders, without=without)
         for name, value in variables.items()
@@ -110,6 +119,14 @@ def convert_variables(
         with contextlib.suppress(ValueError):  # a custom playbook may use the name differently
             values.setdefault(OLD[name], convert_value(name, variables[name]))
     return values
+
+
+def _is_unset_if_empty(spec: Mapping[str, Any]) -> bool:
+    if spec.get("type") == "dict":
+        return True
+    is_number = spec.get("type") in ("int", "float", "bool")
+    is_choice = spec.get("type") != "list" and "" not in (spec.get("choices") or [""])
+    return (is_number or is_choice) and "default" in spec
 
 
 def _parse_unknown(text: str) -> Json:

@@ -183,3 +183,17 @@ def test_template_with_mistakes_is_not_shown(files, snapshot: Snapshot):
 def test_unknown_template_is_not_shown(files, snapshot: Snapshot):
     with snapshot.raises(TemplateNotFound, "slurn"):
         files.read(files.good).explain("slurn")
+
+
+def test_long_chain_of_references_that_passes_the_check_can_be_shown(explain_settings, files):
+    chain = "".join(f"a{n}=%(a{n + 1})s\n" for n in range(11, 0, -1))
+    text = files.good.replace("region=north", f"a12=x\n{chain}region=%(a1)s")
+    assert explain_settings(text)["cloud/here"]["region"][0] == "x"
+
+
+def test_default_that_references_a_sections_secret_is_shown_masked(explain_settings, files):
+    text = files.good.replace("region=north", "region=north\npassword=hunter22")
+    for section in ("[login/me]", "[setup/slurm]", "[cluster/slurm]"):
+        text = text.replace(section, f"{section}\nproject_name=")
+    settings = explain_settings(f"{text}[DEFAULT]\nproject_name=a-%(password)s")
+    assert settings["cloud/here"]["project_name"][0] == f"a-{MASK}"
