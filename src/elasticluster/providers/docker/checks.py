@@ -19,7 +19,7 @@ from elasticluster.providers.docker.node import FUSE
 
 INOTIFY_LIMIT = Path("/proc/sys/fs/inotify/max_user_instances")
 _INOTIFY_PER_NODE = 4.5  # measured with Debian 12 and 13: 128 are enough for 28 nodes
-_INOTIFY_RECOMMENDED = 8192
+_INOTIFY_STEP = 8192
 _GIB = 2**30
 _MIN_DISK = 2 * _GIB  # a node image and what a few nodes install
 
@@ -72,10 +72,11 @@ def check_inotify(limit: int, wanted: int, present: int) -> None:
     """Check the inotify instance limit; nodes exit silently when it is exhausted."""
     needed = math.ceil(_INOTIFY_PER_NODE * (wanted + present))
     if needed > limit:
+        suggested = (needed // _INOTIFY_STEP + 1) * _INOTIFY_STEP
         raise QuotaError(
             f"{wanted} new and {present} running nodes need about {needed} inotify instances, but the host "
             f"limit is {limit}.",
-            hint=f"Raise it with `sudo sysctl -w fs.inotify.max_user_instances={_INOTIFY_RECOMMENDED}`; "
+            hint=f"Raise it with `sudo sysctl -w fs.inotify.max_user_instances={suggested}`; "
             "add the setting to a file in /etc/sysctl.d to make it permanent.",
         )
 

@@ -26,3 +26,9 @@ def test_disk_that_is_nearly_full_is_refused() -> None:
     with pytest.raises(CapacityError) as caught:
         check_disk("/var/lib/docker", 2 * 2**30 - 1)
     assert_mentions(caught.value.message, "2.0", "2")
+
+
+def test_suggested_inotify_limit_is_sufficient() -> None:
+    with pytest.raises(QuotaError) as caught:
+        check_inotify(128, wanted=10_000, present=7)
+    check_inotify(int(caught.value.hint.partition("=")[2].partition("`")[0]), wanted=10_000, present=7)
