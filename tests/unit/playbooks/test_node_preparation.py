@@ -45,3 +45,17 @@ def test_bootstrap_requires_python_3_9(tmp_path, minor, accepted):
     script = relocate((ROLES / "common/files/bootstrap.sh").read_text(), tmp_path)
     result = on(tmp_path, "sh", "-c", script, "bootstrap", "node", "", "", "", "", "", "0", "", "admin")
     assert (result.returncode == 0, "Python 3.9" in result.stderr) == (accepted, not accepted)
+
+
+def test_bootstrap_explains_a_host_name_that_cannot_be_set(tmp_path):
+    mounts = "/dev/sda /etc/hostname ext4".replace("/etc", f"{tmp_path}/etc")
+    create(tmp_path, {"proc/uptime": "1.0", "proc/self/mounts": mounts})
+    create(tmp_path, {"etc/os-release": "ID=debian", "proc/sys/kernel/hostname": "other"})
+    for name in ("apt-get", "cloud-init", "systemctl"):
+        install(tmp_path, name, "")
+    install(tmp_path, "id", "echo 0")
+    install(tmp_path, "hostnamectl", "echo Device or resource busy >&2; exit 1")
+    script = relocate((ROLES / "common/files/bootstrap.sh").read_text(), tmp_path)
+    result = on(tmp_path, "sh", "-c", script, "bootstrap", "node", "", "", "", "", "", "0", "", "admin")
+    assert result.returncode == 1
+    assert all(text in result.stderr for text in ("host name to node", "busy", "mount point"))

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs the prerequisites for Ansible and prints facts about the OS as JSON. Idempotent.
+# Sets the host name, installs the prerequisites for Ansible and prints facts about the OS as JSON. Idempotent.
 # Arguments: node name; the setting that selected this user; package proxy; package mirror; security mirror;
 # yes to make SELinux permissive; Unix time on the control host; EPEL mirror; login user;
 # yes to trust the CA certificates on standard input.
@@ -33,7 +33,11 @@ timeout 600 sh -c 'while systemctl list-jobs 2>/dev/null | grep -q google-startu
 
 changed=false
 if [ "$(cat /proc/sys/kernel/hostname)" != "$name" ]; then
-  hostnamectl set-hostname "$name"
+  if ! reason=$(hostnamectl set-hostname "$name" 2>&1); then
+    ! grep -q ' /etc/hostname ' /proc/self/mounts || reason="$reason; /etc/hostname is a mount point: unmount it"
+    echo "hostnamectl cannot set the host name to $name: $reason" >&2
+    exit 1
+  fi
   changed=true
 fi
 use_proxy "$proxy"

@@ -1,7 +1,7 @@
 ---
 # Only an SSH server is assumed; Python and sudo may be missing. Every role needs these facts, whatever `--tags` selects.
 
-- name: Install Ansible prerequisites
+- name: Set the host name and install Ansible prerequisites
   elasticluster_script:
     cmd: '{{ common_sudo }} "$@"'
     args: [/bin/sh, -c, "{{ common_bootstrap_script }}", bootstrap, "{{ common_bootstrap_arguments }}"]
