@@ -14,6 +14,7 @@ Hierarchy and command-line exit statuses::
     │   ├── NodeNotFound                 66
     │   ├── ClusterConflict              73  a different cluster has the same name
     │   └── ClusterSizeError              4  too few usable nodes
+    │       └── ClusterNotReady           4  nodes failed to start or to be set up
     ├── CloudProviderError               69  a cloud or container engine request failed
     │   ├── CredentialsError             77
     │   ├── QuotaError, CapacityError, ThrottledError
@@ -33,6 +34,10 @@ The version 1.x names, such as ``ClusterNotFound`` and ``AnsibleError``, are unc
 from __future__ import annotations
 
 import os
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from elasticluster.model import Report
 
 
 class ElastiClusterError(Exception):
@@ -117,6 +122,12 @@ class ClusterSizeError(ClusterError):
     """The cluster has fewer nodes than its minimum."""
 
     exit_code = 4
+
+
+class ClusterNotReady(ClusterSizeError):  # noqa: N818 - named like its documented siblings
+    """Nodes failed to start or to be set up. `report` holds each node's outcome."""
+
+    report: Report
 
 
 class LimitError(ClusterError):

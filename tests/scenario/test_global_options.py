@@ -8,8 +8,7 @@ import pytest
 from tests.snapshots import Snapshot
 
 from elasticluster.cli.app import build_parser
-from elasticluster.cli.start import _build_options
-from elasticluster.cluster import Cluster
+from elasticluster.cli.start import build_options
 
 CONFIG = """
 [cloud/local]
@@ -68,7 +67,7 @@ def test_v_shows_messages_of_the_program_and_vvv_where_an_error_came_from(run):
 @pytest.mark.parametrize(("verbose", "parallel"), [(0, 0), (3, 0), (4, 1), (5, 1)])
 def test_four_times_v_starts_one_machine_after_another(verbose, parallel):
     params = argparse.Namespace(verbose=verbose, rest=[], max_concurrent_requests=0)
-    assert _build_options(params, Cluster("c")).max_parallel == parallel
+    assert build_options(params).max_parallel == parallel
 
 
 @pytest.mark.parametrize("line", ["-v", "stat slurm", "--no-such-option list"])

@@ -43,7 +43,7 @@ class Site:
             self.events.append(("create", parse_deadlines(request.spec.image_userdata)))
             return create(service, request, places)
 
-        patch.setattr(Cluster, "_context", lambda c: replace(make_context(c), wall_time=lambda: self.now))
+        patch.setattr(Cluster, "_context", lambda *a: replace(make_context(*a), wall_time=lambda: self.now))
         patch.setattr(MemoryService, "make", record_creation)
         patch.setattr(MemoryProvider, "console_output", lambda *_: self.console)
         patch.setattr(ParamikoProber, "output", self._receive)

@@ -16,6 +16,7 @@ import pytest
 
 from elasticluster.cli.app import main
 from elasticluster.cluster import Cluster
+from elasticluster.cluster._draft import Draft
 from elasticluster.conf import make_creator
 from elasticluster.exceptions import CloudProviderError, QuotaError, SetupProviderError
 from elasticluster.model import InstanceState, PreparedImage, Volume
@@ -103,9 +104,10 @@ class Lab:
 
 @pytest.fixture
 def unstarted(world, tmp_path, capsys, monkeypatch):
-    def make_context(cluster):
+    def make_context(cluster, draft=None):
+        load_setup = (draft or cluster)._load_setup
         return replace(
-            world.tools, load_setup=cluster._load_setup, store=cluster.repository.store, tell=cluster.listener
+            world.tools, load_setup=load_setup, store=cluster.repository.store, tell=cluster.listener
         )
 
     def delegate(name):
@@ -115,6 +117,7 @@ def unstarted(world, tmp_path, capsys, monkeypatch):
         monkeypatch.setattr(AnsibleSetupProvider, name, delegate(name), raising=False)
     monkeypatch.setattr(Cluster, "_context", make_context)
     monkeypatch.setattr(Cluster, "cloud_provider", world.cloud)
+    monkeypatch.setattr(Draft, "cloud_provider", world.cloud)
     monkeypatch.setattr(
         "elasticluster.ssh.probe.presents_pinned_key", lambda target: target.name not in world.network.deaf
     )

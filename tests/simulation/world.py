@@ -170,9 +170,7 @@ class World:
         def wall_time():
             return time.time() + self._offset
 
-        patch.setattr(
-            Cluster, "_context", lambda cluster: replace(build_context(cluster), wall_time=wall_time)
-        )
+        patch.setattr(Cluster, "_context", lambda *args: replace(build_context(*args), wall_time=wall_time))
 
     def _shorten_waits(self, patch, speedup):
         skipped = 0

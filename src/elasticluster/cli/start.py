@@ -4,39 +4,31 @@ from __future__ import annotations
 
 import shutil
 import sys
-from collections.abc import Callable, Mapping
-from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from elasticluster.cli import render
 from elasticluster.cli.autoscale import format_sizes, print_autoscaler, print_untested_kinds
-from elasticluster.cli.command import Command, say
-from elasticluster.cli.hosts import (
-    add_yes_option,
-    claims_hosts,
-    confirm_hosts,
-    inspect_further_changes,
-    inspect_hosts,
-)
+from elasticluster.cli.command import Command, add_options_to_hints, say
+from elasticluster.cli.hosts import add_yes_option, confirm_host_changes
 from elasticluster.cli.limits import format_forecast
-from elasticluster.cli.template_edits import Scope, apply_template
 from elasticluster.exceptions import (
     CloudProviderError,
-    ClusterConflict,
-    ClusterNotFound,
     ElastiClusterError,
     KeypairError,
     NodeNotFound,
     SetupProviderError,
-    UsageError,
 )
-from elasticluster.model import SET_UP, Layer, NodeSpec, Report, Verdict
+from elasticluster.model import SET_UP, Layer, Report, Verdict
 from elasticluster.naming import printable
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
-    from elasticluster.engine.configure import StartOptions
+    from elasticluster.cluster._workflows.base import Plan, StartOptions, Workflow
     from elasticluster.engine.events import Event
+
+_PlanT = TypeVar("_PlanT", bound="Plan")
+_ResultT = TypeVar("_ResultT")
 
 EXIT_CODES = {
     Verdict.READY: 0,
@@ -59,8 +51,6 @@ class Start(Command):
     example = "elasticluster start slurm --nodes 4:compute"
     changes_cluster = True
     takes_rest = True
-    _specs: Mapping[str, NodeSpec] = {}
-    """Specs for node kinds that have no instances yet. If empty, the stored specs are used."""
 
     def add_arguments(self, parser: Any) -> None:
         parser.add_argument("cluster", help="Template name: a [cluster/NAME] section in the configuration.")
@@ -84,24 +74,25 @@ class Start(Command):
         mode.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
-        cluster = self._load_or_create()
-        check_locally(self, cluster)
-        if self.params.dry_run:
-            with self.show_progress() as cluster.listener:
-                plan = cluster.dry_run(self._specs)
-            if cluster.record.elastic:
-                print(f"Autoscaling: {format_sizes(cluster.record)}")
-            print(
-                *inspect_further_changes(self, cluster),
-                render.format_start_plan(cluster.record, plan),
-                sep="\n",
-            )
-            return 0
-        if claims_hosts(cluster):
-            confirm_hosts(self, cluster, inspect_hosts(self, cluster, self._specs).hosts)
-        report = bring_up(
-            self, cluster, lambda options: cluster.bring_up(replace(options, specs=self._specs))
+        from elasticluster.cluster._workflows import start
+        from elasticluster.config.counts import parse_node_counts
+
+        params = self.params
+        counts = {} if params.nodes is None else parse_node_counts(params.nodes)
+        if params.adopt and (cloud := start.adopt_orphan(self.creator, params.cluster, self._name)):
+            say(f"Cluster `{self._name}` was found on cloud {cloud} and adopted.")
+        workflow = start.Start.from_template(
+            self.creator, params.cluster, self._name, counts=counts, options=build_options(params)
         )
+        cluster, plan = workflow.cluster, show_planning(self, workflow)
+        if params.dry_run:
+            record = plan.draft.record
+            if record.elastic:
+                print(f"Autoscaling: {format_sizes(record)}")
+            print(*plan.hosts.describe_further(), render.format_start_plan(record, plan.instances), sep="\n")
+            return 0
+        confirm_host_changes(self, plan.hosts)
+        report = show_applying(self, workflow, lambda: workflow.apply(plan))
         if report.verdict is not Verdict.NOT_READY:
             print_summary(self, cluster)
             print_autoscaler(self, cluster)
@@ -114,47 +105,6 @@ class Start(Command):
     @property
     def _name(self) -> str:
         return str(self.params.cluster_name or self.params.cluster)
-
-    def _load_or_create(self) -> Cluster:
-        """Load the stored cluster, which must use the requested template, or create a new one."""
-        from elasticluster.config.counts import parse_node_counts
-        from elasticluster.config.template import override_floors
-
-        template, name = self.params.cluster, self._name
-        counts = {} if self.params.nodes is None else parse_node_counts(self.params.nodes)
-        try:
-            cluster = self.creator.load_cluster(name)
-        except ClusterNotFound:
-            adopted = self._adopt_orphan() if self.params.adopt else None
-            if adopted is None:
-                return self.creator.create_cluster(template, name, counts=counts)
-            cluster = adopted
-        if cluster.template != template:
-            raise _template_conflict_error(name, template, cluster.template)
-        self._specs = apply_template(self, cluster, Scope.CLUSTER)
-        elastic = override_floors(cluster.record.elastic, counts)
-        _check_counts_unchanged(cluster, {kind: counts[kind] for kind in counts if kind not in elastic})
-        cluster.update_limits(elastic=elastic)
-        return cluster
-
-    def _adopt_orphan(self) -> Cluster | None:
-        """Look for the cluster on the template's cloud, and adopt it if it belongs to the local owner."""
-        from elasticluster import orphans
-
-        cloud = self.creator.configuration.template(self.params.cluster).cloud.section
-        survey = orphans.survey(self.creator, [cloud])
-        for error in survey.silent.values():
-            raise error
-        found = orphans.ours(survey, self._name)
-        if found is None:
-            return None
-        if found.orphan.tags.template != self.params.cluster:
-            raise _template_conflict_error(
-                self._name, self.params.cluster, printable(found.orphan.tags.template)
-            )
-        cluster = orphans.adopt(self.creator, found)
-        say(f"Cluster `{self._name}` was found on cloud {cloud} and adopted.")
-        return cluster
 
 
 class SetupCluster(Command):
@@ -174,22 +124,16 @@ class SetupCluster(Command):
         add_yes_option(parser)
 
     def execute(self) -> int:
-        cluster = self.load(self.params.cluster)
-        apply_template(self, cluster, Scope.SETUP)
-        check_locally(self, cluster)
-        confirm_hosts(self, cluster)
-        report = bring_up(self, cluster, cluster.configure, creates_nodes=False)
+        from elasticluster.cluster._workflows.start import Setup
+
+        workflow = Setup(self.load(self.params.cluster), build_options(self.params))
+        plan = show_planning(self, workflow)
+        confirm_host_changes(self, plan.hosts)
+        report = show_applying(self, workflow, lambda: workflow.apply(plan), creates_nodes=lambda: False)
         return print_verdict(self, report)
 
     def how_to_go_on(self) -> str:
         return f"To continue: {self.line('setup', self.params.cluster)}"
-
-
-def _template_conflict_error(name: str, template: str, existing: str) -> ClusterConflict:
-    return ClusterConflict(
-        f"Cluster '{name}' already exists and uses template '{existing}'.",
-        hint=f"Choose another name: elasticluster start {template} --name NAME",
-    )
 
 
 def add_start_options(parser: Any) -> None:
@@ -221,18 +165,6 @@ def add_check_option(parser: Any) -> None:
     )
 
 
-def _check_counts_unchanged(cluster: Cluster, counts: Mapping[str, int]) -> None:
-    current = {kind: len(nodes) for kind, nodes in cluster.nodes.items()}
-    differing = [
-        f"{current.get(kind, 0)} {kind}" for kind, count in counts.items() if current.get(kind) != count
-    ]
-    if differing:
-        raise UsageError(
-            f"Cluster '{cluster.name}' has {', '.join(differing)} nodes; `start` cannot resize it.",
-            hint="Omit `--nodes`, and use `elasticluster resize` to add or remove nodes.",
-        )
-
-
 def frontend_name(cluster: Cluster) -> str:
     """Return the name of the default SSH node, or the string ``"None"`` if there are no nodes."""
     try:
@@ -241,49 +173,47 @@ def frontend_name(cluster: Cluster) -> str:
         return "None"
 
 
-def bring_up(
+def build_options(params: Any) -> StartOptions:
+    from elasticluster.cluster._workflows.base import StartOptions
+
+    on_failure = getattr(params, "on_failure", None)
+    sequential = params.verbose >= _SEQUENTIAL_VERBOSITY
+    return StartOptions(
+        configure=not getattr(params, "no_setup", False),
+        stop_on_failure=None if on_failure is None else on_failure == "stop",
+        max_parallel=1 if sequential else getattr(params, "max_concurrent_requests", 0),
+        extra_args=tuple(params.rest),
+        verbosity=params.verbose,
+    )
+
+
+def show_planning(command: Command, workflow: Workflow[_PlanT]) -> _PlanT:
+    """Report the template edits, then return the workflow's plan."""
+    if edits := workflow.report_edits().format(command.line):
+        say(add_options_to_hints(edits, command.params))
+    with command.show_progress() as workflow.cluster.listener:
+        return workflow.plan(dry_run=getattr(command.params, "dry_run", False))
+
+
+def show_applying(
     command: Command,
-    cluster: Cluster,
-    action: Callable[[StartOptions], Report],
+    workflow: Workflow[Any],
+    apply: Callable[[], _ResultT],
     *,
-    creates_nodes: bool = True,
-) -> Report:
-    """Call `action` with the command's options while showing progress.
+    creates_nodes: Callable[[], bool] = lambda: True,
+) -> _ResultT:
+    """Call `apply` while showing its progress.
 
-    If `creates_nodes` is set, errors get a note about the resources that remain.
+    Node failures are left to :func:`print_verdict`, unless `apply` raises. The error then gets a note about
+    the resources that remain, provided that the workflow got as far as creating nodes.
     """
-    options = _build_options(command.params, cluster)
-    endpoints = {node.name: (node.address, node.ssh_port) for node in cluster.record.nodes if node.host_keys}
-    try:
-        report = _run_logged(command, cluster, lambda: action(options))
-    except (CloudProviderError, SetupProviderError) as error:
-        if command.log_path:
-            error.add_note(f"Full log: {command.log_path}")
-        lost_key = isinstance(error, KeypairError)  # already has a complete hint
-        note = _describe_leftovers(command, cluster, options) if creates_nodes and not lost_key else ""
-        if note:
-            error.add_note(note)
-        raise
-    nodes = [node for node in cluster.record.nodes if node.usable and node.name in endpoints]
-    if any(endpoints[node.name] != (node.address, node.ssh_port) for node in nodes):
-        regenerate = command.line("ssh-config", cluster.name)
-        say(f"Addresses or ports may have changed. Regenerate any saved SSH configuration: {regenerate}")
-    return report
+    from elasticluster.engine.event_text import is_failure, message
 
-
-def _run_logged(command: Command, cluster: Cluster, action: Callable[[], Report]) -> Report:
-    """Call `action`, showing its progress and writing the log.
-
-    Node failures are left to :func:`print_verdict`, unless the action ends without a report.
-    """
-    from elasticluster.cli.progress import is_failure, message
-    from elasticluster.cli.setup_log import SetupLog
-
-    log = SetupLog(cluster.repository.store, cluster.name)
+    cluster = workflow.cluster
     failures: list[str] = []
+    endpoints = {node.name: (node.address, node.ssh_port) for node in cluster.record.nodes if node.host_keys}
 
     def listen(event: Event) -> None:
-        log.listen(event)
         show(event)
         if is_failure(event):
             failures.append(printable(message(event)))
@@ -291,58 +221,24 @@ def _run_logged(command: Command, cluster: Cluster, action: Callable[[], Report]
     try:
         with command.show_progress(failures=False) as show:
             cluster.listener = listen
-            report = action()
-        log.write_report(report)
+            result = apply()
     except BaseException as error:
-        log.write(f"Aborted by {type(error).__name__}", str(error))
         for failure in failures:
             say(failure)
+        # A KeypairError already has a complete hint.
+        noted = isinstance(error, CloudProviderError | SetupProviderError) and not isinstance(
+            error, KeypairError
+        )
+        if noted and creates_nodes() and (note := _describe_leftovers(command, cluster, workflow.options)):
+            error.add_note(note)
         raise
     finally:
-        command.log_path = log.close()
-    return report
-
-
-def check_locally(command: Command, cluster: Cluster) -> None:
-    """Run the same checks as ``config check`` on a cluster, and validate the extra Ansible arguments."""
-    from elasticluster.setup.arguments import check_arguments, require_usable_mode
-
-    if command.name != Start.name:
-        _check_agent(cluster)
-    configure = not getattr(command.params, "no_setup", False)
-    command.creator.check(cluster, configure=configure)
-    if cluster.record.setup.type == "ansible" and (problem := check_arguments(command.params.rest)):
-        raise UsageError(f"Invalid arguments after `--`: {problem}.")
-    if configure:
-        require_usable_mode(cluster.record.setup, command.params.rest)
-
-
-def _check_agent(cluster: Cluster) -> None:
-    """Raise KeyAgentError, which has its own exit code. Only `start` lists it as a configuration error."""
-    from elasticluster.exceptions import KeyAgentError, KeyFileError
-    from elasticluster.state.keys import check_login
-
-    try:
-        if cluster.record.login.names_key:
-            check_login(cluster.record.login)
-    except KeyAgentError:
-        raise
-    except KeyFileError:
-        return  # the template check reports it with its location
-
-
-def _build_options(params: Any, cluster: Cluster) -> StartOptions:
-    from elasticluster.engine.configure import StartOptions
-
-    on_failure = getattr(params, "on_failure", None) or cluster.record.start_failure
-    sequential = params.verbose >= _SEQUENTIAL_VERBOSITY
-    return StartOptions(
-        configure=not getattr(params, "no_setup", False),
-        stop_on_failure=on_failure == "stop",
-        max_parallel=1 if sequential else getattr(params, "max_concurrent_requests", 0),
-        extra_args=tuple(params.rest),
-        verbosity=params.verbose,
-    )
+        command.log_path = workflow.log_path
+    nodes = [node for node in cluster.record.nodes if node.usable and node.name in endpoints]
+    if any(endpoints[node.name] != (node.address, node.ssh_port) for node in nodes):
+        regenerate = command.line("ssh-config", cluster.name)
+        say(f"Addresses or ports may have changed. Regenerate any saved SSH configuration: {regenerate}")
+    return result
 
 
 def _describe_leftovers(command: Command, cluster: Cluster, options: StartOptions) -> str:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
@@ -12,13 +10,19 @@ from elasticluster.cli.command import Command, say
 from elasticluster.cli.hosts import format_release
 from elasticluster.cli.limits import format_spent
 from elasticluster.cli.run import print_unfinished_runs
-from elasticluster.cli.start import add_start_options, bring_up, check_locally, print_summary, print_verdict
-from elasticluster.cli.template_edits import Scope, apply_template
-from elasticluster.exceptions import ClusterError, ElastiClusterError
-from elasticluster.model import NodeState, Verdict
+from elasticluster.cli.start import (
+    add_start_options,
+    build_options,
+    print_summary,
+    print_verdict,
+    show_applying,
+    show_planning,
+)
+from elasticluster.model import Verdict
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
+    from elasticluster.cluster._workflows.stop import Shutdown
 
 _PAUSED_JOBS = (
     "Running jobs will be terminated. After `resume`, batch systems rerun them from the beginning "
@@ -50,13 +54,19 @@ class Stop(Command):
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
-        cluster = self.load(self.params.cluster)
-        if self.params.dry_run:
-            plan = cluster.preview_stop()
-            impact = [*self._describe_impact(cluster), *format_spent(cluster.record, cluster.estimate_cost())]
-            print(render.format_stop_plan(cluster.record, plan, impact))
+        from elasticluster.cluster._workflows import stop
+
+        params, cluster = self.params, self.load(self.params.cluster)
+        workflow = stop.Stop(cluster, force=params.force, wait=params.wait)
+        print_unfinished_runs(self, cluster.record)
+        with self.show_progress() as cluster.listener:
+            plan = workflow.plan(dry_run=params.dry_run, list_jobs=params.dry_run or not params.yes)
+        impact = self._describe_impact(cluster, plan)
+        if params.dry_run:
+            impact += format_spent(cluster.record, cluster.estimate_cost())
+            print(render.format_stop_plan(cluster.record, plan.instances, impact))
             return 0
-        say("\n".join(self._describe_impact(cluster)))
+        say("\n".join(impact))
         count = len(cluster.get_all_nodes())
         releases = cluster.record.uses_existing_hosts
         self.confirm(
@@ -67,17 +77,15 @@ class Stop(Command):
         spent = format_spent(cluster.record, cluster.estimate_cost())
         self._started = True
         with self.show_progress() as cluster.listener:
-            cluster.stop(force=self.params.force, wait=self.params.wait)
+            workflow.apply()
         outcome = "was stopped, and its hosts were released" if releases else "was destroyed"
         print("\n".join([*spent, f"Cluster `{cluster.name}` {outcome}."]))
         return 0
 
-    def _describe_impact(self, cluster: Cluster) -> list[str]:
-        print_unfinished_runs(self, cluster.record)
-        jobs = _find_jobs(cluster) if self.params.dry_run or not self.params.yes else None
-        if cluster.record.uses_existing_hosts:
-            return format_release(cluster.record, jobs)
-        return render.format_stop_impact(cluster.record, cluster.preview_losses(), jobs, self.line)
+    def _describe_impact(self, cluster: Cluster, plan: Shutdown) -> list[str]:
+        if plan.impact is None:
+            return format_release(cluster.record, plan.jobs)
+        return render.format_stop_impact(cluster.record, plan.impact, plan.jobs, self.line)
 
     def how_to_go_on(self) -> str:
         if not self._started:
@@ -107,42 +115,29 @@ class Pause(Command):
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
-        from elasticluster.engine.hosts import reject_pause
-        from elasticluster.engine.operation import reject_bake_cluster
+        from elasticluster.cluster._workflows import stop
 
-        cluster = self.load(self.params.cluster)
-        reject_bake_cluster(cluster.record)
-        reject_pause(cluster.record)
-        if self.params.dry_run:
-            if not any(node.requested for node in cluster.record.nodes):
-                raise self._no_instances_error(cluster)
+        params, cluster = self.params, self.load(self.params.cluster)
+        workflow = stop.Pause(cluster)
+        with self.show_progress() as cluster.listener:
+            plan = workflow.plan(dry_run=params.dry_run, list_jobs=not (params.dry_run or params.yes))
+        if params.dry_run:
             print(render.format_pause_plan(cluster.record))
             return 0
-        if any(node.state is not NodeState.PAUSED for node in cluster.record.nodes):
-            self._confirm(cluster)
+        if workflow.ends_jobs:
+            self._confirm(cluster, plan)
         self._started = True
         with self.show_progress() as cluster.listener:
-            cluster.pause()
-        if not cluster.record.paused:
-            raise self._no_instances_error(cluster)
-        print(f"Cluster `{cluster.name}` is paused.\n{self._format_resume_hint(cluster)}")
+            workflow.apply()
+        print(f"Cluster `{cluster.name}` is paused.\nTo start it again: {self.line('resume', cluster.name)}")
         return 0
 
-    def _no_instances_error(self, cluster: Cluster) -> ClusterError:
-        return ClusterError(
-            f"Cluster '{cluster.name}' has no instances to pause.", hint=self._format_resume_hint(cluster)
-        )
-
-    def _confirm(self, cluster: Cluster) -> None:
+    def _confirm(self, cluster: Cluster, plan: Shutdown) -> None:
         say(f"All nodes of cluster `{cluster.name}` will be shut down; their disks are kept.")
         say(_PAUSED_JOBS)
-        busy = {} if self.params.yes else _find_jobs(cluster) or {}
-        for name, jobs in busy.items():
+        for name, jobs in (plan.jobs or {}).items():
             say(f"  {name} is running {jobs}.")
         self.confirm("Do you want to pause it?")
-
-    def _format_resume_hint(self, cluster: Cluster) -> str:
-        return f"To start it again: {self.line('resume', cluster.name)}"
 
     def how_to_go_on(self) -> str:
         name = self.params.cluster
@@ -174,17 +169,12 @@ class Resume(Command):
         add_start_options(parser)
 
     def execute(self) -> int:
-        from elasticluster.engine.hosts import reject_pause
-        from elasticluster.engine.limits.deadlines import parse_lifetime
+        from elasticluster.cluster._workflows import start
 
-        lifetime = None if self.params.lifetime is None else parse_lifetime(self.params.lifetime)
         cluster = self.load(self.params.cluster)
-        reject_pause(cluster.record)
-        specs = apply_template(self, cluster, Scope.CLUSTER)
-        check_locally(self, cluster)
-        report = bring_up(
-            self, cluster, lambda options: cluster.bring_up(replace(options, specs=specs, lifetime=lifetime))
-        )
+        workflow = start.Resume(cluster, build_options(self.params), lifetime=self.params.lifetime)
+        plan = show_planning(self, workflow)
+        report = show_applying(self, workflow, lambda: workflow.apply(plan))
         if report.verdict is not Verdict.NOT_READY:
             print_summary(self, cluster)
             print_autoscaler(self, cluster)
@@ -192,17 +182,3 @@ class Resume(Command):
 
     def how_to_go_on(self) -> str:
         return f"To continue: {self.line('resume', self.params.cluster)}"
-
-
-def _find_jobs(cluster: Cluster) -> Mapping[str, str] | None:
-    """Map each busy node to its jobs, or return None if the scheduler cannot be queried."""
-    from elasticluster.ssh.probe import presents_pinned_key
-
-    try:
-        login = cluster.get_ssh_to_node()
-        if login.preferred_ip and presents_pinned_key(login.ssh_target()):
-            say("Checking for running jobs …")
-            return cluster.at_work()
-    except ElastiClusterError as error:
-        say(f"WARNING: Cannot list the running jobs: {error.message}")
-    return None

@@ -4,20 +4,18 @@ from __future__ import annotations
 
 import contextlib
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Self
 
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._locks import has_autoscaler, lock_autoscaler
-from elasticluster.engine.autoscale import apply_round
-from elasticluster.engine.cluster_state import read_state
+from elasticluster.cluster._workflows.scale import Scale
 from elasticluster.engine.elastic import with_history
 from elasticluster.engine.events import Event, Notice, Warned
 from elasticluster.engine.hosts import NO_AUTOSCALING
 from elasticluster.engine.scale_plan import ScalePlan
-from elasticluster.engine.scale_round import Round, plan_round
-from elasticluster.engine.stop import pause_cluster_nodes
+from elasticluster.engine.scale_round import Round
 from elasticluster.exceptions import (
     ClusterLocked,
     ClusterNotFound,
@@ -89,7 +87,7 @@ class Autoscaler:
 
     def __enter__(self) -> Self:
         if not self._depth:
-            self._stack.enter_context(lock_autoscaler(self.cluster._store, self.cluster.record))
+            self._stack.enter_context(lock_autoscaler(self.cluster.repository.store, self.cluster.record))
         self._depth += 1
         return self
 
@@ -101,7 +99,7 @@ class Autoscaler:
     @property
     def running(self) -> bool:
         """Whether any process is running an autoscaler for the cluster."""
-        return has_autoscaler(self.cluster._store, self.cluster.record)
+        return has_autoscaler(self.cluster.repository.store, self.cluster.record)
 
     def plan(self) -> ScalePlan:
         """Return the changes that an autoscaling round would make now, without applying them."""
@@ -123,7 +121,7 @@ class Autoscaler:
             ClusterLocked: the cluster already has an autoscaler.
         """
         stop = stop or threading.Event()
-        wall_time = self.cluster._context().wall_time
+        wall_time = Scale(self.cluster).now
         with self:
             while not stop.is_set() and self.step():
                 asleep = wall_time()
@@ -180,35 +178,24 @@ class Autoscaler:
             if loaded.uuid == self.cluster.uuid:
                 loaded.listener = self.cluster.listener
                 self.cluster, self._needs_reload = loaded, False
-        self.cluster.reload()
-        record, context = self.cluster.record, self.cluster._context()
-        state = read_state(record, context.store)
-        now, deadline = context.wall_time(), self._shutdown_deadline
-        pausing = deadline is not None and now < deadline
-        planned = plan_round(record, context, reset_timers=self._missed_rounds, state=state, pausing=pausing)
+        scale = Scale(self.cluster)
+        now, deadline = scale.now(), self._shutdown_deadline
+        planned = scale.plan(
+            reset_timers=self._missed_rounds, pausing=deadline is not None and now < deadline
+        )
         self._shutdown_deadline = (deadline or now + _SHUTDOWN_TIMEOUT) if planned.pausing else None
         return planned
 
-    @contextlib.contextmanager
-    def _lock_cluster(self) -> Iterator[Cluster]:
-        """Lock the cluster, or raise ClusterLocked if it has changed since the round was planned."""
-        cluster, before = self.cluster, self.cluster._stored
-        with cluster._traced("autoscale"):
-            if cluster._stored != before:
-                raise ClusterLocked(f"Another command has just changed cluster `{cluster.name}`.")
-            yield cluster
-            cluster.reload()
-
     def _pause(self, names: tuple[str, ...]) -> None:
-        with self._lock_cluster() as cluster:
-            pause_cluster_nodes(cluster.record, cluster._context(), names)
+        cluster = self.cluster
+        Scale(cluster).pause(names)
         self._last_pause = cluster.record, names
         cluster.listener(Notice(f"Paused the nodes that had powered off: {', '.join(names)}"))
 
     def _apply(self, planned: Round) -> None:
-        with self._lock_cluster() as cluster:
-            self._needs_reload = bool(planned.plan.decisions)
-            errors = apply_round(cluster.record, cluster._context(), planned)
+        cluster = self.cluster
+        self._needs_reload = bool(planned.plan.decisions)
+        errors = Scale(cluster).apply(planned)
         for error in errors[:-1]:
             cluster.listener(Warned(str(error)))
         if errors:

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import contextlib
+import difflib
+import inspect
 import time
-from collections.abc import Mapping, Sequence
+import warnings
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -21,11 +24,14 @@ from elasticluster.cluster._arguments import (
 )
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._view import Repository, describe_provider
+from elasticluster.cluster._workflows.base import build_not_ready_error
+from elasticluster.cluster._workflows.resize import Resize, ResizeRequest
+from elasticluster.cluster._workflows.start import Resume
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.limits.deadlines import parse_lifetime
 from elasticluster.engine.resize import ShrinkOptions
 from elasticluster.exceptions import (
-    ClusterSizeError,
+    ClusterError,
     NodeNotFound,
 )
 from elasticluster.model import (
@@ -37,6 +43,9 @@ from elasticluster.model import (
 )
 from elasticluster.naming import NodeNamingPolicy, check_cluster_name, check_kind, check_node_name, new_uuid
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
+
+_METADATA_KEYS = ("template", "ssh_to", "start_failure")
+_SIMILARITY = 0.85
 
 
 class Cluster(ClusterAccess):
@@ -63,6 +72,7 @@ class Cluster(ClusterAccess):
         thread_pool_max_size: ignored; see :meth:`start`.
         **extra: metadata to store with the cluster. Recognized keys are ``template``, ``ssh_to`` and
             ``start_failure`` (whether to ``keep`` or ``stop`` new instances if :meth:`start` fails).
+            A key that looks like a misspelled parameter causes a warning.
 
     Attributes:
         nodes: lists of nodes, by kind.
@@ -90,6 +100,7 @@ class Cluster(ClusterAccess):
         thread_pool_max_size: int = 10,
         **extra: Any,
     ) -> None:
+        _warn_about_misspellings(extra)
         if start_timeout == DEFAULT_TIMEOUT:
             start_timeout = type(self).startup_timeout
         public, private = resolve_key_paths(user_key_public, user_key_private)
@@ -119,6 +130,8 @@ class Cluster(ClusterAccess):
         self._initialize(record, repository)
         self._cloud_provider = cloud_provider
         self._setup_provider = setup_provider
+        providers = {"cloud": cloud_provider, "setup": setup_provider}
+        self._supplied = frozenset(role for role, provider in providers.items() if provider is not None)
 
     @classmethod
     def from_record(cls, record: ClusterRecord, repository: Repository, *, stored: bool = True) -> Cluster:
@@ -176,6 +189,7 @@ class Cluster(ClusterAccess):
 
     def _add(self, spec: NodeSpec, *names: str) -> None:
         taken = {node.name for node in self.record.nodes}
+        self._specs = {kind: own for kind, own in self._specs.items() if kind != spec.kind or own == spec}
         for name in map(str.lower, names):  # host names are case-insensitive
             if name in taken:
                 raise ValueError(f"cluster '{self.name}' already has a node named '{name}'")
@@ -245,11 +259,9 @@ class Cluster(ClusterAccess):
         self._start_nodes(StartOptions(max_parallel=max_concurrent_requests))
 
     def _start_nodes(self, options: StartOptions) -> None:
-        options = replace(options, configure=False, stop_on_failure=self.start_failure == "stop")
-        report = self.bring_up(options)
+        report = self.bring_up(replace(options, configure=False))
         if report.verdict is Verdict.NOT_READY:
-            failures = "\n".join(f"  {name}: {failure}" for name, failure in report.lost.items())
-            raise ClusterSizeError(f"Cluster '{self.name}' is not ready: {report.error}.", hint=failures)
+            raise build_not_ready_error(report)
 
     def setup(self, extra_args: Sequence[str] = ()) -> bool:
         """Configure the nodes and check that they work. Safe to repeat.
@@ -268,20 +280,80 @@ class Cluster(ClusterAccess):
         with self._locked():  # an autoscaler may still be adding nodes
             self.pause_nodes([node.name for node in self.get_all_nodes()])
 
-    def resume(self, lifetime: str | float | None = None) -> None:
+    def resume(self, lifetime: str | float | None = None, *, setup: bool = False) -> None:
         """Start paused instances again and wait for SSH login; their addresses may have changed.
 
         Args:
             lifetime: starts a new lifetime, such as ``"4h"`` or a number of seconds. By default, only an
                 expired lifetime is renewed.
+            setup: also apply template edits, and configure and verify the nodes, like ``elasticluster
+                resume``. Otherwise, call :meth:`setup` before submitting jobs.
 
         Raises:
             LimitError: the budget is exhausted.
+            ClusterNotReady: too few nodes are usable, or setup failed.
         """
-        if lifetime is None:
+        if setup:
+            self._reread_configuration()
+            Resume(self, lifetime=lifetime).run()
+        elif lifetime is None:
             self.start()
         else:
             self._start_nodes(StartOptions(lifetime=parse_lifetime(lifetime)))
+
+    def resize(
+        self,
+        counts: Mapping[str, int] | None = None,
+        /,
+        *,
+        replace: str | Collection[str] = (),
+        template: str | None = None,
+        force: bool = False,
+        discard_data: bool = False,
+        change_hosts: bool = False,
+        **kinds: int,
+    ) -> None:
+        """Add and remove nodes, like ``elasticluster resize``: ``cluster.resize(compute=4)``.
+
+        New nodes join first. Then the surplus nodes are drained and destroyed, starting with the idle ones.
+
+        Args:
+            counts: the final node count by kind, for kinds that cannot be keywords, such as ``gpu-large``.
+            replace: names of nodes to replace with new ones.
+            template: the template to take the new nodes' settings from. By default, they copy the newest node
+                of their kind.
+            force: remove nodes without waiting for their jobs, even if draining fails.
+            discard_data: remove nodes even if they may hold the last copy of some data.
+            change_hosts: consent to claiming and changing existing hosts.
+            **kinds: the final node count by kind. Other kinds keep their size.
+
+        Raises:
+            UsageError: a count or kind is invalid.
+            ConfirmationRefused: existing hosts would change, and `change_hosts` is not set.
+            ClusterNotReady: a new node is not usable.
+            ClusterError: the cluster is paused, or a node could not be removed.
+        """
+        if self._stored is None:
+            raise ClusterError(f"Cluster '{self.name}' is not running.", hint="Start it first.")
+        names = [replace] if isinstance(replace, str) else [*dict.fromkeys(replace)]
+        request = ResizeRequest(names=names, template=template, force=force, discard_data=discard_data)
+        self._reread_configuration()
+        with self._locked():  # an autoscaler may be changing the node counts
+            request = request.with_sizes(self, {**(counts or {}), **kinds})
+            Resize(self, request).run(change_hosts=change_hosts)
+
+    def _reread_configuration(self) -> None:
+        """Use the configuration as it is now, as a command would."""
+        if self._creator:
+            self._creator = self._creator.reread()
+
+
+def _warn_about_misspellings(extra: Collection[str]) -> None:
+    parameters = [*inspect.signature(Cluster).parameters.keys() - {"extra"}, *_METADATA_KEYS]
+    for key in extra:
+        if key not in parameters and (close := difflib.get_close_matches(key, parameters, 1, _SIMILARITY)):
+            message = f"Cluster() stores the unknown argument '{key}' as metadata. Did you mean '{close[0]}'?"
+            warnings.warn(message, stacklevel=4)  # the constructor has a wrapper
 
 
 Node._create_cluster = Cluster

@@ -13,9 +13,11 @@ from pkgutil import resolve_name
 from typing import Any, Self
 
 from elasticluster._compat.setup_provider import LegacySetupAdapter, call_cleanup
+from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._locks import lock_between_rounds
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._view import ClusterView, Repository
+from elasticluster.cluster._workflows.hosts import find_further_changes
 from elasticluster.config.clouds import cloud_location
 from elasticluster.engine import removal, resize, start, stop, trace
 from elasticluster.engine.bake import Baked, Kept, bake_images, list_baked
@@ -92,13 +94,14 @@ class ClusterOperations(ClusterView):
     def bring_up(self, options: StartOptions) -> Report:
         """Start the nodes, configure them if `options` requests it, and report each node's outcome."""
         self._require_restorable_provider()
-        self._check_setup_arguments(options)
+        self._check_setup(options)
+        options = replace(self._with_defaults(options), specs=options.specs or self._specs)
         with self._traced("resume" if self.record.paused else "start"):
             return self._adopt_report(start.start_cluster(self.record, self._context(), options))
 
     def configure(self, options: StartOptions) -> Report:
         """Configure and verify the nodes, and report each node's outcome."""
-        self._check_setup_arguments(options)
+        self._check_setup(options)
         with self._traced("setup"):
             return self._adopt_report(start.setup_cluster(self.record, self._context(), options))
 
@@ -106,12 +109,18 @@ class ClusterOperations(ClusterView):
         """Start newly added nodes and join them to the running cluster."""
         self._require_restorable_provider()
         with self._traced("resize"):
+            volumes = self._base.volumes
             try:
-                self._check_setup_arguments(options)
-                return self._adopt_report(resize.add_nodes(self.record, self._context(), names, options))
+                self._check_setup(options)
+                if self._stored:  # the existing workers would not mount new volumes, so those await a setup
+                    self._amend(volumes=self._stored.volumes)
+                report = resize.add_nodes(self.record, self._context(), names, self._with_defaults(options))
             except ElastiClusterError:
                 self._adopt(self._stored or self.record.without(names))  # rejected nodes are not kept
                 raise
+            self._adopt_report(report)
+            self._amend(volumes=volumes)
+            return report
 
     def shrink(self, names: Collection[str], options: ShrinkOptions | None = None) -> None:
         """Remove nodes from the cluster's services, then delete their instances and records."""
@@ -246,6 +255,7 @@ class ClusterOperations(ClusterView):
             if record.cloud != previous.cloud:
                 self._cloud_access = _carry_over_secrets(self.cloud_access, record.cloud)
                 self._cloud_provider = None
+            self._specs = {}
             self._adopt(record)._stored = record
 
     def launch(self, names: Collection[str]) -> None:
@@ -285,7 +295,7 @@ class ClusterOperations(ClusterView):
 
     def preview_start(self, specs: Mapping[str, NodeSpec] | None = None) -> StartPlan:
         """Return the plan that :meth:`bring_up` would follow for `specs`, without changing anything."""
-        return start.read_start_plan(self.record, self._context(), specs)
+        return start.read_start_plan(self.record, self._context(), specs or self._specs)
 
     def dry_run(
         self, specs: Mapping[str, NodeSpec] | None = None, *, only: Collection[str] | None = None
@@ -294,12 +304,7 @@ class ClusterOperations(ClusterView):
 
         If `only` is set, run the checks for :meth:`grow` instead.
         """
-        has_instances = any(node.instance_id for node in self.record.nodes)
-        store = self._store if has_instances else MemoryStore()  # do not persist a generated key pair
-        record = replace(self.record, owner=self.record.owner or self.repository.owner)
-        if only is not None:
-            resize.check_quorum(record, self._context(), only)
-        return start.check_start(record, self._context(), store.key_pair(record), specs, only)
+        return Draft(self).dry_run(specs or (self._specs if only is None else None), only=only)
 
     def preview_losses(self) -> StopImpact:
         """Describe the data that :meth:`stop` would delete and the resources it would keep.
@@ -349,19 +354,22 @@ class ClusterOperations(ClusterView):
     def _thread_lock(self) -> threading.RLock:
         return _thread_locks[self.repository.place, self.name]
 
-    def _context(self) -> Context:
-        self.cloud_provider.adopt(self.record)
+    def _context(self, draft: Draft | None = None) -> Context:
+        source = draft or self
+        source.cloud_provider.adopt(source.record)
         return Context(
-            provider=self.cloud_provider,
+            provider=source.cloud_provider,
             prober=ParamikoProber(),
-            load_setup=self._load_setup,
+            load_setup=source._load_setup,
             store=self._store,
             tell=trace.wrap_listener(self.listener),
             interval=self._interval_override,
         )
 
     def _load_setup(self) -> SetupProvider:
-        provider: Any = self.setup_provider if self.can_be_set_up else None
+        return self._adapt_setup(self.setup_provider if self.can_be_set_up else None)
+
+    def _adapt_setup(self, provider: Any) -> SetupProvider:
         return provider if isinstance(provider, SetupProvider) else LegacySetupAdapter(provider, self._adopt)
 
     def _clean_up(self) -> None:
@@ -423,12 +431,19 @@ class ClusterOperations(ClusterView):
         if self._cloud_provider and not isinstance(self._store, MemoryStore):
             check_storable(self._cloud_provider)
 
-    def _check_setup_arguments(self, options: StartOptions) -> None:
-        """Reject Ansible options that cannot work, before any node is created or the record is saved."""
+    def _check_setup(self, options: StartOptions) -> None:
+        """Reject a setup that cannot work, before any node is created or the record is saved."""
         from elasticluster.setup.arguments import require_usable_mode
 
         if options.configure:
             require_usable_mode(self.record.setup, options.extra_args)
+        if self._stored and self._stored.setup != self._base.setup:
+            find_further_changes(self, Draft(self))  # raises if the edits conflict with an existing host
+
+    def _with_defaults(self, options: StartOptions) -> StartOptions:
+        if options.stop_on_failure is not None:
+            return options
+        return replace(options, stop_on_failure=self.start_failure == "stop")
 
     def _load(self) -> ClusterRecord | None:
         try:

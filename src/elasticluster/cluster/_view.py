@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 from types import MappingProxyType
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 
 from elasticluster._compat.mapping import DictAccessMixin, alias
 from elasticluster._compat.signatures import StartupTimeout
@@ -17,9 +17,12 @@ from elasticluster.engine.operation import require_provider
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.exceptions import NodeNotFound
-from elasticluster.model import ClusterRecord, ComponentRef, ElasticKind, Limits, Login, NodeState
+from elasticluster.model import ClusterRecord, ComponentRef, ElasticKind, Limits, Login, NodeSpec, NodeState
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
 from elasticluster.providers.registry import build_provider_ref, make_cloud_provider, make_setup_provider
+
+if TYPE_CHECKING:
+    from elasticluster.config.creator import Creator
 
 _DICT_KEYS = (
     "name",
@@ -71,6 +74,12 @@ class ClusterView(DictAccessMixin):
     _cloud_access: ComponentRef | None = None
     _cloud_provider: AbstractCloudProvider | None = None
     _setup_provider: AbstractSetupProvider | None = None
+    _supplied: frozenset[str] = frozenset()
+    """Which of the ``cloud`` and ``setup`` providers are the caller's objects, which no template replaces."""
+    _creator: Creator | None = None
+    """The source of the cluster's template, if it was created or loaded with a configuration."""
+    _specs: Mapping[str, NodeSpec] = MappingProxyType({})
+    """The node specs from :meth:`Creator.update`, which the next start uses for kinds without instances."""
 
     name: str = alias("_base.name", "Unique cluster name.")
     uuid: str = alias("_base.uuid", "Unique ID used to tag all of the cluster's cloud resources.")
@@ -171,6 +180,7 @@ class ClusterView(DictAccessMixin):
         self._base = replace(self._base, cloud=describe_provider(provider))
         self._cloud_access = None
         self._cloud_provider = provider
+        self._supplied |= {"cloud"}
 
     @property
     def cloud_access(self) -> ComponentRef:
@@ -189,6 +199,7 @@ class ClusterView(DictAccessMixin):
     def setup_provider(self, provider: AbstractSetupProvider) -> None:
         self._base = replace(self._base, setup=describe_provider(provider))
         self._setup_provider = provider
+        self._supplied |= {"setup"}
 
     @property
     def can_be_set_up(self) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 
 from elasticluster._util.parsing import parse_int, quote
@@ -160,6 +160,18 @@ def parse_node_counts(
         known = f"\nAvailable node kinds: {', '.join(kinds)}." if kinds else ""
         raise UsageError("\n".join(problems), hint=f"Example: {option} 2:compute,1:frontend.{known}")
     return counts
+
+
+def check_node_counts(counts: Mapping[str, int]) -> dict[str, int]:
+    """Validate the node counts that a program passed, by kind; raise UsageError if any is invalid."""
+    checked = {}
+    for kind, count in counts.items():
+        try:
+            check_kind(kind)
+            checked[kind] = _parse_node_count(str(count))
+        except ValueError as exc:
+            raise UsageError(f"Invalid node count {kind}={count!r}: {exc}.") from exc
+    return checked
 
 
 def _parse_item(item: str, kinds: Collection[str] | None) -> tuple[str, int]:

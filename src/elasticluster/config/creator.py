@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import contextlib
+import copy
 import fnmatch
 import logging
 from collections.abc import Callable, Collection, Iterable, Mapping
-from dataclasses import replace
 from functools import cached_property
 from os import PathLike, fspath
 from pathlib import Path
@@ -19,7 +19,7 @@ from elasticluster.config.default import DEFAULT_PATH, deploy_default
 from elasticluster.config.problems import Problem, build_error, sort_problems
 from elasticluster.config.values import is_database
 from elasticluster.exceptions import ClusterNotFound, ConfigurationError, UsageError
-from elasticluster.model import NodeSpec
+from elasticluster.model import ClusterRecord, NodeSpec, NodeState
 from elasticluster.naming import check_cluster_name
 
 if TYPE_CHECKING:
@@ -145,7 +145,7 @@ class Creator:
         """Return the cloud provider of a template."""
         from elasticluster.providers.registry import make_cloud_provider
 
-        return make_cloud_provider(self._load_template(cluster_template).cloud)
+        return make_cloud_provider(self.load_template(cluster_template).cloud)
 
     def cloud_providers(self) -> list[AbstractCloudProvider]:
         """Return a provider for each supported cloud section, skipping invalid sections with a warning."""
@@ -163,7 +163,7 @@ class Creator:
         """Return the setup provider of a template; `name` is ignored."""
         from elasticluster.providers.registry import make_setup_provider
 
-        return make_setup_provider(self._load_template(cluster_template).setup)
+        return make_setup_provider(self.load_template(cluster_template).setup)
 
     def create_cluster(
         self,
@@ -188,12 +188,14 @@ class Creator:
         """
         from elasticluster.cluster import Cluster
 
-        resolved = self._load_template(template).with_counts(counts or {})
+        resolved = self.load_template(template).with_counts(counts or {})
         record = resolved.to_record(check_cluster_name(name or template))
         cluster = Cluster.from_record(record, self.create_repository(), stored=False)
         if record.start_timeout == _DEFAULT_TIMEOUT:  # 1.x programs change the default on the class
             cluster.start_timeout = Cluster.startup_timeout
-        _set_providers(cluster, resolved)
+        stored = clouds.strip_cloud_secrets(resolved.cloud)
+        cluster.describe(cloud=stored, setup=record.setup, login=record.login, access=resolved.cloud)
+        cluster._creator = self  # noqa: SLF001
         if cloud is not None:
             cluster.cloud_provider = cloud
         if setup is not None:
@@ -202,7 +204,7 @@ class Creator:
 
     def node_specs(self, template: str) -> dict[str, NodeSpec]:
         """Return the template's node spec for each kind, including kinds with 0 nodes."""
-        return {kind: nodes.spec for kind, nodes in self._load_template(template).kinds.items()}
+        return {kind: nodes.spec for kind, nodes in self.load_template(template).kinds.items()}
 
     def specs_to_grow(
         self, cluster: Cluster, kinds: Collection[str], template: str | None = None
@@ -219,27 +221,7 @@ class Creator:
             ClusterConflict: `template` uses a different cloud.
             UsageError: the template does not define one of the kinds.
         """
-        if template:
-            resolved = self._load_template(template)
-            clouds.require_same_cloud(cluster.record, resolved)
-            return _select_specs(resolved, kinds)
-        newest = {kind: nodes[-1].record.spec for kind, nodes in cluster.nodes.items() if nodes}
-        copied = {kind: newest[kind] for kind in kinds if kind in newest and newest[kind].image_id}
-        copied |= {kind: item.spec for kind, item in cluster.record.elastic.items() if kind in kinds}
-        missing = [kind for kind in kinds if kind not in copied]
-        return copied | (self._specs_from_template(cluster, missing) if missing else {})
-
-    def _specs_from_template(self, cluster: Cluster, kinds: Collection[str]) -> dict[str, NodeSpec]:
-        name = cluster.template
-        template = self._load_template(name) if name in self.configuration.template_names() else None
-        if template is None or not template.kinds.keys() >= set(kinds):
-            reason = "does not define that kind" if template else "is not in the configuration"
-            raise UsageError(
-                f"Cluster '{cluster.name}' has no node of kind {', '.join(map(repr, kinds))} to copy, "
-                f"and its template '{name}' {reason}.",
-                hint="Use `--template` to select a template that defines the new nodes.",
-            )
-        return _select_specs(template, kinds)
+        return select_new_specs(self, cluster.record, kinds, template)
 
     def load_cluster(self, cluster_name: str) -> Cluster:
         """Load a stored cluster.
@@ -251,6 +233,8 @@ class Creator:
             ClusterNotFound: there is no such cluster. The hint lists the existing ones.
             StateError: the stored record is unreadable.
         """
+        from elasticluster.cluster._workflows.edits import draft_from_template
+
         repository = self.create_repository()
         try:
             cluster = repository.get(cluster_name)
@@ -258,11 +242,13 @@ class Creator:
             names = repository.names()
             hint = f"Clusters: {', '.join(names)}." if names else "No clusters have been started yet."
             raise ClusterNotFound(f"Cluster '{cluster_name}' not found.", hint=hint) from error
+        cluster._creator = self  # noqa: SLF001
         record = cluster.record
         if not record.cloud.type:  # stored by version 1.x
             _add_known_host_names(cluster)
             try:
-                self.update(cluster)
+                if cluster.template in self.configuration.template_names():
+                    draft_from_template(cluster, self.load_template(cluster.template)).commit()
             except ConfigurationError as error:
                 log.warning("Cluster '%s' has no cloud provider: %s", cluster.name, error)
         elif record.cloud.section:
@@ -274,33 +260,21 @@ class Creator:
     def update(self, cluster: Cluster) -> tuple[Difference, ...]:
         """Apply the template settings that are safe to change on an existing cluster.
 
+        The next :meth:`Cluster.start` or :meth:`Cluster.setup` stores them. If volumes or node settings were
+        edited, the cloud is queried to find out which of those edits can be applied.
+
         Returns:
             all differences from the template, applied or not. Empty if the template no longer exists.
 
         Raises:
             ClusterConflict: the template now uses a different cloud, but the cluster still has instances.
         """
-        from elasticluster.cluster._run.record import list_runs
-        from elasticluster.config.differences import cap_min_nodes, differences, extract_live_settings
-        from elasticluster.engine.losses import find_former_groups
+        from elasticluster.cluster._workflows.edits import Scope, plan_edits
 
-        if cluster.template not in self.configuration.template_names():
-            return ()
-        template = self._load_template(cluster.template)
-        if not template.limits.pause_when_idle and any(run.owns_cluster for run in list_runs(cluster.record)):
-            idle = cluster.record.limits.pause_when_idle  # the default that `run` set
-            template = replace(template, limits=replace(template.limits, pause_when_idle=idle))
-        clouds.reject_cloud_change(cluster.record, template.cloud)
-        secrets = {*clouds.secret_names(template.cloud), *self.configuration.secret_names(template.name)}
-        changes = differences(cluster.record, template, secrets)
-        min_nodes = cap_min_nodes(cluster.record, template)
-        former = find_former_groups(cluster.record, template.setup.args.get("groups", {}))
-        cluster._amend(former_groups=former)  # noqa: SLF001
-        _set_providers(cluster, template)
-        _update_host_lists(cluster, template)
-        cluster.update_config({**extract_live_settings(template.to_record()), "min_nodes": min_nodes})
-        cluster.update_limits(template.limits, template.merge_elastic(cluster.record))
-        return changes
+        edits = plan_edits(cluster, self, Scope.CLUSTER)
+        edits.draft.commit()
+        cluster._creator, cluster._specs = self, edits.specs  # noqa: SLF001
+        return edits.differences
 
     def problems(self, template: str | None = None) -> list[Problem]:
         """Validate one template or the whole configuration, including required files and programs."""
@@ -318,16 +292,19 @@ class Creator:
         Raises:
             ConfigurationError: a check failed. The message lists every error.
         """
-        from elasticluster.config.preflight import find_start_problems
+        from elasticluster.config.preflight import check_record
 
-        if cluster.template not in self.configuration.template_names():
-            return
-        template = self.configuration.template(cluster.template)
-        errors = find_start_problems(self.configuration, template, cluster.record, configure=configure)
-        if problems := sort_problems(errors):
-            raise build_error(problems)
+        check_record(self.configuration, cluster.record, configure=configure)
 
-    def _load_template(self, name: str) -> Template:
+    def reread(self) -> Creator:
+        """Return a copy that reads the configuration again when it is next needed."""
+        creator = copy.copy(self)
+        for name in ("configuration", "cluster_conf"):
+            vars(creator).pop(name, None)
+        return creator
+
+    def load_template(self, name: str) -> Template:
+        """Return a template whose cloud is supported, and log its warnings."""
         from elasticluster.providers.registry import CLOUDS
 
         template = self.configuration.template(name)
@@ -350,21 +327,41 @@ class Creator:
             log.warning("%s", warning)
 
 
-def _set_providers(cluster: Cluster, template: Template) -> None:
-    """Use the template's providers, keeping cloud secrets out of the cluster's record."""
-    stored = clouds.strip_cloud_secrets(template.cloud)
-    cluster.describe(cloud=stored, setup=template.setup, login=cluster.record.login, access=template.cloud)
+def select_new_specs(
+    creator: Creator | None, cluster: ClusterRecord, kinds: Collection[str], template: str | None
+) -> dict[str, NodeSpec]:
+    """See :meth:`Creator.specs_to_grow`. `creator` is None for a cluster that has no configuration."""
+    if template:
+        if creator is None:
+            raise UsageError(
+                f"Cluster '{cluster.name}' was not loaded with a configuration, so it has no templates.",
+                hint="Load it with `Creator.load_cluster()`.",
+            )
+        resolved = creator.load_template(template)
+        clouds.require_same_cloud(cluster, resolved)
+        return _select_specs(resolved, kinds)
+    newest = {node.kind: node.spec for node in cluster.nodes if node.state is not NodeState.REMOVED}
+    copied = {kind: newest[kind] for kind in kinds if kind in newest and newest[kind].image_id}
+    copied |= {kind: item.spec for kind, item in cluster.elastic.items() if kind in kinds}
+    missing = [kind for kind in kinds if kind not in copied]
+    return copied | (_specs_from_own_template(creator, cluster, missing) if missing else {})
 
 
-def _update_host_lists(cluster: Cluster, template: Template) -> None:
-    """Copy the template's host lists into the node specs, so that new nodes use the updated lists."""
-    from elasticluster.engine.hosts import HOSTS
-
-    for node in cluster.get_all_nodes():
-        spec, wanted = node.record.spec, template.kinds.get(node.kind)
-        if spec.host and wanted and HOSTS in wanted.spec.extra:
-            extra = {**spec.extra, HOSTS: wanted.spec.extra[HOSTS]}
-            node.record = replace(node.record, spec=replace(spec, extra=extra))
+def _specs_from_own_template(
+    creator: Creator | None, cluster: ClusterRecord, kinds: Collection[str]
+) -> dict[str, NodeSpec]:
+    name = cluster.template
+    template = (
+        creator.load_template(name) if creator and name in creator.configuration.template_names() else None
+    )
+    if template is None or not template.kinds.keys() >= set(kinds):
+        reason = "does not define that kind" if template else "is not in the configuration"
+        raise UsageError(
+            f"Cluster '{cluster.name}' has no node of kind {', '.join(map(repr, kinds))} to copy, "
+            f"and its template '{name}' {reason}.",
+            hint="Use `--template` to select a template that defines the new nodes.",
+        )
+    return _select_specs(template, kinds)
 
 
 def _select_specs(template: Template, kinds: Collection[str]) -> dict[str, NodeSpec]:

@@ -1,4 +1,4 @@
-"""Compare a stored cluster with its template."""
+"""Compare a stored cluster with its template, and merge the two."""
 
 from __future__ import annotations
 
@@ -9,10 +9,14 @@ from enum import StrEnum
 
 from elasticluster._util.hostlist import parse_hosts
 from elasticluster._util.parsing import format_duration, truncate
+from elasticluster.config.clouds import strip_cloud_secrets
 from elasticluster.config.masking import MASK, collect_secrets, format_config_value, is_secret, redact_value
 from elasticluster.config.template import Template
 from elasticluster.engine.hosts import HOSTS
+from elasticluster.engine.losses import find_former_groups
 from elasticluster.model import ClusterRecord, Json, NodeRecord, NodeSpec
+
+VOLUMES = "volumes"
 
 
 class Disposition(StrEnum):
@@ -73,6 +77,33 @@ def differences(
     return (*values, *_compare_counts(record, target), *compare_nodes(record, template, format_value))
 
 
+def merge_template(record: ClusterRecord, template: Template) -> ClusterRecord:
+    """Return a record with its template's providers, and the settings that can change while it runs."""
+    login = template.login
+    return replace(
+        record,
+        cloud=strip_cloud_secrets(template.cloud),
+        setup=template.setup,
+        login=replace(record.login, proxy_command=login.proxy_command, probe_timeout=login.probe_timeout),
+        nodes=tuple(_with_host_list(node, template) for node in record.nodes),
+        min_nodes=cap_min_nodes(record, template),
+        ssh_to=template.ssh_to,
+        start_timeout=template.start_timeout,
+        start_failure=template.start_failure,
+        elastic=template.merge_elastic(record),
+        limits=template.limits,
+        former_groups=find_former_groups(record, template.setup.args.get("groups", {})),
+    )
+
+
+def _with_host_list(node: NodeRecord, template: Template) -> NodeRecord:
+    """Copy the template's host list into a node's spec, which new nodes inherit."""
+    spec, wanted = node.spec, template.kinds.get(node.kind)
+    if not (spec.host and wanted and HOSTS in wanted.spec.extra):
+        return node
+    return replace(node, spec=replace(spec, extra={**spec.extra, HOSTS: wanted.spec.extra[HOSTS]}))
+
+
 def refine_differences(
     changes: Iterable[Difference], existing_kinds: Collection[str]
 ) -> tuple[Difference, ...]:
@@ -94,10 +125,11 @@ def _collect_settings(record: ClusterRecord) -> list[Mapping[str, Json]]:
 
 def cap_min_nodes(record: ClusterRecord, template: Template) -> dict[str, int]:
     """Return the template's minimum node counts, capped at the cluster's actual counts."""
-    return dict(replace(record, min_nodes=template.to_record().min_nodes).without(()).min_nodes)
+    minimums = {kind: count for kind, count in template.to_record().min_nodes.items() if kind in record.kinds}
+    return dict(replace(record, min_nodes=minimums).without(()).min_nodes)
 
 
-def extract_live_settings(record: ClusterRecord) -> dict[str, Json]:
+def _extract_live_settings(record: ClusterRecord) -> dict[str, Json]:
     """Return the settings that can be changed on a running cluster, by configuration key."""
     return {
         "ssh_to": record.ssh_to,
@@ -114,10 +146,10 @@ def _pair_values(
     """Yield ``(key, stored value, template value, disposition)`` for each cluster-wide setting."""
     yield "cloud", record.cloud.section, target.cloud.section, Disposition.APPLIED
     yield "provider", record.cloud.type, target.cloud.type, Disposition.APPLIED
-    for name, value in extract_live_settings(record).items():
-        yield name, value, extract_live_settings(target)[name], Disposition.APPLIED
+    for name, value in _extract_live_settings(record).items():
+        yield name, value, _extract_live_settings(target)[name], Disposition.APPLIED
     yield (
-        "volumes",
+        VOLUMES,
         [*map(str, record.volumes)] or None,
         [*map(str, target.volumes)] or None,
         Disposition.KEPT,

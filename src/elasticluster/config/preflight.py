@@ -11,7 +11,7 @@ import shutil
 from collections.abc import Iterator
 
 from elasticluster.config.configuration import Configuration, Template
-from elasticluster.config.problems import Problem, sort_problems
+from elasticluster.config.problems import Problem, build_error, sort_problems
 from elasticluster.config.tables import LIMIT_KEYS
 from elasticluster.engine.footprint import HostProvider
 from elasticluster.engine.hosts import HOSTS, find_host_problems, find_host_shortage
@@ -41,6 +41,15 @@ def find_problems(configuration: Configuration, name: str | None = None) -> list
             start_errors = find_start_problems(configuration, template, template.to_record())
             errors += [problem for problem in start_errors if problem.message not in warnings]
     return sort_problems(errors)
+
+
+def check_record(configuration: Configuration, cluster: ClusterRecord, *, configure: bool = True) -> None:
+    """Raise ConfigurationError with every reason why a cluster cannot start, unless it has no template."""
+    if cluster.template in configuration.template_names():
+        template = configuration.template(cluster.template)
+        errors = find_start_problems(configuration, template, cluster, configure=configure)
+        if problems := sort_problems(errors):
+            raise build_error(problems)
 
 
 def find_start_problems(

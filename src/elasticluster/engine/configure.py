@@ -33,7 +33,8 @@ class StartOptions:
 
     Attributes:
         configure: whether to run the setup provider.
-        stop_on_failure: whether to destroy the new resources if too few nodes are usable.
+        stop_on_failure: whether to destroy the new resources if too few nodes are usable; None follows the
+            cluster's ``start_failure``.
         max_parallel: maximum number of concurrent create calls; 0 uses the default.
         extra_args: extra arguments for the setup tool.
         verbosity: from 0 (quiet) to 4.
@@ -43,7 +44,7 @@ class StartOptions:
     """
 
     configure: bool = True
-    stop_on_failure: bool = False
+    stop_on_failure: bool | None = None
     max_parallel: int = 0
     extra_args: tuple[str, ...] = ()
     verbosity: int = 0

@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 import argparse
-from types import SimpleNamespace
-from typing import Any
 
 import pytest
 
 from elasticluster.cli.app import build_parser
 from elasticluster.cli.command import AbstractCommand
-from elasticluster.cli.start import EXIT_NOT_VERIFIED, bring_up, print_verdict
+from elasticluster.cli.start import EXIT_NOT_VERIFIED, build_options, print_verdict
+from elasticluster.cluster import Cluster
+from elasticluster.cluster._workflows.start import Start
 from elasticluster.engine.configure import StartOptions
 from elasticluster.model import ClusterRecord, ComponentRef, Report, Verdict
-from elasticluster.repository import MemRepository
 
 COMMANDS = (["start", "slurm"], ["resume", "slurm"], ["resize", "--add", "1:compute", "slurm"])
 
@@ -28,21 +27,8 @@ def parse_command(words: list[str]) -> AbstractCommand:
 
 def parse_options(words: list[str], start_failure: str = "keep") -> StartOptions:
     """Return the start options that a command line produces."""
-    none = ComponentRef(type="none")
-    record = ClusterRecord(
-        uuid="u", name="c", template="c", cloud=none, setup=none, start_failure=start_failure
-    )
-    cluster: Any = SimpleNamespace(record=record, name="c", repository=MemRepository())
-    asked: list[Any] = []
-
-    def start(options: StartOptions) -> Report:
-        asked.append(options)
-        return Report(cluster=record, verdict=Verdict.READY)
-
-    bring_up(parse_command(words), cluster, start)
-    (options,) = asked
-    assert isinstance(options, StartOptions)
-    return options
+    cluster = Cluster("c", start_failure=start_failure)
+    return Start(cluster, build_options(parse_command(words).params)).options
 
 
 @pytest.mark.parametrize("words", COMMANDS, ids=lambda words: words[0])

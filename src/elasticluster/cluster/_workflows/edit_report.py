@@ -1,0 +1,136 @@
+"""Report the template edits that a workflow applies, and the commands that would apply the others."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from elasticluster.cluster._workflows.edits import Edits, Scope
+from elasticluster.config.differences import VOLUMES, Difference, Disposition
+from elasticluster.engine.removal import can_replace_nodes
+from elasticluster.model import VolumeSpec
+
+
+@dataclass(frozen=True, slots=True)
+class Remedy:
+    """How to apply a skipped edit: a description, and the arguments of each command to run."""
+
+    text: str
+    commands: tuple[tuple[str, ...], ...]
+
+
+def format_command(*words: str) -> str:
+    return shlex.join(["elasticluster", *words])
+
+
+class EditReport:
+    """Sorts a cluster's template edits into applied and skipped ones.
+
+    Args:
+        full_setup: whether the workflow runs every setup task.
+
+    Attributes:
+        applied: a line for each edit that the workflow applies.
+        skipped: the lines for the other edits, grouped by remedy.
+    """
+
+    def __init__(self, edits: Edits, scope: Scope, *, full_setup: bool) -> None:
+        self.applied: list[str] = []
+        self.skipped: dict[Remedy | None, list[str]] = {}
+        self._edits, self._scope = edits, scope
+        self._record = record = edits.draft.record
+        self._needs_setup = {key: f"{key}: changed" for key in record.pending_edits if edits.template}
+        for edit in edits.differences:
+            self._add(edit)
+        setup = ("resume" if record.paused else "setup", record.name)
+        for line in self._needs_setup.values():
+            if full_setup and not scope.resizes and not (record.paused and scope is Scope.SETUP):
+                self.applied.append(line)
+            else:
+                self._skip(line, Remedy("To apply to all nodes", (setup,)))
+
+    def format(self, command: Callable[..., str] = format_command) -> str:
+        """Return the report, which is empty if there are no edits. `command` formats a command line."""
+        lines = ["To be applied if this command succeeds:"] if self.applied else []
+        lines += [f"  {line}" for line in self.applied]
+        lines += ["Not applied:"] if self.skipped else []
+        for remedy, edits in self.skipped.items():
+            lines += [f"  {line}" for line in edits]
+            if remedy:
+                lines.append(f"    {remedy.text}: {' && '.join(command(*w) for w in remedy.commands)}")
+        heading = f"Cluster `{self._record.name}` differs from template `{self._record.template}`."
+        return "\n".join([heading, *lines]) if lines else ""
+
+    def _add(self, edit: Difference) -> None:
+        line = _format_edit(edit.subject, edit.stored, edit.wanted)
+        if edit.subject == VOLUMES:
+            self._add_volumes()
+        elif edit.remedy:
+            if not self._scope.resizes:  # a resize is expected to differ from the template's node counts
+                self._skip(line, self._suggest_resize(edit.remedy))
+        elif edit.unlisted and self._can_replace(edit.unlisted):
+            self._skip(line, Remedy("To release", (("remove-node", self._record.name, *edit.unlisted),)))
+        elif edit.fate is Disposition.KEPT:
+            self._skip(line, self._suggest_replacement(edit.made_of))
+        elif edit.fate is Disposition.SET_UP:
+            self._needs_setup[edit.subject] = line
+        elif self._scope is Scope.NOTHING or (self._scope is Scope.SETUP and edit.subject == "ssh_from"):
+            self._skip(line, Remedy("To apply", (self._bring_up,)))
+        else:
+            self.applied.append(line)
+
+    def _add_volumes(self) -> None:
+        for message in self._edits.rejected_volumes:
+            self._skip(message)
+        if self._edits.volume_change:
+            self._needs_setup[VOLUMES] = _format_edit(VOLUMES, *map(_join, self._edits.volume_change))
+
+    def _skip(self, line: str, remedy: Remedy | None = None) -> None:
+        self.skipped.setdefault(remedy, []).append(line)
+
+    @property
+    def _bring_up(self) -> tuple[str, ...]:
+        record = self._record
+        if record.paused:
+            return "resume", record.name
+        return "start", record.template, *(() if record.template == record.name else ("--name", record.name))
+
+    def _can_replace(self, names: Sequence[str]) -> bool:
+        return can_replace_nodes(self._record, self._edits.draft.context(), names)
+
+    def _suggest_resize(self, arguments: Sequence[str]) -> Remedy:
+        kind = arguments[-1].partition(":")[2]
+        if any(edit.made_of == kind and edit.fate is Disposition.KEPT for edit in self._edits.differences):
+            return self._suggest_replacement(kind)  # one command applies both edits
+        destroys = "--remove" in arguments and not self._record.uses_existing_hosts
+        effect = ", destroying nodes and their local files" if destroys else ""
+        return Remedy(f"To apply{effect}", ((*arguments, self._record.name),))
+
+    def _suggest_replacement(self, kind: str) -> Remedy:
+        """Suggest replacing the nodes of a kind, or recreating the cluster if they are essential."""
+        record, template = self._record, self._edits.template
+        names = [node.name for node in record.of_kind(kind) if node.staying]
+        replacing = "To apply, replacing these nodes and deleting their local files"
+        if names and kind in record.elastic:  # adding first could exceed the maximum
+            return Remedy(replacing, (("remove-node", record.name, *names), self._bring_up))
+        if names and template and self._can_replace(names):
+            wanted = template.kinds[kind].count
+            counts = (*(("--add", f"{wanted}:{kind}") if wanted else ()), "--remove", f"{len(names)}:{kind}")
+            return Remedy(replacing, (("resize", "-t", record.template, *counts, record.name),))
+        recreate = ("stop", record.name), ("start", record.template, "-n", record.name)
+        if record.uses_existing_hosts:
+            return Remedy("To apply, ending all jobs", recreate)
+        return Remedy("To apply, destroying the cluster and all data that is not on a volume", recreate)
+
+
+def _format_edit(subject: str, stored: str, wanted: str) -> str:
+    """Format an edit as ``SUBJECT: OLD -> NEW``.
+
+    If masking or truncation makes the two values look identical, return ``SUBJECT: changed`` instead.
+    """
+    return f"{subject}: changed" if stored == wanted else f"{subject}: {stored} -> {wanted}"
+
+
+def _join(volumes: Sequence[VolumeSpec]) -> str:
+    return ", ".join(map(str, volumes)) or "nothing"

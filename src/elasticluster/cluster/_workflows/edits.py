@@ -1,0 +1,126 @@
+"""Work out which template edits apply to an existing cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from enum import Enum, auto
+from typing import TYPE_CHECKING
+
+from elasticluster.cluster._draft import Draft
+from elasticluster.config import clouds
+from elasticluster.config.differences import (
+    VOLUMES,
+    Difference,
+    Disposition,
+    differences,
+    merge_template,
+    refine_differences,
+)
+from elasticluster.config.template import Template
+from elasticluster.engine.start import read_start_plan
+from elasticluster.engine.volumes import merge_volumes
+from elasticluster.model import ClusterRecord, NodeSpec, VolumeSpec
+
+if TYPE_CHECKING:
+    from elasticluster.cluster._operations import ClusterOperations
+    from elasticluster.config.creator import Creator
+
+
+class Scope(Enum):
+    """The part of a cluster that a workflow affects, which determines the edits it can apply."""
+
+    CLUSTER = auto()  # start, resume
+    SETUP = auto()  # setup: neither instances nor the firewall
+    NEW_NODES = auto()  # adding nodes
+    NOTHING = auto()  # removing nodes
+
+    @property
+    def resizes(self) -> bool:
+        return self in (Scope.NEW_NODES, Scope.NOTHING)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Edits:
+    """A cluster's differences from its template.
+
+    Attributes:
+        draft: the cluster with the edits that are safe to store.
+        template: None if the cluster has no template, and so no differences.
+        volume_change: the stored volumes and those that a setup would mount, if they differ.
+        rejected_volumes: a message for each volume edit that cannot be applied.
+    """
+
+    draft: Draft
+    template: Template | None = None
+    differences: tuple[Difference, ...] = ()
+    volume_change: tuple[tuple[VolumeSpec, ...], tuple[VolumeSpec, ...]] | None = None
+    rejected_volumes: tuple[str, ...] = ()
+    specs: Mapping[str, NodeSpec] = field(default_factory=dict)
+    """The template's node specs, which kinds without instances use instead of their stored ones."""
+
+
+def plan_edits(cluster: ClusterOperations, creator: Creator | None, scope: Scope) -> Edits:
+    """Compare a cluster with its template, without changing either.
+
+    Raises:
+        ConfigurationError: the template is invalid.
+        ClusterConflict: the template now uses a different cloud, but the cluster still has instances.
+    """
+    record = cluster.record
+    if creator is None or record.template not in creator.configuration.template_names():
+        return Edits(draft=Draft(cluster))
+    template = _keep_idle_limit(record, creator.load_template(record.template))
+    draft = draft_from_template(cluster, template)
+    secrets = {*clouds.secret_names(template.cloud), *creator.configuration.secret_names(template.name)}
+    found = differences(record, template, secrets)
+    specs = {kind: nodes.spec for kind, nodes in template.kinds.items()}
+    if scope is not Scope.CLUSTER:
+        found = refine_differences(found, specs)
+    elif any(edit.made_of for edit in found) and any(node.requested for node in record.nodes):
+        found = refine_differences(found, read_start_plan(draft.record, draft.context(), specs).kinds_there)
+    edits = Edits(draft=draft, template=template, differences=found, specs=specs)
+    if any(edit.subject == VOLUMES for edit in found):
+        edits = _merge_volumes(edits, template, scope)
+    return _track_pending(edits)
+
+
+def draft_from_template(cluster: ClusterOperations, template: Template) -> Draft:
+    """Return the cluster with its template's providers and the settings that can change while it runs."""
+    clouds.reject_cloud_change(cluster.record, template.cloud)
+    return Draft(cluster, merge_template(cluster.record, template), template.cloud)
+
+
+def _keep_idle_limit(record: ClusterRecord, template: Template) -> Template:
+    """Keep the idle limit that `run` sets if the template has none."""
+    if template.limits.pause_when_idle or not any(run.owns_cluster for run in record.runs):
+        return template
+    return replace(template, limits=replace(template.limits, pause_when_idle=record.limits.pause_when_idle))
+
+
+def _merge_volumes(edits: Edits, template: Template, scope: Scope) -> Edits:
+    draft, stored = edits.draft, edits.draft.record.volumes
+    volumes, rejected = merge_volumes(draft.record, template.volumes, draft.cloud_provider)
+    merged = tuple(volumes)
+    if not scope.resizes:  # the existing workers would not mount them
+        draft = draft.with_record(replace(draft.record, volumes=merged))
+    fate = Disposition.KEPT if rejected else Disposition.SET_UP
+    return replace(
+        edits,
+        draft=draft,
+        differences=tuple(replace(d, fate=fate) if d.subject == VOLUMES else d for d in edits.differences),
+        volume_change=None if merged == stored else (stored, merged),
+        rejected_volumes=tuple(rejected),
+    )
+
+
+def _track_pending(edits: Edits) -> Edits:
+    """Record the edits that need a setup, so that they are reported until one has succeeded on all nodes."""
+    record = edits.draft.record
+    new = (
+        edit.subject
+        for edit in edits.differences
+        if (edits.volume_change if edit.subject == VOLUMES else edit.fate is Disposition.SET_UP)
+    )
+    pending = tuple(dict.fromkeys((*record.pending_edits, *new)))
+    return replace(edits, draft=edits.draft.with_record(replace(record, pending_edits=pending)))

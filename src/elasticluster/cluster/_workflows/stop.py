@@ -1,0 +1,100 @@
+"""Stop or pause a cluster. Neither reads the template, so that no edit can keep instances running."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from elasticluster.cluster._draft import Draft
+from elasticluster.engine.events import Notice, Warned
+from elasticluster.engine.hosts import reject_pause
+from elasticluster.engine.losses import StopImpact
+from elasticluster.engine.operation import reject_bake_cluster
+from elasticluster.engine.plan import StopPlan
+from elasticluster.engine.removal import find_busy_nodes
+from elasticluster.exceptions import ClusterError, ElastiClusterError
+from elasticluster.model import NodeState
+from elasticluster.ssh import probe
+
+if TYPE_CHECKING:
+    from elasticluster.cluster import Cluster
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Shutdown:
+    """What stopping or pausing a cluster would end.
+
+    Attributes:
+        jobs: the running jobs by node name, or None if they are unknown.
+        impact: the data that is deleted and the resources that are kept; None if nothing is deleted.
+        instances: the instances that a stop destroys; empty unless this is a dry run.
+    """
+
+    jobs: Mapping[str, str] | None = None
+    impact: StopImpact | None = None
+    instances: StopPlan = field(default_factory=StopPlan)
+
+
+class Stop:
+    """Destroys a cluster, or releases its hosts."""
+
+    def __init__(self, cluster: Cluster, *, force: bool = False, wait: bool = False) -> None:
+        self.cluster, self._force, self._wait = cluster, force, wait
+
+    def plan(self, *, dry_run: bool = False, list_jobs: bool = False) -> Shutdown:
+        cluster = self.cluster
+        return Shutdown(
+            instances=cluster.preview_stop() if dry_run else StopPlan(),
+            jobs=_find_jobs(cluster) if list_jobs else None,
+            impact=None if cluster.record.uses_existing_hosts else cluster.preview_losses(),
+        )
+
+    def apply(self) -> None:
+        """Destroy everything that the cluster has now, which may be more than the plan listed."""
+        self.cluster.stop(force=self._force, wait=self._wait)
+
+
+class Pause:
+    """Shuts down a cluster's instances and keeps their disks."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.cluster = cluster
+
+    @property
+    def ends_jobs(self) -> bool:
+        """Whether any node may be running."""
+        return any(node.state is not NodeState.PAUSED for node in self.cluster.record.nodes)
+
+    def plan(self, *, dry_run: bool = False, list_jobs: bool = False) -> Shutdown:
+        record = self.cluster.record
+        reject_bake_cluster(record)
+        reject_pause(record)
+        if dry_run and not any(node.requested for node in record.nodes):
+            raise self._no_instances_error()
+        return Shutdown(jobs=_find_jobs(self.cluster) if list_jobs and self.ends_jobs else None)
+
+    def apply(self) -> None:
+        self.cluster.pause()
+        if not self.cluster.record.paused:
+            raise self._no_instances_error()
+
+    def _no_instances_error(self) -> ClusterError:
+        name = self.cluster.name
+        return ClusterError(
+            f"Cluster '{name}' has no instances to pause.",
+            hint=f"To start it again: elasticluster resume {name}",
+        )
+
+
+def _find_jobs(cluster: Cluster) -> Mapping[str, str] | None:
+    """Map each busy node to its jobs, or return None if the scheduler cannot be queried."""
+    try:
+        login = cluster.get_ssh_to_node()
+        if login.preferred_ip and probe.presents_pinned_key(login.ssh_target()):
+            cluster.listener(Notice("Checking for running jobs …"))
+            with cluster._locked():
+                return find_busy_nodes(cluster.record, Draft(cluster).context(quiet=True))
+    except ElastiClusterError as error:
+        cluster.listener(Warned(f"Cannot list the running jobs: {error.message}"))
+    return None
