@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from elasticluster.cli import render
 from elasticluster.cli.autoscale import format_sizes, print_autoscaler, print_untested_kinds
-from elasticluster.cli.command import Command, add_options_to_hints, say
+from elasticluster.cli.command import Command, say
 from elasticluster.cli.hosts import add_yes_option, confirm_host_changes
 from elasticluster.cli.limits import format_forecast
 from elasticluster.exceptions import (
@@ -189,8 +189,8 @@ def build_options(params: Any) -> StartOptions:
 
 def show_planning(command: Command, workflow: Workflow[_PlanT]) -> _PlanT:
     """Report the template edits, then return the workflow's plan."""
-    if edits := workflow.report_edits().format(command.line):
-        say(add_options_to_hints(edits, command.params))
+    if edits := workflow.report_edits().format():
+        say(edits)
     with command.show_progress() as workflow.cluster.listener:
         return workflow.plan(dry_run=getattr(command.params, "dry_run", False))
 

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Self
 
+from elasticluster._util.hints import suggest_start
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._locks import has_autoscaler, lock_autoscaler
 from elasticluster.cluster._workflows.scale import Scale
@@ -72,7 +73,7 @@ class Autoscaler:
             raise ConfigurationError(
                 f"Cluster '{cluster.name}' has no elastic node kind.",
                 hint=f"Set `KIND_nodes_max` in [cluster/{cluster.template}], "
-                f"then run: elasticluster start {cluster.template} --name {cluster.name}",
+                f"then run: {suggest_start(cluster.template, cluster.name)}",
             )
         self.cluster = cluster
         self._reload = reload

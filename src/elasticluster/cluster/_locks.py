@@ -6,6 +6,7 @@ import contextlib
 import threading
 from collections.abc import Iterator
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.engine.events import Listener, Notice
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import ClusterLocked, StateError
@@ -24,7 +25,7 @@ _autoscaled: set[str] = set()
 def lock_autoscaler(store: ClusterStore, cluster: ClusterRecord) -> Iterator[None]:
     """Hold the cluster's autoscaler lock; raise :class:`ClusterLocked` if it is taken."""
     message = f"Cluster `{cluster.name}` already has an autoscaler"
-    hint = "Stop it first. If it is a service: elasticluster autoscale --uninstall " + cluster.name
+    hint = f"Stop it first. If it is a service: {CommandLine('autoscale', '--uninstall', cluster.name)}"
     with contextlib.ExitStack() as stack:
         with _guard:
             if cluster.uuid in _autoscaled:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import shlex
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._workflows.edits import Edits, Scope
 from elasticluster.config.differences import VOLUMES, Difference, Disposition
 from elasticluster.engine.removal import can_replace_nodes
@@ -18,10 +18,6 @@ class Remedy:
 
     text: str
     commands: tuple[tuple[str, ...], ...]
-
-
-def format_command(*words: str) -> str:
-    return shlex.join(["elasticluster", *words])
 
 
 class EditReport:
@@ -50,15 +46,16 @@ class EditReport:
             else:
                 self._skip(line, Remedy("To apply to all nodes", (setup,)))
 
-    def format(self, command: Callable[..., str] = format_command) -> str:
-        """Return the report, which is empty if there are no edits. `command` formats a command line."""
+    def format(self) -> str:
+        """Return the report, which is empty if there are no edits."""
         lines = ["To be applied if this command succeeds:"] if self.applied else []
         lines += [f"  {line}" for line in self.applied]
         lines += ["Not applied:"] if self.skipped else []
         for remedy, edits in self.skipped.items():
             lines += [f"  {line}" for line in edits]
             if remedy:
-                lines.append(f"    {remedy.text}: {' && '.join(command(*w) for w in remedy.commands)}")
+                commands = " && ".join(str(CommandLine(*words)) for words in remedy.commands)
+                lines.append(f"    {remedy.text}: {commands}")
         heading = f"Cluster `{self._record.name}` differs from template `{self._record.template}`."
         return "\n".join([heading, *lines]) if lines else ""
 

@@ -8,9 +8,10 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Self
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._workflows.base import Plan, StartOptions, Workflow, build_not_ready_error
-from elasticluster.cluster._workflows.edit_report import EditReport, format_command
+from elasticluster.cluster._workflows.edit_report import EditReport
 from elasticluster.cluster._workflows.edits import Edits, Scope, plan_edits
 from elasticluster.cluster._workflows.hosts import HostChanges, claims_hosts, find_further_changes
 from elasticluster.config.counts import check_node_counts
@@ -308,7 +309,7 @@ class Resize(Workflow[ResizePlan]):
             if down := _find_down(plan):
                 if _frees_quota(plan.draft, down, [node.spec for node in new]):
                     return StartPlan()
-                remove = format_command("remove-node", self.cluster.name, *(node.name for node in down))
+                remove = CommandLine("remove-node", self.cluster.name, *(node.name for node in down))
                 advice = f"To destroy the nodes that are down, and their files, first: {remove}"
                 error.hint = f"{error.hint}\n{advice}".strip()
             raise

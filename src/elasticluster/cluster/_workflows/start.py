@@ -25,6 +25,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, Self
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._workflows.base import Plan, StartOptions, Workflow, build_not_ready_error
 from elasticluster.cluster._workflows.edits import Scope
@@ -142,7 +143,7 @@ class Start(BringUp):
         if differing:
             raise UsageError(
                 f"Cluster '{self.cluster.name}' has {', '.join(differing)} nodes; `start` cannot resize it.",
-                hint="Omit `--nodes`, and use `elasticluster resize` to add or remove nodes.",
+                hint=f"Omit `--nodes`, and use `{CommandLine('resize')}` to add or remove nodes.",
             )
         return draft.with_record(replace(draft.record, elastic=elastic))
 
@@ -210,5 +211,5 @@ def adopt_orphan(creator: Creator, template: str, name: str) -> str | None:
 def _template_conflict_error(name: str, template: str, existing: str) -> ClusterConflict:
     return ClusterConflict(
         f"Cluster '{name}' already exists and uses template '{existing}'.",
-        hint=f"Choose another name: elasticluster start {template} --name NAME",
+        hint=f"Choose another name: {CommandLine('start', template, '--name', 'NAME')}",
     )

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._draft import Draft
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.hosts import reject_pause
@@ -83,7 +84,7 @@ class Pause:
         name = self.cluster.name
         return ClusterError(
             f"Cluster '{name}' has no instances to pause.",
-            hint=f"To start it again: elasticluster resume {name}",
+            hint=f"To start it again: {CommandLine('resume', name)}",
         )
 
 
