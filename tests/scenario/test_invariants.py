@@ -1,4 +1,4 @@
-"""Random sequences of commands, failures and edits never lose data, end jobs or touch foreign resources."""
+"""Random sequences of commands, API calls, failures and edits never lose data, jobs or foreign resources."""
 
 import os
 from contextlib import ExitStack
@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule, run_state_machine_as_test
 from tests.simulation.invariants import Snapshot, Step
 from tests.simulation.nodes import EXT4, RAW_DATA
-from tests.simulation.world import KILLED, create_world
+from tests.simulation.world import KILLED, create_world, print_event
 
 from elasticluster.model import VolumeSpec
 from elasticluster.state.store import DiskStore
@@ -49,6 +49,34 @@ EDITS = [
 ]
 
 
+def start(creator, cluster, _node):
+    creator.update(cluster)
+    cluster.start()
+    cluster.setup()
+
+
+def resize_by(change, **options):
+    def resize(_creator, cluster, _node):
+        count = sum(node.staying for node in cluster.record.of_kind("compute"))
+        cluster.resize(compute=max(count + change, 0), **options)
+
+    return resize
+
+
+# Each call is keyed by the command that it corresponds to, which determines what it may delete or end.
+CALLS = {
+    "start {name}": start,
+    "resume {name}": lambda _creator, cluster, _node: cluster.resume(setup=True),
+    "resize {name} --add": resize_by(+1),
+    "resize {name} --remove": resize_by(-1),
+    "resize {name} --remove --force": resize_by(-1, force=True),
+    "resize {name} --remove --discard-data": resize_by(-1, discard_data=True),
+    "resize {name} --add --remove": lambda _creator, cluster, node: cluster.resize(replace=node),
+    "pause {name}": lambda _creator, cluster, _node: cluster.pause(),
+    "stop {name}": lambda _creator, cluster, _node: cluster.stop(),
+}
+
+
 class Commands(RuleBasedStateMachine):
     """Two clusters, `a` and `b`, in an account where a colleague also has a cluster `a`."""
 
@@ -86,7 +114,10 @@ class Commands(RuleBasedStateMachine):
             note(f"# {event} {name}")
             getattr(self, event)(name)
         node = self.choose_node(name)
-        self.run_command(command.format(name=name, node=node.name if node else "compute001"), crash)
+        node_name = node.name if node else "compute001"
+        self.run_command(command.format(name=name, node=node_name), crash)
+        if name in self.state.records and self.random.random() < 0.4:
+            self.call(name, node_name, self.random.choice(CRASHES))
         if name in self.state.records and self.state.records[name].elastic:
             self.autoscale_after_event(name)
 
@@ -122,15 +153,31 @@ class Commands(RuleBasedStateMachine):
         elif verb == "stop" and step.result.code != KILLED:
             assert name not in self.state.records, "stop must always work"
 
+    def call(self, name, node, crash):
+        command, function = self.random.choice([*CALLS.items()])
+
+        def program(creator):
+            cluster = creator.load_cluster(name)
+            cluster.listener = print_event
+            function(creator, cluster, node)
+
+        before, result = self.state, self.world.call(program, kill_after=crash)
+        step = self.check(f"Python: {command.format(name=name)}", result, before, prints=False)
+        if function is CALLS["resume {name}"]:
+            self.use_if_ready(name, step)
+
     def observe(self):
         self.world.settle()
         self.state = Snapshot.take(self.world)
 
     def run(self, command, crash=None):
         before, result = self.state, self.world.run(command, kill_after=crash)
-        note(f"$ elasticluster {command}\n{result.output}[exit {result.code}]")
+        return self.check(f"$ elasticluster {command}", result, before)
+
+    def check(self, command, result, before, *, prints=True):
+        note(f"{command}\n{result.output}[exit {result.code}]")
         self.observe()
-        step = Step({*command.split()}, result, before, self.state)
+        step = Step({*command.split()}, result, before, self.state, prints)
         step.check(self.nodes)
         self.nodes.jobs &= self.state.running
         if result.code in REJECTED or "--dry-run" in command:

@@ -59,12 +59,13 @@ def list_image_names(world):
 
 @dataclass
 class Step:
-    """One command and its effects."""
+    """One command and its effects. `prints` is False for an API call, whose caller does the reporting."""
 
     words: set
     result: Result
     before: Snapshot
     after: Snapshot
+    prints: bool = True
 
     def check(self, nodes):
         assert self.result.code != os.EX_SOFTWARE, "internal error"
@@ -79,7 +80,7 @@ class Step:
         assert self.after.records == self.before.records, "a rejected command or dry run changed a record"
 
     def _reports(self, text):
-        return self.result.code == KILLED or text in self.result.output.lower()
+        return not self.prints or self.result.code == KILLED or text in self.result.output.lower()
 
     def _was_leaving(self, instance_id):
         """Return whether an earlier, interrupted command has already announced this removal."""

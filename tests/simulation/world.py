@@ -17,7 +17,10 @@ from tests.simulation.nodes import Nodes
 
 from elasticluster.cli.app import main
 from elasticluster.cluster import Cluster
+from elasticluster.conf import make_creator
+from elasticluster.engine.event_text import message
 from elasticluster.engine.wait import SystemClock, wait_until
+from elasticluster.exceptions import ElastiClusterError
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.provider import CommonCloudProvider
 from elasticluster.repository import JsonRepository
@@ -124,6 +127,26 @@ class World:
 
     def run(self, command, *, computer="laptop", kill_after=None):
         """Run a command; with `kill_after`, it dies after that many cloud calls, writes and node commands."""
+        return self._execute(lambda _config: main(shlex.split(command)), computer, kill_after)
+
+    def call(self, program, *, kill_after=None):
+        """Run `program(creator)` like a command: an error becomes its exit code and output."""
+
+        def execute(config):
+            try:
+                program(make_creator(config))
+            except ElastiClusterError as error:
+                print(error)  # noqa: T201
+                return error.exit_code
+            return 0
+
+        return self._execute(execute, "laptop", kill_after)
+
+    def creator(self):
+        """Return a creator for the current configuration."""
+        return make_creator(self._write_config("laptop"))
+
+    def _write_config(self, computer):
         self._patch.setenv("HOME", str(self.directory / computer))
         path = self.storage(computer).with_name("config")
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -133,11 +156,14 @@ class World:
                 for name, keys in self.config.items()
             )
         )
-        output = io.StringIO()
+        return path
+
+    def _execute(self, function, computer, kill_after):
+        config, output = self._write_config(computer), io.StringIO()
         self._lifetime = kill_after
         try:
             with redirect_stdout(output), redirect_stderr(output), _restore_logging():
-                code = main(shlex.split(command))
+                code = function(config)
         except Killed:
             code = KILLED
         finally:
@@ -182,6 +208,12 @@ class World:
 
         patch.setattr(SystemClock, "sleep", sleep)
         patch.setattr(SystemClock, "now", lambda _clock: time.monotonic() + skipped)
+
+
+def print_event(event):
+    """A listener for programs, which shows what a command would."""
+    if text := message(event):
+        print(text)  # noqa: T201
 
 
 @contextmanager

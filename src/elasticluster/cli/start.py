@@ -229,7 +229,7 @@ def show_applying(
         noted = isinstance(error, CloudProviderError | SetupProviderError) and not isinstance(
             error, KeypairError
         )
-        if noted and creates_nodes() and (note := _describe_leftovers(command, cluster, workflow.options)):
+        if noted and creates_nodes() and (note := _describe_leftovers(command, workflow)):
             error.add_note(note)
         raise
     finally:
@@ -241,14 +241,15 @@ def show_applying(
     return result
 
 
-def _describe_leftovers(command: Command, cluster: Cluster, options: StartOptions) -> str:
+def _describe_leftovers(command: Command, workflow: Workflow[Any]) -> str:
+    cluster, rolls_back = workflow.cluster, workflow.stops_on_failure
     hints = command.carry_on(cluster.name)
     if not hints:
-        return "Nothing is left of the cluster." if options.stop_on_failure else "Nothing was created."
+        return "Nothing is left of the cluster." if rolls_back else "Nothing was created."
     if cluster.record.ready:
         return ""  # the cluster is unchanged
     rollback = "Newly created resources were destroyed, except as noted in warnings. "
-    return f"{rollback if options.stop_on_failure else ''}Existing resources were kept.\n{hints}"
+    return f"{rollback if rolls_back else ''}Existing resources were kept.\n{hints}"
 
 
 def print_summary(command: Command, cluster: Cluster) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+from dataclasses import replace
 
 import pytest
 
@@ -28,7 +29,8 @@ def parse_command(words: list[str]) -> AbstractCommand:
 def parse_options(words: list[str], start_failure: str = "keep") -> StartOptions:
     """Return the start options that a command line produces."""
     cluster = Cluster("c", start_failure=start_failure)
-    return Start(cluster, build_options(parse_command(words).params)).options
+    workflow = Start(cluster, build_options(parse_command(words).params))
+    return replace(workflow.options, stop_on_failure=workflow.stops_on_failure)
 
 
 @pytest.mark.parametrize("words", COMMANDS, ids=lambda words: words[0])

@@ -75,7 +75,7 @@ class Workflow(ABC, Generic[_PlanT]):
         self, cluster: Cluster, options: StartOptions | None = None, *, apply_edits: bool = True
     ) -> None:
         self.cluster = cluster
-        self.options = cluster._with_defaults(options or StartOptions())
+        self.options = options or StartOptions()
         self.log_path: Path | None = None
         self._applies_edits = apply_edits and not cluster._supplied
 
@@ -87,6 +87,12 @@ class Workflow(ABC, Generic[_PlanT]):
     @property
     def _template_source(self) -> Creator | None:
         return self.cluster._creator if self._applies_edits and self.cluster._stored else None
+
+    @property
+    def stops_on_failure(self) -> bool:
+        """Whether the new nodes are destroyed if too few are usable."""
+        chosen = self.options.stop_on_failure
+        return self.edits.draft.record.start_failure == "stop" if chosen is None else chosen
 
     def report_edits(self) -> EditReport:
         from elasticluster.setup.arguments import has_filters

@@ -59,10 +59,14 @@ class ResizeRequest:
 
     def with_sizes(self, cluster: Cluster, counts: Mapping[str, int]) -> Self:
         """Return a request that replaces the named nodes, and ends with `counts` nodes of the given kinds."""
-        current = count_nodes(cluster.record)
+        counts, current = check_node_counts(counts), count_nodes(cluster.record)
+        # Reject unknown kinds, even if their count is 0.
+        select_new_specs(
+            cluster._creator, cluster.record, [k for k in counts if k not in cluster.nodes], self.template
+        )
         named = [cluster.get_node_by_name(name).record for name in self.names]
         change = Counter(node.kind for node in named if node.staying)
-        for kind, count in check_node_counts(counts).items():
+        for kind, count in counts.items():
             change[kind] += count - current[kind]
         return replace(self, add=dict(+change), remove=dict(-change))
 

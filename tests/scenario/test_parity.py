@@ -1,0 +1,419 @@
+"""A command and its Python equivalent leave the same record and make the same cloud calls."""
+
+import os
+import pickle
+import subprocess
+from collections import Counter
+from dataclasses import dataclass, replace
+
+import pytest
+from tests.simulation.memory_cloud import MemoryProvider
+from tests.simulation.nodes import Nodes
+from tests.simulation.world import create_world
+
+from elasticluster.cluster import Cluster
+from elasticluster.cluster._workflows.start import Start
+from elasticluster.engine.configure import StartOptions
+from elasticluster.engine.events import Warned
+from elasticluster.exceptions import (
+    ClusterError,
+    ClusterNotReady,
+    ConfirmationRefused,
+    QuotaError,
+    UsageError,
+)
+from elasticluster.model import ClusterRecord, NodeState, Verdict
+from elasticluster.providers.ansible_provider import AnsibleSetupProvider
+from elasticluster.providers.common.connection import CloudClient
+
+
+@dataclass
+class Outcome:
+    code: int
+    record: ClusterRecord | None
+    instances: dict
+    jobs: set
+    setups: list
+    calls: Counter
+
+
+def observe(directory, prepare, action):
+    """Prepare a new world, then run a command or a program in it."""
+    with create_world("fake", directory) as world:
+        prepare(world)
+        calls, setups, use = Counter(), [], CloudClient.use
+
+        def count_call(client, name, *args):
+            calls[name] += 1
+            return use(client, name, *args)
+
+        def record_setup(provider, job, tell):
+            setups.append((job.joining, [*job.volumes], provider.environment))
+            return Nodes.setup(world.nodes, job, tell)
+
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(CloudClient, "use", count_call)
+            patch.setattr(AnsibleSetupProvider, "setup", record_setup)
+            result = world.run(action) if isinstance(action, str) else world.call(action)
+        print(result.output)  # noqa: T201 - shown if the test fails
+        instances = {key: machine.state for key, machine in MemoryProvider.service.machines.items()}
+        record = world.records().get("a")
+        return Outcome(result.code, record and normalize(record), instances, world.nodes.jobs, setups, calls)
+
+
+def normalize(record):
+    """Drop the values that are random, or that depend on the time or the directory."""
+    nodes = tuple(replace(node, batch=None) for node in record.nodes)
+    login = replace(record.login, user_key_private="", user_key_public="")
+    secrets = dict.fromkeys(record.secrets)
+    return replace(record, uuid="", owner="", created=0, secrets=secrets, nodes=nodes, login=login)
+
+
+@pytest.fixture
+def compare(tmp_path):
+    def compare(prepare, command, program):
+        expected = observe(tmp_path / "command", prepare, command)
+        assert vars(observe(tmp_path / "program", prepare, program)) == vars(expected)
+        return expected
+
+    return compare
+
+
+@pytest.fixture
+def world(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        yield world
+
+
+def edited(section="cluster/a", *, before=("start a",), **keys):
+    """Return a preparation that runs some commands and then edits the configuration."""
+
+    def prepare(world):
+        for command in before:
+            world.ok(command)
+        world.config[section] |= keys
+
+    return prepare
+
+
+def use_hosts(world):
+    key = world.directory / "key"
+    world.directory.mkdir(exist_ok=True)
+    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True)
+    world.config["cloud/test"]["provider"] = "tests.simulation.host_pool:HostPool"
+    world.config["login/test"]["user_key_private"] = key
+    world.config["cluster/a"]["hosts"] = "node[1-4]"
+
+
+def updated(creator):
+    cluster = creator.load_cluster("a")
+    creator.update(cluster)
+    return cluster
+
+
+def update_and_start(creator):
+    updated(creator).start()
+
+
+def update_and_set_up(creator):
+    cluster = updated(creator)
+    creator.check(cluster)
+    assert cluster.setup()
+
+
+def update_and_grow(creator):
+    cluster = updated(creator)
+    spec = creator.specs_to_grow(cluster, ["compute"])["compute"]
+    if cluster.grow(cluster.add_specified(spec, 1), StartOptions()).verdict is Verdict.NOT_READY:
+        raise ClusterNotReady("not ready")
+
+
+def start(creator):
+    Start.from_template(creator, "a").run()
+
+
+def resize(*args, **options):
+    return lambda creator: creator.load_cluster("a").resize(*args, **options)
+
+
+def list_nodes(outcome):
+    return [node.name for node in outcome.record.nodes]
+
+
+GROWTH = pytest.mark.parametrize("program", [update_and_grow, resize(compute=2)], ids=["grow", "resize"])
+STARTS = pytest.mark.parametrize(
+    ("command", "program"), [("start a --no-setup", update_and_start), ("start a", start)], ids=["1.x", "new"]
+)
+
+
+def test_new_cluster(compare):
+    assert compare(edited(before=()), "start a", start).record.ready
+
+
+@STARTS
+def test_added_volume_is_stored(compare, command, program):
+    outcome = compare(edited(volumes="data:10:/data"), command, program)
+    assert [volume.name for volume in outcome.record.volumes] == ["data"]
+
+
+def test_added_volume_is_mounted_by_setup(compare):
+    outcome = compare(edited(volumes="data:10:/data"), "setup a", update_and_set_up)
+    assert outcome.setups[0][1] == ["/data"]
+
+
+@GROWTH
+def test_added_volume_is_left_to_setup_when_growing(compare, program):
+    outcome = compare(edited(volumes="data:10:/data"), "resize a --add 1:compute", program)
+    assert (outcome.record.volumes, outcome.record.pending_edits) == ((), ("volumes",))
+
+
+def test_edited_variable_stays_pending_without_setup(compare):
+    prepare = edited("setup/test", compute_var_greeting="hello")
+    outcome = compare(prepare, "start a --no-setup", update_and_start)
+    assert outcome.record.pending_edits == ("compute_var_greeting",)
+
+
+def test_edited_variable_reaches_a_setup_provider_that_was_already_used(compare):
+    def program(creator):
+        cluster = creator.load_cluster("a")
+        cluster.pages()
+        creator.update(cluster)
+        cluster.setup()
+
+    outcome = compare(edited("setup/test", compute_var_greeting="hello"), "setup a", program)
+    assert outcome.setups[0][2]["compute"]["greeting"] == "hello"
+
+
+@STARTS
+def test_corrected_flavor_is_used(compare, command, program):
+    def prepare(world):
+        world.config["cluster/a/compute"] = {"flavor": "smal"}
+        assert world.run("start a").code
+        del world.config["cluster/a/compute"]
+
+    outcome = compare(prepare, command, program)
+    assert (outcome.code, outcome.record.node("compute001").spec.flavor) == (0, "small")
+
+
+@GROWTH
+def test_failed_node_is_destroyed_if_the_template_says_so(compare, program):
+    def prepare(world):
+        edited(start_failure="stop")(world)
+        world.nodes.broken = {"compute002"}
+
+    outcome = compare(prepare, "resize a --add 1:compute", program)
+    assert (outcome.code, len(outcome.instances)) == (4, 2)
+
+
+@pytest.mark.parametrize(
+    ("command", "program"),
+    [
+        ("setup a --yes", update_and_set_up),
+        ("start a --yes", start),
+        ("resize a -a 1:compute -y", resize(compute=2)),
+    ],
+    ids=["setup", "start", "resize"],
+)
+def test_edit_that_conflicts_with_a_host_changes_nothing(compare, command, program):
+    def prepare(world):
+        use_hosts(world)
+        edited("setup/test", before=["start a --yes"], frontend_groups="slurm_master,ganglia_master")(world)
+
+    outcome = compare(prepare, command, program)
+    assert (outcome.code, outcome.setups, outcome.record.ready) == (os.EX_UNAVAILABLE, [], True)
+
+
+def test_hosts_are_claimed_with_consent(compare):
+    def prepare(world):
+        use_hosts(world)
+        world.ok("start a --yes")
+
+    outcome = compare(prepare, "resize a --add 1:compute --yes", resize(compute=2, change_hosts=True))
+    assert outcome.record.node("compute002").spec.host == "node3"
+
+
+def test_hosts_are_not_claimed_without_consent(world):
+    use_hosts(world)
+    with pytest.raises(ConfirmationRefused, match="node1 becomes frontend001"):
+        start(world.creator())
+    assert not world.records()
+    world.ok("start a --yes")
+    before = world.records()
+    with pytest.raises(ConfirmationRefused, match="change_hosts=True"):
+        resize(compute=2)(world.creator())
+    assert world.records() == before
+
+
+@pytest.mark.parametrize(
+    ("command", "program"), [("start a", start), ("resize a --add 1:compute", resize(compute=2))]
+)
+def test_local_checks_come_before_any_cloud_call(compare, command, program):
+    outcome = compare(edited("setup/test", frontend_groups="slurm_worker"), command, program)
+    assert (outcome.code, outcome.calls) == (os.EX_CONFIG, {})
+
+
+def test_stray_ansible_argument_creates_nothing(compare):
+    def program(creator):
+        Start.from_template(creator, "a", options=StartOptions(extra_args=("stray",))).run()
+
+    outcome = compare(edited(before=()), "start a -- stray", program)
+    assert (outcome.code, outcome.instances) == (2, {})
+
+
+def test_resume_applies_edits_and_sets_up(compare):
+    prepare = edited(before=["start a", "pause a --yes"], volumes="data:10:/data")
+    outcome = compare(prepare, "resume a", lambda creator: creator.load_cluster("a").resume(setup=True))
+    assert outcome.record.ready
+    assert outcome.setups[0][1] == ["/data"]
+
+
+def test_resume_without_setup(compare):
+    prepare = edited(before=["start a", "pause a --yes"])
+    assert not compare(prepare, "resume a --no-setup", lambda c: c.load_cluster("a").resume()).setups
+
+
+def test_pause(compare):
+    assert compare(edited(), "pause a --yes", lambda creator: creator.load_cluster("a").pause()).record.paused
+
+
+def test_stop(compare):
+    def program(creator):
+        cluster = creator.load_cluster("a")
+        cluster.preview_losses()  # the command prints these
+        cluster.stop()
+
+    outcome = compare(edited(), "stop a --yes", program)
+    assert (outcome.record, outcome.instances) == (None, {})
+
+
+def test_idle_nodes_are_removed_first(compare):
+    def prepare(world):
+        world.ok("start a --nodes 3:compute")
+        world.nodes.jobs = {world.records()["a"].node("compute003").instance_id}
+
+    outcome = compare(prepare, "resize a --remove 2:compute --yes", resize({"compute": 1}))
+    assert (list_nodes(outcome), len(outcome.jobs)) == (["frontend001", "compute003"], 1)
+
+
+@pytest.mark.parametrize(("option", "code"), [("", 1), ("--discard-data", 0)])
+def test_data_is_deleted_only_with_consent(compare, option, code):
+    def prepare(world):
+        world.config["setup/test"]["compute_groups"] = "slurm_worker,glusterfs_server"
+        world.ok("start a --nodes 2:compute")
+
+    program = resize(compute=1, discard_data=bool(option))
+    outcome = compare(prepare, f"resize a --remove 1:compute --yes {option}", program)
+    assert (outcome.code, len(outcome.instances)) == (code, 2 + code)
+
+
+def test_node_is_replaced_from_the_template(compare):
+    command = "resize a -t a --add 1:compute --remove 1:compute --yes"
+    outcome = compare(edited(image_id="newer"), command, resize(replace="compute001", template="a"))
+    assert [(node.name, node.spec.image_id) for node in outcome.record.of_kind("compute")] == [
+        ("compute002", "newer")
+    ]
+
+
+def test_elastic_maximum_is_enforced(compare):
+    prepare = edited(compute_nodes_max=2)
+    assert compare(prepare, "resize a --add 2:compute", resize(compute=3)).code == UsageError.exit_code
+
+
+def test_replacing_and_shrinking_end_with_the_requested_count(world):
+    world.ok("start a --nodes 4:compute")
+    cluster = world.creator().load_cluster("a")
+    cluster.resize(compute=2, replace=["compute001"])
+    assert [node.name for node in cluster.nodes["compute"]] == ["compute002", "compute003"]
+    assert cluster.record == world.records()["a"]
+
+
+def test_resize_to_the_current_size_changes_nothing(world):
+    world.ok("start a")
+    before = world.records()
+    world.creator().load_cluster("a").resize(compute=1)
+    assert world.records() == before
+
+
+@pytest.mark.parametrize(
+    "counts", [{"compute": -1}, {"compute": 1.5}, {"compute": True}, {"comptue": 2}, {"gpu": 0}]
+)
+def test_invalid_count_is_rejected(world, counts):
+    world.ok("start a")
+    with pytest.raises(UsageError, match=next(iter(counts))):
+        world.creator().load_cluster("a").resize(counts)
+
+
+def test_cluster_that_was_not_started_cannot_be_resized(world):
+    with pytest.raises(ClusterError, match="not running"):
+        world.creator().create_cluster("a").resize(compute=2)
+
+
+def test_error_carries_the_report_even_if_the_quorum_is_met(world):
+    world.config["cluster/a"]["compute_nodes_min"] = 1
+    world.ok("start a")
+    world.nodes.broken = {"compute002"}
+    with pytest.raises(ClusterNotReady, match="compute002") as raised:
+        world.creator().load_cluster("a").resize(compute=2)
+    report = pickle.loads(pickle.dumps(raised.value)).report  # noqa: S301 - as in a process pool
+    assert (report.verdict, [*report.lost]) == (Verdict.PARTLY_READY, ["compute002"])
+
+
+def test_failed_replacement_keeps_the_old_node(world):
+    world.ok("start a")
+    world.nodes.broken = {"compute002"}
+    with pytest.raises(ClusterNotReady):
+        world.creator().load_cluster("a").resize(replace="compute001")
+    assert world.records()["a"].node("compute001").state is NodeState.READY
+
+
+def test_resize_reads_the_current_template_and_warns_about_skipped_edits(world):
+    world.ok("start a")
+    cluster, events = world.creator().load_cluster("a"), []
+    cluster.listener = events.append
+    world.config["setup/test"]["compute_var_greeting"] = "hello"
+    world.creator()  # saves the file
+    cluster.resize(compute=2)
+    assert any(isinstance(event, Warned) and "elasticluster setup a" in event.text for event in events)
+
+
+def test_rejected_call_leaves_the_object_unchanged(world):
+    def reject(*_args):
+        raise QuotaError("over quota")
+
+    world.ok("start a")
+    world.config["cluster/a"] |= {"volumes": "data:10:/data", "start_timeout": 7}
+    world._patch.setattr(MemoryProvider, "preflight", reject)
+    workflow = Start.from_template(world.creator(), "a")
+    before = workflow.cluster.record
+    with pytest.raises(QuotaError):
+        workflow.run()
+    assert workflow.cluster.record == before == world.records()["a"]
+
+
+def test_plan_changes_neither_the_object_nor_the_record(world):
+    edited(start_timeout=7)(world)
+    workflow = Start.from_template(world.creator(), "a")
+    assert workflow.plan(dry_run=True).draft.record.start_timeout == 7
+    assert workflow.cluster.start_timeout == world.records()["a"].start_timeout == 600
+    assert not workflow.created
+
+
+def test_new_kind_with_a_minimum_does_not_block_the_cluster(world):
+    edited(gpu_nodes=1, gpu_nodes_min=1)(world)
+    world.config["setup/test"]["gpu_groups"] = "slurm_worker"
+    world.ok(world.run("start a").find_command("resize"))
+    assert world.records()["a"].node("gpu001").usable
+
+
+@pytest.mark.parametrize(
+    ("key", "parameter"), [("start_timout", "start_timeout"), ("repositry", "repository")]
+)
+def test_misspelled_parameter_causes_a_warning(key, parameter):
+    with pytest.warns(UserWarning, match=f"'{key}'.*'{parameter}'") as caught:
+        Cluster("a", **{key: 5})
+    assert caught[0].filename == __file__
+
+
+@pytest.mark.filterwarnings("error")
+def test_metadata_causes_no_warning():
+    assert Cluster("a", template="b", ssh_to="c", project="x", owner="y", names=[], start_time=1).extra
