@@ -266,7 +266,7 @@ def test_detached_run_shares_its_cluster(user, engine, scheduler):
         with contextlib.chdir(tempfile.mkdtemp(dir=user.home)):
             check(user, name, SYSTEMS[scheduler])
     if scheduler == "slurm":  # wait until it has forgotten the job
-        wait_for(lambda: "job1" not in user.ssh("squeue -h -t all -o %j; sleep 1", name))
+        wait_for(lambda: "1 job" not in user.ssh("squeue -h -t all -o %j; sleep 1", name))
     assert_failing_job(user.run("run", "--attach", name))
     assert_nothing_left(user, engine)
 

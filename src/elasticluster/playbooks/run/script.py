@@ -8,39 +8,63 @@ import json
 import os
 import pwd
 import re
+import resource
 import shlex
+import sys
 from pathlib import Path
 from typing import Any
 
 from elasticluster.playbooks.nodelib import run
 
 OUTPUT_LIMIT = 8 << 20  # bytes per reply
-DIRECTIVE_RE = re.compile(r"(?m)^(#SBATCH|#PBS|#CONDOR|#\$(?=[ \t]+-))[ \t]")
+PREFIXES = ("BSUB", "COBALT", "CONDOR", "FLUX", "HQ", "MSUB", "OAR", "PBS", "PJM", "SBATCH")
+DIRECTIVE_RE = re.compile(
+    rf"(?m)^(#(?:{'|'.join(PREFIXES)})(?=[ \t:-])|#\$(?=[ \t]*-)|# ?flux:|# ?@(?= *(?:\w+ *=|queue\b)))"
+)
+SHELL_RE = re.compile(r"(?<=[\s$])-S\s*([^\s@,]+)\S*")
+PRINT_STATE = """import json, os, resource
+limits = {n: resource.getrlimit(n) for name, n in vars(resource).items() if name.startswith("RLIMIT_")}
+print("\\0" + json.dumps([dict(os.environ), os.umask(0), list(limits.items())]))"""
 
 
-def build_wrapper(script: str, prefix: str, commands: str) -> tuple[str, list[str]]:
-    """Return a script that has the directives of `script` but runs `commands`, and the original interpreter.
+def build_wrapper(script: str, prefix: str, commands: str) -> tuple[str, list[str], str]:
+    """Return a copy of `script` that runs `commands` instead, its interpreter, and any ``-S`` shell.
 
-    Comments stay before or after the first command, because most schedulers ignore the later ones.
+    The commands go before the script's first one, so the scheduler reads and ignores the same directives.
     """
-    lines = script.split("\n")
-    interpreter = lines[0][2:].strip().split(None, 1) if script.startswith("#!") else []
-    if prefix in ("#$", "#PBS"):
-        for index, line in enumerate(lines):
-            if line.startswith(prefix) and (shell := re.search(r"\s-S\s+([^\s@,]+)\S*", line)):
-                interpreter, lines[index] = [shell[1].strip("'\"")], line.replace(shell[0], " -S /bin/bash")
-    first = next((n for n, line in enumerate(lines) if line.strip()[:1] not in ("", "#")), len(lines))
-    header = lines[int(script.startswith("#!")) : first]
-    comments = [line for line in lines[first:] if line.startswith("#")]
-    return "\n".join(["#!/bin/bash", *header, commands, *comments, ""]), interpreter or ["/bin/bash"]
+    lines, shell = script.split("\n"), ""
+    shebang = lines.pop(0)[2:].strip() if script.startswith("#!") else ""
+    skipped = ("", "#", ":") if prefix == "#PBS" else ("", "#")
+    first = next((n for n, line in enumerate(lines) if line.strip()[:1] not in skipped), len(lines))
+    for index, line in enumerate(lines[: {"#$": len(lines), "#PBS": first}.get(prefix, 0)]):
+        if line.startswith(prefix) and (found := SHELL_RE.search(line.partition(" #")[0])):
+            shell, lines[index] = found[1].strip("'\""), line.replace(found[0], "-S /bin/bash")
+    header = [re.sub(r"^\s*:", "#:", line) for line in lines[:first]]
+    interpreter = [shell] if shell else shebang.split(None, -1 if prefix == "#PBS" else 1)
+    # With -p, only the script's own shell reads $BASH_ENV.
+    wrapper = "\n".join(["#!/bin/bash -p", *header, commands, *lines[first:], ""])
+    return wrapper, interpreter or ["/bin/bash"], shell
 
 
 def read_login_environment() -> dict[str, str]:
-    """Return the environment that a job would inherit if the user logged in to submit it."""
+    """Return the environment that a job would inherit if the user logged in to submit it.
+
+    Jobs also inherit the login's umask and resource limits, so this process adopts those.
+    """
+    session = re.search(r"(?m)^Umask:\s*(\d+)", run("cat", f"/proc/{os.getppid()}/status").stdout)
+    if session:  # as PAM set it
+        os.umask(int(session[1], 8))
     shell = f"SHELL={pwd.getpwuid(os.getuid()).pw_shell}"
-    login = ("/bin/bash", "-lc", r"printf '\0'; exec /usr/bin/env -0")
-    items = run("env", "-u", "LC_ALL", "LANG=C.UTF-8", shell, *login, timeout=60).stdout.split("\0")[1:-1]
-    return dict(item.split("=", 1) for item in items) or dict(os.environ)
+    login = ("/bin/bash", "-lc", f"exec {shlex.join([sys.executable, '-IS', '-c', PRINT_STATE])}")
+    printed = run("env", "-u", "LC_ALL", "LANG=C.UTF-8", shell, *login, timeout=60).stdout
+    try:
+        environment, umask, limits = json.loads(printed.rpartition("\0")[2])
+    except ValueError:  # the profile exits, or starts another shell
+        return dict(os.environ)
+    os.umask(umask)
+    for number, limit in limits:
+        resource.setrlimit(number, tuple(limit))
+    return dict(environment)
 
 
 def install_script(
@@ -49,11 +73,25 @@ def install_script(
     """Write the script and its wrapper. Return the script's command and the directives that are ignored."""
     used = set(DIRECTIVE_RE.findall(script))
     prefix = next((prefix for prefix in system["directives"] if prefix in used), "")
-    launch = shlex.join(["/usr/bin/python3", "-I", str(root / "launcher.py")])
-    wrapper, interpreter = build_wrapper(script, prefix, f'{system.get("prologue", "")}\nexec {launch} "$@"')
-    # The wrapper's name is the default job name, which schedulers restrict.
+    launch = shlex.join(["/usr/bin/python3", "-IS", str(root / "launcher.py")])
+    commands = f'{system.get("prologue", "")}\nexec {launch} "$(/bin/grep SigIgn /proc/self/status)" "$@"'
+    wrapper, interpreter, shell = build_wrapper(script, prefix, commands)
+    login_shells = system.get("login_shells")
+    settings = {
+        "script": path,
+        "argv0": f"-{Path(shell).name}" if Path(shell).name in (login_shells or ()) else interpreter[0],
+        "environment": {"SHELL": shell} if shell and login_shells is not None else {},
+    }
+    # The wrapper's name is a job name that every scheduler accepts.
     name = re.sub(r"^(?![A-Za-z])", "job", re.sub(r"[^A-Za-z0-9_.-]", "_", Path(path).name))[:60]
-    for target, text in ((path, script), (f"wrapper/{name}", wrapper), ("launcher.py", launcher)):
+    files = {
+        path: script,
+        f"original/{path}": script,
+        f"wrapper/{name}": wrapper,
+        "launcher.py": launcher,
+        "launch.json": json.dumps(settings),
+    }
+    for target, text in files.items():
         file = root / target
         file.parent.mkdir(parents=True, exist_ok=True)
         file.unlink(missing_ok=True)

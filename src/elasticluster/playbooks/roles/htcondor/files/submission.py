@@ -7,29 +7,60 @@ import re
 import sys
 from pathlib import Path
 
-from elasticluster.playbooks.nodelib import output, report
+from elasticluster.playbooks.nodelib import report, run
+from elasticluster.playbooks.run.submit import prepare_log, submit_or_explain
 
-PROLOGUE = """export ELASTICLUSTER_TASK=$(sed -n 's/^ProcId = //p' "$_CONDOR_JOB_AD")
-export ELASTICLUSTER_TASKS=$(sed -n 's/^TotalSubmitProcs = //p' "$_CONDOR_JOB_AD")"""
+PROLOGUE = """export ELASTICLUSTER_JOB=$(/bin/sed -n 's/^ClusterId = //p' "$_CONDOR_JOB_AD")
+export ELASTICLUSTER_TASK=$(/bin/sed -n 's/^ProcId = //p' "$_CONDOR_JOB_AD")
+export ELASTICLUSTER_TASKS=$(/bin/sed -n 's/^TotalSubmitProcs = //p' "$_CONDOR_JOB_AD")"""
 DEFAULTS = """getenv = true
 should_transfer_files = no
 output = condor-$(Cluster).$(Process).out
 error = condor-$(Cluster).$(Process).err"""
+QUEUE_RE = re.compile(r"(?im)^queue\b(?:.*\([ \t]*\n(?:.*\n)*?\)|.*)")  # its items may follow, one per line
+UNKNOWN_CLUSTER = "987654321"
+ADVICE = {  # the first match applies
+    "disabled should_transfer_files": "Remove the transfer settings, since the working directory is shared.",
+    "universe|docker|machine_count": "Remove `universe`: this cluster runs only vanilla jobs.",
+    "proxy|credential": "This cluster has no grid or OAuth credentials, so remove the lines that use them.",
+    "no such directory": "Include that directory in `--upload`, or remove `initialdir`.",
+    "max_jobs_per_submission": (
+        "Queue fewer jobs, or raise that limit with `global_var_htcondor_conf` in the template."
+    ),
+    "failed to parse": "Each #CONDOR line must be a command such as `request_cpus = 2`.",
+}
 
 
 def describe() -> None:
     report(directives=["#CONDOR"], prologue=PROLOGUE)
 
 
-def submit(script: str) -> None:
+def advise(error: str) -> str:
+    return next((advice for pattern, advice in ADVICE.items() if re.search(pattern, error.lower())), "")
+
+
+def prepare_logs(description: str) -> None:
+    """Prepare each job's log directories, letting HTCondor expand the macros."""
+    dry_run = ("condor_submit", "-disable", f"-dry-run:cluster={UNKNOWN_CLUSTER}", "-", "-")
+    printed = run(*dry_run, stdin=description, timeout=120).stdout.replace(UNKNOWN_CLUSTER, "\0")
+    job: dict[str, str] = {}
+    for ad in printed.split("\n\n"):  # a later job may list only what differs
+        job.update(re.findall(r'(?m)^(Iwd|Out|Err|UserLog) ?= ?"(.*)"$', ad))
+        for name in job.keys() - {"Iwd"}:
+            prepare_log(job[name], job.get("Iwd", ""))
+
+
+def submit(wrapper: str) -> None:
     """Submit a script, whose ``#CONDOR`` lines are commands of a submit description."""
-    lines = re.findall(r"(?m)^#CONDOR[ \t]+(.*)", Path(script).read_text(errors="replace"))
-    queues = [line for line in lines if re.match(r"(?i)queue\b", line)] or ["queue"]
+    commands = "\n".join(re.findall(r"(?m)^#CONDOR[ \t]+(.*)", Path(wrapper).read_text(errors="replace")))
+    queues, settings = QUEUE_RE.findall(commands) or ["queue"], QUEUE_RE.sub("", commands)
     if len(queues) > 1:
         sys.exit(f"expected one `#CONDOR queue` line, found {len(queues)}")
-    settings = [line for line in lines if line not in queues]
-    description = "\n".join([DEFAULTS, *settings, f"executable = {script}", *queues, ""])
-    number = re.search(r"(?m)^\d+", output("condor_submit", "-terse", "-", stdin=description, timeout=120))
+    description = "\n".join([DEFAULTS, settings, f"executable = {wrapper}", *queues, ""])
+    if re.search(r"(?im)^(output|error|log|stdout|stderr)\s*=", settings):
+        prepare_logs(description)
+    printed = submit_or_explain("condor_submit", "-terse", "-", stdin=description, advise=advise)
+    number = re.search(r"(?m)^\d+", printed)
     if not number:
         sys.exit(f"`{queues[0]}` created no job")
     report(id=number[0])

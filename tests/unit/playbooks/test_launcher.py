@@ -1,0 +1,150 @@
+"""The wrapper and launcher of `run`, with this process as the scheduler."""
+
+import json
+import os
+import signal
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from elasticluster.playbooks.nodelib import poll
+from elasticluster.playbooks.run import launcher
+from elasticluster.playbooks.run.script import install_script
+from elasticluster.playbooks.run.submit import prepare_log, present_as_script
+
+COUNT_SIGNALS = """#!/usr/bin/python3
+import pathlib, signal
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGRTMIN])  # real-time signals are never merged
+pathlib.Path("ready").touch()
+signal.sigwait([signal.SIGRTMIN])
+print("twice" if signal.sigtimedwait([signal.SIGRTMIN], 1.5) else "once")
+"""
+
+
+@pytest.fixture(autouse=True)
+def root(tmp_path, monkeypatch):
+    for name in ("work", "tasks"):
+        (tmp_path / name).mkdir()
+    monkeypatch.chdir(tmp_path / "work")
+    return tmp_path
+
+
+def install(script, path="work/job.sh", directives=("#SBATCH",)):
+    """Return the wrapper and the ignored directives."""
+    root, source = Path.cwd().parent, Path(launcher.__file__).read_text()
+    command, ignored = install_script(root, {"directives": directives}, path, script, source)
+    (root / "command").write_text(json.dumps(command))
+    return next((root / "wrapper").iterdir()), ignored
+
+
+def start(program, **options):
+    with Path("log").open("w") as log:
+        return subprocess.Popen([program], stdout=log, stderr=log, start_new_session=True, **options)
+
+
+def read_exit_code(root):
+    return json.loads((root / "tasks/0.json").read_text())["exit_code"]
+
+
+@pytest.mark.parametrize("send", [os.kill, os.killpg])
+def test_signal_reaches_the_script_once(send):
+    with start(install(COUNT_SIGNALS)[0]) as job:
+        assert poll(Path("ready").exists, 60)
+        send(job.pid, signal.SIGRTMIN)
+    assert (job.returncode, Path("log").read_text()) == (0, "once\n")
+
+
+def test_scheduler_sees_the_signal_that_killed_the_script(root):
+    assert start(install("kill -TERM $$")[0]).wait() == -signal.SIGTERM
+    assert read_exit_code(root) == 143
+
+
+def test_script_does_not_outlive_a_killed_launcher():
+    with subprocess.Popen([install("mkfifo alive; exec sleep 600 >alive")[0]]) as job:
+        assert poll(Path("alive").exists, 60)
+        with Path("alive").open() as alive:
+            assert poll(
+                lambda: len(Path(f"/proc/{job.pid}/task/{job.pid}/children").read_text().split()) > 1, 60
+            )
+            job.kill()
+            assert alive.read() == ""
+
+
+def test_merged_output_keeps_its_order_and_is_streamed_separately(root):
+    start(install("for n in {1..2000}; do echo $n >&$((n % 3 ? 1 : 2)); done; seq 2001 50000")[0]).wait()
+    assert Path("log").read_text().split() == [*map(str, range(1, 50001))]
+    assert (root / "tasks/0.err").read_text().split() == [*map(str, range(3, 2001, 3))]
+
+
+@pytest.mark.parametrize("ignored", [(), (signal.SIGPIPE, signal.SIGHUP, signal.SIGINT)])
+def test_script_inherits_the_process_state(ignored):
+    Path("startup").write_text("echo startup")
+    wrapper, _ = install(
+        "#!/bin/bash\ngrep -E '^(Sig[IB]|Umask)' /proc/self/status; ls /proc/self/fd; env | sort"
+    )
+    logs = []
+    for program in ("./job.sh", wrapper):
+        ignore = lambda: [signal.signal(signum, signal.SIG_IGN) for signum in ignored]  # noqa: E731
+        start(program, env={"BASH_ENV": "startup", "a.b": "c"}, umask=0o27, preexec_fn=ignore).wait()
+        logs.append(Path("log").read_text())
+    assert logs[0] == logs[1]
+
+
+def test_copy_of_the_job_does_not_replace_its_exit_code(root):
+    wrapper, _ = install('exit "$ROUND"')
+    for number in "12":
+        assert start(wrapper, env={"ELASTICLUSTER_JOB": number, "ROUND": number}).wait() == int(number)
+    assert read_exit_code(root) == 1
+
+
+def test_requeued_job_runs_the_script_that_was_submitted():
+    wrapper, _ = install("rm -f job.sh; exit 3")
+    assert [start(wrapper).wait(), start(wrapper).wait()] == [3, 3]
+
+
+def test_submitted_path_leads_to_the_script_once_the_job_starts():
+    wrapper, _ = install('cmp "$SUBMITTED" "$0"', "work/jobs/1 a.sh")
+    with present_as_script(str(wrapper)) as path:
+        assert (Path(path).name, Path(path).resolve()) == ("1 a.sh", wrapper)
+        assert start(wrapper, env={"SUBMITTED": path}).wait() == 0
+    assert Path(path).resolve() == Path("jobs/1 a.sh").resolve()
+
+
+@pytest.mark.parametrize(
+    ("line", "ignored"),
+    [
+        ('#BSUB -J "sweep[1-4]"', ["#BSUB"]),
+        ("#$-cwd", ["#$"]),
+        ("#OAR -l nodes=1", ["#OAR"]),
+        ("# @ job_type = serial", ["# @"]),
+        ("#flux: -N1", ["#flux:"]),
+        ("#BSUB -n 1\n#SBATCH -n 1", []),
+        ("# @author someone\n#$HOME is shared", []),
+    ],
+)
+def test_directives_of_other_schedulers_are_reported(line, ignored):
+    assert install(f"{line}\ntrue")[1] == ignored
+
+
+@pytest.mark.parametrize(
+    ("path", "start", "created"),
+    [
+        ("logs/", "", ["logs"]),
+        ("logs", "", []),
+        ("a/b/job.\0.out", "", ["a", "a/b"]),
+        ("a/job-\0/out", "", ["a"]),
+        ("logs/out", "sub", ["sub", "sub/logs"]),
+        ("../outside/out", "", []),
+    ],
+)
+def test_log_directories_are_created_only_inside_the_working_directory(root, path, start, created):
+    prepare_log(path, start)
+    assert sorted(map(str, Path().rglob("*"))) == created
+    assert not (root / "outside").exists()
+
+
+def test_file_in_place_of_a_log_directory_is_named():
+    Path("logs").touch()
+    with pytest.raises(SystemExit, match="logs: File exists"):
+        prepare_log("logs/out")
