@@ -307,8 +307,12 @@ def test_data_is_deleted_only_with_consent(compare, option, code):
 
 
 def test_node_is_replaced_from_the_template(compare):
+    def program(creator):
+        cluster = creator.load_cluster("a")
+        cluster.resize(replace=cluster.choose({"compute": 1}), template="a")
+
     command = "resize a -t a --add 1:compute --remove 1:compute --yes"
-    outcome = compare(edited(image_id="newer"), command, resize(replace="compute001", template="a"))
+    outcome = compare(edited(image_id="newer"), command, program)
     assert [(node.name, node.spec.image_id) for node in outcome.record.of_kind("compute")] == [
         ("compute002", "newer")
     ]

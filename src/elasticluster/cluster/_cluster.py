@@ -349,7 +349,7 @@ class Cluster(ClusterAccess):
 
 
 def _warn_about_misspellings(extra: Collection[str]) -> None:
-    parameters = [*inspect.signature(Cluster).parameters.keys() - {"extra"}, *_METADATA_KEYS]
+    parameters = [*inspect.signature(Cluster).parameters.keys() - {"name", "extra"}, *_METADATA_KEYS]
     for key in extra:
         if key not in parameters and (close := difflib.get_close_matches(key, parameters, 1, _SIMILARITY)):
             message = f"Cluster() stores the unknown argument '{key}' as metadata. Did you mean '{close[0]}'?"
