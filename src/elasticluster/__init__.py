@@ -10,8 +10,9 @@ import logging
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from elasticluster.cluster import Cluster, Node, NodeNamingPolicy
-    from elasticluster.conf import get_configurator
+    from elasticluster.cluster import Cluster, ClusterKeptWarning, JobResult, Node, NodeNamingPolicy, Run
+    from elasticluster.cluster._api import load, start
+    from elasticluster.conf import get_configurator, make_creator
     from elasticluster.providers.ansible_provider import AnsibleSetupProvider
     from elasticluster.providers.docker import DockerProvider
     from elasticluster.providers.ec2_boto import BotoCloudProvider
@@ -33,7 +34,12 @@ log = logging.getLogger("elasticluster")
 """The package logger."""
 
 _MODULES = {
+    "start": "cluster._api",
+    "load": "cluster._api",
     "Cluster": "cluster",
+    "ClusterKeptWarning": "cluster",
+    "JobResult": "cluster",
+    "Run": "cluster",
     "Node": "cluster",
     "NodeNamingPolicy": "cluster",
     "AnsibleSetupProvider": "providers.ansible_provider",
@@ -42,6 +48,7 @@ _MODULES = {
     "GoogleCloudProvider": "providers.google",
     "OpenStackCloudProvider": "providers.openstack",
     "get_configurator": "conf",
+    "make_creator": "conf",
 }
 """The module that defines each public name; the default is ``repository``."""
 
@@ -50,10 +57,12 @@ __all__ = [
     "AnsibleSetupProvider",
     "BotoCloudProvider",
     "Cluster",
+    "ClusterKeptWarning",
     "ClusterRepository",
     "DiskRepository",
     "DockerProvider",
     "GoogleCloudProvider",
+    "JobResult",
     "JsonRepository",
     "MemRepository",
     "MultiDiskRepository",
@@ -61,10 +70,14 @@ __all__ = [
     "NodeNamingPolicy",
     "OpenStackCloudProvider",
     "PickleRepository",
+    "Run",
     "SqlRepository",
     "YamlRepository",
     "get_configurator",
+    "load",
     "log",
+    "make_creator",
+    "start",
 ]
 
 

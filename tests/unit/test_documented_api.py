@@ -81,7 +81,7 @@ SIGNATURES = {
     "elasticluster.conf:Creator.create_setup_provider": "self, cluster_template, name=None",
     "elasticluster.conf:Creator.load_cluster": "self, cluster_name",
     "elasticluster.conf:load_config_files": "paths",
-    "elasticluster.conf:make_creator": "configfiles, storage_path=None",
+    "elasticluster.conf:make_creator": "configfiles=None, storage_path=None",
     "elasticluster.helpers:Singleton": "decorated",
     "elasticluster.helpers:Singleton.Instance": "self",
     "elasticluster.providers:AbstractCloudProvider": "**config",

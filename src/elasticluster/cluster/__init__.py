@@ -15,10 +15,22 @@
     cluster.stop()
 """
 
+from elasticluster.cluster._access import JobResult
 from elasticluster.cluster._autoscaler import Autoscaler, ScalingStatus
+from elasticluster.cluster._block import ClusterKeptWarning
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._run.run import Run, RunResult
 from elasticluster.naming import NodeNamingPolicy
 
-__all__ = ["Autoscaler", "Cluster", "Node", "NodeNamingPolicy", "Run", "RunResult", "ScalingStatus"]
+__all__ = [
+    "Autoscaler",
+    "Cluster",
+    "ClusterKeptWarning",
+    "JobResult",
+    "Node",
+    "NodeNamingPolicy",
+    "Run",
+    "RunResult",
+    "ScalingStatus",
+]

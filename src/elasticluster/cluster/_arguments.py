@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import math
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from numbers import Real
 from pathlib import Path
 from typing import Any
 
-from elasticluster.exceptions import ConfigurationError
+from elasticluster.exceptions import ConfigurationError, UsageError
 from elasticluster.model import NodeSpec
 
 DEFAULT_KEY_NAME = "elasticluster-key"
@@ -48,6 +49,20 @@ def parse_timeout(name: str, value: float | str) -> float:
     if not 0 < seconds < math.inf:
         raise ConfigurationError(f"`{name}` must be a number of seconds greater than 0, not {value!r}.")
     return seconds
+
+
+def parse_command(command: str | Sequence[str | os.PathLike[str] | float]) -> str | list[str]:
+    """Return a shell command as it is, or the words of a list as strings."""
+    if isinstance(command, str):
+        if command.strip() and "\0" not in command:
+            return command
+    elif isinstance(command, list | tuple) and command:
+        words = [os.fspath(word) if isinstance(word, os.PathLike) else word for word in command]
+        if all(isinstance(word, str | Real) and "\0" not in str(word) for word in words):
+            return [*map(str, words)]
+    raise UsageError(
+        f"Invalid command {command!r}; expected a string, or a list of strings, paths and numbers."
+    )
 
 
 def check_min_nodes(min_nodes: Mapping[str, Any], counts: Mapping[str, int]) -> dict[str, int]:

@@ -1,0 +1,143 @@
+"""The entry points of the Python API: :func:`start` and :func:`load`."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TypedDict, Unpack
+
+from elasticluster._util.files import open_private
+from elasticluster._util.hints import use_options
+from elasticluster.cluster import Cluster
+from elasticluster.cluster._access import StrPath
+from elasticluster.cluster._block import suggest_next_steps
+from elasticluster.cluster._progress import Progress, is_interactive, log_event
+from elasticluster.cluster._workflows.start import Start
+from elasticluster.conf import Creator, make_creator
+from elasticluster.config.masking import redact_value
+from elasticluster.exceptions import ClusterNotFound, ElastiClusterError
+
+
+class _Options(TypedDict, total=False):
+    config: StrPath | None
+    storage: StrPath | None
+    progress: bool | None
+
+
+def start(
+    template: str,
+    name: str | None = None,
+    *,
+    nodes: Mapping[str, int] | None = None,
+    keep_failed: bool = False,
+    change_hosts: bool = False,
+    **options: Unpack[_Options],
+) -> Cluster:
+    """Start a cluster from a template, and return it once it is ready for jobs.
+
+    Like ``elasticluster start``, this repairs or resumes a cluster that already has the name. In a ``with``
+    statement, the end of the block destroys the cluster only if this call created it.
+
+    Args:
+        template: name of a ``[cluster/NAME]`` section.
+        name: the cluster's name; defaults to the template's.
+        nodes: overrides the template's node counts, by kind.
+        keep_failed: if a new cluster fails to start or is interrupted, leave it to the template's
+            ``start_failure`` instead of destroying it.
+        change_hosts: consent to the changes that setup makes on existing hosts.
+        **options: `config`, `storage` and `progress`, as for :func:`load`.
+
+    Raises:
+        ClusterNotReady: too few nodes are usable. The error's ``report`` has each node's outcome.
+        ConfirmationRefused: existing hosts would change, and `change_hosts` is not set.
+        ElastiClusterError: the configuration is invalid, or the cloud rejected a request.
+    """
+    session = _Session(**options)
+    with use_options(session.flags):
+        workflow = Start.from_template(session.open(), template, name, counts=nodes)
+    cluster = session.attach(workflow.cluster)
+    block = cluster._block
+    block.created, block.reused, block.resumed = workflow.created, not workflow.created, cluster.record.paused
+    try:
+        with use_options(session.flags):
+            workflow.run(change_hosts=change_hosts)
+    except BaseException as error:
+        _clean_up(workflow, error, destroy=workflow.created and not keep_failed)
+        raise
+    return cluster
+
+
+def load(
+    name: str, *, config: StrPath | None = None, storage: StrPath | None = None, progress: bool | None = None
+) -> Cluster:
+    """Return an existing cluster as it is, without contacting it. A ``with`` block never destroys it.
+
+    Args:
+        name: the cluster's name.
+        config: the configuration file, as for ``--config``. The default, ``~/.elasticluster/config``, is
+            created if it does not exist.
+        storage: the directory or database that stores clusters, as for ``--storage``.
+        progress: whether the cluster's operations show their progress. By default, they do on a terminal and
+            in a notebook.
+
+    Raises:
+        ClusterNotFound: there is no such cluster.
+    """
+    session = _Session(config, storage, progress)
+    return session.attach(session.open().load_cluster(name))
+
+
+@dataclass(frozen=True, slots=True)
+class _Session:
+    """The equivalent of the command line's global options."""
+
+    config: StrPath | None = None
+    storage: StrPath | None = None
+    progress: bool | None = None
+
+    @property
+    def flags(self) -> tuple[str, ...]:
+        values = {"-c": os.fspath(self.config or ""), "-s": redact_value("", os.fspath(self.storage or ""))}
+        return tuple(word for pair in values.items() if pair[1] for word in pair)
+
+    def open(self) -> Creator:
+        return make_creator(self.config, os.fspath(self.storage or "") or None)
+
+    def attach(self, cluster: Cluster) -> Cluster:
+        shows_progress = is_interactive() if self.progress is None else self.progress
+        cluster.listener = Progress() if shows_progress else log_event
+        cluster._block.options = self.flags
+        return cluster
+
+
+def _clean_up(workflow: Start, error: BaseException, *, destroy: bool) -> None:
+    """Handle a failed start, which no ``with`` block will see, and note on `error` what is left."""
+    cluster = workflow.cluster
+    try:
+        cluster.reload()
+        if destroy:
+            with _preserve(workflow.log_path):
+                cluster.stop()
+            error.add_note("The new cluster was removed. To inspect it next time, pass `keep_failed=True`.")
+            return
+    except ClusterNotFound:
+        return
+    except ElastiClusterError as failure:
+        error.add_note(str(failure))
+    error.add_note(f"Cluster '{cluster.name}' still exists.")
+    error.add_note(suggest_next_steps(cluster.record, cluster._block))
+
+
+@contextlib.contextmanager
+def _preserve(log: Path | None) -> Iterator[None]:
+    """Restore the setup log, which the error refers to, after it has been deleted with its cluster."""
+    data = None
+    with contextlib.suppress(OSError):
+        data = log and log.read_bytes()
+    yield
+    if log and data:
+        with contextlib.suppress(OSError), open_private(log, "xb") as file:
+            file.write(data)

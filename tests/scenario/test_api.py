@@ -1,0 +1,407 @@
+"""`elasticluster.start`, `load`, `Cluster.run` and the end of a ``with`` block, on simulated nodes."""
+
+# ruff: noqa: PT031 - the warnings come from the end of a block
+
+import contextlib
+import io
+import shlex
+import sys
+from pathlib import Path
+from types import SimpleNamespace
+from unittest.mock import Mock
+
+import pytest
+from tests.simulation.memory_cloud import MemoryProvider
+from tests.simulation.world import create_world
+
+import elasticluster
+from elasticluster import ClusterKeptWarning, Run
+from elasticluster._util.remote import build_script_argv, encode_command
+from elasticluster.cluster import _access
+from elasticluster.cluster._run.follow import Follower
+from elasticluster.cluster._run.remote import Remote
+from elasticluster.engine.limits.ports import PowerOffEffect
+from elasticluster.engine.systems import Partition, SystemStatus
+from elasticluster.exceptions import (
+    ClusterConflict,
+    ClusterError,
+    ClusterNotFound,
+    ClusterNotReady,
+    InstanceError,
+    ReadinessError,
+    TemplateNotFound,
+)
+from elasticluster.model import ClusterRecord, InstanceState
+from elasticluster.playbooks.run import agent
+from elasticluster.providers.ansible_provider import AnsibleSetupProvider
+
+SCHEDULER = """
+import json, subprocess, sys
+if sys.argv[1] == "submit":
+    subprocess.run(sys.argv[2], capture_output=True)
+print(json.dumps({"directives": [], "id": 1, "state": "finished", "directories": []}))
+"""
+RUNNING, PAUSED, DESTROYED = {InstanceState.RUNNING}, {InstanceState.STOPPED}, set()
+
+
+@pytest.fixture
+def world(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    with create_world("fake", tmp_path) as world:
+        world.ok("list")  # writes the configuration
+        monkeypatch.setattr(_access, "presents_pinned_key", lambda _: True)
+        yield world
+
+
+@pytest.fixture
+def scheduler(world, tmp_path, monkeypatch):
+    """Run jobs on this computer, through the real agent."""
+    Path("job.py").write_text(SCHEDULER)
+    Path("job.sh").write_text('echo "out $1 é"; echo err >&2; echo data >result; exit 7\n')
+    argv = [sys.executable, *build_script_argv(Path(agent.__file__), isolated=False)[1:]]
+    command = ["sh", "-c", 'eval "$*"', "ssh", encode_command(argv)]
+    monkeypatch.setattr(Remote, "_build_command", lambda _: [*command])
+    monkeypatch.setattr(
+        AnsibleSetupProvider, "find_job_script", lambda *_: ("frontend001", tmp_path / "job.py")
+    )
+
+
+def list_states(world):
+    return {instance.state for instance in world.provider().list_instances()}
+
+
+def start_job(world, cluster):
+    world.nodes.jobs.add(cluster.nodes["compute"][0].instance_id)
+
+
+def report_status(monkeypatch, *answers):
+    """Make the scheduler give these answers in turn, and then repeat the last."""
+    remaining = [SystemStatus(name="slurm", **answer) for answer in answers]
+    monkeypatch.setattr(
+        AnsibleSetupProvider, "status", lambda *_: [remaining.pop(0) if remaining[1:] else remaining[0]]
+    )
+
+
+def fail_download(cluster, monkeypatch, source, failure=ClusterError("no space left")):  # noqa: B008
+    with monkeypatch.context() as patch:
+        patch.setattr(_access, "copy_files", Mock(side_effect=failure))
+        with pytest.raises(type(failure)):
+            cluster.download(source)
+
+
+def follow_hint(world, text, command):
+    line = next(line for line in str(text).splitlines() if f" {command} " in line and "elasticluster" in line)
+    return world.ok(line.partition(": elasticluster ")[2] + (" --yes" if command == "stop" else ""))
+
+
+# start and load
+
+
+def test_start_returns_a_ready_cluster_that_commands_can_see(world):
+    cluster = elasticluster.start("a", name="demo", nodes={"compute": 2})
+    assert (cluster.record.ready, len(cluster.nodes["compute"])) == (True, 2)
+    assert "demo" in world.ok("list")
+    assert elasticluster.load("demo").record == cluster.record
+
+
+def test_start_creates_the_default_configuration(tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    with pytest.raises(TemplateNotFound, match="slurm"):
+        elasticluster.start("slrum")
+    assert (tmp_path / ".elasticluster/config").is_file()
+
+
+def test_make_creator_needs_no_arguments(tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    assert "slurm" in [template.name for template in elasticluster.make_creator().list_templates()]
+
+
+def test_mistakes_are_rejected_before_anything_is_created(world):
+    with pytest.raises(TypeError, match="confg"):
+        elasticluster.start("a", confg="config")
+    with pytest.raises(ClusterNotFound, match="absent"):
+        elasticluster.load("absent")
+    assert list_states(world) == DESTROYED
+
+
+def test_cluster_of_another_template_is_left_alone(world):
+    world.ok("start a")
+    with pytest.raises(ClusterConflict):
+        elasticluster.start("b", name="a")
+    assert list_states(world) == RUNNING
+
+
+def test_failed_start_destroys_the_new_cluster_and_carries_the_report(world):
+    world.nodes.broken = {"compute001"}
+    with pytest.raises(ClusterNotReady, match="no such package") as caught:
+        elasticluster.start("a")
+    assert [*caught.value.report.lost] == ["compute001"]
+    assert "no such package" in Path(caught.value.hint.split("Full log: ")[1]).read_text()
+    assert (list_states(world), world.records()) == (DESTROYED, {})
+
+
+def test_interrupted_start_destroys_the_new_cluster(world, monkeypatch):
+    monkeypatch.setattr(AnsibleSetupProvider, "setup", Mock(side_effect=KeyboardInterrupt))
+    with pytest.raises(KeyboardInterrupt):
+        elasticluster.start("a")
+    assert (list_states(world), world.records()) == (DESTROYED, {})
+
+
+@pytest.mark.parametrize("existed", [False, True])
+def test_failed_start_keeps_an_existing_cluster_or_one_that_is_wanted(world, existed):
+    if existed:
+        world.ok("start a")
+    world.nodes.broken = {"compute001"}
+    with pytest.raises(ClusterNotReady) as caught:
+        elasticluster.start("a", keep_failed=not existed)
+    assert list_states(world) == RUNNING
+    follow_hint(world, "\n".join(caught.value.__notes__), "stop")
+    assert list_states(world) == DESTROYED
+
+
+def test_partial_start_warns(world, caplog):
+    world.config["cluster/a"].update(compute_nodes=2, compute_nodes_min=1)
+    world.ok("list")
+    world.nodes.broken = {"compute001"}
+    assert elasticluster.start("a").record.ready
+    assert "no such package" in caplog.text
+
+
+# The end of the block. Any warning that a test does not expect is an error.
+
+
+@pytest.mark.parametrize("error", [None, ZeroDivisionError, KeyboardInterrupt, SystemExit])
+def test_new_cluster_is_destroyed_however_the_block_ends(world, error):
+    with pytest.raises(error) if error else contextlib.nullcontext(), elasticluster.start("a"):
+        assert list_states(world) == RUNNING
+        if error:
+            raise error
+    assert (list_states(world), world.records()) == (DESTROYED, {})
+
+
+def test_only_the_outermost_block_destroys(world):
+    with elasticluster.start("a") as cluster:
+        with cluster:
+            pass
+        assert list_states(world) == RUNNING
+    assert list_states(world) == DESTROYED
+
+
+def test_cluster_that_is_started_inside_its_block_is_destroyed(world):
+    with elasticluster.make_creator().create_cluster("a"):
+        pass
+    with elasticluster.make_creator().create_cluster("a") as cluster:
+        cluster.start()
+    assert list_states(world) == DESTROYED
+
+
+def test_existing_cluster_keeps_running(world):
+    world.ok("start a")
+    with elasticluster.load("a"), elasticluster.make_creator().create_cluster("a"):
+        pass
+    with pytest.warns(ClusterKeptWarning, match="still running.*existed"), elasticluster.start("a"):
+        pass
+    assert list_states(world) == RUNNING
+
+
+@pytest.mark.parametrize("busy", [False, True])
+def test_resumed_cluster_is_paused_again_unless_it_is_busy(world, busy):
+    world.ok("start a")
+    world.ok("pause --yes a")
+    with pytest.warns(ClusterKeptWarning), elasticluster.start("a") as cluster:
+        assert list_states(world) == RUNNING
+        if busy:
+            start_job(world, cluster)
+    assert list_states(world) == (RUNNING if busy else PAUSED)
+
+
+def test_cluster_that_was_stopped_or_replaced_is_left_alone(world):
+    with elasticluster.start("a") as cluster:
+        cluster.stop()
+    with elasticluster.start("a"):
+        world.ok("stop --yes a")
+        world.ok("start a")
+    assert list_states(world) == RUNNING
+
+
+def test_nodes_that_a_command_added_are_destroyed_too(world):
+    with elasticluster.start("a"):
+        world.ok("resize a --add 1:compute")
+    assert list_states(world) == DESTROYED
+
+
+@pytest.mark.parametrize("error", [None, KeyboardInterrupt])
+def test_running_job_pauses_the_cluster_and_the_hints_work(world, error):
+    config = world.storage().with_name("config").rename(world.directory / "my config")
+    with (
+        pytest.warns(ClusterKeptWarning, match="unfinished jobs") as caught,
+        pytest.raises(error) if error else contextlib.nullcontext(),
+        elasticluster.start("a", config=config, storage=Path("my storage")) as cluster,
+    ):
+        start_job(world, cluster)
+        if error:
+            raise error
+    assert (list_states(world), caught[0].filename) == (PAUSED, __file__)
+    assert shlex.quote(str(config)) in str(caught[0].message)
+    follow_hint(world, caught[0].message, "resume")
+    assert list_states(world) == RUNNING
+    follow_hint(world, caught[0].message, "stop")
+    assert list_states(world) == DESTROYED
+
+
+@pytest.mark.parametrize(
+    ("answer", "reason"),
+    [
+        ({"partitions": (Partition(name="main", state="up", pending=1),)}, "unfinished jobs"),
+        ({"error": "connection refused"}, "connection refused"),
+    ],
+)
+def test_queued_job_or_unreachable_scheduler_pauses_the_cluster(world, monkeypatch, answer, reason):
+    with pytest.warns(ClusterKeptWarning, match=reason), elasticluster.start("a"):
+        report_status(monkeypatch, answer)
+    assert list_states(world) == PAUSED
+
+
+def test_job_of_a_system_without_queues_pauses_the_cluster(world, monkeypatch):
+    report_status(monkeypatch, {})
+    with pytest.warns(ClusterKeptWarning, match="job 17"), elasticluster.start("a") as cluster:
+        start_job(world, cluster)
+    assert list_states(world) == PAUSED
+
+
+def test_job_that_is_just_completing_does_not_keep_the_cluster(world, monkeypatch):
+    with elasticluster.start("a"):
+        report_status(monkeypatch, {"partitions": (Partition(name="main", state="up", running=1),)}, {})
+    assert list_states(world) == DESTROYED
+
+
+def test_paused_cluster_stays_paused(world):
+    with pytest.warns(ClusterKeptWarning, match="is paused"), elasticluster.start("a") as cluster:
+        world.ok("pause --yes a")
+        with pytest.raises(ReadinessError, match="paused"):
+            cluster.exec("true")
+    assert list_states(world) == PAUSED
+
+
+@pytest.mark.parametrize("failure", [ClusterError("no space left"), KeyboardInterrupt()])
+def test_failed_download_pauses_the_cluster_even_if_it_was_caught(world, monkeypatch, failure):
+    monkeypatch.setattr(_access, "copy_files", Mock())
+    with pytest.warns(ClusterKeptWarning, match="results.csv"), elasticluster.start("a") as cluster:
+        fail_download(cluster, monkeypatch, "results.csv", failure)
+        cluster.download("other.csv")
+        cluster.download("results.csv", node="compute")
+    assert list_states(world) == PAUSED
+
+
+def test_repeated_download_makes_up_for_the_failed_one(world, monkeypatch):
+    monkeypatch.setattr(_access, "copy_files", Mock())
+    with elasticluster.start("a") as cluster:
+        fail_download(cluster, monkeypatch, ["a.csv", "b.csv"])
+        cluster.download(Path("a.csv"), "elsewhere")
+        cluster.download("b.csv")
+    assert list_states(world) == DESTROYED
+
+
+@pytest.mark.parametrize("effect", [PowerOffEffect(resumable=False), PowerOffEffect(loss="disks are erased")])
+def test_cluster_that_cannot_pause_safely_keeps_running(world, monkeypatch, effect):
+    monkeypatch.setattr(MemoryProvider, "describe_power_off", lambda *_: effect)
+    with pytest.warns(ClusterKeptWarning, match="still running"), elasticluster.start("a") as cluster:
+        start_job(world, cluster)
+    assert list_states(world) == RUNNING
+
+
+def test_busy_existing_hosts_stay_claimed(world, monkeypatch):
+    with pytest.warns(ClusterKeptWarning, match="release its hosts"), elasticluster.start("a") as cluster:
+        start_job(world, cluster)
+        monkeypatch.setattr(ClusterRecord, "uses_existing_hosts", True)
+    assert list_states(world) == RUNNING
+
+
+def test_failure_to_destroy_is_raised_but_masks_no_other_error(world, monkeypatch):
+    failure = InstanceError("the cloud is down")
+    monkeypatch.setattr(MemoryProvider, "_destroy", lambda _, ids: dict.fromkeys(ids, failure))
+    with pytest.raises(ClusterError, match="elasticluster stop a"), elasticluster.start("a"):
+        pass
+    with (
+        pytest.warns(ClusterKeptWarning, match="(?s)the cloud is down.*elasticluster stop b"),
+        pytest.raises(ZeroDivisionError),
+        elasticluster.start("b"),
+    ):
+        raise ZeroDivisionError
+
+
+# run
+
+
+@pytest.mark.requires("linux")
+def test_run_returns_the_result_and_output_of_a_failed_job(world, scheduler, capsys):
+    with elasticluster.start("a") as cluster:
+        result = cluster.run("job.sh", [42], results="out")
+    assert (result.exit_code, result.error, result.stdout, result.stderr) == (7, "", "out 42 é\n", "err\n")
+    assert (result.directory / "result").read_text() == "data\n"
+    assert (list_states(world), capsys.readouterr()) == (DESTROYED, ("", ""))
+    with pytest.raises(ClusterNotFound):
+        cluster.run("job.sh")
+
+
+@pytest.mark.requires("linux")
+def test_interrupted_run_is_cancelled_and_its_files_are_fetched(world, scheduler, monkeypatch):
+    monkeypatch.setattr(Follower, "wait", Mock(side_effect=[KeyboardInterrupt, (255, "it was cancelled")]))
+    with pytest.raises(KeyboardInterrupt), elasticluster.start("a") as cluster:
+        cluster.run("job.sh", results="out")
+    assert Path("out/result").exists()
+    assert list_states(world) == DESTROYED
+
+
+@pytest.mark.requires("linux")
+def test_detached_run_pauses_the_cluster_and_can_be_attached(world, scheduler):
+    Path("job.sh").write_text("touch result; exit 7")
+    with (
+        pytest.warns(ClusterKeptWarning, match="unfinished run") as caught,
+        elasticluster.start("a") as cluster,
+    ):
+        Run.create(cluster, "job.sh", results="out").submit()
+    assert list_states(world) == PAUSED
+    follow_hint(world, caught[0].message, "resume")
+    assert world.run(str(caught[0].message).split("elasticluster ")[2].splitlines()[0]).code == 7
+    assert Path("out/result").exists()
+
+
+# progress
+
+
+class Terminal(io.StringIO):
+    def isatty(self):
+        return True
+
+
+def render(text):
+    """Return the lines that remain on a screen."""
+    return [line.rpartition("\r")[2].rstrip() for line in text.split("\n")[:-1]]
+
+
+def test_progress_is_shown_on_request_as_plain_lines(world, capsys):
+    elasticluster.start("a", progress=True)
+    stdout, stderr = capsys.readouterr()
+    assert (stdout, "Configuring 2 nodes …\n" in stderr, "\r" in stderr) == ("", True, False)
+
+
+@pytest.mark.parametrize("place", ["terminal", "notebook"])
+def test_progress_is_updated_in_place_when_somebody_is_watching(world, monkeypatch, place):
+    screen = Terminal() if place == "terminal" else io.StringIO()
+    monkeypatch.setattr(sys, "stderr" if place == "terminal" else "stdout", screen)
+    if place == "notebook":
+        monkeypatch.setitem(sys.modules, "IPython", SimpleNamespace(get_ipython=lambda: Mock(["kernel"])))
+    elasticluster.start("b", progress=False)
+    assert screen.getvalue() == ""
+    elasticluster.start("a")
+    assert "Creating 2 nodes … 1/2" in screen.getvalue()
+    (line,) = [line for line in render(screen.getvalue()) if line.startswith("Creating")]
+    assert line.endswith(" s")
+
+
+def test_closed_stream_does_not_abort_a_start(world, monkeypatch):
+    monkeypatch.setattr(
+        sys, "stderr", Mock(io.StringIO(), encoding="ascii", **{"write.side_effect": OSError})
+    )
+    assert elasticluster.start("a", progress=True).record.ready
