@@ -13,7 +13,8 @@ A comment above each block specifies how it is tested::
 | `file` | Written to the path in the argument, for later blocks on the page |
 | `configuration` | Added to the default configuration and validated |
 | `python` | Run without a cluster, as one program per page |
-| `python with a cluster` | Run on real nodes, as one program per page |
+| `python with a cluster` | A complete program that is type-checked, and run on real nodes |
+| `python in the block` | Continues the guide's first program; if marked `slow`, only with `--full` |
 | `messages` | Each line must match a string in the source |
 | `needs a cloud` | Not run; the argument names the required account |
 | `illustration` | Not run; the argument gives the reason |
@@ -39,6 +40,7 @@ CLAIMS = {
     "configuration": {"ini"},
     "python": {"python"},
     "python with a cluster": {"python"},
+    "python in the block": {"python"},
     "messages": {"text"},
     "needs a cloud": {"sh", "console", "ini", "python"},
     "illustration": {"sh", "console", "ini", "python", "yaml", "json", "text"},

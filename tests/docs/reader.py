@@ -69,3 +69,12 @@ class Reader:
         result = self.run(sys.executable, "-c", program)
         assert result.returncode == 0, result.stdout
         return result.stdout
+
+    def stop_all(self) -> list[str]:
+        """Stop all clusters and return their names."""
+        left = []
+        for storage in (self.home / ".elasticluster" / "storage", self.home / "clusters"):
+            for record in [path for kind in ("json", "yaml", "pickle") for path in storage.glob(f"*.{kind}")]:
+                self.run("elasticluster", "--storage", str(storage), "stop", "--yes", "--force", record.stem)
+                left.append(record.stem)
+        return left

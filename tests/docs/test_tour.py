@@ -11,12 +11,6 @@ from tests.docs.reader import Reader
 
 TOUR = ROOT / "docs" / "tour.md"
 OTHERS = [page for page in MANUAL if page != TOUR and claiming("tour", pages=[page])]
-# Each program installs Slurm; the one in the README is a short form of the Python guide.
-PROGRAMS = [
-    pytest.param(page, marks=[pytest.mark.full] if page.name == "README.md" else [])
-    for page in MANUAL
-    if claiming("python with a cluster", pages=[page])
-]
 
 
 def commands_of_the_tour() -> list[str]:
@@ -25,20 +19,11 @@ def commands_of_the_tour() -> list[str]:
     return [line for block in blocks for command, _ in block.commands() for line in command.splitlines()]
 
 
-def stop_all(reader: Reader) -> list[str]:
-    """Stop all clusters and return their names."""
-    storage = reader.home / ".elasticluster" / "storage"
-    left = [record.stem for kind in ("json", "yaml", "pickle") for record in storage.glob(f"*.{kind}")]
-    for name in left:
-        reader.run("elasticluster", "stop", "--yes", "--force", name)
-    return left
-
-
 @pytest.fixture(scope="module")
 def tour_reader(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Reader]:
     reader = Reader.new(tmp_path_factory.mktemp("tour_reader"))
     yield reader
-    stop_all(reader)
+    reader.stop_all()
 
 
 @pytest.fixture(scope="module")
@@ -73,16 +58,4 @@ def test_commands_of_other_pages_run(cluster_reader: Reader, page: Path) -> None
 def test_end_of_the_tour(cluster_reader: Reader) -> None:
     for block in claiming("end of the tour"):
         cluster_reader.follow(block)
-    assert stop_all(cluster_reader) == []
-
-
-@pytest.mark.e2e
-@pytest.mark.parametrize("page", PROGRAMS, ids=lambda page: page.name)
-def test_programs_run_on_nodes(page: Path, tmp_path: Path) -> None:
-    reader = Reader.new(tmp_path)
-    try:
-        printed = reader.execute(claiming("python with a cluster", pages=[page]))
-    finally:
-        left = stop_all(reader)
-    assert "127.0.0.1" in printed
-    assert left == []
+    assert cluster_reader.stop_all() == []
