@@ -376,6 +376,7 @@ class RunRecord:
         phase: the next step. A job may exist from ``job`` on, and its results are safe from ``clean`` on.
         owns_cluster: whether the run created its cluster.
         fetched: digest of the list of fetched files.
+        warnings: problems with follow-on jobs, because of which the cluster is not destroyed.
     """
 
     name: str
@@ -390,6 +391,7 @@ class RunRecord:
     fetched: str = ""
     exit_code: int = 255
     error: str = ""
+    warnings: list[str] = field(default_factory=list)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,10 +2,12 @@
 
 import errno
 import itertools
+import json
 import os
 import subprocess
 import sys
 import time
+from dataclasses import astuple
 from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import MagicMock, Mock
@@ -61,8 +63,8 @@ class Clock:
 class LocalRun(Remote):
     """Runs the agent on this computer."""
 
-    def __init__(self):
-        Path("job.py").write_text(SCHEDULER)
+    def __init__(self, scheduler=SCHEDULER):
+        Path("job.py").write_text(scheduler)
         self.events = []
         self.cluster = SimpleNamespace(
             record=SimpleNamespace(elastic={}),
@@ -90,7 +92,7 @@ class LocalRun(Remote):
         return self
 
     def wait(self):
-        return Follower(self.cluster, self, None, None).wait()
+        return astuple(Follower(self).wait())[:2]
 
     def fetch(self):
         return fetch_results(self, self.record, self.events.append)
@@ -216,7 +218,7 @@ def test_job_waits_for_new_nodes_unless_launches_keep_failing(
     run.cluster.record.elastic = {"compute": None}
     history = KindHistory(retries=launch_errors, retry_at=time.time() + 500 if launch_errors else 0)
     plan = ScalePlan(waiting=[Mock(reason="held")], problems=["no quota"], history={"compute": history})
-    monkeypatch.setattr(follow, "Autoscaler", lambda _: MagicMock(status=lambda: Mock(plan=plan)))
+    monkeypatch.setattr(follow, "Autoscaler", lambda *_: MagicMock(status=lambda: Mock(plan=plan)))
 
     def call(verb, **args):
         if verb == "cancel":
@@ -377,7 +379,7 @@ def test_requeued_job_returns_all_output_and_its_last_exit_code():
     )
     root = Path("elasticluster-runs/a").resolve()
     subprocess.run([root / "wrapper/job.sh"], cwd=root / "work", capture_output=True, check=False)
-    assert Follower(run.cluster, run, chunks.append, None).wait() == (3, "")
+    assert astuple(Follower(run, chunks.append).wait()) == (3, "", [])
     assert b"".join(chunks) == b"attempt\nattempt\n"
 
 
@@ -398,3 +400,86 @@ def test_run_on_a_cluster_that_is_not_set_up_advises_setup(simulation):
     assert result.code
     assert "resume" not in result.output
     simulation.ok(result.find_command("setup"))
+
+
+LISTING_SCHEDULER = """
+import json, os, subprocess, sys
+verb, *ids = sys.argv[1:]
+path = JOBS_PATH
+jobs = json.load(open(path))
+if verb == "submit":
+    subprocess.run(ids[0], capture_output=True)
+    jobs = [{"directory": os.getcwd(), "parents": ["1"], **job} for job in jobs]
+if verb == "cancel":
+    jobs = [{**job, "state": "finished", "error": "deleted"} if job["id"] in ids else job for job in jobs]
+if verb in ("submit", "cancel"):
+    json.dump(jobs, open(path + ".new", "w"))
+    os.replace(path + ".new", path)
+state = next((job for job in jobs if [job["id"]] == ids), {"state": "finished"})
+directories = [job.get("directory", "") for job in jobs if job["state"] != "finished"]
+fields = {"directives": [], "id": 1, "verbs": ["jobs"], "jobs": jobs, "directories": directories}
+print(json.dumps(state if verb == "state" else {**fields, "interval": 0.2}))
+"""
+
+
+def set_jobs(*jobs):
+    """Return a scheduler that lists these jobs, which by default were submitted by the run's job."""
+    Path("jobs.new").write_text(json.dumps([{"id": "1", "state": "finished"}, *jobs]))
+    Path("jobs.new").replace("jobs.json")
+    return LISTING_SCHEDULER.replace("JOBS_PATH", repr(str(Path("jobs.json").resolve())))
+
+
+@pytest.mark.parametrize(
+    ("job", "message", "paused"),
+    [
+        ({"state": "finished"}, "was destroyed", None),
+        ({"state": "finished", "error": "exit code 3"}, "job 2 failed: exit code 3", True),
+        ({"state": "finished", "directory": "/data"}, "job 2 ran in /data", True),
+        ({"state": "blocked", "reason": "SomeReason"}, "SomeReason", True),
+        ({"state": "running", "directory": "/data", "parents": []}, "Other jobs", False),
+    ],
+)
+def test_cluster_is_destroyed_only_if_all_results_were_fetched(simulation, monkeypatch, job, message, paused):
+    monkeypatch.setitem(follow._TIMEOUTS, "blocked", 0)
+    Path("job.py").write_text(set_jobs({"id": "2", **job}))
+    result = simulation.run("run a job.sh --results out")
+    assert (result.code, message in result.output) == (7, True), result.output
+    assert Path("out/result").exists()
+    assert [(record.paused, record.runs) for record in simulation.records().values()] == (
+        [] if paused is None else [(paused, ())]
+    )
+    assert (Path.home() / "elasticluster-runs").exists() == bool(paused)
+
+
+def test_failure_is_reported_after_the_scheduler_has_forgotten_it():
+    run = LocalRun(set_jobs({"id": "2", "state": "finished", "error": "exit code 3"}))
+    run.submit("true")
+    assert poll(Path("elasticluster-runs/a/jobs").exists, 60)
+    set_jobs()
+    assert Follower(run).wait().warnings == ["Follow-on job 2 failed: exit code 3"]
+
+
+def test_cancelling_spares_jobs_of_uncertain_origin():
+    run = LocalRun(set_jobs({"id": "2", "state": "running"}, {"id": "3", "state": "running", "parents": []}))
+    follower = Follower(run.submit("exit 5"))
+    follower.cancel("it was cancelled")
+    assert astuple(follower.wait()) == (5, "", [])
+    assert [job["state"] for job in json.loads(Path("jobs.json").read_text())[1:]] == ["finished", "running"]
+    reply = run.call("clean", keep=False)
+    assert (reply["others"], reply["kept"]) == (1, True)
+
+
+def test_job_that_never_started_gets_the_schedulers_reason():
+    scheduler = set_jobs({"id": "1", "state": "finished", "error": "cannot open /scratch/log"})
+    run = LocalRun(scheduler.replace("subprocess.run(ids[0],", "subprocess.run('true',"))
+    code, error = run.submit("true").wait()
+    assert (code, "cannot open /scratch/log" in error) == (255, True)
+
+
+def test_cluster_without_a_shared_home_is_rejected_up_front(simulation):
+    simulation.config[f"setup/{simulation.config['cluster/a']['setup']}"]["global_var_common_shared_home"] = (
+        "none"
+    )
+    result = simulation.run("run a job.sh")
+    assert (result.code, "common_shared_home" in result.output) == (255, True)
+    assert not simulation.provider().list_instances()

@@ -1,4 +1,4 @@
-"""Stream a job's output and scale its cluster until the job ends."""
+"""Stream a job's output, and scale its cluster until the job and its follow-on jobs have ended."""
 
 from __future__ import annotations
 
@@ -6,7 +6,8 @@ import base64
 import contextlib
 import math
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from typing import TypeAlias
 
 from elasticluster.cluster._autoscaler import INTERVAL, Autoscaler
@@ -16,6 +17,7 @@ from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.removal import format_names
 from elasticluster.exceptions import ClusterError, ClusterLocked, ReadinessError
 from elasticluster.model import Json
+from elasticluster.playbooks.run.follow_on import POSSIBLE
 
 Writer: TypeAlias = Callable[[bytes], object]
 
@@ -23,6 +25,8 @@ FAILED = 255
 """The exit code of a run whose job produced none."""
 
 _POLL_DELAY = 0.5  # seconds; the agent also waits for output
+_FOLLOW_ON_DELAY = 2.5  # seconds
+_MAX_LISTED = 10  # jobs per kind of warning
 _TIMEOUTS = {"blocked": 10, "stalled": 120, "unknown": OUTAGE_TIMEOUT}
 """Seconds that a job may stay in each state."""
 _LABELS = {
@@ -35,11 +39,26 @@ _LABELS = {
 }
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Outcome:
+    """How a run's jobs ended. See :class:`RunResult` for the fields."""
+
+    exit_code: int
+    error: str
+    warnings: list[str]
+
+
 class Follower:
+    """Waits for a run's job, and then for the follow-on jobs that it has submitted."""
+
     def __init__(
-        self, cluster: Cluster, remote: Remote, stdout: Writer | None, stderr: Writer | None
+        self,
+        remote: Remote,
+        stdout: Writer | None = None,
+        stderr: Writer | None = None,
+        reload: Callable[[], Cluster] | None = None,
     ) -> None:
-        self._cluster, self._remote, self._clock = cluster, remote, remote.clock
+        self._remote, self._clock, self._reload = remote, remote.clock, reload
         self._writers = {"out": stdout, "err": stderr}
         self._offsets: dict[str, int] = {}
         self._state, self._since = "", 0.0
@@ -47,91 +66,165 @@ class Follower:
         self._stuck_checks = 0
         self._reported: set[str] = set()
         self._cancel_deadline = math.inf
+        self._scaler: Autoscaler | None = None
+        self._next_round, self._controlling = 0.0, False
 
-    def cancel(self, reason: str) -> None:
-        self._cluster.listener(Notice("Cancelling the job …"))
-        self._remote.call("cancel", reason=reason)
+    @property
+    def _cancelled(self) -> bool:
+        return self._cancel_deadline < math.inf
+
+    def cancel(self, reason: str, *, follow_on: bool = True) -> None:
+        self._remote.cluster.listener(Notice("Cancelling the job …"))
+        self._remote.call("cancel", reason=reason, follow_on=follow_on)
         self._cancel_deadline = self._clock.now() + OUTAGE_TIMEOUT
 
-    def wait(self) -> tuple[int, str]:
-        """Return the job's exit code, and the reason if it did not run to completion."""
-        scaler = Autoscaler(self._cluster) if self._cluster.record.elastic else None
-        next_round, controlling = 0.0, False
+    def wait(self) -> Outcome:
+        cluster, cancelled_by_user = self._remote.cluster, self._cancelled
+        self._scaler = Autoscaler(cluster, self._reload) if cluster.record.elastic else None
+        self._next_round, self._controlling = 0.0, False
         with contextlib.ExitStack() as stack:
-            while not (outcome := self._poll(scaler)):
-                needs_nodes = (
-                    self._state in ("queued", "stalled", "running") and self._cancel_deadline == math.inf
-                )
-                if scaler and needs_nodes and self._clock.now() >= next_round:
-                    with contextlib.suppress(ClusterLocked):  # take over when the other autoscaler exits
-                        controlling = controlling or bool(stack.enter_context(scaler))
-                        scaler.step()
-                    if not controlling and self._state == "stalled":
-                        self._report_once("Waiting for the running autoscaler to add nodes.")
-                    next_round = self._clock.now() + INTERVAL
-                if self._state != "finished":
-                    self._clock.sleep(_POLL_DELAY)
-        return self._summarize(outcome["codes"], outcome["total"], flatten(outcome["error"]))
+            reply = self._wait_for_job(stack)
+            if not cancelled_by_user:
+                self._cancel_deadline = math.inf
+            cause, warnings = self._wait_for_follow_on(stack) if reply.get("lists_jobs") else ("", [])
+        exit_code, error = self._summarize(reply["outcome"], cause)
+        return Outcome(exit_code=exit_code, error=error, warnings=warnings)
 
-    def _poll(self, scaler: Autoscaler | None) -> Json:
-        reply = self._remote.call("follow", offsets=self._offsets)
-        state, reason = reply["state"]["state"], flatten(reply["state"].get("reason", ""))
-        self._report_state(state, reason)
-        progress = (state, reply["started"], reply["state"].get("jobs") if state == "stalled" else None)
+    def _wait_for_job(self, stack: contextlib.ExitStack) -> Json:
+        while True:
+            reply = self._remote.call("follow", offsets=self._offsets)
+            reason = self._observe(reply["state"], reply["started"])
+            if self._state != "finished":
+                self._report_once(f"The job {_LABELS[self._state]}{f': {reason}' if reason else '.'}")
+            for name, encoded in reply["output"].items():
+                data = base64.b64decode(encoded)
+                self._offsets[name] = self._offsets.get(name, 0) + len(data)
+                if write := self._writers[name[-3:]]:
+                    write(data)
+            if reply["outcome"]:
+                return reply
+            if self._state != "finished":
+                if obstacle := self._find_obstacle(reply["state"], reason):
+                    self.cancel(f"it cannot start: {obstacle}", follow_on=False)
+                self._scale(stack)
+                self._clock.sleep(_POLL_DELAY)
+
+    def _wait_for_follow_on(self, stack: contextlib.ExitStack) -> tuple[str, list[str]]:
+        """Return the scheduler's account of the job's failure, and the warnings about its follow-on jobs."""
+        announced: set[str] = set()
+        while True:
+            reply = self._remote.call("follow_on", cancel=self._cancelled)
+            state, jobs = reply["state"], [*map(flatten, reply["jobs"])]
+            reason = self._observe(state, (reply["total"], len(jobs)))
+            if self._state == "finished":
+                if spared := [*map(flatten, reply["spared"])]:
+                    self._report_once(
+                        f"Not cancelling {_format_jobs(spared)}, which may not belong to this run."
+                    )
+                return flatten(reply["error"]), [*_describe_follow_on(reply)]
+            if new := [job for job in jobs if job not in announced]:
+                announced.update(new)
+                action = "Cancelling" if self._cancelled else "Waiting for"
+                self._report_once(f"{action} follow-on {_format_jobs(new)} …")
+            if obstacle := self._find_obstacle(state, reason):
+                first = flatten(state["id"])
+                stuck = f"Follow-on {_format_jobs(jobs)} cannot start and stayed in the queue."
+                cause = f"Reason: {obstacle}" if jobs == [first] else f"Job {first}: {obstacle}"
+                return flatten(reply["error"]), [*_describe_follow_on(reply), f"{stuck} {cause}"]
+            self._scale(stack)
+            self._clock.sleep(_FOLLOW_ON_DELAY)
+
+    def _observe(self, state: Json, started: object) -> str:
+        """Restart the state's timer after any progress, and return the reason for the state."""
+        name = state["state"]
+        if name not in _LABELS:
+            raise ClusterError(f"job.py reported the state {name!r}; expected one of {', '.join(_LABELS)}.")
+        progress = (name, started, state.get("jobs") if name == "stalled" else None)
         if progress != self._progress:  # short jobs can come and go between two polls
-            self._state, self._progress, self._since = state, progress, self._clock.now()
+            self._state, self._progress, self._since = name, progress, self._clock.now()
             self._stuck_checks = 0
-        for name, encoded in reply["output"].items():
-            data = base64.b64decode(encoded)
-            self._offsets[name] = self._offsets.get(name, 0) + len(data)
-            if write := self._writers[name[-3:]]:
-                write(data)
-        rebooting = reply["state"].get("nodes_down") and self._clock.now() - self._since < OUTAGE_TIMEOUT
-        if state != "finished" and (scaler or not rebooting):
-            self._check_progress(scaler, reason)
-        return reply["outcome"]
+        return flatten(state.get("reason", ""))
 
-    def _report_state(self, state: str, reason: str) -> None:
-        if state not in _LABELS:
-            raise ClusterError(f"job.py reported the state {state!r}; expected one of {', '.join(_LABELS)}.")
-        if state != "finished":
-            self._report_once(f"The job {_LABELS[state]}{f': {reason}' if reason else '.'}")
+    def _scale(self, stack: contextlib.ExitStack) -> None:
+        needs_nodes = self._state in ("queued", "stalled", "running") and not self._cancelled
+        if self._scaler and needs_nodes and self._clock.now() >= self._next_round:
+            with contextlib.suppress(ClusterLocked):  # take over when the other autoscaler exits
+                self._controlling = self._controlling or bool(stack.enter_context(self._scaler))
+                self._scaler.step()
+            if not self._controlling and self._state == "stalled":
+                self._report_once("Waiting for the running autoscaler to add nodes.")
+            self._next_round = self._clock.now() + INTERVAL
 
     def _report_once(self, text: str) -> None:
         if text not in self._reported:
             self._reported.add(text)
-            self._cluster.listener(Notice(text))
+            self._remote.cluster.listener(Notice(text))
 
-    def _check_progress(self, scaler: Autoscaler | None, reason: str) -> None:
-        """Cancel a job that will never start."""
+    def _find_obstacle(self, state: Json, reason: str) -> str:
+        """Return why the awaited jobs will never start, or an empty string while they still may."""
         now = self._clock.now()
         if now > self._cancel_deadline:
             raise ReadinessError(f"The job has not ended {OUTAGE_TIMEOUT} s after it was cancelled.")
-        if self._cancel_deadline < math.inf or now - self._since < _TIMEOUTS.get(self._state, math.inf):
-            return
+        rebooting = state.get("nodes_down") and not self._scaler
+        timeout = OUTAGE_TIMEOUT if rebooting else _TIMEOUTS.get(self._state, math.inf)
+        if self._cancelled or now - self._since < timeout:
+            return ""
         if self._state == "unknown":
             raise ReadinessError(f"The scheduler has not responded for {OUTAGE_TIMEOUT} s: {reason}")
-        if scaler and self._state == "stalled":
-            plan = scaler.status().plan
+        if self._scaler and self._state == "stalled":
+            plan = self._scaler.status().plan
             stuck = plan.waiting and not (plan.expects_nodes(time.time()) or plan.discard or plan.reopen)
             # Check twice, because the scheduler may not have used a node that has just joined.
             self._stuck_checks = self._stuck_checks + 1 if stuck else 0
             if self._stuck_checks <= 1:
                 self._since = now
-                return
+                return ""
             reason = "; ".join([*(jobs.reason for jobs in plan.waiting), *plan.problems])
-        self.cancel(f"it cannot start: {reason or 'no node accepts it, although the cluster is idle'}")
+        return reason or "no node accepts it, although the cluster is idle. Check its resource requests"
 
-    def _summarize(self, codes: dict[str, int | None], total: int, error: str) -> tuple[int, str]:
+    def _summarize(self, outcome: Json, cause: str) -> tuple[int, str]:
+        """Return the job's exit code, and the reason if it did not run to completion."""
+        codes, total, error = outcome["codes"], outcome["total"], flatten(outcome["error"])
         failed = {flatten(task): code for task, code in codes.items() if code}
         if failed and total > 1:
-            self._cluster.listener(
+            self._remote.cluster.listener(
                 Warned(f"{len(failed)} of {total} tasks failed: {format_names([*failed])}")
             )
         lost = total - sum(code is not None for code in codes.values())
-        if not codes:
-            error = error or "it never started. Either it was deleted or its node cannot write to /home"
-        elif lost > 0:
-            subject = f"{lost} of {total} tasks were" if total > 1 else "it was"
-            error = error or f"{subject} killed by a user, a resource limit or a node failure"
+        if lost > 0 and not error:
+            if not codes:
+                problem = "it ended before its script started"
+            else:
+                problem = f"{f'{lost} of {total} tasks' if total > 1 else 'its script'} left no exit code"
+            error = f"{problem}: {cause or 'the scheduler gives no reason'}"
+            if ". " not in cause:  # otherwise, it includes advice
+                error += ". Check the job's log files, if there are any among the results"
         return next(iter(failed.values()), FAILED if error else 0), error
+
+
+def _describe_follow_on(reply: Json) -> Iterator[str]:
+    failed, outside = reply["failed"], reply["outside"]
+    for job in failed[:_MAX_LISTED]:
+        yield flatten(f"{_name_job(job)} failed: {job['error']}")
+    if rest := [flatten(job["id"]) for job in failed[_MAX_LISTED:]]:
+        yield f"Follow-on {_format_jobs(rest)} also failed."
+    for job in outside[:_MAX_LISTED]:
+        if job["directory"]:
+            yield flatten(f"{_name_job(job)} ran in {job['directory']}, whose files are not fetched.")
+        else:
+            yield flatten(
+                f"{_name_job(job)} ended too quickly to see its directory, so files may be missing."
+            )
+    if rest := [flatten(job["id"]) for job in outside[_MAX_LISTED:]]:
+        yield f"Files of follow-on {_format_jobs(rest)} may also be missing."
+
+
+def _name_job(job: Json) -> str:
+    name = f"{job['id']} ({job['name']})" if job["name"] else job["id"]
+    return (
+        f"Job {name}, which may belong to this run," if job["origin"] == POSSIBLE else f"Follow-on job {name}"
+    )
+
+
+def _format_jobs(jobs: list[str]) -> str:
+    return f"job{'s' if len(jobs) > 1 else ''} {format_names(jobs)}"

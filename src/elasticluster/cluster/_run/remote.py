@@ -56,8 +56,20 @@ class Remote:
             )
         self.master: str = found[0]
         self.clock = SystemClock()
-        self._cluster = cluster
+        self.cluster = cluster
         self._header = {"name": name, "scheduler": build_script_argv(found[1], isolated=False)}
+
+    def require_shared_home(self) -> None:
+        """Raise ConfigurationError if a worker could not see the run's directory."""
+        record, variables = self.cluster.record, getattr(self.cluster.setup_provider, "environment", {})
+        kinds = {*(node.kind for node in record.nodes), *record.elastic}
+        unshared = any(variables.get(kind, {}).get("common_shared_home") == "none" for kind in kinds)
+        if unshared and (len(record.nodes) > 1 or record.elastic):
+            raise ConfigurationError(
+                f"`run` needs a shared /home, but template '{record.template}' sets common_shared_home=none.",
+                hint="Remove that setting, or change it to `volume` if the nodes already share /home.\n"
+                "Otherwise, log in and submit the job directly.",
+            )
 
     def call(self, verb: str, **args: Json) -> Json:
         return self.retry(lambda: self.request(verb, args))
@@ -73,7 +85,7 @@ class Remote:
                 self._require_running()
                 if deadline is None or self.clock.now() - started > OUTAGE_TIMEOUT:  # a long transfer
                     deadline = self.clock.now() + OUTAGE_TIMEOUT
-                    self._cluster.listener(Warned(f"{error.message} (retrying for {OUTAGE_TIMEOUT} s)"))
+                    self.cluster.listener(Warned(f"{error.message} (retrying for {OUTAGE_TIMEOUT} s)"))
                 elif self.clock.now() > deadline:
                     raise
             self.clock.sleep(_RETRY_DELAY)
@@ -108,15 +120,15 @@ class Remote:
         raise ClusterError(f"{self.master}: {reason}")
 
     def _build_command(self) -> list[str]:
-        node = self._cluster.get_node_by_name(self.master)
+        node = self.cluster.get_node_by_name(self.master)
         if not node.preferred_ip:
             raise DisconnectedError(f"Node {self.master} has no address")
         target = node.ssh_target()
-        options = connection_options(target, self._cluster.known_hosts_file, _SETTINGS)
+        options = connection_options(target, self.cluster.known_hosts_file, _SETTINGS)
         return ["ssh", *options, destination(target), encode_command(build_script_argv(Path(agent.__file__)))]
 
     def _require_running(self) -> None:
-        cluster = self._cluster
+        cluster = self.cluster
         cluster.reload()
         try:
             cluster.update()

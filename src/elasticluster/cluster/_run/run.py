@@ -7,7 +7,7 @@ import os
 import secrets
 import shutil
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any, Self
 
@@ -33,6 +33,7 @@ from elasticluster.exceptions import (
     UsageError,
 )
 from elasticluster.model import ClusterRecord, RunRecord, Verdict
+from elasticluster.playbooks.limits.monitor import ENCODED_COMMAND
 
 _IDLE_SECONDS = 1800
 _CANCELLED = "it was cancelled"
@@ -46,11 +47,14 @@ class RunResult:
         exit_code: that of the script, or of an array's first failed task; 255 if there is none.
         error: why the job did not run to completion, or empty.
         directory: where the results are. It is created only if there are any.
+        warnings: one message for each follow-on job that failed, cannot start, or ran outside the working
+            directory. If there are any, a cluster that the run created is paused instead of destroyed.
     """
 
     exit_code: int
     error: str
     directory: Path
+    warnings: tuple[str, ...] = ()
 
 
 class Run:
@@ -96,7 +100,7 @@ class Run:
 
         Raises:
             UsageError: a path or argument is invalid.
-            ConfigurationError: the cluster has no supported batch system.
+            ConfigurationError: the cluster has no supported batch system, or no shared ``/home``.
         """
         if isinstance(args, str) or any("\0" in str(arg) for arg in args):
             raise UsageError(f"Invalid script arguments {args!r}; expected a list of strings.")
@@ -120,7 +124,9 @@ class Run:
         read_script(record.script)
         list_upload(record)
         check_results(record.results)
-        return cls(cluster, record, stored=False)
+        run = cls(cluster, record, stored=False)
+        run._remote.require_shared_home()
+        return run
 
     @classmethod
     def attach(
@@ -185,7 +191,7 @@ class Run:
             if self._record.phase == "upload":
                 self._upload()
             if self._record.phase == "job" and not self._submitted:
-                job = self._remote.call("submit")
+                job = self._remote.call("submit", watcher_label=ENCODED_COMMAND)
                 if job["id"]:
                     self._submitted = True
                     action = "Submitted" if job["is_new"] else "Found"
@@ -194,6 +200,8 @@ class Run:
 
     def wait(self, stdout: Writer | None = None, stderr: Writer | None = None) -> RunResult:
         """Submit the job if necessary, wait for it while autoscaling, fetch its results and clean up.
+
+        The wait includes any follow-on jobs that the script submits.
 
         Args:
             stdout: called with each chunk of the job's standard output, as bytes.
@@ -204,17 +212,17 @@ class Run:
         """
         with self:
             self.submit()
-            self._follower = Follower(self.cluster, self._remote, stdout, stderr)
+            self._follower = Follower(self._remote, stdout, stderr)
             with self._add_hints():
                 return self._finish(self._follower)
 
     def cancel(self) -> RunResult:
-        """Cancel the job, fetch what it has produced and clean up.
+        """Cancel the job and its follow-on jobs, fetch what they have produced and clean up.
 
         If the job has ended and fetching was interrupted, that counts as a failure to fetch.
         """
         with self, self._add_hints():
-            follower = self._follower or Follower(self.cluster, self._remote, None, None)
+            follower = self._follower or Follower(self._remote)
             if self._fetching:
                 self._pause()
                 raise ClusterError("The results have not been fetched completely.")
@@ -302,11 +310,18 @@ class Run:
 
     def _finish(self, follower: Follower) -> RunResult:
         if self._record.phase == "job":
-            exit_code, error = follower.wait()
-            self._save(phase="clean", exit_code=exit_code, error=error, fetched=self._fetch())
-        self._clean_up()
+            outcome = follower.wait()
+            self._save(phase="clean", **asdict(outcome), fetched=self._fetch())
         record = self._record
-        return RunResult(exit_code=record.exit_code, error=record.error, directory=Path(record.results))
+        for warning in () if self._finished else record.warnings:
+            self._warn(warning)
+        self._clean_up()
+        return RunResult(
+            exit_code=record.exit_code,
+            error=record.error,
+            directory=Path(record.results),
+            warnings=(*record.warnings,),
+        )
 
     def _abandon_after_error(self) -> None:
         if not self._record.keep:
@@ -342,7 +357,7 @@ class Run:
 
     def _delete_directory(self) -> int:
         """Delete the job's directory if that is safe, and return the number of other jobs."""
-        keep = self._record.keep
+        keep = self._record.keep or (self._record.owns_cluster and bool(self._record.warnings))
         reply = self._remote.call("clean", keep=keep, fetched=self._record.fetched)
         if reply["changed"]:  # by a follow-up job that has since ended
             self._save(phase="job")
@@ -375,19 +390,27 @@ class Run:
         cluster, record = self.cluster, self._record
         with lock_cluster(cluster):
             if record.owns_cluster and not record.keep:
-                if not other_jobs and len(list_runs(cluster.record)) == 1:
+                if other_jobs or len(list_runs(cluster.record)) > 1:
+                    self._warn("Other jobs or runs are still using the cluster, so it keeps running.")
+                elif record.warnings:
+                    self._tell("Keeping the cluster, so that you can check the follow-on jobs.")
+                    self._pause()
+                else:
                     self._save(phase="stop")
                     return
-                self._warn("Other jobs or runs are still using the cluster, so it keeps running.")
             store_run(cluster, record, delete=True)
         self._finished = True
+        if cluster.record.paused:
+            self._tell(f"The cluster is paused. To resume it: elasticluster resume {cluster.name}")
+            self._tell(format_stop_hint(cluster.record))
+            return
         if record.owns_cluster:
             self._tell(f"The cluster is still running. {format_stop_hint(cluster.record)}")
         if cluster.record.elastic and not Autoscaler(cluster).running:
             self._tell(f"To remove idle workers: elasticluster autoscale {cluster.name}")
 
     def _pause(self) -> None:
-        """Pause the run's own cluster after a failure to fetch, unless that would end jobs or lose data."""
+        """Pause the run's own cluster, unless that would end jobs or lose data."""
         cluster, self._fetching = self.cluster, False
         if not self._record.owns_cluster:
             return

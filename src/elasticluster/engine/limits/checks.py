@@ -6,6 +6,7 @@ import math
 from collections.abc import Iterator
 from dataclasses import replace
 
+from elasticluster._util.parsing import format_duration
 from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
 from elasticluster.engine.limits.ledger import find_unpriced_kinds
 from elasticluster.engine.limits.ports import LocalDiskSource, PowerOffDescriber, PowerOffEffect
@@ -92,7 +93,7 @@ def describe_unsafe_power_off(cluster: ClusterRecord, provider: object, setup: S
 def describe_effects(cluster: ClusterRecord, provider: object) -> Iterator[str]:
     """Yield notices, shown before a start, about how automatic power-off affects jobs, data and billing."""
     effects = {spec.kind: _get_effect(provider, spec) for spec in cluster.specs}
-    yield "At a limit, the nodes power off and running jobs are terminated. /home and stored data are kept."
+    yield _describe_triggers(cluster)
     yield from filter(None, dict.fromkeys(effect.billing for effect in effects.values()))
     yield from (f"Note: {problem}." for problem in find_price_problems(cluster, provider))
     if isinstance(provider, LocalDiskSource):
@@ -103,6 +104,19 @@ def describe_effects(cluster: ClusterRecord, provider: object) -> Iterator[str]:
             yield f"Local files on {kind} nodes can be lost: {effect.loss} at power-off."
         elif kind in cluster.elastic:
             yield f"Elastic {kind} nodes may be terminated, which deletes their local files."
+
+
+def _describe_triggers(cluster: ClusterRecord) -> str:
+    limits = cluster.limits
+    deadlines = [
+        *(["when the cluster's lifetime ends"] if limits.lifetime or cluster.timers.expires else []),
+        *(["when the budget is spent"] if limits.budget else []),
+    ]
+    idle = (
+        [f"after {format_duration(limits.pause_when_idle)} of inactivity"] if limits.pause_when_idle else []
+    )
+    jobs = " Running jobs are terminated." if deadlines else ""
+    return f"The nodes power off {' or '.join([*idle, *deadlines])}.{jobs} /home and stored data are kept."
 
 
 def _get_effect(provider: object, spec: NodeSpec) -> PowerOffEffect:

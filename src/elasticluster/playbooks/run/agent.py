@@ -15,16 +15,21 @@ import os
 import stat
 import subprocess
 import sys
+import tempfile
+import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 from elasticluster.playbooks.nodelib import poll, run
+from elasticluster.playbooks.run.follow_on import CERTAIN, FOREIGN, NEARBY, JobTree
 from elasticluster.playbooks.run.script import install_script, read_login_environment, read_output, summarize
 from elasticluster.playbooks.run.tree import CHUNK, Entry, copy_bytes, scan
 
 REPLY = b"elasticluster-reply "
 WAIT_SECONDS = 3  # a much longer SSH command would keep an idle cluster from pausing
+WATCH_SECONDS = 10  # between the watcher's queries, unless the role needs them more often
+WATCH_OUTAGE = 3600  # seconds of failed queries after which the watcher exits
 
 
 class RequestError(Exception):
@@ -47,6 +52,7 @@ class Agent:
         self.root = home.resolve() / "elasticluster-runs" / name
         self.work, self.tasks = self.root / "work", self.root / "tasks"
         self._scheduler = [sys.executable, "-I", *scheduler[1:]]
+        self._watcher, self._interval = self.root / "watcher", WATCH_SECONDS
 
     def prepare(self) -> None:
         self.root.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -79,7 +85,8 @@ class Agent:
             self._save("baseline", {entry.path: self._fingerprint(entry) for entry in scan(self.work)})
         reply(ignored=ignored)
 
-    def submit(self) -> None:
+    def submit(self, watcher_label: str = "") -> None:
+        """Submit the job unless that has been done. `watcher_label` goes on the watcher's command line."""
         with self._lock():
             if is_new := not self._load("job"):
                 (wrapper,) = (self.root / "wrapper").iterdir()
@@ -92,33 +99,81 @@ class Agent:
                 except RequestError as error:
                     job = {"error": f"submission failed: {error}"}
                 self._save("job", job)
-            reply(id=self._load("job").get("id"), is_new=is_new, directory=str(self.work))
+            job_id = self._load("job").get("id")
+        if job_id and self._lists_jobs():
+            with contextlib.suppress(OSError):  # the job may have filled the disk
+                self._start_watcher(watcher_label)
+        reply(id=job_id, is_new=is_new, directory=str(self.work))
 
-    def cancel(self, reason: str) -> None:
+    def watch(self) -> None:
+        """Record the follow-on jobs until they have ended, so that none is missed while no client polls."""
+        answered = time.monotonic()
+        while self._watcher.exists() and time.monotonic() < answered + WATCH_OUTAGE:
+            started = time.monotonic()
+            with contextlib.suppress(RequestError), self._lock():
+                tree = self._update_tree()
+                if self._load("job")["id"] not in {job["id"] for job in tree.list_unfinished(CERTAIN)}:
+                    self._track_state()
+                if not tree.list_unfinished(CERTAIN, NEARBY):
+                    return
+                answered = time.monotonic()
+            delay = max(self._interval, min(5 * (time.monotonic() - started), 60))  # spare a busy master
+            poll(lambda: not self._watcher.exists(), delay)
+
+    def cancel(self, reason: str, *, follow_on: bool = False) -> None:
+        """Cancel the job. With `follow_on`, also cancel the jobs that it has submitted or will submit."""
         with self._lock():
             job = self._load("job")
             if not job:
                 self._save("job", {"error": reason})
-            elif self._query_state(job)["state"] != "finished":
-                with contextlib.suppress(OSError):  # the job may have filled the disk
-                    self._save("job", {"error": reason, **job})
-                self._call("cancel", job["id"])
+            else:
+                is_unfinished = self._query_state(job)["state"] != "finished"
+                job = {"error": reason, **job} if is_unfinished else job
+                self._try_save("job", {**job, "cancelled": True} if follow_on else job)
+                if follow_on:  # first, or the end of the job would start those that depend on it
+                    with contextlib.suppress(RequestError):  # `follow` tries again
+                        self._update_tree(cancel=True)
+                if is_unfinished:
+                    self._call("cancel", job["id"])
         reply()
 
     def follow(self, offsets: dict[str, int]) -> None:
         """Reply with the job's state and the output beyond `offsets`, waiting briefly for some."""
-        job = self._load("job")
-        state = self._query_state(job)
+        job, state = self._track_state()
         finished = state["state"] == "finished"
-        if finished and not job.get("finished"):
-            job = {"error": state.get("reason", ""), **job, "finished": True}
-            with contextlib.suppress(OSError):  # the job may have filled the disk
-                self._save("job", job)
         chunks = poll(
             lambda: read_output(self.tasks, offsets, finished=finished), 0 if finished else WAIT_SECONDS
         )
         outcome = summarize(self.tasks, job["error"]) if finished and not chunks else None
-        reply(state=state, output=chunks, outcome=outcome, started=len(list(self.tasks.glob("*.json"))))
+        started, lists_jobs = len(list(self.tasks.glob("*.json"))), bool(outcome) and self._lists_jobs()
+        reply(state=state, output=chunks, outcome=outcome, started=started, lists_jobs=lists_jobs)
+
+    def follow_on(self, *, cancel: bool = False) -> None:
+        """Reply with the follow-on jobs' combined state and their outcome so far, once the job has ended."""
+        try:
+            with self._lock():
+                tree = self._update_tree(cancel=cancel)
+        except RequestError as error:
+            if not self.root.is_dir():
+                raise
+            reply(state={"state": "unknown", "reason": str(error)}, jobs=[], total=0)
+            return
+        follow_on = tree.list_follow_on()
+        unfinished = [job for job in follow_on if job["state"] != "finished"]
+        cancel = cancel or self._load("job").get("cancelled", False)
+        awaited = [job for job in unfinished if job["origin"] == CERTAIN or not cancel]
+        state: dict[str, Any] = {"state": "finished"}
+        if job := tree.find_most_promising(awaited):
+            details = {} if job["state"] == "running" else self._query_state({"id": job["id"]})
+            state = {**details, "state": job["state"], "id": job["id"]}
+        reply(
+            state=state,
+            jobs=[job["id"] for job in awaited],
+            spared=[job["id"] for job in unfinished if cancel and job["origin"] != CERTAIN],
+            total=len(follow_on),
+            error=tree.get_first_error(),
+            **tree.summarize(),
+        )
 
     def list_changes(self) -> None:
         unreadable = ("!", "-type", "l", "(", "!", "-readable", "-o", "-type", "d", "!", "-executable", ")")
@@ -140,8 +195,15 @@ class Agent:
 
     def clean(self, *, keep: bool, fetched: str = "") -> None:
         """Delete the run's directory, unless other jobs use it or its digest is no longer `fetched`."""
-        others = self._call("list")["directories"]
-        in_use = any(self.root in Path(path).parents for path in others)
+        directories = self._call("list")["directories"]
+        in_use = any(self.root in Path(path).parents for path in directories)
+        others = len(directories)
+        self._stop_watcher()
+        if directories and self._lists_jobs():
+            with self._lock():
+                tree = self._update_tree()
+            in_use = in_use or bool(tree.list_unfinished(CERTAIN, NEARBY))
+            others = len(tree.list_unfinished(NEARBY, FOREIGN))  # the run's own jobs can never start
         changed = (
             bool(fetched) and not in_use and self.work.exists() and digest(self._find_changes()) != fetched
         )
@@ -153,7 +215,7 @@ class Agent:
             error = run("rm", "-rf", str(self.root), timeout=600).error
             with contextlib.suppress(OSError):  # other runs
                 self.root.parent.rmdir()
-        reply(others=len(others), kept=keep, changed=changed, error=error, directory=str(self.work))
+        reply(others=others, kept=keep, changed=changed, error=error, directory=str(self.work))
 
     def _find_changes(self) -> list[Entry]:
         baseline, entries = self._load("baseline"), []
@@ -174,6 +236,70 @@ class Agent:
                     str(path.relative_to(self.work)), info.st_mode, info.st_size, info.st_mtime_ns, ""
                 )
 
+    def _lists_jobs(self) -> bool:
+        """Return whether a job was submitted, through a role that has the optional verb ``jobs``."""
+        if "id" not in self._load("job"):
+            return False
+        verbs = self._load("verbs")
+        with contextlib.suppress(RequestError, LookupError, TypeError):  # `verbs` is optional too
+            if not verbs:
+                self._try_save("verbs", verbs := self._call("verbs")["verbs"])
+        return "jobs" in verbs
+
+    def _start_watcher(self, label: str) -> None:
+        """Serve a `watch` request in the background. Its process inherits the lock on the watcher's file."""
+        arguments = Path("/proc/self/cmdline").read_bytes().split(b"\0")[1:-1]
+        header = {"name": self.root.name, "scheduler": ["python3", *self._scheduler[2:]]}
+        with self._watcher.open("a") as lock, tempfile.TemporaryFile("w+") as request:
+            try:
+                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            except BlockingIOError:  # it is running
+                return
+            request.write(json.dumps({**header, "verb": "watch", "args": {}}))
+            request.seek(0)
+            subprocess.Popen(
+                [sys.executable, *arguments, label],
+                stdin=request,
+                stdout=subprocess.DEVNULL,
+                stderr=subprocess.DEVNULL,
+                pass_fds=[lock.fileno()],
+                start_new_session=True,
+            )
+
+    def _stop_watcher(self) -> None:
+        with contextlib.suppress(FileNotFoundError), self._watcher.open("r+") as lock:
+            self._watcher.unlink()
+            fcntl.flock(lock, fcntl.LOCK_EX)
+
+    def _update_tree(self, *, cancel: bool = False) -> JobTree:
+        """Query and store the follow-on jobs, and cancel them if the run was cancelled. Needs the lock."""
+        job = self._load("job")
+        tree = JobTree(self.work, job.get("id", ""), self._load("jobs"))
+        if not self._lists_jobs():
+            return tree
+        query = {**tree.build_query(), "since": int((self.root / "baseline").stat().st_mtime)}
+        listing = self._call("jobs", job["id"], stdin=json.dumps(query))
+        self._interval = listing.get("interval", WATCH_SECONDS)
+        tree.update(listing["jobs"])
+        doomed = [other for other in tree.list_unfinished(CERTAIN) if other["id"] != job["id"]]
+        doomed = doomed if cancel or job.get("cancelled") else []
+        for other in doomed:
+            other["cancelled"] = True
+        if tree.jobs != self._load("jobs"):
+            self._try_save("jobs", tree.jobs)
+        if doomed:  # the newest first, because they may be waiting for the others to end
+            self._call("cancel", *(other["id"] for other in reversed(doomed)))
+        return tree
+
+    def _track_state(self) -> tuple[Any, Any]:
+        """Return the job and its state, and store the reason for its end before the scheduler forgets it."""
+        job = self._load("job")
+        state = self._query_state(job)
+        if state["state"] == "finished" and not job.get("finished"):
+            job = {"error": state.get("reason", ""), **self._load("job"), "finished": True}
+            self._try_save("job", job)
+        return job, state
+
     def _query_state(self, job: dict[str, Any]) -> Any:
         if "id" not in job or job.get("finished"):
             return {"state": "finished"}
@@ -186,10 +312,10 @@ class Agent:
         changed = (self.work / entry.path).lstat().st_ctime_ns if stat.S_ISREG(entry.mode) else 0
         return [*entry[1:], changed]  # unlike mtime, ctime also reveals `cp -p`
 
-    def _call(self, *args: str, **options: Any) -> Any:
+    def _call(self, *args: str, stdin: str = "", **options: Any) -> Any:
         command = [*self._scheduler, *args]
         done = subprocess.run(
-            command, input="", capture_output=True, errors="replace", check=False, **options
+            command, input=stdin, capture_output=True, errors="replace", check=False, **options
         )
         if done.returncode:
             raise RequestError(done.stderr.strip() or f"job.py exited with status {done.returncode}")
@@ -210,6 +336,10 @@ class Agent:
     def _load(self, name: str) -> Any:
         path = self.root / name
         return json.loads(path.read_text()) if path.exists() else {}
+
+    def _try_save(self, name: str, value: object) -> None:
+        with contextlib.suppress(OSError):  # the job may have filled the disk
+            self._save(name, value)
 
     def _save(self, name: str, value: object) -> None:
         temporary = self.root / f"{name}.{os.getpid()}"

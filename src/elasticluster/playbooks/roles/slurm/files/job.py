@@ -3,44 +3,156 @@
 
 from __future__ import annotations
 
+import json
+import os
 import re
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Collection
+from typing import Any
 
-from elasticluster.playbooks.nodelib import output, report
+from elasticluster.playbooks.nodelib import output, report, run
 from elasticluster.playbooks.roles.slurm.files.query import (
     CHECK_JOB,
     ENDED,
     KILLED,
     QUEUED,
     STUCK_RE,
+    Fields,
     is_active,
+    query_config,
     query_jobs,
 )
 from elasticluster.playbooks.roles.slurm.files.submission import describe, submit
 
 PERMANENT_RE = re.compile(f"{STUCK_RE.pattern}|[Hh]eld")
+ADVICE = {
+    "JobHeldUser": "submit it without --hold",
+    "DependencyNeverSatisfied": "a job that it depends on did not end as --dependency requires",
+    "PartitionNodeLimit": "request fewer nodes, or use a larger cluster",
+    "PartitionConfig": "request no more nodes, CPUs or memory than `sinfo --Node --long` lists",
+    "PartitionTimeLimit": "lower --time to the limit that `sinfo` lists",
+    "BadConstraints": "check --constraint against the features that `sinfo --Node --long` lists",
+    "InvalidAccount": "remove --account",
+    "InvalidQOS": "remove --qos",
+}
+LAUNCH_FAILED = "0:53"  # the exit code of a job whose log or input file cannot be opened
+MAX_EXPLAINED = 3  # failed launches per query, each of which needs a connection to a worker
+PARENT_RE = r"^SLURM_(ARRAY_)?JOB_ID=[0-9]+$"
+SUDO = ("sudo", "-n") if os.getuid() else ()
+
+
+def classify(tasks: list[Fields], *, busy: bool) -> str:
+    states = {task["State"] for task in tasks}
+    reasons = {task["Reason"] for task in tasks if task["State"] in QUEUED}
+    if states <= ENDED:
+        return "finished"
+    if states - ENDED - QUEUED:
+        return "running"
+    if all(map(PERMANENT_RE.search, reasons)):
+        return "blocked"
+    return "queued" if busy or reasons & {"BeginTime", "Reservation", "Dependency"} else "stalled"
 
 
 def report_state(job: str) -> None:
     jobs = query_jobs("ArrayJobID", "Reason")
-    tasks = [(task["State"], task["Reason"]) for task in jobs if task["ArrayJobID"] == job]
-    states, reasons = {state for state, _ in tasks}, {reason for state, reason in tasks if state in QUEUED}
-    if states <= ENDED:
-        killed = ", ".join(sorted(states & KILLED))
-        report(state="finished", reason=killed and f"Slurm reports {killed}")
-    elif states - ENDED - QUEUED:
-        report(state="running")
+    tasks = [task for task in jobs if task["ArrayJobID"] == job]
+    state = classify(tasks, busy=any(map(is_active, jobs)))
+    if state == "finished":
+        killed = ", ".join(sorted({task["State"] for task in tasks} & KILLED))
+        report(state=state, reason=killed and f"Slurm reports {killed}")
+    elif state == "running":
+        report(state=state)
     else:
-        busy = any(map(is_active, jobs))
-        waiting = busy or reasons & {"BeginTime", "Reservation", "Dependency"}
-        state = "blocked" if all(map(PERMANENT_RE.search, reasons)) else "queued" if waiting else "stalled"
+        reasons = sorted({task["Reason"] for task in tasks if task["State"] in QUEUED} - {"None"})
         down = any(reason.startswith(("Nodes required", "ReqNodeNotAvail", "NodeDown")) for reason in reasons)
-        report(state=state, nodes_down=down, jobs=len(jobs), reason=", ".join(sorted(reasons - {"None"})))
+        reasons = [f"{reason} ({ADVICE[reason]})" if reason in ADVICE else reason for reason in reasons]
+        report(state=state, nodes_down=down, jobs=len(jobs), reason=", ".join(reasons))
 
 
-def cancel(job: str) -> None:
-    output("scancel", "--quiet", job, timeout=60)
+def query_parents(jobs: Collection[str]) -> dict[str, list[str]]:
+    """Return the jobs from which each job was submitted.
+
+    sbatch passes on Slurm's own variables even with ``--export=NONE``, but only the controller's state
+    directory shows a job's environment. Without access to it, no parents are found.
+    """
+    parents: dict[str, list[str]] = {}
+    if jobs:
+        state = query_config().get("StateSaveLocation", "")
+        paths = "\0".join(f"{state}/hash.{job[-1]}/job.{job}/environment" for job in jobs)
+        found = run(*SUDO, "xargs", "-0", "grep", "-aHzsE", PARENT_RE, stdin=paths, timeout=60).stdout
+        for job, parent in re.findall(r"/job\.(\d+)/environment:\w+=(\d+)", found):
+            parents.setdefault(job, []).append(parent)
+    return parents
+
+
+def explain_launch(task: Fields) -> str:
+    """Return why a worker could not start a job. Only the worker's log has the cause."""
+    host, log = task["BatchHost"], query_config().get("SlurmdLogFile", "")
+    pattern = rf"'\[{task['JobID']}\.batch\] error: Could not open'"
+    ssh = ("ssh", "-F", "/etc/ssh/ssh_config", "-o", "BatchMode=yes", host)
+    found = run(*ssh, *SUDO, "grep", "-ah", pattern, log, timeout=20).stdout
+    advice = "Check the paths of --output, --error and --input; relative paths are fetched with the results"
+    if errors := re.findall(r"error: Could not (open .*)", found):
+        return f"{host} could not {errors[-1]}. {advice}"
+    paths = {path for field in ("STDOUT", "STDERR", "STDIN") for path in query_field(task["JobID"], field)}
+    files = ", ".join(sorted(paths - {"", "/dev/null"}))
+    return f"Slurm could not launch it on {host} with the files {files} (see {log} there). {advice}"
+
+
+def query_field(job: str, field: str) -> list[str]:
+    return [task[field] for task in query_jobs("JobID", field) if task["JobID"] == job]
+
+
+def describe_failure(task: Fields) -> str:
+    code, _, signal = task["exit_code"].partition(":")
+    if task["State"] != "FAILED":
+        return f"Slurm reports {task['State']}"
+    return f"exit code {code}" if signal == "0" else f"Slurm reports {task['Reason']}"
+
+
+def report_jobs(first: str) -> None:
+    known = json.load(sys.stdin)
+    finished, classified = {*known["finished"]}, {*known["finished"], *known["unfinished"]}
+    rows = query_jobs("ArrayJobID", "JobID", "Reason", "Dependency", "exit_code", "BatchHost", "WorkDir")
+    names = {row["ArrayJobID"]: row["Name"] for row in query_jobs("ArrayJobID", "Name")}
+    busy, arrays = any(map(is_active, rows)), {row["JobID"]: row["ArrayJobID"] for row in rows}
+    groups: dict[str, list[Fields]] = {}
+    for row in sorted(rows, key=lambda row: int(row["ArrayJobID"])):
+        if names.get(row["ArrayJobID"]) != CHECK_JOB:
+            groups.setdefault(row["ArrayJobID"], []).append(row)
+    parents = query_parents([job for job in groups.keys() - classified if int(job) > int(first)])
+    jobs: list[dict[str, Any]] = []
+    explained = 0
+    for job, tasks in groups.items():
+        state = classify(tasks, busy=busy)
+        if state == "finished" and (job in finished or int(job) < int(first)):
+            continue
+        failed = next((task for task in tasks if task["State"] in {"FAILED", *KILLED}), None)
+        error = describe_failure(failed) if failed else ""
+        if failed and failed["exit_code"] == LAUNCH_FAILED:
+            explained += state == "finished"
+            error = explain_launch(failed) if state == "finished" and explained <= MAX_EXPLAINED else error
+        after = re.findall(r":(\d+)", " ".join(task["Dependency"] for task in tasks))
+        if tasks[0]["Dependency"].startswith("singleton"):
+            after += [
+                other for other in groups if names.get(other) == names.get(job) and int(other) < int(job)
+            ]
+        jobs.append(
+            {
+                "id": job,
+                "name": names.get(job, ""),
+                "state": state,
+                "error": error,
+                "directory": tasks[0]["WorkDir"],
+                "parents": [arrays.get(parent, parent) for parent in parents.get(job, [])],
+                "after": sorted(set(after)),
+            }
+        )
+    report(jobs=jobs)
+
+
+def cancel(*jobs: str) -> None:
+    output("scancel", "--quiet", *jobs, timeout=60)
     report()
 
 
@@ -57,5 +169,7 @@ if __name__ == "__main__":
         "state": report_state,
         "cancel": cancel,
         "list": list_jobs,
+        "jobs": report_jobs,
+        "verbs": lambda: report(verbs=[*VERBS]),
     }
     VERBS[sys.argv[1]](*sys.argv[2:])

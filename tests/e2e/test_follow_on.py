@@ -1,0 +1,258 @@
+"""Runs whose scripts submit more jobs. The `check_*` functions share their caller's cluster."""
+
+import contextlib
+import signal
+import subprocess
+import tempfile
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+from tests.e2e.custom_playbook import wait_for
+from tests.e2e.images import slurm_image
+
+from elasticluster import JsonRepository
+
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
+
+CONFIGURATION = """
+[cloud/local]
+provider=docker
+[login/local]
+image_user=debian
+[setup/test]
+provider=ansible
+{setup}
+[cluster/test]
+cloud=local
+login=local
+setup=test
+image_id={image}
+flavor=2cpu-2ram
+frontend_nodes=1
+{nodes}
+"""
+ELASTIC = "compute_nodes=0\ncompute_nodes_max=2"
+CHAIN = """a=$(sbatch --parsable --wrap 'sleep 20; echo 1 > a.txt')
+sbatch --dependency=afterok:$a --nodes=2 --wrap 'cat a.txt > final.txt'
+"""
+CONDOR_SUBMIT = "condor_submit -file /dev/null should_transfer_files=no"
+
+
+@dataclass
+class System:
+    """A scheduler's commands. Those that submit take a script, which runs in the current directory.
+
+    `header` and `nested` are for jobs that submit more jobs. `chain` runs first.sh, then second.sh.
+    """
+
+    setup: str
+    submit: str
+    nested: str
+    array: str
+    held: str
+    chain: str
+    bad_log: str
+    queue: str
+    delete_all: str
+    header: str = ""
+
+
+SYSTEMS = {
+    "slurm": System(
+        setup="frontend_groups=slurm_master\ncompute_groups=slurm_worker\n"
+        "global_var_slurm_accounting=no\nglobal_var_slurm_mpi=no",
+        submit="sbatch {}",
+        nested="sbatch --export=NONE {}",
+        array="sbatch --array=1-2 {}",
+        held="sbatch --hold {}",
+        chain="sbatch --dependency=afterok:$(sbatch --parsable first.sh) second.sh",
+        bad_log="#SBATCH --output=/scratch/someone/%j.out",
+        queue="squeue --noheader --format=%j",
+        delete_all="scancel --me",
+    ),
+    "gridengine": System(
+        setup="frontend_groups=gridengine_master\ncompute_groups=gridengine_worker\nglobal_var_gridengine_mpi=no",
+        submit="qsub -cwd {}",
+        nested="qsub -cwd {}",
+        array="qsub -cwd -t 1-2 {}",
+        held="qsub -cwd -h {}",
+        chain="qsub -cwd -hold_jid $(qsub -cwd -terse first.sh) second.sh",
+        bad_log="#$ -o /scratch/someone/log",
+        queue="qstat | awk 'NR > 2 {print $3}'",
+        delete_all="qdel -u debian",
+    ),
+    "htcondor": System(
+        setup="frontend_groups=condor_master\ncompute_groups=condor_worker",
+        header="#CONDOR universe = local",  # workers cannot submit
+        submit=CONDOR_SUBMIT + " executable={} -queue 1",
+        nested=CONDOR_SUBMIT + " executable={} universe=local getenv=true -queue 1",
+        array=CONDOR_SUBMIT + " executable={} -queue 2",
+        held=CONDOR_SUBMIT + " executable={} hold=true -queue 1",
+        chain=r"""for job in first second; do
+  printf 'executable = %s.sh\nshould_transfer_files = no\nqueue\n' $job >$job.sub
+  echo "JOB $job $job.sub" >>chain.dag
+done
+echo 'PARENT first CHILD second' >>chain.dag; condor_submit_dag chain.dag""",
+        bad_log="#CONDOR output = /scratch/someone/log",
+        queue='condor_q -af \'regexps("[^/]*$", Cmd, "\\\\0")\'',
+        delete_all="condor_rm debian",
+    ),
+}
+
+
+@pytest.fixture
+def user(new_user, monkeypatch):
+    user = new_user("follow")
+    monkeypatch.chdir(user.home)
+    yield user
+    for name in open_repository(user).store.names():
+        user.run("stop", "--yes", "--force", name)
+
+
+def configure(user, engine, scheduler="slurm", nodes="compute_nodes=1"):
+    image = slurm_image(engine.api) if scheduler == "slurm" else "debian-13"
+    user.configure(CONFIGURATION.format(setup=SYSTEMS[scheduler].setup, image=image, nodes=nodes))
+
+
+def open_repository(user):
+    return JsonRepository(str(user.home / ".elasticluster/storage"))
+
+
+def assert_nothing_left(user, engine):
+    repository = open_repository(user)
+    ours = {"label": f"elasticluster.owner={repository.owner}"}
+    assert repository.store.names() == []
+    assert engine.containers.list(all=True, filters=ours) == []
+    assert engine.networks.list(filters=ours) + engine.volumes.list(filters=ours) == []
+
+
+def write_project(header="", **scripts):
+    """Write these scripts, and return the arguments that run job.sh."""
+    Path("in").mkdir(exist_ok=True)
+    for name, text in scripts.items():
+        Path("in", f"{name}.sh").write_text(f"#!/bin/bash\n{header if name == 'job' else ''}\n{text}\n")
+        Path("in", f"{name}.sh").chmod(0o755)
+    return ["in/job.sh", "--upload", "in", "--results", "out"]
+
+
+@contextlib.contextmanager
+def run_until(user, text, *args):
+    """Yield a `run` process once it has printed `text`, then kill it."""
+
+    def reset():  # it is ignored if pytest runs in the background
+        signal.signal(signal.SIGINT, signal.SIG_DFL)
+
+    pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+    with user.begin("run", *args, preexec_fn=reset, **pipes) as process:
+        try:
+            seen = ""
+            while text not in seen:
+                line = process.stdout.readline()
+                assert line, seen
+                seen += line
+            yield process
+        finally:
+            process.kill()
+
+
+def check_chains_arrays_and_resubmissions_are_fetched(user, cluster, system):
+    args = write_project(
+        system.header,
+        job=f"{system.chain}\n{system.nested.format('again.sh')}\nmkdir sub; cd sub\n"
+        f"{system.array.format('../task.sh')}\nexit 7",
+        first="sleep 3; echo 1 >first",
+        second="cp first second",
+        task="sleep 3; mktemp task.XXXX",
+        again=f'echo . >>count; [ "$(wc -l <count)" = 3 ] || {system.nested.format("again.sh")}',
+    )
+    done = user.run("run", "--on", cluster, *args)
+    assert (done.returncode, "WARNING" in done.stderr) == (7, False), done.stderr
+    assert (Path("out/second").read_text(), Path("out/count").read_text()) == ("1\n", ".\n.\n.\n")
+    assert len([*Path("out/sub").glob("task.????")]) == 2
+    assert user.ssh("ls; pgrep --full 'zlib[.]decompress' || true", cluster).count("\n") == 0
+
+
+def check_problems_are_reported(user, cluster, system):
+    args = write_project(
+        system.header,
+        job=f"{system.submit.format('fails.sh')}\n{system.held.format('held.sh')}\n"
+        f"here=$PWD; cd /tmp; {system.submit.format('$here/away.sh')}",
+        fails="exit 3",
+        held="true",
+        away="sleep 10",
+    )
+    done = user.run("run", "--on", cluster, *args)
+    user.ssh(f"{system.delete_all}; rm -r elasticluster-runs", cluster)
+    assert done.returncode == 0, done.stderr
+    for expected in ("failed: exit code 3", "(away.sh) ran in /tmp,", "cannot start", "without"):
+        assert expected in done.stderr, done.stderr
+
+
+def check_ctrl_c_cancels_only_the_runs_jobs(user, cluster, system):
+    other = write_project(system.header, job=system.held.format("other.sh"), other="true")
+    name = user.ok("run", "--detach", "--on", cluster, *other).strip()
+    wait_for(lambda: user.ssh(system.queue, cluster).split() == ["other.sh"])
+    args = write_project(
+        system.header,
+        job=system.nested.format("parent.sh"),
+        parent=f"{system.submit.format('child.sh')}; cd /tmp; {system.held.format('$OLDPWD/away.sh')}\n"
+        "cd -; echo $PWD >~/ready; sleep 900",
+        child="sleep 900",
+        away="true",
+        mine="true",
+    )
+    with run_until(user, "Waiting for follow-on", "--on", cluster, *args) as process:
+        mine = system.held.format("mine.sh")
+        user.ssh(
+            f'until [ -s ready ]; do sleep 1; done; cd "$(cat ready)"; {mine}; cp mine.sh ~; cd; {mine}',
+            cluster,
+        )
+        process.send_signal(signal.SIGINT)
+        assert process.wait(200) == 130, process.stdout.read()
+        printed = process.stdout.read()
+    assert ("Not cancelling job" in printed, "failed" in printed) == (True, False), printed
+    assert sorted(user.ssh(system.queue, cluster).split()) == ["mine.sh", "mine.sh", "other.sh"]
+    user.ssh(system.delete_all, cluster)
+    assert "failed: " in user.run("run", "--attach", name).stderr
+    user.ssh("rm -r ready mine.sh elasticluster-runs", cluster)
+
+
+def check_unusable_log_is_named(user, cluster, system):
+    done = user.run("run", "--on", cluster, *write_project(system.bad_log, job="true"))
+    assert done.returncode == 255
+    assert "/scratch/someone" in done.stderr.rpartition("Error: ")[2], done.stderr
+
+
+CHECKS = [
+    check_chains_arrays_and_resubmissions_are_fetched,
+    check_problems_are_reported,
+    check_ctrl_c_cancels_only_the_runs_jobs,
+    check_unusable_log_is_named,
+]
+
+
+@pytest.mark.parametrize("scheduler", SYSTEMS)
+def test_run_follows_only_its_own_jobs(user, engine, scheduler):
+    configure(user, engine, scheduler)
+    user.ok("start", "test")
+    for check in CHECKS:
+        with contextlib.chdir(tempfile.mkdtemp(dir=user.home)):
+            check(user, "test", SYSTEMS[scheduler])
+
+
+def test_elastic_cluster_grows_for_a_chain(user, engine):
+    configure(user, engine, nodes=ELASTIC)
+    user.ok("run", "test", *write_project(job=CHAIN))
+    assert Path("out/final.txt").read_text() == "1\n"
+    assert_nothing_left(user, engine)
+
+
+def test_attach_finishes_a_chain_after_a_kill(user, engine):
+    configure(user, engine, nodes=ELASTIC)
+    with run_until(user, "Waiting for follow-on", "test", *write_project(job=CHAIN)):
+        (name,) = open_repository(user).store.names()
+    assert not Path("out").exists()
+    user.ok("run", "--attach", name)
+    assert Path("out/final.txt").read_text() == "1\n"
+    assert_nothing_left(user, engine)
