@@ -37,7 +37,7 @@ ADVICE = {
 }
 LAUNCH_FAILED = "0:53"  # the exit code of a job whose log or input file cannot be opened
 MAX_EXPLAINED = 3  # failed launches per query, each of which needs a connection to a worker
-PARENT_RE = r"^SLURM_(ARRAY_)?JOB_ID=[0-9]+$"
+PARENT_RE = r"^(SLURM_(ARRAY_)?JOB_ID|PBS_O_PARENT)=[0-9]+$"
 SUDO = ("sudo", "-n") if os.getuid() else ()
 
 
