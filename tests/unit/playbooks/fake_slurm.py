@@ -41,6 +41,8 @@ NodeName={name} CoresPerSocket=1
 LAUNCHER = """
 import os, runpy, sys, time
 time.sleep = lambda seconds: seconds >= 10 and os.system("test ! -e meanwhile || sh meanwhile")
+from elasticluster.playbooks.roles.slurm.files import dispatch
+dispatch.LOCKED_DIRECTORY = "."
 sys.argv.pop(0)
 runpy.run_path(sys.argv[0], run_name="__main__")
 """

@@ -20,6 +20,7 @@ case "$1" in
     test -e enabled && echo UnitFileState=enabled || echo UnitFileState=disabled
     echo "NeedDaemonReload=$(cat reload)"
     echo "ActiveEnterTimestamp=Fri 2026-11-20 16:00:00.500000 UTC"
+    echo "StateChangeTimestamp=Fri 2026-11-20 16:00:10.500000 UTC" # reloaded since
     ;;
   restart) echo "$*" >>done; test ! -e broken ;;
   *) echo "$*" >>done ;;
@@ -122,3 +123,25 @@ def test_required_service_is_restarted_first(node, files, restarted):
     module = PLAYBOOKS / "library/elasticluster_service.py"
     assert run_module(module, node, name="slurmd", files=files, requires={"munge": ["conf"]})["changed"]
     assert [line.split()[1] for line in told(node) if line.startswith("restart")] == restarted
+
+
+@pytest.mark.parametrize(
+    ("written", "calls"), [(5, []), (15, ["daemon-reload", "reload-or-restart pbs"])], ids=["before", "after"]
+)
+def test_service_is_reloaded_only_for_files_written_since_its_last_reload(node, written, calls):
+    os.utime(node / "conf", (STARTED + written, STARTED + written))
+    module = PLAYBOOKS / "library/elasticluster_service.py"
+    assert run_module(module, node, name="pbs", files=["conf"], on_change="reload")["changed"] == bool(calls)
+    assert told(node) == calls
+
+
+def test_outdated_service_is_only_reported_on_request_but_a_stopped_one_is_started(node):
+    module = PLAYBOOKS / "library/elasticluster_service.py"
+    options = {"name": "slurmctld", "files": ["conf"], "on_change": "report"}
+    assert run_module(module, node, **options) == {"changed": False}
+    os.utime(node / "conf", (STARTED + 1, STARTED + 1))
+    assert run_module(module, node, **options, ready="false") == {"changed": False, "outdated": True}
+    assert told(node) == []
+    (node / "active").unlink()
+    assert run_module(module, node, **options) == {"changed": True}
+    assert told(node) == ["daemon-reload", "restart slurmctld"]

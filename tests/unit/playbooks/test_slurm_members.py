@@ -1,10 +1,13 @@
 """Draining, resuming and reconfiguring Slurm workers, against stub commands."""
 
+import fcntl
 import os
 
 import pytest
 from tests.unit.playbooks.fake_slurm import FakeSlurm, running
 from tests.unit.playbooks.programs import install, told
+
+from elasticluster.playbooks.roles.slurm.files import dispatch
 
 TELL = ["members.py", "tell", ".", "."]
 DRAIN = "update NodeName={} State=DRAIN Reason=elasticluster-leaving"
@@ -139,10 +142,7 @@ def outdated(slurm):
     (slurm.path / "partitions").write_text("main|up\n")
     (slurm.path / "slurm.conf").write_text("PartitionName=main State=UP\n")
     os.utime(slurm.path / "elasticluster-told", (0, 0))
-    unit = "ActiveState=active\nActiveEnterTimestamp=Thu 2020-01-02 03:04:05.000006 UTC"
-    install(
-        slurm.path, "systemctl", f"case $1 in show) echo '{unit}' ;; restart) echo restart >>done ;; esac"
-    )
+    install(slurm.path, "systemctl", 'test "$1" != restart || echo restart >>done')
     return slurm
 
 
@@ -157,7 +157,7 @@ def test_controller_restarts_only_once_dispatched_jobs_have_arrived(outdated, ar
     scontrol.write_text(
         scontrol.read_text().replace("\n", f"\n{deliver}; ! grep -sq asked done || touch asked\n", 1)
     )
-    assert outdated.query("members.py", *args)["changed"]
+    assert "without pausing" not in outdated.run("members.py", *args)
     assert told(outdated.path) == [PAUSE, "asked", "asked", action, REOPEN]
 
 
@@ -176,15 +176,42 @@ def test_partitions_that_were_closed_or_are_now_configured_as_closed_stay_closed
     assert told(outdated.path)[-2:] == ["reconfigure", "update PartitionName=last State=drain"]
 
 
-@pytest.mark.parametrize("command", ["scontrol", "sinfo"])
-def test_unresponsive_controller_is_still_restarted(outdated, command):
-    install(outdated.path, command, "exit 1")
-    assert outdated.query("members.py", "restart", ".")["changed"]
+@pytest.mark.parametrize(("command", "cause"), [("scontrol", "no answer"), ("sinfo", "Socket timed out")])
+def test_controller_that_cannot_be_paused_is_restarted_with_a_warning(outdated, command, cause):
+    install(outdated.path, command, "echo Socket timed out >&2; exit 1")
+    assert f"without pausing job dispatch ({cause}" in outdated.run("members.py", "restart", ".")
     assert told(outdated.path) == ["restart"]
 
 
-def test_controller_with_current_files_is_not_restarted(outdated):
-    for name in ("slurm.conf", "cgroup.conf", "gres.conf"):
-        os.utime(outdated.path / name, (0, 0))
-    assert not outdated.query("members.py", "restart", ".")["changed"]
-    assert told(outdated.path) == []
+@pytest.mark.parametrize(("args", "action"), [(["restart", "."], "restart"), (TELL[1:], "reconfigure")])
+def test_pause_keeps_status_queries_out_until_the_partitions_have_reopened(outdated, args, action):
+    scontrol = outdated.path / "scontrol"
+    probe = 'test "$1" != update || flock --shared --nonblock . true || echo locked >>done'
+    scontrol.write_text(scontrol.read_text().replace("\n", f"\n{probe}\n", 1))
+    outdated.run("members.py", *args)
+    assert told(outdated.path) == ["locked", PAUSE, action, "locked", REOPEN]
+
+
+@pytest.fixture
+def paused(outdated, monkeypatch):
+    """Yield the lock of a pause in progress, for a status query that runs in this process."""
+    monkeypatch.setattr(dispatch, "LOCKED_DIRECTORY", str(outdated.path))
+    descriptor = os.open(outdated.path, os.O_RDONLY)
+    fcntl.flock(descriptor, fcntl.LOCK_EX)
+    yield descriptor
+    os.close(descriptor)
+
+
+def test_status_query_waits_for_a_pause_and_then_delays_the_next(paused, monkeypatch):
+    monkeypatch.setattr("time.sleep", lambda _: fcntl.flock(paused, fcntl.LOCK_UN))
+    with dispatch.lock_pauses(fcntl.LOCK_SH), pytest.raises(BlockingIOError):
+        fcntl.flock(paused, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    fcntl.flock(paused, fcntl.LOCK_EX | fcntl.LOCK_NB)
+
+
+@pytest.mark.usefixtures("paused")
+@pytest.mark.parametrize(("name", "value"), [("LOCK_TIMEOUT", 0), ("LOCKED_DIRECTORY", "/nonexistent")])
+def test_lock_that_cannot_be_taken_does_not_hide_the_outcome_of_the_query(monkeypatch, name, value):
+    monkeypatch.setattr(dispatch, name, value)
+    with pytest.raises(OSError, match="from the query"), dispatch.lock_pauses(fcntl.LOCK_SH):
+        raise OSError("from the query")

@@ -10,6 +10,7 @@ ActionModule = runpy.run_path(str(Path(__file__).resolve().parents[1] / "validat
 ActionModule.argument_spec = {
     "name": {"type": "str", "required": True},
     "files": {"type": "list", "elements": "str", "default": []},
+    "on_change": {"type": "str", "choices": ["restart", "reload", "report"], "default": "restart"},
     "requires": {"type": "dict", "default": {}},
     "jobs_url": {"type": "str"},
     "jobs_key": {"type": "str", "no_log": False},

@@ -8,6 +8,8 @@ handler, this still restarts the service after an interrupted run.
 Options:
     name: service name.
     files: files that the service reads at startup.
+    on_change: what to do if the service is running with outdated files: ``restart`` (default), ``reload``,
+        or ``report``, which only returns ``outdated`` so that the role can restart the service safely.
     requires: services to keep running first, each mapped to its files. This saves a task.
     jobs_url, jobs_key: a JSON document's URL and the key that lists running jobs. While jobs run, a restart
         is deferred to a later run.
@@ -33,7 +35,7 @@ from pathlib import Path
 from typing import Any, NoReturn
 
 _PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
-_PROPERTIES = "ActiveState,UnitFileState,NeedDaemonReload,ActiveEnterTimestamp"
+_PROPERTIES = "ActiveState,UnitFileState,NeedDaemonReload,ActiveEnterTimestamp,StateChangeTimestamp"
 _ENVIRONMENT = {"SYSTEMCTL_SKIP_SYSV": "1"}  # enabling SysV scripts is slow and unnecessary
 _MAX_ERRORS = 3  # number of most recent errors to report
 _PREFIX_RE = r"^(\[[^]]*\] )?({name}: )?"
@@ -86,11 +88,14 @@ class Service:
         return journal + self.log.read_bytes()[self.logged :].decode(errors="replace")
 
 
-def is_older(state: dict[str, str], files: list[str]) -> bool:
-    """Return whether the service was started before one of its files was written."""
-    _weekday, day, clock, _zone = state["ActiveEnterTimestamp"].split()
-    started = datetime.fromisoformat(f"{day}T{clock}+00:00")
-    return any(Path(expand(file)).stat().st_mtime > started.timestamp() for file in files)
+def is_outdated(state: dict[str, str], files: list[str], on_change: str) -> bool:
+    """Return whether the service is running, and one of its files was written after it last read them."""
+    if state["ActiveState"] != "active":
+        return False
+    timestamp = "StateChangeTimestamp" if on_change == "reload" else "ActiveEnterTimestamp"
+    _weekday, day, clock, _zone = state[timestamp].split()
+    loaded = datetime.fromisoformat(f"{day}T{clock}+00:00")
+    return any(Path(expand(file)).stat().st_mtime > loaded.timestamp() for file in files)
 
 
 def has_running_jobs(url: str, key: str) -> bool:
@@ -111,23 +116,23 @@ def has_running_jobs(url: str, key: str) -> bool:
 def must_defer_restart(service: Service, params: dict[str, Any]) -> bool:
     if not params["jobs_url"]:
         return False
-    state = service.state()
-    is_outdated = state["ActiveState"] == "active" and is_older(state, params["files"])
-    return is_outdated and has_running_jobs(params["jobs_url"], params["jobs_key"])
+    outdated = is_outdated(service.state(), params["files"], params["on_change"])
+    return outdated and has_running_jobs(params["jobs_url"], params["jobs_key"])
 
 
-def run(service: Service, files: list[str], *, check_mode: bool) -> bool:
-    """Enable and start or restart the service, and return whether anything changed."""
+def run(service: Service, files: list[str], on_change: str = "restart", *, check_mode: bool) -> bool:
+    """Enable and start, restart or reload the service, and return whether anything changed."""
     state = service.state()
     enabled = state["UnitFileState"] not in ("", "disabled")
-    current = state["ActiveState"] == "active" and not is_older(state, files)
+    current = state["ActiveState"] == "active" and not is_outdated(state, files, on_change)
     if check_mode:
         return not (enabled and current)
     if not enabled:
         run_command("systemctl", "enable", "--quiet", "--no-reload", service.name)
     if not (enabled and current) or state["NeedDaemonReload"] == "yes":
         run_command("systemctl", "daemon-reload")  # NeedDaemonReload can miss a new drop-in directory
-    if not current and run_command("systemctl", "restart", service.name).returncode:
+    verb = "reload-or-restart" if on_change == "reload" else "restart"
+    if not current and run_command("systemctl", verb, service.name).returncode:
         service.fail("failed to start")
     return not (enabled and current)
 
@@ -155,10 +160,12 @@ def apply(params: dict[str, Any]) -> dict[str, Any]:
     if must_defer_restart(service, params):
         warning = f"{service.name} keeps its old settings because jobs are running. Rerun `setup` afterwards."
         return {"changed": False, "elasticluster_warning": warning}
+    if params["on_change"] == "report" and is_outdated(service.state(), params["files"], "report"):
+        return {"changed": False, "outdated": True}
     required = [
         run(Service(name), files, check_mode=check_mode) for name, files in params["requires"].items()
     ]
-    changed = run(service, params["files"], check_mode=check_mode) or any(required)
+    changed = run(service, params["files"], params["on_change"], check_mode=check_mode) or any(required)
     if params["ready"] and not check_mode:
         wait(service, params["ready"], params["timeout"])
     return {"changed": changed}

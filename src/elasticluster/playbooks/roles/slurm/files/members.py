@@ -1,18 +1,16 @@
-# ruff: noqa: INP001 - standalone script
+# ruff: noqa: INP001, T201 - standalone script
 """List, drain and resume Slurm workers, and apply configuration changes. Runs on the controller as root.
 
 ``busy``
     Print ``busy NODE JOB`` for each running job.
 ``leave wait|end SECONDS NODE...``
     Drain the nodes (``end`` also stops their jobs), then print the jobs still running after SECONDS.
-``restart CONF FILE...``
-    Restart slurmctld if it started before its files in the directory CONF, or the other files, were written.
+``restart CONF``
+    Restart slurmctld, whose files are in the directory CONF. Print a warning if dispatch cannot be paused.
 ``tell STATE CONF NODE...``
     Push configuration changes to the workers, requeue dead and lost jobs, then resume these nodes and
     any that we drained. STATE is the controller's state directory. Reads ``NODE BOOT_TIME LIVE_JOB...`` for
-    each worker that was just set up.
-
-The last two report whether anything ``changed``, and ``tell`` also reports ``warnings`` by node.
+    each worker that was just set up. Reports whether anything ``changed``, and ``warnings`` by node.
 """
 
 from __future__ import annotations
@@ -21,7 +19,6 @@ import contextlib
 import sys
 import time
 from collections.abc import Callable, Collection, Iterable
-from datetime import datetime
 from pathlib import Path
 
 from elasticluster.playbooks.nodelib import output, poll, report, report_busy, run
@@ -114,26 +111,17 @@ def recover_workers(boots: str) -> bool:
     return resumed or bool(dead)
 
 
-def is_newer(paths: Iterable[Path], than: float) -> bool:
-    return any(path.stat().st_mtime > than for path in paths)
-
-
-def restart(conf: str, *files: str) -> None:
-    show = ("systemctl", "show", "--timestamp=us+utc", "--property=ActiveState,ActiveEnterTimestamp")
-    unit = dict(line.split("=", 1) for line in output(*show, "slurmctld").splitlines())
-    outdated = unit["ActiveState"] == "active"
-    if outdated:
-        _weekday, day, clock, _zone = unit["ActiveEnterTimestamp"].split()
-        started = datetime.fromisoformat(f"{day}T{clock}+00:00").timestamp()
-        outdated = is_newer([*(Path(conf, name) for name in CONF_FILES), *map(Path, files)], started)
-    if outdated:
-        with contextlib.ExitStack() as stack:
-            with contextlib.suppress(SystemExit):  # a controller that fails a query may need the restart
-                output("scontrol", "ping", timeout=20)
-                stack.enter_context(pause_dispatch(Path(conf, "slurm.conf")))
-            run("systemctl", "daemon-reload", timeout=120)
-            run("systemctl", "restart", "slurmctld", timeout=300)  # the next task reports a failure
-    report(changed=outdated)
+def restart(conf: str) -> None:
+    with contextlib.ExitStack() as stack:
+        try:
+            if run("scontrol", "ping", timeout=20).error:  # its output ends with a row of asterisks
+                sys.exit("no answer to `scontrol ping`")
+            stack.enter_context(pause_dispatch(Path(conf, "slurm.conf")))
+        except SystemExit as error:  # a controller that fails a query may need the restart
+            cause = " ".join(str(error).split())
+            print(f"restarted without pausing job dispatch ({cause}); `status` reports any job that was lost")
+        run("systemctl", "daemon-reload", timeout=120)
+        run("systemctl", "restart", "slurmctld", timeout=300)  # a later task reports a failure
 
 
 def reconfigure(state: Path, conf: Path) -> bool:
@@ -141,7 +129,7 @@ def reconfigure(state: Path, conf: Path) -> bool:
     stamp = state / "elasticluster-told"  # its mtime records the last reconfigure
     # The controller creates `clustername` when it first starts, before any worker.
     reference = stamp if stamp.exists() else state / "clustername"
-    if not is_newer((conf / name for name in CONF_FILES), reference.stat().st_mtime):
+    if all((conf / name).stat().st_mtime <= reference.stat().st_mtime for name in CONF_FILES):
         return False
     with pause_dispatch(conf / "slurm.conf"):
         output("scontrol", "reconfigure", timeout=300)

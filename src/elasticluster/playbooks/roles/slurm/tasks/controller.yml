@@ -12,15 +12,33 @@
   register: slurm_dbd_stopped
   failed_when: slurm_dbd_stopped is failed and "Could not find" not in slurm_dbd_stopped.msg
 
-- name: Restart slurmctld if its files changed # without losing a job that it is dispatching
-  elasticluster_script:
-    name: members.py
-    args: [restart, /etc/slurm, /etc/munge/munge.key]
-  register: slurm_restarted
-  changed_when: slurm_restarted.rc == 0 and (slurm_restarted.stdout | from_json).changed
-
 - name: Start slurmctld
   elasticluster_service:
     name: slurmctld
+    files: [/etc/slurm/slurm.conf, /etc/slurm/cgroup.conf, /etc/slurm/gres.conf, /etc/munge/munge.key]
+    on_change: report
     ready: scontrol ping
     log: /var/log/slurm/slurmctld.log
+  register: slurm_controller
+
+- name: Apply changed files to slurmctld
+  when: slurm_controller.outdated | default(false)
+  block:
+    - name: Restart slurmctld # without losing a job that it is dispatching
+      elasticluster_script:
+        name: members.py
+        args: [restart, /etc/slurm]
+      register: slurm_restarted
+      changed_when: true
+
+    - name: Warn that dispatch was not paused
+      ansible.builtin.set_stats:
+        data:
+          elasticluster_warnings: "{{ {inventory_hostname ~ ': slurmctld': slurm_restarted.stdout} }}"
+      when: slurm_restarted.stdout != ""
+
+    - name: Wait for slurmctld
+      elasticluster_service:
+        name: slurmctld
+        ready: scontrol ping
+        log: /var/log/slurm/slurmctld.log
