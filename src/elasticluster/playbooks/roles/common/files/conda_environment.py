@@ -49,7 +49,14 @@ def summarize_error(log: str) -> str:
     if network:
         return f"{network[0]}; check common_proxy_url, common_ca_certificate and conda_mirror"
     if unknown:
-        return f"package not found: {', '.join(dict.fromkeys(unknown))}; check the name and version"
+        advice = "check the name and version"
+        if any(re.search(r"\S \S+ \w", spec) for spec in unknown):
+            advice = "a build string fits only one platform, so use `conda env export --from-history`"
+        elif "does not exist" in log:
+            advice += (
+                ", and export an environment from another platform with `conda env export --from-history`"
+            )
+        return f"package not found: {', '.join(dict.fromkeys(unknown))}; {advice}"
     return " ".join(re.sub("[│├└─]", "", log).split())[-600:]
 
 
@@ -80,7 +87,15 @@ def install_packages(prefix: Path, spec: dict[str, Any], mirror: str, pins: list
     verb = "install" if (prefix / "conda-meta").is_dir() else "create"
     options = ["--yes", "--no-py-pin", "--rc-file=condarc.yml", f"--root-prefix={Path.cwd()}/root"]
     command = ["micromamba", verb, *options, f"--prefix={prefix}", "--file=environment.yml"]
+    # pip keeps the checkouts of editable packages in PIP_SRC, and would prompt before replacing one.
+    os.environ.update(PIP_SRC=str(prefix / "src"), PIP_EXISTS_ACTION="w", PYTHONNOUSERSITE="1")
     run_step("install the conda packages", *command)
+
+
+def lacks_checkouts(prefix: Path) -> bool:
+    """Return whether an editable package was installed from a temporary directory, by an earlier release."""
+    records = prefix.glob("lib/python*/site-packages/*.dist-info/direct_url.json")
+    return any(f"{prefix.parent}/.conda-" in path.read_text() for path in records)
 
 
 def read_pins(lock: str, digest: str) -> list[str]:
@@ -96,7 +111,7 @@ def main() -> None:
     lock, mirror = prefix / LOCK_FILE, request["mirror"].rstrip("/")
     identity = [request["spec"], platform.machine(), platform.libc_ver(), bool(shutil.which("nvidia-smi"))]
     digest = hashlib.sha256(json.dumps(identity, sort_keys=True).encode()).hexdigest()
-    if lock.exists() and read_pins(lock.read_text(), digest):
+    if lock.exists() and read_pins(lock.read_text(), digest) and not lacks_checkouts(prefix):
         return
     pins: list[str] = next(filter(None, (read_pins(text, digest) for text in request["locks"])), [])
     os.environ.update(request["proxy"])

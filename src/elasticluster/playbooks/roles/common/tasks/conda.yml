@@ -16,6 +16,12 @@
     common_install: [ca-certificates, "{{ 'python3.12-pip' if common_system.name == 'redhat-9' else 'python3-pip' }}"]
   when: conda_micromamba | default("") == ""
 
+- name: Install Git for pip packages from repositories
+  ansible.builtin.include_tasks: packages.yml
+  vars:
+    common_install: [ca-certificates, git]
+  when: "'git+' in common_conda_spec | to_json"
+
 - name: Install conda packages in {{ common_conda_prefix }}
   elasticluster_script:
     name: conda_environment.py

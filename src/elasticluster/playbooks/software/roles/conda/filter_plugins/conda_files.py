@@ -1,0 +1,25 @@
+# ruff: noqa: INP001 - Ansible loads this file by path
+"""Read an ``environment.yml``. ``meta/checks.py`` uses this too, so that both see the same contents."""
+
+from __future__ import annotations
+
+import codecs
+import re
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+
+def read_environment(path: str) -> Any:
+    """Parse a file as PowerShell or an editor saved it. Invalid bytes become U+FFFD."""
+    data = Path(path).expanduser().read_bytes()
+    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    text = data.decode("utf-16" if is_utf16 else "utf-8-sig", "replace")
+    text = re.sub(r"\x1b\[[0-9;]*m", "", text)  # a redirected export can end with a color code
+    return yaml.safe_load(re.sub(r"(?m)[ \t]+(?=\r?$)", "", text.replace("\N{NO-BREAK SPACE}", " ")))
+
+
+class FilterModule:
+    def filters(self) -> dict[str, Any]:
+        return {"conda_read_environment": read_environment}

@@ -1,0 +1,71 @@
+"""An environment file from Windows, with an editable package from Git, installed by micromamba."""
+
+import ssl
+import subprocess
+from functools import partial
+from http.server import ThreadingHTTPServer
+from threading import Thread
+
+import pytest
+from tests.e2e.images import slurm_image
+from tests.e2e.python_index import Quiet
+
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
+
+CONFIGURATION = """
+[cloud/local]
+provider=docker
+[login/local]
+image_user=debian
+[setup/conda]
+compute_groups=conda
+global_var_common_login_tools=no
+global_var_common_ca_certificate={certificates}
+global_var_conda_environment_file={home}/environment.yml
+[cluster/conda]
+cloud=local
+login=local
+setup=conda
+image_id={image}
+flavor=2cpu-4ram
+compute_nodes=1
+"""
+ENVIRONMENT = """
+dependencies:
+  - python=3.12
+  - pip:
+    - -e git+{url}/mylib/.git#egg=mylib
+variables:
+  GREETING: "grüezi {{{{ 1 }}}}"
+"""
+
+
+def create_repository(directory):
+    directory.mkdir()
+    (directory / "mylib.py").write_text("import os; print(os.environ['GREETING'])")
+    (directory / "pyproject.toml").write_text('[project]\nname = "mylib"\nversion = "1"')
+    git = ["git", "-c", "user.name=test", "-c", "user.email=test@example.org"]
+    for command in ("init -q", "add .", "commit -qm initial", "update-server-info"):
+        subprocess.run([*git, *command.split()], cwd=directory, check=True)
+
+
+def test_editable_package_survives_setup_and_an_update(new_user, engine, gateway):
+    user = new_user("conda")
+    create_repository(user.home / "mylib")
+    certificates = ssl.get_default_verify_paths().cafile or ""  # the host may be behind a TLS proxy
+    user.configure(
+        CONFIGURATION.format(image=slurm_image(engine.api), home=user.home, certificates=certificates)
+    )
+    with ThreadingHTTPServer((gateway, 0), partial(Quiet, directory=user.home)) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        text = ENVIRONMENT.format(url=f"http://{gateway}:{server.server_port}")
+        try:
+            for command, added in (("start", ""), ("setup", "    - toolz\n")):
+                content = text.replace("variables:", f"{added}variables:")
+                (user.home / "environment.yml").write_text(content, "utf-16", newline="\r\n")
+                user.ok(command, "conda", timeout=1200)
+                assert user.ssh("python -c 'import mylib'", "conda").strip() == "grüezi {{ 1 }}"
+            user.ssh("python -c 'import toolz'", "conda")
+        finally:
+            user.run("stop", "--yes", "--force", "conda")
+            server.shutdown()
