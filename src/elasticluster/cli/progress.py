@@ -50,9 +50,9 @@ def format_stage(task: TaskStarted) -> str:
 
 
 def format_transfer(event: Transferred) -> str:
-    rate = event.done / event.seconds
+    rate = event.done / event.seconds if event.seconds else 0
     text = f"{event.done * 100 // event.total}% of {format_bytes(event.total)}, {format_bytes(rate)}/s"
-    if event.ended or not rate:
+    if event.ended or not rate or event.done * 100 < event.total:  # too early for an estimate
         return text
     return f"{text}, {timedelta(seconds=round((event.total - event.done) / rate))} left"
 

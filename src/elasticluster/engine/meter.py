@@ -36,8 +36,10 @@ class Meter:
         self.update(self._done + count)
 
     def update(self, done: int) -> None:
+        if not self._done:  # connecting is not part of the transfer
+            self._started = self._emitted = self._now()
         self._done = min(done, self._total)
-        if self._total and self._now() - self._emitted >= _INTERVAL:
+        if self._done and self._now() - self._emitted >= _INTERVAL:
             self._emit(ended=False)
 
     def _emit(self, *, ended: bool) -> None:

@@ -32,7 +32,7 @@ _Transfer: TypeAlias = Callable[[IO[bytes]], None]
 
 _SETTINGS = {"ConnectTimeout": "10", "ServerAliveInterval": "15"}
 _SSH_FAILED, _NOT_FOUND, _RSYNC_INCOMPLETE = 255, 127, 23
-_RESUME = "Repeat the copy to resume it."
+_RESUME = "Once that is fixed, repeat the copy to resume it."
 # Without --perms, a replaced file keeps its permissions.
 _RSYNC_OPTIONS = (
     "--copy-links --executability --times --ignore-times --protect-args --no-human-readable --info=progress2 "

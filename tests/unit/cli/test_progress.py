@@ -136,9 +136,9 @@ def transfer(seconds):
     """Return the events of a transfer at 1 MB/s."""
     events, clock = [], [0]
     with Meter(seconds * 10**6, events.append, lambda: clock[0]) as meter:
-        for step in range(1, seconds * 4):
+        for step in range(seconds * 4):
             clock[0] = step / 4
-            meter.advance(250_000)
+            meter.update(step * 250_000 or 1)
         clock[0] = seconds
     return events
 
