@@ -13,7 +13,7 @@ from elasticluster.config.keys import Key
 from elasticluster.engine.demand import Demand
 from elasticluster.engine.events import Listener, Warned, ignore
 from elasticluster.engine.footprint import Footprint
-from elasticluster.engine.limits.ports import Probe
+from elasticluster.engine.limits.ports import PowerOffRules, Probe
 from elasticluster.engine.ports import SetupJob, SetupProvider
 from elasticluster.engine.systems import BATCH, Ask, StoredData, SystemStatus
 from elasticluster.engine.wait import SystemClock
@@ -29,6 +29,7 @@ from elasticluster.setup.home import find_home_server
 from elasticluster.setup.installed import ansible_playbook
 from elasticluster.setup.inventory import group_members, is_provided_by_nodes
 from elasticluster.setup.members import leave_services, list_stored_data, query_jobs_by_node, query_refusals
+from elasticluster.setup.power_off import collect_power_off_rules
 from elasticluster.setup.progress import ProgressEstimator
 from elasticluster.setup.releases import check_releases
 from elasticluster.setup.runner import configure_nodes, inventory_path
@@ -220,6 +221,11 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
     def list_activity_probes(self, cluster: ClusterRecord) -> Sequence[Probe]:
         """Return the commands that nodes run to check for jobs before pausing an idle cluster."""
         return [*list_activity_probes(self._settings, cluster)]
+
+    def list_power_off_rules(self, cluster: ClusterRecord) -> Mapping[str, PowerOffRules]:
+        """Return how the schedulers on each node kind are shut down at a spending limit."""
+        kinds = {node.kind for node in cluster.nodes}
+        return {kind: collect_power_off_rules(self._settings, kind) for kind in kinds}
 
     def list_data(self, cluster: ClusterRecord) -> Sequence[StoredData]:
         return list_stored_data(self._settings, cluster)

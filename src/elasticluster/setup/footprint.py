@@ -8,7 +8,7 @@ from elasticluster.engine.footprint import Footprint
 from elasticluster.model import ClusterRecord, Json, NodeRecord
 from elasticluster.setup.home import find_controller, find_home_server
 from elasticluster.setup.settings import Settings
-from elasticluster.setup.variables import convert_variables
+from elasticluster.setup.variables import convert_variables, known_variables
 
 _SSH_TRUST = Footprint(
     files=("/etc/ssh/elasticluster", "/etc/ssh/ssh*_config.d/00-elasticluster.conf"),
@@ -68,7 +68,7 @@ def list_footprints(settings: Settings, cluster: ClusterRecord) -> dict[str, Foo
             _describe_resolver(variables[node.kind], name_server),
             _describe_home(node, variables[node.kind], home_server),
             _describe_variables(variables[node.kind]),
-            *_describe_systems(settings, node.kind),
+            *_describe_systems(settings, node.kind, variables[node.kind]),
             _SSH_TRUST,
             _BASE,
         )
@@ -114,15 +114,25 @@ def _describe_variables(variables: Mapping[str, Json]) -> Footprint:
     return Footprint(files=files, mounts=tuple(mounts), users=users, changes=tuple(changes))
 
 
-def _describe_systems(settings: Settings, kind: str) -> Iterable[Footprint]:
+def _describe_systems(settings: Settings, kind: str, variables: Mapping[str, Json]) -> Iterable[Footprint]:
     """A custom playbook may use the bundled roles too, so its groups count as usual."""
     groups = settings.expand_groups(kind)
+    specs = known_variables(settings.role_folders)
     for system in settings.catalog.find_systems(groups):
-        additions = (group.footprint for name, group in system.groups.items() if name in groups)
-        footprint = _merge(system.footprint, *additions)
+        used = [group for name, group in system.groups.items() if name in groups]
+        enabled = (
+            part
+            for group in used
+            for name, part in group.footprint_if.items()
+            if variables.get(name, specs.get(name, {}).get("default", True))
+        )
+        footprint = _merge(system.footprint, *(group.footprint for group in used), *enabled)
+        # Scopes and targets only group the processes of these services.
+        units = (unit for unit in footprint.services if not unit.endswith((".scope", ".target")))
+        services = [unit.removesuffix(".service") for unit in units]
         parts = [
-            f"{label} {', '.join(name.removesuffix('.service') for name in names)}"
-            for label, names in (("services", footprint.services), ("mounts", footprint.mounts))
+            f"{label} {', '.join(names)}"
+            for label, names in (("services", services), ("mounts", footprint.mounts))
             if names
         ]
         yield footprint

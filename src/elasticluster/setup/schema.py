@@ -130,7 +130,7 @@ class SetupSchema:
             try:
                 expected = convert_value(name, value, folders=settings.role_folders)
                 if not settings.playbook:
-                    validate_contents(canonical, expected, self._variables[canonical], self._replaced_roles)
+                    validate_contents(canonical, expected, self._variables[canonical], settings.catalog)
             except ValueError as exc:
                 return str(exc)
             if settings.playbook:

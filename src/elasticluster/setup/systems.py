@@ -15,10 +15,12 @@ from types import ModuleType
 from typing import Any
 
 from elasticluster.engine.footprint import Footprint
+from elasticluster.engine.limits.ports import PowerOffRules
 from elasticluster.engine.systems import BATCH
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import Json
 from elasticluster.setup.archives import check_archive, check_checksum, missing_checksum, verify_local_archive
+from elasticluster.setup.formats import FORMATS
 
 ROLES = Path(__file__).resolve().parent.parent / "playbooks" / "roles"
 """Directory of the bundled roles."""
@@ -49,6 +51,8 @@ class Group:
         settled: whether adding nodes after the first setup is forbidden.
         formerly: legacy aliases for the group.
         footprint: additions to the system's footprint on this group's nodes.
+        footprint_if: further additions, by the boolean variable that enables them.
+        power_off: additions to the system's power-off rules on this group's nodes.
     """
 
     least: int = 0
@@ -60,6 +64,8 @@ class Group:
     settled: bool = False
     formerly: tuple[str, ...] = ()
     footprint: Footprint = field(default_factory=Footprint)
+    footprint_if: Mapping[str, Footprint] = field(default_factory=dict)
+    power_off: PowerOffRules | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,6 +104,8 @@ class System:
         instead: alternative groups to suggest if the image has no packages.
         unauthenticated_ports: ports that only the cluster may reach, as ``8088/tcp`` or ``8030-8033/tcp``.
         footprint: what must be undone when an existing host is released.
+        power_off: how the system is shut down at a spending limit; None if the role does not specify it.
+        formats: the format of each variable that has one, as a key of :data:`FORMATS`.
     """
 
     name: str
@@ -116,6 +124,16 @@ class System:
     instead: tuple[str, ...] = ()
     unauthenticated_ports: tuple[str, ...] = ()
     footprint: Footprint = field(default_factory=Footprint)
+    power_off: PowerOffRules | None = None
+    formats: Mapping[str, str] = field(default_factory=dict)
+
+    @property
+    def is_bundled(self) -> bool:
+        return self.folder.parent in (ROLES, SOFTWARE_ROLES)
+
+    @property
+    def declares_power_off(self) -> bool:
+        return bool(self.power_off) or any(group.power_off for group in self.groups.values())
 
     @cached_property
     def verbs(self) -> tuple[str, ...]:
@@ -345,11 +363,19 @@ def _build_schema() -> Any:
     ]
     exact_paths = [Match(r"(/[\w.-]+)+$", msg="expected an absolute path")]
     footprint = {
-        "services": [Match(r"[\w.@*-]*\w[\w.@*-]*\.[a-z]+$", msg="expected a unit such as slurmd.service")],
+        "services": [Match(r"[\w.@*-]*\w[\w.@*-]*\.[a-z]+$", msg="expected a unit such as NAME.service")],
         "files": paths,
         "data": paths,
         "mounts": exact_paths,
         "links": exact_paths,
+    }
+    units = [
+        Match(r"\w[\w.@-]*\.(service|scope)\Z", msg="expected a unit such as NAME.service or NAME.scope")
+    ]
+    power_off = {
+        "stop_first": units,
+        "kill_jobs": units,
+        "job_processes": [Match(r"\S", msg="expected a process name or the beginning of a command line")],
     }
     group = {
         Optional("nodes", default="0+"): _parse_count,
@@ -360,6 +386,8 @@ def _build_schema() -> Any:
         Optional("settled", default=False): bool,
         Optional("formerly", default=[]): [str],
         Optional("footprint", default={}): footprint,
+        Optional("footprint_if", default={}): {str: footprint},
+        Optional("power_off"): power_off,
     }
     return Schema(
         {
@@ -392,6 +420,8 @@ def _build_schema() -> Any:
             Optional("instead", default=[]): [str],
             Optional("unauthenticated_ports", default=[]): [_parse_ports],
             Optional("footprint", default={}): footprint,
+            Optional("power_off"): power_off,
+            Optional("formats", default={}): {str: In(FORMATS, msg=f"expected one of {', '.join(FORMATS)}")},
         }
     )
 
@@ -443,6 +473,8 @@ def _build_system(folder: Path, data: Mapping[str, Any]) -> System:
             settled=group["settled"],
             formerly=tuple(group["formerly"]),
             footprint=_build_footprint(group["footprint"]),
+            footprint_if={name: _build_footprint(part) for name, part in group["footprint_if"].items()},
+            power_off=_build_power_off(group.get("power_off")),
         )
         for name, group in data["groups"].items()
     }
@@ -463,7 +495,13 @@ def _build_system(folder: Path, data: Mapping[str, Any]) -> System:
         instead=tuple(data["instead"]),
         unauthenticated_ports=tuple(data["unauthenticated_ports"]),
         footprint=_build_footprint(data["footprint"]),
+        power_off=_build_power_off(data.get("power_off")),
+        formats=data["formats"],
     )
+
+
+def _build_power_off(data: Mapping[str, list[str]] | None) -> PowerOffRules | None:
+    return None if data is None else PowerOffRules(**{key: tuple(items) for key, items in data.items()})
 
 
 def _build_footprint(data: Mapping[str, list[str]]) -> Footprint:

@@ -111,7 +111,8 @@ def test_worker_keeps_the_most_recently_issued_deadline(master, serial, expected
 )
 def test_process_activity(fields, busy):
     before = {1: SSHD, 2: PROGRAM._replace(parent=1, command=encode_command(["squeue"])), 3: PROGRAM}
-    assert bool(monitor.find_busy_process(before, before | {3: PROGRAM._replace(**fields)}, 10)) == busy
+    after = before | {3: PROGRAM._replace(**fields)}
+    assert bool(monitor.find_busy_process(before, after, 10, ("sge_shepherd", "slurmstepd: ["))) == busy
 
 
 @pytest.mark.parametrize(

@@ -46,6 +46,22 @@ def test_footprint_covers_the_settings_and_services_of_a_role(system):
         assert any(fnmatchcase(unit, glob) for glob in services), unit
 
 
+@pytest.mark.parametrize(("variables", "accounting"), [({}, True), ({"slurm_accounting": "no"}, False)])
+def test_confirmation_names_only_the_services_that_will_run(variables, accounting):
+    footprint = get_footprints(("slurm_master",), **variables)["frontend"]
+    (line,) = (change for change in footprint.changes if change.startswith("slurm:"))
+    assert ("slurmdbd" in line, "mariadb" in line, "mariadb.service" in footprint.services) == (
+        accounting,
+    ) * 3
+    assert "slurmctld" in line
+    assert "slurmstepd" not in line
+    assert "*slurmstepd.scope" in footprint.services
+
+
+def test_slurm_workers_run_no_accounting_service():
+    assert "slurmdbd" not in str(get_footprints(("slurm_worker",))["compute"].changes)
+
+
 def test_only_workers_mount_home_and_only_if_it_is_shared():
     assert [footprint.mounts for footprint in get_footprints().values()] == [(), ("/home",)]
     assert get_footprints(common_shared_home="none")["compute"].mounts == ()

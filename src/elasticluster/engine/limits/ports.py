@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Protocol, runtime_checkable
 
@@ -35,6 +35,35 @@ class Probe:
     node: str
     argv: tuple[str, ...]
     demand: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PowerOffRules:
+    """How a node's schedulers are shut down at a limit, and how their jobs are recognized until then.
+
+    Attributes:
+        stop_first: systemd units that stop on all nodes before any node powers off, so that interrupted jobs
+            are rerun instead of being recorded as failed.
+        kill_jobs: systemd units whose jobs would delay the shutdown, and are killed after five seconds.
+        job_processes: process names, or beginnings of command lines, that exist only while a job runs.
+    """
+
+    stop_first: tuple[str, ...] = ()
+    kill_jobs: tuple[str, ...] = ()
+    job_processes: tuple[str, ...] = ()
+
+    def __or__(self, other: PowerOffRules) -> PowerOffRules:
+        return PowerOffRules(
+            stop_first=tuple(dict.fromkeys(self.stop_first + other.stop_first)),
+            kill_jobs=tuple(dict.fromkeys(self.kill_jobs + other.kill_jobs)),
+            job_processes=tuple(dict.fromkeys(self.job_processes + other.job_processes)),
+        )
+
+
+@runtime_checkable
+class PowerOffRuleSource(Protocol):
+    def list_power_off_rules(self, cluster: ClusterRecord) -> Mapping[str, PowerOffRules]:
+        """Return the rules for each node kind."""
 
 
 @runtime_checkable

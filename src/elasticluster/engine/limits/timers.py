@@ -11,10 +11,11 @@ from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
+from elasticluster._compat.power_off import UNDECLARED_RULES
 from elasticluster._util.pool import run_all
 from elasticluster._util.remote import build_script_argv, encode_command, extract_output, isolate
 from elasticluster.engine.limits.deadlines import SERVER_DELAY, WORKER_DELAY, has_limits, list_deadlines
-from elasticluster.engine.limits.ports import Probe, ProbeSource
+from elasticluster.engine.limits.ports import PowerOffRules, PowerOffRuleSource, Probe, ProbeSource
 from elasticluster.engine.limits.userdata import prepend_command
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -60,17 +61,21 @@ def install_timers(
     """
     now, setup = context.wall_time(), context.setup
     probes = [*setup.list_activity_probes(cluster)] if isinstance(setup, ProbeSource) else []
+    rules_by_kind = setup.list_power_off_rules(cluster) if isinstance(setup, PowerOffRuleSource) else {}
     server_delay = _CONTAINER_SERVER_DELAY if context.provider.shares_kernel else SERVER_DELAY
     last = {*servers, cluster.timers.coordinator} if len(cluster.nodes) > 1 else set()
 
     def build_command(node: NodeRecord) -> list[str]:
+        rules = rules_by_kind.get(node.kind, UNDECLARED_RULES)
         files = {
+            "stop-first": "\n".join(rules.stop_first),
+            "kill-jobs": "\n".join(rules.kill_jobs),
             "check.sh": _read_script("check.sh"),
             "delays": _format_delays(cluster, server_delay if node.name in last else WORKER_DELAY),
             "deadlines": _format_deadlines(cluster, now),
             "awake-until": f"{now + _SETUP_SECONDS:.0f}",
+            "monitor.json": _format_monitor_config(cluster, node, probes, rules),
             "monitor.py": _read_script("monitor.py"),
-            "monitor.json": _format_monitor_config(cluster, node, probes),
         }
         return isolate(_build_installer("update", cluster, files))
 
@@ -155,7 +160,9 @@ def _format_delays(cluster: ClusterRecord, delay: int) -> str:
     return f"{delay} {min(max(cluster.start_timeout + 300, 600), 3600):.0f}"
 
 
-def _format_monitor_config(cluster: ClusterRecord, node: NodeRecord, probes: Sequence[Probe]) -> str:
+def _format_monitor_config(
+    cluster: ClusterRecord, node: NodeRecord, probes: Sequence[Probe], rules: PowerOffRules
+) -> str:
     coordinator = cluster.node(cluster.timers.coordinator) or node
     address = coordinator.private_ip or coordinator.address or coordinator.name
     as_user = ("runuser", "-u", node.spec.image_user, "--")
@@ -164,6 +171,7 @@ def _format_monitor_config(cluster: ClusterRecord, node: NodeRecord, probes: Seq
         "coordinator": None if coordinator.name == node.name else address,
         "port": PORT,
         "idle": cluster.limits.pause_when_idle,
+        "job_processes": rules.job_processes,
         "probes": [
             {"argv": probe.argv if probe.demand else (*as_user, *probe.argv), "demand": probe.demand}
             for probe in probes
@@ -175,6 +183,6 @@ def _format_monitor_config(cluster: ClusterRecord, node: NodeRecord, probes: Seq
 
 @cache
 def _read_script(name: str) -> str:
-    """Return a script without its comment lines, because EC2 limits user data to 16 KB."""
+    """Return a script without its comment lines, because clouds limit user data to as little as 16 KB."""
     lines = (_SCRIPTS / name).read_text(encoding="utf-8").splitlines()
     return "\n".join(line for line in lines if not line.startswith("# "))

@@ -25,7 +25,7 @@ from elasticluster.playbooks.nodelib import output, run
 
 STATE = Path("/var/lib/elasticluster-host")
 SCHEDULERS = {  # process names, or main classes for Java
-    "Slurm": ("slurmctld", "slurmd"),
+    "Slurm": ("slurmctld", "slurmd", "slurmdbd"),
     "HTCondor": ("condor_master",),
     "Grid Engine": ("sge_qmaster", "sge_execd"),
     "PBS": ("pbs_server", "pbs_server.bin", "pbs_mom"),

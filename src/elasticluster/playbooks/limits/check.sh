@@ -40,10 +40,10 @@ fi
 
 announce "$due-now" "ElastiCluster: powering off ($reason). Running jobs will be terminated."
 # A running scheduler would record the interrupted jobs as failed instead of rerunning them after `resume`.
-for unit in slurmctld gridengine-master condor; do
-  if systemctl -q is-active $unit; then
-    echo $unit >>$run/stopped
-    systemctl stop --no-block $unit
+grep -s . $state/stop-first | while read -r unit; do
+  if systemctl -q is-active "$unit"; then
+    echo "$unit" >>$run/stopped
+    systemctl stop --no-block "$unit"
   fi
 done
 [ "$now" -ge $((due + delay)) ] || exit 0
@@ -51,9 +51,12 @@ done
 echo "elasticluster-power-off $reason $now" >$run/reason
 echo "$now" >$state/powered-off
 # Jobs normally outlive their daemon. They would keep /home busy and delay the shutdown by 90 seconds.
-override slurmd.service '[Service]' KillMode=control-group TimeoutStopSec=5
-override gridengine-exec.service '[Service]' KillMode=control-group TimeoutStopSec=5
-override slurmstepd.scope '[Scope]' TimeoutStopSec=5
+grep -s . $state/kill-jobs | while read -r unit; do
+  case $unit in
+    *.scope) override "$unit" '[Scope]' TimeoutStopSec=5 ;;
+    *) override "$unit" '[Service]' KillMode=control-group TimeoutStopSec=5 ;;
+  esac
+done
 # Unmounting can hang if the NFS server is gone.
 override poweroff.target '[Unit]' JobTimeoutSec=180 JobTimeoutAction=poweroff-force
 systemctl daemon-reload

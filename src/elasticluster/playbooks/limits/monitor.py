@@ -28,7 +28,6 @@ HEARTBEAT = Path("/run/elasticluster-controller")
 POLL_SECONDS = 10
 LEASE_SECONDS = 1800  # how long a worker stays on with neither a coordinator nor work
 HEARTBEAT_SECONDS = 600
-JOB_SUPERVISORS = {"sge_shepherd", "condor_starter"}
 SHELLS = {"sh", "bash", "dash", "zsh", "ksh", "csh", "tcsh", "fish"}
 EDITOR_DIRECTORIES = ("/.vscode-server", "/.vscodium-server", "/.cursor-server")
 USER_IDS = range(1000, 60000)
@@ -121,7 +120,9 @@ def is_remote_command(pid: int, before: dict[int, Process], after: dict[int, Pro
     return False
 
 
-def find_busy_process(before: dict[int, Process], after: dict[int, Process], seconds: float) -> str:
+def find_busy_process(
+    before: dict[int, Process], after: dict[int, Process], seconds: float, job_processes: tuple[str, ...] = ()
+) -> str:
     """Return the name of a process that shows that the node is in use, or an empty string.
 
     Jobs, remote commands, file transfers and active user processes all count as use.
@@ -131,7 +132,7 @@ def find_busy_process(before: dict[int, Process], after: dict[int, Process], sec
         if process.name.startswith("sshd"):
             busy = "internal-sftp" in process.command
         else:
-            job = process.name in JOB_SUPERVISORS or process.command.startswith("slurmstepd: [")
+            job = process.name in job_processes or process.command.startswith(job_processes)
             remote = is_remote_command(pid, before, after)
             working = (
                 process.cpu_seconds - earlier.cpu_seconds > BUSY_CPU * seconds
@@ -173,15 +174,16 @@ def has_jobs(probe: dict[str, Any], now: float) -> bool:
 class Sampler:
     """Detects activity on this node."""
 
-    def __init__(self, probes: list[dict[str, Any]]) -> None:
-        self._probes = probes
+    def __init__(self, probes: list[dict[str, Any]], job_processes: list[str]) -> None:
+        self._probes, self._job_processes = probes, tuple(job_processes)
         self._processes = list_processes()
         self._sampled, self._probed = time.time(), 0.0
 
     def find_activity(self, idle_limit: float) -> str:
         before, since = self._processes, self._sampled
         self._processes, self._sampled = list_processes(), time.time()
-        if name := find_busy_process(before, self._processes, max(self._sampled - since, POLL_SECONDS)):
+        seconds = max(self._sampled - since, POLL_SECONDS)
+        if name := find_busy_process(before, self._processes, seconds, self._job_processes):
             return f"process {name}"
         if has_terminal_input(since):
             return "terminal input"
@@ -289,7 +291,7 @@ class Monitor:
 def main() -> None:
     config = json.loads(read_text(STATE / "monitor.json"))
     RUN.mkdir(exist_ok=True)
-    monitor, sampler = Monitor(config, time.time()), Sampler(config["probes"])
+    monitor, sampler = Monitor(config, time.time()), Sampler(config["probes"], config["job_processes"])
     if config["coordinator"] is None:
         monitor.listen()
     while True:

@@ -22,3 +22,12 @@ footprint:
     - /usr/local/libexec/gridengine-job-shell
     - /var/lib/gridengine/elasticluster-leaving
   data: [/var/spool/gridengine/spooldb, /var/spool/gridengine/qmaster, /var/spool/gridengine/execd]
+power_off:
+  stop_first: [gridengine-master.service]
+  kill_jobs: [gridengine-exec.service]
+  job_processes: [sge_shepherd]
+formats:
+  gridengine_conf: nullable_settings
+  gridengine_parallel_environments: nullable_setting_sections
+  gridengine_queue_conf: nullable_settings
+  gridengine_scheduler_conf: nullable_settings

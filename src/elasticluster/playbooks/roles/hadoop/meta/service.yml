@@ -55,3 +55,5 @@ footprint:
     - /usr/local/bin/spark-sql
     - /usr/local/bin/spark-submit
   data: [/var/lib/hadoop/namenode, /var/lib/hadoop/datanode, /var/lib/hadoop/nodemanager]
+formats:
+  hadoop_conf: settings

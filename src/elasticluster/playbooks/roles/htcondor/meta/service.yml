@@ -23,3 +23,8 @@ footprint:
     - /etc/condor/passwords.d/POOL
     - /etc/systemd/system/condor.service.d
   data: [/var/spool/condor, /var/lib/condor/spool]
+power_off:
+  stop_first: [condor.service]
+  job_processes: [condor_starter]
+formats:
+  htcondor_conf: nullable_settings

@@ -19,3 +19,5 @@ footprint:
     - /etc/systemd/system/ipython-*
     - /etc/systemd/system/jupyterlab.service
     - /usr/local/bin/ipython
+formats:
+  ipython_packages: packages

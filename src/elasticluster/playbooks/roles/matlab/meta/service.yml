@@ -13,3 +13,5 @@ footprint:
   services: [mjs.service]
   files: [/etc/matlab/mjs_def.sh, /etc/systemd/system/mjs.service]
   data: [/var/lib/matlab]
+formats:
+  matlab_conf: shell_variables

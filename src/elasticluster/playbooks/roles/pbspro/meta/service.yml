@@ -3,8 +3,10 @@ class: batch
 groups:
   pbspro_master:
     nodes: 1
+    power_off: {stop_first: [pbs.service]} # not on workers, where this unit runs the jobs
   pbspro_worker:
     runs_jobs: true
+    power_off: {kill_jobs: [pbs.service]}
   pbspro_client: {}
 answers: pbspro_master
 secrets: [munge_key]
@@ -22,3 +24,5 @@ footprint:
     - /etc/postgresql-common/createcluster.conf
     - /etc/systemd/system/pbs.service
   data: [/var/spool/pbs]
+formats:
+  pbspro_conf: nested_settings

@@ -3,7 +3,8 @@ class: batch
 groups:
   slurm_master:
     nodes: 1
-    footprint: {services: [mariadb.service]}
+    footprint_if:
+      slurm_accounting: {services: [slurmdbd.service, mariadb.service]}
   slurm_worker:
     runs_jobs: true
     formerly: [slurm_workers, slurm_clients]
@@ -27,7 +28,7 @@ releases: {debian: 12, ubuntu: '22.04', rhel: 9}
 unsupported:
   - {releases: {rhel: 10.0-10.2}, reason: EPEL has Slurm only for 10.3 and later}
 footprint:
-  services: [munge.service, slurmctld.service, slurmd.service, slurmdbd.service, '*slurmstepd.scope']
+  services: [munge.service, slurmctld.service, slurmd.service, '*slurmstepd.scope']
   files:
     - /etc/munge/munge.key
     - /etc/slurm/slurm.conf
@@ -51,3 +52,15 @@ footprint:
     - /usr/local/bin/qstat
     - /usr/local/bin/qsub
   data: [/var/lib/slurm/slurmctld, /var/lib/slurm/slurmd, /var/spool/slurm/ctld, /var/spool/slurm/d]
+power_off:
+  stop_first: [slurmctld.service]
+  kill_jobs: [slurmd.service, slurmstepd.scope]
+  job_processes: ['slurmstepd: [']
+formats:
+  slurm_cgroup_conf: list_settings
+  slurm_conf: list_settings
+  slurm_dbd_conf: list_settings
+  slurm_features: names
+  slurm_partitions: list_setting_sections
+  slurm_users: names
+  slurm_workers: names

@@ -31,3 +31,5 @@ footprint:
     - /usr/local/bin/spark-sql
     - /usr/local/bin/spark-submit
   data: [/var/lib/spark]
+formats:
+  spark_conf: settings

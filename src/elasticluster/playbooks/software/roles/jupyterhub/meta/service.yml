@@ -12,3 +12,6 @@ footprint:
   services: [jupyterhub.service]
   files: [/etc/jupyterhub, /etc/systemd/system/jupyterhub.service]
   data: [/var/lib/jupyterhub]
+formats:
+  jupyterhub_index_url: url
+  jupyterhub_packages: requirements

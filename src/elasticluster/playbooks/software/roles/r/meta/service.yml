@@ -4,3 +4,6 @@ groups:
   r:
 answers: r
 releases: {debian: 12, ubuntu: '22.04', rhel: 9}
+formats:
+  r_cran_mirror_url: url
+  r_libraries: r_libraries

@@ -1,0 +1,186 @@
+"""The formats that a role can declare for its variables, in ``meta/service.yml``.
+
+Validators raise ValueError. Errors identify an entry by key or position, because its value may be secret.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from ipaddress import ip_network
+from pathlib import Path
+from typing import TypeAlias
+
+from elasticluster._util.parsing import quote
+from elasticluster.model import Json
+
+Validator: TypeAlias = Callable[[Json], None]
+
+_JINJA_RE = re.compile(r"\{[{%#]")
+_BAD_CHECKSUM_RE = re.compile(r"https?://[^#]*#(?!(sha256=[0-9a-fA-F]{64}|sha512=[0-9a-fA-F]{128})$)")
+_MAX_UID = 2**32 - 2
+
+
+def is_template(value: Json) -> bool:
+    return isinstance(value, str) and bool(_JINJA_RE.search(value))
+
+
+def _expect(condition: object, expected: str) -> None:
+    if not condition:
+        raise ValueError(f"expected {expected}")
+
+
+@contextmanager
+def _locate(number: int, key: Json = "") -> Iterator[None]:
+    label = f"'{key}'" if re.fullmatch(r"[\w.-]{1,60}", str(key)) else number
+    try:
+        yield
+    except ValueError as exc:
+        raise ValueError(f"entry {label}: {exc}") from None
+
+
+def _matching(pattern: str, expected: str) -> Validator:
+    return lambda value: _expect(
+        isinstance(value, str | int | float) and re.fullmatch(pattern, str(value).strip(), re.DOTALL),
+        expected,
+    )
+
+
+def _optional(validate: Validator) -> Validator:
+    return lambda value: None if value is None else validate(value)
+
+
+def _list_of(validate_item: Validator) -> Validator:
+    def validate(value: Json) -> None:
+        _expect(isinstance(value, list | tuple), "a list")
+        for number, item in enumerate(value, 1):
+            with _locate(number):
+                if not is_template(item):
+                    validate_item(item)
+
+    return validate
+
+
+def _dict_of(validate_item: Validator, validate_key: Validator | None = None) -> Validator:
+    def validate(value: Json) -> None:
+        _expect(isinstance(value, Mapping), "{NAME: VALUE, …}")
+        for number, (key, item) in enumerate(value.items(), 1):
+            with _locate(number, "" if item is None else key):  # a bare key may be part of a secret
+                # YAML reads {a=1} and {a:1} as a key without a value.
+                is_pair = item is not None or not re.search(r"[=:\s]", str(key))
+                _expect(is_pair, "NAME: VALUE, with a colon and a space")
+                (validate_key or _validate_setting_name)(key)
+                if not is_template(item):
+                    validate_item(item)
+
+    return validate
+
+
+def _validate_setting_name(key: Json) -> None:
+    _expect(re.search("[A-Za-z]", str(key)), "a setting name before the colon")
+
+
+def _validate_checksum(package: Json) -> None:
+    expected = "#sha256= and 64 hexadecimal digits, or #sha512= and 128, after the URL"
+    _expect(not _BAD_CHECKSUM_RE.match(str(package)), expected)
+
+
+def _validate_package(package: Json) -> None:
+    _PACKAGE(package)
+    _validate_checksum(package)
+
+
+def _validate_package_name(package: Json) -> None:
+    _PACKAGE(package)
+    _expect("://" not in str(package), "package names, not URLs")
+
+
+def _validate_network(network: Json) -> None:
+    try:
+        ip_network(str(network), strict=False)
+    except ValueError:
+        raise ValueError(
+            f"expected a network such as 10.8.0.0/16 or fd00::/64, not {quote(str(network))}"
+        ) from None
+
+
+def _validate_certificate(name: Json) -> None:
+    import ssl
+
+    if not name:
+        return
+    _expect(re.fullmatch(r"~?/.*", str(name)), "the absolute path of a PEM file")
+    try:
+        text = Path(name).expanduser().read_text(encoding="ascii", errors="ignore")
+    except OSError as exc:
+        raise ValueError(f"cannot read {quote(name)}: {exc.strerror}") from None
+    _expect("PRIVATE KEY" not in text, f"only certificates in {quote(name)}; remove the private key")
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=text)
+    except (ssl.SSLError, ValueError):
+        raise ValueError(f"expected certificates in PEM format in {quote(name)}") from None
+
+
+def _validate_uid(uid: Json) -> None:
+    _expect(re.fullmatch("[0-9]{1,10}", str(uid)) and int(uid) <= _MAX_UID, "a numeric UID such as 2001")
+
+
+def _validate_users(users: Json) -> None:
+    _dict_of(_optional(_validate_uid), _USER)(users)
+    uids = [str(uid) for uid in users.values() if uid is not None and not is_template(uid)]
+    _expect(len(set(uids)) == len(uids), "a different UID for each user")
+    fixed = {name: int(uid) for name, uid in users.items() if str(uid) in uids}
+    _expect(
+        all((name == "root") == (uid == 0) for name, uid in fixed.items()), "UID 0 for root, and only root"
+    )
+
+
+def _validate_scalar_or_list(value: Json) -> None:
+    (_list_of(_SCALAR) if isinstance(value, list | tuple) else _optional(_SCALAR))(value)
+
+
+_SCALAR = _matching(
+    ".*", "a string, number or boolean; quote values that are empty or contain commas or brackets"
+)
+_NAME = _matching(r"\S+", "a name without spaces; separate names with commas")
+_USER = _matching(r"\w[\w.@-]*\$?", "a user name such as alice")
+_PACKAGE = _matching(r"(?![\w.+-]+\s+\w).+", "one package; separate packages with commas")
+_MOUNT = _matching(
+    r"\S+\s+/\S*\s+\S+\s+\S+(\s+\d+){0,2}(\s+#.*)?",
+    'a quoted fstab line in brackets: ["SOURCE /MOUNT/POINT TYPE OPTION,OPTION"]',
+)
+_PUBLIC_KEY = _matching(r"|(.*\s)?(ssh|ecdsa|sk)-\S+\s+AAAA.*", "a public key such as ssh-ed25519 AAAA…")
+_REQUIREMENT = _matching(
+    r"(?![\w.-]+\s+[A-Za-z])\w[^\n]*", 'one package; write a list as numpy,scipy or [numpy, "scipy>=1.15,<2"]'
+)
+_URL = _matching(r"|(https?|file)://\S+", "a URL such as https://HOST/PATH")
+_SETTINGS = _dict_of(_SCALAR)
+_NULLABLE_SETTINGS = _dict_of(_optional(_SCALAR))
+_LIST_SETTINGS = _dict_of(_validate_scalar_or_list)
+
+FORMATS: Mapping[str, Validator] = {
+    "absolute_paths": _list_of(_matching(r"/[^:\n]*", "an absolute directory path without a colon")),
+    "certificate_file": _validate_certificate,
+    "fstab_lines": _list_of(_MOUNT),
+    "list_setting_sections": _dict_of(_optional(_LIST_SETTINGS), _SCALAR),
+    "list_settings": _LIST_SETTINGS,
+    "names": _list_of(_NAME),
+    "nested_settings": _dict_of(lambda value: (_SETTINGS if isinstance(value, Mapping) else _SCALAR)(value)),
+    "networks": _list_of(_validate_network),
+    "nullable_setting_sections": _dict_of(_NULLABLE_SETTINGS, _NAME),
+    "nullable_settings": _NULLABLE_SETTINGS,
+    "package_names": _list_of(_validate_package_name),
+    "package_sources": _list_of(_validate_package),
+    "packages": _list_of(_PACKAGE),
+    "r_libraries": _list_of(_matching(r"[A-Za-z][A-Za-z0-9.]*", "an R library name such as data.table")),
+    "requirements": _list_of(_REQUIREMENT),
+    "scalars": _list_of(_SCALAR),
+    "settings": _SETTINGS,
+    "shell_variables": _dict_of(_SCALAR, _matching(r"(export )?[A-Za-z_]\w*", "a shell variable name")),
+    "url": _URL,
+    "user_ids": _validate_users,
+    "user_keys": _dict_of(_PUBLIC_KEY, _USER),
+}
+
+validate_checksums = _list_of(_validate_checksum)

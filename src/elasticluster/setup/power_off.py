@@ -1,0 +1,29 @@
+"""Collect the power-off rules that the roles declare."""
+
+from __future__ import annotations
+
+from functools import reduce
+from operator import or_
+
+from elasticluster._compat.power_off import UNDECLARED_RULES
+from elasticluster.engine.limits.ports import PowerOffRules
+from elasticluster.setup.settings import Settings
+
+
+def collect_power_off_rules(settings: Settings, kind: str) -> PowerOffRules:
+    """Return the rules of a node kind's systems and groups."""
+    groups = settings.expand_groups(kind)
+    declared = [
+        part.power_off
+        for system in settings.catalog.find_systems(groups)
+        for part in (system, *(group for name, group in system.groups.items() if name in groups))
+        if part.power_off
+    ]
+    return reduce(or_, declared, PowerOffRules() if _is_fully_declared(settings) else UNDECLARED_RULES)
+
+
+def _is_fully_declared(settings: Settings) -> bool:
+    """Return False if a scheduler may come from a playbook, a role without rules, or the image."""
+    silent = [system for system in settings.systems if not system.declares_power_off]
+    has_rules = len(silent) < len(settings.systems)
+    return has_rules and all(system.is_bundled for system in silent) and not settings.own_playbooks

@@ -1,0 +1,179 @@
+"""A role's power-off rules reach its nodes, and the timer's script follows them."""
+
+import base64
+import json
+import shlex
+import shutil
+import subprocess
+
+import pytest
+from tests.simulation.world import create_world
+
+from elasticluster.engine.limits import timers
+from elasticluster.playbooks.limits import monitor
+from elasticluster.ssh.probe import ParamikoProber
+
+SERVICE = """\
+class: batch
+groups:
+  queue_master:
+    nodes: 1
+    {master}
+  queue_worker: {{runs_jobs: true}}
+answers: queue_master
+{system}
+"""
+DECLARED = {
+    "master": "power_off: {stop_first: [queue.service]}",
+    "system": "power_off: {kill_jobs: [queue-exec.service, queue-jobs.scope], job_processes: [queue_job]}",
+}
+EARLIER_UNITS = ["slurmctld.service", "gridengine-master.service", "condor.service"]
+TOOLS = ("cat", "date", "grep", "mkdir", "rm", "sort", "xargs")
+
+
+class Node:
+    """Runs ``check.sh`` in a directory, with a `systemctl` that reports every unit as active."""
+
+    def __init__(self, directory, files):
+        self.directory, self.files = directory, files
+        self.state = directory / "var/lib/elasticluster-limits"
+        self.state.mkdir(parents=True)
+        for name, text in files.items():
+            if text:  # like install.sh
+                (self.state / name).write_text(f"{text}\n")
+        (directory / "run/elasticluster-limits").mkdir(parents=True)
+        (directory / "run/elasticluster-limits/current").touch()
+        (directory / "bin").mkdir()
+        for tool in TOOLS:
+            (directory / "bin" / tool).symlink_to(shutil.which(tool))
+        for name, script in (("systemctl", f'echo "$*" >>{directory}/calls'), ("timeout", "cat >/dev/null")):
+            (directory / "bin" / name).write_text(f"#!/bin/sh\n{script}\n")
+            (directory / "bin" / name).chmod(0o755)
+
+    def check(self, deadline):
+        """Return the `systemctl` calls that change something."""
+        (self.state / "deadlines").write_text(f"{deadline} lifetime\n")
+        (self.directory / "calls").write_text("")
+        script = self.files["check.sh"].replace("=/", f"={self.directory}/")
+        path = {"PATH": str(self.directory / "bin")}
+        assert not subprocess.run(["/bin/sh", "-c", script], env=path, capture_output=True, check=True).stderr
+        return [call for call in (self.directory / "calls").read_text().splitlines() if call[0] != "-"]
+
+    def list_stopped_units(self):
+        return [call.split()[-1] for call in self.check(1) if call.startswith("stop")]
+
+
+@pytest.fixture
+def world(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"]["lifetime"] = "1h"
+        yield world
+
+
+def use_role(world, master="", system=""):
+    role = world.directory / "roles/queue"
+    for name, text in {
+        "meta/service.yml": SERVICE.format(master=master, system=system),
+        "tasks/main.yml": "[]",
+    }.items():
+        (role / name).parent.mkdir(parents=True)
+        (role / name).write_text(text)
+    world.config["setup/test"].update(
+        ansible_roles_path=role.parent, frontend_groups="queue_master", compute_groups="queue_worker"
+    )
+
+
+def start(world):
+    """Start the cluster, and return its frontend and worker with the files that they received."""
+    received = {}
+
+    def receive(_prober, target, command, _seconds):
+        words = shlex.split(base64.b64decode(command.split()[-1]).decode().rpartition("; status=")[0])
+        if "update" in words:
+            pairs = words[words.index("update") + 2 :]
+            received[target.name] = dict(zip(pairs[::2], pairs[1::2], strict=True))
+        return ""
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(ParamikoProber, "output", receive)
+        world.ok("start a")
+    return [Node(world.directory / name, received[name]) for name in ("frontend001", "compute001")]
+
+
+def test_custom_scheduler_stops_before_its_jobs_are_killed(world):
+    use_role(world, **DECLARED)
+    frontend, worker = start(world)
+    power_off = ["daemon-reload", "start --no-block --job-mode=replace-irreversibly poweroff.target"]
+    assert frontend.check(1) == ["stop --no-block queue.service", *power_off]
+    assert frontend.check(2**33) == ["start --no-block queue.service"]  # the lifetime was extended
+    assert worker.check(1) == power_off
+    units = worker.directory / "run/systemd/system"
+    assert "KillMode=control-group" in (units / "queue-exec.service.d/limits.conf").read_text()
+    assert (units / "queue-jobs.scope.d/limits.conf").read_text() == "[Scope]\nTimeoutStopSec=5\n"
+
+
+def test_custom_job_process_keeps_the_cluster_awake(world, monkeypatch):
+    use_role(world, **DECLARED)
+    config = json.loads(start(world)[1].files["monitor.json"])
+    job = monitor.Process("queue_job", 0, 0, terminal=False, command="/bin/x", cpu_seconds=0, transferred=0)
+    monkeypatch.setattr(monitor, "list_processes", lambda: {7: job})
+    assert monitor.Sampler([], config["job_processes"]).find_activity(60) == "process queue_job"
+
+
+@pytest.mark.parametrize(
+    ("prefix", "on_frontend", "on_worker"),
+    [
+        ("slurm", ["slurmctld.service"], ["slurmctld.service"]),
+        ("gridengine", ["gridengine-master.service"], ["gridengine-master.service"]),
+        ("condor", ["condor.service"], ["condor.service"]),
+        ("pbspro", ["pbs.service"], []),
+    ],
+)
+def test_bundled_schedulers_stop_first(world, prefix, on_frontend, on_worker):
+    world.config["setup/test"].update(frontend_groups=f"{prefix}_master", compute_groups=f"{prefix}_worker")
+    assert [node.list_stopped_units() for node in start(world)] == [on_frontend, on_worker]
+
+
+@pytest.mark.parametrize("setup", ["role", "playbook", "provider"])
+def test_setup_without_rules_still_stops_the_schedulers_that_it_may_have_installed(world, monkeypatch, setup):
+    if setup == "role":
+        use_role(world)
+    elif setup == "playbook":
+        (world.directory / "site.yml").write_text("- hosts: all\n  tasks: []\n")
+        world.config["setup/test"]["after"] = world.directory / "site.yml"
+    else:
+        monkeypatch.setattr(timers, "PowerOffRuleSource", type("Unimplemented", (), {}))
+    for node in start(world):
+        assert node.list_stopped_units() == EARLIER_UNITS
+        assert "sge_shepherd" in json.loads(node.files["monitor.json"])["job_processes"]
+
+
+def test_timer_from_user_data_needs_no_rules(world):
+    files = start(world)[1].files
+    node = Node(world.directory / "new", {name: files[name] for name in ("check.sh", "delays")})
+    assert node.check(1)[-1].endswith("poweroff.target")
+
+
+@pytest.mark.parametrize(
+    ("text", "key"),
+    [
+        ("power_off: {stop_first: [queue]}", "power_off.stop_first"),
+        ("power_off: {kill_jobs: ['../queue.service']}", "power_off.kill_jobs"),
+        ("power_off: {job_processes: ['']}", "power_off.job_processes"),
+        ("formats: {queue_conf: setings}", "formats.queue_conf"),
+    ],
+)
+def test_invalid_declaration_is_located(world, text, key):
+    use_role(world, system=text)
+    result = world.run("start a")
+    assert (result.code, f"service.yml: {key}" in result.output) == (78, True), result.output
+
+
+def test_custom_role_can_declare_the_format_of_a_variable(world):
+    use_role(world, system="formats: {queue_users: names}")
+    (world.directory / "roles/queue/meta/argument_specs.yml").write_text(
+        "argument_specs: {main: {options: {queue_users: {type: list}}}}"
+    )
+    world.config["setup/test"]["global_var_queue_users"] = "ann bob"
+    result = world.run("config check")
+    assert (result.code, "without spaces" in result.output) == (78, True), result.output
