@@ -74,6 +74,19 @@ def test_init_writes_a_template_that_starts(world, cloud, template):
     assert world.records()[template].cloud.args == {"site": "north"}
 
 
+@pytest.mark.parametrize(
+    ("option", "answers"),
+    [
+        ("--system sge", ["gridengine", "slurm", "spark"]),
+        ("--set conda_packages=numpy", ["global_var_conda_packages"]),
+    ],
+)
+def test_init_offers_the_right_answer(world, option, answers):
+    result = world.run(f"init campus --region north {option}")
+    assert result.code
+    assert all(answer in result.output for answer in answers), result.output
+
+
 @pytest.mark.parametrize(("argument", "code"), [("--help", 0), ("kampus", 2)])
 def test_init_lists_plugins_without_importing_them(world, capsys, argument, code):
     with pytest.raises(SystemExit) as caught:

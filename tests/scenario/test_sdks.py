@@ -78,7 +78,7 @@ def test_missing_extra_is_one_line_before_anything_is_made(
     assert done.returncode == 78
     where, _, problem = done.stderr.strip().partition(f": [cloud/{section}] provider: ")
     assert where.startswith(f"Error: {tmp_path}/config:")
-    assert problem == snapshot(provider, f"pip install '.[{extra}]'")
+    assert problem == snapshot(provider, extra, "install")
     assert len(done.stderr.splitlines()) == 1
     assert run(tmp_path, "list").stdout.startswith("No clusters found.")
 

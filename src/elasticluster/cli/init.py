@@ -75,7 +75,7 @@ class Init(Command):
             action="append",
             default=[],
             metavar="KEY=VALUE",
-            help="Set a cloud, login or cluster key, or a role variable; can be repeated.",
+            help="Set a cloud, login or cluster key, or global_var_NAME; can be repeated.",
         )
 
     def execute(self) -> int:

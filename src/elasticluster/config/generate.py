@@ -12,7 +12,7 @@ from pkgutil import resolve_name
 
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.masking import is_secret, redact_value
-from elasticluster.config.variables import is_variable
+from elasticluster.config.variables import GLOBAL, is_variable
 from elasticluster.exceptions import ConfigurationError, FlavorError, ImageError, UsageError
 from elasticluster.model import ComponentRef, NodeSpec
 from elasticluster.providers import registry
@@ -23,6 +23,7 @@ from elasticluster.providers.common.discovery import Discovery
 from elasticluster.providers.common.errors import MissingSettingError
 from elasticluster.providers.common.keys import parse_string_list
 from elasticluster.providers.common.lookup import suggest_names
+from elasticluster.setup.variables import known_variables
 
 Sections = dict[str, dict[str, str]]
 
@@ -72,6 +73,7 @@ class TemplateGenerator:
         """Return the sections of a self-contained template: ``[cloud/NAME]``, ``[login/NAME]`` and so on."""
         discovery = self._discovery
         self._check_values(discovery.settings)
+        self._reject_bare_variables(discovery.settings)
         discovery.connect()
         spec = self._choose_spec()
         distribution = self._provider.os_release(spec).get("ID", "")
@@ -179,6 +181,14 @@ class TemplateGenerator:
         if key in _LOGIN_KEYS or key.startswith("user_key_"):
             return "login"
         return "setup" if is_variable(key) or key.endswith("_groups") else "cluster"
+
+    def _reject_bare_variables(self, settings: Mapping[str, str]) -> None:
+        for name in settings.keys() - self._cloud_keys.keys() - self._node_keys.keys():
+            if name in known_variables():
+                raise ConfigurationError(
+                    f"`{name}` is a role variable, so it needs a prefix.",
+                    hint=f"Use `{GLOBAL}_var_{name}` for all nodes, or `KIND_var_{name}` for one kind.",
+                )
 
     def _check_values(self, settings: Mapping[str, str]) -> None:
         for name, value in settings.items():

@@ -211,11 +211,12 @@ def check_installed(ref: ComponentRef) -> None:
     """Raise an error with installation instructions if a provider's SDK is missing."""
     package, extra = EXTRAS.get(ref.type, ("", ""))
     if package and not _is_installed(package):
+        from elasticluster._util.installer import suggest_extra
+
         where = f" in [cloud/{ref.section}]" if ref.section else ""
-        # Never suggest installing by name: the published `elasticluster` package is a different program.
         raise ConfigurationError(
             f"Cloud provider '{ref.type}'{where} requires the '{extra}' extra, which is not installed.",
-            hint=f"Run this in your ElastiCluster checkout: pip install '.[{extra}]'",
+            hint=suggest_extra(extra),
         )
 
 

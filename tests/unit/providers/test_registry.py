@@ -256,13 +256,13 @@ def test_class_of_a_shipped_cloud_is_where_older_programs_look_for_it() -> None:
 
 
 @pytest.mark.parametrize("name", registry.EXTRAS)
-def test_missing_sdk_hint_installs_from_the_checkout(
+def test_missing_sdk_hint_does_not_install_elasticluster_by_name(
     name: str, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     """The published package named ``elasticluster`` is a different program."""
     module, extra = registry.EXTRAS[name]
     monkeypatch.setitem(sys.modules, module, None)
-    with snapshot.raises(ConfigurationError, name, f"pip install '.[{extra}]'") as caught:
+    with snapshot.raises(ConfigurationError, name, extra, "install") as caught:
         registry.check_installed(ComponentRef(type=name))
     assert "elasticluster[" not in str(caught.value)
 

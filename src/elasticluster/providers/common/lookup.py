@@ -5,13 +5,16 @@ from __future__ import annotations
 import re
 import threading
 from collections.abc import Callable, Hashable, Iterable, Mapping
+from heapq import nlargest
+from itertools import pairwise
 from typing import Any, Protocol, TypeVar
 
 from elasticluster.config.problems import closest_match
 from elasticluster.exceptions import CloudProviderError, ImageError, QuotaError, UnsupportedError
 from elasticluster.model import Json, NodeSpec
 
-_MAX_LISTED = 10
+_MAX_LISTED = 40  # enough for all of a cloud's regions
+_MAX_SIMILAR = 10
 QUOTA_HINT = "Use fewer or smaller nodes, request a quota increase, or delete unused resources."
 
 
@@ -58,7 +61,7 @@ def get_label(resource: Named, known: Iterable[Named]) -> str:
 
 
 def suggest_names(wanted: str, known: Iterable[str], what: str) -> str:
-    """Return a hint that suggests the closest name and lists some available ones.
+    """Return a hint with the closest name, and with all names or, if there are many, the most similar.
 
     >>> suggest_names("m1.smal", ["m1.tiny", "m1.small"], "flavors")
     "Did you mean 'm1.small'? Available flavors: m1.small, m1.tiny."
@@ -66,11 +69,25 @@ def suggest_names(wanted: str, known: Iterable[str], what: str) -> str:
     names = sorted({name for name in known if name})
     if not names:
         return ""
-    closest = closest_match(wanted, names)
+    listed = names if len(names) <= _MAX_LISTED else _select_similar(wanted, names)
+    closest = closest_match(wanted, listed)
     question = f"Did you mean '{closest}'? " if closest else ""
-    listed = ", ".join(names[:_MAX_LISTED])
-    more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""
-    return f"{question}Available {what}: {listed}{more}."
+    label = f"Available {what}" if listed is names else f"Most similar of the {len(names)} available {what}"
+    return f"{question}{label}: {', '.join(listed)}."
+
+
+def _select_similar(wanted: str, names: list[str]) -> list[str]:
+    """Return the names that contain `wanted` or, failing that, share the most letter pairs with it."""
+
+    def list_pairs(text: str) -> set[tuple[str, str]]:
+        return {*pairwise(f" {text.casefold()} ")}
+
+    def measure(name: str) -> tuple[bool, float]:
+        pairs = list_pairs(name)
+        return wanted.casefold() in name.casefold(), len(pairs & target) / len(pairs | target)
+
+    target = list_pairs(wanted)
+    return sorted(nlargest(_MAX_SIMILAR, names, key=measure))
 
 
 def check_quota(

@@ -238,10 +238,9 @@ class Catalog:
         """Build a flavor-not-found error that suggests similar flavors."""
         known = [offering["InstanceType"] for offering in self._list_offerings()]
         unknown = next((name for name in wanted if name not in known), next(iter(wanted)))
-        similar = [name for name in known if name[:2] == unknown[:2]]  # the full list has hundreds
         return FlavorError(
             f"Flavor '{unknown}' not found in region '{self._cloud.region}'.",
-            hint=suggest_names(unknown, similar or known, "flavors"),
+            hint=suggest_names(unknown, known, "flavors"),
         )
 
     def _list_vpcs(self) -> list[Network]:

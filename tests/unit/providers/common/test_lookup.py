@@ -21,7 +21,7 @@ MANY = [f"n{i:02}" for i in range(12)]
         ("huge", ["tiny", "", "tiny"], "flavors", ["tiny"]),
         ("Small", ["small"], "sizes", ["'small'"]),
         ("x", [], "flavors", []),
-        ("zzz", MANY, "sizes", [*MANY[:10], "2"]),
+        ("zzz", MANY, "sizes", MANY),
     ],
     ids=["nearest", "none is near", "other case", "nothing is known", "many"],
 )  # fmt: skip
@@ -29,6 +29,16 @@ def test_suggestion_names_the_nearest_and_some_of_the_others(
     wanted: str, known: list[str], what: str, values: list[str], snapshot: Snapshot
 ) -> None:
     assert suggest_names(wanted, known, what) == (snapshot(what, *values) if known else "")
+
+
+@pytest.mark.parametrize("wanted", ["z1d.larg", "zld.large", "Z1D", "z1d-large"])
+def test_long_list_shows_the_most_similar_names(wanted: str) -> None:
+    sizes = ("small", "large", "xlarge")
+    known = [f"{family}{number}.{size}" for family in "cmr" for number in range(100) for size in sizes]
+    hint = suggest_names(wanted, [*known, "z1d.large"], "flavors")
+    assert "z1d.large" in hint.rpartition(":")[2]
+    assert "901" in hint
+    assert hint.count(",") < 10
 
 
 @dataclass(frozen=True)

@@ -1,15 +1,15 @@
-test_missing_sdk_hint_installs_from_the_checkout[ec2_boto]:
+test_missing_sdk_hint_does_not_install_elasticluster_by_name[ec2_boto]:
 - 'Cloud provider ''ec2_boto'' requires the ''aws'' extra, which is not installed.
 
-  Run this in your ElastiCluster checkout: pip install ''.[aws]'''
-test_missing_sdk_hint_installs_from_the_checkout[google]:
+  To install it: …'
+test_missing_sdk_hint_does_not_install_elasticluster_by_name[google]:
 - 'Cloud provider ''google'' requires the ''google'' extra, which is not installed.
 
-  Run this in your ElastiCluster checkout: pip install ''.[google]'''
-test_missing_sdk_hint_installs_from_the_checkout[openstack]:
+  To install it: …'
+test_missing_sdk_hint_does_not_install_elasticluster_by_name[openstack]:
 - 'Cloud provider ''openstack'' requires the ''openstack'' extra, which is not installed.
 
-  Run this in your ElastiCluster checkout: pip install ''.[openstack]'''
+  To install it: …'
 test_record_with_two_places_is_refused_as_in_a_file:
 - 'Cannot initialize cloud provider ''openstack'': os_cloud: takes its credentials from `clouds.yaml`; remove auth_url.'
 test_registry_does_not_tell_a_secret_that_a_constructor_raised:
