@@ -101,7 +101,7 @@ class ListTemplates(Command):
     example = "elasticluster list-templates '*slurm*'"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("clusters", nargs="*", metavar="pattern", help="Glob pattern, such as `*slurm*`.")
+        parser.add_argument("clusters", nargs="*", metavar="pattern", help="Glob pattern, such as `*gpu*`.")
         parser.add_argument("--json", action="store_true", help="Print JSON.")
 
     def execute(self) -> int:
