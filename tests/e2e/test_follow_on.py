@@ -95,7 +95,7 @@ SYSTEMS = {
 done
 echo 'PARENT first CHILD second' >>chain.dag; condor_submit_dag chain.dag""",
         bad_log="#CONDOR output = /scratch/someone/log",
-        queue='condor_q -af \'regexps("[^/]*$", Cmd, "\\\\0")\'',
+        queue="condor_q -af Cmd | sed 's|.*/||'",
         delete_all="condor_rm debian",
     ),
 }

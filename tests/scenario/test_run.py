@@ -17,7 +17,7 @@ from tests.simulation.world import KILLED, create_world
 
 from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.cli.app import main
-from elasticluster.cluster import Run
+from elasticluster.cluster import Autoscaler, Run
 from elasticluster.cluster._run import follow, transfer
 from elasticluster.cluster._run.follow import Follower
 from elasticluster.cluster._run.remote import DisconnectedError, Remote
@@ -483,3 +483,44 @@ def test_cluster_without_a_shared_home_is_rejected_up_front(simulation):
     result = simulation.run("run a job.sh")
     assert (result.code, "common_shared_home" in result.output) == (255, True)
     assert not simulation.provider().list_instances()
+
+
+def make_elastic(world):
+    world.config["cluster/a"].update(compute_nodes=0, compute_nodes_max=2)
+    world.ok("start a")
+    world.nodes.schedulers["a"].submit()
+
+
+@pytest.mark.parametrize(
+    "detach",
+    [
+        lambda world: world.ok("run --on a job.sh --detach"),
+        lambda world: world.call(lambda creator: Run.create(creator.load_cluster("a"), "job.sh").submit()),
+    ],
+    ids=["command", "program"],
+)
+def test_detached_run_gets_a_worker(simulation, detach):
+    make_elastic(simulation)
+    detach(simulation)
+    assert [node.name for node in simulation.records()["a"].nodes] == ["frontend001", "compute001"]
+
+
+def test_scaling_reloads_the_configuration(simulation, monkeypatch):
+    make_elastic(simulation)
+    templates = []
+
+    def edit_and_reload(cluster, reload):
+        simulation.config["cluster/added"] = simulation.config["cluster/b"]
+        simulation.creator()  # writes the file
+        templates.extend(reload()._creator.configuration.template_names())
+        return Autoscaler(cluster, reload)
+
+    monkeypatch.setattr(follow, "Autoscaler", edit_and_reload)
+    assert simulation.run("run --on a job.sh").code == 7
+    assert "added" in templates
+
+
+def test_start_names_the_idle_limit_and_ends_before_the_submission(simulation):
+    output = simulation.run("run a job.sh").output
+    assert output.index("after 30m of inactivity") < output.index("Configuring") < output.index("Submitted")
+    assert "terminated" not in output

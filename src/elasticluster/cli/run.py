@@ -13,12 +13,10 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, NoReturn, TextIO
 
 from elasticluster.cli.command import Command, add_options_to_hints, say
-from elasticluster.cli.hosts import add_yes_option, claims_hosts, confirm_hosts, inspect_hosts
+from elasticluster.cli.hosts import add_yes_option, confirm_host_changes
 from elasticluster.cli.limits import format_forecast
 from elasticluster.cli.render import format_evidence
 from elasticluster.exceptions import (
-    ClusterLocked,
-    ClusterNotFound,
     ClusterSizeError,
     ElastiClusterError,
     UsageError,
@@ -27,8 +25,9 @@ from elasticluster.model import ClusterRecord, Report
 from elasticluster.naming import printable
 
 if TYPE_CHECKING:
-    from elasticluster.cli.setup_log import SetupLog
-    from elasticluster.cluster import Run
+    from pathlib import Path
+
+    from elasticluster.cluster import Cluster, Run
     from elasticluster.engine.events import Event
 
 _FAILED = 255  # as in ssh, the other exit codes belong to the user's program
@@ -41,9 +40,10 @@ class RunJob(Command):
     name = "run"
     help = "Run a job script on a new cluster and fetch its results."
     description = (
-        "Start a cluster, submit a script, show its output, fetch the files that it created or changed in "
-        "its working directory, and destroy the cluster. Ctrl-C cancels the job; closing the terminal "
-        f"detaches. The exit code is the job's, or {_FAILED} if ElastiCluster fails."
+        "Start a cluster, submit a script, show its output, wait for any jobs that it submits, fetch the "
+        "files that they created or changed in the working directory, and destroy the cluster. Ctrl-C "
+        "cancels the jobs; closing the terminal detaches. The exit code is the script's, or "
+        f"{_FAILED} if ElastiCluster fails."
     )
     example = "elasticluster run slurm job.sh --upload data --results out -- 42"
     takes_rest = True
@@ -77,6 +77,7 @@ class RunJob(Command):
     def execute(self) -> int:
         try:
             self._run = self._create() if self.params.attach is None else self._attach(self.params.attach)
+            self._run.reload = partial(self._reload, self._run.cluster.name)
             with self._run, self._cancel_on_sigint(self._run):
                 return self._complete(self._run)
         except ElastiClusterError as error:
@@ -124,40 +125,36 @@ class RunJob(Command):
             results=params.results,
             keep=params.keep,
         )
-        if params.cluster is None:
-            self.creator.check(cluster)
-            if claims_hosts(cluster):
-                confirm_hosts(self, cluster, inspect_hosts(self, cluster).hosts)
+        with self.show_progress() as cluster.listener:
+            changes = run.plan()
+        confirm_host_changes(self, changes)
         return run
 
     def _attach(self, name: str) -> Run:
         from elasticluster.cluster import Run
-        from elasticluster.cluster._run.record import list_runs
+        from elasticluster.cluster._run.record import find_run
 
         params = self.params
         if params.template or params.upload or params.exclude or params.rest:
             raise UsageError(
                 "`--attach` takes no template, script, `--upload`, `--exclude` or script arguments."
             )
-        names = self.creator.create_repository().store.names()
-        clusters: dict[str, str] = {}
-        for record in filter(None, map(self.stored, names)):
-            with contextlib.suppress(ElastiClusterError):
-                clusters |= {run.name: record.name for run in list_runs(record)}
-        if name not in clusters and name not in names:
-            raise ClusterNotFound(
-                f"There is no unfinished run named '{name}'.",
-                hint=f"Unfinished runs: {', '.join(clusters) or 'none'}.",
-            )
-        cluster = self.load(clusters.get(name, name))
-        return Run.attach(cluster, name if name in clusters else "", results=params.results, keep=params.keep)
+        cluster, name = find_run(self.creator.create_repository().store, name)
+        return Run.attach(self.load(cluster), name, results=params.results, keep=params.keep)
+
+    def _reload(self, name: str) -> Cluster:
+        from elasticluster.conf import open_creator
+
+        return open_creator(self.params.config, self.creator.storage_path, lambda _: None).load_cluster(name)
 
     def _complete(self, run: Run) -> int:
-        if self._submit(run):
+        self._start(run)
+        if run.submit(scale=self.params.detach):
             for line in format_forecast(run.cluster.record):
                 _say(line)
             if self.params.detach:
-                self._detach(run)
+                _say(self.how_to_go_on())
+                print(run.name)
                 return 0
             self._following = True
             _say("Ctrl-C cancels the job; closing the terminal leaves it running.")
@@ -170,17 +167,14 @@ class RunJob(Command):
             _say(f"The job exited with code {result.exit_code}.")
         return result.exit_code
 
-    def _submit(self, run: Run) -> bool:
-        """Submit the job, showing the same progress and writing the same log as ``start``."""
+    def _start(self, run: Run) -> None:
+        """Bring the cluster up, showing the same progress as ``start``."""
         from elasticluster.cli.progress import is_failure, message
-        from elasticluster.cli.setup_log import SetupLog
 
         cluster = run.cluster
-        log = SetupLog(cluster.repository.store, cluster.name)
         failures: list[str] = []
 
         def listen(event: Event) -> None:
-            log.listen(event)
             with _discard_on_error(sys.stderr):
                 show(event)
             if is_failure(event):
@@ -189,24 +183,14 @@ class RunJob(Command):
         try:
             with self.show_progress(failures=False) as show:
                 cluster.listener = listen
-                return run.submit()
+                run.start()
         except ClusterSizeError:
             if cluster.report:  # the error lists the failed nodes
                 failures.clear()
             raise
         finally:
-            cluster.listener = self._print_event  # a live display would garble the job's output
-            _print_failures(failures, cluster.report, log)
-
-    def _detach(self, run: Run) -> None:
-        from elasticluster.cluster import Autoscaler
-
-        if run.cluster.record.elastic:
-            with contextlib.suppress(ClusterLocked):  # it already has an autoscaler
-                Autoscaler(run.cluster).step()
-                _say(f"To keep scaling while detached: {self.line('autoscale', run.cluster.name)}")
-        _say(self.how_to_go_on())
-        print(run.name)
+            cluster.listener = self._print_event  # a live display would print later messages above itself
+            _print_failures(failures, cluster.report, run.log_path)
 
     def _print_event(self, event: Event) -> None:
         from elasticluster.cli.progress import print_event
@@ -247,11 +231,9 @@ def print_unfinished_runs(command: Command, cluster: ClusterRecord) -> None:
             say(f"The run of {printable(run.script)} is unfinished. To get its results: {attach}")
 
 
-def _print_failures(failures: Sequence[str], report: Report | None, log: SetupLog) -> None:
-    """Close the log and print any failures. If the log was deleted, their output is printed in full."""
-    if report:
-        log.write_report(report)
-    path = log.close()
+def _print_failures(failures: Sequence[str], report: Report | None, log: Path | None) -> None:
+    """Print any failures. If the log was deleted with the cluster, their output is printed in full."""
+    path = log if log and log.exists() else None
     for failure in failures:
         _say(failure)
     if report and (evidence := format_evidence(report, brief=path is not None)):

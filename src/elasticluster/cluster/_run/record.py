@@ -9,14 +9,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.engine.events import Notice
-from elasticluster.exceptions import ClusterLocked, StateError
+from elasticluster.cluster._workflows.lock import BRIEF_WAIT, lock_cluster
+from elasticluster.engine.ports import ClusterStore
+from elasticluster.exceptions import ClusterLocked, ClusterNotFound, ElastiClusterError, StateError
 from elasticluster.model import ClusterRecord, RunRecord
 from elasticluster.state.clients import lock_client, name_run_lock
-from elasticluster.state.lock import acquire_with_retry
-
-_BRIEF_WAIT = 2  # seconds; the children of a killed command hold its locks for a moment
-_LOCK_TIMEOUT = 3600  # seconds
 
 _guard = threading.Lock()
 _attached: set[str] = set()  # the store's locks only exclude other processes
@@ -28,29 +25,24 @@ def list_runs(cluster: ClusterRecord) -> list[RunRecord]:
     return [*cluster.runs]
 
 
-@contextlib.contextmanager
-def lock_cluster(cluster: Cluster) -> Iterator[None]:
-    """Wait for other commands, then lock and reload the cluster."""
-
-    @contextlib.contextmanager
-    def lock() -> Iterator[None]:
-        with cluster._thread_lock, cluster._store.lock(cluster.name):
-            yield
-
-    with contextlib.ExitStack() as stack:
-        try:
-            stack.enter_context(acquire_with_retry(lock, _BRIEF_WAIT))
-        except ClusterLocked as error:
-            cluster.listener(Notice(f"Waiting for {error.holder} to finish changing the cluster …"))
-            stack.enter_context(acquire_with_retry(lock, _LOCK_TIMEOUT, 0.25))
-        cluster.reload()
-        yield
+def find_run(store: ClusterStore, name: str) -> tuple[str, str]:
+    """Return the cluster and the run that `name` refers to. The run is empty if it names only a cluster."""
+    names, clusters = store.names(), {}
+    for cluster in names:
+        with contextlib.suppress(ElastiClusterError):  # one unreadable record must not hide the others
+            clusters.update({run.name: cluster for run in list_runs(store.load(cluster))})
+    if name not in clusters and name not in names:
+        raise ClusterNotFound(
+            f"There is no unfinished run named '{name}'.",
+            hint=f"Unfinished runs: {', '.join(clusters) or 'none'}.",
+        )
+    return (clusters[name], name) if name in clusters else (name, "")
 
 
 def store_run(cluster: Cluster, run: RunRecord, *, delete: bool = False) -> None:
     with lock_cluster(cluster):
         others = [other for other in list_runs(cluster.record) if other.name != run.name]
-        cluster._store.save(replace(cluster.record, runs=(*others,) if delete else (*others, run)))
+        cluster.repository.store.save(replace(cluster.record, runs=(*others,) if delete else (*others, run)))
         cluster.reload()
 
 
@@ -63,7 +55,7 @@ def lock_run(cluster: Cluster, name: str) -> Iterator[None]:
             if key in _attached:
                 raise ClusterLocked(f"Run `{name}` is already attached to this process.")
             try:
-                stack.enter_context(lock_client(cluster._store, key, _BRIEF_WAIT))
+                stack.enter_context(lock_client(cluster.repository.store, key, BRIEF_WAIT))
             except ClusterLocked as error:
                 raise ClusterLocked(
                     f"Run `{name}` is already attached to {error.holder}.",

@@ -6,33 +6,38 @@ import contextlib
 import os
 import secrets
 import shutil
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any, Self
 
 from elasticluster.cluster._autoscaler import Autoscaler
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._run.follow import Follower, Writer
 from elasticluster.cluster._run.inputs import check_results, list_upload, read_script
-from elasticluster.cluster._run.record import list_runs, lock_cluster, lock_run, store_run
+from elasticluster.cluster._run.record import list_runs, lock_run, store_run
 from elasticluster.cluster._run.remote import Remote, flatten
 from elasticluster.cluster._run.transfer import fetch_results, upload_input
-from elasticluster.engine.configure import StartOptions
-from elasticluster.engine.events import Event, Notice, Warned
+from elasticluster.cluster._workflows.base import Plan
+from elasticluster.cluster._workflows.hosts import HostChanges
+from elasticluster.cluster._workflows.lock import lock_cluster
+from elasticluster.cluster._workflows.start import Start
+from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.footprint import HostProvider
 from elasticluster.engine.hosts import format_stop_hint
 from elasticluster.engine.limits.checks import describe_unsafe_power_off
 from elasticluster.engine.status import was_set_up
 from elasticluster.exceptions import (
     ClusterError,
+    ClusterLocked,
     ClusterNotFound,
     ClusterSizeError,
     ElastiClusterError,
     UnsupportedError,
     UsageError,
 )
-from elasticluster.model import ClusterRecord, RunRecord, Verdict
+from elasticluster.model import ClusterRecord, Report, RunRecord, Verdict
 from elasticluster.playbooks.limits.monitor import ENCODED_COMMAND
 
 _IDLE_SECONDS = 1800
@@ -63,10 +68,17 @@ class Run:
     Each step is stored with the cluster, so another process can continue after a crash or
     ``KeyboardInterrupt``. Progress goes to the cluster's ``listener``. Only one client can work on a run at a
     time; ``with run:`` also excludes others between calls.
+
+    Attributes:
+        reload: optional function that loads the cluster again, so that a long run picks up renewed
+            credentials. Its result replaces :attr:`cluster`.
+        log_path: the log of this object's last attempt to start or resume the cluster, if any.
     """
 
     def __init__(self, cluster: Cluster, record: RunRecord, *, stored: bool) -> None:
-        self.cluster = cluster
+        self.reload: Callable[[], Cluster] | None = None
+        self.log_path: Path | None = None
+        self._plan: Plan | None = None
         self._record = record
         self._remote = Remote(cluster, record.name)
         self._follower: Follower | None = None
@@ -108,7 +120,7 @@ class Run:
             raise UsageError("The upload and results directories cannot be empty strings.")
         if not shutil.which("ssh"):
             raise UnsupportedError("Cannot find `ssh`.", hint="Install the OpenSSH client.")
-        is_new = cluster._stored is None
+        is_new = Start(cluster).created
         name = cluster.name if is_new else generate_name(cluster.name)
         record = RunRecord(
             name=name,
@@ -150,6 +162,15 @@ class Run:
         return cls(cluster, record, stored=True)
 
     @property
+    def cluster(self) -> Cluster:
+        """The cluster that the job runs on."""
+        return self._remote.cluster
+
+    @cluster.setter
+    def cluster(self, cluster: Cluster) -> None:
+        self._remote.cluster = cluster
+
+    @property
     def name(self) -> str:
         """The name to attach to."""
         return self._record.name
@@ -176,18 +197,30 @@ class Run:
         if not self._depth:
             self._stack.close()
 
-    def submit(self) -> bool:
+    def plan(self) -> HostChanges:
+        """Check a new cluster's configuration, and return how it would change existing hosts."""
+        if self._stored or not self._record.owns_cluster:
+            return HostChanges()
+        self._plan = self._plan or Start(self.cluster).plan()
+        return self._plan.hosts
+
+    def start(self) -> None:
+        """Start or resume the cluster if necessary. :meth:`submit` begins with this step."""
+        with self, self._add_hints():
+            self._prepare_cluster()
+
+    def submit(self, *, scale: bool = True) -> bool:
         """Start the cluster, upload the files and submit the job, skipping whatever is already done.
+
+        Args:
+            scale: on an elastic cluster, scale once, so that the job starts without :meth:`wait`.
 
         Returns:
             whether the scheduler has accepted the job. If not, :meth:`wait` cleans up and gives the reason.
         """
         with self, self._add_hints():
-            if self._finished or self._record.phase == "stop":
+            if not self._prepare_cluster():
                 return False
-            if self._record.phase == "start":
-                self._start()
-            self._connect()
             if self._record.phase == "upload":
                 self._upload()
             if self._record.phase == "job" and not self._submitted:
@@ -196,6 +229,10 @@ class Run:
                     self._submitted = True
                     action = "Submitted" if job["is_new"] else "Found"
                     self._tell(flatten(f"{action} job {job['id']} in {self.cluster.name}:{job['directory']}"))
+            if scale and self._submitted and self.cluster.record.elastic:
+                with contextlib.suppress(ClusterLocked):  # it already has an autoscaler
+                    Autoscaler(self.cluster).step()
+                    self._tell(f"To keep scaling while detached: elasticluster autoscale {self.cluster.name}")
             return self._submitted
 
     def wait(self, stdout: Writer | None = None, stderr: Writer | None = None) -> RunResult:
@@ -211,8 +248,8 @@ class Run:
             ElastiClusterError: a step failed. A cluster that may hold results is never destroyed.
         """
         with self:
-            self.submit()
-            self._follower = Follower(self._remote, stdout, stderr)
+            self.submit(scale=False)
+            self._follower = Follower(self._remote, stdout, stderr, self._reload)
             with self._add_hints():
                 return self._finish(self._follower)
 
@@ -233,27 +270,26 @@ class Run:
                 follower.cancel(_CANCELLED)
             return self._finish(follower)
 
+    def _prepare_cluster(self) -> bool:
+        """Make sure that the cluster is up. Return False instead if the run no longer needs it."""
+        if self._finished or self._record.phase == "stop":
+            return False
+        if self._record.phase == "start":
+            self._start()
+        self._connect()
+        return True
+
     def _start(self) -> None:
-        cluster, listener = self.cluster, self.cluster.listener
-
-        def announce(event: Event) -> None:  # the record exists by the time of the first event
-            cluster.listener = listener
-            if not self._stored:
-                self._announce()
-            listener(event)
-
-        if not self._stored:
-            cluster._amend(runs=(self._record,))
-            self._limit_idle_time()
+        cluster = self.cluster
         try:
-            cluster.listener = announce
-            with lock_cluster(cluster) if self._stored else contextlib.nullcontext():
-                report = cluster.bring_up(StartOptions())
+            if self._stored:
+                with lock_cluster(cluster):
+                    report = self._bring_up(Plan(draft=Draft(cluster)))
+            else:
+                report = self._create_cluster()
         except ElastiClusterError:
             self._abandon_after_error()
             raise
-        finally:
-            cluster.listener = listener
         if report.verdict is Verdict.NOT_READY:
             self._abandon_after_error()
             failures = "".join(f"\n  {name}: {failure}" for name, failure in report.lost.items())
@@ -261,18 +297,45 @@ class Run:
         self._connected = True
         self._save(phase="upload")
 
-    def _limit_idle_time(self) -> None:
-        limited = _with_idle_limit(self.cluster.record)
+    def _create_cluster(self) -> Report:
+        """Start a new cluster, whose first record already includes this run and an idle limit."""
+        plan = self._plan or Start(self.cluster).plan()
+        record = replace(plan.draft.record, runs=(self._record,))
         if self._can_pause():
-            self.cluster.update_limits(limited.limits)
+            record = _with_idle_limit(record)
         elif not isinstance(self.cluster.cloud_provider, HostProvider):
             self._warn("This cluster cannot pause when idle, so it is billed until it is destroyed.")
+        self._announce()
+        try:
+            return self._bring_up(replace(plan, draft=plan.draft.with_record(record)))
+        finally:
+            self._stored = self._is_pending()
+
+    def _bring_up(self, plan: Plan) -> Report:
+        workflow = Start(self.cluster, apply_edits=False)
+        try:
+            return workflow.apply(plan)
+        finally:
+            self.log_path = workflow.log_path
 
     def _can_pause(self) -> bool:
-        context = self.cluster._context()
+        context = Draft(self.cluster).context()
         return not describe_unsafe_power_off(
             _with_idle_limit(self.cluster.record), context.provider, context.setup
         )
+
+    def _reload(self) -> Cluster:
+        """Return the cluster with its current credentials. A broken configuration does not end the run."""
+        if self.reload:
+            try:
+                loaded = self.reload()
+            except ElastiClusterError as error:
+                self._warn(f"Could not reload the configuration: {error.message}")
+            else:
+                if loaded.uuid == self.cluster.uuid:
+                    loaded.listener = self.cluster.listener
+                    self.cluster = loaded
+        return self.cluster
 
     def _connect(self) -> None:
         """Make sure that the cluster is up, resuming it if the run created it, and store a new run."""
@@ -287,7 +350,9 @@ class Run:
             is_up = cluster.get_node_by_name(self._remote.master).record.usable and was_set_up(record)
             if self._record.owns_cluster and (record.paused or not is_up or not record.ready):
                 self._tell(f"Resuming cluster `{cluster.name}` …")
-                if error := cluster.bring_up(StartOptions()).error:  # fetching needs only the master
+                if error := self._bring_up(
+                    Plan(draft=Draft(cluster))
+                ).error:  # fetching needs only the master
                     self._warn(error)
             elif not is_up:
                 state, command = ("paused", "resume") if record.paused else ("not ready", "setup")
@@ -297,6 +362,7 @@ class Run:
                 )
             if not self._stored:
                 self._save()
+                self._stored = True
                 self._announce()
         self._connected = True
 
@@ -311,6 +377,7 @@ class Run:
     def _finish(self, follower: Follower) -> RunResult:
         if self._record.phase == "job":
             outcome = follower.wait()
+            self._reload()
             self._save(phase="clean", **asdict(outcome), fetched=self._fetch())
         record = self._record
         for warning in () if self._finished else record.warnings:
@@ -449,15 +516,16 @@ class Run:
             raise
 
     def _is_pending(self) -> bool:
-        stored = self.cluster._load()
-        runs = list_runs(stored) if stored and stored.uuid == self.cluster.uuid else []
-        return any(run.name == self.name for run in runs)
+        try:
+            stored = self.cluster.repository.store.load(self.cluster.name)
+        except ClusterNotFound:
+            return False
+        return stored.uuid == self.cluster.uuid and any(run.name == self.name for run in list_runs(stored))
 
     def _announce(self) -> None:
-        self._stored = True
         if self._record.owns_cluster and not self._record.keep:
             self._tell(f"Starting cluster `{self.name}`. It will be removed once the results are fetched.")
-        self._tell(f"After a disconnect, continue with: elasticluster run --attach {self.name}")
+        self._tell(f"To reconnect later: elasticluster run --attach {self.name}")
 
     def _save(self, **changes: Any) -> None:
         self._record = replace(self._record, **changes)

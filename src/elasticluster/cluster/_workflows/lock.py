@@ -1,0 +1,38 @@
+"""The lock for a client that changes a cluster now and then, between other commands."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from elasticluster.engine.events import Notice
+from elasticluster.exceptions import ClusterLocked
+from elasticluster.state.lock import acquire_with_retry
+
+if TYPE_CHECKING:
+    from elasticluster.cluster import Cluster
+
+BRIEF_WAIT = 2
+"""Seconds to wait silently for a lock. The children of a killed command hold its locks for a moment."""
+
+_TIMEOUT = 3600  # seconds
+
+
+@contextlib.contextmanager
+def lock_cluster(cluster: Cluster) -> Iterator[None]:
+    """Wait for other commands, then lock and reload the cluster."""
+
+    @contextlib.contextmanager
+    def lock() -> Iterator[None]:
+        with cluster._thread_lock, cluster.repository.store.lock(cluster.name):
+            yield
+
+    with contextlib.ExitStack() as stack:
+        try:
+            stack.enter_context(acquire_with_retry(lock, BRIEF_WAIT))
+        except ClusterLocked as error:
+            cluster.listener(Notice(f"Waiting for {error.holder} to finish changing the cluster …"))
+            stack.enter_context(acquire_with_retry(lock, _TIMEOUT, 0.25))
+        cluster.reload()
+        yield
