@@ -420,4 +420,4 @@ def test_misspelled_parameter_causes_a_warning(key, parameter):
 
 @pytest.mark.filterwarnings("error")
 def test_metadata_causes_no_warning():
-    assert Cluster("a", template="b", ssh_to="c", project="x", owner="y", names=[], start_time=1).extra
+    assert Cluster("a", template="b", ssh_to="c", project="x", owner="y", names=[], started=1).extra
