@@ -299,11 +299,11 @@ def test_idle_nodes_are_removed_first(compare):
 def test_data_is_deleted_only_with_consent(compare, option, code):
     def prepare(world):
         world.config["setup/test"]["compute_groups"] = "slurm_worker,glusterfs_server"
-        world.ok("start a --nodes 2:compute")
+        world.ok("start a")
 
-    program = resize(compute=1, discard_data=bool(option))
+    program = resize(compute=0, discard_data=bool(option))
     outcome = compare(prepare, f"resize a --remove 1:compute --yes {option}", program)
-    assert (outcome.code, len(outcome.instances)) == (code, 2 + code)
+    assert (outcome.code, len(outcome.instances)) == (code, 1 + code)
 
 
 def test_node_is_replaced_from_the_template(compare):

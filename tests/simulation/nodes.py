@@ -12,7 +12,7 @@ from elasticluster.engine.systems import Partition, SystemStatus
 from elasticluster.exceptions import ReadinessError, SetupProviderError
 from elasticluster.model import SetupResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
-from elasticluster.setup import demand
+from elasticluster.setup import demand, runner
 from elasticluster.ssh.probe import ParamikoProber
 
 ZEROS, RANDOM, RAW_DATA, EXT4 = "zeros", "random bytes", "raw data", "ext4"
@@ -22,6 +22,10 @@ def probe(targets):
     """Reach every node, with a well-formed host key so that `import` accepts the cluster."""
     keys = ("ssh-ed25519 AAAA",)
     return FakeNetwork().probe([replace(target, host_keys=target.host_keys or keys) for target in targets])
+
+
+def reject_playbook(*_args, **_kwargs):
+    raise AssertionError("Ansible would connect to the simulated nodes' addresses; simulate this call too")
 
 
 class Nodes:
@@ -46,8 +50,9 @@ class Nodes:
             patch.setattr(demand, name, self._simulate_demand_script(getattr(demand, name)))
         patch.setattr(ParamikoProber, "probe", staticmethod(probe))
         patch.setattr(ParamikoProber, "output", self.output)
-        for name in ("setup", "bake", "busy", "leave", "status"):
+        for name in ("setup", "bake", "busy", "find_refusals", "leave", "status"):
             patch.setattr(AnsibleSetupProvider, name, getattr(self, name))
+        patch.setattr(runner, "_run_ansible", reject_playbook)
 
     def output(self, target, command, seconds):
         """Model format-volume.sh, which has its own tests on real block devices."""
@@ -93,6 +98,9 @@ class Nodes:
         if not self._has_controller(job.cluster):
             raise SetupProviderError("the controller is unreachable")
         return {node.name: "job 17" for node in job.cluster.nodes if node.instance_id in self.jobs}
+
+    def find_refusals(self, job):
+        return {}
 
     def leave(self, job, tell):
         self._on_call()
