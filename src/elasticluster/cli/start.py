@@ -79,8 +79,8 @@ class Start(Command):
 
         params = self.params
         counts = {} if params.nodes is None else parse_node_counts(params.nodes)
-        if params.adopt and (cloud := start.adopt_orphan(self.creator, params.cluster, self._name)):
-            say(f"Cluster `{self._name}` was found on cloud {cloud} and adopted.")
+        if params.adopt:
+            self._adopt()
         workflow = start.Start.from_template(
             self.creator, params.cluster, self._name, counts=counts, options=build_options(params)
         )
@@ -98,6 +98,12 @@ class Start(Command):
             print_autoscaler(self, cluster)
             print_untested_kinds(self, cluster.record)
         return print_verdict(self, report)
+
+    def _adopt(self) -> None:
+        from elasticluster.cluster._workflows.adopt import adopt_orphan
+
+        if cloud := adopt_orphan(self.creator, self.params.cluster, self._name):
+            say(f"Cluster `{self._name}` was found on cloud {cloud} and adopted.")
 
     def how_to_go_on(self) -> str:
         return self.carry_on(self._name) or "Nothing was created."
@@ -124,7 +130,7 @@ class SetupCluster(Command):
         add_yes_option(parser)
 
     def execute(self) -> int:
-        from elasticluster.cluster._workflows.start import Setup
+        from elasticluster.cluster._workflows.bring_up import Setup
 
         workflow = Setup(self.load(self.params.cluster), build_options(self.params))
         plan = show_planning(self, workflow)
@@ -207,7 +213,7 @@ def show_applying(
     Node failures are left to :func:`print_verdict`, unless `apply` raises. The error then gets a note about
     the resources that remain, provided that the workflow got as far as creating nodes.
     """
-    from elasticluster.engine.event_text import is_failure, message
+    from elasticluster.cli.progress import is_failure, message
 
     cluster = workflow.cluster
     failures: list[str] = []

@@ -169,10 +169,10 @@ class Resume(Command):
         add_start_options(parser)
 
     def execute(self) -> int:
-        from elasticluster.cluster._workflows import start
+        from elasticluster.cluster._workflows import bring_up
 
         cluster = self.load(self.params.cluster)
-        workflow = start.Resume(cluster, build_options(self.params), lifetime=self.params.lifetime)
+        workflow = bring_up.Resume(cluster, build_options(self.params), lifetime=self.params.lifetime)
         plan = show_planning(self, workflow)
         report = show_applying(self, workflow, lambda: workflow.apply(plan))
         if report.verdict is not Verdict.NOT_READY:

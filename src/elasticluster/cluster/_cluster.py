@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import difflib
 import inspect
 import time
@@ -25,8 +24,8 @@ from elasticluster.cluster._arguments import (
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._view import Repository, describe_provider
 from elasticluster.cluster._workflows.base import build_not_ready_error
+from elasticluster.cluster._workflows.bring_up import Resume
 from elasticluster.cluster._workflows.resize import Resize, ResizeRequest
-from elasticluster.cluster._workflows.start import Resume
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.limits.deadlines import parse_lifetime
 from elasticluster.engine.resize import ShrinkOptions
@@ -37,11 +36,9 @@ from elasticluster.exceptions import (
 from elasticluster.model import (
     ClusterRecord,
     Login,
-    NodeRecord,
-    NodeSpec,
     Verdict,
 )
-from elasticluster.naming import NodeNamingPolicy, check_cluster_name, check_kind, check_node_name, new_uuid
+from elasticluster.naming import check_cluster_name, check_kind, new_uuid
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
 
 _METADATA_KEYS = ("template", "ssh_to", "start_failure")
@@ -186,37 +183,6 @@ class Cluster(ClusterAccess):
         check_kind(kind)
         spec = build_spec(kind, image_id, image_user, flavor, security_group, image_userdata, extra)
         self.add_specified(spec, num)
-
-    def _add(self, spec: NodeSpec, *names: str) -> None:
-        taken = {node.name for node in self.record.nodes}
-        self._specs = {kind: own for kind, own in self._specs.items() if kind != spec.kind or own == spec}
-        for name in map(str.lower, names):  # host names are case-insensitive
-            if name in taken:
-                raise ValueError(f"cluster '{self.name}' already has a node named '{name}'")
-            check_node_name(name)
-            self.nodes.setdefault(spec.kind, []).append(Node.of(self, NodeRecord(name=name, spec=spec)))
-
-    def add_specified(self, spec: NodeSpec, count: int, min_count: int | None = None) -> list[str]:
-        """Add `count` nodes with the given spec and return their names.
-
-        If `min_count` is given, it becomes the minimum node count for that kind.
-        """
-        if count < 0:
-            raise ValueError(f"expected 0 or more nodes to add, not {count}")
-        naming = self._naming_policy(spec.kind)
-        names = [naming.new(spec.kind).lower() for _ in range(count)]
-        self._add(spec, *names)
-        if min_count is not None:
-            self._base = replace(self._base, min_nodes={**self._base.min_nodes, spec.kind: min_count})
-        return names
-
-    def _naming_policy(self, kind: str) -> NodeNamingPolicy:
-        naming = NodeNamingPolicy()
-        for node in self.record.nodes:  # check all kinds, since any node can have a custom name
-            with contextlib.suppress(ValueError):
-                if naming.parse(node.name)["kind"] == kind.lower():
-                    naming.use(kind, node.name)
-        return naming
 
     def remove_node(self, node: Node, stop: bool = False) -> None:  # noqa: FBT001, FBT002 - documented
         """Remove a node from the cluster, leaving its instance running unless `stop` is set.

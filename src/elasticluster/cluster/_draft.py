@@ -6,8 +6,9 @@ import contextlib
 import copy
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
+from elasticluster.cluster._stored import StoredCluster
 from elasticluster.engine import resize, start
 from elasticluster.engine.events import ignore
 from elasticluster.engine.operation import Context
@@ -18,9 +19,6 @@ from elasticluster.model import ClusterRecord, ComponentRef, NodeSpec
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
 from elasticluster.providers.registry import make_cloud_provider, make_setup_provider
 from elasticluster.state.memory import MemoryStore
-
-if TYPE_CHECKING:
-    from elasticluster.cluster._operations import ClusterOperations
 
 
 @dataclass
@@ -39,7 +37,7 @@ class Draft:
 
     def __init__(
         self,
-        cluster: ClusterOperations,
+        cluster: StoredCluster,
         record: ClusterRecord | None = None,
         access: ComponentRef | None = None,
     ) -> None:

@@ -1,37 +1,29 @@
-"""Run engine operations while holding a cluster's lock, and keep its Node objects up to date."""
+"""The single steps that a cluster offers to programs and workflows."""
 
 from __future__ import annotations
 
 import contextlib
 import logging
-import threading
 import time
-from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from pkgutil import resolve_name
-from typing import Any, Self
 
-from elasticluster._compat.setup_provider import LegacySetupAdapter, call_cleanup
+from elasticluster._compat.setup_provider import call_cleanup
 from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._locks import lock_between_rounds
 from elasticluster.cluster._node import Node
-from elasticluster.cluster._view import ClusterView, Repository
+from elasticluster.cluster._stored import StoredCluster, without_instance
 from elasticluster.cluster._workflows.hosts import find_further_changes
-from elasticluster.config.clouds import cloud_location
-from elasticluster.engine import removal, resize, start, stop, trace
+from elasticluster.engine import removal, resize, start, stop
 from elasticluster.engine.bake import Baked, Kept, bake_images, list_baked
 from elasticluster.engine.configure import StartOptions, make_setup_job
-from elasticluster.engine.events import Listener, ignore
 from elasticluster.engine.limits.deadlines import parse_lifetime
 from elasticluster.engine.limits.enforce import extend_lifetime
 from elasticluster.engine.limits.ledger import Cost
 from elasticluster.engine.limits.observe import read_cost
 from elasticluster.engine.live import find_running_instances
 from elasticluster.engine.losses import StopImpact, read_stop_impact
-from elasticluster.engine.operation import Context
 from elasticluster.engine.plan import StartPlan, StopPlan
-from elasticluster.engine.ports import ClusterStore, SetupJob, SetupProvider
+from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.removal import (
     RemovalPlan,
 )
@@ -39,57 +31,56 @@ from elasticluster.engine.resize import ShrinkOptions
 from elasticluster.engine.status import Status, read_status
 from elasticluster.engine.timeline import Trace, read
 from elasticluster.exceptions import (
-    ClusterConflict,
     ClusterError,
     ClusterLocked,
-    ClusterNotFound,
     ElastiClusterError,
-    StateError,
 )
 from elasticluster.model import (
-    ClusterRecord,
-    ComponentRef,
     KeyPair,
     NodeRecord,
     NodeSpec,
-    NodeState,
     Page,
     Report,
 )
+from elasticluster.naming import NodeNamingPolicy, check_node_name
 from elasticluster.providers.base import format_redacted_error
 from elasticluster.providers.registry import check_storable
-from elasticluster.ssh.hostkeys import lacks_pinned_keys, write_known_hosts
-from elasticluster.ssh.probe import ParamikoProber
 from elasticluster.state.memory import MemoryStore
 
 log = logging.getLogger("elasticluster")
 
-_DEFAULT_INTERVAL = 10
-_thread_locks: defaultdict[tuple[str, str], threading.RLock] = defaultdict(threading.RLock)
-"""Per-cluster thread locks, keyed by storage location and cluster name."""
 
+class ClusterOperations(StoredCluster):
+    def _add(self, spec: NodeSpec, *names: str) -> None:
+        taken = {node.name for node in self.record.nodes}
+        self._specs = {kind: own for kind, own in self._specs.items() if kind != spec.kind or own == spec}
+        for name in map(str.lower, names):  # host names are case-insensitive
+            if name in taken:
+                raise ValueError(f"cluster '{self.name}' already has a node named '{name}'")
+            check_node_name(name)
+            self.nodes.setdefault(spec.kind, []).append(Node.of(self, NodeRecord(name=name, spec=spec)))
 
-class ClusterOperations(ClusterView):
-    polling_interval: float = _DEFAULT_INTERVAL
-    """Seconds between instance state polls. Unless this is changed, the provider's interval is used."""
+    def add_specified(self, spec: NodeSpec, count: int, min_count: int | None = None) -> list[str]:
+        """Add `count` nodes with the given spec and return their names.
 
-    listener: Listener
-    report: Report | None
-    _default_repository: Repository | None = None
-    _stored: ClusterRecord | None
-    _running: tuple[float, frozenset[str]] | None  # when the instances were last listed, and their IDs
+        If `min_count` is given, it becomes the minimum node count for that kind.
+        """
+        if count < 0:
+            raise ValueError(f"expected 0 or more nodes to add, not {count}")
+        naming = self._naming_policy(spec.kind)
+        names = [naming.new(spec.kind).lower() for _ in range(count)]
+        self._add(spec, *names)
+        if min_count is not None:
+            self._base = replace(self._base, min_nodes={**self._base.min_nodes, spec.kind: min_count})
+        return names
 
-    def _initialize(self, record: ClusterRecord, repository: Repository | None) -> None:
-        if repository is None:
-            # Repositories import this package, so the default is loaded by name, like the providers.
-            repository = self._default_repository = resolve_name("elasticluster.repository:MemRepository")()
-        self.repository = repository
-        self.listener = ignore
-        self.report = None
-        self.nodes = {}
-        self._known = {}
-        self._stored = None
-        self._adopt(record)
+    def _naming_policy(self, kind: str) -> NodeNamingPolicy:
+        naming = NodeNamingPolicy()
+        for node in self.record.nodes:  # check all kinds, since any node can have a custom name
+            with contextlib.suppress(ValueError):
+                if naming.parse(node.name)["kind"] == kind.lower():
+                    naming.use(kind, node.name)
+        return naming
 
     def bring_up(self, options: StartOptions) -> Report:
         """Start the nodes, configure them if `options` requests it, and report each node's outcome."""
@@ -175,7 +166,7 @@ class ClusterOperations(ClusterView):
         with self._locked():
             failures = stop.stop_cluster(self.record, self._context(), force=force, wait=wait)
             if not failures or force:
-                nodes = (_without_instance(node.record) for node in self.get_all_nodes())
+                nodes = (without_instance(node.record) for node in self.get_all_nodes())
                 self._adopt(replace(self.record, nodes=tuple(nodes), ready=False, cloud_account=""))
                 self._clean_up()
         if failures:
@@ -239,25 +230,6 @@ class ClusterOperations(ClusterView):
         with self._locked():
             self._adopt(start.refresh_cluster(self.record, self._context()))
 
-    def reload(self) -> None:
-        """Read the stored record again, discarding unsaved changes.
-
-        Raises:
-            ClusterNotFound: the cluster has been stopped, or was never started.
-        """
-        with self._thread_lock:
-            record = self._load()
-            if record is None or record.uuid != self.uuid:
-                raise ClusterNotFound(f"Cluster '{self.name}' has been stopped or was never started.")
-            previous = self._stored or self._base
-            if record.setup != previous.setup:
-                self._setup_provider = None
-            if record.cloud != previous.cloud:
-                self._cloud_access = _carry_over_secrets(self.cloud_access, record.cloud)
-                self._cloud_provider = None
-            self._specs = {}
-            self._adopt(record)._stored = record
-
     def launch(self, names: Collection[str]) -> None:
         """Create instances for the named nodes without waiting for them to boot."""
         self._require_restorable_provider()
@@ -274,11 +246,6 @@ class ClusterOperations(ClusterView):
         """The effective polling interval: :attr:`polling_interval` if set, otherwise the provider's."""
         override = self._interval_override
         return self.cloud_provider.polling_interval if override is None else override
-
-    @property
-    def _interval_override(self) -> float | None:
-        override = "polling_interval" in vars(self) or self.polling_interval != _DEFAULT_INTERVAL
-        return self.polling_interval if override else None
 
     def running_instances(self) -> frozenset[str]:
         """Return the IDs of running instances, cached for one polling interval."""
@@ -332,11 +299,6 @@ class ClusterOperations(ClusterView):
         return make_setup_job(self.record, self._context(), options)
 
     @property
-    def known_hosts_file(self) -> str:
-        """Path of the file with the nodes' pinned host keys."""
-        return self._store.known_hosts_path(self.name)
-
-    @property
     def storage_file(self) -> str | None:
         """Path to the cluster's state file, or None if it is not stored in a file."""
         return self.repository.storage_file(self.name)
@@ -346,32 +308,6 @@ class ClusterOperations(ClusterView):
         """Timings for the last start, setup, resize or pause, or None if none were recorded."""
         return read(self._store.trace_path(self.name))
 
-    @property
-    def _store(self) -> ClusterStore:
-        return self.repository.store
-
-    @property
-    def _thread_lock(self) -> threading.RLock:
-        return _thread_locks[self.repository.place, self.name]
-
-    def _context(self, draft: Draft | None = None) -> Context:
-        source = draft or self
-        source.cloud_provider.adopt(source.record)
-        return Context(
-            provider=source.cloud_provider,
-            prober=ParamikoProber(),
-            load_setup=source._load_setup,
-            store=self._store,
-            tell=trace.wrap_listener(self.listener),
-            interval=self._interval_override,
-        )
-
-    def _load_setup(self) -> SetupProvider:
-        return self._adapt_setup(self.setup_provider if self.can_be_set_up else None)
-
-    def _adapt_setup(self, provider: Any) -> SetupProvider:
-        return provider if isinstance(provider, SetupProvider) else LegacySetupAdapter(provider, self._adopt)
-
     def _clean_up(self) -> None:
         try:
             if self.can_be_set_up:
@@ -379,49 +315,6 @@ class ClusterOperations(ClusterView):
         except Exception as error:  # noqa: BLE001 - a broken or missing provider must not fail `stop`
             reason = format_redacted_error(error, self._setup_provider)
             log.warning("Setup provider cleanup failed for cluster '%s': %s", self.name, reason)
-
-    @contextlib.contextmanager
-    def _traced(self, action: str) -> Iterator[None]:
-        """Lock the cluster and record a timing trace for `action`."""
-        with self._locked(), trace.recording(self._store.trace_path(self.name), action):
-            self._store.check_upgrade(self._base)
-            yield
-
-    @contextlib.contextmanager
-    def _locked(self) -> Iterator[None]:
-        """Lock the cluster and verify that its stored record has not changed since it was loaded.
-
-        The store's lock excludes other processes; the thread lock serializes threads within this process.
-        """
-        with self._thread_lock, lock_between_rounds(self._store, self._base, self.listener):
-            before = self._load()
-            if before and before.elastic and before != self._stored and self._is_unedited(before.uuid):
-                self.reload()  # an autoscaler changes the record at any time
-            self._require_unchanged(before)
-            if before and lacks_pinned_keys(before, self.known_hosts_file):
-                with contextlib.suppress(StateError):  # a full disk must not prevent `stop`
-                    write_known_hosts(before, self.known_hosts_file)
-            if not self._base.owner:
-                self._base = replace(self._base, owner=self.repository.owner)
-            if self._base.volumes:
-                self.repository.pin_owner(self._base.owner)
-            try:
-                yield
-            except BaseException:
-                with contextlib.suppress(StateError):  # do not mask the original error
-                    self._stored = self._load()
-                    if self._stored != before:  # otherwise the caller's unsaved edits are kept
-                        self._adopt(self._stored or self.record)
-                raise
-            self.saved()
-
-    def _is_unedited(self, uuid: str) -> bool:
-        """Return whether this object is a copy of the given stored cluster, with no unsaved changes."""
-        stored, record = self._stored, self.record
-        if stored is None or stored.uuid != uuid or len(stored.nodes) != len(record.nodes):
-            return False
-        same_nodes = all(stored.node(node.name) == node for node in record.nodes)
-        return same_nodes and replace(record, nodes=stored.nodes) == stored
 
     def _require_restorable_provider(self) -> None:
         """Raise an error if another process could not recreate the cloud provider.
@@ -445,68 +338,7 @@ class ClusterOperations(ClusterView):
             return options
         return replace(options, stop_on_failure=self.start_failure == "stop")
 
-    def _load(self) -> ClusterRecord | None:
-        try:
-            return self._store.load(self.name)
-        except ClusterNotFound:
-            return None
-
-    def _require_unchanged(self, current: ClusterRecord | None) -> None:
-        if current is not None and current.uuid != self.uuid:
-            raise ClusterConflict(
-                f"A cluster named '{self.name}' already exists (owner: {current.owner or 'unknown'}).",
-                hint="Choose another name, or load that cluster.",
-            )
-        if self._stored and current is None:
-            raise ClusterNotFound(f"Cluster '{self.name}' has been stopped by another command.")
-        if self._stored and current not in (self._stored, self.record):
-            raise StateError(
-                f"Cluster '{self.name}' has been modified by another command.", hint="Reload the cluster."
-            )
-
     def _adopt_report(self, report: Report) -> Report:
         self._adopt(report.cluster)
         self.report = report
         return report
-
-    def saved(self) -> None:
-        """Mark the cluster as saved. Called by the repository after storing it."""
-        if isinstance(self._store, MemoryStore):
-            self._store.objects[self.name] = self
-        self._stored = self._load()
-
-    def _adopt(self, record: ClusterRecord) -> Self:
-        """Update this object from `record`, reusing the Node objects that callers may hold.
-
-        A removed Node keeps its previous state, so that it can be added back to :attr:`nodes`.
-        """
-        known = self._known | {node.name: node for node in self.get_all_nodes()}
-        self._base = record
-        self._running = None
-        self._known = {entry.name: known.get(entry.name) or Node.of(self, entry) for entry in record.nodes}
-        for name in known.keys() - self._known.keys():
-            known[name].record = _without_instance(known[name].record)
-        nodes: dict[str, list[Node]] = {kind: [] for kind in record.kinds}
-        for entry in record.nodes:
-            if entry.state is not NodeState.REMOVED:
-                self._known[entry.name].record = entry
-                nodes.setdefault(entry.kind, []).append(self._known[entry.name])
-        for kind, members in nodes.items():
-            if self.nodes.get(kind) != members:
-                self.nodes[kind] = members
-        return self
-
-
-def _without_instance(node: NodeRecord) -> NodeRecord:
-    return NodeRecord(name=node.name, spec=node.spec)
-
-
-def _carry_over_secrets(access: ComponentRef, stored: ComponentRef) -> ComponentRef:
-    """Return the `stored` cloud settings with their missing secrets copied from `access`.
-
-    Nothing is copied if the two refer to different providers or locations.
-    """
-    if access.type != stored.type or cloud_location(access) != cloud_location(stored):
-        return stored
-    secrets = {name: access.args.get(name) for name, value in stored.args.items() if value is None}
-    return replace(stored, args={**stored.args, **secrets})

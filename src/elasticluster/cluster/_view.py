@@ -22,7 +22,7 @@ from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
 from elasticluster.providers.registry import build_provider_ref, make_cloud_provider, make_setup_provider
 
 if TYPE_CHECKING:
-    from elasticluster.config.creator import Creator
+    from elasticluster.config.source import TemplateSource
 
 _DICT_KEYS = (
     "name",
@@ -76,7 +76,7 @@ class ClusterView(DictAccessMixin):
     _setup_provider: AbstractSetupProvider | None = None
     _supplied: frozenset[str] = frozenset()
     """Which of the ``cloud`` and ``setup`` providers are the caller's objects, which no template replaces."""
-    _creator: Creator | None = None
+    _creator: TemplateSource | None = None
     """The source of the cluster's template, if it was created or loaded with a configuration."""
     _specs: Mapping[str, NodeSpec] = MappingProxyType({})
     """The node specs from :meth:`Creator.update`, which the next start uses for kinds without instances."""

@@ -17,9 +17,10 @@ from elasticluster.config import clouds
 from elasticluster.config.configuration import Configuration, Template, TemplateSummary
 from elasticluster.config.default import DEFAULT_PATH, deploy_default
 from elasticluster.config.problems import Problem, build_error, sort_problems
+from elasticluster.config.source import select_new_specs
 from elasticluster.config.values import is_database
-from elasticluster.exceptions import ClusterNotFound, ConfigurationError, UsageError
-from elasticluster.model import ClusterRecord, NodeSpec, NodeState
+from elasticluster.exceptions import ClusterNotFound, ConfigurationError
+from elasticluster.model import ClusterRecord, NodeSpec
 from elasticluster.naming import check_cluster_name
 
 if TYPE_CHECKING:
@@ -282,11 +283,11 @@ class Creator:
 
         return find_problems(self.configuration, template)
 
-    def check(self, cluster: Cluster, *, configure: bool = True) -> None:
+    def check(self, cluster: Cluster | ClusterRecord, *, configure: bool = True) -> None:
         """Run the preflight checks for starting a cluster. Does nothing if it has no template.
 
         Args:
-            cluster: the cluster to start.
+            cluster: the cluster to start, or its record.
             configure: whether setup will run.
 
         Raises:
@@ -294,7 +295,8 @@ class Creator:
         """
         from elasticluster.config.preflight import check_record
 
-        check_record(self.configuration, cluster.record, configure=configure)
+        record = cluster if isinstance(cluster, ClusterRecord) else cluster.record
+        check_record(self.configuration, record, configure=configure)
 
     def reread(self) -> Creator:
         """Return a copy that reads the configuration again when it is next needed."""
@@ -305,7 +307,7 @@ class Creator:
 
     def load_template(self, name: str) -> Template:
         """Return a template whose cloud is supported, and log its warnings."""
-        from elasticluster.providers.registry import CLOUDS
+        from elasticluster.providers.bundled import CLOUDS
 
         template = self.configuration.template(name)
         if not template.cloud_available:
@@ -325,48 +327,6 @@ class Creator:
         if warning not in self._warned and warning.code != "ineffective-variable":
             self._warned.add(warning)
             log.warning("%s", warning)
-
-
-def select_new_specs(
-    creator: Creator | None, cluster: ClusterRecord, kinds: Collection[str], template: str | None
-) -> dict[str, NodeSpec]:
-    """See :meth:`Creator.specs_to_grow`. `creator` is None for a cluster that has no configuration."""
-    if template:
-        if creator is None:
-            raise UsageError(
-                f"Cluster '{cluster.name}' was not loaded with a configuration, so it has no templates.",
-                hint="Load it with `Creator.load_cluster()`.",
-            )
-        resolved = creator.load_template(template)
-        clouds.require_same_cloud(cluster, resolved)
-        return _select_specs(resolved, kinds)
-    newest = {node.kind: node.spec for node in cluster.nodes if node.state is not NodeState.REMOVED}
-    copied = {kind: newest[kind] for kind in kinds if kind in newest and newest[kind].image_id}
-    copied |= {kind: item.spec for kind, item in cluster.elastic.items() if kind in kinds}
-    missing = [kind for kind in kinds if kind not in copied]
-    return copied | (_specs_from_own_template(creator, cluster, missing) if missing else {})
-
-
-def _specs_from_own_template(
-    creator: Creator | None, cluster: ClusterRecord, kinds: Collection[str]
-) -> dict[str, NodeSpec]:
-    name = cluster.template
-    template = (
-        creator.load_template(name) if creator and name in creator.configuration.template_names() else None
-    )
-    if template is None or not template.kinds.keys() >= set(kinds):
-        reason = "does not define that kind" if template else "is not in the configuration"
-        raise UsageError(
-            f"Cluster '{cluster.name}' has no node of kind {', '.join(map(repr, kinds))} to copy, "
-            f"and its template '{name}' {reason}.",
-            hint="Use `--template` to select a template that defines the new nodes.",
-        )
-    return _select_specs(template, kinds)
-
-
-def _select_specs(template: Template, kinds: Collection[str]) -> dict[str, NodeSpec]:
-    validated = template.with_counts(dict.fromkeys(kinds, 0))  # rejects unknown kinds
-    return {kind: validated.kinds[kind].spec for kind in kinds}
 
 
 def _add_known_host_names(cluster: Cluster) -> None:

@@ -9,13 +9,15 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Generic, TypeVar
+from typing import Generic, TypeVar
 
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._operations import ClusterOperations
 from elasticluster.cluster._workflows.edit_report import EditReport
 from elasticluster.cluster._workflows.edits import Edits, Scope, plan_edits
 from elasticluster.cluster._workflows.hosts import HostChanges
 from elasticluster.cluster._workflows.setup_log import SetupLog
+from elasticluster.config.source import TemplateSource
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import Event, Notice, Warned
 from elasticluster.engine.plan import StartPlan
@@ -30,10 +32,6 @@ from elasticluster.exceptions import (
 )
 from elasticluster.model import Report
 from elasticluster.state.keys import check_login
-
-if TYPE_CHECKING:
-    from elasticluster.cluster import Cluster
-    from elasticluster.config.creator import Creator
 
 __all__ = ["Plan", "StartOptions", "Workflow", "build_not_ready_error"]
 
@@ -72,7 +70,7 @@ class Workflow(ABC, Generic[_PlanT]):
     scope: Scope
 
     def __init__(
-        self, cluster: Cluster, options: StartOptions | None = None, *, apply_edits: bool = True
+        self, cluster: ClusterOperations, options: StartOptions | None = None, *, apply_edits: bool = True
     ) -> None:
         self.cluster = cluster
         self.options = options or StartOptions()
@@ -85,7 +83,7 @@ class Workflow(ABC, Generic[_PlanT]):
         return plan_edits(self.cluster, self._template_source, self.scope)
 
     @property
-    def _template_source(self) -> Creator | None:
+    def _template_source(self) -> TemplateSource | None:
         return self.cluster._creator if self._applies_edits and self.cluster._stored else None
 
     @property
@@ -131,12 +129,11 @@ class Workflow(ABC, Generic[_PlanT]):
 
     def _check_locally(self, draft: Draft) -> None:
         """Run the same checks as ``config check``, and validate the extra Ansible arguments."""
-        from elasticluster.config.preflight import check_record
         from elasticluster.setup.arguments import check_arguments, require_usable_mode
 
         record, options, creator = draft.record, self.options, self.cluster._creator
         if creator and not self.cluster._supplied:
-            check_record(creator.configuration, record, configure=options.configure)
+            creator.check(record, configure=options.configure)
         if record.setup.type == "ansible" and (problem := check_arguments(options.extra_args)):
             raise UsageError(f"Invalid arguments after `--`: {problem}.")
         if options.configure:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import Enum, auto
-from typing import TYPE_CHECKING
 
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._stored import StoredCluster
 from elasticluster.config import clouds
 from elasticluster.config.differences import (
     VOLUMES,
@@ -17,14 +17,11 @@ from elasticluster.config.differences import (
     merge_template,
     refine_differences,
 )
+from elasticluster.config.source import TemplateSource
 from elasticluster.config.template import Template
 from elasticluster.engine.start import read_start_plan
 from elasticluster.engine.volumes import merge_volumes
 from elasticluster.model import ClusterRecord, NodeSpec, VolumeSpec
-
-if TYPE_CHECKING:
-    from elasticluster.cluster._operations import ClusterOperations
-    from elasticluster.config.creator import Creator
 
 
 class Scope(Enum):
@@ -60,7 +57,7 @@ class Edits:
     """The template's node specs, which kinds without instances use instead of their stored ones."""
 
 
-def plan_edits(cluster: ClusterOperations, creator: Creator | None, scope: Scope) -> Edits:
+def plan_edits(cluster: StoredCluster, creator: TemplateSource | None, scope: Scope) -> Edits:
     """Compare a cluster with its template, without changing either.
 
     Raises:
@@ -85,7 +82,7 @@ def plan_edits(cluster: ClusterOperations, creator: Creator | None, scope: Scope
     return _track_pending(edits)
 
 
-def draft_from_template(cluster: ClusterOperations, template: Template) -> Draft:
+def draft_from_template(cluster: StoredCluster, template: Template) -> Draft:
     """Return the cluster with its template's providers and the settings that can change while it runs."""
     clouds.reject_cloud_change(cluster.record, template.cloud)
     return Draft(cluster, merge_template(cluster.record, template), template.cloud)

@@ -5,14 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._stored import StoredCluster
 from elasticluster.engine.footprint import Footprint, FootprintSource, HostPlan, HostProvider
 from elasticluster.naming import printable
-
-if TYPE_CHECKING:
-    from elasticluster.cluster._operations import ClusterOperations
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -61,7 +58,7 @@ def claims_hosts(draft: Draft) -> bool:
 
 
 def find_further_changes(
-    cluster: ClusterOperations, draft: Draft, *, check: bool = True
+    cluster: StoredCluster, draft: Draft, *, check: bool = True
 ) -> dict[tuple[str, ...], list[str]]:
     """Return the claimed hosts that `draft` changes more than the stored record does, grouped by change.
 

@@ -11,7 +11,7 @@ from elasticluster.exceptions import ClusterLocked
 from elasticluster.state.lock import acquire_with_retry
 
 if TYPE_CHECKING:
-    from elasticluster.cluster import Cluster
+    from elasticluster.cluster._cluster import Cluster
 
 BRIEF_WAIT = 2
 """Seconds to wait silently for a lock. The children of a killed command hold its locks for a moment."""

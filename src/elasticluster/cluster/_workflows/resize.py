@@ -6,16 +6,17 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._operations import ClusterOperations
 from elasticluster.cluster._workflows.base import Plan, StartOptions, Workflow, build_not_ready_error
 from elasticluster.cluster._workflows.edit_report import EditReport
 from elasticluster.cluster._workflows.edits import Edits, Scope, plan_edits
 from elasticluster.cluster._workflows.hosts import HostChanges, claims_hosts, find_further_changes
 from elasticluster.config.counts import check_node_counts
-from elasticluster.config.creator import select_new_specs
+from elasticluster.config.source import select_new_specs
 from elasticluster.engine.elastic import check_bounds, count_nodes, list_free_names
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.plan import StartPlan
@@ -32,9 +33,6 @@ from elasticluster.model import (
     Report,
     Verdict,
 )
-
-if TYPE_CHECKING:
-    from elasticluster.cluster import Cluster
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -57,7 +55,7 @@ class ResizeRequest:
     force: bool = False
     discard_data: bool = False
 
-    def with_sizes(self, cluster: Cluster, counts: Mapping[str, int]) -> Self:
+    def with_sizes(self, cluster: ClusterOperations, counts: Mapping[str, int]) -> Self:
         """Return a request that replaces the named nodes, and ends with `counts` nodes of the given kinds."""
         counts, current = check_node_counts(counts), count_nodes(cluster.record)
         # Reject unknown kinds, even if their count is 0.
@@ -113,7 +111,9 @@ class Resize(Workflow[ResizePlan]):
         removed: the names of the nodes that it has removed so far.
     """
 
-    def __init__(self, cluster: Cluster, request: ResizeRequest, options: StartOptions | None = None) -> None:
+    def __init__(
+        self, cluster: ClusterOperations, request: ResizeRequest, options: StartOptions | None = None
+    ) -> None:
         super().__init__(cluster, options)
         self.request = request
         self.scope = Scope.NEW_NODES if request.add else Scope.NOTHING

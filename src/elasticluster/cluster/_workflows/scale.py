@@ -4,16 +4,13 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Collection, Iterator, Sequence
-from typing import TYPE_CHECKING
 
+from elasticluster.cluster._cluster import Cluster
 from elasticluster.engine.autoscale import apply_round
 from elasticluster.engine.cluster_state import read_state
 from elasticluster.engine.scale_round import Round, plan_round
 from elasticluster.engine.stop import pause_cluster_nodes
 from elasticluster.exceptions import ClusterLocked, ElastiClusterError
-
-if TYPE_CHECKING:
-    from elasticluster.cluster import Cluster
 
 
 class Scale:

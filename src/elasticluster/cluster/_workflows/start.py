@@ -1,4 +1,4 @@
-"""Start, set up and resume a cluster.
+"""Create a cluster, or continue one that is stored.
 
 A program that cannot prompt makes one call, which raises unless the cluster is ready::
 
@@ -20,58 +20,28 @@ cluster object that you already have, use ``Start(cluster)``.
 
 from __future__ import annotations
 
-from abc import abstractmethod
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING, Self
+from typing import Protocol, Self
 
 from elasticluster._util.hints import CommandLine
+from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._workflows.base import Plan, StartOptions, Workflow, build_not_ready_error
-from elasticluster.cluster._workflows.edits import Scope
+from elasticluster.cluster._workflows.base import Plan, StartOptions
+from elasticluster.cluster._workflows.bring_up import BringUp
 from elasticluster.cluster._workflows.hosts import HostChanges, claims_hosts, find_further_changes
 from elasticluster.config.counts import check_node_counts
 from elasticluster.config.template import override_floors
 from elasticluster.engine.events import Notice
-from elasticluster.engine.hosts import reject_pause
-from elasticluster.engine.limits.deadlines import parse_lifetime
-from elasticluster.engine.plan import StartPlan
 from elasticluster.exceptions import ClusterConflict, ClusterNotFound, UsageError
-from elasticluster.model import Report, Verdict
-from elasticluster.naming import printable
-
-if TYPE_CHECKING:
-    from elasticluster.cluster import Cluster
-    from elasticluster.config.creator import Creator
+from elasticluster.model import Report
 
 
-class BringUp(Workflow[Plan]):
-    """A workflow that ends with all of a cluster's nodes set up."""
+class ClusterSource(Protocol):
+    """The subset of :class:`elasticluster.conf.Creator` that finds or creates the cluster to start."""
 
-    scope = Scope.CLUSTER
-
-    def apply(self, plan: Plan) -> Report:
-        """Carry out a plan, and report each node's outcome."""
-        with plan.draft.committed():
-            return self._logged(self._bring_up)
-
-    def run(self, *, change_hosts: bool = False) -> Report:
-        """Plan and apply, without prompting. If the cluster is ready despite failed nodes, warn about them.
-
-        Raises:
-            ConfirmationRefused: existing hosts would change, and `change_hosts` is not set.
-            ClusterNotReady: too few nodes are usable, or setup failed.
-        """
-        with self._approved_plan(change_hosts=change_hosts) as plan:
-            report = self.apply(plan)
-        if report.verdict is Verdict.NOT_READY:
-            raise build_not_ready_error(report, self.log_path)
-        for name, failure in report.lost.items():
-            self._warn(f"Node {name} is not usable: {failure}")
-        return report
-
-    @abstractmethod
-    def _bring_up(self) -> Report: ...
+    def load_cluster(self, cluster_name: str) -> Cluster: ...
+    def create_cluster(self, template: str, name: str, *, counts: Mapping[str, int]) -> Cluster: ...
 
 
 class Start(BringUp):
@@ -80,6 +50,8 @@ class Start(BringUp):
     Attributes:
         created: whether the cluster was not stored before this workflow.
     """
+
+    cluster: Cluster
 
     def __init__(
         self, cluster: Cluster, options: StartOptions | None = None, *, apply_edits: bool = True
@@ -91,7 +63,7 @@ class Start(BringUp):
     @classmethod
     def from_template(
         cls,
-        creator: Creator,
+        creator: ClusterSource,
         template: str,
         name: str | None = None,
         *,
@@ -116,7 +88,7 @@ class Start(BringUp):
         if cluster is None:
             return cls(creator.create_cluster(template, name, counts=counts), options)
         if cluster.template != template:
-            raise _template_conflict_error(name, template, cluster.template)
+            raise build_template_conflict(name, template, cluster.template)
         workflow = cls(cluster, options)
         workflow._counts = counts
         return workflow
@@ -151,64 +123,7 @@ class Start(BringUp):
         return self.cluster.bring_up(replace(self.options, specs=self.edits.specs))
 
 
-class Resume(BringUp):
-    """Restarts a paused cluster and sets it up, which requeues the jobs that the pause ended."""
-
-    def __init__(
-        self, cluster: Cluster, options: StartOptions | None = None, *, lifetime: str | float | None = None
-    ) -> None:
-        super().__init__(cluster, options)
-        self._lifetime = None if lifetime is None else parse_lifetime(lifetime)
-        reject_pause(cluster.record)
-
-    def plan(self, *, dry_run: bool = False) -> Plan:
-        draft = self.edits.draft
-        self._check_agent()
-        self._check_locally(draft)
-        return Plan(draft=draft, instances=draft.dry_run(self.edits.specs) if dry_run else StartPlan())
-
-    def _bring_up(self) -> Report:
-        return self.cluster.bring_up(replace(self.options, specs=self.edits.specs, lifetime=self._lifetime))
-
-
-class Setup(BringUp):
-    """Reconfigures a running cluster."""
-
-    scope = Scope.SETUP
-
-    def plan(self, *, dry_run: bool = False) -> Plan:
-        draft = self.edits.draft
-        self._check_agent()
-        self._check_locally(draft)
-        return Plan(draft=draft, hosts=HostChanges(further=find_further_changes(self.cluster, draft)))
-
-    def _bring_up(self) -> Report:
-        return self.cluster.configure(self.options)
-
-
-def adopt_orphan(creator: Creator, template: str, name: str) -> str | None:
-    """Look for a cluster without a record on its template's cloud, and adopt it if it is the local owner's.
-
-    Return the name of the cloud if the cluster was adopted.
-    """
-    from elasticluster import orphans
-
-    if name in creator.create_repository().names():
-        return None
-    cloud = creator.configuration.template(template).cloud.section
-    survey = orphans.survey(creator, [cloud])
-    for error in survey.silent.values():
-        raise error
-    found = orphans.ours(survey, name)
-    if found is None:
-        return None
-    if found.orphan.tags.template != template:
-        raise _template_conflict_error(name, template, printable(found.orphan.tags.template))
-    orphans.adopt(creator, found)
-    return cloud
-
-
-def _template_conflict_error(name: str, template: str, existing: str) -> ClusterConflict:
+def build_template_conflict(name: str, template: str, existing: str) -> ClusterConflict:
     return ClusterConflict(
         f"Cluster '{name}' already exists and uses template '{existing}'.",
         hint=f"Choose another name: {CommandLine('start', template, '--name', 'NAME')}",

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 from elasticluster._util.hints import CommandLine
+from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.hosts import reject_pause
@@ -17,9 +17,6 @@ from elasticluster.engine.removal import find_busy_nodes
 from elasticluster.exceptions import ClusterError, ElastiClusterError
 from elasticluster.model import NodeState
 from elasticluster.ssh import probe
-
-if TYPE_CHECKING:
-    from elasticluster.cluster import Cluster
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
