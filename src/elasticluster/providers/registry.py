@@ -19,7 +19,8 @@ from elasticluster.model import ComponentRef
 from elasticluster.naming import CLOUD_GROUP, SETUP_GROUP
 from elasticluster.packages import offered
 from elasticluster.providers.base import AbstractCloudProvider, AbstractSetupProvider, format_redacted_error
-from elasticluster.providers.bundled import CLOUDS, EXTRAS
+from elasticluster.providers.bundled import CLOUDS as CLOUDS  # noqa: PLC0414 - re-exported
+from elasticluster.providers.bundled import EXTRAS
 from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.lookup import suggest_names
 from elasticluster.providers.recorded import build_stored_arguments, check_token_endpoints, restore_secrets

@@ -13,12 +13,10 @@ from elasticluster.setup.settings import Settings
 def collect_power_off_rules(settings: Settings, kind: str) -> PowerOffRules:
     """Return the rules of a node kind's systems and groups."""
     groups = settings.expand_groups(kind)
-    declared = [
-        part.power_off
-        for system in settings.catalog.find_systems(groups)
-        for part in (system, *(group for name, group in system.groups.items() if name in groups))
-        if part.power_off
-    ]
+    rules: list[PowerOffRules | None] = []
+    for system in settings.catalog.find_systems(groups):
+        rules += [system.power_off, *(g.power_off for name, g in system.groups.items() if name in groups)]
+    declared = filter(None, rules)
     return reduce(or_, declared, PowerOffRules() if _is_fully_declared(settings) else UNDECLARED_RULES)
 
 
