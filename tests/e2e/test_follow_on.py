@@ -224,19 +224,39 @@ def check_unusable_log_is_named(user, cluster, system):
     assert "/scratch/someone" in done.stderr.rpartition("Error: ")[2], done.stderr
 
 
+def check_chain_behind_a_failed_job_ends_the_wait(user, cluster, system):
+    script = """a=$(sbatch --parsable --wrap false)
+b=$(sbatch --parsable --dependency=afterok:$a --wrap true)
+sbatch --dependency=afterok:$b --wrap true"""
+    done = user.run("run", "--on", cluster, *write_project(job=script))
+    user.ssh(f"{system.delete_all}; rm -r elasticluster-runs", cluster)
+    assert (done.returncode, "DependencyNeverSatisfied" in done.stderr) == (0, True), done.stderr
+
+
+def check_job_that_resubmits_itself_is_cancelled(user, cluster, system):
+    script = """echo . >>count; [ "$(wc -l <count)" != 1 ] || { sbatch "$0"; exit 4; }
+trap 'sbatch "$0"; exit' TERM; touch ~/ready; sleep 900 & wait"""
+    with run_until(user, "Waiting for follow-on", "--on", cluster, *write_project(job=script)) as process:
+        user.ssh("until rm ready; do sleep 1; done", cluster)
+        process.send_signal(signal.SIGINT)
+        assert process.wait(200) == 130, process.stdout.read()
+    assert user.ssh(f"{system.queue}; ls", cluster) == ""
+
+
 CHECKS = [
     check_chains_arrays_and_resubmissions_are_fetched,
     check_problems_are_reported,
     check_ctrl_c_cancels_only_the_runs_jobs,
     check_unusable_log_is_named,
 ]
+SLURM_CHECKS = [check_chain_behind_a_failed_job_ends_the_wait, check_job_that_resubmits_itself_is_cancelled]
 
 
 @pytest.mark.parametrize("scheduler", SYSTEMS)
 def test_run_follows_only_its_own_jobs(user, engine, scheduler):
     configure(user, engine, scheduler)
     user.ok("start", "test")
-    for check in CHECKS:
+    for check in CHECKS + (SLURM_CHECKS if scheduler == "slurm" else []):
         with contextlib.chdir(tempfile.mkdtemp(dir=user.home)):
             check(user, "test", SYSTEMS[scheduler])
 

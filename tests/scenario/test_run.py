@@ -1,5 +1,6 @@
 """`run` and `cp` without a cluster: bad input, and the real agent and launcher with a custom scheduler."""
 
+import contextlib
 import errno
 import itertools
 import json
@@ -524,3 +525,22 @@ def test_start_names_the_idle_limit_and_ends_before_the_submission(simulation):
     output = simulation.run("run a job.sh").output
     assert output.index("after 30m of inactivity") < output.index("Configuring") < output.index("Submitted")
     assert "terminated" not in output
+
+
+def test_watcher_does_not_prevent_an_idle_pause(simulation):
+    Path("job.py").write_text(set_jobs({"id": "2", "state": "queued"}))
+    attach = simulation.run("run a job.sh --detach").find_command("run --attach")
+    processes = monitor.list_processes()
+    watchers = [
+        process
+        for pid, process in processes.items()
+        if "zlib.decompress" in process.command and is_session_in(pid, Path.cwd())
+    ]
+    set_jobs({"id": "2", "state": "finished"})
+    assert simulation.run(attach).code == 7
+    assert [monitor.is_query(process, processes) for process in watchers] == [True]
+
+
+def is_session_in(pid, directory):
+    with contextlib.suppress(OSError):
+        return os.getsid(pid) == pid and Path(f"/proc/{pid}/cwd").resolve() == directory

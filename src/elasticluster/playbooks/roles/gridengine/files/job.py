@@ -139,7 +139,7 @@ def infer_origin(
     record = accounting[job][0]
     if record.owner != pwd.getpwuid(os.getuid()).pw_name or record.name.startswith(CHECK_JOB):
         return {}
-    ends = {other: max(task.ended for task in tasks) for other, tasks in accounting.items()}
+    ends: dict[str, float] = {other: max(task.ended for task in tasks) for other, tasks in accounting.items()}
     ends.update(dict.fromkeys(running, math.inf))
     log_re = re.compile(rf"{re.escape(record.name)}\.[oe]{job}(\.\d+)?")
     logs = (parent for parent, _, names in os.walk(work) if any(map(log_re.fullmatch, names)))
