@@ -11,6 +11,8 @@ from tests.docs.blocks import ROOT, blocks_of, claiming
 from tests.docs.reader import Reader
 from tests.e2e.images import slurm_image
 
+from elasticluster.config.default import deploy_default
+
 GUIDE = ROOT / "docs" / "python.md"
 FIRST, *OTHERS = claiming("python with a cluster", pages=[GUIDE])
 
@@ -55,6 +57,7 @@ def test_programs_pass_strict_type_checking(tmp_path):
 @pytest.mark.e2e
 @pytest.mark.parametrize("slow", [False, pytest.param(True, marks=pytest.mark.full)])
 def test_first_program_runs(reader, slow):
+    deploy_default(reader.home / ".elasticluster/config")
     with closing(docker.from_env()) as engine:  # the quick start covers installing Slurm
         reader.configure("image", f"[cluster/slurm]\nimage_id={slurm_image(engine.api)}\n")
     (reader.home / "data.txt").write_text("a\nb\nc\n")

@@ -5,6 +5,7 @@
 import contextlib
 import io
 import shlex
+import subprocess
 import sys
 from pathlib import Path
 from types import SimpleNamespace
@@ -27,11 +28,12 @@ from elasticluster.exceptions import (
     ClusterError,
     ClusterNotFound,
     ClusterNotReady,
+    ConfirmationRefused,
     InstanceError,
     ReadinessError,
     TemplateNotFound,
 )
-from elasticluster.model import ClusterRecord, InstanceState
+from elasticluster.model import InstanceState
 from elasticluster.playbooks.run import agent
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 
@@ -310,10 +312,23 @@ def test_cluster_that_cannot_pause_safely_keeps_running(world, monkeypatch, effe
     assert list_states(world) == RUNNING
 
 
-def test_busy_existing_hosts_stay_claimed(world, monkeypatch):
-    with pytest.warns(ClusterKeptWarning, match="release its hosts"), elasticluster.start("a") as cluster:
+def test_existing_hosts_need_consent_and_are_released_only_when_idle(world):
+    key = world.directory / "key"
+    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True)
+    world.config["cloud/test"]["provider"] = "tests.simulation.host_pool:HostPool"
+    world.config["login/test"]["user_key_private"] = key
+    world.config["cluster/a"]["hosts"] = "node[1-4]"
+    world.ok("list")
+    with pytest.raises(ConfirmationRefused, match="change_hosts=True"):
+        elasticluster.start("a")
+    with elasticluster.start("a", change_hosts=True):
+        pass
+    assert not world.records()
+    with (
+        pytest.warns(ClusterKeptWarning, match="release its hosts"),
+        elasticluster.start("a", change_hosts=True) as cluster,
+    ):
         start_job(world, cluster)
-        monkeypatch.setattr(ClusterRecord, "uses_existing_hosts", True)
     assert list_states(world) == RUNNING
 
 

@@ -248,7 +248,7 @@ class _Capture:
 
 
 def _list_paths(paths: StrPath | Sequence[StrPath]) -> list[str]:
-    return [*map(os.fspath, [paths] if isinstance(paths, str | os.PathLike) else paths)]
+    return [os.fspath(path) for path in ([paths] if isinstance(paths, str | os.PathLike) else paths)]
 
 
 def _expand_user(path: StrPath) -> str:
