@@ -19,7 +19,7 @@ import elasticluster
 from elasticluster import ClusterKeptWarning, Run
 from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.cluster import _access
-from elasticluster.cluster._run.follow import Follower
+from elasticluster.cluster._run.follow import Follower, Outcome
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.systems import Partition, SystemStatus
@@ -361,11 +361,21 @@ def test_run_returns_the_result_and_output_of_a_failed_job(world, scheduler, cap
 
 @pytest.mark.requires("linux")
 def test_interrupted_run_is_cancelled_and_its_files_are_fetched(world, scheduler, monkeypatch):
-    monkeypatch.setattr(Follower, "wait", Mock(side_effect=[KeyboardInterrupt, (255, "it was cancelled")]))
+    cancelled = Outcome(exit_code=255, error="it was cancelled", warnings=[])
+    monkeypatch.setattr(Follower, "wait", Mock(side_effect=[KeyboardInterrupt, cancelled]))
     with pytest.raises(KeyboardInterrupt), elasticluster.start("a") as cluster:
         cluster.run("job.sh", results="out")
     assert Path("out/result").exists()
     assert list_states(world) == DESTROYED
+
+
+@pytest.mark.requires("linux")
+def test_run_that_missed_a_follow_on_job_pauses_the_cluster(world, scheduler, monkeypatch):
+    outcome = Outcome(exit_code=0, error="", warnings=["Job 2 ran in another directory."])
+    monkeypatch.setattr(Follower, "wait", lambda _: outcome)
+    with pytest.warns(ClusterKeptWarning, match="follow-on"), elasticluster.start("a") as cluster:
+        assert cluster.run("job.sh").warnings == ("Job 2 ran in another directory.",)
+    assert list_states(world) == PAUSED
 
 
 @pytest.mark.requires("linux")

@@ -40,6 +40,8 @@ class JobResult:
         exit_code: that of the script, or of an array's first failed task; 255 if there is none.
         error: why the job did not run to completion, or empty.
         directory: where the results are. It is created only if there are any.
+        warnings: one message for each follow-on job that failed, cannot start, or ran outside the working
+            directory. If there are any, the end of a ``with`` block does not destroy the cluster.
         stdout: the job's standard output.
         stderr: its standard error.
     """
@@ -47,6 +49,7 @@ class JobResult:
     exit_code: int
     error: str
     directory: Path
+    warnings: tuple[str, ...]
     stdout: str = field(repr=False)
     stderr: str = field(repr=False)
 
@@ -197,14 +200,16 @@ class ClusterAccess(ClusterOperations):
                 result = run.wait(stdout.write, stderr.write)
             except KeyboardInterrupt as interrupt:
                 try:
-                    run.cancel()
+                    self._block.missed_results |= bool(run.cancel().warnings)
                 except ElastiClusterError as error:
                     interrupt.add_note(str(error))
                 raise
+        self._block.missed_results |= bool(result.warnings)
         return JobResult(
             exit_code=result.exit_code,
             error=result.error,
             directory=result.directory,
+            warnings=result.warnings,
             stdout=stdout.text,
             stderr=stderr.text,
         )

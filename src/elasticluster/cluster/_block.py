@@ -34,6 +34,7 @@ class Block:
         reused: whether :func:`elasticluster.start` found that the cluster already existed.
         resumed: whether it also found it paused.
         failed_downloads: the remote paths whose last download failed, by node name and path.
+        missed_results: whether a run warned about follow-on jobs, whose results it may not have fetched.
         options: the ``-c`` and ``-s`` options with which commands find the cluster; None if unknown.
         depth: the number of ``with`` blocks in progress.
     """
@@ -42,6 +43,7 @@ class Block:
     reused: bool = False
     resumed: bool = False
     failed_downloads: set[tuple[str, str]] = field(default_factory=set)
+    missed_results: bool = False
     options: tuple[str, ...] | None = None
     depth: int = 0
 
@@ -106,6 +108,8 @@ def _lock(cluster: ClusterOperations) -> Iterator[None]:
 def _find_unsaved_results(cluster: ClusterOperations, block: Block) -> str:
     if block.failed_downloads:
         return f"the download of {', '.join(sorted(path for _, path in block.failed_downloads))} failed"
+    if block.missed_results:
+        return "a run could not get the results of all its follow-on jobs"
     return "it has an unfinished run" if cluster.record.runs else ""
 
 
