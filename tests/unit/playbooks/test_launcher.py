@@ -148,3 +148,13 @@ def test_file_in_place_of_a_log_directory_is_named():
     Path("logs").touch()
     with pytest.raises(SystemExit, match="logs: File exists"):
         prepare_log("logs/out")
+
+
+def test_output_stays_blocking_after_a_program_such_as_ssh_changes_it():
+    script = """#!/usr/bin/python3
+import os, time
+os.set_blocking(1, False)
+while not os.get_blocking(1):
+    time.sleep(0.01)
+"""
+    assert start(install(script)[0]).wait(60) == 0

@@ -98,14 +98,18 @@ class Relay:
         now = time.monotonic()
         for signum in RELAYED.intersection(read_available(self.wakeup)):
             self._due.setdefault(signum, now + BROADCAST_SECONDS)
+        has_reported = bool(self._due) and self._is_witness_idle()  # on a busy node, it may lag behind
         self._witnessed.update(dict.fromkeys(read_available(self._reports), now))
         for signum, due in list(self._due.items()):
             if self._witnessed.get(signum, -math.inf) >= due - 2 * BROADCAST_SECONDS:
                 del self._due[signum]
-            elif now >= due:
+            elif now >= due and has_reported:
                 del self._due[signum]
                 with contextlib.suppress(PermissionError):  # after `exec sudo`
                     os.kill(self._script, signum)
+
+    def _is_witness_idle(self) -> bool:
+        return Path(f"/proc/{self._witness}/stat").read_text().rpartition(")")[2].split()[0] not in "RD"
 
     def close(self) -> None:
         os.kill(self._witness, signal.SIGKILL)
@@ -201,7 +205,9 @@ def drain(events: select.epoll, pipes: dict[int, Stream]) -> None:
     for stream in pipes.values():
         os.close(stream.writer)
     deadline = time.monotonic() + DRAIN_SECONDS
-    while pipes and time.monotonic() < deadline:
+    is_last = False
+    while pipes and not is_last:
+        is_last = time.monotonic() > deadline
         for reader, event in events.poll(TICK_SECONDS):
             pipes[reader].copy()
             if event & select.EPOLLHUP:
