@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from docker import DockerClient
 from tests.e2e.demand import Demand
+from tests.e2e.differential import compare
 from tests.e2e.images import mpi_image, slurm_image
 from tests.e2e.slurm_template import configure
 
@@ -102,6 +103,12 @@ def changed(output: str) -> dict[str, int]:
 def test_every_node_is_ready_the_submit_host_too(cluster: Any) -> None:
     nodes = json.loads(cluster.ok("list-nodes", "--json", "slurm"))["nodes"]
     assert {node["name"]: node["state"] for node in nodes} == dict.fromkeys(NODES, "ready")
+
+
+def test_scripts_behave_under_run_as_when_submitted_directly(cluster, tmp_path):
+    names = ["any/interleaved.sh", "slurm/own_path.sh", "slurm/cancelled.sh", "slurm/batch_signal.sh"]
+    for comparison in compare(cluster, "slurm", "slurm", names, tmp_path).values():
+        comparison.check()
 
 
 @pytest.mark.full

@@ -1,0 +1,6 @@
+#!/bin/sh
+# arguments: 'two words' "it's" '$HOME' '*' --flag=1
+# expect: 5: [two words][it's]
+printf '%s: ' "$#"
+printf '[%s]' "$@"
+echo

@@ -1,0 +1,5 @@
+#!/bin/bash
+# expect: crashing
+ulimit -c 0
+echo crashing
+kill -SEGV $$
