@@ -37,7 +37,7 @@ def copy_files(
     """
     from elasticluster.ssh.copy import Copier
 
-    paths = [*map(os.fspath, [sources] if isinstance(sources, str | os.PathLike) else sources)]
+    paths = [os.fspath(path) for path in ([sources] if isinstance(sources, str | os.PathLike) else sources)]
     target = os.fspath(destination)
     if not paths or "" in (paths if upload else [target]) or "\0" in "".join([*paths, target]):
         raise UsageError(

@@ -32,6 +32,7 @@ _Transfer: TypeAlias = Callable[[IO[bytes]], None]
 
 _SETTINGS = {"ConnectTimeout": "10", "ServerAliveInterval": "15"}
 _SSH_FAILED, _NOT_FOUND, _RSYNC_INCOMPLETE = 255, 127, 23
+_GRACE_SECONDS = 5  # for rsync to save a partial file
 _RESUME = "Once that is fixed, repeat the copy to resume it."
 # Without --perms, a replaced file keeps its permissions.
 _RSYNC_OPTIONS = (
@@ -222,3 +223,5 @@ def _start(command: Sequence[str], stdin: IO[bytes] | int, stderr: IO[bytes]) ->
             yield process
         finally:
             process.terminate()
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                process.wait(_GRACE_SECONDS)

@@ -1,7 +1,9 @@
 """Copies through a real OpenSSH server, in both directions, with rsync and without."""
 
 import os
+import signal
 import stat
+import subprocess
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -11,6 +13,7 @@ from elasticluster.cluster._copy import copy_files
 from elasticluster.engine import meter
 from elasticluster.engine.events import Notice, Transferred, Warned
 from elasticluster.exceptions import ClusterError, UsageError
+from elasticluster.playbooks.nodelib import poll
 from elasticluster.playbooks.run import copier
 from elasticluster.playbooks.run.tree import CHUNK
 from elasticluster.ssh.copy import Copier
@@ -92,6 +95,7 @@ def test_copy_creates_parents_and_reports_what_it_leaves_out(copy):
 
 
 @every_way
+@pytest.mark.full
 def test_single_file_is_renamed_and_replaced_only_if_it_changed(copy):
     create("a")
     copy("a", "new/dir/b")
@@ -106,6 +110,7 @@ def test_single_file_is_renamed_and_replaced_only_if_it_changed(copy):
 
 
 @every_way
+@pytest.mark.full
 def test_progress_is_reported(copy, monkeypatch):
     monkeypatch.setattr(meter, "_INTERVAL", 0)
     Path("large").write_bytes(bytes(3 * CHUNK))
@@ -116,6 +121,7 @@ def test_progress_is_reported(copy, monkeypatch):
 
 
 @over("download rsync", "download stream")
+@pytest.mark.full
 def test_remote_wildcards_are_expanded_and_a_missing_source_fails(copy):
     create("a.csv", "b.csv", "c[1]", "c1")
     copy("*.csv", "out", exclude="b*")
@@ -135,12 +141,15 @@ def test_remote_wildcards_are_expanded_and_a_missing_source_fails(copy):
         ("gone out", "gone"),
         ("a b/x", "b/x"),
         ("a/x c", "c/x"),
+        ("a/x d", "d/x"),
     ],
 )
 def test_sources_that_cannot_be_copied_are_rejected(copy, paths, offender):
     create("a/x", "b/x", "c/x/y")
     os.mkfifo("pipe")
     Path("gone").symlink_to("absent")
+    Path("d").mkdir()
+    Path("d/x").symlink_to("../b")
     with pytest.raises(ClusterError, match=offender):
         copy(*paths.split())
     assert not Path("out").exists()
@@ -157,6 +166,7 @@ def test_ignore_files_apply_to_uploads_only(copy):
 
 @both_directions
 @pytest.mark.parametrize("changed", [False, True])
+@pytest.mark.full
 def test_interrupted_copy_resumes_unless_the_source_changed(copy, monkeypatch, changed):
     def interrupt(event):
         if isinstance(event, Transferred) and event.done > 2 * CHUNK:
@@ -191,3 +201,31 @@ def test_node_cannot_write_outside_the_destination(copy, monkeypatch, path):
 def test_invalid_pattern_is_rejected(copy, pattern):
     with pytest.raises(UsageError, match="Invalid pattern"):
         copy(".", "out", exclude=[pattern])
+
+
+@over("download rsync")
+@pytest.mark.parametrize("from_terminal", [False, True])
+@pytest.mark.full
+def test_interrupted_rsync_keeps_the_received_part(copy, monkeypatch, from_terminal):
+    def interrupt(event):
+        if isinstance(event, Transferred) and event.done > CHUNK // 4:
+            if from_terminal:  # Ctrl-C reaches rsync too
+                started[-1].send_signal(signal.SIGINT)
+            raise KeyboardInterrupt
+
+    def start(command, **options):
+        slow = ["--bwlimit=500"] if "--rsh" in command else []
+        started.append(popen([command[0], *slow, *command[1:]], **options))
+        return started[-1]
+
+    started, popen = [], subprocess.Popen
+    Path("large").write_bytes(os.urandom(8 * CHUNK))
+    with monkeypatch.context() as patch:
+        patch.setattr(subprocess, "Popen", start)
+        patch.setattr(copy.cluster, "listener", interrupt)
+        with pytest.raises(KeyboardInterrupt):
+            copy("large", "out/")
+    assert poll(lambda: list_files("out") == {".elasticluster-partial/large"}, 30)
+    copy("large", "out/")
+    assert list_files("out") == {"large"}
+    assert Path("out/large").read_bytes() == Path("large").read_bytes()

@@ -93,22 +93,27 @@ def prepare(destination: str, entries: Sequence[Entry], *, single: bool) -> list
         raise OSError(errno.ENOTDIR, os.strerror(errno.ENOTDIR), str(root))
     root.mkdir(parents=True, exist_ok=True)
     root = root.resolve()
-    directories = [entry for entry in entries if stat.S_ISDIR(entry.mode)]
-    for entry in directories:
-        if (root / entry.path).is_symlink():  # an earlier copy may have left it, pointing anywhere
-            (root / entry.path).unlink()
-        (root / entry.path).mkdir(entry.mode & 0o777 | 0o700, exist_ok=True)
+    _create_tree(root, entries)
     missing = []
     for position, entry in enumerate(entries):
         target = root / entry.path
-        if entry.link:
-            _create_link(target, entry.link)
-        elif stat.S_ISREG(entry.mode) and not _is_current(target, entry):
+        if stat.S_ISREG(entry.mode) and not _is_current(target, entry):
             partial = _get_partial_path(target, entry)
             offset = partial.lstat().st_size if partial.exists() else 0
             missing.append(Missing(position, str(target), min(offset, entry.size)))
     _delete_outdated_parts([_get_partial_path(Path(file.target), entries[file.position]) for file in missing])
     return missing
+
+
+def _create_tree(root: Path, entries: Sequence[Entry]) -> None:
+    directories = [entry for entry in entries if stat.S_ISDIR(entry.mode)]
+    for entry in directories:
+        if (root / entry.path).is_symlink():  # an earlier copy may have left it, pointing anywhere
+            (root / entry.path).unlink()
+        (root / entry.path).mkdir(entry.mode & 0o777 | 0o700, exist_ok=True)
+    for entry in entries:
+        if entry.link:
+            _create_link(root / entry.path, entry.link)
 
 
 def _create_link(path: Path, link: str) -> None:
@@ -123,7 +128,7 @@ def _is_current(target: Path, entry: Entry) -> bool:
     if not os.path.lexists(target):
         return False
     info = target.lstat()
-    if stat.S_ISDIR(info.st_mode):
+    if target.is_dir():  # also a link, which rsync would write through
         raise OSError(errno.EISDIR, "A file cannot replace this directory", str(target))
     # Some file systems, and older versions of rsync, keep only whole seconds.
     same_time = info.st_mtime_ns in (entry.mtime, entry.mtime - entry.mtime % _NANOSECONDS)
