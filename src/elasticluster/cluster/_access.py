@@ -227,7 +227,7 @@ class ClusterAccess(ClusterOperations):
         if stale or not presents_pinned_key(node.ssh_target()):
             self.update()
         if node.record.state is NodeState.PAUSED:
-            raise ReadinessError(f"Cluster '{self.name}' is paused.", hint="Resume it first.")
+            raise ReadinessError(f"Cluster '{self.name}' is paused.", hint="Call resume(setup=True) first.")
         if not node.preferred_ip:
             reason = f": {node.record.failure}" if node.record.failure else ""
             raise ReadinessError(f"Node {node.name} has no address{reason}.")
