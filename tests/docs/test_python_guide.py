@@ -9,7 +9,7 @@ import docker
 import pytest
 from tests.docs.blocks import ROOT, blocks_of, claiming
 from tests.docs.reader import Reader
-from tests.e2e.images import slurm_image
+from tests.e2e.images import mpi_image
 
 from elasticluster.config.default import deploy_default
 
@@ -58,8 +58,8 @@ def test_programs_pass_strict_type_checking(tmp_path):
 @pytest.mark.parametrize("slow", [False, pytest.param(True, marks=pytest.mark.full)])
 def test_first_program_runs(reader, slow):
     deploy_default(reader.home / ".elasticluster/config")
-    with closing(docker.from_env()) as engine:  # the quick start covers installing Slurm
-        reader.configure("image", f"[cluster/slurm]\nimage_id={slurm_image(engine.api)}\n")
+    with closing(docker.from_env()) as engine:  # the quick start covers installing packages
+        reader.configure("image", f"[cluster/slurm]\nimage_id={mpi_image(engine.api)}\n")
     (reader.home / "data.txt").write_text("a\nb\nc\n")
     for block in claiming("file", pages=[GUIDE]):
         reader.follow(block)
