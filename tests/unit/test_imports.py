@@ -10,7 +10,7 @@ from pathlib import Path
 import grimp
 
 CLI = Path(__file__).parents[2] / "src/elasticluster/cli"
-NOT_YET_MOVED = {"hosts", "live", "progress"}
+NOT_YET_MOVED = {"live", "progress"}
 
 
 def test_package_has_no_import_cycle():

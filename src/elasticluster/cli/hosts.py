@@ -9,10 +9,8 @@ from elasticluster.cli.command import say
 
 if TYPE_CHECKING:
     from elasticluster.cli.command import Command
-    from elasticluster.cluster import Cluster
     from elasticluster.cluster._workflows.hosts import HostChanges
     from elasticluster.engine.footprint import HostPlan
-    from elasticluster.engine.plan import StartPlan
     from elasticluster.model import ClusterRecord
 
 RELEASE_EFFECTS = (
@@ -30,24 +28,6 @@ def confirm_host_changes(command: Command, changes: HostChanges) -> None:
     if changes:
         say("\n".join(changes.describe()))
         command.confirm("Do you want to change these hosts?")
-
-
-def claims_hosts(cluster: Cluster) -> bool:
-    from elasticluster.engine.footprint import HostProvider
-
-    return isinstance(cluster.cloud_provider, HostProvider)
-
-
-def inspect_hosts(command: Command, cluster: Cluster) -> StartPlan:
-    say("Inspecting the hosts …")
-    with command.show_progress() as cluster.listener:
-        return cluster.dry_run()
-
-
-def confirm_hosts(command: Command, _cluster: Cluster, new: Sequence[HostPlan]) -> None:
-    from elasticluster.cluster._workflows.hosts import HostChanges
-
-    confirm_host_changes(command, HostChanges(claimed=new))
 
 
 def format_host_changes(hosts: Sequence[HostPlan]) -> list[str]:
