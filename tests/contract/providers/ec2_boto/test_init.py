@@ -52,7 +52,8 @@ def test_account_without_default_subnets_needs_a_choice(init, ec2, subnets):
         api.delete_subnet(SubnetId=subnet)
     assert "create-default-vpc" in init.fail(69, "aws")
     vpc = api.create_vpc(CidrBlock="10.1.0.0/16")["Vpc"]["VpcId"]
-    subnet = api.create_subnet(VpcId=vpc, CidrBlock="10.1.1.0/24")["Subnet"]["SubnetId"]
+    created = api.create_subnet(VpcId=vpc, CidrBlock="10.1.1.0/24", AvailabilityZone="us-east-1a")
+    subnet = created["Subnet"]["SubnetId"]
     assert_mentions(init.fail(2, "aws"), "--subnet", subnet)
     assert init.ok("aws", "--subnet", subnet)["network_ids"] == subnet
 
