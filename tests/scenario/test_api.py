@@ -149,6 +149,16 @@ def test_interrupted_start_destroys_the_new_cluster(world, monkeypatch):
     assert (list_states(world), world.records()) == (DESTROYED, {})
 
 
+def test_second_interruption_says_how_to_destroy_the_cluster(world, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(AnsibleSetupProvider, "setup", Mock(side_effect=KeyboardInterrupt))
+        patch.setattr(MemoryProvider, "_destroy", Mock(side_effect=KeyboardInterrupt))
+        with pytest.raises(KeyboardInterrupt) as caught:
+            elasticluster.start("a")
+    follow_hint(world, caught.value.__notes__[-1], "stop")
+    assert list_states(world) == DESTROYED
+
+
 @pytest.mark.parametrize("existed", [False, True])
 def test_failed_start_keeps_an_existing_cluster_or_one_that_is_wanted(world, existed):
     if existed:

@@ -127,8 +127,14 @@ def _clean_up(workflow: Start, error: BaseException, *, destroy: bool) -> None:
         return
     except ElastiClusterError as failure:
         error.add_note(str(failure))
-    error.add_note(f"Cluster '{cluster.name}' still exists.")
-    error.add_note(suggest_next_steps(cluster.record, cluster._block))
+    except KeyboardInterrupt as interrupt:
+        interrupt.add_note(_describe_leftovers(cluster))
+        raise
+    error.add_note(_describe_leftovers(cluster))
+
+
+def _describe_leftovers(cluster: Cluster) -> str:
+    return f"Cluster '{cluster.name}' still exists.\n{suggest_next_steps(cluster.record, cluster._block)}"
 
 
 @contextlib.contextmanager
