@@ -240,7 +240,7 @@ trap 'sbatch "$0"; exit' TERM; touch ~/ready; sleep 900 & wait"""
         user.ssh("until rm ready; do sleep 1; done", cluster)
         process.send_signal(signal.SIGINT)
         assert process.wait(200) == 130, process.stdout.read()
-    assert user.ssh(f"{system.queue}; ls", cluster) == ""
+    assert user.ssh(f"{system.queue}; rm -f ready; ls", cluster) == ""
 
 
 CHECKS = [

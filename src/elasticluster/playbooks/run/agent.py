@@ -131,8 +131,8 @@ class Agent:
                 job = {"error": reason, **job} if is_unfinished else job
                 self._try_save("job", {**job, "cancelled": True} if follow_on else job)
                 if follow_on:  # first, or the end of the job would start those that depend on it
-                    with contextlib.suppress(RequestError):  # `follow` tries again
-                        self._update_tree(cancel=True)
+                    with contextlib.suppress(RequestError):  # `follow_on` tries again
+                        self._update_tree(cancel=True, gently=True)
                 if is_unfinished:
                     self._call("cancel", job["id"])
         reply()
@@ -271,8 +271,11 @@ class Agent:
             self._watcher.unlink()
             fcntl.flock(lock, fcntl.LOCK_EX)
 
-    def _update_tree(self, *, cancel: bool = False) -> JobTree:
-        """Query and store the follow-on jobs, and cancel them if the run was cancelled. Needs the lock."""
+    def _update_tree(self, *, cancel: bool = False, gently: bool = False) -> JobTree:
+        """Query and store the follow-on jobs, and cancel them if the run was cancelled. Needs the lock.
+
+        Only the first cancellation is gentle, because a signal handler may submit its job again.
+        """
         job = self._load("job")
         tree = JobTree(self.work, job.get("id", ""), self._load("jobs"))
         if not self._lists_jobs():
@@ -281,14 +284,16 @@ class Agent:
         listing = self._call("jobs", job["id"], stdin=json.dumps(query))
         self._interval = listing.get("interval", WATCH_SECONDS)
         tree.update(listing["jobs"])
-        doomed = [other for other in tree.list_unfinished(CERTAIN) if other["id"] != job["id"]]
-        doomed = doomed if cancel or job.get("cancelled") else []
+        doomed = tree.list_cancellable() if cancel or job.get("cancelled") else []
+        late = [other["id"] for other in doomed if not (gently or other["cancelled"])]
+        if late and "kill" in self._load("verbs"):
+            self._call("kill", *late)
+        if doomed:
+            self._call("cancel", *(other["id"] for other in doomed))
         for other in doomed:
             other["cancelled"] = True
         if tree.jobs != self._load("jobs"):
             self._try_save("jobs", tree.jobs)
-        if doomed:  # the newest first, because they may be waiting for the others to end
-            self._call("cancel", *(other["id"] for other in reversed(doomed)))
         return tree
 
     def _track_state(self) -> tuple[Any, Any]:

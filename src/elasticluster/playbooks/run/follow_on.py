@@ -96,6 +96,10 @@ class JobTree:
     def list_unfinished(self, *origins: str) -> list[Job]:
         return [job for job in self.jobs.values() if job["state"] != "finished" and job["origin"] in origins]
 
+    def list_cancellable(self) -> list[Job]:
+        """Return the follow-on jobs to cancel, newest first, since the end of a job may start later ones."""
+        return [job for job in reversed(self.list_unfinished(CERTAIN)) if job["id"] != self._first]
+
     def find_most_promising(self, jobs: list[Job]) -> Job | None:
         """Return the job that is closest to running, among these and the jobs that they wait for."""
         pending, visited, candidates = [*jobs], {job["id"] for job in jobs}, []

@@ -156,6 +156,12 @@ def cancel(*jobs: str) -> None:
     report()
 
 
+def kill(*jobs: str) -> None:
+    """End jobs without running their signal handlers."""
+    run("scancel", "--quiet", "--state=RUNNING", "--batch", "--signal=KILL", *jobs, timeout=60)
+    cancel(*jobs)
+
+
 def list_jobs() -> None:
     jobs = [job for job in query_jobs("JobID", "WorkDir") if job["State"] not in ENDED]
     checks = {job["JobID"] for job in query_jobs("JobID", options=(f"--name={CHECK_JOB}",))}
@@ -168,6 +174,7 @@ if __name__ == "__main__":
         "submit": submit,
         "state": report_state,
         "cancel": cancel,
+        "kill": kill,
         "list": list_jobs,
         "jobs": report_jobs,
         "verbs": lambda: report(verbs=[*VERBS]),
