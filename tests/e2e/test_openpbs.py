@@ -17,6 +17,8 @@ import yaml
 from docker import APIClient, DockerClient
 from tests.e2e.custom_playbook import wait_for
 from tests.e2e.images import built
+from tests.e2e.job_stream import JOBS, Stream
+from tests.e2e.nodes import container
 from tests.e2e.progress import wait_for_drain
 from tests.e2e.test_members import addresses_taken
 
@@ -55,6 +57,7 @@ frontend_groups=pbspro_master
 compute_groups=pbspro_worker
 global_var_pbspro_archive={archive}
 global_var_pbspro_conf={{job_history_duration: '24:00:00'}}
+{settings}
 
 [cluster/openpbs]
 cloud=local
@@ -72,7 +75,14 @@ TWO_NODES = """
 pbsdsh hostname
 for node in $(cat $PBS_NODEFILE); do ssh $node hostname; done
 """
-UNTIL_TOLD = "until test -e {0}; do sleep 0.2; done; hostname >{0}.ran"
+UNTIL_TOLD = "echo >>{0}.starts; until test -e {0}; do sleep 0.2; done; hostname >{0}.ran"
+SPANNING = """
+#PBS -r n -j oe -o /dev/null
+#PBS -l select=2:ncpus=1
+pbsdsh -- sh -c 'echo >>spanning.starts; until test -e spanning; do sleep 0.2; done; hostname >>spanning.ran'
+"""
+EMPTY = 'jobs=$(qstat) && test -z "$jobs"'
+PROLOGUE = "/var/spool/pbs/mom_priv/prologue"
 
 
 def image(client: APIClient) -> str:
@@ -83,11 +93,15 @@ def image(client: APIClient) -> str:
     return built(client, f"elasticluster/test:openpbs_{base.partition(':')[2]}", recipe)
 
 
+def configure(user: Any, engine: DockerClient, settings: str = "") -> None:
+    user.configure(CONFIGURATION.format(archive=ARCHIVE, image=image(engine.api), settings=settings))
+
+
 @pytest.fixture(scope="module")
 def cluster(new_user: Any, engine: DockerClient) -> Iterator[Any]:
     """Start a cluster that builds OpenPBS from source."""
     user = new_user("openpbs")
-    user.configure(CONFIGURATION.format(archive=ARCHIVE, image=image(engine.api)))
+    configure(user, engine)
     user.started = user.run("start", "openpbs", timeout=1800)
     yield user
     user.run("stop", "--yes", "--force", "openpbs")
@@ -98,10 +112,26 @@ def ssh(user: Any, command: str, stdin: str = "") -> str:
     return user.ok("ssh", "openpbs", "--", command, stdin=stdin)
 
 
-def begin(user: Any, name: str, node: str) -> None:
-    """Submit a job that runs until :func:`end` is called, and wait for it to start."""
-    ssh(user, f"qsub -N {name} -j oe -o /dev/null -l select=host={node}", stdin=UNTIL_TOLD.format(name))
-    wait_for(lambda: name in ssh(user, "qstat -r"))
+def as_root(user: Any, engine: DockerClient, node: str, command: str) -> None:
+    result = container(engine, user, node).exec_run(["sh", "-ec", command])
+    assert result.exit_code == 0, result.output
+
+
+def submit(user: Any, name: str, node: str, options: str = "") -> str:
+    """Submit a job that runs until :func:`end` is called, and return its ID."""
+    command = f"qsub -N {name} -j oe -o /dev/null -l select=host={node} {options}"
+    return ssh(user, command, stdin=UNTIL_TOLD.format(name)).strip()
+
+
+def begin(user: Any, name: str, node: str, options: str = "") -> str:
+    """Submit a job as :func:`submit` does, and wait for it to start."""
+    job = submit(user, name, node, options)
+    ssh(user, f"timeout 60 sh -c 'until test -e {name}.starts; do sleep 0.2; done'")
+    return job
+
+
+def count_starts(user: Any, name: str) -> int:
+    return int(ssh(user, f"wc -l <{name}.starts"))
 
 
 def end(user: Any, name: str) -> str:
@@ -127,6 +157,75 @@ def test_job_runs_over_two_nodes(cluster: Any) -> None:
     ssh(cluster, "qsub -W block=true", stdin=TWO_NODES)
     ssh(cluster, "timeout 30 sh -c 'until test -e two.o*; do sleep 0.2; done'")
     assert sorted(ssh(cluster, "cat two.o*").split()) == ["compute001"] * 2 + ["compute002"] * 2
+
+
+def test_each_job_runs_once_across_reconfigurations(cluster, engine):
+    stream = Stream(cluster, "openpbs")
+    stream.write_scripts()
+    spanning = ssh(cluster, "qsub", stdin=SPANNING).strip()
+    stream.wait_until("test -e spanning.starts")
+    ssh(cluster, f"qsub -j oe -o /dev/null -J 1-{JOBS} stream.sh")
+    for node in ("frontend001", "compute001", "compute002"):  # setup undoes the edit
+        as_root(cluster, engine, node, "echo '$logevent 255' >>/var/spool/pbs/mom_priv/config")
+    configure(cluster, engine, f"global_var_pbspro_munge_key={'k' * 32}")
+    stream.disrupt("setup", "openpbs")
+    ssh(cluster, "touch spanning")
+    stream.release()
+    stream.wait_until(EMPTY)
+    assert stream.count("start") == stream.count("end") == dict.fromkeys(range(1, JOBS + 1), 1)
+    assert count_starts(cluster, "spanning") == 2
+    assert sorted(ssh(cluster, "cat spanning.ran").split()) == ["compute001", "compute002"]
+    assert "Exit_status = 0" in ssh(cluster, f"qstat -x -f {spanning}")
+
+
+def test_job_survives_a_restart_of_all_daemons(cluster, engine):
+    begin(cluster, "adopted", "compute001", "-r n")
+    for node in ("frontend001", "compute001"):
+        as_root(cluster, engine, node, "echo '# edited' >>/etc/pbs.conf")
+    cluster.ok("setup", "openpbs")
+    as_root(cluster, engine, "compute001", "pgrep --full 'pbs_mom -p'")
+    assert workers(cluster)["compute001"] == "busy"
+    assert end(cluster, "adopted") == "compute001"
+    Stream(cluster, "openpbs").wait_until(EMPTY)
+    assert count_starts(cluster, "adopted") == 1
+
+
+def test_abandoned_server_restart_waits_for_a_starting_job_and_resumes_dispatch(cluster, engine):
+    as_root(cluster, engine, "compute001", f"printf '#!/bin/sh\\nsleep 20' >{PROLOGUE}; chmod 700 {PROLOGUE}")
+    job = submit(cluster, "starting", "compute001", "-r n")
+    reload = (
+        f"until qstat -f {job} | grep -q 'substate = 41'; do sleep 0.2; done; systemctl --no-block reload pbs"
+    )
+    ssh(cluster, "sudo timeout 60 sh", stdin=reload)
+    Stream(cluster, "openpbs").wait_until('test -z "$(systemctl list-jobs --no-legend pbs.service)"')
+    as_root(cluster, engine, "compute001", f"rm {PROLOGUE}")
+    begin(cluster, "later", "compute002")
+    assert (end(cluster, "starting"), end(cluster, "later")) == ("compute001", "compute002")
+    assert "run_count = 1" in ssh(cluster, f"qstat -x -f {job}")
+
+
+def test_lost_jobs_are_reported_and_requeued_but_never_cancelled(cluster, engine):
+    lost, unique = begin(cluster, "lost", "compute001"), begin(cluster, "unique", "compute001", "-r n")
+    healthy = begin(cluster, "healthy", "compute002")
+    crash = "systemctl kill -s KILL pbs || :; systemctl stop pbs; rm -r /var/spool/pbs/mom_priv/jobs/*"
+    as_root(cluster, engine, "compute001", crash)
+    assert "listed as running" not in cluster.run("status", "--json", "openpbs").stdout  # it cannot be asked
+    as_root(cluster, engine, "compute001", "systemctl start pbs")
+    wait_for(lambda: "down" not in ssh(cluster, "pbsnodes compute001 | grep 'state ='"))
+    status = cluster.run("status", "--json", "openpbs")
+    assert status.returncode != 0
+    assert set(re.findall(r"job (\S+) is listed as running", status.stdout)) == {lost, unique}
+
+    setup = cluster.run("setup", "openpbs")
+    said = " ".join((setup.stdout + setup.stderr).split())
+    assert setup.returncode == 0, said
+    assert f"requeued job {lost}" in said
+    wait_for(lambda: count_starts(cluster, "lost") == 2)
+    assert unique in ssh(cluster, "qselect -s R")
+    ssh(cluster, re.findall(r"cancel it with `(.*?)`", said)[0])
+    assert (end(cluster, "lost"), end(cluster, "healthy")) == ("compute001", "compute002")
+    assert "run_count = 1" in ssh(cluster, f"qstat -x -f {healthy}")
+    Stream(cluster, "openpbs").wait_until(EMPTY)
 
 
 def test_node_joins_and_another_goes_while_jobs_run(cluster: Any) -> None:

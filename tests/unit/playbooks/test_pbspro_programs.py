@@ -52,9 +52,10 @@ def fake_pbs(node: Path, nodes: dict[str, Any]) -> None:
         (node / name).write_text(json.dumps(text))
     listing = "cat nodes" if nodes else NO_NODES
     install(node, "pbsnodes", f'case $1 in -a) {listing} ;; *) echo "pbsnodes $*" >>done ;; esac')
-    install(node, "qstat", "case $1 in -B) cat server ;; *) cat queues ;; esac")
+    install(node, "qstat", "case $1 in -B) cat server ;; -f) cat job ;; *) cat queues ;; esac")
     install(node, "qmgr", 'case $2 in list*) echo "    state = idle" ;; *) echo "$2" >>done ;; esac')
-    install(node, "qrerun", 'echo "qrerun $*" >>done')
+    for command in ("qrerun", "qdel"):
+        install(node, command, f'echo "{command} $*" >>done')
 
 
 def status(node: Path) -> dict[str, Any]:
@@ -94,7 +95,7 @@ def test_status_tells_of_a_scheduler_that_does_not_run_and_of_no_workers(
     install(tmp_path, "qmgr", 'echo "    state = down"')
     found = status(tmp_path)
     assert found["workers"] == {}
-    assert found["problems"] == [snapshot("systemctl restart pbs")]
+    assert found["problems"] == [snapshot("systemctl reload pbs")]
 
 
 def test_server_learns_of_settings_and_workers(tmp_path: Path) -> None:
@@ -127,7 +128,7 @@ def test_server_looks_up_workers_that_are_down_once_more(tmp_path: Path) -> None
     cluster = {"workers": {"compute001": {"ncpus": 1, "memory_mb": 1024}}, "conf": {"flatuid": True}}
     (tmp_path / "cluster.json").write_text(json.dumps(cluster))
     on(tmp_path, sys.executable, str(FILES / "configure.py"), "cluster.json")
-    assert told(tmp_path) == ['set server flatuid = "True"', "systemctl restart pbs"]
+    assert told(tmp_path) == ['set server flatuid = "True"', "systemctl reload pbs"]
 
 
 def test_jobs_of_a_worker_that_is_down_do_not_hold_up_its_removal(tmp_path: Path) -> None:
@@ -187,6 +188,23 @@ def test_member_that_only_ssh_cannot_reach_keeps_its_jobs(tmp_path: Path) -> Non
     done = on(tmp_path, sys.executable, str(FILES / "configure.py"), "cluster.json")
     assert done.returncode == 0, done.stderr
     assert [line for line in told(tmp_path) if "001" in line] == []
+
+
+def test_busy_member_gets_time_to_reconnect_to_a_restarted_server(tmp_path):
+    fake_pbs(tmp_path, {"compute001": NODE | {"state": "state-unknown,down", "jobs": ["7.frontend001"]}})
+    reconnect = "test ! -e asked || sed -i s/state-unknown,down/job-busy/ nodes; touch asked"
+    install(tmp_path, "pbsnodes", f"cat nodes; {reconnect}")
+    (tmp_path / "cluster.json").write_text(json.dumps({"workers": {}, "members": ["compute001"], "conf": {}}))
+    assert on(tmp_path, sys.executable, str(FILES / "configure.py"), "cluster.json").returncode == 0
+    assert [line for line in told(tmp_path) if "001" in line] == []
+
+
+def test_job_that_is_not_rerunnable_is_not_forced_to_rerun_when_its_node_is_removed(tmp_path):
+    fake_pbs(tmp_path, {"compute001": NODE | {"state": "down", "jobs": ["7.frontend001/0"]}})
+    (tmp_path / "job").write_text("Job Id: 7.frontend001\n    Rerunable = False\n")
+    (tmp_path / "cluster.json").write_text(json.dumps({"workers": {}, "conf": {}}))
+    on(tmp_path, sys.executable, str(FILES / "configure.py"), "cluster.json")
+    assert told(tmp_path)[-2:] == ["qdel -W force 7.frontend001", "delete node compute001"]
 
 
 def check(node: Path) -> Any:

@@ -5,7 +5,7 @@ test_settings_that_would_not_work_are_refused[pbspro_version-newest-'newest']:
 test_status_describes_workers_and_queues:
 - not responding to the server
 test_status_tells_of_a_scheduler_that_does_not_run_and_of_no_workers:
-- 'the scheduler is not running: sudo systemctl restart pbs'
+- 'the scheduler is not running: sudo systemctl reload pbs'
 test_worker_is_proved_by_a_job[655da4b8]:
 - test job cannot see the submit host's home directory
 test_worker_is_proved_by_a_job[81b20cc4]:

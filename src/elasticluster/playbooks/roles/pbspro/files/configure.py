@@ -2,22 +2,27 @@
 """Configure the OpenPBS server's settings and nodes.
 
 Runs on the server. The argument is a JSON file rendered from ``templates/cluster.json.j2``. Prints one line
-per change. User-created settings and queues are preserved.
+per change, and a warning on standard error for each lost job. User-created settings and queues are preserved.
 """
 
 from __future__ import annotations
 
 import json
-import os
-import re
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from elasticluster.playbooks.nodelib import output, run
+from elasticluster.playbooks.nodelib import confirm_lost, output, poll, run
+from elasticluster.playbooks.roles.pbspro.files.jobs import (
+    get_jobs,
+    observe_lost_jobs,
+    requeue_lost_job,
+    requeue_or_delete,
+)
+from elasticluster.playbooks.roles.pbspro.files.query import get_states, is_reachable, query_nodes
 
-os.environ["PATH"] += ":/opt/pbs/bin"
+RECONNECT_SECONDS = 45  # allowed for workers to find a restarted server
 LEAVING = "leaves the cluster"  # node comment set by members.py when draining
 SETTINGS = {
     "flatuid": True,  # users are the same on all nodes, and may submit jobs from each
@@ -60,9 +65,7 @@ def resources(worker: Mapping[str, Any]) -> dict[str, str]:
 
 def remove_node(name: str, node: Mapping[str, Any]) -> None:
     """Requeue or delete a node's jobs, then delete the node."""
-    for job in {re.sub("/.*", "", job) for job in node.get("jobs", [])}:
-        if run("qrerun", "-W", "force", job, timeout=60).error:
-            run("qdel", "-W", "force", job, timeout=60)
+    requeue_or_delete(get_jobs(node), "-W", "force")
     run_qmgr(f"delete node {name}")
     print(name)
 
@@ -72,9 +75,18 @@ def refresh_addresses(nodes: Mapping[str, Any], workers: Iterable[str]) -> None:
 
     The server resolves addresses only at startup. Running jobs are not affected.
     """
-    if any("down" in nodes[name]["state"].split(",") for name in workers if name in nodes):
-        output("systemctl", "restart", "pbs", timeout=300)
+    if any("down" in get_states(nodes[name]) for name in workers if name in nodes):
+        output("systemctl", "reload", "pbs", timeout=300)
         print("server")
+
+
+def query_settled_nodes(members: Collection[str]) -> dict[str, Any]:
+    """Return the nodes, giving busy members time to reconnect. All nodes are down after a server restart."""
+
+    def is_settled(nodes: Mapping[str, Any]) -> bool:
+        return all(is_reachable(node) for name, node in nodes.items() if name in members and get_jobs(node))
+
+    return poll(lambda: query_nodes(timeout=60), RECONNECT_SECONDS, until=is_settled, delay=1)
 
 
 def resume_workers(nodes: Mapping[str, Any], workers: Iterable[str]) -> None:
@@ -90,18 +102,22 @@ def main(file: str) -> None:
     workers = cluster["workers"]
     (server,) = json.loads(output("qstat", "-B", "-f", "-F", "json", timeout=60))["Server"].values()
     configure("server", {**SETTINGS, **cluster["conf"]}, server)
-    listing = run("pbsnodes", "-a", "-F", "json", timeout=60)  # fails if there are no nodes
-    nodes = {} if listing.error else json.loads(listing.stdout)["nodes"]
-    refresh_addresses(nodes, workers)
+    members = {*workers, *cluster.get("members", ())}
+    refresh_addresses(query_nodes(timeout=60), workers)
+    nodes = query_settled_nodes(members)
     for name in sorted(nodes.keys() - workers.keys()):
         # A member that SSH cannot reach may still be running jobs.
-        if name not in cluster.get("members", ()) or "down" in nodes[name]["state"].split(","):
+        if name not in members or "down" in get_states(nodes[name]):
             remove_node(name, nodes[name])
     for name, worker in workers.items():
         if name not in nodes:
             run_qmgr(f"create node {name}")
         configure(f"node {name}", resources(worker), nodes.get(name, {}))
     resume_workers(nodes, workers)
+    for job in confirm_lost(observe_lost_jobs):
+        print(requeue_lost_job(job), file=sys.stderr)
+        if job.requeueable:
+            print(job.id)
 
 
 if __name__ == "__main__":

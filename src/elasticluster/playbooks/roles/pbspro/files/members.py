@@ -12,7 +12,8 @@ import re
 import sys
 from collections.abc import Iterable, Sequence
 
-from elasticluster.playbooks.nodelib import output, poll, report_busy, run
+from elasticluster.playbooks.nodelib import output, poll, report_busy
+from elasticluster.playbooks.roles.pbspro.files.jobs import requeue_or_delete
 from elasticluster.playbooks.roles.pbspro.files.query import get_states, query_nodes
 
 LEAVING = "leaves the cluster"  # configure.py resumes nodes that have this comment
@@ -46,9 +47,7 @@ def end_jobs(node_names: Sequence[str], *force: str) -> None:
 
     Pass ``-W force`` as ``force`` if a node fails to confirm that its jobs have stopped.
     """
-    for job in sorted({job for _, job in list_busy(node_names)}):
-        if run("qrerun", *force, job, timeout=60).error:
-            run("qdel", *force, job, timeout=60)
+    requeue_or_delete(sorted({job for _, job in list_busy(node_names)}), *force)
 
 
 def drain(mode: str, seconds: str, *node_names: str) -> None:

@@ -34,3 +34,7 @@ def query_nodes(timeout: float = 10) -> dict[str, Any]:
 
 def get_states(node: dict[str, Any]) -> list[str]:
     return str(node.get("state", "state-unknown")).lower().split(",")
+
+
+def is_reachable(node: dict[str, Any]) -> bool:
+    return UNREACHABLE.isdisjoint(get_states(node))

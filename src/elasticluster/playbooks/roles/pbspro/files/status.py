@@ -10,7 +10,8 @@ import json
 import re
 from typing import Any
 
-from elasticluster.playbooks.nodelib import output, report
+from elasticluster.playbooks.nodelib import confirm_lost, output, report
+from elasticluster.playbooks.roles.pbspro.files.jobs import describe_lost_job, observe_lost_jobs
 from elasticluster.playbooks.roles.pbspro.files.query import UNUSABLE, get_states, query_nodes
 
 
@@ -42,10 +43,12 @@ def queue_status(name: str, settings: dict[str, Any]) -> dict[str, Any]:
 def main() -> None:
     queues = json.loads(output("qstat", "-Q", "-f", "-F", "json")).get("Queue", {})
     stopped = "state = down" in output("qmgr", "-c", "list sched")
+    problems = ["the scheduler is not running: sudo systemctl reload pbs"] if stopped else []
+    problems += map(describe_lost_job, confirm_lost(observe_lost_jobs))
     report(
         workers={name: worker_status(name, node) for name, node in query_nodes().items()},
         partitions=[queue_status(name, settings) for name, settings in queues.items()],
-        problems=["the scheduler is not running: sudo systemctl restart pbs"] if stopped else [],
+        problems=problems,
     )
 
 

@@ -39,6 +39,8 @@
       - path: /etc/systemd/system/pbs.service
         content: "{{ lookup('ansible.builtin.template', 'pbs.service.j2') }}"
         ignore_comments: true
+      - path: "{{ pbspro_home }}/elasticluster-reload.sh"
+        content: "{{ lookup('ansible.builtin.file', 'reload.sh') }}"
     pbspro_master_files:
       - path: "{{ pbspro_home }}/elasticluster.json"
         content: "{{ lookup('ansible.builtin.template', 'cluster.json.j2') }}"
@@ -51,17 +53,24 @@
 - name: Start OpenPBS
   elasticluster_service:
     name: pbs
-    files: [/etc/pbs.conf, "{{ pbspro_home }}/mom_priv/config", /etc/systemd/system/pbs.service, /etc/munge/munge.key]
+    files: [/etc/pbs.conf, "{{ pbspro_home }}/mom_priv/config"]
+    on_change: reload # a restart would kill the node's jobs
     ready: "{{ '/opt/pbs/bin/qstat -B' if pbspro_is_master else omit }}"
   when: pbspro_is_master or pbspro_is_worker
 
-- name: Configure the OpenPBS server and register workers
+- name: Configure the OpenPBS server, register workers and requeue lost jobs
   elasticluster_script:
     name: configure.py
     args: ["{{ pbspro_home }}/elasticluster.json"]
   when: pbspro_is_master
   register: pbspro_configured
   changed_when: pbspro_configured.stdout != ""
+
+- name: Report lost jobs
+  ansible.builtin.set_stats:
+    data:
+      elasticluster_warnings: "{{ {inventory_hostname ~ ': OpenPBS': pbspro_configured.stderr_lines | join('; ')} }}"
+  when: pbspro_is_master and pbspro_configured.stderr != ""
 
 - name: Abort if the master failed to start
   ansible.builtin.fail:
