@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from tests.unit.playbooks.fake_slurm import LAUNCHER
 from tests.unit.playbooks.programs import install, on
 
 from elasticluster.setup.settings import PLAYBOOKS
@@ -98,3 +99,25 @@ def test_job_is_lost_only_if_its_restarted_node_denies_it(
     install(tmp_path, "condor_config_val", """echo '{"sizes": {}, "nodes": {}}'""")
     install(tmp_path, "condor_history", ":")
     assert json.loads(on(tmp_path, sys.executable, str(FILES / "demand.py")).stdout)["lost"] == lost
+
+
+@pytest.mark.parametrize(
+    ("later", "requeued"), [({}, "7.0\n"), ({"JobId": "7.0"}, "")], ids=["lost", "starting"]
+)
+def test_setup_requeues_a_job_only_if_its_node_denies_it_twice(tmp_path, later, requeued):
+    slot = {
+        "Machine": MACHINE,
+        "State": "Unclaimed",
+        "MyAddress": "a",
+        "MyCurrentTime": 200,
+        "MonitorSelfTime": 101,
+    }
+    (tmp_path / "slots").write_text(json.dumps([slot]))
+    (tmp_path / "later").write_text(json.dumps([slot | later]))
+    (tmp_path / "meanwhile").write_text("cp later slots")
+    install(tmp_path, "condor_status", "cat slots")
+    install(tmp_path, "condor_q", f"test -e vacated || echo 7.0 slot1_1@{MACHINE} 100")
+    install(tmp_path, "condor_vacate_job", "touch vacated")
+    arguments = ("update", "elasticluster.internal", "compute001", "compute001")
+    result = on(tmp_path, sys.executable, "-c", LAUNCHER, str(FILES / "members.py"), *arguments)
+    assert (result.returncode, result.stdout) == (0, requeued)

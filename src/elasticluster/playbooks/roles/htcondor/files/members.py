@@ -18,10 +18,11 @@ import os
 import re
 import signal
 import sys
+import time
 from collections.abc import Collection
 from pathlib import Path
 
-from elasticluster.playbooks.nodelib import map_parallel, output, poll, report_busy, run
+from elasticluster.playbooks.nodelib import LOST_GRACE, map_parallel, output, poll, report_busy, run
 from elasticluster.playbooks.roles.htcondor.files.query import (
     LEAVING,
     LIST_SLOTS,
@@ -102,6 +103,14 @@ def remove_from_pool(machine: str) -> None:
         invalidate(daemon, f'Machine == "{machine}"')
 
 
+def confirm_dead(jobs: Collection[Job]) -> list[Job]:
+    """Return the jobs that their nodes still deny after a grace period, as they may just be starting."""
+    if jobs:
+        time.sleep(LOST_GRACE)
+    answers = map_parallel(lambda node: query_startd(node, 20), {job.node for job in jobs})
+    return [job for job in jobs if has_died(job, answers[job.node])]
+
+
 def update(domain: str, *node_lists: str) -> None:
     active, members = ({f"{node}.{domain}" for node in nodes.split(",")} for nodes in node_lists)
     poll(lambda: not run("condor_q", "-totals").error, STARTUP_TIMEOUT)
@@ -118,7 +127,8 @@ def update(domain: str, *node_lists: str) -> None:
     )
     removed = known - members  # a member that does not answer may still be running its jobs
     map_parallel(remove_from_pool, removed)
-    dead = [job for job in jobs if job.machine in removed or has_died(job, live.get(job.machine, []))]
+    suspects = [job for job in jobs if has_died(job, live.get(job.machine, []))]
+    dead = [job for job in jobs if job.machine in removed] + confirm_dead(suspects)
     for machine, current in live.items():  # drop the slots of jobs from before a restart
         started = get_start_time(current)
         if any(slot["Machine"] == machine and slot["MyCurrentTime"] < started for slot in slots):
