@@ -179,11 +179,12 @@ def test_each_job_runs_once_across_reconfigurations(cluster, engine):
 
 
 def test_job_survives_a_restart_of_all_daemons(cluster, engine):
-    begin(cluster, "adopted", "compute001", "-r n")
+    job = begin(cluster, "adopted", "compute001", "-r n")
     for node in ("frontend001", "compute001"):
         as_root(cluster, engine, node, "echo '# edited' >>/etc/pbs.conf")
-    cluster.ok("setup", "openpbs")
-    as_root(cluster, engine, "compute001", "pgrep --full 'pbs_mom -p'")
+    setup = cluster.run("setup", "openpbs")
+    assert setup.returncode == 0, setup.stderr
+    assert job in setup.stdout + setup.stderr  # its exit status is lost
     assert workers(cluster)["compute001"] == "busy"
     assert end(cluster, "adopted") == "compute001"
     Stream(cluster, "openpbs").wait_until(EMPTY)

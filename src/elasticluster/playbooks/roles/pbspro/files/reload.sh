@@ -33,6 +33,9 @@ if [ "$PBS_START_MOM" = 1 ] && mom=$(pgrep --pidfile "$mom_lock" pbs_mom); then
   if [ /etc/pbs.conf -ot "$mom_lock" ]; then
     kill -s HUP "$mom" # rereads mom_priv/config, but not pbs.conf
   else
+    for child in $(pgrep --parent "$mom"); do # setup warns about these jobs
+      sed -zn 's/^PBS_JOBID=//p' "/proc/$child/environ" | tr '\0' '\n'
+    done >>/run/pbs-adopted-jobs
     stop INT pbs_mom "$mom_lock" # SIGTERM would kill the jobs
     (
       set +eu

@@ -57,6 +57,25 @@
     on_change: reload # a restart would kill the node's jobs
     ready: "{{ '/opt/pbs/bin/qstat -B' if pbspro_is_master else omit }}"
   when: pbspro_is_master or pbspro_is_worker
+  register: pbspro_service
+
+- name: List the jobs that outlived a restart of MoM
+  elasticluster_script:
+    cmd: test ! -e "$1" || { sort -u "$1" && rm "$1"; }
+    args: [/run/pbs-adopted-jobs]
+  when: pbspro_is_worker and pbspro_service is changed
+  register: pbspro_adopted
+  changed_when: false
+
+- name: Warn that their exit status is lost
+  ansible.builtin.set_stats:
+    data:
+      elasticluster_warnings: "{{ {inventory_hostname ~ ': pbs_mom': pbspro_warning} }}"
+  vars:
+    pbspro_warning: >-
+      restarted because /etc/pbs.conf changed. These jobs keep running, but OpenPBS will record exit status 0 even if
+      they fail, so check their output: {{ pbspro_adopted.stdout_lines | join(', ') }}
+  when: pbspro_adopted.stdout | default("") != ""
 
 - name: Configure the OpenPBS server, register workers and requeue lost jobs
   elasticluster_script:
