@@ -98,6 +98,13 @@ def test_copy_of_the_job_does_not_replace_its_exit_code(root):
     assert read_exit_code(root) == 1
 
 
+def test_copy_of_the_job_gets_its_own_arguments(root):
+    wrapper, _ = install('echo "$@"')
+    (root / "command").write_text(json.dumps([*json.loads((root / "command").read_text()), "first"]))
+    assert subprocess.check_output([wrapper], env={"ELASTICLUSTER_JOB": "1"}) == b"first\n"
+    assert subprocess.check_output([wrapper, "second"], env={"ELASTICLUSTER_JOB": "2"}) == b"second\n"
+
+
 def test_requeued_job_runs_the_script_that_was_submitted():
     wrapper, _ = install("rm -f job.sh; exit 3")
     assert [start(wrapper).wait(), start(wrapper).wait()] == [3, 3]

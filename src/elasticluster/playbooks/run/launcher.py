@@ -140,7 +140,7 @@ def is_first_job() -> bool:
     return os.readlink(claim) == job  # noqa: PTH115 - Python 3.8
 
 
-def execute_script() -> NoReturn:
+def execute_script(*, is_copy: bool = False) -> NoReturn:
     """Replace this process with the script, undoing what Python changed when it started."""
     ignored, *arguments = sys.argv[1:]
     for signum in (signal.SIGPIPE, signal.SIGXFSZ):
@@ -152,6 +152,8 @@ def execute_script() -> NoReturn:
     settings = json.loads((ROOT / "launch.json").read_text())
     program, *command = json.loads((ROOT / "command").read_text())
     script, original = ROOT / settings["script"], ROOT / "original" / settings["script"]
+    if is_copy and arguments:  # they replace those of the run
+        del command[command.index(str(script)) + 1 :]
     if not script.is_file() or not filecmp.cmp(script, original, shallow=False):  # schedulers run a copy
         command[command.index(str(script))] = str(original)
     try:
@@ -234,7 +236,7 @@ def main() -> NoReturn:
     with contextlib.suppress(FileNotFoundError):  # the job may start before `submit.present_as_script` ends
         (ROOT / "source.next").replace(ROOT / "source")
     if not is_first_job():
-        execute_script()
+        execute_script(is_copy=True)
     Path("/proc/self/comm").write_text("elasticluster")  # out of reach of a script's `killall python3`
     task = os.environ.get("ELASTICLUSTER_TASK") or "0"
     result, out, err = (ROOT / "tasks" / f"{task}.{suffix}" for suffix in ("json", "out", "err"))
