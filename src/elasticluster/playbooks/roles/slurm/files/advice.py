@@ -37,18 +37,21 @@ def list_objects(entity: str) -> list[str]:
     return re.findall(rf"(?m)^{entity}Name=(\S+)", query("scontrol", "show", entity))
 
 
+def format_count(count: int, noun: str) -> str:
+    return f"{count} {noun}{'' if count == 1 else 's'}"
+
+
 def describe_size(node: Fields) -> str:
+    cpus = format_count(int(node.get("CPUEfctv", node["CPUTot"])), "CPU")
     memory = int(node["RealMemory"]) - int(node.get("MemSpecLimit", 0))
-    size = (
-        f"{node.get('CPUEfctv', node['CPUTot'])} CPUs, {memory} MB of memory, {node['TmpDisk']} MB for --tmp"
-    )
+    size = f"{cpus}, {memory} MB of memory, {node['TmpDisk']} MB for --tmp"
     return size if node.get("Gres", "(null)") == "(null)" else f"{size}, {node['Gres']}"
 
 
 def advise_size() -> str:
     sizes = Counter(map(describe_size, query_workers()))
-    offers = [f"{count} {'worker' if count == 1 else 'workers'} with {size}" for size, count in sizes.items()]
-    return f"The cluster offers {', and '.join(offers) or 'no workers'}. {LARGER_CLUSTER}"
+    offers = [f"{format_count(count, 'worker')} ({size})" for size, count in sizes.items()]
+    return f"The cluster offers {' and '.join(offers) or 'no workers'}. {LARGER_CLUSTER}"
 
 
 def advise_gres() -> str:
