@@ -94,7 +94,9 @@ class Follower:
         while True:
             reply = self._remote.call("follow", offsets=self._offsets)
             reason = self._observe(reply["state"], reply["started"])
-            if self._state != "finished":
+            if self._scaler and self._state != "blocked" and reply["state"].get("nodes_down"):
+                self._report_once("The job is waiting for workers.")  # the scheduler would call them down
+            elif self._state != "finished":
                 self._report_once(f"The job {_LABELS[self._state]}{f': {reason}' if reason else '.'}")
             for name, encoded in reply["output"].items():
                 data = base64.b64decode(encoded)
