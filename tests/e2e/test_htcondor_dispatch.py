@@ -12,52 +12,28 @@ from tests.e2e.nodes import container
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
-CONFIGURATION = """
-[cloud/local]
-provider=docker
-
-[login/local]
-image_user=debian
-
-[setup/pool]
-frontend_groups=condor_master
-compute_groups=condor_worker
-global_var_htcondor_cpus=2
-{settings}
-
-[cluster/pool]
-cloud=local
-login=local
-setup=pool
-image_id=debian-13
-flavor=1cpu-1ram
-frontend_nodes=1
-compute_nodes=1
-"""
 EMPTY = 'jobs=$(condor_q -af ClusterId) && test -z "$jobs"'
+SUBMIT_VICTIM = """condor_submit -terse - <<END
+executable = victim.sh
+requirements = Machine == "compute001.elasticluster.internal"
+queue
+END"""
 
 
 @pytest.fixture(scope="module")
 def stream(new_user):
-    user = new_user("htcondor")
-    user.configure(CONFIGURATION.format(settings=""))
-    user.ok("start", "pool", timeout=1200)
-    stream = Stream(user, "pool")
-    stream.write_scripts()
-    yield stream
-    user.run("stop", "--yes", "--force", "pool")
+    with Stream(new_user("htcondor"), "pool", "condor", ("htcondor_cpus=2",)).start_cluster() as stream:
+        yield stream
 
 
 def test_each_job_runs_once_or_is_requeued_across_resizes_and_restarts(stream):
     description = f"executable = stream.sh\narguments = $(Process)\nlog = stream.log\nqueue {JOBS}\n"
     stream.ssh("condor_submit -", stdin=description)
     stream.disrupt("resize", "pool", "-a", "1:compute")
-    stream.user.configure(
-        CONFIGURATION.format(settings="global_var_htcondor_conf={MAX_HISTORY_ROTATIONS: 7}")
-    )
+    stream.configure("htcondor_conf={MAX_HISTORY_ROTATIONS: 7}")
     stream.disrupt("setup", "pool")
     assert set(stream.count("start").values()) == {1}
-    stream.user.configure(CONFIGURATION.format(settings="global_var_htcondor_memory_mb=900"))
+    stream.configure("htcondor_memory_mb=900")
     stream.disrupt("setup", "pool")  # restarts every daemon
     stream.user.ok("remove-node", "--yes", "pool", "compute002")
     stream.release()
@@ -74,10 +50,7 @@ def test_each_job_runs_once_or_is_requeued_across_resizes_and_restarts(stream):
 def test_lost_job_is_reported_and_requeued(stream, engine, by):
     scaling = json.dumps({"sizes": {}, "nodes": {}})
     stream.ssh("sudo tee /etc/condor/config.d/70-test.conf", stdin=f"ELASTICLUSTER_SCALING = {scaling}\n")
-    description = (
-        'executable = victim.sh\nrequirements = Machine == "compute001.elasticluster.internal"\nqueue\n'
-    )
-    job = stream.ssh(": >victim.starts; condor_submit -terse -", stdin=description).split()[0]
+    job = stream.ssh(f": >victim.starts; {SUBMIT_VICTIM}").split()[0]
     stream.wait_until("test -s victim.starts && sleep 5")  # start times are accurate only to a few seconds
     demand = Demand(stream.user, "pool", "htcondor")
     assert demand.run()["lost"] == []
@@ -93,5 +66,9 @@ def test_lost_job_is_reported_and_requeued(stream, engine, by):
     else:
         (message,) = demand.run("requeue")["messages"]
         assert message.startswith(f"Requeued: job {job} ")
-    stream.wait_until(EMPTY)  # HTCondor may take five minutes to match the job again
+    stream.wait_until(EMPTY)
     assert stream.ssh("cat victim.starts").split() == ["started"] * 2
+
+
+def test_setup_reopens_a_worker_whose_removal_was_killed(stream):
+    stream.check_killed_removal("compute001", SUBMIT_VICTIM)
