@@ -136,6 +136,8 @@ class FakeCloud:
         self.machines: dict[str, _Machine] = {}
         self._numbers = itertools.count(1)
 
+    account_hint = "FAKE_PROFILE selects the profile."
+
     def account(self) -> str:
         return self.owner
 

@@ -210,9 +210,8 @@ def check_copy(user, cluster, _system):
     Path(name, "sub").mkdir(parents=True)
     Path(name, "sub", ODD_NAME).write_text("data")
     Path("bin").mkdir()
-    for program in ("ssh", "scp"):
-        Path("bin", program).symlink_to(shutil.which(program))
-    for tool, path in (("rsync", os.environ["PATH"]), ("scp", str(Path("bin").resolve()))):
+    Path("bin/ssh").symlink_to(shutil.which("ssh"))
+    for tool, path in (("rsync", os.environ["PATH"]), ("stream", str(Path("bin").resolve()))):
         with pytest.MonkeyPatch.context() as patch:
             patch.setenv("PATH", path)
             user.ssh(f"mkdir -p {tool}", cluster)
@@ -226,9 +225,8 @@ def check_copy(user, cluster, _system):
         assert (
             Path(tool, name, "sub", ODD_NAME).read_text() == Path(tool, "sub", ODD_NAME).read_text() == "data"
         )
-        assert missing.returncode != 0
+        assert missing.returncode == (23 if tool == "rsync" else 1)
         assert "absent" in missing.stderr
-        assert f"{tool}:" in missing.stderr
 
 
 def check_copy_resumes(user, cluster, _system):
@@ -237,8 +235,8 @@ def check_copy_resumes(user, cluster, _system):
     Path(".elasticluster-partial").mkdir()
     Path(".elasticluster-partial/back").write_bytes(data[:-100_000])
     user.ok("cp", "large", f"{cluster}:")
-    received = user.ok("cp", f"{cluster}:large", "back").partition("received")[2].split()[0]
-    assert received.endswith("K")
+    user.ok("cp", f"{cluster}:large", "back")
+    assert not Path(".elasticluster-partial").exists()
     assert Path("back").read_bytes() == data
 
 

@@ -61,9 +61,7 @@ def test_the_error_says_which_credentials_are_wanted(world, started, snapshot: S
     with pytest.raises(CredentialsError) as caught:
         world.stop(replace(started, cloud=ComponentRef(type="fake", section="lab")))
     assert caught.value.exit_code == 77
-    assert caught.value.hint == snapshot(
-        "[cloud/lab]", "AWS_PROFILE", "OS_CLOUD", "DOCKER_HOST", "OpenStack", "docker"
-    )
+    assert caught.value.hint == snapshot("[cloud/lab]", "FAKE_PROFILE")
 
 
 def test_stop_by_force_destroys_nothing_in_another_account_and_says_what_is_left(

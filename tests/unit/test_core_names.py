@@ -31,7 +31,6 @@ EXCEPTIONS = {
     "providers/azure_provider.py": "is an import path of version 1.x",
     "providers/common/access.py": "finds the user's address with a public service, whatever the cloud",
     "providers/common/releases.py": "recognizes the names that distributions give their images",
-    "engine/account.py": "explains what an account is on the bundled clouds",
     "cli/app.py": "tells new users which bundled template to start",
     "cli/init.py": "adapts a bundled template by default",
     "cli/gc3pie*.py": "writes the configuration of GC3Pie, which supports a fixed set of schedulers",

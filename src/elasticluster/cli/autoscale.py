@@ -120,7 +120,8 @@ class Autoscale(Command):
         if not systemd.is_active(unit):
             with autoscaler:  # fails if an autoscaler was started by hand
                 pass
-        path = systemd.install(unit, f"ElastiCluster autoscaling for {name}", command)
+        cloud = autoscaler.cluster.record.cloud
+        path = systemd.install(unit, f"ElastiCluster autoscaling for {name}", command, cloud)
         print(
             f"Installed and started {path}.\n"
             "The service reads credentials from files; it does not inherit secrets from this shell.\n"

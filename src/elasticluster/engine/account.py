@@ -54,8 +54,7 @@ def check_account(cluster: ClusterRecord, provider: CloudProvider) -> None:
             f"Cluster '{cluster.name}' is in account {printable(recorded)}, "
             f"but the current credentials are for account {current}.",
             hint=f"Use the credentials that the cluster was started with: check {section}your profile or "
-            "environment (AWS_PROFILE, OS_CLOUD, DOCKER_HOST …). On OpenStack, the account is the "
-            "project; on Docker, it is the engine ID shown by `docker info`.",
+            f"environment. {provider.account_hint}".rstrip(),
         )
 
 

@@ -73,6 +73,9 @@ class ComputeProvider(Protocol):
     shares_kernel: bool = False
     """Whether instances are containers that share the host's kernel."""
 
+    account_hint: str = ""
+    """A sentence on what :meth:`account` identifies and what selects it, for an error about the wrong one."""
+
     def account(self) -> str:
         """Return the ID of the current account or project, or an empty string if it is unknown.
 

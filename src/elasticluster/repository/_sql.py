@@ -81,8 +81,10 @@ def _open_store(url: str, storage_path: str | None) -> SqlStore:
     try:
         from elasticluster.state.sql import SqlStore
     except ModuleNotFoundError as exc:
+        from elasticluster._util.installer import suggest_extra
+
         raise ConfigurationError(
             f"Storing clusters in a database requires the Python package {exc.name}.",
-            hint="Run `pip install '.[sql]'` in the ElastiCluster source checkout.",
+            hint=suggest_extra("sql"),
         ) from exc
     return SqlStore(url, storage_path)

@@ -319,9 +319,11 @@ def open_database(url: str) -> Database:
             driver = parsed.drivername.partition("+")[2] or "psycopg"
             return Postgres(parsed.set(drivername=f"postgresql+{driver}"))
     except (ImportError, NoSuchModuleError) as exc:
+        from elasticluster._util.installer import suggest_packages
+
         raise ConfigurationError(
             f"The database {_redact_url(parsed)} needs a driver that is not installed: {exc}.",
-            hint="For PostgreSQL: `pip install 'psycopg[binary]'`.",
+            hint=f"PostgreSQL needs psycopg. {suggest_packages(['psycopg[binary]'])}",
         ) from exc
     except (ArgumentError, ValueError) as exc:
         raise ConfigurationError(

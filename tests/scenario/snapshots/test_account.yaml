@@ -37,4 +37,4 @@ test_status_says_that_another_account_knows_nothing_of_the_cluster:
 test_stop_by_force_destroys_nothing_in_another_account_and_says_what_is_left:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
 test_the_error_says_which_credentials_are_wanted:
-- 'Use the credentials that the cluster was started with: check [cloud/lab] and your profile or environment (AWS_PROFILE, OS_CLOUD, DOCKER_HOST …). On OpenStack, the account is the project; on Docker, it is the engine ID shown by `docker info`.'
+- 'Use the credentials that the cluster was started with: check [cloud/lab] and your profile or environment. FAKE_PROFILE selects the profile.'

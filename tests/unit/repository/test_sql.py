@@ -125,7 +125,7 @@ def test_missing_extra_is_one_clear_line(tmp_path, snapshot: Snapshot):
     lacking = "sys.modules['sqlalchemy'] = None;"
     done = command_line(tmp_path, lacking, "-s", f"sqlite:///{tmp_path}/clusters.db", "list")
     assert done.returncode == 78
-    assert done.stderr == snapshot("sqlalchemy", "pip install '.[sql]'")
+    assert done.stderr == snapshot("sqlalchemy", "install")
 
 
 def command_line(home, before, *args):

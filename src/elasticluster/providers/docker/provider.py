@@ -86,6 +86,7 @@ class DockerProvider(CommonCloudProvider):
     polling_interval = 0.5
     delivers_host_keys = True
     shares_kernel = True
+    account_hint = "The account is the engine ID that `docker info` shows; check DOCKER_HOST."
     captures_instances = True
     untagged = False
     show_command = "docker inspect {}"

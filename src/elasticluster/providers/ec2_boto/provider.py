@@ -79,6 +79,7 @@ class BotoCloudProvider(BatchCloudProvider):
         ),
         discovery="elasticluster.providers.ec2_boto.discovery:Ec2Discovery",
     )
+    account_hint = "AWS_PROFILE selects the profile."
     captures_instances = True
     listing_lag = LISTING_LAG_SECONDS
     show_command = "aws ec2 describe-instances --instance-ids {}"

@@ -84,6 +84,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
         account_variables=("OS_CLOUD", "OS_CLIENT_CONFIG_FILE", "OS_REGION_NAME", "OS_CACERT"),
         discovery="elasticluster.providers.openstack.discovery:OpenStackDiscovery",
     )
+    account_hint = "The account is the project, which OS_CLOUD or an RC file selects."
     captures_instances = True
     show_command = "openstack server show {}"
     patience = 90.0

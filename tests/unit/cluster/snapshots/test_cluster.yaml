@@ -52,7 +52,7 @@ test_paused_nodes_ask_the_cloud_for_what_it_can:
 test_stopped_cluster_may_begin_anew_in_another_account:
 - 'Cluster ''slurm'' is in account …, but the current credentials are for account ….
 
-  Use the credentials that the cluster was started with: check your profile or environment (AWS_PROFILE, OS_CLOUD, DOCKER_HOST …). On OpenStack, the account is the project; on Docker, it is the engine ID shown by `docker info`.'
+  Use the credentials that the cluster was started with: check your profile or environment.'
 test_unknown_node_is_an_error_that_lists_the_others:
 - 'Node ''compute003'' not found in cluster ''slurm''.
 

@@ -1,7 +1,7 @@
 test_missing_extra_is_one_clear_line:
 - 'Error: Storing clusters in a database requires the Python package sqlalchemy.
 
-  Run `pip install ''.[sql]''` in the ElastiCluster source checkout.
+  To install it: …
 
   '
 test_there_are_no_files_to_convert:
