@@ -241,3 +241,11 @@ class NodeNamingPolicy:
         used.add(index)
         self._lowest[kind] = index + 1
         return self.format(self.pattern, kind=kind, index=index, **extra)
+
+
+def format_bytes(count: float) -> str:
+    for unit in ("B", "kB", "MB", "GB"):
+        if round(count) < _KILO:
+            return f"{count:.3g} {unit}"
+        count /= _KILO
+    return f"{count:,.2f} TB"

@@ -308,7 +308,7 @@ def test_attach_survives_a_kill_in_each_phase_and_a_failed_fetch(user, engine):
 @pytest.mark.full
 def test_elastic_cluster_grows_pauses_itself_and_outlives_other_jobs(user, engine):
     configure(user, engine, nodes="compute_nodes=0\ncompute_nodes_max=1\npause_when_idle=1m")
-    script = write_script("hostname", f"{SYSTEMS['slurm'].submit} >/dev/null")
+    script = write_script("hostname", f'ssh frontend001 "cd $PWD && {SYSTEMS["slurm"].submit}" >/dev/null')
     with run_until(user, "Submitted", "test", script):
         (name,) = open_repository(user).store.names()
     ours = {"label": f"elasticluster.uuid={user.uuids()[0]}"}

@@ -171,12 +171,12 @@ def test_failed_start_keeps_an_existing_cluster_or_one_that_is_wanted(world, exi
     assert list_states(world) == DESTROYED
 
 
-def test_partial_start_warns(world, caplog):
+def test_partial_start_warns_once(world, caplog):
     world.config["cluster/a"].update(compute_nodes=2, compute_nodes_min=1)
     world.ok("list")
     world.nodes.broken = {"compute001"}
     assert elasticluster.start("a").record.ready
-    assert "no such package" in caplog.text
+    assert caplog.text.count("no such package") == 1
 
 
 # The end of the block. Any warning that a test does not expect is an error.

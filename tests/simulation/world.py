@@ -18,7 +18,7 @@ from tests.simulation.nodes import Nodes
 from elasticluster.cli.app import main
 from elasticluster.cluster import Cluster
 from elasticluster.conf import make_creator
-from elasticluster.engine.event_text import message
+from elasticluster.engine.events import message
 from elasticluster.engine.wait import SystemClock, wait_until
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.providers.common.connection import CloudClient

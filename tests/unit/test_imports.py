@@ -10,7 +10,6 @@ from pathlib import Path
 import grimp
 
 CLI = Path(__file__).parents[2] / "src/elasticluster/cli"
-NOT_YET_MOVED = {"live", "progress"}
 
 
 def test_package_has_no_import_cycle():
@@ -29,7 +28,6 @@ def test_command_line_imports_only_value_types_from_the_engine():
     others = {
         f"{path.stem}: {alias.name}"
         for path in CLI.glob("*.py")
-        if path.stem not in NOT_YET_MOVED
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8")))
         if isinstance(node, ast.ImportFrom) and node.module.startswith("elasticluster.engine")
         if node.module != "elasticluster.engine.events"

@@ -16,7 +16,7 @@ from elasticluster.cli.abbreviations import RESERVED_COMMANDS, StableAbbreviatio
 from elasticluster.cli.archives import ExportCluster, ImportCluster
 from elasticluster.cli.autoscale import Autoscale
 from elasticluster.cli.bake import Bake
-from elasticluster.cli.command import AbstractCommand, Command, add_options_to_hints, list_global_options, say
+from elasticluster.cli.command import AbstractCommand, Command, list_global_options, say
 from elasticluster.cli.completion import PrintCompletion
 from elasticluster.cli.config import ShowConfiguration
 from elasticluster.cli.copy import CopyFiles
@@ -130,7 +130,7 @@ def _report_error(error: Exception, params: argparse.Namespace) -> int:
 
             traceback.print_exception(error)
         notes = getattr(error, "__notes__", ())
-        say("\n".join([f"Error: {add_options_to_hints(str(error), params)}", *notes]))
+        say("\n".join([f"Error: {str(error)}", *notes]))
     return error.exit_code
 
 

@@ -7,7 +7,7 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from elasticluster.cli.command import Command, add_options_to_hints, say
+from elasticluster.cli.command import Command, say
 from elasticluster.exceptions import UnsupportedError, UsageError
 from elasticluster.naming import check_cluster_name, object_name
 
@@ -59,7 +59,7 @@ class Autoscale(Command):
         elif self.params.dry_run:
             plan = autoscaler.plan()
             lines = [*(plan.decisions or ["No nodes to add or remove"]), *_list_obstacles(plan)]
-            print(add_options_to_hints("\n".join(lines), self.params))
+            print("\n".join(lines))
         elif self.params.once:
             if not autoscaler.run_once().decisions:
                 self._log("No nodes to add or remove")
@@ -83,7 +83,8 @@ class Autoscale(Command):
         return creator.load_cluster(self.params.cluster)
 
     def _log_event(self, event: Event) -> None:
-        from elasticluster.cli.progress import message, print_event
+        from elasticluster.cli.progress import print_event
+        from elasticluster.engine.events import message
 
         if text := message(event):
             self._log(text)
@@ -91,7 +92,7 @@ class Autoscale(Command):
             print_event(self.params.verbose, event)
 
     def _log(self, text: str) -> None:
-        print(time.strftime("%Y-%m-%d %H:%M:%S"), add_options_to_hints(text, self.params), flush=True)
+        print(time.strftime("%Y-%m-%d %H:%M:%S"), text, flush=True)
 
     @property
     def _unit(self) -> str:
@@ -210,7 +211,7 @@ def format_scaling(command: Command, record: ClusterRecord, status: ScalingStatu
     details = [status.error] if status.error else _list_obstacles(status.plan)
     if not status.running:  # otherwise they may describe a change that is in progress
         details += [f"Pending: {decision}" for decision in status.plan.decisions]
-    lines += [add_options_to_hints(line, command.params) for line in details]
+    lines += details
     return ["", f"Autoscaling: {format_sizes(record)}", *(f"  {line}" for line in lines)]
 
 

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import argparse
 import contextlib
-import re
-import shlex
 import sys
 from abc import ABC, abstractmethod
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cli.streams import say as say  # noqa: PLC0414 - re-exported for the commands
 from elasticluster.exceptions import (
     ClusterLocked,
@@ -29,7 +27,7 @@ if TYPE_CHECKING:
     from elasticluster.cluster import Cluster, Node
     from elasticluster.conf import Creator
     from elasticluster.engine.cluster_state import ClusterState
-    from elasticluster.engine.events import Event, Listener
+    from elasticluster.engine.events import Listener
 
 
 class AbstractCommand(ABC):
@@ -160,22 +158,15 @@ class AbstractCommand(ABC):
 
     def line(self, *words: str) -> str:
         """Format a command line with this command's ``-c`` and ``-s`` options, masking passwords."""
-        return format_command(self.params, *words)
+        return str(CommandLine(*words))
 
     @contextlib.contextmanager
     def show_progress(self, *, failures: bool = True) -> Iterator[Listener]:
         """Yield a listener that displays progress events.
 
-        The current ``-c`` and ``-s`` options are added to any commands that the events suggest. Pass
-        ``failures=False`` if the caller reports node failures itself.
+        Pass ``failures=False`` if the caller reports node failures itself.
         """
         from elasticluster.cli.progress import Lines
-        from elasticluster.engine.events import Notice, Warned
-
-        def listen(event: Event) -> None:
-            if isinstance(event, Notice | Warned):
-                event = replace(event, text=add_options_to_hints(event.text, self.params))
-            show(event)
 
         show: Listener = Lines(self.params.verbose, failures=failures).show
         with contextlib.ExitStack() as stack:
@@ -185,7 +176,7 @@ class AbstractCommand(ABC):
                 live = Live(failures=failures)
                 stack.enter_context(live.progress)
                 show = live.show
-            yield listen
+            yield show
 
     def stored(self, name: str) -> ClusterRecord | None:
         """Return a cluster's record, or None if it is missing or unreadable."""
@@ -261,11 +252,6 @@ class Command(AbstractCommand):
     def add_arguments(self, parser: Any) -> None: ...
 
 
-def format_command(params: argparse.Namespace, *words: str) -> str:
-    """Return a command line with the ``-c`` and ``-s`` options in `params`; passwords are masked."""
-    return shlex.join(["elasticluster", *list_global_options(params), *words])
-
-
 def list_global_options(params: argparse.Namespace) -> list[str]:
     """Return the ``-c`` and ``-s`` options in `params`; passwords are masked."""
     options = ["-c", params.config] if params.config else []
@@ -274,11 +260,6 @@ def list_global_options(params: argparse.Namespace) -> list[str]:
 
         options += ["-s", redact_value("", params.storage)]
     return options
-
-
-def add_options_to_hints(text: str, params: argparse.Namespace) -> str:
-    """Add ``-c`` and ``-s`` to the commands suggested in `text`, so they act on the same cluster."""
-    return re.sub(r"(?:(?<=`)|(?<=: ))elasticluster(?= [a-z])", lambda _: format_command(params), text)
 
 
 def add_cloud_option(parser: Any) -> None:

@@ -6,6 +6,7 @@ import re
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cli.command import Command, say
 from elasticluster.exceptions import ReadinessError, UnsupportedError, UsageError
 
@@ -91,7 +92,7 @@ def _gather_facts(cluster: Cluster, node: Node) -> Facts:
     if client is None:
         raise ReadinessError(
             f"Cannot log in to {node.name} of cluster `{cluster.name}`.",
-            hint=f"Run `elasticluster ssh {cluster.name}` to see the SSH error.",
+            hint=f"Run `{CommandLine('ssh', cluster.name)}` to see the SSH error.",
         )
     with client:
         # Keep the login environment, which GC3Pie also uses to find the scheduler.

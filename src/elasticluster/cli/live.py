@@ -17,7 +17,7 @@ from rich.progress import (
 from rich.text import Text
 
 from elasticluster.cli import signals
-from elasticluster.cli.progress import format_stage, format_transfer, is_failure, message, title
+from elasticluster.cli.progress import format_stage, format_transfer
 from elasticluster.engine.events import (
     Event,
     NodeDone,
@@ -27,9 +27,11 @@ from elasticluster.engine.events import (
     TaskDone,
     TaskStarted,
     Transferred,
+    is_failure,
+    message,
+    title,
 )
-from elasticluster.engine.removal import format_names
-from elasticluster.naming import printable
+from elasticluster.naming import format_names, printable
 
 _CLUSTER_WIDE_PHASES = (Phase.PREFLIGHT, Phase.RELEASE)  # these emit no per-node events
 _MARGIN = 4  # columns for the ^C that the terminal echoes; if that wrapped, lines would be drawn twice

@@ -9,6 +9,7 @@ from contextlib import AbstractContextManager, closing, contextmanager, nullcont
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cli.command import Command, say
 from elasticluster.exceptions import ClusterNotFound, ReadinessError, UsageError
 from elasticluster.model import NodeState
@@ -112,7 +113,8 @@ class OpenPage(Command):
                 return
         self._reload_cluster(cluster, page)  # may raise a more specific error
         raise ReadinessError(
-            "Could not connect to the cluster.", hint=f"Check it with `elasticluster status {cluster.name}`."
+            "Could not connect to the cluster.",
+            hint=f"Check it with `{CommandLine('status', cluster.name)}`.",
         )
 
     def _has_browser(self) -> bool:

@@ -8,11 +8,10 @@ import signal
 import sys
 import threading
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, NoReturn, TextIO
 
-from elasticluster.cli.command import Command, add_options_to_hints, say
+from elasticluster.cli.command import Command, say
 from elasticluster.cli.hosts import add_yes_option, confirm_host_changes
 from elasticluster.cli.limits import format_forecast
 from elasticluster.cli.render import format_evidence
@@ -93,7 +92,7 @@ class RunJob(Command):
         if not self._run:
             return "Nothing was changed."
         try:
-            return add_options_to_hints(self._run.describe_next_steps(), self.params) or "The run has ended."
+            return self._run.describe_next_steps() or "The run has ended."
         except ElastiClusterError as error:
             return str(error)
 
@@ -162,14 +161,14 @@ class RunJob(Command):
         if result.directory.is_dir():
             _say(f"Results: {result.directory}")
         if result.error:
-            _say(add_options_to_hints(f"Error: The job did not complete: {result.error}", self.params))
+            _say(f"Error: The job did not complete: {result.error}")
         else:
             _say(f"The job exited with code {result.exit_code}.")
         return result.exit_code
 
     def _start(self, run: Run) -> None:
         """Bring the cluster up, showing the same progress as ``start``."""
-        from elasticluster.cli.progress import is_failure, message
+        from elasticluster.engine.events import is_failure, message
 
         cluster = run.cluster
         failures: list[str] = []
@@ -194,10 +193,7 @@ class RunJob(Command):
 
     def _print_event(self, event: Event) -> None:
         from elasticluster.cli.progress import print_event
-        from elasticluster.engine.events import Notice, Warned
 
-        if isinstance(event, Notice | Warned):
-            event = replace(event, text=add_options_to_hints(event.text, self.params))
         with _discard_on_error(sys.stderr):
             print_event(self.params.verbose, event)
 

@@ -213,7 +213,7 @@ def show_applying(
     Node failures are left to :func:`print_verdict`, unless `apply` raises. The error then gets a note about
     the resources that remain, provided that the workflow got as far as creating nodes.
     """
-    from elasticluster.cli.progress import is_failure, message
+    from elasticluster.engine.events import is_failure, message
 
     cluster = workflow.cluster
     failures: list[str] = []

@@ -3,20 +3,17 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine, use_options
 from elasticluster.cluster._operations import ClusterOperations
-from elasticluster.engine.events import Notice
+from elasticluster.cluster._workflows.lock import lock_cluster
 from elasticluster.engine.limits.checks import describe_unsafe_power_off
 from elasticluster.engine.limits.deadlines import MIN_SECONDS
 from elasticluster.engine.wait import SystemClock, wait_until
-from elasticluster.exceptions import ClusterLocked, ClusterNotFound, ElastiClusterError
+from elasticluster.exceptions import ClusterNotFound, ElastiClusterError
 from elasticluster.model import ClusterRecord
-from elasticluster.state.lock import acquire_with_retry
 
-_LOCK_TIMEOUT = 3600  # seconds
 _SETTLE_TIMEOUT = 15  # seconds; schedulers list a job for a moment after it has ended
 _SETTLE_INTERVAL = 3  # seconds
 
@@ -54,7 +51,8 @@ def leave(cluster: ClusterOperations, block: Block) -> str:
         return ""
     with contextlib.ExitStack() as stack:
         try:
-            stack.enter_context(_lock(cluster))
+            cluster.reload()  # do not wait for another cluster of the same name
+            stack.enter_context(lock_cluster(cluster))
         except ClusterNotFound:  # it was stopped in the block, or never started
             return ""
         if not block.created:
@@ -83,26 +81,6 @@ def suggest_next_steps(cluster: ClusterRecord, block: Block) -> str:
             attach = CommandLine("run", "--attach", run.name)
             lines.append(f"To get the results of {run.script}: {attach}")
         return "\n".join([*lines, f"To {effect}: {CommandLine('stop', cluster.name)}"])
-
-
-@contextlib.contextmanager
-def _lock(cluster: ClusterOperations) -> Iterator[None]:
-    """Wait for other commands, then lock and reload the cluster."""
-
-    @contextlib.contextmanager
-    def lock() -> Iterator[None]:
-        with cluster._thread_lock, cluster._store.lock(cluster.name):
-            yield
-
-    cluster.reload()  # do not wait for another cluster of the same name
-    with contextlib.ExitStack() as stack:
-        try:
-            stack.enter_context(lock())
-        except ClusterLocked as error:
-            cluster.listener(Notice(f"Waiting for {error.holder} to finish changing the cluster …"))
-            stack.enter_context(acquire_with_retry(lock, _LOCK_TIMEOUT, 0.25))
-        cluster.reload()
-        yield
 
 
 def _find_unsaved_results(cluster: ClusterOperations, block: Block) -> str:

@@ -8,7 +8,6 @@ import shutil
 import sys
 from typing import TextIO
 
-from elasticluster.engine.event_text import message, title
 from elasticluster.engine.events import (
     Event,
     NodeDone,
@@ -18,9 +17,10 @@ from elasticluster.engine.events import (
     TaskStarted,
     Transferred,
     Warned,
+    message,
+    title,
 )
-from elasticluster.engine.meter import format_bytes
-from elasticluster.naming import printable
+from elasticluster.naming import format_bytes, printable
 
 log = logging.getLogger("elasticluster")
 

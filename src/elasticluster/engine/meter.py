@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import IO, Self, cast
 
 from elasticluster.engine.events import Listener, Transferred
+from elasticluster.naming import format_bytes
 
 _INTERVAL = 1.0  # seconds between events
 _KILO = 1000
@@ -61,14 +62,6 @@ class _CountingStream:
     def write(self, data: bytes) -> None:
         self._stream.write(data)
         self._advance(len(data))
-
-
-def format_bytes(count: float) -> str:
-    for unit in ("B", "kB", "MB", "GB"):
-        if round(count) < _KILO:
-            return f"{count:.3g} {unit}"
-        count /= _KILO
-    return f"{count:,.2f} TB"
 
 
 def format_files(count: int, size: int) -> str:

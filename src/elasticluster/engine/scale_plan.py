@@ -11,7 +11,6 @@ from elasticluster.engine.demand import Availability, Demand, NodeLoad, Size, Wa
 from elasticluster.engine.elastic import get_history, with_history, with_new_nodes
 from elasticluster.engine.packing import Bin, Packer, Pool
 from elasticluster.engine.plan import find_instance_ids
-from elasticluster.engine.removal import format_names
 from elasticluster.model import (
     SET_UP,
     ClusterRecord,
@@ -21,6 +20,7 @@ from elasticluster.model import (
     NodeRecord,
     NodeState,
 )
+from elasticluster.naming import format_names
 
 MAX_ATTEMPTS = 3
 """Consecutive failed or unused batches after which no more are launched."""

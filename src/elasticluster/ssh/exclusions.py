@@ -9,9 +9,8 @@ from pathlib import Path
 
 from elasticluster._util.text import decode_text
 from elasticluster.engine.events import Listener, Notice, Warned
-from elasticluster.engine.removal import format_names
 from elasticluster.exceptions import UsageError
-from elasticluster.naming import printable
+from elasticluster.naming import format_names, printable
 from elasticluster.playbooks.run.selection import Omissions, Rule
 
 IGNORE_FILE = ".elasticlusterignore"

@@ -6,7 +6,7 @@ import pytest
 from rich.console import Console
 
 from elasticluster.cli.live import Live
-from elasticluster.cli.progress import print_event, title
+from elasticluster.cli.progress import print_event
 from elasticluster.cli.start import Start
 from elasticluster.engine.events import (
     NodeDone,
@@ -18,6 +18,7 @@ from elasticluster.engine.events import (
     TaskStarted,
     TaskStatus,
     Warned,
+    title,
 )
 from elasticluster.engine.meter import Meter
 from elasticluster.setup.progress import ProgressEstimator

@@ -14,9 +14,9 @@ from elasticluster.cluster._autoscaler import INTERVAL, Autoscaler
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._run.remote import OUTAGE_TIMEOUT, Remote, flatten
 from elasticluster.engine.events import Notice, Warned
-from elasticluster.engine.removal import format_names
 from elasticluster.exceptions import ClusterError, ClusterLocked, ReadinessError
 from elasticluster.model import Json
+from elasticluster.naming import format_names
 from elasticluster.playbooks.run.follow_on import POSSIBLE
 
 Writer: TypeAlias = Callable[[bytes], object]

@@ -11,6 +11,7 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any, Self
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._autoscaler import Autoscaler
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
@@ -153,7 +154,7 @@ class Run:
         matches = [run for run in runs if name in ("", run.name)]
         if len(matches) != 1:
             problem = "several unfinished runs" if matches else f"no unfinished run {name}".strip()
-            hints = (f"For {run.script}: elasticluster run --attach {run.name}" for run in runs)
+            hints = (f"For {run.script}: {CommandLine('run', '--attach', run.name)}" for run in runs)
             raise UsageError(f"Cluster `{cluster.name}` has {problem}.", hint="\n".join(hints))
         record = replace(matches[0], keep=keep or matches[0].keep)
         if record.phase not in ("clean", "stop"):  # otherwise, the results have been fetched
@@ -232,7 +233,9 @@ class Run:
             if scale and self._submitted and self.cluster.record.elastic:
                 with contextlib.suppress(ClusterLocked):  # it already has an autoscaler
                     Autoscaler(self.cluster).step()
-                    self._tell(f"To keep scaling while detached: elasticluster autoscale {self.cluster.name}")
+                    self._tell(
+                        f"To keep scaling while detached: {CommandLine('autoscale', self.cluster.name)}"
+                    )
             return self._submitted
 
     def wait(self, stdout: Writer | None = None, stderr: Writer | None = None) -> RunResult:
@@ -435,7 +438,7 @@ class Run:
             self._warn(f"Could not delete the job's directory: {flatten(reply['error'])}")
         elif reply["kept"] and not keep:
             self._warn(
-                f"The job's directory is still in use. To fetch it later: elasticluster cp {location} ."
+                f"The job's directory is still in use. To fetch it later: {CommandLine('cp', location, '.')}"
             )
         else:
             self._tell(f"{'Kept' if keep else 'Deleted'} the job's directory {location}")
@@ -468,13 +471,13 @@ class Run:
             store_run(cluster, record, delete=True)
         self._finished = True
         if cluster.record.paused:
-            self._tell(f"The cluster is paused. To resume it: elasticluster resume {cluster.name}")
+            self._tell(f"The cluster is paused. To resume it: {CommandLine('resume', cluster.name)}")
             self._tell(format_stop_hint(cluster.record))
             return
         if record.owns_cluster:
             self._tell(f"The cluster is still running. {format_stop_hint(cluster.record)}")
         if cluster.record.elastic and not Autoscaler(cluster).running:
-            self._tell(f"To remove idle workers: elasticluster autoscale {cluster.name}")
+            self._tell(f"To remove idle workers: {CommandLine('autoscale', cluster.name)}")
 
     def _pause(self) -> None:
         """Pause the run's own cluster, unless that would end jobs or lose data."""
@@ -500,7 +503,7 @@ class Run:
         if not self._is_pending():
             return ""
         record = self.cluster.record
-        lines = [f"To continue: elasticluster run --attach {self.name}"]
+        lines = [f"To continue: {CommandLine('run', '--attach', self.name)}"]
         if self._record.owns_cluster:
             lines.insert(0, f"Cluster `{record.name}` is {'paused' if record.paused else 'still running'}.")
             lines.append(format_stop_hint(record))
@@ -525,7 +528,7 @@ class Run:
     def _announce(self) -> None:
         if self._record.owns_cluster and not self._record.keep:
             self._tell(f"Starting cluster `{self.name}`. It will be removed once the results are fetched.")
-        self._tell(f"To reconnect later: elasticluster run --attach {self.name}")
+        self._tell(f"To reconnect later: {CommandLine('run', '--attach', self.name)}")
 
     def _save(self, **changes: Any) -> None:
         self._record = replace(self._record, **changes)

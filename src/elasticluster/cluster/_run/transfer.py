@@ -15,10 +15,9 @@ from elasticluster.cluster._run.inputs import list_upload, read_script
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.engine.meter import Meter, format_files
-from elasticluster.engine.removal import format_names
 from elasticluster.exceptions import ClusterError
 from elasticluster.model import RunRecord
-from elasticluster.naming import printable
+from elasticluster.naming import format_names, printable
 from elasticluster.playbooks.run import agent
 from elasticluster.playbooks.run.tree import Entry, copy_bytes, is_special, receive_chunks
 
@@ -43,7 +42,8 @@ def upload_input(remote: Remote, run: RunRecord, tell: Listener) -> None:
     launcher = Path(agent.__file__).with_name("launcher.py").read_text(encoding="utf-8")
     job = {"path": _choose_script_path(run), "script": read_script(run.script), "args": run.args}
     for prefix in remote.request("install", {**job, "launcher": launcher})["ignored"]:
-        tell(Warned(f"This cluster's scheduler ignores the {prefix} lines in {run.script}."))
+        problem = f"This cluster's scheduler ignores the {prefix} lines in {run.script}"
+        tell(Warned(f"{problem}, so it runs as one task with default resources. Rewrite or remove them."))
 
 
 def _choose_script_path(run: RunRecord) -> str:

@@ -19,7 +19,7 @@ from elasticluster.cluster._workflows.hosts import HostChanges
 from elasticluster.cluster._workflows.setup_log import SetupLog
 from elasticluster.config.source import TemplateSource
 from elasticluster.engine.configure import StartOptions
-from elasticluster.engine.events import Event, Notice, Warned
+from elasticluster.engine.events import Event, Notice, Warned, ignore
 from elasticluster.engine.plan import StartPlan
 from elasticluster.exceptions import (
     CloudProviderError,
@@ -124,8 +124,10 @@ class Workflow(ABC, Generic[_PlanT]):
             yield plan
 
     def _warn(self, text: str) -> None:
-        log.warning("%s", text)
-        self.cluster.listener(Warned(text))
+        if self.cluster.listener is ignore:
+            log.warning("%s", text)
+        else:
+            self.cluster.listener(Warned(text))
 
     def _check_locally(self, draft: Draft) -> None:
         """Run the same checks as ``config check``, and validate the extra Ansible arguments."""

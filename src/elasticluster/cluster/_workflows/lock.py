@@ -4,14 +4,11 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
+from elasticluster.cluster._stored import StoredCluster
 from elasticluster.engine.events import Notice
 from elasticluster.exceptions import ClusterLocked
 from elasticluster.state.lock import acquire_with_retry
-
-if TYPE_CHECKING:
-    from elasticluster.cluster._cluster import Cluster
 
 BRIEF_WAIT = 2
 """Seconds to wait silently for a lock. The children of a killed command hold its locks for a moment."""
@@ -20,7 +17,7 @@ _TIMEOUT = 3600  # seconds
 
 
 @contextlib.contextmanager
-def lock_cluster(cluster: Cluster) -> Iterator[None]:
+def lock_cluster(cluster: StoredCluster) -> Iterator[None]:
     """Wait for other commands, then lock and reload the cluster."""
 
     @contextlib.contextmanager

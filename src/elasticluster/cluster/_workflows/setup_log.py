@@ -9,8 +9,7 @@ from textwrap import indent
 from typing import IO
 
 from elasticluster._util.files import open_private
-from elasticluster.engine.event_text import message, title
-from elasticluster.engine.events import Event, NodeDone, PhaseStarted, TaskDone, TaskStarted
+from elasticluster.engine.events import Event, NodeDone, PhaseStarted, TaskDone, TaskStarted, message, title
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.model import Report
 from elasticluster.naming import printable

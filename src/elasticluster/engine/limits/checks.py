@@ -6,6 +6,7 @@ import math
 from collections.abc import Iterator
 from dataclasses import replace
 
+from elasticluster._util.hints import CommandLine
 from elasticluster._util.parsing import format_duration
 from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
 from elasticluster.engine.limits.ledger import find_unpriced_kinds
@@ -69,7 +70,7 @@ def find_price_problems(cluster: ClusterRecord, provider: object) -> Iterator[st
     if kinds and cluster.limits.budget:
         yield (
             f"the stored price of {', '.join(kinds)} nodes is too low, so the budget may be exceeded; "
-            f"set hourly_cost, or look it up again with `elasticluster resume {cluster.name}`"
+            f"set hourly_cost, or look it up again with `{CommandLine('resume', cluster.name)}`"
         )
 
 

@@ -4,6 +4,7 @@ import os
 import re
 
 SESSION = r"ELASTICLUSTER_TASKS?$|SSH_|XDG_|DBUS_|MOTD_SHOWN|_CONDOR_ANCESTOR|OLDPWD|_$"
+SESSION += "|_CONDOR_SUBMIT_ATTRS|_CONDOR_ElasticlusterRun"  # these mark the jobs that it submits
 STABLE = r"HOME|USER|LOGNAME|SHELL|LANG|LC_\w+|FROM_PROFILE|BASH_ENV|\w*JOB_?NAME|REQUEST|SLURM_UMASK"
 for name, value in sorted(os.environ.items()):
     if not re.match(SESSION, name):

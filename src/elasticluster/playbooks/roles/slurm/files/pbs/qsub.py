@@ -48,6 +48,8 @@ def build_environment(flags: Mapping[str, str], resources: Mapping[str, Request]
     result.update({"PBS_O_WORKDIR": get_working_directory(), "PBS_O_HOST": os.uname().nodename})
     if "-d" in flags or "-w" in flags:
         result["PBS_O_INITDIR"] = str(Path(flags.get("-d") or flags["-w"]).absolute())
+    if "SLURM_JOB_ID" in os.environ:  # lets `run` trace the jobs that a job submits
+        result["PBS_O_PARENT"] = os.environ.get("SLURM_ARRAY_JOB_ID") or os.environ["SLURM_JOB_ID"]
     if "PBS_JOBID" in os.environ:
         result.pop("TMPDIR", None)  # deleted when the submitting job ends
     chunk = parse_chunks(resources)[1]
