@@ -16,6 +16,8 @@ COMMAND_GROUP = "elasticluster.commands"
 NODE_DOMAIN = "elasticluster.internal"
 """DNS domain of the nodes within a cluster."""
 
+_KILO = 1000
+
 CLUSTER_NAME_RE = re.compile(r"[A-Za-z0-9][A-Za-z0-9._+-]{0,99}")
 """Valid cluster names, such as ``slurm13.04``, ``slurm_xl`` and ``slurm+pvfs2``."""
 

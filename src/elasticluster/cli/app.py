@@ -130,7 +130,7 @@ def _report_error(error: Exception, params: argparse.Namespace) -> int:
 
             traceback.print_exception(error)
         notes = getattr(error, "__notes__", ())
-        say("\n".join([f"Error: {str(error)}", *notes]))
+        say("\n".join([f"Error: {error}", *notes]))
     return error.exit_code
 
 

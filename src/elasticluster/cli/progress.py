@@ -12,6 +12,7 @@ from elasticluster.engine.events import (
     PhaseStarted,
     TaskStarted,
     Transferred,
+    is_failure,
     message,
     title,
 )

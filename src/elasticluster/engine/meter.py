@@ -10,7 +10,6 @@ from elasticluster.engine.events import Listener, Transferred
 from elasticluster.naming import format_bytes
 
 _INTERVAL = 1.0  # seconds between events
-_KILO = 1000
 
 
 class Meter:
