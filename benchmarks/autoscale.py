@@ -25,10 +25,10 @@ from typing import NamedTuple
 
 from measurement import commit, verdict, write
 
-from elasticluster.engine.create import build_cluster_tags
-from elasticluster.engine.demand import Availability, Demand, JobGroup, NodeLoad, Size
-from elasticluster.engine.elastic import with_history, with_new_nodes
-from elasticluster.engine.scale_plan import plan_batch, plan_scale
+from elasticluster.engine.launch.create import build_cluster_tags
+from elasticluster.engine.scaling.demand import Availability, Demand, JobGroup, NodeLoad, Size
+from elasticluster.engine.scaling.kinds import with_history, with_new_nodes
+from elasticluster.engine.scaling.planner import plan_batch, plan_scale
 from elasticluster.model import (
     ClusterRecord,
     ComponentRef,

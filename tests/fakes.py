@@ -11,10 +11,10 @@ from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener, NodeDone, Phase
+from elasticluster.engine.inspection.systems import Ask, StoredData, SystemStatus, Worker
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.ports import CloudProvider, Created, SetupJob
-from elasticluster.engine.systems import Ask, StoredData, SystemStatus, Worker
 from elasticluster.exceptions import (
     CloudProviderError,
     ConfigurationError,

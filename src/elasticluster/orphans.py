@@ -14,7 +14,7 @@ from elasticluster.config.clouds import cloud_account, cloud_location
 from elasticluster.config.scan import scan_clouds
 from elasticluster.engine import orphans
 from elasticluster.engine.account import with_account
-from elasticluster.engine.images import list_all_images
+from elasticluster.engine.images.selection import list_all_images
 from elasticluster.engine.orphans import Orphan
 from elasticluster.exceptions import ClusterConflict, ClusterNotFound, ElastiClusterError, KeypairError
 from elasticluster.images import bake_name

@@ -11,8 +11,8 @@ from typing import Any
 
 from tests.contract.clouds_under_test import CloudUnderTest
 
-from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import ignore
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.model import (
     ClusterRecord,

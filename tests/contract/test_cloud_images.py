@@ -18,9 +18,9 @@ from tests.contract.orders import Orders
 from tests.fakes import FakeNetwork, FakeSetup, QuickClock
 
 from elasticluster.conf import make_creator
-from elasticluster.engine.bake import bake_images, delete_images
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import Event, Notice
+from elasticluster.engine.images.bake import bake_images, delete_images
 from elasticluster.engine.operation import Context
 from elasticluster.engine.start import start_cluster
 from elasticluster.engine.stop import stop_cluster

@@ -10,7 +10,7 @@ import sys
 
 from tests.e2e.kill_points import Observer
 
-from elasticluster.engine.filesystems import BLANK, FORMATTED, VERIFIED
+from elasticluster.engine.volumes.filesystems import BLANK, FORMATTED, VERIFIED
 from elasticluster.model import ComponentRef, VolumeSpec
 from elasticluster.providers.registry import make_cloud_provider
 

@@ -21,8 +21,8 @@ from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.cluster import _access
 from elasticluster.cluster._run.follow import Follower, Outcome
 from elasticluster.cluster._run.remote import Remote
+from elasticluster.engine.inspection.systems import Partition, SystemStatus
 from elasticluster.engine.limits.ports import PowerOffEffect
-from elasticluster.engine.systems import Partition, SystemStatus
 from elasticluster.exceptions import (
     ClusterConflict,
     ClusterError,

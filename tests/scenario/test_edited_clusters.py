@@ -5,7 +5,7 @@ import os
 import pytest
 from tests.simulation.world import create_world
 
-from elasticluster.engine.filesystems import VolumeServer
+from elasticluster.engine.volumes.filesystems import VolumeServer
 
 WITH_STORAGE = "slurm_worker,glusterfs_server"
 

@@ -25,7 +25,7 @@ from elasticluster.cluster._run.remote import DisconnectedError, Remote
 from elasticluster.cluster._run.transfer import fetch_results, upload_input
 from elasticluster.conf import open_creator
 from elasticluster.engine.events import Warned
-from elasticluster.engine.scale_plan import ScalePlan
+from elasticluster.engine.scaling.planner import ScalePlan
 from elasticluster.exceptions import ClusterError
 from elasticluster.model import InstanceState, KindHistory, Limits, RunRecord
 from elasticluster.playbooks.limits import monitor

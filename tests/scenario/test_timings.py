@@ -10,7 +10,7 @@ import pytest
 from tests.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
-from elasticluster.engine.timeline import PhaseSpan
+from elasticluster.engine.progress.timeline import PhaseSpan
 from elasticluster.exceptions import ClusterSizeError, InstanceError
 from elasticluster.model import ComponentRef
 from elasticluster.providers import AbstractCloudProvider

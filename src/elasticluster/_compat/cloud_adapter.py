@@ -10,8 +10,8 @@ from dataclasses import replace
 from typing import Any
 
 from elasticluster._util.pool import default_workers
-from elasticluster.engine import trace
 from elasticluster.engine.ports import Created
+from elasticluster.engine.progress import trace
 from elasticluster.exceptions import (
     CloudProviderError,
     CredentialsError,

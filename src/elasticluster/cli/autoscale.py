@@ -14,8 +14,8 @@ from elasticluster.naming import check_cluster_name, object_name
 if TYPE_CHECKING:
     from elasticluster.cluster import Autoscaler, Cluster, ScalingStatus
     from elasticluster.engine.events import Event
-    from elasticluster.engine.scale_plan import ScalePlan
-    from elasticluster.engine.status import Status
+    from elasticluster.engine.inspection.status import Status
+    from elasticluster.engine.scaling.planner import ScalePlan
     from elasticluster.model import ClusterRecord
 
 _STALE_HEARTBEAT = 180  # seconds

@@ -26,8 +26,8 @@ if TYPE_CHECKING:
 
     from elasticluster.cluster import Cluster, Node
     from elasticluster.conf import Creator
-    from elasticluster.engine.cluster_state import ClusterState
     from elasticluster.engine.events import Listener
+    from elasticluster.engine.inspection.summary import ClusterState
 
 
 class AbstractCommand(ABC):

@@ -18,8 +18,8 @@ from elasticluster.naming import format_names, printable
 
 if TYPE_CHECKING:
     from elasticluster.config.configuration import TemplateSummary
-    from elasticluster.engine.losses import StopImpact
     from elasticluster.engine.plan import StartPlan, StopPlan
+    from elasticluster.engine.removal.losses import StopImpact
 
 _SSH_PORT = 22
 _MINUTE, _HOUR = 60, 3600

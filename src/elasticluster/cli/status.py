@@ -18,7 +18,7 @@ from elasticluster.model import SET_UP, InstanceState
 
 if TYPE_CHECKING:
     from elasticluster.cluster._overview import Overview, Row
-    from elasticluster.engine.status import Status
+    from elasticluster.engine.inspection.status import Status
 
 WATCH_INTERVAL = 5  # seconds
 _REDRAW_INTERVAL = 0.2
@@ -198,7 +198,7 @@ def _format_activity(status: Status) -> list[str]:
 
 
 def _format_conclusion(status: Status) -> list[str]:
-    from elasticluster.engine.cluster_state import ClusterState
+    from elasticluster.engine.inspection.summary import ClusterState
 
     subject, state = f"Cluster `{status.cluster.name}`", status.state
     if not status.operation and (reason := PAUSE_REASONS.get(status.paused_by)):

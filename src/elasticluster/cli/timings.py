@@ -9,7 +9,7 @@ from typing import Any, TypeAlias
 
 from elasticluster.cli.render import format_table
 from elasticluster.engine.events import Phase
-from elasticluster.engine.timeline import Step, Trace
+from elasticluster.engine.progress.timeline import Step, Trace
 from elasticluster.naming import printable
 
 _MAX_NODES = 20

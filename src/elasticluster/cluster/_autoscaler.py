@@ -12,11 +12,11 @@ from elasticluster._util.hints import suggest_start
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._locks import has_autoscaler, lock_autoscaler
 from elasticluster.cluster._workflows.scale import Scale
-from elasticluster.engine.elastic import with_history
 from elasticluster.engine.events import Event, Notice, Warned
-from elasticluster.engine.hosts import NO_AUTOSCALING
-from elasticluster.engine.scale_plan import ScalePlan
-from elasticluster.engine.scale_round import Round
+from elasticluster.engine.hosts.claims import NO_AUTOSCALING
+from elasticluster.engine.scaling.kinds import with_history
+from elasticluster.engine.scaling.observe import Round
+from elasticluster.engine.scaling.planner import ScalePlan
 from elasticluster.exceptions import (
     ClusterLocked,
     ClusterNotFound,

@@ -13,23 +13,24 @@ from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._stored import StoredCluster, without_instance
 from elasticluster.cluster._workflows.hosts import find_further_changes
-from elasticluster.engine import removal, resize, start, stop
-from elasticluster.engine.bake import Baked, Kept, bake_images, list_baked
+from elasticluster.engine import resize, start, stop
 from elasticluster.engine.configure import StartOptions, make_setup_job
+from elasticluster.engine.images.bake import Baked, Kept, bake_images, list_baked
+from elasticluster.engine.inspection.live import find_running_instances
+from elasticluster.engine.inspection.status import Status, read_status
 from elasticluster.engine.limits.deadlines import parse_lifetime
 from elasticluster.engine.limits.enforce import extend_lifetime
 from elasticluster.engine.limits.ledger import Cost
 from elasticluster.engine.limits.observe import read_cost
-from elasticluster.engine.live import find_running_instances
-from elasticluster.engine.losses import StopImpact, read_stop_impact
 from elasticluster.engine.plan import StartPlan, StopPlan
 from elasticluster.engine.ports import SetupJob
-from elasticluster.engine.removal import (
+from elasticluster.engine.progress.timeline import Trace, read
+from elasticluster.engine.removal import checks as removal
+from elasticluster.engine.removal.checks import (
     RemovalPlan,
 )
+from elasticluster.engine.removal.losses import StopImpact, read_stop_impact
 from elasticluster.engine.resize import ShrinkOptions
-from elasticluster.engine.status import Status, read_status
-from elasticluster.engine.timeline import Trace, read
 from elasticluster.exceptions import (
     ClusterError,
     ClusterLocked,

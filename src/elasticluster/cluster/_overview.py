@@ -9,7 +9,7 @@ from contextvars import copy_context
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from elasticluster.engine.cluster_state import ClusterState, get_deadline
+from elasticluster.engine.inspection.summary import ClusterState, get_deadline
 from elasticluster.engine.limits.ledger import Cost, estimate_cost
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord
@@ -18,7 +18,7 @@ from elasticluster.repository._listing import list_records
 if TYPE_CHECKING:
     from elasticluster.cluster._cluster import Cluster
     from elasticluster.conf import Creator
-    from elasticluster.engine.status import Status
+    from elasticluster.engine.inspection.status import Status
 
 TIMEOUT = 20
 """Seconds after which a cluster's state is reported as unknown."""

@@ -15,10 +15,10 @@ from elasticluster.cluster._locks import lock_between_rounds
 from elasticluster.cluster._node import Node, NodeOwner
 from elasticluster.cluster._view import ClusterView, Repository
 from elasticluster.config.clouds import cloud_location
-from elasticluster.engine import trace
 from elasticluster.engine.events import Listener, ignore
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ports import ClusterStore, SetupProvider
+from elasticluster.engine.progress import trace
 from elasticluster.exceptions import (
     ClusterConflict,
     ClusterNotFound,

@@ -12,8 +12,8 @@ from elasticluster._util.parsing import format_duration, truncate
 from elasticluster.config.clouds import strip_cloud_secrets
 from elasticluster.config.masking import MASK, collect_secrets, format_config_value, is_secret, redact_value
 from elasticluster.config.template import Template
-from elasticluster.engine.hosts import HOSTS
-from elasticluster.engine.losses import find_former_groups
+from elasticluster.engine.hosts.claims import HOSTS
+from elasticluster.engine.removal.losses import find_former_groups
 from elasticluster.model import ClusterRecord, Json, NodeRecord, NodeSpec
 
 VOLUMES = "volumes"

@@ -13,8 +13,8 @@ from collections.abc import Iterator
 from elasticluster.config.configuration import Configuration, Template
 from elasticluster.config.problems import Problem, build_error, sort_problems
 from elasticluster.config.tables import LIMIT_KEYS
-from elasticluster.engine.footprint import HostProvider
-from elasticluster.engine.hosts import HOSTS, find_host_problems, find_host_shortage
+from elasticluster.engine.hosts.claims import HOSTS, find_host_problems, find_host_shortage
+from elasticluster.engine.hosts.footprint import HostProvider
 from elasticluster.engine.limits.checks import describe_missing_prices, describe_unsafe_power_off
 from elasticluster.engine.limits.prices import has_prices
 from elasticluster.engine.ports import SetupProvider

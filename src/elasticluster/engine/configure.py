@@ -6,11 +6,11 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
 from elasticluster.engine.events import Phase
-from elasticluster.engine.hosts import back_up_hosts
+from elasticluster.engine.hosts.claims import back_up_hosts
 from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.operation import Context, Operation, require_provider
 from elasticluster.engine.ports import SetupJob
-from elasticluster.engine.volumes import attach_volumes
+from elasticluster.engine.volumes.attach import attach_volumes
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import (
     SET_UP,

@@ -12,9 +12,9 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
-from elasticluster.engine.demand import Demand
 from elasticluster.engine.events import Listener
-from elasticluster.engine.systems import Ask, StoredData, SystemStatus
+from elasticluster.engine.inspection.systems import Ask, StoredData, SystemStatus
+from elasticluster.engine.scaling.demand import Demand
 from elasticluster.exceptions import CloudProviderError, UnsupportedError
 from elasticluster.model import (
     ClusterRecord,
@@ -489,7 +489,7 @@ class ClusterStore(Protocol):
         """Return the path of the cluster's known-hosts file."""
 
     def trace_path(self, name: str) -> str:
-        """Return the path of the trace file for the cluster's last operation; see :mod:`.trace`."""
+        """Return the path of the trace file for the cluster's last operation; see ``progress.trace``."""
 
     def key_pair(self, cluster: ClusterRecord) -> KeyPair:
         """Return the template's key pair or, if it has none, a per-cluster pair generated on first use.

@@ -15,15 +15,15 @@ from elasticluster.engine.configure import (
     describe_shortage,
     make_setup_job,
 )
-from elasticluster.engine.connect import write_known_hosts
-from elasticluster.engine.elastic import check_bounds
 from elasticluster.engine.events import Phase
-from elasticluster.engine.hosts import back_up_hosts, warn_still_claimed
-from elasticluster.engine.live import read_live_state
-from elasticluster.engine.losses import describe_data, find_data
+from elasticluster.engine.hosts.claims import back_up_hosts, warn_still_claimed
+from elasticluster.engine.inspection.live import read_live_state
+from elasticluster.engine.inspection.status import read_status
+from elasticluster.engine.launch.connect import write_known_hosts
+from elasticluster.engine.launch.rollback import rollback_instances
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.plan import plan_start
-from elasticluster.engine.removal import (
+from elasticluster.engine.removal.checks import (
     FORCE_HINT,
     ShrinkOptions,
     add_undrained,
@@ -32,11 +32,11 @@ from elasticluster.engine.removal import (
     format_names,
     plan_removal,
 )
-from elasticluster.engine.rollback import rollback_instances
+from elasticluster.engine.removal.losses import describe_data, find_data
+from elasticluster.engine.scaling.kinds import check_bounds
 from elasticluster.engine.start import bring_up_nodes, refresh_addresses
-from elasticluster.engine.status import read_status
 from elasticluster.engine.stop import delete_nodes
-from elasticluster.engine.volumes import flush_volumes
+from elasticluster.engine.volumes.attach import flush_volumes
 from elasticluster.exceptions import (
     ClusterError,
     ClusterSizeError,

@@ -11,25 +11,25 @@ from dataclasses import replace
 
 from elasticluster.engine.account import list_cluster_instances, record_account
 from elasticluster.engine.configure import StartOptions, configure
-from elasticluster.engine.connect import (
+from elasticluster.engine.events import Phase
+from elasticluster.engine.images.selection import check_images, get_image_bases
+from elasticluster.engine.launch.connect import (
     boot,
     connect,
     instance_state_failure,
     missing_instance_failure,
     write_known_hosts,
 )
-from elasticluster.engine.create import create
-from elasticluster.engine.elastic import restore_floor
-from elasticluster.engine.events import Phase
-from elasticluster.engine.images import check_images, get_image_bases
+from elasticluster.engine.launch.create import create
+from elasticluster.engine.launch.preflight import run_preflight
+from elasticluster.engine.launch.rollback import delete_record, rollback
 from elasticluster.engine.limits.enforce import arm_timers, check_limits, commit_limits, preview_limits
 from elasticluster.engine.limits.observe import apply_power_offs
 from elasticluster.engine.operation import Context, Operation, update_from_instance
 from elasticluster.engine.plan import Batch, StartPlan, plan_start
-from elasticluster.engine.preflight import run_preflight
-from elasticluster.engine.rollback import delete_record, rollback
+from elasticluster.engine.scaling.kinds import restore_floor
 from elasticluster.engine.stop import finish_removal, warn_about_untracked_instances
-from elasticluster.engine.volumes import check_volumes
+from elasticluster.engine.volumes.attach import check_volumes
 from elasticluster.exceptions import CloudProviderError, ElastiClusterError
 from elasticluster.model import (
     ClusterRecord,

@@ -6,14 +6,14 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from elasticluster.engine.account import check_account, list_cluster_instances
-from elasticluster.engine.connect import write_known_hosts
 from elasticluster.engine.events import Phase
-from elasticluster.engine.hosts import reject_pause, warn_still_claimed
+from elasticluster.engine.hosts.claims import reject_pause, warn_still_claimed
+from elasticluster.engine.launch.connect import write_known_hosts
 from elasticluster.engine.limits.enforce import relax_budget
 from elasticluster.engine.limits.observe import read_power_offs
 from elasticluster.engine.operation import Context, Operation, reject_bake_cluster
 from elasticluster.engine.plan import StopPlan, find_instance_ids, plan_start, plan_stop
-from elasticluster.engine.volumes import flush_volumes
+from elasticluster.engine.volumes.attach import flush_volumes
 from elasticluster.engine.wait import wait_until
 from elasticluster.exceptions import CloudProviderError, CredentialsError, InstanceError
 from elasticluster.model import ClusterRecord, InstanceState, NodeRecord, NodeState

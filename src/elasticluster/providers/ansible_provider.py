@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster._compat.setup_provider import GroupList
 from elasticluster.config.keys import Key
-from elasticluster.engine.demand import Demand
 from elasticluster.engine.events import Listener, Warned, ignore
-from elasticluster.engine.footprint import Footprint
+from elasticluster.engine.hosts.footprint import Footprint
+from elasticluster.engine.inspection.systems import BATCH, Ask, StoredData, SystemStatus
 from elasticluster.engine.limits.ports import PowerOffRules, Probe
 from elasticluster.engine.ports import SetupJob, SetupProvider
-from elasticluster.engine.systems import BATCH, Ask, StoredData, SystemStatus
+from elasticluster.engine.scaling.demand import Demand
 from elasticluster.engine.wait import SystemClock
 from elasticluster.model import ClusterRecord, Json, Page, SetupResult
 from elasticluster.providers.base import AbstractSetupProvider

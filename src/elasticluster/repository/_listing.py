@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from elasticluster.engine.cluster_state import ClusterState, read_state
+from elasticluster.engine.inspection.summary import ClusterState, read_state
 from elasticluster.model import ClusterRecord
 from elasticluster.repository._repository import AbstractClusterRepository
 from elasticluster.state.checks import load_readable

@@ -6,8 +6,8 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
+from elasticluster.engine.inspection.systems import BATCH
 from elasticluster.engine.ssh_targets import login_node
-from elasticluster.engine.systems import BATCH
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import SET_UP, ClusterRecord, Json, NodeState
 from elasticluster.setup.arguments import find_option_problem

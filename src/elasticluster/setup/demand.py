@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TypeVar
 
-from elasticluster.engine.demand import Availability, Demand, JobGroup, NodeLoad, Size, WaitingJobs
-from elasticluster.engine.systems import Ask
+from elasticluster.engine.inspection.systems import Ask
+from elasticluster.engine.scaling.demand import Availability, Demand, JobGroup, NodeLoad, Size, WaitingJobs
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import ClusterRecord, Json
 from elasticluster.naming import printable

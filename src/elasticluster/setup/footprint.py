@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from elasticluster.engine.footprint import Footprint
+from elasticluster.engine.hosts.footprint import Footprint
 from elasticluster.model import ClusterRecord, Json, NodeRecord
 from elasticluster.setup.home import find_controller, find_home_server
 from elasticluster.setup.settings import Settings

@@ -8,8 +8,8 @@ from collections.abc import Mapping, Sequence
 
 from elasticluster._util.openssh import NO_FILES, NOTHING, UNATTENDED, escape_tokens, options, quote_path
 from elasticluster._util.openssh import settings as settings_of
-from elasticluster.engine.elastic import list_free_names
 from elasticluster.engine.ports import SetupJob
+from elasticluster.engine.scaling.kinds import list_free_names
 from elasticluster.engine.ssh_targets import build_ssh_targets, login_node
 from elasticluster.model import Json, NodeRecord, SshTarget
 from elasticluster.setup.authority import get_public_key, host_certificates

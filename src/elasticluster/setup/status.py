@@ -10,7 +10,7 @@ from typing import Any
 
 from elasticluster._util.pool import run_all
 from elasticluster._util.remote import build_script_argv, encode_command, extract_output
-from elasticluster.engine.systems import Ask, Partition, SystemStatus, Worker
+from elasticluster.engine.inspection.systems import Ask, Partition, SystemStatus, Worker
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import ClusterRecord
 from elasticluster.naming import printable

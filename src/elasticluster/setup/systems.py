@@ -14,9 +14,9 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-from elasticluster.engine.footprint import Footprint
+from elasticluster.engine.hosts.footprint import Footprint
+from elasticluster.engine.inspection.systems import BATCH
 from elasticluster.engine.limits.ports import PowerOffRules
-from elasticluster.engine.systems import BATCH
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import Json
 from elasticluster.setup.archives import check_archive, check_checksum, missing_checksum, verify_local_archive

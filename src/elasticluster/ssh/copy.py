@@ -16,7 +16,7 @@ from typing import IO, Any, TypeAlias
 from elasticluster._util.openssh import ENVIRONMENT, connection_options, destination
 from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.engine.events import Listener, Notice
-from elasticluster.engine.meter import Meter, format_files
+from elasticluster.engine.progress.meter import Meter, format_files
 from elasticluster.exceptions import ClusterError, ReadinessError, UnsupportedError, UsageError
 from elasticluster.model import SshTarget
 from elasticluster.naming import printable

@@ -10,8 +10,8 @@ from types import SimpleNamespace
 import pytest
 
 from elasticluster.cluster._copy import copy_files
-from elasticluster.engine import meter
 from elasticluster.engine.events import Notice, Transferred, Warned
+from elasticluster.engine.progress import meter
 from elasticluster.exceptions import ClusterError, UsageError
 from elasticluster.playbooks.nodelib import poll
 from elasticluster.playbooks.run import copier

@@ -20,7 +20,7 @@ from elasticluster.engine.events import (
     Warned,
     title,
 )
-from elasticluster.engine.meter import Meter
+from elasticluster.engine.progress.meter import Meter
 from elasticluster.setup.progress import ProgressEstimator
 
 LOST = [

@@ -8,7 +8,7 @@ import pytest
 from tests.snapshots import Snapshot
 
 from elasticluster.cli import timings
-from elasticluster.engine.timeline import Arrival, Call, HostTask, PhaseSpan, Step, Trace
+from elasticluster.engine.progress.timeline import Arrival, Call, HostTask, PhaseSpan, Step, Trace
 
 NODES = ("compute001", "frontend001")
 

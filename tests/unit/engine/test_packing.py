@@ -2,8 +2,8 @@ from dataclasses import replace
 
 import pytest
 
-from elasticluster.engine.demand import JobGroup, Size
-from elasticluster.engine.packing import Bin, Packer, Pool
+from elasticluster.engine.scaling.demand import JobGroup, Size
+from elasticluster.engine.scaling.packing import Bin, Packer, Pool
 
 SMALL = Pool(kind="small", size=Size(cpus=2, memory_mb=4000), maximum=3, headroom=3)
 LARGE = Pool(kind="large", size=Size(cpus=8, memory_mb=16000), maximum=2, headroom=2)

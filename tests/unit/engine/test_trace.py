@@ -10,7 +10,6 @@ import pytest
 from tests.fakes import FakeClock
 
 from elasticluster._util.pool import run_all
-from elasticluster.engine import timeline, trace
 from elasticluster.engine.events import (
     NodeDone,
     Notice,
@@ -22,7 +21,8 @@ from elasticluster.engine.events import (
     TaskStatus,
     ignore,
 )
-from elasticluster.engine.timeline import Arrival, Call, HostTask, PhaseSpan, Step
+from elasticluster.engine.progress import timeline, trace
+from elasticluster.engine.progress.timeline import Arrival, Call, HostTask, PhaseSpan, Step
 
 OK = TaskStatus.OK
 

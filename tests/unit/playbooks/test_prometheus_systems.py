@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from elasticluster.engine import health
+from elasticluster.engine.scaling import health
 from elasticluster.setup.settings import PLAYBOOKS
 
 PROGRAM = runpy.run_path(str(PLAYBOOKS / "roles/prometheus/files/systems.py"))

@@ -3,7 +3,7 @@
 import pytest
 from tests.unit.playbooks.fake_slurm import FILES, FakeSlurm
 
-from elasticluster.engine.packing import Packer, Pool
+from elasticluster.engine.scaling.packing import Packer, Pool
 from elasticluster.setup.demand import _Script
 
 # How squeue shows an ordinary and an --exclusive job, from each version's squeue/print.c.

@@ -8,8 +8,8 @@ from unittest.mock import ANY
 
 from tests.snapshots import Snapshot
 
+from elasticluster.engine.inspection.systems import Partition, SystemStatus, Worker
 from elasticluster.engine.ports import SetupJob
-from elasticluster.engine.systems import Partition, SystemStatus, Worker
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import NodeState
 from elasticluster.setup.settings import Settings

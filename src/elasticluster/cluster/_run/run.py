@@ -25,10 +25,10 @@ from elasticluster.cluster._workflows.hosts import HostChanges
 from elasticluster.cluster._workflows.lock import lock_cluster
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.engine.events import Notice, Warned
-from elasticluster.engine.footprint import HostProvider
-from elasticluster.engine.hosts import format_stop_hint
+from elasticluster.engine.hosts.claims import format_stop_hint
+from elasticluster.engine.hosts.footprint import HostProvider
+from elasticluster.engine.inspection.status import was_set_up
 from elasticluster.engine.limits.checks import describe_unsafe_power_off
-from elasticluster.engine.status import was_set_up
 from elasticluster.exceptions import (
     ClusterError,
     ClusterLocked,

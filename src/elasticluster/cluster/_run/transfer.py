@@ -14,7 +14,7 @@ from elasticluster._util.files import sync_directory
 from elasticluster.cluster._run.inputs import list_upload, read_script
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.events import Listener, Notice, Warned
-from elasticluster.engine.meter import Meter, format_files
+from elasticluster.engine.progress.meter import Meter, format_files
 from elasticluster.exceptions import ClusterError
 from elasticluster.model import RunRecord
 from elasticluster.naming import format_names, printable

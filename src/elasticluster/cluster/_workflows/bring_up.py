@@ -9,7 +9,7 @@ from elasticluster.cluster._operations import ClusterOperations
 from elasticluster.cluster._workflows.base import Plan, StartOptions, Workflow, build_not_ready_error
 from elasticluster.cluster._workflows.edits import Scope
 from elasticluster.cluster._workflows.hosts import HostChanges, find_further_changes
-from elasticluster.engine.hosts import reject_pause
+from elasticluster.engine.hosts.claims import reject_pause
 from elasticluster.engine.limits.deadlines import parse_lifetime
 from elasticluster.engine.plan import StartPlan
 from elasticluster.model import Report, Verdict

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._workflows.edits import Edits, Scope
 from elasticluster.config.differences import VOLUMES, Difference, Disposition
-from elasticluster.engine.removal import can_replace_nodes
+from elasticluster.engine.removal.checks import can_replace_nodes
 from elasticluster.model import VolumeSpec
 
 

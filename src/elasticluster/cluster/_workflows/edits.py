@@ -20,7 +20,7 @@ from elasticluster.config.differences import (
 from elasticluster.config.source import TemplateSource
 from elasticluster.config.template import Template
 from elasticluster.engine.start import read_start_plan
-from elasticluster.engine.volumes import merge_volumes
+from elasticluster.engine.volumes.attach import merge_volumes
 from elasticluster.model import ClusterRecord, NodeSpec, VolumeSpec
 
 

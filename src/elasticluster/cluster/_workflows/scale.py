@@ -6,9 +6,9 @@ import contextlib
 from collections.abc import Collection, Iterator, Sequence
 
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.engine.autoscale import apply_round
-from elasticluster.engine.cluster_state import read_state
-from elasticluster.engine.scale_round import Round, plan_round
+from elasticluster.engine.inspection.summary import read_state
+from elasticluster.engine.scaling.apply import apply_round
+from elasticluster.engine.scaling.observe import Round, plan_round
 from elasticluster.engine.stop import pause_cluster_nodes
 from elasticluster.exceptions import ClusterLocked, ElastiClusterError
 

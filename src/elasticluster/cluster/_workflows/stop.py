@@ -9,11 +9,11 @@ from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
 from elasticluster.engine.events import Notice, Warned
-from elasticluster.engine.hosts import reject_pause
-from elasticluster.engine.losses import StopImpact
+from elasticluster.engine.hosts.claims import reject_pause
 from elasticluster.engine.operation import reject_bake_cluster
 from elasticluster.engine.plan import StopPlan
-from elasticluster.engine.removal import find_busy_nodes
+from elasticluster.engine.removal.checks import find_busy_nodes
+from elasticluster.engine.removal.losses import StopImpact
 from elasticluster.exceptions import ClusterError, ElastiClusterError
 from elasticluster.model import NodeState
 from elasticluster.ssh import probe

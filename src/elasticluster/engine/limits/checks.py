@@ -8,15 +8,15 @@ from dataclasses import replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.parsing import format_duration
+from elasticluster.engine.inspection.systems import HOME, StoredData
 from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
 from elasticluster.engine.limits.ledger import find_unpriced_kinds
 from elasticluster.engine.limits.ports import LocalDiskSource, PowerOffDescriber, PowerOffEffect
 from elasticluster.engine.limits.prices import find_underpriced
-from elasticluster.engine.losses import describe_data
 from elasticluster.engine.ports import SetupJob, SetupProvider
+from elasticluster.engine.removal.losses import describe_data
 from elasticluster.engine.ssh_targets import login_node
-from elasticluster.engine.systems import HOME, StoredData
-from elasticluster.engine.volumes import get_volume_specs
+from elasticluster.engine.volumes.attach import get_volume_specs
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, KeyPair, Limits, NodeSpec
 

@@ -13,7 +13,7 @@ from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Phase
-from elasticluster.engine.hosts import NO_POWER_CONTROL
+from elasticluster.engine.hosts.claims import NO_POWER_CONTROL
 from elasticluster.engine.limits import checks, timers
 from elasticluster.engine.limits.deadlines import check_budget, has_limits, plan_budget, plan_lifetime
 from elasticluster.engine.limits.ledger import (

@@ -12,8 +12,8 @@ from contextlib import contextmanager
 from traceback import walk_tb
 from typing import Generic, Self, TypeVar
 
-from elasticluster.engine import trace
 from elasticluster.engine.ports import Clock
+from elasticluster.engine.progress import trace
 from elasticluster.engine.wait import SystemClock, wait_until
 from elasticluster.exceptions import CloudProviderError, CredentialsError, ElastiClusterError, ThrottledError
 from elasticluster.providers.common.errors import (

@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass, replace
 from typing import Any, TypeAlias
 
-from elasticluster.engine.create import build_cluster_tags
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.exceptions import (
     CloudProviderError,
     CredentialsError,

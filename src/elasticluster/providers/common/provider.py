@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, TypeVar
 
-from elasticluster.engine.create import build_cluster_tags
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.ports import Created
 from elasticluster.exceptions import CloudProviderError, FlavorError, ImageError, InstanceNotFoundError
 from elasticluster.model import (

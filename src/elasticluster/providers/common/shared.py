@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener, Warned, ignore
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.operation import is_bake
 from elasticluster.exceptions import CloudProviderError, KeypairError, SecurityGroupError, UnsupportedError
 from elasticluster.model import ClusterRecord, InstanceRequest, KeyPair, NodeSpec, Resource, Tags

@@ -8,8 +8,8 @@ from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
 from elasticluster._util.hints import CommandLine
-from elasticluster.engine.filesystems import BLANK
-from elasticluster.engine.volumes import select_volume
+from elasticluster.engine.volumes.attach import select_volume
+from elasticluster.engine.volumes.filesystems import BLANK
 from elasticluster.exceptions import CloudProviderError, InstanceError, InstanceNotFoundError
 from elasticluster.model import NodeRecord, NodeSpec, Volume, VolumeSpec, VolumeStatus
 from elasticluster.naming import new_uuid, object_name

@@ -11,8 +11,8 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from elasticluster._util.pool import run_all
-from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import Created
 from elasticluster.exceptions import CloudProviderError, ImageError, InstanceError, InstanceNotFoundError

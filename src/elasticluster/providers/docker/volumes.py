@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from elasticluster.engine.volumes import get_volume_specs
+from elasticluster.engine.volumes.attach import get_volume_specs
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import ClusterRecord, NodeSpec, Volume, VolumeSpec
 from elasticluster.providers.common.connection import Action

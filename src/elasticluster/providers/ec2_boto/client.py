@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from urllib.parse import urlsplit
 
 from elasticluster.config import environment
-from elasticluster.engine import trace
+from elasticluster.engine.progress import trace
 from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.model import ComponentRef
 from elasticluster.providers.common.connection import CloudClient, silence_logger

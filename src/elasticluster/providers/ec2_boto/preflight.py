@@ -8,8 +8,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener, Warned
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.exceptions import CloudProviderError, FlavorError, ImageError, SubnetError
 from elasticluster.model import ClusterRecord, InstanceRequest, Json, NodeSpec
 from elasticluster.providers.common.keys import merge_settings, parse_string_list

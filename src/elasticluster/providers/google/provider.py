@@ -7,8 +7,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from elasticluster._util.pool import run_all
-from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.exceptions import InstanceError
 from elasticluster.model import (

@@ -8,8 +8,8 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from elasticluster._util.pool import run_all
-from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Listener, Warned
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.exceptions import CredentialsError, InstanceError, InstanceNotFoundError, UnsupportedError
 from elasticluster.model import ClusterRecord, InstanceRequest, InstanceState, KeyPair, NodeSpec

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from elasticluster._util.hostlist import parse_host
 from elasticluster._util.remote import build_script_argv, encode_command, extract_output
-from elasticluster.engine.footprint import HostUnreachableError
+from elasticluster.engine.hosts.footprint import HostUnreachableError
 from elasticluster.exceptions import InstanceError
 from elasticluster.model import Json, Layer, Login, NodeSpec, SshTarget
 from elasticluster.naming import printable

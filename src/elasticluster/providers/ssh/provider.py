@@ -10,9 +10,9 @@ from dataclasses import asdict, dataclass, replace
 from ipaddress import IPv4Interface
 from typing import Any
 
-from elasticluster.engine.create import build_cluster_tags
-from elasticluster.engine.footprint import Footprint, HostPlan, HostUnreachableError
-from elasticluster.engine.hosts import NO_POWER_CONTROL
+from elasticluster.engine.hosts.claims import NO_POWER_CONTROL
+from elasticluster.engine.hosts.footprint import Footprint, HostPlan, HostUnreachableError
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import Created
 from elasticluster.exceptions import (

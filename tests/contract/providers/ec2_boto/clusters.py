@@ -11,8 +11,8 @@ from typing import Any
 from tests.clouds.ec2.server import DEBIAN, Ec2Server
 from tests.fakes import FakeClock
 
-from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import ignore
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.ports import Clock, Created
 from elasticluster.model import (
     ClusterRecord,

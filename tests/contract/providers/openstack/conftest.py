@@ -11,7 +11,7 @@ from tests.clouds.openstack.cloud import FLAVOR, IMAGE, OpenStackCloud, Project
 from tests.clouds.openstack.fixtures import openstack_cloud, openstack_services
 from tests.contract.providers.openstack.sites import Site, new_key
 
-from elasticluster.engine.create import build_cluster_tags
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.model import ClusterRecord, ComponentRef, InstanceRequest, KeyPair, NodeSpec
 from elasticluster.naming import new_uuid, object_name
 

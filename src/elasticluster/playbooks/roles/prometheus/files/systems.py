@@ -25,7 +25,7 @@ MAX_DUTY_CYCLE = 0.05
 DEADLINES = Path("/var/lib/elasticluster-limits/deadlines")
 HEARTBEAT = Path("/run/elasticluster-heartbeat")
 REPORT_SECONDS = 180  # how long the contents of a heartbeat count as current
-HEARTBEAT_TIMEOUT = 600  # this and the message must match engine/health.py
+HEARTBEAT_TIMEOUT = 600  # this and the message must match engine/scaling/health.py
 UNATTENDED = "queued jobs need new workers, but no autoscaler has reached the cluster recently"
 ESCAPES = str.maketrans({"\\": r"\\", '"': r"\"", "\n": r"\n"})  # any other escape invalidates the file
 

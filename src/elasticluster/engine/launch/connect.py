@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Phase
-from elasticluster.engine.host_keys import HostKeys
+from elasticluster.engine.launch.host_keys import HostKeys
 from elasticluster.engine.operation import Operation, update_from_instance
 from elasticluster.engine.retry import RetryPolicy
 from elasticluster.engine.ssh_targets import build_ssh_targets, gateway

@@ -11,16 +11,16 @@ from dataclasses import dataclass, replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.engine.configure import StartOptions, make_setup_job
-from elasticluster.engine.create import build_cluster_tags
 from elasticluster.engine.events import Phase
-from elasticluster.engine.footprint import HostProvider
-from elasticluster.engine.images import (
+from elasticluster.engine.hosts.footprint import HostProvider
+from elasticluster.engine.images.selection import (
     ImageInspector,
     compute_image_key,
     find_boot_problem,
     list_all_images,
     list_owned_images,
 )
+from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.ssh_targets import login_node

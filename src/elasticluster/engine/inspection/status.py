@@ -6,10 +6,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from elasticluster.engine.account import list_cluster_instances
-from elasticluster.engine.cluster_state import ClusterState, read_state
-from elasticluster.engine.cluster_state import was_set_up as was_set_up  # noqa: PLC0414 - re-exported
-from elasticluster.engine.connect import instance_state_failure, missing_instance_failure
-from elasticluster.engine.health import ScalingHealth, read_scaling_health
+from elasticluster.engine.inspection.summary import ClusterState, read_state
+from elasticluster.engine.inspection.summary import was_set_up as was_set_up  # noqa: PLC0414 - re-exported
+from elasticluster.engine.inspection.systems import BATCH, UP, SystemStatus, Worker
+from elasticluster.engine.launch.connect import instance_state_failure, missing_instance_failure
 from elasticluster.engine.limits.activity import Activity, read_activity
 from elasticluster.engine.limits.checks import find_price_problems
 from elasticluster.engine.limits.ledger import Cost, estimate_cost
@@ -20,8 +20,8 @@ from elasticluster.engine.limits.observe import (
 )
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
+from elasticluster.engine.scaling.health import ScalingHealth, read_scaling_health
 from elasticluster.engine.ssh_targets import build_ssh_target, build_ssh_targets
-from elasticluster.engine.systems import BATCH, UP, SystemStatus, Worker
 from elasticluster.exceptions import CloudProviderError, KeypairError, ReadinessError
 from elasticluster.model import (
     OUT_OF_USE,

@@ -75,7 +75,7 @@ class VolumeServer:
             ) from error
 
     def _run_script(self, name: str, *arguments: str) -> None:
-        script = files("elasticluster.engine").joinpath(f"{name}.sh").read_text(encoding="utf-8")
+        script = files("elasticluster.engine.volumes").joinpath(f"{name}.sh").read_text(encoding="utf-8")
         self._run("sh", "-c", script, name, *arguments, timeout=_FORMAT_TIMEOUT)
 
     def _run(self, *command: str, timeout: float = _COMMAND_TIMEOUT) -> str:

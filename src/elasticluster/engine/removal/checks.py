@@ -7,11 +7,11 @@ from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.engine.configure import StartOptions, make_setup_job
-from elasticluster.engine.hosts import format_stop_hint
-from elasticluster.engine.live import LiveState, may_have_services, read_live_state
-from elasticluster.engine.losses import describe_data, find_data
+from elasticluster.engine.hosts.claims import format_stop_hint
+from elasticluster.engine.inspection.live import LiveState, may_have_services, read_live_state
+from elasticluster.engine.inspection.systems import StoredData
 from elasticluster.engine.operation import Context, reject_bake_cluster
-from elasticluster.engine.systems import StoredData
+from elasticluster.engine.removal.losses import describe_data, find_data
 from elasticluster.exceptions import (
     ClusterError,
     ConfigurationError,

@@ -5,17 +5,22 @@ from __future__ import annotations
 import contextlib
 from dataclasses import replace
 
-from elasticluster.engine.create import build_requests
-from elasticluster.engine.elastic import list_free_names
 from elasticluster.engine.events import ignore
-from elasticluster.engine.hosts import add_host_flavors, assign_hosts, inspect_hosts
-from elasticluster.engine.images import apply_baked_images, check_images, check_kernels, check_memory
+from elasticluster.engine.hosts.claims import add_host_flavors, assign_hosts, inspect_hosts
+from elasticluster.engine.images.selection import (
+    apply_baked_images,
+    check_images,
+    check_kernels,
+    check_memory,
+)
+from elasticluster.engine.launch.create import build_requests
 from elasticluster.engine.limits.enforce import check_limits
 from elasticluster.engine.limits.timers import add_timer
-from elasticluster.engine.losses import describe_data, find_data
 from elasticluster.engine.operation import Operation, update_from_instance
 from elasticluster.engine.plan import Batch, StartPlan
-from elasticluster.engine.volumes import check_volumes
+from elasticluster.engine.removal.losses import describe_data, find_data
+from elasticluster.engine.scaling.kinds import list_free_names
+from elasticluster.engine.volumes.attach import check_volumes
 from elasticluster.exceptions import CapacityError, ClusterError, QuotaError
 from elasticluster.model import ClusterRecord, InstanceRequest, KeyPair
 

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from elasticluster.engine.demand import JobGroup, Size, WaitingJobs
+from elasticluster.engine.scaling.demand import JobGroup, Size, WaitingJobs
 
 
 @dataclass(slots=True, eq=False)

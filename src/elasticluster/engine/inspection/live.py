@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 
 from elasticluster.engine.account import list_cluster_instances
-from elasticluster.engine.cluster_state import was_set_up
+from elasticluster.engine.inspection.summary import was_set_up
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import find_instance_ids
 from elasticluster.engine.ports import CloudProvider

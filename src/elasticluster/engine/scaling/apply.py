@@ -10,13 +10,13 @@ from dataclasses import replace
 from typing import Self
 
 from elasticluster.engine.configure import StartOptions
-from elasticluster.engine.elastic import get_history, with_history
 from elasticluster.engine.events import Notice, Warned
-from elasticluster.engine.health import filter_above_floor
 from elasticluster.engine.operation import Context
 from elasticluster.engine.resize import ShrinkOptions, add_nodes, remove_nodes
-from elasticluster.engine.scale_plan import Growth, ScalePlan, plan_batch
-from elasticluster.engine.scale_round import Round, plan_round
+from elasticluster.engine.scaling.health import filter_above_floor
+from elasticluster.engine.scaling.kinds import get_history, with_history
+from elasticluster.engine.scaling.observe import Round, plan_round
+from elasticluster.engine.scaling.planner import Growth, ScalePlan, plan_batch
 from elasticluster.exceptions import (
     CapacityError,
     ElastiClusterError,

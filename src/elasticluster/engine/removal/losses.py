@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
-from elasticluster.engine.filesystems import FORMATTED
-from elasticluster.engine.live import may_have_services
+from elasticluster.engine.inspection.live import may_have_services
+from elasticluster.engine.inspection.systems import HOME, StoredData
 from elasticluster.engine.operation import Context
-from elasticluster.engine.systems import HOME, StoredData
-from elasticluster.engine.volumes import get_volume_specs
+from elasticluster.engine.volumes.attach import get_volume_specs
+from elasticluster.engine.volumes.filesystems import FORMATTED
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, PreparedImage, Volume
 

@@ -11,10 +11,10 @@ from dataclasses import replace
 
 from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster.engine.events import Warned
-from elasticluster.engine.filesystems import FORMATTED, VolumeServer
+from elasticluster.engine.inspection.systems import HOME
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider, SetupJob
-from elasticluster.engine.systems import HOME
+from elasticluster.engine.volumes.filesystems import FORMATTED, VolumeServer
 from elasticluster.exceptions import (
     CloudProviderError,
     ClusterConflict,

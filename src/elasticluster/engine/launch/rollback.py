@@ -8,10 +8,10 @@ from dataclasses import replace
 from elasticluster._util.hints import CommandLine
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.limits.enforce import relax_budget
-from elasticluster.engine.losses import find_data
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import find_instance_ids
-from elasticluster.engine.removal import find_busy_nodes
+from elasticluster.engine.removal.checks import find_busy_nodes
+from elasticluster.engine.removal.losses import find_data
 from elasticluster.engine.stop import destroy_instances, stop_cluster
 from elasticluster.exceptions import CloudProviderError, ElastiClusterError
 from elasticluster.model import SET_UP, NodeRecord, Report, Verdict

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from elasticluster.engine.trace import VERSION
+from elasticluster.engine.progress.trace import VERSION
 from elasticluster.model import Json
 
 
@@ -41,7 +41,7 @@ class Call:
 
 @dataclass(frozen=True, slots=True)
 class HostTask:
-    """The result of one setup task on one host. `status` is a :class:`~.events.TaskStatus` value."""
+    """The result of one setup task on one host. `status` is a ``TaskStatus`` value."""
 
     host: str
     start: float

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass, field
 
-from elasticluster.engine.cluster_state import ClusterState, read_state, was_set_up
+from elasticluster.engine.inspection.summary import ClusterState, read_state, was_set_up
 from elasticluster.engine.operation import Context
-from elasticluster.engine.scale_plan import ScalePlan
-from elasticluster.engine.scale_round import plan_round
+from elasticluster.engine.scaling.observe import plan_round
+from elasticluster.engine.scaling.planner import ScalePlan
 from elasticluster.exceptions import ElastiClusterError, UnsupportedError
 from elasticluster.model import SET_UP, ClusterRecord
 

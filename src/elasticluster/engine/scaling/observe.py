@@ -10,17 +10,17 @@ from dataclasses import dataclass, replace
 from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster._util.remote import encode_command, extract_output, isolate
 from elasticluster.engine.account import list_cluster_instances
-from elasticluster.engine.cluster_state import ClusterState, was_set_up
 from elasticluster.engine.configure import get_node_size
-from elasticluster.engine.demand import Availability, Demand, Size
-from elasticluster.engine.elastic import get_history, with_history
+from elasticluster.engine.inspection.summary import ClusterState, was_set_up
+from elasticluster.engine.inspection.systems import Ask
 from elasticluster.engine.limits.activity import is_powering_off
 from elasticluster.engine.limits.observe import apply_power_offs
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
-from elasticluster.engine.scale_plan import ScalePlan, plan_scale
+from elasticluster.engine.scaling.demand import Availability, Demand, Size
+from elasticluster.engine.scaling.kinds import get_history, with_history
+from elasticluster.engine.scaling.planner import ScalePlan, plan_scale
 from elasticluster.engine.ssh_targets import build_ssh_target, build_ssh_targets
-from elasticluster.engine.systems import Ask
 from elasticluster.exceptions import (
     ElastiClusterError,
     ReadinessError,

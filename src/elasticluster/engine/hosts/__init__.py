@@ -1,0 +1,1 @@
+"""Existing hosts, which are claimed and released instead of created and destroyed."""

@@ -1,0 +1,1 @@
+"""Baked images: building them, and choosing the one that a node boots."""

@@ -1,0 +1,1 @@
+"""Read a cluster's state without changing it."""

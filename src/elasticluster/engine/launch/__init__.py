@@ -1,0 +1,1 @@
+"""The steps from a planned node to one that accepts SSH logins."""

@@ -1,0 +1,1 @@
+"""The timing trace of an operation, and the rate of a transfer."""

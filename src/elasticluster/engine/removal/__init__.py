@@ -1,0 +1,1 @@
+"""Whether nodes may be removed, and which data is lost with them."""

@@ -1,0 +1,1 @@
+"""Autoscaling: observe the queue, plan a round and apply it."""
