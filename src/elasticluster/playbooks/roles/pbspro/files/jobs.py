@@ -6,7 +6,7 @@ from __future__ import annotations
 import os
 import re
 import shlex
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from elasticluster.playbooks.nodelib import LostJob, map_parallel, run
@@ -16,7 +16,7 @@ AS_ROOT = ("sudo", "-n") if os.getuid() else ()
 BIN = "/opt/pbs/bin"  # sudo resets PATH
 
 
-def get_jobs(node: dict[str, Any]) -> list[str]:
+def get_jobs(node: Mapping[str, Any]) -> list[str]:
     """Return the IDs of a node's jobs. pbsnodes lists a job once for each of its CPUs."""
     return list(dict.fromkeys(job.partition("/")[0] for job in node.get("jobs", ())))
 
