@@ -53,6 +53,7 @@ def world(tmp_path, monkeypatch):
         world.ok("list")  # writes the configuration
         monkeypatch.setattr(_access, "presents_pinned_key", lambda _: True)
         yield world
+        monkeypatch.undo()  # before the world restores what both have patched
 
 
 @pytest.fixture

@@ -26,6 +26,7 @@ DOCUMENTED_SIGNATURES = {
     "GoogleCloudProvider.__init__": 8,
     "Node.__init__": 14,
     "OpenStackCloudProvider.__init__": 8,
+    "Run.create": 7,
 }
 
 MAY_PRINT_AND_EXIT = (
