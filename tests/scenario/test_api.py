@@ -107,6 +107,13 @@ def test_start_returns_a_ready_cluster_that_commands_can_see(world):
     assert elasticluster.load("demo").record == cluster.record
 
 
+def test_hints_of_later_calls_name_the_storage(world):
+    cluster = elasticluster.start("a", storage="elsewhere")
+    cluster.pause()
+    with pytest.raises(ClusterError, match="elasticluster -s elsewhere resume a"):
+        cluster.resize(compute=3)
+
+
 def test_start_creates_the_default_configuration(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     with pytest.raises(TemplateNotFound, match="slurm"):

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import codecs
+import contextlib
 import os
 import subprocess
 import warnings
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
@@ -213,6 +214,13 @@ class ClusterAccess(ClusterOperations):
             stdout=stdout.text,
             stderr=stderr.text,
         )
+
+    @contextlib.contextmanager
+    def _locked(self) -> Iterator[None]:
+        """Also give the operation's hints the options with which commands find this cluster."""
+        options = self._block.options
+        with contextlib.nullcontext() if options is None else use_options(options), super()._locked():
+            yield
 
     def _refresh(self) -> None:
         """Pick up the changes of other commands; raise ClusterNotFound if the cluster does not exist."""
