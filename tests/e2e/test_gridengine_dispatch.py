@@ -8,52 +8,24 @@ from tests.e2e.nodes import container
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
-CONFIGURATION = """
-[cloud/local]
-provider=docker
-
-[login/local]
-image_user=debian
-
-[setup/grid]
-frontend_groups=gridengine_master
-compute_groups=gridengine_worker
-global_var_gridengine_mpi=no
-global_var_gridengine_cpus=4
-{settings}
-
-[cluster/grid]
-cloud=local
-login=local
-setup=grid
-image_id=debian-13
-flavor=1cpu-1ram
-frontend_nodes=1
-compute_nodes=1
-"""
 EMPTY = 'jobs=$(qstat) && test -z "$jobs"'
+SUBMIT_VICTIM = "qsub -cwd -o /dev/null -j y -q '*@compute001' victim.sh"
 
 
 @pytest.fixture(scope="module")
 def stream(new_user):
-    user = new_user("gridengine")
-    user.configure(CONFIGURATION.format(settings=""))
-    user.ok("start", "grid", timeout=1200)
-    stream = Stream(user, "grid")
-    stream.write_scripts()
-    yield stream
-    user.run("stop", "--yes", "--force", "grid")
+    variables = ("gridengine_mpi=no", "gridengine_cpus=4")
+    with Stream(new_user("gridengine"), "grid", "gridengine", variables).start_cluster() as stream:
+        yield stream
 
 
 def test_each_job_runs_once_across_resizes_and_restarts(stream):
     stream.ssh(f"qsub -cwd -o /dev/null -j y -t 1-{JOBS} stream.sh")
     stream.disrupt("resize", "grid", "-a", "1:compute")
-    for settings in (
-        "global_var_gridengine_queue_conf={h_rt: '24:00:00'}",
-        f"global_var_gridengine_munge_key={'k' * 32}",  # restarts every daemon
-    ):
-        stream.user.configure(CONFIGURATION.format(settings=settings))
-        stream.disrupt("setup", "grid")
+    stream.configure("gridengine_queue_conf={h_rt: '24:00:00'}")
+    stream.disrupt("setup", "grid")
+    stream.configure(f"gridengine_munge_key={'k' * 32}")
+    stream.disrupt("setup", "grid")  # restarts every daemon
     stream.user.ok("remove-node", "--yes", "grid", "compute002")
     stream.release()
     stream.wait_until(EMPTY)
@@ -61,9 +33,13 @@ def test_each_job_runs_once_across_resizes_and_restarts(stream):
 
 
 def test_grid_engine_requeues_a_job_whose_processes_were_killed(stream, engine):
-    stream.ssh("qsub -cwd -o /dev/null -j y -q '*@compute001' victim.sh")
+    stream.ssh(SUBMIT_VICTIM)
     stream.wait_until("test -s victim.starts")
     crash = "systemctl kill --signal=KILL gridengine-exec; systemctl restart gridengine-exec"
     assert container(engine, stream.user, "compute001").exec_run(["sh", "-c", crash]).exit_code == 0
     stream.wait_until(EMPTY)
     assert stream.ssh("cat victim.starts").split() == ["started"] * 2
+
+
+def test_setup_reopens_a_worker_whose_removal_was_killed(stream):
+    stream.check_killed_removal("compute001", SUBMIT_VICTIM)
