@@ -243,13 +243,33 @@ trap 'sbatch "$0"; exit' TERM; touch ~/ready; sleep 900 & wait"""
     assert user.ssh(f"{system.queue}; rm -f ready; ls", cluster) == ""
 
 
+def check_job_submitted_with_a_cleared_environment_is_reported(user, cluster, system):
+    script = """mkdir ~/elsewhere; cd ~/elsewhere; env -i /usr/bin/sbatch --wrap 'echo 1 >out.txt'
+until [ -e out.txt ]; do sleep 1; done"""
+    done = user.run("run", "--on", cluster, *write_project(job=script))
+    user.ssh("rm -r elsewhere elasticluster-runs", cluster)
+    assert (done.returncode, "may belong to this run" in done.stderr) == (0, True), done.stderr
+
+
+def check_unneeded_error_handler_is_no_failure(user, cluster, system):
+    script = """a=$(sbatch --parsable --wrap true)
+sbatch --dependency=afternotok:$a --kill-on-invalid-dep=yes --wrap true"""
+    done = user.run("run", "--on", cluster, *write_project(job=script))
+    assert (done.returncode, "WARNING" in done.stderr) == (0, False), done.stderr
+
+
 CHECKS = [
     check_chains_arrays_and_resubmissions_are_fetched,
     check_problems_are_reported,
     check_ctrl_c_cancels_only_the_runs_jobs,
     check_unusable_log_is_named,
 ]
-SLURM_CHECKS = [check_chain_behind_a_failed_job_ends_the_wait, check_job_that_resubmits_itself_is_cancelled]
+SLURM_CHECKS = [
+    check_chain_behind_a_failed_job_ends_the_wait,
+    check_job_that_resubmits_itself_is_cancelled,
+    check_job_submitted_with_a_cleared_environment_is_reported,
+    check_unneeded_error_handler_is_no_failure,
+]
 
 
 @pytest.mark.parametrize("scheduler", SYSTEMS)

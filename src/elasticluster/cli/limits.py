@@ -58,12 +58,12 @@ class Extend(Command):
         return f"To see the current deadline: {self.line('status', self.params.cluster)}"
 
 
-def format_forecast(cluster: ClusterRecord) -> list[str]:
+def format_forecast(cluster: ClusterRecord, *, idle: bool = True) -> list[str]:
     """Return output lines that describe a cluster's hourly cost and spending limits."""
     from elasticluster.cluster._costs import forecast_cost
 
     forecast = forecast_cost(cluster, time.time())
-    return [*(_format_rates(cluster, forecast) if forecast else ()), *format_limits(cluster)]
+    return [*(_format_rates(cluster, forecast) if forecast else ()), *format_limits(cluster, idle=idle)]
 
 
 def _format_rates(cluster: ClusterRecord, forecast: Forecast) -> list[str]:
@@ -98,7 +98,7 @@ def format_spent(cluster: ClusterRecord, cost: Cost | None) -> list[str]:
     return [f"Cost so far:      {cost.accuracy} {format_amount(cost.spent, cost.currency)} (instances only)"]
 
 
-def format_limits(cluster: ClusterRecord) -> list[str]:
+def format_limits(cluster: ClusterRecord, *, idle: bool = True) -> list[str]:
     limits, timers, lines = cluster.limits, cluster.timers, []
     if timers.expires:
         lines.append(f"Lifetime:         until {_format_deadline(timers.expires)}")
@@ -106,7 +106,7 @@ def format_limits(cluster: ClusterRecord) -> list[str]:
         deadline = timers.budget_deadline if cluster.ledger.meters else None
         lasts = f", enough at this size until {_format_deadline(deadline)}" if deadline else ""
         lines.append(f"Budget:           {format_amount(limits.budget)}{lasts}")
-    if limits.pause_when_idle:
+    if idle and limits.pause_when_idle:
         lines.append(f"Pause when idle:  after {format_duration(limits.pause_when_idle)}")
     return lines
 

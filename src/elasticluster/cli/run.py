@@ -149,7 +149,8 @@ class RunJob(Command):
     def _complete(self, run: Run) -> int:
         self._start(run)
         if run.submit(scale=self.params.detach):
-            for line in format_forecast(run.cluster.record):
+            is_new = self.params.cluster is None and self.params.attach is None  # the start named the limits
+            for line in format_forecast(run.cluster.record, idle=not is_new):
                 _say(line)
             if self.params.detach:
                 _say(self.how_to_go_on())

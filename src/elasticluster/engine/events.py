@@ -158,7 +158,7 @@ _TITLES = {
     Phase.LEAVE: "Draining {total} nodes",
     Phase.PAUSE: "Stopping {total} nodes",
     Phase.STOP: "Removing {total} nodes",
-    Phase.RELEASE: "Deleting shared resources",
+    Phase.RELEASE: "Deleting the cluster's remaining resources",
 }
 _FAILURE_STATUSES = (TaskStatus.FAILED, TaskStatus.UNREACHABLE)
 _TRANSFER_EVENTS_PER_LINE = 10

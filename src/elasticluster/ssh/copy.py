@@ -34,10 +34,11 @@ _SETTINGS = {"ConnectTimeout": "10", "ServerAliveInterval": "15"}
 _SSH_FAILED, _NOT_FOUND, _RSYNC_INCOMPLETE = 255, 127, 23
 _GRACE_SECONDS = 5  # for rsync to save a partial file
 _RESUME = "Once that is fixed, repeat the copy to resume it."
+_PARTIAL_DIRECTORY = ".elasticluster-partial"
 # Without --perms, a replaced file keeps its permissions.
 _RSYNC_OPTIONS = (
     "--copy-links --executability --times --ignore-times --protect-args --no-human-readable --info=progress2 "
-    "--partial-dir=.elasticluster-partial"
+    f"--partial-dir={_PARTIAL_DIRECTORY}"
 )
 
 
@@ -80,7 +81,8 @@ class Copier:
         directories = {""}
         for entry in entries:
             parent, _, name = entry.path.rpartition("/")
-            if parent not in directories or name in ("", ".", "..") or entry.path.startswith("/"):
+            misleads_rsync = entry.link and name.casefold() == _PARTIAL_DIRECTORY  # 3.2 writes through it
+            if parent not in directories or name in ("", ".", "..") or entry.path[0] == "/" or misleads_rsync:
                 raise ClusterError(f"{self._target.name} listed an invalid path: {entry.path!r}")
             if stat.S_ISDIR(entry.mode):
                 directories.add(entry.path)

@@ -197,6 +197,15 @@ def test_node_cannot_write_outside_the_destination(copy, monkeypatch, path):
         copy("a", "out")
 
 
+@over("download rsync")
+def test_link_cannot_redirect_the_partial_files_of_rsync(copy):
+    create("data/a", "data/b", "outside/a")
+    Path("data/.elasticluster-partial").symlink_to("../../outside")  # it dangles only in the source
+    with pytest.raises(ClusterError, match="invalid path"):
+        copy("data", "copy")
+    assert Path("outside/a").read_text() == "outside/a"
+
+
 @pytest.mark.parametrize("pattern", ["", "!", "a\\"])
 def test_invalid_pattern_is_rejected(copy, pattern):
     with pytest.raises(UsageError, match="Invalid pattern"):
@@ -229,3 +238,11 @@ def test_interrupted_rsync_keeps_the_received_part(copy, monkeypatch, from_termi
     copy("large", "out/")
     assert list_files("out") == {"large"}
     assert Path("out/large").read_bytes() == Path("large").read_bytes()
+
+
+def test_unreadable_lost_and_found_is_left_out(copy, monkeypatch):
+    create("volume/a", "volume/lost+found/b")
+    monkeypatch.setattr(os, "access", lambda path, _: "/lost+found" not in str(path))  # root can read it
+    copy("volume/", "out")
+    assert list_files("out") == {"a"}
+    assert "Excluded: lost+found" in copy.read(Notice)

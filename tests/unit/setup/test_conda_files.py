@@ -110,3 +110,7 @@ def test_deleted_checkout_of_an_earlier_release_is_noticed(tmp_path):
     for directory, is_lost in ((".conda-abc", True), ("env", False)):
         record.write_text(json.dumps({"url": f"file://{tmp_path}/{directory}/src/mylib"}))
         assert conda_environment.lacks_checkouts(tmp_path / "env") == is_lost
+
+
+def test_mac_builds_are_recognized_with_spaces(check):
+    assert check(dependencies=[entry.replace("=", " ") for entry in MAC_BUILDS])

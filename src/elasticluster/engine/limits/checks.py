@@ -117,7 +117,8 @@ def _describe_triggers(cluster: ClusterRecord) -> str:
         [f"after {format_duration(limits.pause_when_idle)} of inactivity"] if limits.pause_when_idle else []
     )
     jobs = " Running jobs are terminated." if deadlines else ""
-    return f"The nodes power off {' or '.join([*idle, *deadlines])}.{jobs} /home and stored data are kept."
+    when = " or ".join([*idle, *deadlines])
+    return f"The cluster pauses {when}: its nodes power off and keep their data.{jobs}"
 
 
 def _get_effect(provider: object, spec: NodeSpec) -> PowerOffEffect:

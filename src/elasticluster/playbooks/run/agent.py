@@ -22,7 +22,7 @@ from pathlib import Path
 from typing import Any
 
 from elasticluster.playbooks.nodelib import poll, run
-from elasticluster.playbooks.run.follow_on import CERTAIN, FOREIGN, NEARBY, JobTree
+from elasticluster.playbooks.run.follow_on import CERTAIN, FOREIGN, NEARBY, POSSIBLE, JobTree
 from elasticluster.playbooks.run.script import install_script, read_login_environment, read_output, summarize
 from elasticluster.playbooks.run.tree import CHUNK, Entry, copy_bytes, scan
 
@@ -203,7 +203,9 @@ class Agent:
             with self._lock():
                 tree = self._update_tree()
             in_use = in_use or bool(tree.list_unfinished(CERTAIN, NEARBY))
-            others = len(tree.list_unfinished(NEARBY, FOREIGN))  # the run's own jobs can never start
+            others = len(
+                tree.list_unfinished(NEARBY, POSSIBLE, FOREIGN)
+            )  # the run's own jobs can never start
         changed = (
             bool(fetched) and not in_use and self.work.exists() and digest(self._find_changes()) != fetched
         )

@@ -14,7 +14,7 @@ Job = Dict[str, Any]  # noqa: UP006 - Python 3.8
 # How a job is related to the run.
 CERTAIN = "certain"  # it descends from the run's job
 NEARBY = "nearby"  # it uses the run's directory, but the user may have submitted it
-POSSIBLE = "possible"  # it was submitted while a job of the run was running, and ended before it was seen
+POSSIBLE = "possible"  # it was submitted while a job of the run was running, by an unknown job
 FOREIGN = "foreign"
 
 _BY_PROSPECT = ("running", "queued", "stalled", "blocked")

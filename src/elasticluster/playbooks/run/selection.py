@@ -56,6 +56,8 @@ class Selection:
                 pattern for pattern in self.omissions.unused if all(r.pattern != pattern for r in matches)
             ]
             excluded = matches[-1].excludes
+        elif root and name.name == "lost+found" and not os.access(path, os.R_OK):  # at the top of a volume
+            excluded = True
         else:
             excluded = bool(root and self._is_ignored and self._is_ignored(root, path))
         if excluded:

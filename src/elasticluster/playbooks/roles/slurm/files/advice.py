@@ -94,6 +94,7 @@ ADVICE: dict[str, Callable[[], str]] = {  # the first match applies
     "invalid job array": advise_array,
     "time limit is invalid": advise_time,
     "node configuration|node count|more processors|can not be satisfied": advise_size,
+    "job dependency problem": lambda: "Remove --dependency, or name a job that exists on this cluster.",
     "invalid entry for --cluster": lambda: "Remove --clusters.",
     "unrecognized option|invalid option": lambda: "Remove it if it is another site's extension.",
 }

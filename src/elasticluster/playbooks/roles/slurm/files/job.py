@@ -38,6 +38,7 @@ ADVICE = {
 LAUNCH_FAILED = "0:53"  # the exit code of a job whose log or input file cannot be opened
 MAX_EXPLAINED = 3  # failed launches per query, each of which needs a connection to a worker
 PARENT_RE = r"^(SLURM_(ARRAY_)?JOB_ID|PBS_O_PARENT)=[0-9]+$"
+ORIGIN_FIELDS = ("AllocNodes", "BatchHost", "SubmitTime", "StartTime", "EndTime", "WorkDir")
 SUDO = ("sudo", "-n") if os.getuid() else ()
 
 
@@ -85,13 +86,37 @@ def query_parents(jobs: Collection[str]) -> dict[str, list[str]]:
     return parents
 
 
+def guess_parents(job: Fields, rows: list[Fields]) -> list[str]:
+    """Return the jobs that were running on the worker from which a job was submitted.
+
+    This finds a job whose parent cleared its environment, as ``env -i sbatch`` does.
+    """
+    host, submitted = job["AllocNodes"].partition(".")[0], int(job["SubmitTime"] or 0)
+    if host == os.uname().nodename.partition(".")[0]:  # users log in here
+        return []
+    started = (row for row in rows if row["BatchHost"] == host and row["StartTime"].isdigit())
+    return [
+        row["ArrayJobID"]
+        for row in started
+        if int(row["ArrayJobID"]) < int(job["ArrayJobID"])
+        and int(row["StartTime"]) <= submitted
+        and (is_active(row) or (row["EndTime"].isdigit() and submitted <= int(row["EndTime"])))
+    ]
+
+
+def find_failure(tasks: list[Fields]) -> Fields | None:
+    """Return the first failed task. An unneeded error handler that Slurm has cancelled did not fail."""
+    ran = (task for task in tasks if task["Reason"] != "DependencyNeverSatisfied")
+    return next((task for task in ran if task["State"] in {"FAILED", *KILLED}), None)
+
+
 def explain_launch(task: Fields) -> str:
     """Return why a worker could not start a job. Only the worker's log has the cause."""
     host, log = task["BatchHost"], query_config().get("SlurmdLogFile", "")
     pattern = rf"'\[{task['JobID']}\.batch\] error: Could not open'"
     ssh = ("ssh", "-F", "/etc/ssh/ssh_config", "-o", "BatchMode=yes", host)
     found = run(*ssh, *SUDO, "grep", "-ah", pattern, log, timeout=20).stdout
-    advice = "Check the paths of --output, --error and --input; relative paths are fetched with the results"
+    advice = "Check --output, --error, --input and --chdir; relative paths are fetched with the results"
     if errors := re.findall(r"error: Could not (open .*)", found):
         return f"{host} could not {errors[-1]}. {advice}"
     paths = {path for field in ("STDOUT", "STDERR", "STDIN") for path in query_field(task["JobID"], field)}
@@ -113,7 +138,7 @@ def describe_failure(task: Fields) -> str:
 def report_jobs(first: str) -> None:
     known = json.load(sys.stdin)
     finished, classified = {*known["finished"]}, {*known["finished"], *known["unfinished"]}
-    rows = query_jobs("ArrayJobID", "JobID", "Reason", "Dependency", "exit_code", "BatchHost", "WorkDir")
+    rows = query_jobs("ArrayJobID", "JobID", "Reason", "Dependency", "exit_code", *ORIGIN_FIELDS)
     names = {row["ArrayJobID"]: row["Name"] for row in query_jobs("ArrayJobID", "Name")}
     busy, arrays = any(map(is_active, rows)), {row["JobID"]: row["ArrayJobID"] for row in rows}
     groups: dict[str, list[Fields]] = {}
@@ -127,7 +152,7 @@ def report_jobs(first: str) -> None:
         state = classify(tasks, busy=busy)
         if state == "finished" and (job in finished or int(job) < int(first)):
             continue
-        failed = next((task for task in tasks if task["State"] in {"FAILED", *KILLED}), None)
+        failed = find_failure(tasks)
         error = describe_failure(failed) if failed else ""
         if failed and failed["exit_code"] == LAUNCH_FAILED:
             explained += state == "finished"
@@ -137,6 +162,7 @@ def report_jobs(first: str) -> None:
             after += [
                 other for other in groups if names.get(other) == names.get(job) and int(other) < int(job)
             ]
+        guessed = [] if job in parents or job in classified else guess_parents(tasks[0], rows)
         jobs.append(
             {
                 "id": job,
@@ -144,7 +170,8 @@ def report_jobs(first: str) -> None:
                 "state": state,
                 "error": error,
                 "directory": tasks[0]["WorkDir"],
-                "parents": [arrays.get(parent, parent) for parent in parents.get(job, [])],
+                "parents": [arrays.get(parent, parent) for parent in parents.get(job, guessed)],
+                "missed": bool(guessed),
                 "after": sorted(set(after)),
             }
         )

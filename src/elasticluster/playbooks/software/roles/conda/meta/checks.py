@@ -52,7 +52,7 @@ _PIP_LOCATION_OPTION_RE = re.compile(
 )
 _PIP_INDEX_RE = re.compile(r"-[ifr]|--(index-url|extra-index-url|find-links|requirement)")
 _PIP_FILE_RE = re.compile(r"[/\\]|^\.|\.(whl|zip|tar|tgz|tbz|txz|tar\.\w+)(\[.*\])?$")
-_BUILD_RE = re.compile(r"[^=\s]+=+[^=\s]+=(?!pyh)\w*h[0-9a-f]{7}")  # "pyh" builds work everywhere
+_BUILD_RE = re.compile(r"[^=\s]+[=\s]+[^=\s]+[=\s]+(?!pyh)\w*h[0-9a-f]{7}")  # "pyh" builds work everywhere
 
 
 def variable_problem(name: str, value: Any) -> str:
@@ -110,7 +110,7 @@ def check_structure(spec: Any) -> str:
 def check_builds(spec: dict[str, Any]) -> str:
     """Reject the build strings of a full export from macOS or Windows."""
     pinned = [entry for entry in map(str, spec["dependencies"]) if _BUILD_RE.match(entry)]
-    names = {entry.partition("=")[0] for entry in pinned}
+    names = {re.split(r"[=\s]", entry)[0] for entry in pinned}
     is_linux = any(name.startswith(("libgcc", "ld_impl_linux")) for name in names)
     is_foreign = "libcxx" in names or re.match(r"/Users/|/opt/homebrew/|[A-Za-z]:", str(spec.get("prefix")))
     if pinned and is_foreign and not is_linux:
