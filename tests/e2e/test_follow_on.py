@@ -247,7 +247,7 @@ def check_job_submitted_with_a_cleared_environment_is_reported(user, cluster, sy
     script = """mkdir ~/elsewhere; cd ~/elsewhere; env -i /usr/bin/sbatch --wrap 'echo 1 >out.txt'
 until [ -e out.txt ]; do sleep 1; done"""
     done = user.run("run", "--on", cluster, *write_project(job=script))
-    user.ssh("rm -r elsewhere elasticluster-runs", cluster)
+    user.ssh("rm -r elsewhere", cluster)
     assert (done.returncode, "may belong to this run" in done.stderr) == (0, True), done.stderr
 
 

@@ -114,6 +114,12 @@ def test_hints_of_later_calls_name_the_storage(world):
         cluster.resize(compute=3)
 
 
+@pytest.mark.parametrize("arguments", [{"compute": 3}, {"nodes": 3}])
+def test_node_counts_in_the_wrong_form_are_explained(world, arguments):
+    with pytest.raises(TypeError, match="'compute': 4"):
+        elasticluster.start("a", **arguments)
+
+
 def test_start_creates_the_default_configuration(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     with pytest.raises(TemplateNotFound, match="slurm"):
@@ -179,6 +185,18 @@ def test_failed_start_keeps_an_existing_cluster_or_one_that_is_wanted(world, exi
     assert list_states(world) == DESTROYED
 
 
+def test_repeating_a_failed_resize_fails_again(world):
+    cluster = elasticluster.start("a")
+    world.nodes.broken = {"compute002"}
+    for _ in range(2):
+        with pytest.raises(ClusterNotReady) as caught:
+            cluster.resize(compute=2)
+        assert [*caught.value.report.lost] == ["compute002"]
+    world.nodes.broken = set()
+    cluster.resize(replace=["compute002"])
+    assert [node.record.usable for node in cluster.nodes["compute"]] == [True, True]
+
+
 def test_partial_start_warns_once(world, caplog):
     world.config["cluster/a"].update(compute_nodes=2, compute_nodes_min=1)
     world.ok("list")
@@ -197,6 +215,23 @@ def test_new_cluster_is_destroyed_however_the_block_ends(world, error):
         if error:
             raise error
     assert (list_states(world), world.records()) == (DESTROYED, {})
+
+
+def test_resume_does_not_recreate_a_destroyed_cluster(world):
+    with elasticluster.start("a") as cluster:
+        pass
+    with pytest.raises(ClusterNotFound):
+        cluster.resume(setup=True)
+    assert list_states(world) == DESTROYED
+
+
+def test_resume_and_resize_pick_up_the_changes_of_commands(world):
+    cluster = elasticluster.start("a")
+    world.ok("pause --yes a")
+    cluster.resume(setup=True)
+    world.ok("resize a --add 1:compute")
+    cluster.resize(compute=3)
+    assert len(cluster.nodes["compute"]) == 3
 
 
 def test_only_the_outermost_block_destroys(world):
@@ -274,6 +309,7 @@ def test_running_job_pauses_the_cluster_and_the_hints_work(world, error):
     [
         ({"partitions": (Partition(name="main", state="up", pending=1),)}, "unfinished jobs"),
         ({"error": "connection refused"}, "connection refused"),
+        ({"notes": ("Held jobs (see condor_q -allusers -hold): 1",)}, "Held jobs"),
     ],
 )
 def test_queued_job_or_unreachable_scheduler_pauses_the_cluster(world, monkeypatch, answer, reason):

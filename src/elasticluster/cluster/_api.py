@@ -55,6 +55,12 @@ def start(
         ConfirmationRefused: existing hosts would change, and `change_hosts` is not set.
         ElastiClusterError: the configuration is invalid, or the cloud rejected a request.
     """
+    if unknown := sorted(options.keys() - _Options.__annotations__.keys()):
+        raise TypeError(
+            f"start() has no argument '{unknown[0]}'. Give node counts as nodes={{'compute': 4}}."
+        )
+    if not isinstance(nodes or {}, Mapping):
+        raise TypeError(f"Invalid nodes={nodes!r}; expected counts by kind, such as {{'compute': 4}}.")
     session = _Session(**options)
     with use_options(session.flags):
         workflow = Start.from_template(session.open(), template, name, counts=nodes)
@@ -104,7 +110,8 @@ class _Session:
         return tuple(word for pair in values.items() if pair[1] for word in pair)
 
     def open(self) -> Creator:
-        return make_creator(self.config, os.fspath(self.storage or "") or None)
+        config = self.config and Path(self.config).expanduser().absolute()  # it is read again after a chdir
+        return make_creator(config, os.fspath(self.storage or "") or None)
 
     def attach(self, cluster: Cluster) -> Cluster:
         shows_progress = is_interactive() if self.progress is None else self.progress
@@ -134,7 +141,8 @@ def _clean_up(workflow: Start, error: BaseException, *, destroy: bool) -> None:
 
 
 def _describe_leftovers(cluster: Cluster) -> str:
-    return f"Cluster '{cluster.name}' still exists.\n{suggest_next_steps(cluster.record, cluster._block)}"
+    state = "is paused" if cluster.record.paused else "is still running"
+    return f"Cluster '{cluster.name}' {state}.\n{suggest_next_steps(cluster.record, cluster._block)}"
 
 
 @contextlib.contextmanager

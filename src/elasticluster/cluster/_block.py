@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from elasticluster._util.hints import CommandLine, use_options
 from elasticluster.cluster._operations import ClusterOperations
 from elasticluster.cluster._workflows.lock import lock_cluster
+from elasticluster.engine.inspection.systems import BATCH
 from elasticluster.engine.limits.checks import describe_unsafe_power_off
 from elasticluster.engine.limits.deadlines import MIN_SECONDS
 from elasticluster.engine.wait import SystemClock, wait_until
@@ -115,6 +116,8 @@ def _query_jobs(cluster: ClusterOperations) -> str:
             return f"the jobs of {system.name} cannot be queried: {system.error.rstrip('.')}"
         if any(queue.running or queue.pending for queue in system.partitions):
             return f"{system.name} has unfinished jobs"
+        if system.kind == BATCH and system.notes:  # such as held jobs, which no queue counts
+            return f"{system.name} has unfinished jobs ({'; '.join(system.notes)})"
     busy = cluster.at_work()  # some systems report no queues
     return ", ".join(f"{node} is running {work}" for node, work in busy.items())
 

@@ -36,6 +36,8 @@ from elasticluster.exceptions import (
 from elasticluster.model import (
     ClusterRecord,
     Login,
+    NodeState,
+    Report,
     Verdict,
 )
 from elasticluster.naming import check_cluster_name, check_kind, new_uuid
@@ -260,6 +262,7 @@ class Cluster(ClusterAccess):
             ClusterNotReady: too few nodes are usable, or setup failed.
         """
         if setup:
+            self._refresh()  # otherwise, a destroyed cluster would be created again
             self._reread_configuration()
             Resume(self, lifetime=lifetime).run()
         elif lifetime is None:
@@ -296,17 +299,27 @@ class Cluster(ClusterAccess):
         Raises:
             UsageError: a count or kind is invalid.
             ConfirmationRefused: existing hosts would change, and `change_hosts` is not set.
-            ClusterNotReady: a new node is not usable.
-            ClusterError: the cluster is paused, or a node could not be removed.
+            ClusterNotReady: a new node is not usable, or a kind that does not shrink has a node that is down.
+            ClusterError: a node could not be removed, or would be added to a paused cluster.
         """
         if self._stored is None:
             raise ClusterError(f"Cluster '{self.name}' is not running.", hint="Start it first.")
+        self._refresh()
         names = [replace] if isinstance(replace, str) else [*dict.fromkeys(replace)]
         request = ResizeRequest(names=names, template=template, force=force, discard_data=discard_data)
         self._reread_configuration()
         with self._locked():  # an autoscaler may be changing the node counts
             request = request.with_sizes(self, {**(counts or {}), **kinds})
             Resize(self, request).run(change_hosts=change_hosts)
+            self._reject_down_nodes({*(counts or {}), *kinds} - {*request.remove})
+
+    def _reject_down_nodes(self, kinds: Collection[str]) -> None:
+        """Nodes that an earlier call left down count toward the size, so repeating it must fail again."""
+        down = [node for node in self.record.nodes if node.kind in kinds and node.state is NodeState.DOWN]
+        if lost := {node.name: node.failure for node in down if node.failure}:
+            report = Report(cluster=self.record, verdict=Verdict.PARTLY_READY, lost=lost)
+            problem = f"Some nodes of cluster '{self.name}' are not usable. Call resize(replace={[*lost]})."
+            raise build_not_ready_error(report, problem=problem)
 
     def _reread_configuration(self) -> None:
         """Use the configuration as it is now, as a command would."""

@@ -16,6 +16,7 @@ STARTED = 1795190400.5  # when systemctl says that the service was started
 SYSTEMCTL = """
 case "$1" in
   show)
+    if rm starting 2>/dev/null; then echo ActiveState=activating; echo SubState=start; exit; fi
     test -e active && echo ActiveState=active || echo ActiveState=failed
     test -e enabled && echo UnitFileState=enabled || echo UnitFileState=disabled
     echo "NeedDaemonReload=$(cat reload)"
@@ -47,6 +48,12 @@ def start(node: Path, ready: str | None = None) -> Any:
 
 
 def test_service_that_runs_with_its_files_is_left_alone(node: Path) -> None:
+    assert start(node)["changed"] is False
+    assert told(node) == []
+
+
+def test_service_that_is_still_starting_is_not_restarted(node: Path) -> None:
+    (node / "starting").touch()
     assert start(node)["changed"] is False
     assert told(node) == []
 

@@ -35,8 +35,9 @@ from pathlib import Path
 from typing import Any, NoReturn
 
 _PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
-_PROPERTIES = "ActiveState,UnitFileState,NeedDaemonReload,ActiveEnterTimestamp,StateChangeTimestamp"
+_PROPERTIES = "ActiveState,SubState,UnitFileState,NeedDaemonReload,ActiveEnterTimestamp,StateChangeTimestamp"
 _ENVIRONMENT = {"SYSTEMCTL_SKIP_SYSV": "1"}  # enabling SysV scripts is slow and unnecessary
+_STARTUP_SECONDS = 120
 _MAX_ERRORS = 3  # number of most recent errors to report
 _PREFIX_RE = r"^(\[[^]]*\] )?({name}: )?"
 
@@ -70,6 +71,13 @@ class Service:
             "systemctl", "show", "--timestamp=us+utc", f"--property={_PROPERTIES}", self.name
         )
         return dict(line.split("=", 1) for line in result.stdout.splitlines() if "=" in line)
+
+    def wait_for_startup(self) -> dict[str, str]:
+        """Return the state after any start in progress, as at boot. MariaDB hangs if it is stopped then."""
+        deadline = time.monotonic() + _STARTUP_SECONDS
+        while (state := self.state()).get("SubState", "").startswith("start") and time.monotonic() < deadline:
+            time.sleep(0.2)
+        return state
 
     def fail(self, problem: str, output: str = "") -> NoReturn:
         """Fail the module, quoting the last errors from `output` or from the service's logs."""
@@ -122,7 +130,7 @@ def must_defer_restart(service: Service, params: dict[str, Any]) -> bool:
 
 def run(service: Service, files: list[str], on_change: str = "restart", *, check_mode: bool) -> bool:
     """Enable and start, restart or reload the service, and return whether anything changed."""
-    state = service.state()
+    state = service.wait_for_startup()
     enabled = state["UnitFileState"] not in ("", "disabled")
     current = state["ActiveState"] == "active" and not is_outdated(state, files, on_change)
     if check_mode:
