@@ -3,9 +3,11 @@
 
 from __future__ import annotations
 
+import functools
 import json
 import os
 import re
+import socket
 import sys
 from collections.abc import Callable, Collection
 from typing import Any
@@ -86,15 +88,24 @@ def query_parents(jobs: Collection[str]) -> dict[str, list[str]]:
     return parents
 
 
+@functools.lru_cache(maxsize=None)  # noqa: UP033 - Python 3.8
+def resolve(host: str) -> str:
+    """Return a host's address. Slurm names a submit host by reverse lookup, which may give an alias."""
+    try:
+        return socket.gethostbyname(host)
+    except (OSError, UnicodeError):
+        return host
+
+
 def guess_parents(job: Fields, rows: list[Fields]) -> list[str]:
     """Return the jobs that were running on the worker from which a job was submitted.
 
     This finds a job whose parent cleared its environment, as ``env -i sbatch`` does.
     """
-    host, submitted = job["AllocNodes"].partition(".")[0], int(job["SubmitTime"] or 0)
-    if host == os.uname().nodename.partition(".")[0]:  # users log in here
+    host, submitted = resolve(job["AllocNodes"]), int(job["SubmitTime"] or 0)
+    if host == resolve(os.uname().nodename):  # users log in here
         return []
-    started = (row for row in rows if row["BatchHost"] == host and row["StartTime"].isdigit())
+    started = (row for row in rows if row["StartTime"].isdigit() and resolve(row["BatchHost"]) == host)
     return [
         row["ArrayJobID"]
         for row in started
