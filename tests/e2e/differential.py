@@ -95,7 +95,7 @@ def normalize(text):
     """Remove what differs between any two jobs: directories, the script's copy and Slurm's own messages."""
     text = re.sub(r"/home/\w+/(direct/\d+|elasticluster-runs/[^/]+/work)", "DIRECTORY", text)
     text = re.sub(r"(?m)^\S+(?=: line \d)", "SCRIPT", text)
-    return re.sub(r"(?m)^.*error: \*\*\* JOB .*\n", "", text)
+    return re.sub(r"(?m)^.*error: (\*\*\* JOB |_handle_signal_container: ).*\n", "", text)
 
 
 def read_files(directory, uploaded):

@@ -18,7 +18,7 @@ import pathlib, signal
 signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGRTMIN])  # real-time signals are never merged
 pathlib.Path("ready").touch()
 signal.sigwait([signal.SIGRTMIN])
-print("twice" if signal.sigtimedwait([signal.SIGRTMIN], 1.5) else "once")
+print("twice" if signal.sigtimedwait([signal.SIGRTMIN], 2.5) else "once")
 """
 
 
@@ -53,6 +53,20 @@ def test_signal_reaches_the_script_once(send):
         assert poll(Path("ready").exists, 60)
         send(job.pid, signal.SIGRTMIN)
     assert (job.returncode, Path("log").read_text()) == (0, "once\n")
+
+
+def test_signal_at_the_start_reaches_the_script_once(root):
+    wrapper, _ = install(COUNT_SIGNALS)
+    source = (root / "launcher.py").read_text()
+    slow = source.replace(
+        "self._witness = os.fork()", "time.sleep(1); self._witness = os.fork()"
+    )  # a busy node
+    assert slow != source
+    (root / "launcher.py").write_text(slow)
+    with start(wrapper) as job:
+        assert poll(Path("ready").exists, 60)
+        os.killpg(job.pid, signal.SIGRTMIN)
+    assert Path("log").read_text() == "once\n"
 
 
 def test_scheduler_sees_the_signal_that_killed_the_script(root):

@@ -164,11 +164,15 @@ def execute_script(*, is_copy: bool = False) -> NoReturn:
         os._exit(127 if isinstance(error, FileNotFoundError) else 126)
 
 
-def start_script(streams: list[Stream]) -> int:
-    """Return the script's process ID. Signals stay blocked until there is a `Relay`."""
-    mask = signal.pthread_sigmask(signal.SIG_BLOCK, RELAYED)
+def start_script(streams: list[Stream]) -> tuple[int, Relay]:
+    """Return the script's process ID and its relay. The script starts only once the witness exists."""
+    mask, (gate, opener) = signal.pthread_sigmask(signal.SIG_BLOCK, RELAYED), os.pipe()
     if pid := os.fork():
-        return pid
+        relay = Relay(pid)
+        os.write(opener, b"\0")
+        return pid, relay
+    os.close(opener)
+    os.read(gate, 1)
     for stream in streams:
         os.dup2(stream.writer, stream.descriptor)
     signal.pthread_sigmask(signal.SIG_SETMASK, mask)
@@ -180,8 +184,7 @@ def supervise(streams: list[Stream]) -> int:
     pipes, events = {stream.reader: stream for stream in streams}, select.epoll()
     for reader in pipes:
         events.register(reader, select.EPOLLIN | select.EPOLLET)
-    script = start_script(streams)
-    relay = Relay(script)
+    script, relay = start_script(streams)
     events.register(relay.wakeup, select.EPOLLIN)
     ended = status = 0
     next_tick = 0.0
