@@ -68,7 +68,7 @@ def test_migrate_says_what_it_would_do_and_then_does_it(run: Run, storage: Path,
     assert foreseen.stdout == snapshot(
         "paused",
         "paused.json",
-        "3",
+        "4",
         "paused.json.original",
         "slurm",
         "slurm.yaml",
@@ -84,7 +84,7 @@ def test_migrate_says_what_it_would_do_and_then_does_it(run: Run, storage: Path,
         "slurm.known_hosts",
         "slurm.yaml.original",
     ]
-    assert run("migrate", "slurm").stdout == snapshot("slurm", "slurm.json", "3")
+    assert run("migrate", "slurm").stdout == snapshot("slurm", "slurm.json", "4")
     assert "compute002\n" in run("list-nodes", "slurm").stdout
 
 
@@ -108,7 +108,7 @@ def test_storage_type_is_the_format_of_new_clusters_and_of_migrate(
 ) -> None:
     store_version1(storage, "json")
     config.write_text(config.read_text() + "\n[storage]\nstorage_type=yaml\n")
-    assert run("migrate").stdout == snapshot("slurm.yaml", 3)
+    assert run("migrate").stdout == snapshot("slurm.yaml", 4)
     assert files(storage) == ["slurm.yaml"]
     assert "name:           slurm\n" in run("list").stdout
 

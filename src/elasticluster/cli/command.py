@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
-from elasticluster._util.hints import CommandLine
+from elasticluster._util.hints import CommandLine, use_options
 from elasticluster.cli.streams import say as say  # noqa: PLC0414 - re-exported for the commands
 from elasticluster.exceptions import (
     ClusterLocked,
@@ -158,7 +158,8 @@ class AbstractCommand(ABC):
 
     def line(self, *words: str) -> str:
         """Format a command line with this command's ``-c`` and ``-s`` options, masking passwords."""
-        return str(CommandLine(*words))
+        with use_options(list_global_options(self.params)):
+            return str(CommandLine(*words))
 
     @contextlib.contextmanager
     def show_progress(self, *, failures: bool = True) -> Iterator[Listener]:

@@ -47,7 +47,7 @@ class Member:
 def archive_error(path: Path, problem: str) -> StateError:
     return StateError(
         f"Cannot import {path}: {problem}.",
-        hint="Nothing was imported. Use an archive created by the `export` command.",
+        hint="Nothing was imported. Use an archive created by `elasticluster export`.",
     )
 
 
