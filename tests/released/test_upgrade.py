@@ -68,6 +68,19 @@ def test_engine_state_moves_from_extra_to_fields(name):
     assert codec.decode(json.loads(json.dumps(codec.encode(record))), name) == record
 
 
+def test_record_of_version_4_opens_whole():
+    def is_contained(then, now):
+        if isinstance(then, dict):
+            return all(is_contained(value, now[key]) for key, value in then.items())
+        if isinstance(then, list):
+            return len(then) == len(now) and all(map(is_contained, then, now))
+        return then == now
+
+    document = json.loads((HERE / "96b56ddc/record.json").read_text())
+    assert all(document["cluster"][key] for key in ENGINE_KEYS)
+    assert is_contained(document["cluster"], codec.encode(codec.decode(document, "sample"))["cluster"])
+
+
 def test_metadata_named_like_engine_state_stays_in_extra():
     document = read_document("elastic")
     document["cluster"]["extra"] = ENGINE_KEYS
