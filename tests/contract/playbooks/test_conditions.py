@@ -38,6 +38,7 @@ def test_conditions_are_true_or_false(tmp_path: Path) -> None:
     known |= {"common_archive": ARCHIVE, "item": {"key": "10.0.0.2", "value": "compute001"}}
     known |= {"common_clock_spread": 0, "common_logins": ["debian"], "common_mounts_home": True}
     known |= {"common_date": {"stdout": "0", "finished_at": 0}, "common_controllers": ["frontend001"]}
+    known |= {"common_conda_spec": {"dependencies": ["numpy"]}}
     steps = [
         {"ansible.builtin.assert": {"that": that}, "vars": {**known, "elasticluster": cluster(home)}}
         for home in homes
