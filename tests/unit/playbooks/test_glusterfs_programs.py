@@ -86,6 +86,24 @@ def test_new_servers_wait_until_they_make_a_whole_set(tmp_path: Path) -> None:
     assert told(tmp_path) == ["peer probe c"]
 
 
+@pytest.mark.parametrize(
+    "error",
+    [
+        "Staging failed on b. Error: Host c not connected",
+        "Pre Validation failed on b. Host c is not in 'Peer in Cluster' state",
+        "Another transaction is in progress.",
+    ],
+)
+def test_command_is_repeated_until_the_other_servers_are_ready(tmp_path: Path, error: str) -> None:
+    fake_volume(tmp_path, "a", "b")
+    (tmp_path / "error").write_text(f"<cliOutput><opRet>-1</opRet><opErrstr>{error}</opErrstr></cliOutput>")
+    fail_once = 'case "$*" in *add-brick*) cat error 2>/dev/null && rm error && exit ;; esac'
+    install(tmp_path, "gluster", fail_once + GLUSTER)
+    assert members(tmp_path, "join", "replica 1", "a", "b", "c") == "changed\n"
+    assert not (tmp_path / "error").exists()
+    assert sum("add-brick" in command for command in told(tmp_path)) == 1
+
+
 def test_volume_of_another_kind_is_left_as_it_is(tmp_path: Path, snapshot: Snapshot) -> None:
     fake_volume(tmp_path, "a", "b", "c")
     said = members(tmp_path, "join", "replica 3", "a", "b", "c")

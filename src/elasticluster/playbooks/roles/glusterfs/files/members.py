@@ -36,7 +36,11 @@ from xml.etree import ElementTree as ET
 from elasticluster.playbooks.nodelib import poll, run
 
 VOLUME = "glusterfs"
-LOCKED = re.compile("Another transaction|Locking failed")  # glusterd runs one command at a time
+TRANSIENT = re.compile(
+    "Another transaction|Locking failed"  # glusterd runs one command at a time
+    "|(Staging|Pre Validation) failed on .*(not connected|Peer in Cluster)"  # new peers are still connecting
+)
+"""Errors from a command that has changed nothing and can be repeated."""
 BRICK_ROOT = "/srv/glusterfs"
 INFO = Path("/var/lib/glusterd/glusterd.info")
 BALANCE = "user.elasticluster-balance"  # volume option that records a pending rebalance
@@ -71,7 +75,7 @@ class Migration(NamedTuple):
 def gluster(*arguments: str) -> ET.Element:
     """Run a gluster command and return its XML output; exit on failure."""
     command = ["gluster", "--mode=script", "--xml", *arguments]
-    result = poll(lambda: run(*command, timeout=120), 60, lambda result: not LOCKED.search(result.stdout))
+    result = poll(lambda: run(*command, timeout=120), 60, lambda result: not TRANSIENT.search(result.stdout))
     try:
         response = ET.fromstring(result.stdout)  # noqa: S314 - trusted local daemon
     except ET.ParseError:
