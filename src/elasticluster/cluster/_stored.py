@@ -34,6 +34,7 @@ from elasticluster.model import (
 from elasticluster.providers import AbstractCloudProvider
 from elasticluster.ssh.hostkeys import lacks_pinned_keys, write_known_hosts
 from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.state.history import History
 from elasticluster.state.memory import MemoryStore
 
 _DEFAULT_INTERVAL = 10
@@ -96,6 +97,11 @@ class StoredCluster(ClusterView):
     def known_hosts_file(self) -> str:
         """Path of the file with the nodes' pinned host keys."""
         return self._store.known_hosts_path(self.name)
+
+    @property
+    def history(self) -> History:
+        """The cluster's event log and usage data, which remain after :meth:`stop`."""
+        return self.repository.histories.of(self._base)
 
     @property
     def _interval_override(self) -> float | None:

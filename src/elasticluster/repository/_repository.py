@@ -28,6 +28,7 @@ from elasticluster.state.store import Conversion, DiskStore
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
     from elasticluster.engine.ports import ClusterStore
+    from elasticluster.state.history import Histories
 
 
 _log = logging.getLogger("elasticluster")
@@ -41,7 +42,8 @@ class AbstractClusterRepository(ABC):
     convert clusters to and from JSON-compatible data.
 
     Generated keys, known-hosts files and traces are stored in the directory given by the `storage_path`
-    attribute. Without that attribute, they are deleted when the process exits.
+    attribute. Without that attribute, they are deleted when the process exits. Histories are stored there
+    too, or else under ``~/.elasticluster/repositories``.
     """
 
     @abstractmethod
@@ -88,6 +90,20 @@ class AbstractClusterRepository(ABC):
     def store(self) -> ClusterStore:
         """The record store that the engine uses."""
         return _RepositoryAdapter(self)
+
+    @property
+    def histories(self) -> Histories:
+        """The event logs and usage data of running and stopped clusters."""
+        from elasticluster.state.history import Histories
+
+        return Histories(self._history_directory, self.store.load)
+
+    @property
+    def _history_directory(self) -> Path:
+        if directory := getattr(self, "storage_path", None):
+            return Path(directory).expanduser().absolute()
+        place = hashlib.sha256(self.place.encode(errors="surrogateescape")).hexdigest()[:8]
+        return Path("~/.elasticluster/repositories", place).expanduser()
 
     def storage_file(self, name: str) -> str | None:
         """Return the path of a cluster's state file, or None if it has none."""
@@ -196,6 +212,10 @@ class MemRepository(_StoreRepository):
     def place(self) -> str:
         """Storage location, identified by the process ID."""
         return f"memory of process {os.getpid()}"
+
+    @property
+    def _history_directory(self) -> Path:
+        return self._memory.path
 
 
 class DiskRepository(_StoreRepository):
