@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any, TypeAlias
 
+from elasticluster._compat.call_names import label_call
 from elasticluster.cli.render import format_table
 from elasticluster.engine.events import Phase
 from elasticluster.engine.progress.timeline import Step, Trace
@@ -15,6 +17,7 @@ from elasticluster.naming import printable
 _MAX_NODES = 20
 """Maximum number of rows in the node table. Larger clusters show only their slowest nodes."""
 
+_MAX_TASKS = 15  # only the slowest get a bar
 _MIN_BAR_WIDTH = 10
 _TIE_SECONDS = 0.1  # no slowest node is shown if all finish within this interval
 
@@ -23,7 +26,7 @@ _TITLES: Mapping[str, str] = {
     Phase.BOOT: "booted",
     Phase.CONNECT: "reachable",
     Phase.SETUP: "set up",
-    Phase.LEAVE: "out of service",
+    Phase.LEAVE: "drained",
     Phase.PAUSE: "paused",
     Phase.STOP: "destroyed",
 }
@@ -37,13 +40,14 @@ class _Bar:
     start: float
     end: float
     slowest: str
+    unfinished: bool = False
 
 
 def text(trace: Trace, width: int) -> str:
     blocks = (
         _format_header(trace),
         *_format_nodes(trace),
-        _format_waterfall(trace, width),
+        *_format_waterfall(trace, width),
         *_format_calls(trace),
         _format_totals(trace),
     )
@@ -67,7 +71,7 @@ def _format_header(trace: Trace) -> str:
     head = f"{trace.action} of {when}: {trace.seconds:.1f} s"
     if not trace.complete:
         return f"{head} so far; still running, or killed"
-    return f"{head}, broken off by {trace.error}" if trace.error else head
+    return f"{head}, ended by {trace.error}" if trace.error else head
 
 
 # -- nodes -----------------------------------------------------------------------------------------
@@ -113,8 +117,15 @@ def _format_cell(ends: Mapping[str, float | None], phase: str) -> str:
 # -- waterfall -------------------------------------------------------------------------------------
 
 
-def _format_waterfall(trace: Trace, width: int) -> str:
-    bars = sorted([*_build_phase_bars(trace), *_build_step_bars(trace)], key=lambda bar: bar.start)
+def _format_waterfall(trace: Trace, width: int) -> Iterator[str]:
+    tasks = sorted(_build_step_bars(trace), key=lambda bar: (not bar.unfinished, bar.start - bar.end))
+    bars = sorted([*_build_phase_bars(trace), *tasks[:_MAX_TASKS]], key=lambda bar: bar.start)
+    yield _format_bars(bars, trace, width)
+    if len(tasks) > _MAX_TASKS:
+        yield f"These are the {_MAX_TASKS} slowest of {len(tasks)} tasks; `--json` has all."
+
+
+def _format_bars(bars: list[_Bar], trace: Trace, width: int) -> str:
     slowest = max((len(bar.slowest) for bar in bars), default=0)
     longest = max((len(bar.name) for bar in bars), default=0)
     available = width - slowest - len("seconds") - 3 * len("  ")
@@ -123,9 +134,10 @@ def _format_waterfall(trace: Trace, width: int) -> str:
     scale = "0" + f"{trace.seconds:.1f} s".rjust(length - 1)
     rows = [["", scale, "seconds", "slowest" if slowest else ""]]
     for bar in bars:
-        label = bar.name if len(bar.name) <= name else f"{bar.name[: name - 1]}…"
+        label, *continued = textwrap.wrap(bar.name, name, subsequent_indent="    ") or [""]
         seconds = f"{bar.end - bar.start:7.1f}"
         rows.append([label, _draw_bar(bar, trace.seconds, length), seconds, bar.slowest])
+        rows.extend([line, "", "", ""] for line in continued)
     return format_table(rows)
 
 
@@ -142,7 +154,7 @@ def _build_step_bars(trace: Trace) -> Iterator[_Bar]:
     for step in trace.steps:
         hung = aborted and step is trace.steps[-1] and not step.hosts
         end = trace.seconds if hung else step.end
-        yield _Bar(f"  {printable(step.task)}", step.start, end, _slowest_host(step))
+        yield _Bar(f"  {printable(step.task)}", step.start, end, _slowest_host(step), unfinished=hung)
 
 
 def _slowest_host(step: Step) -> str:
@@ -174,15 +186,15 @@ def _summarize_calls(trace: Trace) -> list[tuple[str, int, int, float]]:
 def _format_calls(trace: Trace) -> Iterator[str]:
     if trace.calls:
         rows = [
-            [printable(verb), str(count), str(failed), f"{seconds:.1f}"]
+            [printable(label_call(verb)), str(count), str(failed), f"{seconds:.1f}"]
             for verb, count, failed, seconds in _summarize_calls(trace)
         ]
-        yield format_table([["calls of the cloud", "count", "failed", "seconds"], *rows], str.rjust)
+        yield format_table([["cloud call", "count", "failed", "seconds"], *rows], str.rjust)
 
 
 def _format_totals(trace: Trace) -> str:
-    cpu = "" if trace.cpu_seconds is None else f"; {trace.cpu_seconds:.1f} s of CPU here"
-    steps = f"{len(trace.steps)} task steps, {_count_host_tasks(trace)} host-tasks"
+    cpu = "" if trace.cpu_seconds is None else f"; {trace.cpu_seconds:.1f} s of local CPU time"
+    steps = f"{len(trace.steps)} tasks, {_count_host_tasks(trace)} task runs"
     return f"total: {trace.seconds:.1f} s; {len(trace.calls)} calls; {steps}{cpu}"
 
 

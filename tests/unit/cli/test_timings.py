@@ -70,14 +70,16 @@ def test_text(small):
             "create                            #####                    9.9  compute001",
             "connect                                #####              10.0",
             "setup                                       #########     20.0",
-            "  slurm : Install what the sche…            ######        14.0  frontend001 14.0",
+            "  slurm : Install what the                  ######        14.0  frontend001 14.0",
+            "    scheduler and the accounting",
+            "    need",
             "  Start                                           ###      6.0  frontend001 6.0",
             "",
-            "calls of the cloud  count  failed  seconds",
-            "make container          2       1     14.0",
-            "list containers         1       0      0.2",
+            "cloud call        count  failed  seconds",
+            "create container      2       1     14.0",
+            "list containers       1       0      0.2",
             "",
-            "total: 40.0 s; 3 calls; 2 task steps, 3 host-tasks; 4.2 s of CPU here",
+            "total: 40.0 s; 3 calls; 2 tasks, 3 task runs; 4.2 s of local CPU time",
         ]
     )
 
@@ -92,7 +94,7 @@ def test_waterfall_on_a_tiny_terminal_still_has_bars(small):
     assert [line for line in format_lines(small, 10) if line.startswith("cre") and "#" in line]
 
 
-def test_killed_run_says_so_and_shows_what_it_was_at(small, snapshot: Snapshot):
+def test_killed_run_shows_its_unfinished_task(small, snapshot: Snapshot):
     killed = replace(small, complete=False, cpu_seconds=None, seconds=38.0)
     killed.phases[-1] = replace(killed.phases[-1], end=None)
     killed.steps[-1].hosts.clear()
@@ -100,10 +102,10 @@ def test_killed_run_says_so_and_shows_what_it_was_at(small, snapshot: Snapshot):
     assert lines[0] == snapshot("38.0")
     assert "  4.0" in next(line for line in lines if line.startswith("  Start"))
     assert " 18.0" in next(line for line in lines if line.startswith("setup"))
-    assert lines[-1] == snapshot("38.0", "3", "2", "host-tasks")
+    assert lines[-1] == snapshot("38.0", "3", "2")
 
 
-def test_run_broken_off_by_an_error_names_it(small, snapshot: Snapshot):
+def test_failed_run_names_its_error(small, snapshot: Snapshot):
     assert format_lines(replace(small, error="ImageError"))[0] == snapshot("40.0", "ImageError")
 
 
@@ -145,7 +147,31 @@ def test_large_cluster_gets_a_page_with_its_failed_and_slowest_nodes(large, snap
     shown = [line.split()[0] for line in lines if line.startswith("compute")]
     assert shown == ["compute0007", *(f"compute{number:04d}" for number in range(981, 1000))]
     assert next(line for line in lines if "--json" in line) == snapshot("20", "1000")
-    assert "make container       2000    1000  14000.0" in lines
+    assert "create container   2000    1000  14000.0" in lines
+
+
+def test_only_the_slowest_tasks_and_the_unfinished_one_get_a_bar(small):
+    steps = [Step("Slurm", f"Step {n}", 20.0, [HostTask(NODES[0], 20.0, 21.0 + n, "ok")]) for n in range(19)]
+    killed = replace(small, steps=[*steps, Step("Slurm", "Step last", 39.9, [])])
+    killed.phases[-1] = replace(killed.phases[-1], end=None)
+    lines = format_lines(killed)
+    assert {line.split()[1] for line in lines if "Step" in line} == {"last", *map(str, range(5, 19))}
+    assert any("15 slowest of 20 tasks" in line for line in lines)
+
+
+@pytest.mark.parametrize(
+    ("name", "label"),
+    [
+        ("ask container engine who it is", "get container engine ID"),
+        ("make machines", "create instances"),
+        ("list what is shared", "list shared resources"),
+        ("start_instance", "start_instance"),
+    ],
+)
+def test_calls_have_readable_labels_but_keep_their_json_names(small, name, label):
+    trace = replace(small, calls=[Call(name, 0.0, 1.0, failed=False)])
+    assert format_lines(trace)[-3].startswith(f"{label}  ")
+    assert list(timings.data(trace)["calls_by_verb"]) == [name]
 
 
 def test_data_has_everything_and_the_sums(large):
