@@ -76,7 +76,7 @@ def encode_command(argv: Iterable[str], *, root: bool = False) -> str:
     sudo = '$([ "$(/usr/bin/id -u)" = 0 ] || echo /usr/bin/sudo -n) ' if root else ""
     script = f"echo {_MARKER}; {sudo}{shlex.join(argv)}; status=$?; echo {_MARKER}; exit $status"
     encoded = base64.b64encode(script.encode()).decode()
-    return f"""exec /bin/sh -c 'eval "$({_PATH}; echo $0 | base64 -d)"' {encoded}"""
+    return f"""exec /bin/sh -c 'eval "$({_PATH}; echo $1 | base64 -d)"' sh {encoded}"""
 
 
 def mark_stderr(command: str) -> str:

@@ -69,7 +69,9 @@ def test_failure_raises_and_shows_standard_error(cluster):
 
 def test_list_is_not_interpreted_by_a_shell(cluster):
     assert cluster.exec(["echo", r"a\n", Path("/b c"), 4]).stdout == "a\\n /b c 4\n"
-    assert cluster.exec(["true; true"], check=False).returncode == 127
+    missing = cluster.exec(["true; true"], check=False)
+    assert missing.returncode == 127
+    assert missing.stderr.startswith("sh: ")
 
 
 @pytest.mark.parametrize(
