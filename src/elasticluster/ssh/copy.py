@@ -9,13 +9,13 @@ import re
 import stat
 import subprocess
 import tempfile
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import IO, Any, TypeAlias
 
 from elasticluster._util.openssh import ENVIRONMENT, connection_options, destination
 from elasticluster._util.remote import build_script_argv, encode_command
-from elasticluster.engine.events import Listener, Notice
+from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.engine.progress.meter import Meter, format_files
 from elasticluster.exceptions import ClusterError, ReadinessError, UnsupportedError, UsageError
 from elasticluster.model import SshTarget
@@ -64,6 +64,7 @@ class Copier:
             report_omissions(selection.omissions, self._listener)
             args = {"destination": _strip_home(target), "single": copier.is_single_file(sources)}
             reply = self._request("prepare", {**args, "entries": [entry for _, entry in listing]})
+            self._report_replaced_links(reply["links"])
             self._transfer(listing, [*map(Missing._make, reply["missing"])], upload=True)
 
     def download(self, sources: Sequence[str], target: str, exclude: Sequence[str] = ()) -> None:
@@ -74,7 +75,18 @@ class Copier:
             entries = [entry for _, entry in listing]
             self._validate(entries)
             report_omissions(Omissions(*reply["omissions"]), self._listener)
-            self._transfer(listing, copier.prepare(target, entries, single=reply["single"]), upload=False)
+            links = copier.find_links_in_the_way(target, entries)
+            missing = copier.prepare(target, entries, single=reply["single"])
+            self._report_replaced_links(links)
+            self._transfer(listing, missing, upload=False)
+
+    def _report_replaced_links(self, links: Mapping[str, str]) -> None:
+        for path, target in links.items():
+            text = (
+                f"Replaced the link {path} with a directory; its target, {target}, is unchanged. "
+                "To copy through a link, name it as the destination."
+            )
+            self._listener(Warned(printable(text)))
 
     def _validate(self, entries: Sequence[Entry]) -> None:
         """Reject a listing that could write outside the destination."""

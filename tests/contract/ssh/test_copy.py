@@ -157,6 +157,17 @@ def test_sources_that_cannot_be_copied_are_rejected(copy, paths, offender):
 
 
 @both_directions
+def test_link_that_a_directory_replaces_is_reported(copy):
+    create("project/data/new", "elsewhere/old", "out/project/other")
+    Path("out/project/data").symlink_to("../../elsewhere")
+    copy("project", "out")
+    assert "out/project/data with a directory; its target, ../../elsewhere," in copy.read(Warned)
+    assert list_files("elsewhere") == {"old"}
+    copy("project", "out")
+    assert not copy.read(Warned)
+
+
+@both_directions
 def test_ignore_files_apply_to_uploads_only(copy):
     create("project/a.out", "project/b")
     Path("project/.elasticlusterignore").write_text(".*\n*.out\n")

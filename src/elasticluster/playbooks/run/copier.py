@@ -81,6 +81,16 @@ def is_single_file(sources: Sequence[str]) -> bool:
     return len(sources) == 1 and Path(sources[0]).is_file()
 
 
+def find_links_in_the_way(destination: str, entries: Sequence[Entry]) -> dict[str, str]:
+    """Return the links that `prepare` replaces with directories, and their targets."""
+    paths = (Path(destination, entry.path) for entry in entries if stat.S_ISDIR(entry.mode))
+    links: dict[Path, str] = {}
+    for path in paths:  # parents come first
+        if path.is_symlink() and not any(parent in links for parent in path.parents):
+            links[path] = os.readlink(path)  # noqa: PTH115 - Python 3.8
+    return {str(path): target for path, target in links.items()}
+
+
 def prepare(destination: str, entries: Sequence[Entry], *, single: bool) -> list[Missing]:
     """Create the directories and links. For a `single` file, `destination` may be its new name."""
     root = Path(destination).absolute()
@@ -203,7 +213,9 @@ def _serve(verb: str, args: Any) -> None:
         )
     elif verb == "prepare":
         entries = [Entry(*entry) for entry in args["entries"]]
-        _reply(missing=prepare(args["destination"], entries, single=args["single"]), rsync=has_rsync())
+        links = find_links_in_the_way(args["destination"], entries)
+        missing = prepare(args["destination"], entries, single=args["single"])
+        _reply(missing=missing, links=links, rsync=has_rsync())
     elif verb == "send":
         _reply()
         send(args["ranges"], sys.stdout.buffer)
