@@ -306,8 +306,27 @@ class Meter:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Uptime:
+    """The running time of a cluster's nodes. Times are in seconds since the epoch.
+
+    Attributes:
+        began: when counting began, which identifies this count if a stopped cluster is started again.
+        since: when each running node was created or resumed, by node name.
+        seconds: the total of past running time, excluding the time tracked in `since`.
+        incomplete: whether nodes ran while nothing was counted.
+        upper_bound: whether `seconds` includes an interval whose exact end is unknown.
+    """
+
+    began: float
+    since: Mapping[str, float] = field(default_factory=dict)
+    seconds: float = 0.0
+    incomplete: bool = False
+    upper_bound: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Ledger:
-    """The data used to estimate a cluster's cost. Empty if the cluster has neither prices nor limits.
+    """The data used to estimate a cluster's cost. Without prices or limits, only `uptime` is tracked.
 
     Attributes:
         prices: prices from the cloud, by ``KIND:FLAVOR``.
@@ -315,6 +334,7 @@ class Ledger:
         spent: the total cost of past running time, excluding the time tracked in `meters`.
         incomplete: whether `spent` omits time that had no price.
         upper_bound: whether `spent` includes an interval whose exact end is unknown.
+        uptime: the nodes' running time; None until this release first starts or changes the cluster.
     """
 
     prices: Mapping[str, Price] = field(default_factory=dict)
@@ -322,6 +342,7 @@ class Ledger:
     spent: float = 0.0
     incomplete: bool = False
     upper_bound: bool = False
+    uptime: Uptime | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -438,6 +459,7 @@ class ClusterRecord(_NodeIndex):
         pending_edits: the template keys that are stored, but not yet applied to every node.
         former_groups: the groups that template edits removed, by instance ID. Setup uninstalls nothing, so
             their data and jobs may still be there.
+        former_users: the UIDs of the users that template edits removed, or None if the template gave none.
         autoscale_history: the autoscaler's state for each elastic kind.
         paused_by: ``lifetime``, ``budget``, ``idle`` or ``probably idle`` if a limit paused the cluster.
         undelivered_limits: the nodes whose limits may differ from the stored ones.
@@ -474,6 +496,7 @@ class ClusterRecord(_NodeIndex):
     bake: bool = False
     pending_edits: tuple[str, ...] = ()
     former_groups: Mapping[str, list[str]] = field(default_factory=dict)
+    former_users: Mapping[str, int | None] = field(default_factory=dict)
     autoscale_history: Mapping[str, KindHistory] = field(default_factory=dict)
     paused_by: str = ""
     undelivered_limits: tuple[str, ...] = ()

@@ -96,6 +96,14 @@ def _move_extra(
     return upgraded
 
 
+def _add_optional_fields(cluster: Json) -> Json:
+    """Add the fields that early records of version 4 lack."""
+    match cluster:
+        case {"ledger": dict(ledger)}:
+            return {"former_users": {}, **cluster, "ledger": {"uptime": None, **ledger}}
+    return cluster
+
+
 MIGRATIONS: tuple[Migration, ...] = (_to_version_2, _to_version_3, _to_version_4)
 """Migrations in order, starting with version 1 to 2."""
 
@@ -123,6 +131,7 @@ def decode(document: Json, source: str) -> ClusterRecord:
     try:
         for migrate in MIGRATIONS[version - 1 :] if isinstance(cluster, dict) else ():
             cluster = migrate(cluster)
+        cluster = _add_optional_fields(cluster)
         record = cast("ClusterRecord", _build_record_decoder(ClusterRecord)(cluster, "cluster"))
     except _WrongTypeError as exc:
         raise corrupt(source, str(exc)) from exc

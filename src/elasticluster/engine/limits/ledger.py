@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 
-from elasticluster.model import ClusterRecord, Meter, NodeSpec, NodeState, Price
+from elasticluster.engine.limits.uptime import adjust_uptime, get_uptime, start_clocks, stop_clocks
+from elasticluster.model import ClusterRecord, Ledger, Meter, NodeSpec, NodeState, Price, Uptime
 
 HOUR = 3600
 
@@ -53,6 +54,7 @@ def open_meters(cluster: ClusterRecord, names: Iterable[str], now: float) -> Clu
     If a node had no price until now, its new price also applies to the time it has already run.
     """
     names = {*names, *cluster.ledger.meters}
+    uptime = start_clocks(cluster, names, now).ledger.uptime
     rates = {node.name: _get_rate(cluster, node.spec) for node in cluster.nodes if node.name in names}
     repriced = (
         name for name, meter in cluster.ledger.meters.items() if meter.hourly not in (None, rates.get(name))
@@ -61,7 +63,7 @@ def open_meters(cluster: ClusterRecord, names: Iterable[str], now: float) -> Clu
     meters = {
         name: replace(ledger.meters.get(name, Meter(since=now)), hourly=rate) for name, rate in rates.items()
     }
-    return replace(cluster, ledger=replace(ledger, meters=meters))
+    return replace(cluster, ledger=replace(ledger, meters=meters, uptime=uptime))
 
 
 def close_meters(cluster: ClusterRecord, ends: Mapping[str, float], *, exact: bool = True) -> ClusterRecord:
@@ -71,7 +73,7 @@ def close_meters(cluster: ClusterRecord, ends: Mapping[str, float], *, exact: bo
     """
     if not ends:
         return cluster
-    ledger = cluster.ledger
+    ledger = stop_clocks(cluster, ends, exact=exact).ledger
     closed = [
         (ledger.meters[name].hourly, max(end - ledger.meters[name].since, 0)) for name, end in ends.items()
     ]
@@ -86,15 +88,21 @@ def close_meters(cluster: ClusterRecord, ends: Mapping[str, float], *, exact: bo
 
 
 def settle(cluster: ClusterRecord, now: float) -> ClusterRecord:
-    """Stop tracking the cost of nodes that are recorded as removed, paused or never created."""
+    """Stop tracking the cost and uptime of nodes that are recorded as removed, paused or never created."""
+    starts = {name: meter.since for name, meter in cluster.ledger.meters.items()}
+    cluster = close_meters(cluster, _find_ends(cluster, starts, now))
+    return stop_clocks(cluster, _find_ends(cluster, get_uptime(cluster).since, now))
+
+
+def _find_ends(cluster: ClusterRecord, starts: Mapping[str, float], now: float) -> dict[str, float]:
     ends = {}
-    for name, meter in cluster.ledger.meters.items():
+    for name, since in starts.items():
         node = cluster.node(name)
         if node is None or node.state in (NodeState.PAUSED, NodeState.PLANNED):
             ends[name] = now
         elif node.state is NodeState.DOWN and not node.instance_id:
-            ends[name] = meter.since
-    return close_meters(cluster, ends)
+            ends[name] = since
+    return ends
 
 
 def sum_unconfirmed(cluster: ClusterRecord, after: float = 0) -> float:
@@ -109,6 +117,9 @@ def confirm_pause(cluster: ClusterRecord, paused_at: float) -> ClusterRecord:
     """
     valid = any(item.start < paused_at for item in cluster.unconfirmed_intervals)
     spent = cluster.ledger.spent - (sum_unconfirmed(cluster, paused_at) if valid else 0)
+    if valid:
+        assumed = (max(item.end - max(item.start, paused_at), 0) for item in cluster.unconfirmed_intervals)
+        cluster = adjust_uptime(cluster, -sum(assumed))
     return replace(cluster, unconfirmed_intervals=(), ledger=replace(cluster.ledger, spent=spent))
 
 
@@ -119,16 +130,20 @@ def estimate_cost(cluster: ClusterRecord, now: float) -> Cost:
     largest = [node.spec for node in cluster.nodes]
     for kind, scaling in cluster.elastic.items():
         largest += [scaling.spec] * (scaling.maximum - len(cluster.of_kind(kind)))
-    accuracy = {(True, False): "at least", (False, True): "at most"}
     return Cost(
         hourly=_sum_rates(meter.hourly for meter in meters.values()) if prices else None,
         hourly_at_maximum=_sum_rates(_get_rate(cluster, spec) for spec in largest),
         spent=total.spent if total.spent or not (unpriced or total.incomplete) else None,
-        accuracy=accuracy.get((total.incomplete, total.upper_bound), "about"),
+        accuracy=describe_accuracy(total),
         currency=max((price.currency for price in prices), default=""),
         unpriced=unpriced,
         prices=tuple(dict.fromkeys(prices)),
     )
+
+
+def describe_accuracy(total: Ledger | Uptime) -> str:
+    bounds = {(True, False): "at least", (False, True): "at most"}
+    return bounds.get((total.incomplete, total.upper_bound), "about")
 
 
 def _get_rate(cluster: ClusterRecord, spec: NodeSpec) -> float | None:
