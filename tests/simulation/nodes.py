@@ -12,7 +12,7 @@ from elasticluster.engine.inspection.systems import Partition, SystemStatus
 from elasticluster.exceptions import ReadinessError, SetupProviderError
 from elasticluster.model import SetupResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
-from elasticluster.setup import demand, runner
+from elasticluster.setup import demand, runner, usage
 from elasticluster.ssh.probe import ParamikoProber
 
 ZEROS, RANDOM, RAW_DATA, EXT4 = "zeros", "random bytes", "raw data", "ext4"
@@ -47,7 +47,8 @@ class Nodes:
         self.schedulers, self.broken = defaultdict(lambda: Scheduler(self)), set()
         self._on_call = on_call
         for name in ("query_demand", "close_nodes", "reopen_nodes"):
-            patch.setattr(demand, name, self._simulate_demand_script(getattr(demand, name)))
+            patch.setattr(demand, name, self._simulate_script(getattr(demand, name), Scheduler.run_script))
+        patch.setattr(usage, "report_jobs", self._simulate_script(usage.report_jobs, Scheduler.report_usage))
         patch.setattr(ParamikoProber, "probe", staticmethod(probe))
         patch.setattr(ParamikoProber, "output", self.output)
         for name in ("setup", "bake", "busy", "find_refusals", "leave", "status"):
@@ -68,12 +69,12 @@ class Nodes:
                 self.disks[uuid] = EXT4
         return ""
 
-    def _simulate_demand_script(self, function):
+    def _simulate_script(self, function, script):
         def call(settings, cluster, ask, *args):
             def answer(node, command):
                 ask(node, command)  # fails unless the master is running
                 words = shlex.split(base64.b64decode(command.split()[-1]).decode().split("; status=")[0])
-                return self.schedulers[cluster.name].run_script(*words[words.index("python3") + 5 :])
+                return script(self.schedulers[cluster.name], *words[words.index("python3") + 5 :])
 
             return function(settings, cluster, answer, *args)
 

@@ -11,12 +11,14 @@ class Scheduler:
         workers: instance IDs by node name.
         states: node states other than ``up``, by node name.
         before_close: called just before nodes are closed, to provoke races.
-        mangle: transforms the script's output.
+        mangle: transforms the demand script's output.
+        usage: the usage script's output.
     """
 
     def __init__(self, nodes):
         self.workers, self.states, self.queue, self.ignored = {}, {}, [], []
         self.before_close, self.mangle = lambda: None, str
+        self.usage = {"jobs": []}
         self._nodes, self._ids = nodes, itertools.count(101)
 
     def register(self, nodes):
@@ -44,6 +46,10 @@ class Scheduler:
 
     def run_script(self, verb="report", *names):
         return self.mangle(json.dumps(getattr(self, f"_{verb}")(*names)))
+
+    def report_usage(self, since, timeout):
+        recent = [job for job in self.usage["jobs"] if job.get("ended", int(since)) >= int(since)]
+        return json.dumps({**self.usage, "jobs": recent})
 
     def _report(self):
         nodes = {}

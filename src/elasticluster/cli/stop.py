@@ -74,10 +74,9 @@ class Stop(Command):
             if releases
             else f"Do you want to destroy cluster `{cluster.name}` with its {count} nodes and all their data?"
         )
-        spent = format_spent(cluster.record, cluster.estimate_cost())
         self._started = True
         with self.show_progress() as cluster.listener:
-            workflow.apply()
+            spent = format_spent(cluster.record, workflow.apply())
         outcome = "was stopped, and its hosts were released" if releases else "was destroyed"
         print("\n".join([*spent, f"Cluster `{cluster.name}` {outcome}."]))
         return 0

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from typing import Protocol
 
 from elasticluster.engine.account import check_account, list_cluster_instances
 from elasticluster.engine.events import Phase
@@ -16,7 +17,7 @@ from elasticluster.engine.plan import StopPlan, find_instance_ids, plan_start, p
 from elasticluster.engine.volumes.attach import flush_volumes
 from elasticluster.engine.wait import wait_until
 from elasticluster.exceptions import CloudProviderError, CredentialsError, InstanceError
-from elasticluster.model import ClusterRecord, InstanceState, NodeRecord, NodeState
+from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
 
 _LIST_ATTEMPTS = 3
 """Number of times `stop` polls for instances that were requested but have no recorded ID."""
@@ -25,12 +26,36 @@ _CREATED_BETWEEN_LISTINGS = 50
 """Minimum number of instances a cloud is assumed to create per poll. Larger requests get extra polls."""
 
 
+class Recorder(Protocol):
+    """Saves a cluster's usage before its nodes go away. Its methods raise no errors and have a deadline."""
+
+    def observe(self, cluster: ClusterRecord, listing: Sequence[Instance] | None) -> None:
+        """Take note of the cluster's instances, or of None if the cloud did not list them."""
+
+    def save_jobs(self, *, ending: bool) -> None:
+        """Save the jobs; `ending` means that the running ones are about to be killed."""
+
+    def save_totals(self) -> None:
+        """Save the final node-hours and cost, before the record is deleted."""
+
+
+class _NoRecorder:
+    def observe(self, cluster: ClusterRecord, listing: Sequence[Instance] | None) -> None: ...
+    def save_jobs(self, *, ending: bool) -> None: ...
+    def save_totals(self) -> None: ...
+
+
 def read_stop_plan(cluster: ClusterRecord, context: Context) -> StopPlan:
     return plan_stop(cluster, list_cluster_instances(cluster, context.provider, strict=True))
 
 
 def stop_cluster(
-    cluster: ClusterRecord, context: Context, *, force: bool = False, wait: bool = False
+    cluster: ClusterRecord,
+    context: Context,
+    *,
+    force: bool = False,
+    wait: bool = False,
+    recorder: Recorder | None = None,
 ) -> dict[str, str]:
     """Destroy a cluster's instances and shared resources, then delete its record.
 
@@ -40,13 +65,16 @@ def stop_cluster(
     Raises:
         CloudProviderError: the instances cannot be listed and `force` is not set.
     """
-    operation = Operation(cluster, context)
+    operation, recorder = Operation(cluster, context), recorder or _NoRecorder()
     try:
         check_account(cluster, context.provider)
     except CredentialsError as mismatch:
         if not force:
             raise
         # With credentials of another account, every instance looks deleted.
+        recorder.observe(cluster, None)
+        recorder.save_jobs(ending=False)
+        recorder.save_totals()
         context.store.delete(cluster.name)
         return {"machines": mismatch.message}
     except CloudProviderError:  # with `force`, continue and report whatever cannot be destroyed
@@ -54,7 +82,8 @@ def stop_cluster(
             raise
     warn_about_untracked_instances(operation)
     flush_volumes(operation, cluster.home_server or "")
-    instances, errors = _find_instances_to_destroy(operation, force=force)
+    instances, errors = _find_instances_to_destroy(operation, recorder, force=force)
+    recorder.save_jobs(ending=True)
     names = {node.instance_id: node.name for node in cluster.nodes if node.instance_id}
     with operation.phase(Phase.STOP, len(instances)):
         failures = _stop_instances(operation, instances, force=force)
@@ -69,6 +98,7 @@ def stop_cluster(
     if not errors or force:
         errors |= _release(operation)
     if not errors or force:
+        recorder.save_totals()
         context.store.delete(cluster.name)
     return errors
 
@@ -108,7 +138,9 @@ def destroy_nodes(
     return operation.cluster
 
 
-def pause_cluster_nodes(cluster: ClusterRecord, context: Context, names: Collection[str]) -> ClusterRecord:
+def pause_cluster_nodes(
+    cluster: ClusterRecord, context: Context, names: Collection[str], recorder: Recorder | None = None
+) -> ClusterRecord:
     """Pause the named nodes by stopping their instances.
 
     :func:`~.start.start_cluster` resumes them.
@@ -116,11 +148,13 @@ def pause_cluster_nodes(cluster: ClusterRecord, context: Context, names: Collect
     reject_bake_cluster(cluster)
     reject_pause(cluster)
     operation = Operation(replace(read_power_offs(cluster, context), ready=False), context)
-    finish_removal(
-        operation, plan_start(cluster, list_cluster_instances(cluster, context.provider, strict=True)).leaving
-    )
+    listing = list_cluster_instances(cluster, context.provider, strict=True)
+    finish_removal(operation, plan_start(cluster, listing).leaving)
     staying = [node.name for node in operation.cluster.nodes if node.staying and node.name in names]
     instances = _find_instances_to_pause(operation, staying)
+    if recorder and len(staying) == sum(node.staying for node in operation.cluster.nodes):
+        recorder.observe(operation.cluster, listing)
+        recorder.save_jobs(ending=True)
     before = [operation.node(name) for name in instances]
     # Store the state first: some providers need it to distinguish stopped instances from new ones.
     operation.update(replace(node, state=NodeState.PAUSED, failure=None) for node in before)
@@ -199,17 +233,22 @@ def warn_about_untracked_instances(operation: Operation) -> None:
         )
 
 
-def _find_instances_to_destroy(operation: Operation, *, force: bool) -> tuple[Sequence[str], dict[str, str]]:
+def _find_instances_to_destroy(
+    operation: Operation, recorder: Recorder, *, force: bool
+) -> tuple[Sequence[str], dict[str, str]]:
     try:
-        return _list_all_instance_ids(operation), {}
+        ids, listing = _list_all_instances(operation)
     except CloudProviderError as error:
         if not force:
             raise
+        recorder.observe(operation.cluster, None)
         return plan_stop(operation.cluster, []).instances, {"unrecorded instances": str(error)}
+    recorder.observe(operation.cluster, listing)
+    return ids, {}
 
 
-def _list_all_instance_ids(operation: Operation) -> Sequence[str]:
-    """Return all instance IDs, polling for any that an interrupted request is still creating."""
+def _list_all_instances(operation: Operation) -> tuple[Sequence[str], Sequence[Instance]]:
+    """Return all instance IDs and the last listing, polling while an interrupted request creates more."""
     cluster, context = operation.cluster, operation.context
     found: dict[str, None] = {}
     unknown = [node for node in cluster.nodes if not node.instance_id]
@@ -222,7 +261,7 @@ def _list_all_instance_ids(operation: Operation) -> Sequence[str]:
         resolved = all(find_instance_ids(cluster, pending, instances).values())
         if resolved or not context.provider.tags_instances:  # without tags, only recorded IDs are listed
             break
-    return tuple(found)
+    return tuple(found), instances
 
 
 def _wait_until_gone(operation: Operation, ids: Collection[str]) -> dict[str, InstanceError]:

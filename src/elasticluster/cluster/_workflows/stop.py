@@ -2,19 +2,22 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._usage.totals import load_totals
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.hosts.claims import reject_pause
+from elasticluster.engine.limits.ledger import Cost
 from elasticluster.engine.operation import reject_bake_cluster
 from elasticluster.engine.plan import StopPlan
 from elasticluster.engine.removal.checks import find_busy_nodes
 from elasticluster.engine.removal.losses import StopImpact
-from elasticluster.exceptions import ClusterError, ElastiClusterError
+from elasticluster.exceptions import ClusterError, ElastiClusterError, StateError
 from elasticluster.model import NodeState
 from elasticluster.ssh import probe
 
@@ -48,9 +51,18 @@ class Stop:
             impact=None if cluster.record.uses_existing_hosts else cluster.preview_losses(),
         )
 
-    def apply(self) -> None:
-        """Destroy everything that the cluster has now, which may be more than the plan listed."""
+    def apply(self) -> Cost:
+        """Destroy everything that the cluster has now, which may be more than the plan listed.
+
+        Returns:
+            the final cost, as saved in the history if that is writable.
+        """
+        cost = self.cluster.estimate_cost()
         self.cluster.stop(force=self._force, wait=self._wait)
+        with contextlib.suppress(StateError):
+            if (totals := load_totals(self.cluster.history)) and totals.final:
+                return replace(cost, spent=totals.cost, accuracy=totals.cost_accuracy)
+        return cost
 
 
 class Pause:

@@ -16,7 +16,11 @@ from typing import Any, NamedTuple
 
 from elasticluster.playbooks.nodelib import output, report, run
 from elasticluster.playbooks.roles.gridengine.files.query import (
+    ACCOUNTING,
     CHECK_JOB,
+    LIMIT_EXCEEDED,
+    ROOT,
+    SIGNALLED,
     Job,
     build_qstat,
     parse_job,
@@ -25,10 +29,8 @@ from elasticluster.playbooks.roles.gridengine.files.query import (
 )
 from elasticluster.playbooks.roles.gridengine.files.submission import describe, submit
 
-ROOT, PROGRAMS = Path("/var/lib/gridengine"), Path("/usr/lib/gridengine")
-ACCOUNTING = ROOT / "default/common/accounting"
+PROGRAMS = Path("/usr/lib/gridengine")
 PARENT_RE = re.compile(r"/(\d+)\.\d+\.[^/:]+(?=:|$)")  # a job's $TMPDIR, which is on its $PATH
-LIMIT_EXCEEDED, SIGNALLED = "37", "100"  # values of `failed`; see sge_status(5)
 
 
 class Record(NamedTuple):

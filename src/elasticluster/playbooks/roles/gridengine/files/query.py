@@ -13,7 +13,10 @@ from xml.etree import ElementTree as ET
 from elasticluster.playbooks.nodelib import output, run
 
 CHECK_JOB = "elasticluster-check"  # the prefix of the test jobs' names
-LEAVING = Path("/var/lib/gridengine/elasticluster-leaving")  # the queues that we disabled
+ROOT = Path("/var/lib/gridengine")
+ACCOUNTING = ROOT / "default/common/accounting"
+LIMIT_EXCEEDED, SIGNALLED = "37", "100"  # values of `failed`; see sge_status(5)
+LEAVING = ROOT / "elasticluster-leaving"  # the queues that we disabled
 ELIGIBLE = ("qw", "Rq")  # states of jobs that wait only for slots
 BROKEN, WITHHELD, FULL = "broken", "withheld", "full"  # a full queue recovers when jobs finish
 
@@ -55,9 +58,17 @@ class Job(NamedTuple):
         return f"{self.number}.{self.tasks}" if self.tasks else self.number
 
     @property
+    def task_ranges(self) -> list[range]:
+        ranges = re.findall(r"(\d+)(?:-(\d+))?(?::(\d+))?", self.tasks)
+        return [range(int(low), int(high or low) + 1, int(step or 1)) for low, high, step in ranges]
+
+    @property
     def task_count(self) -> int:
-        ranges = re.findall(r"(\d+)(?:-(\d+))?(?::(\d+))?", self.tasks or "1")
-        return sum(len(range(int(low), int(high or low) + 1, int(step or 1))) for low, high, step in ranges)
+        return sum(map(len, self.task_ranges)) or 1
+
+    @property
+    def task_ids(self) -> list[str]:
+        return [f"{self.number}.{task}" for tasks in self.task_ranges for task in tasks] or [self.number]
 
     @property
     def is_pending(self) -> bool:

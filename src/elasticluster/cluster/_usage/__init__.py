@@ -1,0 +1,1 @@
+"""Collect, store and summarize the node-hours, cost and jobs of a cluster."""

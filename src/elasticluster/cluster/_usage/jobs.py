@@ -1,0 +1,150 @@
+"""A cluster's jobs, as stored in its history.
+
+The file has one job per line, oldest first. The last line describes the queries that they came from, so a
+truncated file is still readable, and the next query starts from the beginning.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict, dataclass, field, replace
+from typing import Self
+
+from elasticluster.engine.inspection.jobs import UNFINISHED, Job, JobReport, parse_job
+from elasticluster.model import Json
+from elasticluster.naming import printable
+from elasticluster.state.history import MAX_FILE_SIZE, History
+
+_FILE = "jobs.jsonl"
+_SUMMARY_SIZE = 2**20  # bytes that are reserved for the last line
+_MAX_TIME = 2**37  # within the range of `datetime`
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Query:
+    """The outcome of querying one batch system.
+
+    Attributes:
+        time: when it last answered, in seconds since the epoch; 0 if it never has.
+        ending: whether that was just before a `stop` or `pause`.
+        cursor: the time from which the next query can continue, by the controller's clock.
+        missing: what its last answer lacked.
+        error: why it has not answered since.
+    """
+
+    time: float = 0
+    ending: bool = False
+    cursor: int = 0
+    missing: Sequence[str] = ()
+    error: str = ""
+
+    def is_outdated(self, last_running: float) -> bool:
+        """Return whether jobs may have run since the last answer, given when nodes were last left running."""
+        return not self.ending or last_running > self.time
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SavedJobs:
+    """Everything that a cluster's batch systems have reported.
+
+    Attributes:
+        queries: the last query of each system, by name.
+        trimmed: whether the oldest jobs were deleted to limit the file's size.
+        damaged: whether parts of the file were unreadable.
+    """
+
+    jobs: Sequence[Job] = ()
+    queries: Mapping[str, Query] = field(default_factory=dict)
+    trimmed: bool = False
+    damaged: bool = False
+
+    def merge(self, reports: Iterable[JobReport], now: float, *, ending: bool) -> Self:
+        """Add new reports. Jobs that a scheduler has forgotten since an earlier one are kept."""
+        jobs, queries = self.jobs, dict(self.queries)
+        for report in reports:
+            previous = queries.get(report.system, Query())
+            if report.error:
+                queries[report.system] = replace(previous, error=report.error)
+                continue
+            cursor = previous.cursor if report.cursor is None else report.cursor
+            queries[report.system] = Query(time=now, ending=ending, cursor=cursor, missing=report.missing)
+            jobs = _merge(jobs, report, "interrupted" if ending else "running")
+        damaged = self.damaged and not (queries and all(query.cursor for query in queries.values()))
+        return replace(self, jobs=sorted(jobs, key=_get_order), queries=queries, damaged=damaged)
+
+
+def _merge(stored: Iterable[Job], report: JobReport, running: str) -> list[Job]:
+    """Replace the stored jobs with their reported state. An ID alone is not unique: schedulers reuse them."""
+    reported = {(job.id, job.user) for job in report.jobs}
+    jobs = {}
+    for job in stored:
+        if job.system != report.system or job.state not in UNFINISHED:
+            jobs[_identify(job)] = job
+        elif (job.id, job.user) not in reported and job.started:
+            jobs[_identify(job)] = job if job.state == "interrupted" else job._replace(state="unknown")
+    for job in report.jobs:
+        old = jobs.get(key := _identify(job))
+        if not old or job.cpu_time is not None or old.cpu_time is None:  # keep the more detailed record
+            jobs[key] = job._replace(state=running) if job.state == "running" else job
+    return [*jobs.values()]
+
+
+def _identify(job: Job) -> tuple[object, ...]:
+    return job.system, job.id, job.submitted, job.started, job.state in UNFINISHED
+
+
+def _get_order(job: Job) -> tuple[int, int, str, bool, int]:
+    """Order by submission, then by ID with shorter numbers first, then by run."""
+    return job.submitted or job.started or 0, len(job.id), job.id, job.state in UNFINISHED, job.started or 0
+
+
+def load_jobs(history: History) -> SavedJobs:
+    """Return the stored jobs, skipping damaged lines."""
+    data = history.read(_FILE)
+    jobs, summary, damaged = [], None, False
+    for line in (data or b"").splitlines():
+        try:
+            entry = json.loads(line)
+            if "queries" in entry:
+                summary = _parse_summary(entry)
+            else:
+                jobs.append(parse_job(str(entry["system"]), entry))
+        except (ValueError, TypeError, KeyError, AttributeError, OverflowError, RecursionError):
+            damaged = True
+    saved = replace(summary or SavedJobs(), jobs=jobs)
+    if damaged or (data is not None and summary is None):
+        queries = {name: replace(query, cursor=0) for name, query in saved.queries.items()}
+        return replace(saved, queries=queries, damaged=True)
+    return saved
+
+
+def _parse_summary(entry: Json) -> SavedJobs:
+    queries = {
+        printable(name): Query(
+            time=min(max(0.0, float(query["time"])), _MAX_TIME),
+            ending=bool(query["ending"]),
+            cursor=int(query["cursor"]),
+            missing=[printable(str(line)) for line in query["missing"]],
+            error=printable(str(query["error"])),
+        )
+        for name, query in entry["queries"].items()
+    }
+    return SavedJobs(queries=queries, trimmed=bool(entry["trimmed"]), damaged=bool(entry["damaged"]))
+
+
+def store_jobs(history: History, saved: SavedJobs) -> bool:
+    """Store as many of the newest jobs as fit, and return whether the file was written."""
+    encode, lines, size = json.JSONEncoder(separators=(",", ":")).encode, [], _SUMMARY_SIZE
+    for job in reversed(saved.jobs):
+        line = encode({key: value for key, value in zip(Job._fields, job, strict=True) if value is not None})
+        size += len(line) + 1
+        if size > MAX_FILE_SIZE:
+            break
+        lines.append(line)
+    summary = {
+        "queries": {name: asdict(query) for name, query in saved.queries.items()},
+        "trimmed": saved.trimmed or len(lines) < len(saved.jobs),
+        "damaged": saved.damaged,
+    }
+    return history.write(_FILE, "\n".join([*reversed(lines), encode(summary), ""]).encode())

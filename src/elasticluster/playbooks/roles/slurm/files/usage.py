@@ -1,0 +1,166 @@
+# ruff: noqa: INP001 - standalone script
+"""Report Slurm's jobs for ``usage``. Runs on the controller as root.
+
+Arguments: the earliest end time of interest in seconds since the epoch, and a timeout in seconds.
+"""
+
+from __future__ import annotations
+
+import re
+import secrets
+import sys
+import time
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any, Dict  # noqa: UP035 - Python 3.8
+
+from elasticluster.playbooks.nodelib import Result, report, run
+from elasticluster.playbooks.roles.slurm.files.query import ENDED, QUEUED, Fields
+
+Job = Dict[str, Any]  # noqa: UP006 - Python 3.8
+
+SEPARATOR = f"@{secrets.token_hex(4)}@"  # job names may contain any fixed one, and line breaks
+ENVIRONMENT = ("env", "TZ=UTC", "SLURM_TIME_FORMAT=%s", "SLURM_BITSTR_LEN=0")
+QUEUE_FIELDS = {  # squeue's names for sacct's fields
+    "JobID": "JobArrayID",
+    "User": "UserName",
+    "State": "State",
+    "ExitCode": "exit_code",
+    "Submit": "SubmitTime",
+    "Start": "StartTime",
+    "End": "EndTime",
+    "Elapsed": "TimeUsed",
+    "AllocCPUS": "NumCPUs",
+    "NodeList": "NodeList",
+    "JobName": "Name",
+}
+ACCOUNTING_FIELDS = (*QUEUE_FIELDS, "JobIDRaw", "TotalCPU", "MaxRSS")
+STATES = {
+    **dict.fromkeys(QUEUED, "pending"),
+    **{state: state.lower() for state in ("COMPLETED", "FAILED", "CANCELLED", "TIMEOUT", "OUT_OF_MEMORY")},
+    **dict.fromkeys(("PREEMPTED", "REVOKED"), "cancelled"),
+    **dict.fromkeys(("BOOT_FAIL", "NODE_FAIL"), "node_failure"),
+    "DEADLINE": "timeout",
+}
+SUPERSEDED = ("REQUEUED", "RESIZING")  # in sacct, the job continues in a later record
+
+
+def split_rows(text: str, fields: Sequence[str]) -> Iterator[Fields]:
+    values = text.split(SEPARATOR)
+    for end in range(len(fields), len(values), len(fields)):
+        row = dict(zip(fields, values[end - len(fields) : end]))  # noqa: B905 - Python 3.8
+        row["JobID"] = row["JobID"].strip()
+        yield row
+
+
+def parse_integer(text: str) -> int | None:
+    return int(text) if text.isdigit() else None
+
+
+def parse_duration(text: str) -> float:
+    """Parse ``[DAYS-][HOURS:]MINUTES:SECONDS``. squeue prints ``INVALID`` if a clock was set back."""
+    match = re.fullmatch(r"(?:(\d+)-)?(?:(\d+):)?(\d+):([\d.]+)", text)
+    days, hours, minutes, seconds = map(float, match.groups("0")) if match else (0, 0, 0, 0)
+    return ((days * 24 + hours) * 60 + minutes) * 60 + seconds
+
+
+def parse_size(text: str) -> int:
+    match = re.fullmatch(r"([\d.]+)([KMGTP]?)", text)
+    return int(float(match[1]) * 1024 ** " KMGTP".index(match[2] or " ")) if match else 0
+
+
+def build_job(row: Fields, *, superseded: bool = False) -> Job:
+    state = row["State"].partition(" ")[0]  # CANCELLED by UID
+    nodes = "" if row["NodeList"] in ("None assigned", "(null)") else row["NodeList"]
+    job: Job = {
+        "id": row["JobID"],
+        "user": row["User"],
+        "name": row["JobName"],
+        "state": "requeued" if superseded else STATES.get(state, "running"),
+        "submitted": parse_integer(row["Submit"]),
+        "cpus": parse_integer(row["AllocCPUS"]),
+    }
+    if nodes and job["state"] != "pending":
+        job.update(nodes=nodes, started=parse_integer(row["Start"]), elapsed=parse_duration(row["Elapsed"]))
+    if state in ENDED or superseded:
+        job["ended"] = parse_integer(row["End"])
+        code, _, signal = row["ExitCode"].partition(":")
+        if not signal and code.isdigit():  # older versions of squeue print the wait status
+            code, signal = str(int(code) >> 8), str(int(code) & 0x7F)
+        if state in ("COMPLETED", "FAILED"):
+            job.update(
+                {"signal": int(signal)} if parse_integer(signal) else {"exit_code": parse_integer(code)}
+            )
+    return job
+
+
+def parse_accounting(text: str) -> list[Job]:
+    """Return one entry for each run of a job. Its steps follow it, and only they record memory."""
+    jobs: list[Job] = []
+    current: dict[str, Job] = {}
+    for row in split_rows(text, ACCOUNTING_FIELDS):
+        number, is_step, _ = row["JobIDRaw"].partition(".")
+        if not is_step:
+            job = current[number] = build_job(row, superseded=row["State"] in SUPERSEDED)
+            job["total"] = parse_duration(row["TotalCPU"])
+            jobs.append(job)
+        elif number in current and "ended" in current[number]:
+            job = current[number]
+            job["cpu_time"] = job["total"]
+            job["peak_memory"] = max(job.get("peak_memory") or 0, parse_size(row["MaxRSS"])) or None
+    for job in jobs:
+        del job["total"]
+    return jobs
+
+
+def combine(recorded: list[Job], queued: list[Job]) -> list[Job]:
+    """Add the jobs that the database lacks: it lags by seconds, and groups an array's pending tasks."""
+    jobs = {(job["id"], job["submitted"], job.get("started")): job for job in queued}
+    for job in recorded:
+        key = job["id"], job["submitted"], job.get("started")
+        if "ended" in job or (job["state"] == "running" and key not in jobs):
+            jobs[key] = job
+    return [*jobs.values()]
+
+
+def query_queue(timeout: float) -> Result:
+    columns = ",".join(f"{field}:0{SEPARATOR}" for field in QUEUE_FIELDS.values())
+    options = ("--noheader", "--all", "--array", "--states=all", f"--Format={columns}")
+    return run(*ENVIRONMENT, "squeue", *options, timeout=timeout)
+
+
+def query_accounting(since: int, timeout: float, *options: str) -> Result:
+    start = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(max(since, 1)))  # zero would mean midnight
+    options += ("--noheader", "--parsable", f"--delimiter={SEPARATOR}", "--allusers", "--duplicates")
+    options += ("--noconvert", f"--starttime={start}", f"--format={','.join(ACCOUNTING_FIELDS)}")
+    return run(*ENVIRONMENT, "sacct", *options, timeout=timeout)
+
+
+def main(since: int, timeout: float) -> None:
+    now, missing = time.time(), []
+    with ThreadPoolExecutor() as pool:
+        pending = pool.submit(query_queue, timeout)
+        accounting = query_accounting(since, timeout * 0.7)
+        if accounting.timed_out:  # the steps take most of the time
+            accounting = query_accounting(since, timeout * 0.3, "--allocations")
+            missing = ["the memory and CPU time of recent jobs, because sacct took too long"]
+        queue = pending.result()
+    if accounting.error and queue.error:
+        sys.exit("squeue timed out" if queue.timed_out else queue.error)
+    queued = [*map(build_job, split_rows(queue.stdout, [*QUEUE_FIELDS]))]
+    if accounting.error:
+        reason = "sacct timed out" if accounting.timed_out else accounting.error
+        reason = "accounting is off (see `slurm_accounting`)" if "disabled" in reason else reason
+        missing = [f"memory, CPU time, and the jobs that had left the queue, because {reason}"]
+        report(jobs=queued, missing=missing)
+        return
+    if queue.error:
+        missing.append(f"pending jobs, because {'squeue timed out' if queue.timed_out else queue.error}")
+    # sacct groups the tasks that were cancelled before they started, and omits those that were held.
+    queued = [job for job in queued if "started" in job or "ended" not in job]
+    jobs = combine(parse_accounting(accounting.stdout), queued)
+    report(jobs=jobs, missing=missing, time=None if missing else now)
+
+
+if __name__ == "__main__":
+    main(int(sys.argv[1]), float(sys.argv[2]))
