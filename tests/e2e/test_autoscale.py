@@ -14,9 +14,12 @@ from tests.clouds.ec2.listing import everything
 from tests.clouds.ec2.server import DEBIAN
 from tests.clouds.fixtures import ec2_with_machines
 from tests.clouds.template import account
+from tests.e2e.custom_playbook import wait_for
 from tests.lifecycle.cluster import ClusterUnderTest
 from tests.lifecycle.driver import load_driver
 
+from elasticluster.cluster import Autoscaler
+from elasticluster.conf import make_creator
 from elasticluster.state.store import DiskStore
 
 pytestmark = pytest.mark.e2e
@@ -113,7 +116,10 @@ def run_cycle(home, system, label, extra_setup="", user="debian", **settings):
         cluster.refresh_ssh_config()
         prepare = f"cat >job.sh && chmod +x job.sh && touch finished && {workload.ineligible}"
         cluster.ssh(prepare, stdin=JOB.format(user=user))
-        cluster.ssh(workload.throttled)
+        with Autoscaler(make_creator(cluster.config, cluster.storage).load_cluster("test")) as autoscaler:
+            assert not autoscaler.run_once().add
+            cluster.ssh(workload.throttled)
+            wait_for(autoscaler.needs_round)
 
         def check_demand():
             plan = cluster.run("autoscale", "test", "--dry-run")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import threading
+import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Self
@@ -11,11 +12,12 @@ from typing import Self
 from elasticluster._util.hints import suggest_start
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._locks import has_autoscaler, lock_autoscaler
+from elasticluster.cluster._queue_watch import QueueWatch
 from elasticluster.cluster._workflows.scale import Scale
 from elasticluster.engine.events import Event, Notice, Warned
 from elasticluster.engine.hosts.claims import NO_AUTOSCALING
 from elasticluster.engine.scaling.kinds import with_history
-from elasticluster.engine.scaling.observe import Round
+from elasticluster.engine.scaling.observe import QueueCheck, Round
 from elasticluster.engine.scaling.planner import ScalePlan
 from elasticluster.exceptions import (
     ClusterLocked,
@@ -26,10 +28,11 @@ from elasticluster.exceptions import (
 from elasticluster.model import ClusterRecord
 
 INTERVAL = 15
-"""Seconds between rounds."""
+"""The longest wait between rounds, in seconds."""
 
 _MAX_OVERSLEEP = 60  # seconds; a longer delay means that the computer was suspended
 _SHUTDOWN_TIMEOUT = 360  # seconds from reaching a limit until even a hung node is forced off
+_TICK = 0.05  # seconds between looks at the queue watch
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -83,6 +86,7 @@ class Autoscaler:
         self._last_error = ""
         self._last_pause: tuple[ClusterRecord, tuple[str, ...]] | None = None
         self._shutdown_deadline: float | None = None
+        self._watch = QueueWatch()
         self._depth = 0
         self._stack = contextlib.ExitStack()
 
@@ -95,6 +99,7 @@ class Autoscaler:
     def __exit__(self, *_exc: object) -> None:
         self._depth -= 1
         if not self._depth:
+            self._watch.stop()
             self._stack.close()
 
     @property
@@ -118,6 +123,8 @@ class Autoscaler:
     def run(self, stop: threading.Event | None = None, interval: float = INTERVAL) -> None:
         """Keep autoscaling until `stop` is set, or the cluster is stopped or is no longer elastic.
 
+        Rounds are at most `interval` seconds apart. A submission that needs new nodes starts one early.
+
         Raises:
             ClusterLocked: the cluster already has an autoscaler.
         """
@@ -126,8 +133,23 @@ class Autoscaler:
         with self:
             while not stop.is_set() and self.step():
                 asleep = wall_time()
-                stop.wait(interval)
+                self._wait(stop, interval)
                 self._missed_rounds |= wall_time() - asleep > interval + _MAX_OVERSLEEP
+
+    def needs_round(self) -> bool:
+        """Return whether jobs that were submitted since the last round need new nodes.
+
+        Call this between rounds, inside ``with autoscaler:``, as often as you like: it never queries the
+        cloud, and queries the scheduler only after its queue has changed.
+        """
+        return self._watch.needs_round()
+
+    def _wait(self, stop: threading.Event, interval: float) -> None:
+        deadline = time.monotonic() + interval
+        while self._watch.active and (remaining := deadline - time.monotonic()) > 0:
+            if self.needs_round() or stop.wait(min(_TICK, remaining)):
+                return
+        stop.wait(max(0, deadline - time.monotonic()))
 
     def step(self) -> bool:
         """Run one autoscaling round, reporting errors as warnings.
@@ -157,8 +179,10 @@ class Autoscaler:
             ElastiClusterError: a query failed, so nothing was changed; or a change failed.
         """
         with self:
+            check = self._watch.check
+            self._watch.stop()
             try:
-                planned = self._plan_round()
+                planned = self._plan_round(check)
             except ElastiClusterError:
                 self._missed_rounds = True
                 raise
@@ -171,9 +195,10 @@ class Autoscaler:
                 self._pause(planned.powered_off)
             self._missed_rounds = bool(plan.suspended)
             self._last_error = ""
+            self._watch.start(self.cluster, planned)
             return plan
 
-    def _plan_round(self) -> Round:
+    def _plan_round(self, check: QueueCheck | None = None) -> Round:
         if self._reload and self._needs_reload:
             loaded = self._reload()
             if loaded.uuid == self.cluster.uuid:
@@ -182,7 +207,7 @@ class Autoscaler:
         scale = Scale(self.cluster)
         now, deadline = scale.now(), self._shutdown_deadline
         planned = scale.plan(
-            reset_timers=self._missed_rounds, pausing=deadline is not None and now < deadline
+            reset_timers=self._missed_rounds, pausing=deadline is not None and now < deadline, check=check
         )
         self._shutdown_deadline = (deadline or now + _SHUTDOWN_TIMEOUT) if planned.pausing else None
         return planned

@@ -10,7 +10,15 @@ from pathlib import Path
 from typing import TypeVar
 
 from elasticluster.engine.inspection.systems import Ask
-from elasticluster.engine.scaling.demand import Availability, Demand, JobGroup, NodeLoad, Size, WaitingJobs
+from elasticluster.engine.scaling.demand import (
+    Availability,
+    Demand,
+    JobGroup,
+    NodeLoad,
+    QueueFiles,
+    Size,
+    WaitingJobs,
+)
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import ClusterRecord, Json
 from elasticluster.naming import printable
@@ -84,6 +92,7 @@ class _Script:
                 for job in output.get("ignored", ())
             ],
             lost=_parse_lines(output.get("lost", [])),
+            watch=_parse_watch(output["watch"]) if output.get("watch") else None,
         )
 
 
@@ -104,6 +113,10 @@ def _parse_lines(entry: Json) -> list[str]:
     if not isinstance(entry, list):
         raise TypeError(f"expected a list, not {entry!r}")
     return [printable(str(item)) for item in entry]
+
+
+def _parse_watch(entry: Json) -> QueueFiles:
+    return QueueFiles(patterns=tuple(_parse_lines(entry["files"])), since=float(entry["since"]))
 
 
 def _parse_size(entry: Json) -> Size:

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Sequence
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.engine.inspection.summary import read_state
 from elasticluster.engine.scaling.apply import apply_round
-from elasticluster.engine.scaling.observe import Round, plan_round
+from elasticluster.engine.scaling.observe import QueueCheck, Round, check_queue, plan_round
 from elasticluster.engine.stop import pause_cluster_nodes
 from elasticluster.exceptions import ClusterLocked, ElastiClusterError
 
@@ -23,12 +23,21 @@ class Scale:
         """Return the time that rounds are planned by, in seconds since the epoch."""
         return self.cluster._context().wall_time()
 
-    def plan(self, *, reset_timers: bool = False, pausing: bool = False) -> Round:
+    def plan(
+        self, *, reset_timers: bool = False, pausing: bool = False, check: QueueCheck | None = None
+    ) -> Round:
         """Read the stored record, the instances and the queue; see :func:`.plan_round`."""
         self.cluster.reload()
         record, context = self.cluster.record, self.cluster._context()
         state = read_state(record, context.store)
-        return plan_round(record, context, reset_timers=reset_timers, state=state, pausing=pausing)
+        return plan_round(
+            record, context, reset_timers=reset_timers, state=state, pausing=pausing, check=check
+        )
+
+    def check_queue(self, previous: Round) -> QueueCheck:
+        """Read the stored record and the queue, but not the instances; see :func:`.check_queue`."""
+        self.cluster.reload()
+        return check_queue(self.cluster.record, self.cluster._context(), previous)
 
     def apply(self, planned: Round) -> Sequence[ElastiClusterError]:
         """Add and remove nodes, and return the errors."""

@@ -97,6 +97,19 @@ class WaitingJobs:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class QueueFiles:
+    """The files on a master that change when a job is submitted.
+
+    Attributes:
+        patterns: absolute paths, which may contain wildcards.
+        since: the master's time just before the queue was read, in seconds since the epoch.
+    """
+
+    patterns: tuple[str, ...]
+    since: float
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Demand:
     """A scheduler's report on its queued jobs and workers.
 
@@ -106,6 +119,7 @@ class Demand:
         jobs: eligible jobs, highest priority first.
         ignored: queued jobs that more nodes would not help.
         lost: the IDs of running jobs that their workers did not know when asked, and that can be requeued.
+        watch: the files to watch for submissions, if the role declares any.
     """
 
     master: str
@@ -114,3 +128,4 @@ class Demand:
     jobs: Sequence[JobGroup] = ()
     ignored: Sequence[WaitingJobs] = ()
     lost: Sequence[str] = ()
+    watch: QueueFiles | None = None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster._util.remote import encode_command, extract_output, isolate
@@ -17,7 +17,7 @@ from elasticluster.engine.limits.activity import is_powering_off
 from elasticluster.engine.limits.observe import apply_power_offs
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
-from elasticluster.engine.scaling.demand import Availability, Demand, Size
+from elasticluster.engine.scaling.demand import Availability, Demand, QueueFiles, Size
 from elasticluster.engine.scaling.kinds import get_history, with_history
 from elasticluster.engine.scaling.planner import ScalePlan, plan_scale
 from elasticluster.engine.ssh_targets import build_ssh_target, build_ssh_targets
@@ -26,13 +26,14 @@ from elasticluster.exceptions import (
     ReadinessError,
     UnsupportedError,
 )
-from elasticluster.model import ClusterRecord, Instance, InstanceState, Layer, NodeSpec
+from elasticluster.model import ClusterRecord, Instance, InstanceState, Layer, NodeSpec, SshTarget
 from elasticluster.naming import printable
 
 _MAX_FAULTS, _MAX_FAULT_LENGTH = 10, 500  # in a heartbeat
 _HEARTBEAT_FILE = "/run/elasticluster-heartbeat"
 _GROWTH_FILE = "/run/elasticluster-controller"  # while it is fresh, queued jobs prevent an idle pause
 _SCRIPT_TIMEOUT = 120  # seconds
+_MAX_CHECK_AGE = 2  # seconds
 _MAX_TRANSITIONS = 1000  # in a heartbeat, which must fit on a command line
 
 
@@ -45,6 +46,9 @@ class Round:
         busy: whether any worker is running a job.
         pausing: whether a limit is about to power the nodes off.
         powered_off: nodes that a limit has powered off. Some clouds bill for them until they are paused.
+        instances: the cloud's listing.
+        members: the instance IDs that the record had at that time.
+        queues: the files to watch for submissions, and how to reach their masters.
     """
 
     plan: ScalePlan
@@ -54,6 +58,9 @@ class Round:
     busy: bool = False
     pausing: bool = False
     powered_off: tuple[str, ...] = ()
+    instances: Sequence[Instance] = ()
+    members: frozenset[str | None] = frozenset()
+    queues: Mapping[QueueFiles, SshTarget] = field(default_factory=dict)
 
     def send_heartbeat(self, transitions: Mapping[str, str] | None = None) -> None:
         """Write a heartbeat file on each master node, with the faults and `transitions` for the dashboard.
@@ -78,6 +85,21 @@ class Round:
         return None
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class QueueCheck:
+    """The schedulers' reports between two rounds.
+
+    Attributes:
+        needs_nodes: whether jobs may need new nodes, which only a full round can decide.
+    """
+
+    cluster: ClusterRecord
+    time: float
+    demands: Sequence[Demand]
+    needs_nodes: bool
+    queues: Mapping[QueueFiles, SshTarget]
+
+
 def plan_round(
     cluster: ClusterRecord,
     context: Context,
@@ -85,6 +107,7 @@ def plan_round(
     reset_timers: bool = False,
     state: ClusterState | None = None,
     pausing: bool = False,
+    check: QueueCheck | None = None,
 ) -> Round:
     """Query the cloud and the schedulers, and plan the next changes. Changes nothing.
 
@@ -92,21 +115,19 @@ def plan_round(
         reset_timers: set this after a gap in the observations, during which nodes may have been working.
         state: the cluster's state, which shows whether another command is changing it.
         pausing: whether a recent round saw a limit begin the shutdown, which ends SSH access too.
+        check: a check that has just been made, which saves querying the schedulers again.
 
     Raises:
         ElastiClusterError: the cloud or a scheduler did not answer.
     """
+    is_current = check and check.cluster == cluster and context.wall_time() - check.time < _MAX_CHECK_AGE
     paused_by_user = cluster.paused and not cluster.paused_by
     instances = [] if paused_by_user else list_cluster_instances(cluster, context.provider, strict=True)
     present = plan_start(cluster, instances).present
     live = _with_live_addresses(cluster, present)
 
     def ask(name: str, command: str) -> str:
-        node = live.node(name)
-        if node is None or not node.address or not node.host_keys:
-            raise ReadinessError(f"node {name} is not running")
-        target = build_ssh_target(live, node, context.store.key_pair(live))
-        return context.prober.output(target, command, _SCRIPT_TIMEOUT)
+        return context.prober.output(_build_target(live, context, name), command, _SCRIPT_TIMEOUT)
 
     if present and apply_power_offs(cluster, context, present).paused_by:
         reason = f"the cluster has powered itself off. To restart it: {CommandLine('resume', cluster.name)}"
@@ -118,7 +139,7 @@ def plan_round(
     if cluster.paused:
         return Round(plan=ScalePlan(suspended="the cluster is paused"), ask=ask)
     try:
-        demands = _query_demand(live, context, ask)
+        demands = check.demands if check and is_current else _query_demand(live, context, ask)
     except ReadinessError:
         if pausing or is_powering_off(live, context):
             plan = ScalePlan(suspended="the cluster has reached a limit and is pausing")
@@ -140,8 +161,42 @@ def plan_round(
     busy = any(load.busy for demand in demands for load in demand.nodes.values())
     masters = tuple(demand.master for demand in demands)
     return Round(
-        plan=plan, ask=ask, masters=masters, busy=busy, growing=plan.expects_nodes(context.wall_time())
+        plan=plan,
+        ask=ask,
+        masters=masters,
+        busy=busy,
+        growing=plan.expects_nodes(context.wall_time()),
+        instances=instances,
+        members=frozenset(node.instance_id for node in cluster.nodes),
+        queues=_find_queues(live, context, demands),
     )
+
+
+def check_queue(cluster: ClusterRecord, context: Context, previous: Round) -> QueueCheck:
+    """Query only the schedulers, and judge their queues by the previous round's cloud listing."""
+    demands, now = _query_demand(cluster, context, previous.ask), context.wall_time()
+    outdated = previous.members != {node.instance_id for node in cluster.nodes}
+    needs_nodes = any(demand.jobs for demand in demands) and (
+        outdated or bool(plan_scale(cluster, previous.instances, demands, now).add)
+    )
+    live = _with_live_addresses(cluster, plan_start(cluster, previous.instances).present)
+    queues = _find_queues(live, context, demands)
+    return QueueCheck(cluster=cluster, time=now, demands=demands, needs_nodes=needs_nodes, queues=queues)
+
+
+def _build_target(cluster: ClusterRecord, context: Context, name: str) -> SshTarget:
+    node = cluster.node(name)
+    if node is None or not node.address or not node.host_keys:
+        raise ReadinessError(f"node {name} is not running")
+    return build_ssh_target(cluster, node, context.store.key_pair(cluster))
+
+
+def _find_queues(
+    cluster: ClusterRecord, context: Context, demands: Sequence[Demand]
+) -> dict[QueueFiles, SshTarget]:
+    return {
+        demand.watch: _build_target(cluster, context, demand.master) for demand in demands if demand.watch
+    }
 
 
 def _with_live_addresses(cluster: ClusterRecord, present: Mapping[str, Instance]) -> ClusterRecord:

@@ -41,6 +41,7 @@ from elasticluster.playbooks.roles.gridengine.files.query import (
 )
 
 STATE = Path("/var/lib/gridengine")
+TRANSACTION_LOGS = "/var/spool/gridengine/spooldb/log.*"
 ACCOUNTING_TAIL = 1 << 20  # bytes
 
 
@@ -134,6 +135,7 @@ def query_task_limits(pending: list[Job]) -> dict[str, int]:
 
 
 def report_demand() -> None:
+    started_at = time.time()
     cluster = json.loads((STATE / "elasticluster.scaling").read_text())
     root = qstat("-f", "-F", "mem_free", "-r")
     queues = [queue for queue in parse_queues(root) if not queue.is_placeholder]
@@ -175,6 +177,7 @@ def report_demand() -> None:
         nodes=nodes,
         jobs=[group for group in groups.values() if "reason" not in group],
         ignored=[group for group in groups.values() if "reason" in group],
+        watch={"files": [TRANSACTION_LOGS], "since": started_at},
     )
 
 

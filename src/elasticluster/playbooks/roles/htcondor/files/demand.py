@@ -7,10 +7,12 @@
 
 from __future__ import annotations
 
+import glob
 import json
 import re
 import sys
 import tempfile
+import time
 from collections.abc import Collection
 from typing import Any
 
@@ -117,6 +119,10 @@ def query_pending() -> list[dict[str, Any]]:
 
 
 def report_demand() -> None:
+    watch = {
+        "since": time.time(),
+        "files": [glob.escape(output("condor_config_val", "JOB_QUEUE_LOG").strip())],
+    }
     cluster = json.loads(output("condor_config_val", "ELASTICLUSTER_SCALING"))
     groups = query_pending()
     ids = [group["id"] for group in groups if "reason" not in group]
@@ -131,7 +137,7 @@ def report_demand() -> None:
             reason = group.get("reason", "its requirements match no new node")
             ignored.append({"id": group["id"], "count": group["count"], "reason": reason})
     nodes, lost = describe_nodes(cluster["nodes"]), [job.id for job in find_lost()]
-    report(kinds=cluster["sizes"], nodes=nodes, jobs=jobs, ignored=ignored, lost=lost)
+    report(kinds=cluster["sizes"], nodes=nodes, jobs=jobs, ignored=ignored, lost=lost, watch=watch)
 
 
 def open_node(node: str) -> None:

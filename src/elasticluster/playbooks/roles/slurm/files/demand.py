@@ -7,6 +7,7 @@
 
 from __future__ import annotations
 
+import glob
 import math
 import re
 import sys
@@ -223,7 +224,17 @@ def count_tasks(indexes: str) -> int:
     return sum(len(range(int(low), int(high or low) + 1, int(step or 1))) for low, high, step in ranges) or 1
 
 
+def list_queue_files() -> list[str]:
+    """Return the directories that receive each batch script at once, and the file that lists all jobs.
+
+    Only the latter shows ``srun`` and released jobs, but it is saved at most every five seconds.
+    """
+    state = glob.escape(query_config()["StateSaveLocation"])
+    return [f"{state}/hash.?", f"{state}/job_state"]
+
+
 def report_demand() -> None:
+    started_at = time.time()
     jobs, nodes = query_queue(), query_nodes()
     variants = {
         (get_kind(n), n.get("Partitions", ""), n["AvailableFeatures"], n["Gres"]) for n in nodes.values()
@@ -251,6 +262,7 @@ def report_demand() -> None:
         jobs=[group for group in groups.values() if "reason" not in group],
         ignored=[group for group in groups.values() if "reason" in group],
         lost=[job.id for job in observe_lost_jobs(MAX_WORKERS_ASKED) if job.requeueable],
+        watch={"files": list_queue_files(), "since": started_at},
     )
 
 

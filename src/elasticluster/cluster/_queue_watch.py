@@ -1,0 +1,126 @@
+"""Notice submissions between two autoscaling rounds."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import logging
+import threading
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from elasticluster._util.remote import build_script_argv, encode_command, extract_output
+from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._workflows.scale import Scale
+from elasticluster.engine.scaling.demand import QueueFiles
+from elasticluster.engine.scaling.observe import QueueCheck, Round
+from elasticluster.exceptions import ElastiClusterError
+from elasticluster.model import SshTarget
+from elasticluster.setup.settings import PLAYBOOKS
+from elasticluster.ssh.connection import SshError
+from elasticluster.ssh.login import run_command
+from elasticluster.ssh.tunnel import logged_in
+
+if TYPE_CHECKING:
+    import paramiko
+
+_LEASE = 60  # seconds for which the remote command survives a connection that was lost without being closed
+_MIN_DELAY = 1  # seconds between a round or a check and the next check
+_MAX_DUTY_CYCLE = 0.05  # the share of the time that needless checks may take
+_MIN_COST = 5  # seconds of that budget that even a quick check uses
+_CREDIT = 30  # seconds of that budget that may be used in advance
+
+_log = logging.getLogger(__name__)
+
+
+class QueueWatch:
+    """Decides whether the next round should start early.
+
+    A change to a scheduler's queue files leads to a check of the queue, and only jobs that need new nodes
+    lead to a round. On a busy cluster the files change all the time, so the checks are rationed.
+
+    Attributes:
+        check: the check that has found such jobs, if any.
+    """
+
+    def __init__(self) -> None:
+        self.check: QueueCheck | None = None
+        self._current: tuple[Scale, Round, FileWatch] | None = None
+        self._budget_spent_until = 0.0
+
+    @property
+    def active(self) -> bool:
+        return self._current is not None
+
+    def start(self, cluster: Cluster, planned: Round) -> None:
+        """Watch for changes since a round read the queue, unless the cluster is at its maximum size."""
+        record, scale = cluster.record, Scale(cluster)
+        can_grow = any(len(record.of_kind(kind)) < limits.maximum for kind, limits in record.elastic.items())
+        if planned.queues and can_grow:
+            delay = max(_MIN_DELAY, self._budget_spent_until - _CREDIT - scale.now())
+            self._current = scale, planned, FileWatch(planned.queues, delay)
+
+    def stop(self) -> None:
+        if self._current:
+            self._current[-1].close()
+        self._current = self.check = None
+
+    def needs_round(self) -> bool:
+        if self._current and self._current[-1].changed:
+            scale, previous, _ = self._current
+            self.stop()
+            with contextlib.suppress(ElastiClusterError):  # the next regular round reports it
+                self._check_queue(scale, previous)
+        return self.check is not None
+
+    def _check_queue(self, scale: Scale, previous: Round) -> None:
+        started = scale.now()
+        check = scale.check_queue(previous)
+        if check.needs_nodes:
+            self.check = check
+        else:
+            cost = max(_MIN_COST, (check.time - started) / _MAX_DUTY_CYCLE)
+            self._budget_spent_until = max(self._budget_spent_until, started) + cost
+            self.start(scale.cluster, replace(previous, queues=check.queues))
+
+
+class FileWatch:
+    """Keeps a command waiting on each master until its scheduler's queue files change.
+
+    A watch that fails never reports a change, which leaves the autoscaler with its regular rounds.
+
+    Args:
+        delay: seconds before connecting. Changes during that time are reported afterward.
+    """
+
+    def __init__(self, queues: Mapping[QueueFiles, SshTarget], delay: float) -> None:
+        self.changed = False
+        self._closed = threading.Event()
+        self._transports: list[paramiko.Transport] = []
+        for files, target in queues.items():
+            threading.Thread(target=self._watch, args=(files, target, delay), daemon=True).start()
+
+    def close(self) -> None:
+        """Disconnect, which ends the remote commands."""
+        self._closed.set()
+        for transport in self._transports:
+            transport.close()
+
+    def _watch(self, files: QueueFiles, target: SshTarget, delay: float) -> None:
+        if self._closed.wait(delay):
+            return
+        argv = build_script_argv(PLAYBOOKS / "watch.py", [files.since, _LEASE, *files.patterns])
+        try:
+            with logged_in(target) as transport:
+                self._transports.append(transport)
+                while not (self._closed.is_set() or self.changed):
+                    result = run_command(transport, encode_command(argv, root=True), 2 * _LEASE)
+                    if result is None or result.returncode:
+                        _log.debug("The watch on %s has ended: %r", target.name, result and result.stderr)
+                        return
+                    output = extract_output(result.stdout.decode(errors="replace"))
+                    if json.loads(output) == {"changed": True}:
+                        self.changed = True
+        except (SshError, OSError, ValueError) as error:
+            _log.debug("Cannot watch the queue on %s: %s", target.name, error)

@@ -1,0 +1,49 @@
+"""The autoscaler's watch on a scheduler's files, through a real SSH server."""
+
+import time
+
+import pytest
+from tests.e2e.custom_playbook import wait_for
+
+from elasticluster.cluster._queue_watch import FileWatch
+from elasticluster.engine.scaling.demand import QueueFiles
+from elasticluster.playbooks.limits import monitor
+
+pytestmark = pytest.mark.requires("root")
+
+
+@pytest.fixture
+def start_watch(server, tmp_path):
+    watches = []
+
+    def start():
+        files = QueueFiles(patterns=(f"{tmp_path}/it's a queue.*",), since=time.time() - 1)
+        watches.append(FileWatch({files: server.target(host_keys=(server.host_key,))}, 0))
+        return watches[-1]
+
+    yield start
+    for watch in watches:
+        watch.close()
+
+
+def find_watchers(directory):
+    processes = monitor.list_processes().values()
+    return [item for item in processes if item.name == "python3" and str(directory) in item.command]
+
+
+def test_change_is_reported(start_watch, tmp_path):
+    watch = start_watch()
+    wait_for(lambda: find_watchers(tmp_path))
+    assert not watch.changed
+    (tmp_path / "it's a queue.1").touch()
+    wait_for(lambda: watch.changed)
+
+
+def test_watch_is_not_activity_and_ends_with_its_connection(start_watch, tmp_path, monkeypatch):
+    monkeypatch.setattr("elasticluster.cluster._queue_watch._LEASE", 300)
+    watch = start_watch()
+    watchers = wait_for(lambda: find_watchers(tmp_path))
+    assert monitor.is_query(watchers[0], monitor.list_processes())
+    watch.close()
+    wait_for(lambda: not find_watchers(tmp_path))
+    assert not watch.changed

@@ -1,0 +1,140 @@
+"""When a change to the queue starts an autoscaling round early."""
+
+import json
+import threading
+
+import pytest
+from tests.simulation.memory_cloud import MemoryProvider
+from tests.simulation.world import create_world
+
+from elasticluster.cluster import Autoscaler, _queue_watch
+from elasticluster.conf import make_creator
+
+
+class FakeFileWatch:
+    def __init__(self, queues, delay):
+        self.queues, self.delay, self.changed, self.closed = queues, delay, False, False
+
+    def close(self):
+        self.closed = True
+
+
+class Watched:
+    """An elastic cluster whose role declares queue files, and its autoscaler."""
+
+    def __init__(self, world, patch):
+        world.ok("start a")
+        self.world, self.scheduler = world, world.nodes.schedulers["a"]
+        self.watches, self.listings = [], 0
+        watch = {"watch": {"files": ["/queue"], "since": 1}}
+        self.scheduler.mangle = lambda text: json.dumps(json.loads(text) | watch)
+        self.autoscaler = Autoscaler(make_creator(world.storage().with_name("config")).load_cluster("a"))
+        list_instances = MemoryProvider.list_instances
+
+        def count_listing(*args, **kwargs):
+            self.listings += 1
+            return list_instances(*args, **kwargs)
+
+        def start_watch(*args):
+            self.watches.append(FakeFileWatch(*args))
+            return self.watches[-1]
+
+        patch.setattr(MemoryProvider, "list_instances", count_listing)
+        patch.setattr(_queue_watch, "FileWatch", start_watch)
+
+    @property
+    def size(self):
+        return len(self.world.records()["a"].of_kind("compute"))
+
+    def change_queue(self, jobs=0, **shape):
+        """Submit jobs, and return whether that calls for a round."""
+        self.scheduler.submit(jobs, **shape)
+        self.watches[-1].changed = True
+        return self.autoscaler.needs_round()
+
+
+@pytest.fixture
+def watched(tmp_path):
+    with create_world("fake", tmp_path) as world, pytest.MonkeyPatch.context() as patch:
+        world.config["cluster/a"] |= {"compute_nodes": 0, "compute_nodes_max": 3}
+        watched = Watched(world, patch)
+        with watched.autoscaler:
+            watched.autoscaler.step()
+            yield watched
+        assert all(watch.closed for watch in watched.watches)
+
+
+def test_submission_starts_a_round_before_the_interval_ends(watched):
+    stop = threading.Event()
+
+    def wait(seconds):
+        assert seconds < 1
+        if watched.scheduler.queue:
+            stop.set()
+        watched.scheduler.submit(2)
+        watched.watches[-1].changed = not stop.is_set()
+        return stop.is_set()
+
+    stop.wait = wait
+    watched.autoscaler.run(stop, interval=3600)
+    assert watched.size == 2
+
+
+def test_changes_that_need_no_node_do_not_query_the_cloud(watched):
+    before = watched.listings
+    assert not watched.autoscaler.needs_round()
+    assert not watched.change_queue()
+    assert not watched.change_queue(1, nodes=99)
+    assert watched.change_queue(1)
+    assert watched.listings == before
+
+
+@pytest.mark.parametrize(("seconds", "size"), [(0, 1), (10, 0)])
+def test_early_round_reuses_the_check_only_while_it_is_fresh(watched, seconds, size):
+    assert watched.change_queue(1)
+    watched.scheduler.queue.clear()
+    watched.world.advance(seconds)
+    watched.autoscaler.step()
+    assert (watched.size, watched.autoscaler.needs_round()) == (size, False)
+
+
+def test_submission_is_noticed_right_after_a_launch_or_a_removal(watched):
+    watched.scheduler.submit(2)
+    watched.autoscaler.step()
+    watched.scheduler.dispatch()
+    assert watched.change_queue(1)
+    watched.scheduler.queue.clear()
+    watched.scheduler.finish_jobs()
+    while watched.size:
+        watched.world.advance(600)
+        watched.autoscaler.step()
+    assert watched.change_queue(1, nodes=3)
+
+
+def test_endless_changes_are_checked_every_few_seconds(watched):
+    for _ in range(20):
+        watched.world.advance(watched.watches[-1].delay)
+        assert not watched.change_queue()
+    assert watched.watches[1].delay == 1
+    assert watched.watches[-1].delay == pytest.approx(5, abs=1)
+    watched.world.advance(60)
+    watched.autoscaler.step()
+    assert watched.watches[-1].delay == 1
+
+
+@pytest.mark.parametrize("cause", ["maximum size", "no files declared", "failed round", "paused"])
+def test_nothing_is_watched_when_a_submission_could_not_add_nodes(watched, cause):
+    if cause == "maximum size":
+        watched.scheduler.submit(3)
+    elif cause == "paused":
+        watched.world.ok("pause a --yes")
+    else:
+        watched.scheduler.mangle = str if cause == "no files declared" else str.upper
+    watched.autoscaler.step()
+    assert [watch.closed for watch in watched.watches] == [True]
+
+
+def test_failed_check_waits_for_the_regular_round(watched):
+    watched.scheduler.mangle = str.upper
+    assert not watched.change_queue(1)
+    assert [watch.closed for watch in watched.watches] == [True]

@@ -1,0 +1,44 @@
+"""The script that waits for a scheduler's queue files to change, on a simulated clock."""
+
+import os
+from types import SimpleNamespace
+
+import pytest
+
+from elasticluster.playbooks import watch
+
+START = 1_000_000
+
+
+@pytest.fixture
+def wait(tmp_path, monkeypatch):
+    """Return a function that runs the watch while a file is written at the given tenths of a second."""
+
+    def wait(writes):
+        clock = SimpleNamespace(ticks=0, time=lambda: START + clock.ticks / 10)
+        clock.monotonic = clock.time
+        monkeypatch.setattr(watch, "time", clock)
+
+        def sleep():
+            clock.ticks += 1
+            if clock.ticks in writes:
+                (tmp_path / "log.1").touch()
+                os.utime(tmp_path / "log.1", (clock.time(), clock.time()))
+
+        return watch.wait_for_change(START, 60, [f"{tmp_path}/log.*", "/missing"], sleep), clock.ticks / 10
+
+    return wait
+
+
+@pytest.mark.parametrize(
+    ("writes", "changed", "seconds"),
+    [((), False, 60), ((50,), True, 5.8), (range(10, 51, 5), True, 5.8), (range(10, 9999), True, 9)],
+    ids=["nothing", "one job", "burst", "endless stream"],
+)
+def test_watch_ends_after_a_burst(wait, writes, changed, seconds):
+    assert wait(writes) == (changed, pytest.approx(seconds, abs=0.15))
+
+
+def test_file_from_the_future_neither_ends_the_watch_nor_hides_changes(wait, tmp_path):
+    (tmp_path / "log.0").touch()
+    assert wait([50]) == (True, pytest.approx(5.8, abs=0.15))
