@@ -12,6 +12,9 @@ from tests.snapshots import snapshot  # noqa: F401 - a fixture
 os.environ["NO_GCE_CHECK"] = "true"
 os.environ["AWS_EC2_METADATA_DISABLED"] = "true"
 
+# Tests that are about the image cache set `image_cache_gb`, which takes precedence.
+os.environ["ELASTICLUSTER_IMAGE_CACHE_GB"] = "0"
+
 # The same examples on every run, however busy the host is. `--hypothesis-profile=explore` tries new ones.
 settings.register_profile(
     "explore", derandomize=False, deadline=None, suppress_health_check=[HealthCheck.too_slow]

@@ -9,8 +9,11 @@ from elasticluster.cluster import Cluster
 from elasticluster.conf import Creator
 from elasticluster.engine.events import Listener, Notice, ignore
 from elasticluster.engine.images.bake import Baked, Kept, delete_images, list_template_images
+from elasticluster.engine.images.cache import ImageCache
+from elasticluster.engine.images.keys import is_cache_key
 from elasticluster.engine.operation import is_bake
 from elasticluster.exceptions import ClusterConflict, ClusterNotFound
+from elasticluster.model import PreparedImage
 from elasticluster.providers import AbstractCloudProvider
 
 
@@ -77,6 +80,16 @@ def remove(creator: Creator, template: str) -> Mapping[str, str]:
             results |= delete_images(cloud, repository.owner, template)
     _reject_unknown_template(creator, template, results)
     return results
+
+
+def is_cached(image: PreparedImage) -> bool:
+    """Return whether an image was cached automatically, as opposed to baked."""
+    return is_cache_key(image.key)
+
+
+def is_unused_cache(provider: AbstractCloudProvider, image: PreparedImage) -> bool:
+    """Return whether an image was cached automatically and no instance uses it."""
+    return is_cached(image) and isinstance(provider, ImageCache) and not provider.is_image_in_use(image.id)
 
 
 def _cloud_providers(creator: Creator, template: str) -> list[AbstractCloudProvider]:

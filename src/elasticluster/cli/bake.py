@@ -105,7 +105,9 @@ def _format_image(image: PreparedImage) -> str:
 
 def _format_kinds(entry: Kept) -> str:
     state = "out of date" if entry.image.key else "incomplete"
-    return ", ".join(entry.kinds) or f"{state} ({entry.image.tags.kind})"
+    noun = "package" if entry.missing == 1 else "packages"
+    lacks = f" (lacks {entry.missing} {noun})" if entry.missing else ""
+    return ", ".join(entry.kinds) + lacks or f"{state} ({entry.image.tags.kind})"
 
 
 def _to_json(entry: Kept) -> dict[str, str | int | Sequence[str]]:
@@ -114,6 +116,7 @@ def _to_json(entry: Kept) -> dict[str, str | int | Sequence[str]]:
     return {
         "id": image.id,
         "kinds": entry.kinds,
+        "missing_packages": entry.missing,
         "size": image.size,
         "template": image.tags.template,
         "created": image.tags.created,

@@ -1,4 +1,4 @@
-"""``elasticluster gc --images``: list baked images of all owners and delete the unneeded ones."""
+"""``elasticluster gc --images``: list the images of all owners and delete the unneeded ones."""
 
 from __future__ import annotations
 
@@ -49,20 +49,28 @@ def _get_owner(found: FoundImage) -> str:
 
 
 def _is_selected(found: FoundImage, owner: str | None) -> bool:
-    return found.ours and not found.managed if owner is None else _get_owner(found) == owner
+    from elasticluster.images import is_unused_cache
+
+    if owner is not None:
+        return _get_owner(found) == owner
+    return found.ours and (not found.managed or is_unused_cache(found.provider, found.image))
 
 
 def _format_image(command: Command, found: FoundImage, *, selected: bool) -> str:
+    from elasticluster.images import is_cached
+
     image = found.image
     lines = [
-        printable(image.id) + ("" if image.key else " (incomplete)"),
+        printable(image.id) + (" (cached)" if is_cached(image) else "" if image.key else " (incomplete)"),
         f"  cloud:          {found.cloud}",
         f"  owner:          {_get_owner(found)}{' (this storage)' if found.ours else ''}",
         f"  template:       {printable(image.tags.template)}",
         f"  created:        {printable(image.tags.created)}",
         f"  size:           {image.size / 1e6:.0f} MB",
     ]
-    if not selected:
+    if not selected and found.ours and is_cached(image) and command.params.owner is None:
+        lines.append("  kept:           a node uses it")
+    elif not selected:
         hint = command.line("gc", "--images", "--owner", _get_owner(found))
         lines.append(f"  kept:           to delete all images of this owner: {hint}")
     return "\n".join([*lines, ""])
@@ -70,6 +78,8 @@ def _format_image(command: Command, found: FoundImage, *, selected: bool) -> str
 
 def _to_json(found: FoundImage, error: str | None) -> dict[str, Any]:
     """Return an image as JSON data; `error` is None if no deletion was attempted."""
+    from elasticluster.images import is_cached
+
     image = found.image
     return {
         "id": image.id,
@@ -80,6 +90,7 @@ def _to_json(found: FoundImage, error: str | None) -> dict[str, Any]:
         "created": image.tags.created,
         "size": image.size,
         "complete": bool(image.key),
+        "cached": is_cached(image),
         "removed": error == "",
         "error": error or None,
     }

@@ -25,7 +25,7 @@ class Gc(Command):
     description = (
         "List and delete resources that have ElastiCluster tags but belong to no stored cluster. Resources "
         "created by another user or from another storage directory are listed but kept. Use `--images` for "
-        "baked images and the `volumes` command for persistent volumes."
+        "baked and cached images, and the `volumes` command for persistent volumes."
     )
     example = "elasticluster gc --dry-run"
 
@@ -33,7 +33,7 @@ class Gc(Command):
         add_cloud_option(parser)
         parser.add_argument("--owner", help="Delete this owner's resources instead of your own.")
         parser.add_argument(
-            "--images", action="store_true", help="Collect baked images and snapshots instead of clusters."
+            "--images", action="store_true", help="Collect images and snapshots instead of clusters."
         )
         parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
         parser.add_argument("--dry-run", action="store_true", help="List resources without deleting them.")

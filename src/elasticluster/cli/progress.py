@@ -68,6 +68,8 @@ class Lines:
         self._stages = {""}
 
     def show(self, event: Event) -> None:
+        if isinstance(event, PhaseStarted):
+            self._stages = {""}
         if isinstance(event, TaskStarted) and event.progress and format_stage(event) not in self._stages:
             self._stages.add(format_stage(event))
             say(f"  {format_stage(event)} …")

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from difflib import SequenceMatcher
 from enum import StrEnum
 
 from elasticluster._util.hostlist import parse_hosts
@@ -17,6 +19,10 @@ from elasticluster.engine.removal.losses import find_former_groups
 from elasticluster.model import ClusterRecord, Json, NodeRecord, NodeSpec
 
 VOLUMES = "volumes"
+
+_NOTHING = "nothing"
+_WORD_RE = re.compile(r"[, ]*[^, ]+|[, ]+")  # with the separator that precedes it
+_CONTEXT_WORDS = 2
 
 
 class Disposition(StrEnum):
@@ -61,10 +67,10 @@ def differences(
 
     def format_value(name: str, value: Json) -> str:
         if value in _EMPTY:
-            return "nothing"
+            return _NOTHING
         if name in secrets or is_secret(name):
             return MASK
-        return truncate(redact_value(name, format_config_value(value), secret_values))
+        return redact_value(name, format_config_value(value), secret_values)
 
     values = (
         Difference(
@@ -74,7 +80,42 @@ def differences(
         if _differ(stored, wanted)
     )
     compare_nodes = _compare_hosts if record.uses_existing_hosts else _compare_specs
-    return (*values, *_compare_counts(record, target), *compare_nodes(record, template, format_value))
+    found = (
+        *_merge_global_variables([*values], target.kinds),
+        *_compare_counts(record, target),
+        *compare_nodes(record, template, format_value),
+    )
+    return tuple(map(_abbreviate, found))
+
+
+def _merge_global_variables(changes: Sequence[Difference], kinds: Sequence[str]) -> list[Difference]:
+    """Replace each change that is the same for all node kinds with one ``global_var_`` change."""
+    merged = []
+    for change in changes:
+        name = change.subject.partition("_var_")[2]
+        is_global = len(kinds) > 1 and all(
+            replace(change, subject=f"{kind}_var_{name}") in changes for kind in kinds
+        )
+        merged.append(replace(change, subject=f"global_var_{name}") if is_global else change)
+    return [*dict.fromkeys(merged)]
+
+
+def _abbreviate(change: Difference) -> Difference:
+    """Shorten long values by omitting the words that they share, so that the change remains visible."""
+    stored, wanted = (" ".join(text.split()) for text in (change.stored, change.wanted))
+    fits = (truncate(stored), truncate(wanted)) == (stored, wanted)
+    if fits or stored == wanted or _NOTHING in (stored, wanted):
+        return replace(change, stored=truncate(stored), wanted=truncate(wanted))
+    old, new = _WORD_RE.findall(stored), _WORD_RE.findall(wanted)
+    stored = wanted = ""
+    for tag, old_start, old_end, new_start, new_end in SequenceMatcher(None, old, new).get_opcodes():
+        before, after = old[old_start:old_end], new[new_start:new_end]
+        if tag == "equal" and len(before) > 2 * _CONTEXT_WORDS + 1:
+            head = before[:_CONTEXT_WORDS] if old_start or new_start else []
+            tail = before[-_CONTEXT_WORDS:] if (old_end, new_end) != (len(old), len(new)) else []
+            before = after = [*head, "…", *tail]
+        stored, wanted = stored + "".join(before), wanted + "".join(after)
+    return replace(change, stored=stored, wanted=wanted)
 
 
 def merge_template(record: ClusterRecord, template: Template) -> ClusterRecord:

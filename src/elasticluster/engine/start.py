@@ -12,7 +12,8 @@ from dataclasses import replace
 from elasticluster.engine.account import list_cluster_instances, record_account
 from elasticluster.engine.configure import StartOptions, configure
 from elasticluster.engine.events import Phase
-from elasticluster.engine.images.selection import check_images, get_image_bases
+from elasticluster.engine.images.cache import apply_cached_images, fill_cache
+from elasticluster.engine.images.selection import check_baked_images, check_images, get_image_bases
 from elasticluster.engine.launch.connect import (
     boot,
     connect,
@@ -63,7 +64,10 @@ def start_cluster(cluster: ClusterRecord, context: Context, options: StartOption
         operation.cluster = replace(new, timers=Timers(), ledger=Ledger())
         operation.save()
     try:
-        bring_up_nodes(operation, options.max_parallel, specs=options.specs)
+        caching = options.configure and not options.extra_args  # arguments can change what is installed
+        bring_up_nodes(operation, options.max_parallel, specs=options.specs, caching=caching)
+        if operation.cluster.pending_edits and not operation.requested:
+            check_baked_images(operation, operation.cluster.specs)
         report = configure(operation, options)
     except ElastiClusterError:
         has_instances = any(node.requested for node in operation.cluster.nodes)
@@ -81,8 +85,10 @@ def bring_up_nodes(
     max_parallel: int,
     only: Collection[str] | None = None,
     specs: Mapping[str, NodeSpec] | None = None,
+    *,
+    caching: bool = False,
 ) -> None:
-    """Run the preflight, create, boot and connect phases."""
+    """Run the preflight, create, boot and connect phases. `caching` first builds missing cached images."""
     timeout = operation.cluster.start_timeout
     key = operation.context.store.key_pair(operation.cluster)
     plan = _plan_operation(operation, specs)
@@ -98,7 +104,7 @@ def bring_up_nodes(
     }
     known = {node.instance_id for node in operation.cluster.nodes if node.instance_id}
     known |= {*plan.discard, *(instance.id for instance in (*plan.present.values(), *plan.unmatched))}
-    resumed = create_missing(operation, plan, key, max_parallel, only)
+    resumed = create_missing(operation, plan, key, max_parallel, only, caching=caching)
     if operation.cluster.uses_existing_hosts:
         timeout = min(timeout, _EXISTING_HOST_TIMEOUT)
     boot(operation, timeout, resumed, only)
@@ -149,6 +155,8 @@ def create_missing(
     key: KeyPair,
     max_parallel: int = 0,
     only: Collection[str] | None = None,
+    *,
+    caching: bool = False,
 ) -> Collection[str]:
     """Run the preflight checks, save the cluster and execute the plan.
 
@@ -173,6 +181,10 @@ def create_missing(
     )
     warn_about_untracked_instances(operation)
     record_account(operation, plan)
+    if caching and requests:
+        fill_cache(operation, requests, lambda builders: bring_up_nodes(builders, max_parallel))
+    if caching or not operation.starting:
+        requests = apply_cached_images(operation, requests)
     operation.preparing = True
     provider.prepare(operation.cluster, key)
     _clear_for_creation(operation, plan)
@@ -263,7 +275,9 @@ def setup_cluster(cluster: ClusterRecord, context: Context, options: StartOption
     refresh_all_nodes(operation, listing)
     connect(operation, key, 3 * cluster.login.probe_timeout)
     arm_timers(operation)
-    return configure(operation, options)
+    report = configure(operation, options)
+    check_baked_images(operation, operation.cluster.specs)
+    return report
 
 
 def create_nodes(cluster: ClusterRecord, context: Context, names: Collection[str]) -> ClusterRecord:

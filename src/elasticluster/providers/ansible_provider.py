@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import shlex
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
@@ -21,7 +22,7 @@ from elasticluster.model import ClusterRecord, Json, Page, SetupResult
 from elasticluster.providers.base import AbstractSetupProvider
 from elasticluster.setup import demand, jobs, secrets
 from elasticluster.setup.activity import list_activity_probes
-from elasticluster.setup.bake import image_digest, install_packages
+from elasticluster.setup.bake import image_digest, install_packages, list_packages, restrict_to_cacheable
 from elasticluster.setup.causes import CauseTracker
 from elasticluster.setup.check import check_setup, find_problems, iter_variable_warnings
 from elasticluster.setup.footprint import list_footprints
@@ -242,6 +243,19 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
 
     def image_key(self, kind: str) -> str:
         return image_digest(self._settings, kind)
+
+    def list_packages(self, kind: str) -> Collection[str]:
+        """Return the entries of a node kind's package lists, which :meth:`image_key` does not cover."""
+        return list_packages(self._settings, kind)
+
+    def restrict_to_cacheable(self) -> SetupProvider | None:
+        """Return a copy that installs only the software that may be cached, or None if there is none."""
+        settings = restrict_to_cacheable(self._settings)
+        if settings is None:
+            return None
+        restricted = copy.copy(self)
+        restricted._settings = settings  # noqa: SLF001 - an instance of this class
+        return restricted
 
     def bake(self, job: SetupJob, tell: Listener) -> SetupResult:
         return install_packages(self._settings, job, tell)

@@ -250,3 +250,38 @@ def test_secret_that_was_put_into_another_value_is_not_shown(side):
     greeting = next(change for change in found if change.subject == "frontend_var_greeting")
     assert getattr(greeting, side) == f"welcome {MASK}"
     assert "hunter22" not in str(found)
+
+
+def compare_variables(stored, wanted):
+    record = cluster(setup=with_setup(environment_vars=stored).setup)
+    found = differences(record, with_setup(environment_vars=wanted))
+    return [(change.subject, change.stored, change.wanted) for change in found]
+
+
+PACKAGES = "python,numpy,scipy,pandas,matplotlib,dask,distributed,snakemake,pip"
+
+
+@pytest.mark.parametrize(
+    ("wanted", "before", "after"),
+    [
+        (f"{PACKAGES},tabulate", "…,snakemake,pip", "…,snakemake,pip,tabulate"),
+        (PACKAGES.replace(",pip", ""), "…,distributed,snakemake,pip", "…,distributed,snakemake"),
+        (
+            PACKAGES.replace("python", "r").replace("pip", "uv"),
+            "python,numpy,scipy…,distributed,snakemake,pip",
+            "r,numpy,scipy…,distributed,snakemake,uv",
+        ),
+    ],
+)
+def test_long_values_are_shortened_around_their_changes(wanted, before, after):
+    found = compare_variables({"compute": {"names": PACKAGES}}, {"compute": {"names": wanted}})
+    assert found == [("compute_var_names", before, after)]
+
+
+@pytest.mark.parametrize(
+    ("frontend", "subjects"), [("2", ["global_var_size"]), ("3", ["frontend_var_size", "compute_var_size"])]
+)
+def test_change_for_all_kinds_is_listed_once(frontend, subjects):
+    stored = {"frontend": {"size": "1"}, "compute": {"size": "1"}}
+    found = compare_variables(stored, {"frontend": {"size": frontend}, "compute": {"size": "2"}})
+    assert [subject for subject, *_ in found] == subjects

@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from elasticluster.setup.bake import image_digest
+from elasticluster.exceptions import ConfigurationError
+from elasticluster.setup.bake import image_digest, list_packages, restrict_to_cacheable
 from elasticluster.setup.settings import Settings
 
 VARIABLES = {"compute": {"common_packages": "vim,tmux", "slurm_conf": "{KillWait: 60, MinJobAge: 7}"}}
@@ -63,7 +64,100 @@ def test_order_and_spelling_of_variables_make_no_difference(with_variables: Sett
 
 
 def test_value_of_a_variable_of_the_roles_makes_a_difference(with_variables: Settings) -> None:
-    assert of_compute(with_variables, common_packages="vim") != of_compute(with_variables)
+    assert of_compute(with_variables, slurm_mpi="no") != of_compute(with_variables)
+
+
+@pytest.mark.parametrize(
+    "variables",
+    [
+        {"common_users": "{alice: 2001}"},
+        {"slurm_conf": "{KillWait: 5}"},
+        {"slurm_mpi": "yes"},  # the default
+        {"conda_mirror": "https://mirror.example"},  # of a role that the kind does not have
+        {"common_packages": "vim"},
+    ],
+    ids=str,
+)
+def test_key_ignores_package_lists_and_variables_that_install_nothing(with_variables, variables):
+    assert of_compute(with_variables, **variables) == of_compute(with_variables)
+
+
+def test_key_covers_the_contents_of_local_files(tmp_path):
+    file = tmp_path / "environment.yml"
+    settings = Settings(groups={"compute": ("conda",)})
+    keys = set()
+    for text in ("dependencies: [numpy, scipy]", "dependencies: [numpy]"):
+        file.write_text(text)
+        keys.add(of_compute(settings, conda_environment_file=str(file)))
+    assert len(keys) == 2
+
+
+def test_package_lists_include_the_defaults_of_an_empty_list():
+    settings = Settings(groups={"a": ("conda",), "b": ("conda",)})
+    variables = {"a": {"common_packages": "vim,bc"}, "b": {"conda_packages": "r-base"}}
+    settings = replace(settings, kind_vars=variables)
+    assert list_packages(settings, "b") == {"conda_packages r-base"}
+    assert list_packages(settings, "a") == {
+        *("common_packages vim", "common_packages bc", "conda_packages python", "conda_packages pip")
+    }
+
+
+@pytest.mark.parametrize("variables", [{"common_users": "{alice: 2001}"}, {"common_packages": "vim"}])
+def test_role_that_declares_nothing_depends_on_every_variable(own, variables):
+    assert of_compute(own, **variables) != of_compute(own)
+
+
+def test_custom_role_depends_only_on_what_it_declares(own, tmp_path):
+    (tmp_path / "own/meta/image.yml").write_text("{variables: [own_version], files: []}")
+    before = of_compute(own)
+    (tmp_path / "own/tasks/main.yml").write_text("[] #")
+    assert of_compute(own, common_users="{alice: 2001}") == before
+    assert of_compute(own, own_version="2") != before
+
+
+@pytest.mark.parametrize(
+    "text", ["variable: [a]", "variables: a", "files: [/etc/*]", "files: [a**]", "[a", "[a]"]
+)
+def test_invalid_declaration_is_rejected_with_its_path(own, tmp_path, text):
+    (tmp_path / "own/meta/image.yml").write_text(text)
+    with pytest.raises(ConfigurationError, match=r"own/meta/image\.yml"):
+        of_compute(own)
+
+
+def test_cache_omits_common_packages(with_variables):
+    assert list_packages(restrict_to_cacheable(with_variables), "compute") == set()
+
+
+@pytest.mark.parametrize(
+    "change",
+    [{"before": "/a.yml"}, {"playbook": "/a.yml"}, {"extra_args": ("-e", "a=b")}, {"command": ("a",)}],
+)
+def test_nothing_is_cached_if_something_else_can_change_the_installation(settings, change):
+    assert restrict_to_cacheable(replace(settings, **change)) is None
+
+
+@pytest.mark.parametrize(
+    ("variables", "cached"),
+    [
+        ({"conda_packages": "numpy"}, ("conda", "slurm_worker")),
+        ({"slurm_packages": "my-slurm"}, ("conda",)),
+        ({"conda_mirror": "https://me:secret@mirror.example"}, None),
+        ({"conda_environment_file": __file__}, None),
+        ({"common_ca_certificate": __file__}, None),
+    ],
+)
+def test_cache_stops_at_custom_packages_user_files_and_urls(variables, cached):
+    settings = Settings(groups={"compute": ("conda", "slurm_worker")}, kind_vars={"compute": variables})
+    assert restrict_to_cacheable(settings).groups.get("compute") == cached
+
+
+@pytest.mark.parametrize(("declaration", "cached"), [(None, False), ("{}", False), ("cache: true", True)])
+def test_custom_role_is_cached_only_if_it_opts_in(own, tmp_path, declaration, cached):
+    (tmp_path / "own/tasks/install.yml").write_text("[]")
+    if declaration:
+        (tmp_path / "own/meta/image.yml").write_text(declaration)
+    restricted = restrict_to_cacheable(replace(own, groups={"compute": ("slurm_worker", "own")}))
+    assert restricted.groups["compute"] == (("slurm_worker", "own") if cached else ("slurm_worker",))
 
 
 @pytest.mark.parametrize("name", ["my_own", "ansible_python_interpreter", "slurm_munge_key"])
@@ -74,8 +168,8 @@ def test_variable_makes_no_difference_that_the_roles_do_not_know_or_that_is_secr
 
 
 def test_older_name_of_a_variable_is_as_good_as_the_present_one(with_variables: Settings) -> None:
-    older = of_compute(with_variables, upgrade_packages="yes")
-    assert older == of_compute(with_variables, common_upgrade_packages="yes")
+    older = of_compute(with_variables, disable_selinux="yes")
+    assert older == of_compute(with_variables, common_disable_selinux="yes")
     assert older != of_compute(with_variables)
 
 

@@ -9,38 +9,29 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from elasticluster._util.hints import CommandLine
-from elasticluster.engine.configure import StartOptions, make_setup_job
-from elasticluster.engine.events import Phase
 from elasticluster.engine.hosts.footprint import HostProvider
+from elasticluster.engine.images.builders import (
+    Recipe,
+    build_recipes,
+    create_images,
+    destroy_builders,
+    plan_builders,
+)
+from elasticluster.engine.images.keys import is_cache_key
 from elasticluster.engine.images.selection import (
     ImageInspector,
-    compute_image_key,
+    Match,
+    find_best_image,
     find_boot_problem,
     list_all_images,
     list_owned_images,
 )
-from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider
-from elasticluster.engine.ssh_targets import login_node
 from elasticluster.engine.start import bring_up_nodes
-from elasticluster.engine.stop import stop_cluster
-from elasticluster.exceptions import CloudProviderError, UnsupportedError
-from elasticluster.model import (
-    ClusterRecord,
-    Failure,
-    ImageRequest,
-    Layer,
-    Limits,
-    NodeRecord,
-    NodeSpec,
-    PreparedImage,
-)
-from elasticluster.naming import NodeNamingPolicy
+from elasticluster.exceptions import UnsupportedError
+from elasticluster.model import ClusterRecord, NodeSpec, PreparedImage
 
-_NETWORK_KEYS = ("request_floating_ip", "floating_network_id", "network_ids", "subnetwork")
-_NO_BASE = "Could not determine the instance's base image."
 _NOT_LISTED = "The image was created, but the cloud does not list it."
 
 
@@ -63,32 +54,15 @@ class Baked:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kept:
-    """An existing image and the node kinds that use it."""
+    """An existing image and the node kinds that use it.
+
+    Attributes:
+        missing: the largest number of packages that one of these kinds must add to the image.
+    """
 
     image: PreparedImage
     kinds: tuple[str, ...]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Recipe:
-    """The inputs for one image, shared by all node kinds with the same software, base image and user.
-
-    The inputs are computed once, because playbooks and base images may change during a bake.
-
-    Attributes:
-        spec: the specification of the build instance.
-        content_key: the setup provider's fingerprint of the installed software.
-        key: the image key; empty until the base image is known.
-    """
-
-    kinds: tuple[str, ...]
-    spec: NodeSpec
-    content_key: str
-    key: str
-
-    def with_base_image(self, base: str) -> _Recipe:
-        """Return a copy of this recipe with its image key computed from the given base image."""
-        return replace(self, key=compute_image_key(self.content_key, base, self.spec.image_user))
+    missing: int = 0
 
 
 def bake_images(
@@ -110,7 +84,7 @@ def bake_images(
     if isinstance(context.provider, ImageInspector):
         for recipe in missing:
             context.provider.check_capture(recipe.spec)
-    operation = _create_operation(cluster, context, missing)
+    operation = plan_builders(cluster, context, missing)
     errors = _build_images(operation, missing) if missing else {}
     seconds = context.clock.now() - start
     built = [recipe.with_base_image(operation.bases.get(recipe.spec.kind, "")) for recipe in missing]
@@ -132,20 +106,18 @@ def list_baked(cluster: ClusterRecord, context: Context, specs: Mapping[str, Nod
     if not context.provider.captures_instances:
         return ()
     context.setup.check(cluster)
-    existing = _find_current_images(cluster, _build_recipes(specs, context), context)
-    in_use = {image.id: kinds for kinds, image in existing.items()}
-    owned = [image for image in list_all_images(context.provider) if image.tags.owner == cluster.owner]
-    return tuple(
-        Kept(image=image, kinds=in_use.get(image.id, ()))
-        for image in sorted(owned, key=lambda image: (image.tags.kind, image.tags.created))
-        if image.id in in_use or image.tags.template == cluster.template
-    )
+    matches = _find_usable_images(cluster, build_recipes(specs.values(), context), context)
+    entries = []
+    for image in _list_baked_images(context.provider, cluster.owner):
+        missing = {kinds: match.missing for kinds, match in matches.items() if match.image.id == image.id}
+        if missing or image.tags.template == cluster.template:
+            users = tuple(kind for kinds in missing for kind in kinds)
+            entries.append(Kept(image=image, kinds=users, missing=max(missing.values(), default=0)))
+    return tuple(entries)
 
 
 def list_template_images(provider: CloudProvider, owner: str, template: str) -> list[PreparedImage]:
-    wanted = (owner, template)
-    images = [item for item in list_all_images(provider) if (item.tags.owner, item.tags.template) == wanted]
-    return sorted(images, key=lambda image: (image.tags.kind, image.tags.created))
+    return [image for image in _list_baked_images(provider, owner) if image.tags.template == template]
 
 
 def delete_images(provider: CloudProvider, owner: str, template: str) -> dict[str, str]:
@@ -158,7 +130,7 @@ def delete_images(provider: CloudProvider, owner: str, template: str) -> dict[st
     return {image: str(errors.get(image, "")) for image in ids}
 
 
-def _plan_recipes(cluster: ClusterRecord, context: Context, specs: Mapping[str, NodeSpec]) -> list[_Recipe]:
+def _plan_recipes(cluster: ClusterRecord, context: Context, specs: Mapping[str, NodeSpec]) -> list[Recipe]:
     """Validate a template and return the images it needs."""
     if not context.provider.captures_instances:
         reason = (
@@ -169,7 +141,7 @@ def _plan_recipes(cluster: ClusterRecord, context: Context, specs: Mapping[str, 
             hint="Baking is optional: `start` installs all software if there is no baked image.",
         )
     context.setup.check(cluster)
-    recipes = _build_recipes(specs, context)
+    recipes = build_recipes(specs.values(), context)
     if not recipes:
         raise UnsupportedError(
             f"There is nothing to bake for template '{cluster.template}'.",
@@ -178,140 +150,46 @@ def _plan_recipes(cluster: ClusterRecord, context: Context, specs: Mapping[str, 
     return recipes
 
 
-def _build_recipes(specs: Mapping[str, NodeSpec], context: Context) -> list[_Recipe]:
-    kinds: dict[tuple[str, str, str], list[str]] = {}
-    for kind, spec in specs.items():
-        content_key = context.setup.image_key(kind)
-        if content_key:
-            kinds.setdefault((content_key, spec.image_id, spec.image_user), []).append(kind)
-    recipes = [
-        _Recipe(kinds=tuple(names), spec=specs[names[0]], content_key=content_key, key="")
-        for (content_key, *_), names in kinds.items()
-    ]
-    return [recipe.with_base_image(context.provider.image_base(recipe.spec)) for recipe in recipes]
-
-
 def _find_current_images(
-    cluster: ClusterRecord, recipes: Sequence[_Recipe], context: Context
+    cluster: ClusterRecord, recipes: Sequence[Recipe], context: Context
 ) -> dict[tuple[str, ...], PreparedImage]:
+    matches = _find_usable_images(cluster, recipes, context)
+    return {kinds: match.image for kinds, match in matches.items() if not match.missing}
+
+
+def _find_usable_images(
+    cluster: ClusterRecord, recipes: Sequence[Recipe], context: Context
+) -> dict[tuple[str, ...], Match]:
     images = list_owned_images(cluster.owner, context)
     found = {}
     for recipe in recipes:
         # The image is baked with the first flavor, so baking again would not help a smaller fallback.
         spec = replace(recipe.spec, flavor=recipe.spec.flavor.partition(",")[0].strip())
-        image = images.get(recipe.key)
-        if image and (
-            image.tags.uuid == cluster.uuid or not find_boot_problem(context.provider, spec, image.id)
+        match = find_best_image(recipe.contents, images)
+        if match and (
+            match.image.tags.uuid == cluster.uuid
+            or not find_boot_problem(context.provider, spec, match.image.id)
         ):
-            found[recipe.kinds] = image
+            found[recipe.kinds] = match
     return found
 
 
-def _ensure_gateway(cluster: ClusterRecord, specs: list[NodeSpec]) -> list[NodeSpec]:
-    """Return the build nodes' specs, ensuring that one node can act as the SSH gateway.
-
-    If none can, the first build node gets the network settings of the template's gateway node.
-    """
-    candidates = [node.spec for node in (login_node(cluster), *cluster.nodes) if node]
-    if not specs or not candidates or cluster.login.proxy_command or any(map(_requests_public_ip, specs)):
-        return specs
-    gateway = next(filter(_requests_public_ip, candidates), candidates[0])
-    if any(spec.kind == gateway.kind for spec in specs):
-        return specs
-    extra = {key: value for key, value in specs[0].extra.items() if key not in _NETWORK_KEYS}
-    extra |= {key: value for key, value in gateway.extra.items() if key in _NETWORK_KEYS}
-    if _requests_public_ip(gateway):  # a running cluster may hold its fixed `floating_ip`
-        extra["request_floating_ip"] = True
-    return [replace(specs[0], security_group=gateway.security_group, extra=extra), *specs[1:]]
+def _list_baked_images(provider: CloudProvider, owner: str) -> list[PreparedImage]:
+    images = [image for image in list_all_images(provider) if image.tags.owner == owner]
+    baked = (image for image in images if not is_cache_key(image.key))
+    return sorted(baked, key=lambda image: (image.tags.kind, image.tags.created))
 
 
-def _requests_public_ip(spec: NodeSpec) -> bool:
-    return bool(spec.extra.get("request_floating_ip") or spec.extra.get("floating_ip"))
-
-
-def _create_operation(cluster: ClusterRecord, context: Context, recipes: Sequence[_Recipe]) -> Operation:
-    """Return an operation on a temporary cluster with one build node per recipe."""
-    naming = NodeNamingPolicy()
-    # Skip the user data script: it will run on each node that boots from the image.
-    specs = _ensure_gateway(cluster, [replace(recipe.spec, image_userdata="") for recipe in recipes])
-    nodes = tuple(NodeRecord(name=naming.new(spec.kind).lower(), spec=spec) for spec in specs)
-    kinds = tuple(spec.kind for spec in specs)
-    record = replace(
-        cluster,
-        kinds=kinds,
-        nodes=nodes,
-        min_nodes=dict.fromkeys(kinds, 0),
-        elastic={},
-        limits=Limits(),  # a timer must not end up in the image
-        volumes=(),
-        bake=True,
-    )
-    operation = Operation(record, context)
-    operation.baking = True
-    return operation
-
-
-def _build_images(operation: Operation, recipes: Sequence[_Recipe]) -> dict[str, str]:
+def _build_images(operation: Operation, recipes: Sequence[Recipe]) -> dict[str, str]:
     operation.save()
     try:
         bring_up_nodes(operation, max_parallel=0)
-        _install(operation)
-        bases = operation.bases
-        keys = {item.spec.kind: item.with_base_image(bases.get(item.spec.kind, "")).key for item in recipes}
-        errors = _capture(operation, keys)
+        errors = create_images(operation, recipes)
     except Exception:
-        _destroy(operation)
+        destroy_builders(operation)
         raise
-    _destroy(operation)
+    destroy_builders(operation)
     return errors
-
-
-def _install(operation: Operation) -> None:
-    names = [node.name for node in operation.cluster.nodes if node.usable]
-    if not names:
-        return
-    job = make_setup_job(operation.cluster, operation.context, StartOptions())
-    with operation.phase(Phase.SETUP, len(names)):
-        result = operation.context.setup.bake(job, operation.tell)
-        global_failure = Failure(layer=Layer.SETUP, message=result.error)
-        failures = dict.fromkeys(names, global_failure) if result.error else {}
-        operation.mark_down(Phase.SETUP, failures | dict(result.failures))
-        for node in operation.cluster.nodes:
-            if node.usable:
-                operation.done(Phase.SETUP, node.name)
-
-
-def _capture(operation: Operation, keys: Mapping[str, str]) -> dict[str, str]:
-    """Create an image from each usable instance and return the errors by node kind."""
-    errors = {node.kind: str(node.failure) for node in operation.cluster.nodes if not node.usable}
-    errors = {kind: _NO_BASE for kind, key in keys.items() if not key} | errors
-    eligible = [node for node in operation.cluster.nodes if node.kind not in errors]
-    nodes = {node.instance_id: node for node in eligible if node.instance_id}
-    requests = [
-        ImageRequest(
-            instance_id=instance,
-            key=keys[node.kind],
-            tags=replace(build_cluster_tags(operation.cluster), kind=node.kind),
-        )
-        for instance, node in nodes.items()
-    ]
-    with operation.phase(Phase.CAPTURE, len(requests)):
-        failed = operation.context.provider.capture_instances(requests) if requests else {}
-        for instance, node in nodes.items():
-            operation.done(Phase.CAPTURE, node.name, str(failed.get(instance, "")))
-    return errors | {nodes[instance].kind: str(error) for instance, error in failed.items()}
-
-
-def _destroy(operation: Operation) -> None:
-    try:
-        errors = stop_cluster(operation.cluster, operation.context)
-    except CloudProviderError as error:
-        errors = {operation.cluster.name: str(error)}
-    for resource, reason in errors.items():
-        operation.warn(
-            f"{resource} could not be destroyed: {reason} "
-            f"Retry with `{CommandLine('stop', operation.cluster.name)}`."
-        )
 
 
 def _remove_outdated(operation: Operation, current: Collection[str], failed: Collection[str]) -> None:

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import hashlib
-import json
-from collections.abc import Collection, Sequence
-from dataclasses import replace
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from typing import Protocol, runtime_checkable
 
 from elasticluster._util.hints import CommandLine
+from elasticluster.engine.images.keys import ImageContents
 from elasticluster.engine.operation import Context, Operation
-from elasticluster.engine.ports import CloudProvider
+from elasticluster.engine.ports import CloudProvider, SetupProvider
 from elasticluster.exceptions import CloudProviderError, ConfigurationError, FlavorError, ImageError
 from elasticluster.model import InstanceRequest, NodeSpec, PreparedImage
 
@@ -29,8 +28,24 @@ class ImageInspector(Protocol):
         """Raise :class:`FlavorError` or :class:`ImageError` if a node cannot boot its image."""
 
 
+@runtime_checkable
+class PackageLister(Protocol):
+    """An optional method of a setup provider that can add packages to an image."""
+
+    def list_packages(self, kind: str) -> Collection[str]:
+        """Return identifiers for the packages that a node kind needs beyond what its image key covers."""
+
+
+@dataclass(frozen=True, slots=True)
+class Match:
+    """A usable image, and the number of packages that setup must add to it."""
+
+    image: PreparedImage
+    missing: int
+
+
 def list_all_images(provider: CloudProvider) -> list[PreparedImage]:
-    """Return every image and snapshot that `bake` has stored on a cloud, for any owner."""
+    """Return every baked or cached image and every leftover snapshot on a cloud, for any owner."""
     if not provider.captures_instances:
         return []
     return provider.list_all_images() if isinstance(provider, ImageInspector) else provider.list_images()
@@ -46,15 +61,19 @@ def find_boot_problem(provider: CloudProvider, spec: NodeSpec, image_id: str) ->
     return ""
 
 
-def compute_image_key(content: str, base: str, user: str) -> str:
-    """Return an image's cache key, or an empty string if `content` or `base` is empty.
+def describe_image(setup: SetupProvider, spec: NodeSpec, *, cached: bool = False) -> ImageContents:
+    """Return the contents of a node's image, without the base image, which the cloud must be asked for."""
+    software = setup.image_key(spec.kind)
+    packages = setup.list_packages(spec.kind) if software and isinstance(setup, PackageLister) else ()
+    return ImageContents(software=software, packages=frozenset(packages), user=spec.image_user, cached=cached)
 
-    Args:
-        content: the setup provider's fingerprint of the installed software.
-        base: the cloud's fingerprint of the base image.
-        user: the login user, whose account and UID are baked into the image.
-    """
-    return hashlib.sha256(json.dumps([content, base, user]).encode()).hexdigest() if content and base else ""
+
+def find_best_image(contents: ImageContents, images: Iterable[PreparedImage]) -> Match | None:
+    """Return the usable image that lacks the fewest packages, preferring the newest."""
+    newest_first = sorted(images, key=lambda image: image.tags.created)[::-1]
+    counts = ((image, contents.count_missing(image.key)) for image in newest_first)
+    matches = (Match(image, missing) for image, missing in counts if missing is not None)
+    return min(matches, key=lambda match: match.missing, default=None)
 
 
 def get_image_bases(requests: Sequence[InstanceRequest], context: Context) -> dict[str, str]:
@@ -91,9 +110,20 @@ def check_images(requests: Sequence[InstanceRequest], context: Context) -> None:
     context.setup.check_images({kind: context.provider.os_release(spec) for kind, spec in specs.items()})
 
 
-def list_owned_images(owner: str, context: Context) -> dict[str, PreparedImage]:
-    owned = [image for image in context.provider.list_images() if image.tags.owner == owner]
-    return {image.key: image for image in sorted(owned, key=lambda image: image.tags.created)}
+def list_owned_images(owner: str, context: Context) -> list[PreparedImage]:
+    return [image for image in context.provider.list_images() if image.tags.owner == owner]
+
+
+def match_images(
+    specs: Iterable[NodeSpec], context: Context, images: Sequence[PreparedImage]
+) -> dict[tuple[str, ...], Match | None]:
+    """Find the best baked image for each distinct image selector whose software can be baked."""
+    matches = {}
+    for selector, spec in {get_image_selector(spec): spec for spec in specs}.items() if images else ():
+        contents = describe_image(context.setup, spec)
+        if contents.software and (base := context.provider.image_base(spec)):
+            matches[selector] = find_best_image(replace(contents, base=base), images)
+    return matches
 
 
 def apply_baked_images(operation: Operation, requests: Sequence[InstanceRequest]) -> list[InstanceRequest]:
@@ -101,50 +131,57 @@ def apply_baked_images(operation: Operation, requests: Sequence[InstanceRequest]
 
     Baked images are only an optimization, so nodes fall back to the base image if the lookup fails.
     """
-    if operation.baking or not operation.context.provider.captures_instances:
+    if operation.baking:
         return [*requests]
+    matches = check_baked_images(operation, [request.spec for request in requests])
+    return [_use_image(operation, item, matches.get(get_image_selector(item.spec))) for item in requests]
+
+
+def check_baked_images(
+    operation: Operation, specs: Collection[NodeSpec]
+) -> dict[tuple[str, ...], Match | None]:
+    """Match the owner's baked images to node specs, and emit a notice if baking again would help."""
+    cluster, context = operation.cluster, operation.context
+    kinds = {spec.kind for spec in specs}
+    if not (context.provider.captures_instances and any(map(context.setup.image_key, kinds))):
+        return {}
     try:
-        keys = _compute_image_keys(requests, operation.context)
-        images = list_owned_images(operation.cluster.owner, operation.context) if any(keys.values()) else {}
+        images = list_owned_images(cluster.owner, context)
+        matches = match_images(specs, context, images)
     except CloudProviderError as error:
         operation.warn(f"Cannot list baked images: {error.message}")
-        return [*requests]
-    outdated = {kind for (kind, *_), key in keys.items() if key and key not in images}
-    if outdated and any(image.tags.template == operation.cluster.template for image in images.values()):
-        _note_outdated(operation, outdated)
-    prepared = {spec: images[key].id for spec, key in keys.items() if key in images}
-    return [
-        _use_image(operation, request, prepared.get(_get_image_selector(request.spec), ""))
-        for request in requests
-    ]
+        return {}
+    if any(image.tags.template == cluster.template for image in images):
+        _suggest_baking(operation, matches)
+    return matches
 
 
-def _use_image(operation: Operation, request: InstanceRequest, image_id: str) -> InstanceRequest:
-    if image_id and (problem := find_boot_problem(operation.context.provider, request.spec, image_id)):
+def get_image_selector(spec: NodeSpec) -> tuple[str, ...]:
+    """Return the fields of a node specification that determine its image."""
+    return spec.kind, spec.image_id, spec.image_user
+
+
+def _use_image(operation: Operation, request: InstanceRequest, match: Match | None) -> InstanceRequest:
+    if match is None:
+        return request
+    if problem := find_boot_problem(operation.context.provider, request.spec, match.image.id):
         operation.note(
             f"Nodes of kind '{request.spec.kind}' boot the base image instead of the baked one: {problem}"
         )
         return request
-    return replace(request, image=image_id)
+    return replace(request, image=match.image.id)
 
 
-def _compute_image_keys(requests: Sequence[InstanceRequest], context: Context) -> dict[tuple[str, ...], str]:
-    keys = {}
-    for spec in {_get_image_selector(request.spec): request.spec for request in requests}.values():
-        content = context.setup.image_key(spec.kind)
-        base = context.provider.image_base(spec) if content else ""
-        keys[_get_image_selector(spec)] = compute_image_key(content, base, spec.image_user)
-    return keys
-
-
-def _get_image_selector(spec: NodeSpec) -> tuple[str, ...]:
-    """Return the fields of a node specification that determine its baked image."""
-    return spec.kind, spec.image_id, spec.image_user
-
-
-def _note_outdated(operation: Operation, kinds: Collection[str]) -> None:
+def _suggest_baking(operation: Operation, matches: Mapping[tuple[str, ...], Match | None]) -> None:
     template = operation.cluster.template
-    operation.note(
-        f"The images for template '{template}' are out of date, so these node kinds will be set up from "
-        f"scratch: {', '.join(sorted(kinds))}. To rebuild the images: {CommandLine('bake', template)}"
-    )
+    outdated = {kind for (kind, *_), match in matches.items() if not match}
+    partial = {kind for (kind, *_), match in matches.items() if match and match.missing}
+    for kinds, problem in (
+        (outdated, "are out of date, so new nodes of these kinds cannot use them"),
+        (partial, "lack some packages, so each new node of these kinds will install them"),
+    ):
+        if kinds:
+            operation.note(
+                f"The images for template '{template}' {problem}: {', '.join(sorted(kinds))}. "
+                f"To rebuild the images: {CommandLine('bake', template)}"
+            )

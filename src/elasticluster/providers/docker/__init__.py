@@ -28,6 +28,12 @@ CLOUD_KEYS: tuple[Key, ...] = (
         default=(),
         help="custom flavors, such as small=1cpu-0.5ram, big=4cpu-16ram",
     ),
+    Key(
+        "image_cache_gb",
+        "float",
+        minimum=0,
+        help="size limit of the automatic image cache, 10 by default; 0 turns the cache off",
+    ),
 )
 """Docker-specific keys for ``[cloud/NAME]``."""
 

@@ -1,11 +1,14 @@
-"""Baked Docker images."""
+"""Baked and cached Docker images."""
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from typing import Any
 
-from elasticluster.exceptions import ImageError
+from elasticluster._util.parsing import parse_float, quote
+from elasticluster.engine.images.keys import is_cache_key
+from elasticluster.exceptions import ConfigurationError, ImageError
 from elasticluster.model import ImageRequest, PreparedImage, Tags
 from elasticluster.naming import object_name
 from elasticluster.providers.common.baked_images import BakedImages
@@ -15,7 +18,10 @@ from elasticluster.providers.docker.client import Engine, call_ignoring_not_foun
 from elasticluster.providers.docker.images import digest
 
 REPOSITORY = "elasticluster/prepared"
+CACHE_REPOSITORY = "elasticluster/cache"
 
+_CACHE_VARIABLE = "ELASTICLUSTER_IMAGE_CACHE_GB"
+_DEFAULT_CACHE_GB = "10"
 _PREFIX = f"{PREFIX}prepared."  # a separate namespace, because containers inherit image labels
 _KEY = f"{_PREFIX}key"
 _DANGLING = "<none>:<none>"  # how older engines list an untagged image
@@ -32,7 +38,7 @@ class DockerImages(BakedImages):
             api.stop(request.instance_id, timeout=_STOP_TIMEOUT)
             api.commit(
                 request.instance_id,
-                repository=REPOSITORY,
+                repository=_get_repository(request.key),
                 tag=_build_tag(request.tags, request.key),
                 conf={"Labels": _build_labels(request)},
             )
@@ -67,6 +73,30 @@ class DockerImages(BakedImages):
             call_ignoring_not_found(api.remove_image, image)
 
 
+def parse_cache_limit(gigabytes: float | None) -> int:
+    """Return the cache's size limit in bytes. The environment applies if the cloud section sets no limit.
+
+    Raises:
+        ConfigurationError: the environment variable is invalid.
+    """
+    if gigabytes is None:
+        text = os.environ.get(_CACHE_VARIABLE) or _DEFAULT_CACHE_GB
+        try:
+            gigabytes = parse_float(text)
+        except ValueError:
+            gigabytes = -1
+        if gigabytes < 0:
+            raise ConfigurationError(
+                f"{_CACHE_VARIABLE}: expected a number of gigabytes, not {quote(text)}.",
+                hint="Set it to 0 to turn the image cache off.",
+            )
+    return int(float(gigabytes) * 1e9)
+
+
+def _get_repository(key: str) -> str:
+    return CACHE_REPOSITORY if is_cache_key(key) else REPOSITORY
+
+
 def _build_tag(tags: Tags, key: str) -> str:
     """Return an image tag derived from the content key, owner, template and node kind."""
     return object_name(tags.template, digest(tags.owner, key), tags.kind)
@@ -89,7 +119,7 @@ def _to_image(summary: Mapping[str, Any]) -> PreparedImage:
     names = [
         name
         for name in summary.get("RepoTags") or ()
-        if name.endswith(f"{REPOSITORY}:{_build_tag(tags, key)}")
+        if name.endswith(f"{_get_repository(key)}:{_build_tag(tags, key)}")
     ]
     return PreparedImage(
         id=names[0] if names else summary["Id"], key=key, tags=tags, size=int(summary["Size"])

@@ -230,6 +230,8 @@ def _run_mmdebstrap(release: str, target: Path) -> None:
         "--variant=minbase",
         "--dpkgopt=force-unsafe-io",
         f"--include={_PACKAGES}",
+        # Deleting these from the node image would leave them in its lowest layer.
+        '--customize-hook=rm -f "$1"/etc/ssh/ssh_host_*',
         release,
         str(target),
     ]

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster._util.pool import run_all
 from elasticluster.engine.events import Listener
+from elasticluster.engine.images.keys import is_cache_key
 from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import Created
@@ -24,6 +25,7 @@ from elasticluster.model import (
     Json,
     KeyPair,
     NodeSpec,
+    PreparedImage,
     Resource,
     Tags,
 )
@@ -67,7 +69,7 @@ class DockerProvider(CommonCloudProvider):
     Args:
         docker_host: engine address in ``DOCKER_HOST`` format; defaults to the engine that ``docker`` uses.
         flavors: custom flavors, in the form ``NAME=2cpu-4ram``.
-        **config: other settings from the cloud section.
+        **config: other settings from the cloud section, such as ``image_cache_gb``.
 
     Raises:
         ConfigurationError: an entry in `flavors` is invalid.
@@ -114,6 +116,7 @@ class DockerProvider(CommonCloudProvider):
         return self._account
 
     def preflight(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest], tell: Listener) -> None:
+        self.get_cache_limit()  # rejects an invalid limit
         # Callers of the Python API have to name a group, and pass "default" if they have none.
         named = [request for request in requests if request.spec.security_group != "default"]
         warn_ignored_groups(named, tell, "containers have no security groups.")
@@ -158,6 +161,26 @@ class DockerProvider(CommonCloudProvider):
     def image_base(self, spec: NodeSpec) -> str:
         """Return the node image's tag, or an empty string if the base image has not been pulled."""
         return images.build_node_image_tag(self._engine, spec.image_id)
+
+    def list_images(self) -> list[PreparedImage]:
+        return [image for image in super().list_images() if not is_cache_key(image.key)]
+
+    def get_cache_limit(self) -> int:
+        """Return the size limit of the image cache in bytes, which is 0 if the cache is turned off."""
+        return baked_images.parse_cache_limit(self.config.get("image_cache_gb"))
+
+    def list_cached_images(self) -> list[PreparedImage]:
+        return [image for image in self.list_all_images() if is_cache_key(image.key)]
+
+    def is_image_in_use(self, image_id: str) -> bool:
+        with self._engine.use("list containers") as api:
+            return bool(api.containers(all=True, quiet=True, filters={"ancestor": image_id}))
+
+    def get_builder_flavor(self, flavor: str) -> str:
+        """Return a flavor with the same memory and all of the host's CPUs."""
+        with self._engine.use("query the container engine") as api:
+            cpus = api.info()["NCPU"]
+        return f"{cpus}cpu-{parse_flavor(flavor, self._custom_flavors).memory_mb / 1024}ram"
 
     def os_release(self, spec: NodeSpec) -> Mapping[str, str]:
         host = {"ARCHITECTURE": platform.machine()}  # the engine is always local

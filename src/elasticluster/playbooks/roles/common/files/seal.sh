@@ -2,8 +2,7 @@
 # Removes secrets and node-specific state before imaging.
 set -eu
 if command -v apt-get >/dev/null; then
-  apt-get clean
-  rm -rf /var/lib/apt/lists/*
+  apt-get clean # keep the package lists, without which `apt-get install` finds nothing
 else
   dnf -q clean all
 fi

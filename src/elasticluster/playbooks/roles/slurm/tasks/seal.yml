@@ -1,16 +1,14 @@
 ---
-# Prepare the node for imaging.
+# Prepare the node for imaging. One task, and no daemon reloads, because the first local start waits for this.
 
-- name: Disable scheduler services in the image
-  ansible.builtin.systemd_service:
-    name: "{{ item }}"
-    enabled: false
-  loop: [munge, mariadb, slurmdbd, slurmctld, slurmd]
-  register: slurm_disabled
-  failed_when: slurm_disabled is failed and "Could not find" not in slurm_disabled.msg
-
-- name: Remove the package-generated MUNGE key and seed
-  ansible.builtin.file:
-    path: "{{ item }}"
-    state: absent
-  loop: [/etc/munge/munge.key, /var/lib/munge/munge.seed]
+- name: Disable scheduler services, and remove the package-generated MUNGE key and seed
+  elasticluster_script:
+    cmd: |
+      set -e
+      for unit in munge mariadb slurmdbd slurmctld slurmd; do
+        if systemctl is-enabled --quiet "$unit" 2>/dev/null; then
+          SYSTEMCTL_SKIP_SYSV=1 systemctl disable --quiet --no-reload "$unit"
+        fi
+      done
+      rm -f /etc/munge/munge.key /var/lib/munge/munge.seed /var/lib/munge/munged.seed
+  changed_when: true

@@ -1,0 +1,4 @@
+---
+variables: [ganglia_packages]
+files: []
+cache: true

@@ -1,0 +1,4 @@
+---
+variables: [glusterfs_packages]
+files: []
+cache: true

@@ -1,0 +1,4 @@
+---
+variables: [gridengine_mpi, gridengine_packages]
+files: []
+cache: true

@@ -1,0 +1,4 @@
+---
+variables: [htcondor_packages]
+files: []
+cache: true

@@ -1,0 +1,4 @@
+---
+variables: [prometheus_packages]
+files: []
+cache: true

@@ -1,0 +1,4 @@
+---
+variables: [slurm_accounting, slurm_mpi, slurm_mpi_compiler, slurm_packages]
+files: []
+cache: true

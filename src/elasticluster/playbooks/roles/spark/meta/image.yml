@@ -1,0 +1,4 @@
+---
+variables: [spark_archive, spark_checksum, spark_packages, spark_version]
+files: []
+cache: true

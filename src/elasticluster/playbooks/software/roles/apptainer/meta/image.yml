@@ -1,0 +1,4 @@
+---
+variables: [conda_micromamba, conda_mirror]
+files: []
+cache: true

@@ -1,0 +1,6 @@
+---
+variables: [conda_environment_file, conda_micromamba, conda_mirror]
+package_lists: [conda_packages]
+default_packages: {conda_packages: [python, pip]}
+files: [files/link_commands.py]
+cache: true

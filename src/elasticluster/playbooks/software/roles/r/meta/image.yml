@@ -1,0 +1,5 @@
+---
+variables: [r_cran_mirror_url]
+package_lists: [r_libraries]
+files: [files/*-libraries.sh]
+cache: true
