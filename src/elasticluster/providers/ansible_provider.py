@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import copy
 import shlex
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
@@ -249,12 +248,12 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         return list_packages(self._settings, kind)
 
     def restrict_to_cacheable(self) -> SetupProvider | None:
-        """Return a copy that installs only the software that may be cached, or None if there is none."""
+        """Return a provider that installs only the software that may be cached, or None if there is none."""
         settings = restrict_to_cacheable(self._settings)
         if settings is None:
             return None
-        restricted = copy.copy(self)
-        restricted._settings = settings  # noqa: SLF001 - an instance of this class
+        restricted = AnsibleSetupProvider(settings.groups)
+        restricted._settings = settings
         return restricted
 
     def bake(self, job: SetupJob, tell: Listener) -> SetupResult:

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from elasticluster.exceptions import ConfigurationError
+from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.setup.bake import image_digest, list_packages, restrict_to_cacheable
 from elasticluster.setup.settings import Settings
 
@@ -200,3 +201,12 @@ def test_nothing_can_be_prepared_where_a_playbook_of_ones_own_runs_instead(setti
     assert image_digest(replace(settings, before="/mine.yml", after="/mine.yml"), "compute") == image_digest(
         settings, "compute"
     )
+
+
+def test_restricted_provider_leaves_the_original_unchanged():
+    provider = AnsibleSetupProvider(
+        {"compute": ["slurm_worker"]}, None, {"compute": {"common_packages": "bc"}}
+    )
+    restricted = provider.restrict_to_cacheable()
+    assert restricted.image_key("compute") == provider.image_key("compute")
+    assert [len(setup.list_packages("compute")) for setup in (restricted, provider)] == [0, 1]

@@ -79,7 +79,7 @@ def fill_cache(
     try:
         if cache := _Cache.open(operation):
             cache.fill(requests, bring_up)
-    except (ElastiClusterError, OSError) as error:
+    except Exception as error:  # noqa: BLE001 - the nodes can do without the cache, whatever went wrong
         _warn_not_cached(operation, str(error))
 
 
