@@ -7,6 +7,9 @@ whole command, including preflight checks, and a job on both compute nodes.
 
 The first start of each template determines the baseline's packages, and the benchmark aborts if the two
 clusters end up with different ones. That start may also build the node image; a median of three ignores this.
+
+With `--cache`, it instead times the first and second start with the image cache, and compares them with an
+earlier commit, which has no cache, and with the script.
 """
 
 from __future__ import annotations
@@ -23,8 +26,10 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
+from unittest.mock import patch
 
 from measurement import HERE, context, new_user, quiet, verdict, write
+from setup_cost import export_commit
 
 TEMPLATES = {False: "plain", True: "accounting"}
 ACCOUNTING = "slurm_accounting"
@@ -47,6 +52,7 @@ ssh_to=frontend
 """
 BY_HAND = {"plain": 10.8, "accounting": 19.5}  # seconds from SSH availability to job completion, idle host
 GOALS = {("bare", True): 1.3, ("baked", True): 4.0}  # maximum ratio to the baseline
+FIRST_START_GOAL, SECOND_START_GOAL = 1.15, 0.4  # ratios to the earlier commit and to the script
 JOB = "timeout 60 srun -N2 hostname"
 FRONTEND, WORKER = "frontend001", "compute001"
 
@@ -264,14 +270,52 @@ def judge(rows: list[Row]) -> bool:
     return all(met)
 
 
+def measure_cache(home: Path, commit: str, rounds: int) -> dict[str, list[float]]:
+    """Time the earlier commit, the script, and two starts from an empty cache, in turn."""
+    name = TEMPLATES[True]
+    earlier = {"HOME": str(home / "earlier"), "PYTHONPATH": str(export_commit(commit, home / "tree") / "src")}
+    (home / "earlier").mkdir()
+    with patch.dict(os.environ, earlier):
+        configure(home / "earlier")
+    samples: dict[str, list[float]] = {"earlier": [], "script": [], "first": [], "second": []}
+    for number in range(1, rounds + 1):
+        with patch.dict(os.environ, earlier):
+            parts = recipe(name)
+        samples["earlier"].append(parts.seconds)
+        samples["script"].append(floor(parts, "-a"))
+        try:
+            with patch.dict(os.environ, ELASTICLUSTER_IMAGE_CACHE_GB="10"):
+                for start in ("first", "second"):
+                    samples[start].append(product(name, "cached", parts.bare))
+        finally:
+            quiet("elasticluster", "gc", "--images", "--cloud", "local", "--yes")  # only this user's
+        print(
+            f"round {number}:", ", ".join(f"{key} {all_[-1]} s" for key, all_ in samples.items()), flush=True
+        )
+    return samples
+
+
+def judge_cache(samples: dict[str, list[float]], commit: str) -> bool:
+    """Print both ratios of medians; return whether they meet their targets."""
+    median = {name: statistics.median(seconds) for name, seconds in samples.items()}
+    first = verdict(f"first start: times {commit}", median["first"] / median["earlier"], FIRST_START_GOAL)
+    second = verdict("second start: times the script", median["second"] / median["script"], SECOND_START_GOAL)
+    return first and second
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("rounds", type=int, nargs="?", default=3, help="runs per median (3)")
     parser.add_argument("--quick", action="store_true", help="measure only bare images with accounting")
+    parser.add_argument("--cache", metavar="COMMIT", help="measure only the image cache, against this commit")
     options = parser.parse_args()
     result = context()
     with new_user() as home:
         configure(home)
+        if options.cache:
+            samples = measure_cache(home, options.cache, options.rounds)
+            write("local_slurm_cache", result | {"earlier": options.cache, "seconds": samples})
+            return 0 if judge_cache(samples, options.cache) else 1
         if options.quick:
             rows = in_turn("bare", {True: recipe(TEMPLATES[True])}, options.rounds)
         else:

@@ -64,9 +64,10 @@ def quiet(*command: str) -> str:
 def new_user() -> Iterator[Path]:
     """Run commands with an empty temporary home directory, and yield its path.
 
-    SIGTERM triggers normal cleanup before the program exits.
+    The image cache is off unless a template sets its size. SIGTERM triggers normal cleanup.
     """
     signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
+    os.environ["ELASTICLUSTER_IMAGE_CACHE_GB"] = "0"
     before = os.environ["HOME"]
     with tempfile.TemporaryDirectory() as home:
         os.environ["HOME"] = home

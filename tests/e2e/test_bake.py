@@ -105,6 +105,10 @@ def test_jobs_run(baked):
     assert baked.ssh("srun hostname").strip() == "compute001"
 
 
+def test_apt_finds_packages_without_an_update(baked):
+    baked.ssh("sudo apt-get install --simulate bc")
+
+
 def test_each_node_has_an_identity_of_its_own(baked):
     command = "cat /etc/machine-id /etc/ssh/ssh_host_*_key.pub"
     said = [baked.ok("ssh", "slurm", "-n", node, "--", command) for node in ("frontend001", "compute001")]
@@ -124,7 +128,7 @@ def test_image_holds_nothing_secret_and_nothing_of_its_machine(baked, engine, ki
     assert "usr/sbin/munged" in files
     forbidden = re.compile(
         r"etc/ssh/ssh_host_.*|etc/(munge|elasticluster)/.*|(root|home/.*)/\.(ssh|ansible|bash_history).*"
-        r"|var/lib/(elasticluster|munge|apt/lists)/.*|var/cache/apt/archives/.*\.deb"
+        r"|var/lib/(elasticluster|munge)/.*|var/cache/apt/archives/.*\.deb"
         r"|var/lib/systemd/(random-seed|credential\.secret)|var/tmp/.*"
         r"|var/log/(?!wtmp\.db$).*"  # written as the machine halts: when it did so
     )
