@@ -12,6 +12,7 @@ from elasticluster._compat.setup_provider import GroupList
 from elasticluster.config.keys import Key
 from elasticluster.engine.events import Listener, Warned, ignore
 from elasticluster.engine.hosts.footprint import Footprint
+from elasticluster.engine.inspection.jobs import JobReport
 from elasticluster.engine.inspection.systems import BATCH, Ask, StoredData, SystemStatus
 from elasticluster.engine.limits.ports import PowerOffRules, Probe
 from elasticluster.engine.ports import SetupJob, SetupProvider
@@ -19,7 +20,7 @@ from elasticluster.engine.scaling.demand import Demand
 from elasticluster.engine.wait import SystemClock
 from elasticluster.model import ClusterRecord, Json, Page, SetupResult
 from elasticluster.providers.base import AbstractSetupProvider
-from elasticluster.setup import demand, jobs, secrets
+from elasticluster.setup import demand, jobs, secrets, usage
 from elasticluster.setup.activity import list_activity_probes
 from elasticluster.setup.bake import image_digest, install_packages, list_packages, restrict_to_cacheable
 from elasticluster.setup.causes import CauseTracker
@@ -193,6 +194,11 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
 
     def requeue_lost_jobs(self, cluster: ClusterRecord, ask: Ask) -> list[str]:
         return demand.requeue_lost_jobs(self._settings, cluster, ask)
+
+    def report_jobs(
+        self, cluster: ClusterRecord, ask: Ask, since: Mapping[str, int], seconds: float
+    ) -> Sequence[JobReport]:
+        return usage.report_jobs(self._settings, cluster, ask, since, seconds)
 
     def find_job_script(self, cluster: ClusterRecord) -> tuple[str, Path] | None:
         """Return the node that accepts jobs and its role's ``files/job.py``, if there is one."""
