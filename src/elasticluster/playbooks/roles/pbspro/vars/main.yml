@@ -1,5 +1,5 @@
 ---
-pbspro_master: "{{ elasticluster.groups.pbspro_master | first }}"
+pbspro_master: "{{ elasticluster.groups.pbspro_master | first | default('') }}"
 pbspro_is_master: "{{ 'pbspro_master' in group_names }}"
 pbspro_is_worker: "{{ 'pbspro_worker' in group_names }}"
 pbspro_is_client: "{{ 'pbspro_client' in group_names }}"
