@@ -83,6 +83,8 @@ class Follower:
         self._scaler = Autoscaler(cluster, self._reload) if cluster.record.elastic else None
         self._next_round, self._controlling = 0.0, False
         with contextlib.ExitStack() as stack:
+            if not self._state:
+                self._scale(stack)  # at once, because the first reply waits for output
             reply = self._wait_for_job(stack)
             if not cancelled_by_user:
                 self._cancel_deadline = math.inf
@@ -133,8 +135,9 @@ class Follower:
                 stuck = f"Follow-on {_format_jobs(jobs)} cannot start and stayed in the queue."
                 cause = f"Reason: {obstacle}" if jobs == [first] else f"Job {first}: {obstacle}"
                 return flatten(reply["error"]), [*_describe_follow_on(reply), f"{stuck} {cause}"]
-            self._scale(stack)
-            self._clock.sleep(_FOLLOW_ON_DELAY)
+            for _ in range(round(_FOLLOW_ON_DELAY / _POLL_DELAY)):
+                self._scale(stack)
+                self._clock.sleep(_POLL_DELAY)
 
     def _observe(self, state: Json, started: object) -> str:
         """Restart the state's timer after any progress, and return the reason for the state."""
@@ -148,8 +151,10 @@ class Follower:
         return flatten(state.get("reason", ""))
 
     def _scale(self, stack: contextlib.ExitStack) -> None:
-        needs_nodes = self._state in ("queued", "stalled", "running") and not self._cancelled
-        if self._scaler and needs_nodes and self._clock.now() >= self._next_round:
+        needs_nodes = self._state in ("", "queued", "stalled", "running") and not self._cancelled
+        if not (self._scaler and needs_nodes):
+            return
+        if self._clock.now() >= self._next_round or self._scaler.needs_round():
             with contextlib.suppress(ClusterLocked):  # take over when the other autoscaler exits
                 self._controlling = self._controlling or bool(stack.enter_context(self._scaler))
                 self._scaler.step()
