@@ -13,7 +13,7 @@ from elasticluster.engine import resize, start
 from elasticluster.engine.events import ignore
 from elasticluster.engine.operation import Context
 from elasticluster.engine.plan import StartPlan
-from elasticluster.engine.ports import SetupProvider
+from elasticluster.engine.ports import EventLog, SetupProvider
 from elasticluster.exceptions import StateError
 from elasticluster.model import ClusterRecord, ComponentRef, NodeSpec
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
@@ -83,9 +83,10 @@ class Draft:
         has_instances = any(node.instance_id for node in self.record.nodes)
         store = self._cluster._store if has_instances else MemoryStore()  # do not persist a generated key
         record = replace(self.record, owner=self.record.owner or self._cluster.repository.owner)
+        context = replace(self.context(), log=EventLog())
         if only is not None:
-            resize.check_quorum(record, self.context(), only)
-        return start.check_start(record, self.context(), store.key_pair(record), specs, only)
+            resize.check_quorum(record, context, only)
+        return start.check_start(record, context, store.key_pair(record), specs, only)
 
     def commit(self) -> None:
         """Apply the edits to the cluster object. The next operation that passes its preflight saves them."""

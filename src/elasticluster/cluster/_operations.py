@@ -10,6 +10,7 @@ from dataclasses import replace
 
 from elasticluster._compat.setup_provider import call_cleanup
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._stored import StoredCluster, without_instance
 from elasticluster.cluster._workflows.hosts import find_further_changes
@@ -89,7 +90,9 @@ class ClusterOperations(StoredCluster):
         self._check_setup(options)
         options = replace(self._with_defaults(options), specs=options.specs or self._specs)
         with self._traced("resume" if self.record.paused else "start"):
-            return self._adopt_report(start.start_cluster(self.record, self._context(), options))
+            report = self._adopt_report(start.start_cluster(self.record, self._context(), options))
+        Recorder(self).prune()
+        return report
 
     def configure(self, options: StartOptions) -> Report:
         """Configure and verify the nodes, and report each node's outcome."""
@@ -100,7 +103,7 @@ class ClusterOperations(StoredCluster):
     def grow(self, names: Collection[str], options: StartOptions) -> Report:
         """Start newly added nodes and join them to the running cluster."""
         self._require_restorable_provider()
-        with self._traced("resize"):
+        with self._traced("resize", names):
             volumes = self._base.volumes
             try:
                 self._check_setup(options)
@@ -116,7 +119,7 @@ class ClusterOperations(StoredCluster):
 
     def shrink(self, names: Collection[str], options: ShrinkOptions | None = None) -> None:
         """Remove nodes from the cluster's services, then delete their instances and records."""
-        with self._traced("remove"):
+        with self._traced("remove", names):
             updated = resize.remove_nodes(self.record, self._context(), names, options or ShrinkOptions())
             self._adopt(updated)
 
@@ -164,18 +167,23 @@ class ClusterOperations(StoredCluster):
         Raises:
             ClusterError: some resources may remain. The record is kept unless `force` is set.
         """
-        with self._locked():
+        with self._recorded("stop") as recorder:
+            recorder.save_snapshot(self.record)
             failures = stop.stop_cluster(self.record, self._context(), force=force, wait=wait)
             if not failures or force:
                 nodes = (without_instance(node.record) for node in self.get_all_nodes())
                 self._adopt(replace(self.record, nodes=tuple(nodes), ready=False, cloud_account=""))
                 self._clean_up()
-        if failures:
-            hint = "Its record was deleted anyway." if force else "Its record was kept; run `stop` again."
-            if self.record.uses_existing_hosts and not force:
-                hint += " If a host will not return at this address, add `--force` and release it manually."
-            lines = "\n".join(f"  {name}: {reason}" for name, reason in failures.items())
-            raise ClusterError(f"Cluster '{self.name}' could not be stopped completely:\n{lines}", hint=hint)
+            if failures:
+                raise self._build_stop_error(failures, force=force)
+        recorder.prune()
+
+    def _build_stop_error(self, failures: Mapping[str, str], *, force: bool) -> ClusterError:
+        hint = "Its record was deleted anyway." if force else "Its record was kept; run `stop` again."
+        if self.record.uses_existing_hosts and not force:
+            hint += " If a host will not return at this address, add `--force` and release it manually."
+        lines = "\n".join(f"  {name}: {reason}" for name, reason in failures.items())
+        return ClusterError(f"Cluster '{self.name}' could not be stopped completely:\n{lines}", hint=hint)
 
     def pause_nodes(self, names: Collection[str]) -> None:
         """Stop the named nodes' instances, keeping their disks."""
@@ -217,7 +225,7 @@ class ClusterOperations(StoredCluster):
             LimitError: the cluster is paused or its coordinator is unreachable; nothing was changed.
         """
         seconds = parse_lifetime(duration)
-        with self._locked():
+        with self._recorded("extend"):
             record, missed = extend_lifetime(self.record, self._context(), seconds)
             self._adopt(record)
         return missed
@@ -234,12 +242,12 @@ class ClusterOperations(StoredCluster):
     def launch(self, names: Collection[str]) -> None:
         """Create instances for the named nodes without waiting for them to boot."""
         self._require_restorable_provider()
-        with self._locked():
+        with self._recorded("launch", names):
             self._adopt(start.create_nodes(self.record, self._context(), names))
 
     def destroy(self, names: Collection[str], *, wait: bool = False) -> None:
         """Destroy the named nodes' instances without removing the nodes from the cluster."""
-        with self._locked():
+        with self._recorded("destroy", names):
             self._adopt(stop.destroy_nodes(self.record, self._context(), names, wait=wait))
 
     @property
@@ -342,4 +350,6 @@ class ClusterOperations(StoredCluster):
     def _adopt_report(self, report: Report) -> Report:
         self._adopt(report.cluster)
         self.report = report
+        if self._recorder:
+            self._recorder.report = report
         return report

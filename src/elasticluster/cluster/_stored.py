@@ -5,17 +5,18 @@ from __future__ import annotations
 import contextlib
 import threading
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from pkgutil import resolve_name
 from typing import Any, Protocol, Self, cast
 
 from elasticluster._compat.setup_provider import LegacySetupAdapter
+from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._locks import lock_between_rounds
 from elasticluster.cluster._node import Node, NodeOwner
 from elasticluster.cluster._view import ClusterView, Repository
 from elasticluster.config.clouds import cloud_location
-from elasticluster.engine.events import Listener, ignore
+from elasticluster.engine.events import Event, Listener, ignore
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ports import ClusterStore, SetupProvider
 from elasticluster.engine.progress import trace
@@ -59,6 +60,7 @@ class StoredCluster(ClusterView):
     listener: Listener
     report: Report | None
     _default_repository: Repository | None = None
+    _recorder: Recorder | None = None  # of the operation in progress
     _stored: ClusterRecord | None
     _running: tuple[float, frozenset[str]] | None  # when the instances were last listed, and their IDs
 
@@ -119,12 +121,20 @@ class StoredCluster(ClusterView):
     def _context(self, draft: _Providers | None = None) -> Context:
         source: _Providers = draft or self
         source.cloud_provider.adopt(source.record)
+        recorder, listener = self._recorder, trace.wrap_listener(self.listener)
+
+        def tell(event: Event) -> None:
+            if recorder:
+                recorder.listen(event)
+            listener(event)
+
         return Context(
             provider=source.cloud_provider,
             prober=ParamikoProber(),
             load_setup=source._load_setup,
             store=self._store,
-            tell=trace.wrap_listener(self.listener),
+            tell=tell,
+            log=recorder or Recorder(self),
             interval=self._interval_override,
         )
 
@@ -135,11 +145,23 @@ class StoredCluster(ClusterView):
         return provider if isinstance(provider, SetupProvider) else LegacySetupAdapter(provider, self._adopt)
 
     @contextlib.contextmanager
-    def _traced(self, action: str) -> Iterator[None]:
-        """Lock the cluster and record a timing trace for `action`."""
-        with self._locked(), trace.recording(self._store.trace_path(self.name), action):
+    def _traced(self, action: str, nodes: Collection[str] = ()) -> Iterator[None]:
+        """Like :meth:`_recorded`, but also record a timing trace."""
+        with self._recorded(action, nodes), trace.recording(self._store.trace_path(self.name), action):
             self._store.check_upgrade(self._base)
             yield
+
+    @contextlib.contextmanager
+    def _recorded(self, action: str, nodes: Collection[str] = ()) -> Iterator[Recorder]:
+        """Lock the cluster and log `action` in its history. The autoscaler logs only its decisions."""
+        scaling = action == "autoscale"
+        recorder = Recorder(self, "scaling" if scaling else "command")
+        with self._locked(), contextlib.nullcontext() if scaling else recorder.command(action, nodes):
+            outer, self._recorder = self._recorder, recorder
+            try:
+                yield recorder
+            finally:
+                self._recorder = outer
 
     @contextlib.contextmanager
     def _locked(self) -> Iterator[None]:

@@ -22,9 +22,10 @@ from elasticluster.engine.events import (
     Warned,
     ignore,
 )
+from elasticluster.engine.evidence import record_failures
 from elasticluster.engine.limits.ledger import settle
 from elasticluster.engine.limits.prices import PriceLookup
-from elasticluster.engine.ports import Clock, CloudProvider, ClusterStore, SetupProvider, SshProber
+from elasticluster.engine.ports import Clock, CloudProvider, ClusterStore, EventLog, SetupProvider, SshProber
 from elasticluster.engine.wait import SystemClock
 from elasticluster.exceptions import CloudProviderError, ClusterConflict, ConfigurationError
 from elasticluster.model import (
@@ -56,6 +57,7 @@ class Context:
     tell: Listener = ignore
     interval: float | None = None
     wall_time: Callable[[], float] = time.time
+    log: EventLog = field(default_factory=EventLog)
 
     @property
     def setup(self) -> SetupProvider:
@@ -111,13 +113,18 @@ class Operation:
         return cls(replace(cluster, nodes=nodes, ready=False), context)
 
     def update(self, changed: Iterable[NodeRecord]) -> None:
-        """Store changed nodes, then apply them in memory. Thread-safe."""
+        """Store changed nodes, then apply them in memory. Thread-safe.
+
+        New failures are logged at once, so their evidence is safe whichever command destroys the nodes.
+        """
         with self._state_lock:
             nodes = [node for node in changed if node != self.node(node.name)]
+            failed = [node for node in nodes if node.failure not in (None, self.node(node.name).failure)]
             if nodes:
                 cluster = self.cluster.with_nodes(*nodes)
                 self.context.store.journal(cluster, [node.name for node in nodes])
                 self.cluster = cluster
+        record_failures(self.cluster, self.context, failed)
 
     def remove(self, names: Collection[str]) -> None:
         with self._state_lock:

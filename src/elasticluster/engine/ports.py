@@ -509,3 +509,45 @@ class Clock(Protocol):
         """Return monotonic time in seconds."""
 
     def sleep(self, seconds: float) -> None: ...
+
+
+@dataclass(frozen=True, slots=True)
+class LogCommand:
+    """A command that prints a service's logs on a node, when run as root."""
+
+    node: str
+    title: str
+    argv: tuple[str, ...]
+
+
+@runtime_checkable
+class LogSource(Protocol):
+    """A setup provider that knows where its services keep their logs."""
+
+    def list_logs(self, cluster: ClusterRecord, node: NodeRecord) -> Sequence[LogCommand]:
+        """Return the commands for the logs about a node, on the node itself and on its controllers."""
+
+
+class EventLog:
+    """A cluster's stored event log. Its methods never raise. This base class discards everything."""
+
+    enabled = False
+
+    def record(
+        self, kind: str, message: str, *, level: str = "info", nodes: Collection[str] = (), once: str = ""
+    ) -> None:
+        """Log an event; see :class:`elasticluster.LogEvent`.
+
+        Args:
+            once: identifies a fact that may be observed repeatedly, but is logged only the first time.
+        """
+
+    def record_failure(self, node: NodeRecord, message: str, logs: Mapping[str, str] | None) -> None:
+        """Log a failed or lost node. If `logs` is given, save them by title, with the node's setup output."""
+
+    def save_snapshot(self, cluster: ClusterRecord) -> None:
+        """Keep what a bug report needs from the files that are deleted with the cluster."""
+
+    def has_evidence(self, node: NodeRecord) -> bool:
+        """Return whether the node's current failure has been logged."""
+        return False

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.evidence import record_failures
 from elasticluster.engine.limits.enforce import relax_budget
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import find_instance_ids
@@ -14,7 +15,7 @@ from elasticluster.engine.removal.checks import find_busy_nodes
 from elasticluster.engine.removal.losses import find_data
 from elasticluster.engine.stop import destroy_instances, stop_cluster
 from elasticluster.exceptions import CloudProviderError, ElastiClusterError
-from elasticluster.model import SET_UP, NodeRecord, Report, Verdict
+from elasticluster.model import SET_UP, Layer, NodeRecord, Report, Verdict
 
 
 def rollback(operation: Operation, report: Report | None = None) -> Report:
@@ -54,6 +55,7 @@ def _find_nodes_in_use(operation: Operation) -> set[str]:
 
 
 def _undo(operation: Operation, report: Report | None, destroy: Callable[[], dict[str, str]]) -> Report:
+    _record_suspects(operation, report)
     try:
         errors = destroy()
     except CloudProviderError as error:
@@ -70,6 +72,16 @@ def _undo(operation: Operation, report: Report | None, destroy: Callable[[], dic
     if errors and operation.cluster.name in operation.context.store.names():
         operation.save()
     return replace(base, cluster=operation.cluster, undone=tuple(node.name for node in reset))
+
+
+def _record_suspects(operation: Operation, report: Report | None) -> None:
+    """Save the evidence of the new nodes if their setup failed as a whole, without blaming any of them."""
+    cluster = operation.cluster
+    nodes = [node for node in cluster.nodes if node.name in operation.requested]
+    if report and report.error and not any(node.failure for node in nodes):
+        failed = [node.failed(Layer.SETUP, report.error) for node in nodes if node.state not in SET_UP]
+        record_failures(cluster.with_nodes(*failed), operation.context, failed)
+    operation.context.log.save_snapshot(cluster)
 
 
 def _destroy_new_instances(operation: Operation) -> dict[str, str]:

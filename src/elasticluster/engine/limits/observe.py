@@ -6,6 +6,7 @@ import contextlib
 import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
+from time import gmtime, strftime
 
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.limits.deadlines import SERVER_DELAY, list_deadlines
@@ -59,7 +60,16 @@ def apply_power_offs(
         cluster = replace(cluster, unconfirmed_intervals=(*intervals,))
         reason = "probably idle" if reason == "budget" else reason
     cluster = close_meters(close_meters(cluster, exact), bounded, exact=False).with_nodes(*paused)
+    if reason and (meter := meters.get(cluster.timers.coordinator)):
+        _record_pause(context, reason, paused_at, meter.since)
     return replace(cluster, paused_by=reason) if reason else cluster
+
+
+def _record_pause(context: Context, reason: str, paused_at: float, started: float) -> None:
+    """Log a pause once, although every command observes it until one stores it."""
+    when = strftime(" at %Y-%m-%d %H:%M UTC", gmtime(paused_at)) if paused_at else ""
+    message = f"The cluster reached a limit and paused itself{when}: {reason}"
+    context.log.record("limit", message, level="warning", once=f"pause {started:.0f}")
 
 
 def _meter_restarted_nodes(cluster: ClusterRecord, running: Collection[str], now: float) -> ClusterRecord:

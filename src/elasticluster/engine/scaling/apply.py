@@ -11,6 +11,7 @@ from typing import Self
 
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import Notice, Warned
+from elasticluster.engine.evidence import record_failures, record_losses
 from elasticluster.engine.operation import Context
 from elasticluster.engine.resize import ShrinkOptions, add_nodes, remove_nodes
 from elasticluster.engine.scaling.health import filter_above_floor
@@ -121,25 +122,27 @@ class _Executor:
         If a scheduler call fails, the round is aborted.
         """
         plan, context, cluster = planned.plan, self._context, self.load()
+        broken = {name: why for name, why in plan.retire.items() if (n := cluster.node(name)) and n.failure}
+        record_losses(cluster, context, plan.discard | broken)
         self._announce(replace(plan, add={}, join=[]))
         if plan.reopen:
             context.setup.reopen_nodes(cluster, planned.ask, plan.reopen)
         closed = context.setup.close_nodes(cluster, planned.ask, plan.retire) if plan.retire else ()
         for name in sorted(plan.retire.keys() - closed):
-            context.tell(Notice(f"Keep {name}: the scheduler has not confirmed that it is empty"))
+            self._tell(f"Keep {name}: the scheduler has not confirmed that it is empty", [name])
         cluster = with_history(cluster, plan.history)
         context.store.save(cluster)
         if names := [*plan.discard, *closed]:
             joined = any(node.host_keys for node in cluster.nodes if node.name in names)
             with self._heartbeat.report_transition(cluster, names, "leaving"), self.collect_errors():
                 remove_nodes(cluster, context, names, ShrinkOptions(configure=joined, force=True))
-                context.tell(Notice(f"Removed {', '.join(names)}"))
+                self._tell(f"Removed {', '.join(names)}", names)
 
     def requeue_lost_jobs(self, planned: Round) -> None:
         if planned.plan.lost:
             with self.collect_errors():
                 for line in self._context.setup.requeue_lost_jobs(self.load(), planned.ask):
-                    self._context.tell(Notice(line))
+                    self._tell(line)
 
     def grow(self, plan: ScalePlan) -> None:
         stuck = Counter(node.kind for node in self.load().nodes if node.name in plan.discard)
@@ -159,8 +162,13 @@ class _Executor:
             self._launch(add)
 
     def _announce(self, plan: ScalePlan) -> None:
+        names = {*plan.discard, *plan.retire, *plan.reopen, *plan.join}
         for decision in plan.decisions:
-            self._context.tell(Notice(decision))
+            self._tell(decision, names.intersection(decision.partition(":")[0].split()))
+
+    def _tell(self, text: str, nodes: Collection[str] = ()) -> None:
+        self._context.log.record("scaling", text, nodes=nodes)
+        self._context.tell(Notice(text))
 
     def _launch(self, add: Mapping[str, Growth]) -> None:
         """Add all nodes in one batch. If the preflight rejects it, try smaller batches."""
@@ -197,8 +205,10 @@ class _Executor:
         succeeded = {node.kind for node in nodes} - {node.kind for node in failed}
         histories = {kind: replace(get_history(cluster, kind), retries=0) for kind in succeeded}
         self._context.store.save(with_history(cluster.with_nodes(*failed), histories))
+        unexplained = [node for node in failed if node not in nodes]
+        record_failures(cluster.with_nodes(*failed), self._context, unexplained)
         if added := [node.name for node in nodes if node.state in SET_UP]:
-            self._context.tell(Notice(f"Added {', '.join(added)}"))
+            self._tell(f"Added {', '.join(added)}", added)
         if failed:
             self.has_failed_nodes = True
             lines = "".join(f"\n  {node.name}: {node.failure}" for node in failed)

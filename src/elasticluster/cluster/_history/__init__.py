@@ -1,0 +1,1 @@
+"""Write a cluster's history, and pack it for a bug report."""

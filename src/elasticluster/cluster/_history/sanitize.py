@@ -1,0 +1,76 @@
+"""Remove secrets and control characters from what a history keeps.
+
+This happens before anything is written, because a stopped cluster's secrets are no longer known.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from elasticluster.config.keys import Key
+from elasticluster.config.masking import MASK, collect_secrets, redact_value
+from elasticluster.config.redaction import redact_record
+from elasticluster.exceptions import ElastiClusterError
+from elasticluster.model import ClusterRecord, ComponentRef, Json
+from elasticluster.naming import printable
+from elasticluster.providers.registry import cloud_keys
+from elasticluster.state.codec import encode
+
+_KEY_RE = re.compile(r"-----BEGIN (?:.*?-----END [A-Z0-9 ]*-----|.*)", re.DOTALL)
+_LONG = 8  # shorter secrets are masked only where they are whole words
+_SHORT_SECRET_RE = re.compile(r"(?!(?:true|false|none|null)$).{4,}", re.IGNORECASE)
+
+
+def find_secrets(record: ClusterRecord, access: ComponentRef) -> set[str]:
+    """Return the secrets in a cluster's settings, its cloud credentials and the environment."""
+    tables = record.cloud.args, access.args, record.setup.args, record.extra, {"secrets": record.secrets}
+    names = [name for name, key in _get_cloud_keys(record).items() if key.secret]
+    secrets = collect_secrets(*tables, *(spec.extra for spec in record.specs), names=names)
+    secrets |= {value for value in collect_secrets(os.environ) if len(value) >= _LONG and value[0] != "/"}
+    return secrets | {line.strip() for text in secrets for line in text.splitlines() if len(line) >= _LONG}
+
+
+def mask(text: str, secrets: Collection[str]) -> str:
+    """Mask `secrets`, key material, and whatever looks like a password."""
+    text = _KEY_RE.sub(MASK, text)
+    for secret in sorted(secrets, key=len, reverse=True):
+        if len(secret) >= _LONG:
+            text = text.replace(secret, MASK)
+        elif _SHORT_SECRET_RE.fullmatch(secret):
+            text = re.sub(rf"(?<!\w){re.escape(secret)}(?!\w)", MASK, text)
+    return "\n".join(redact_value("", line) for line in text.split("\n"))
+
+
+def encode_text(text: str, secrets: Collection[str]) -> bytes:
+    """Return the masked text as a file that is safe to print."""
+    lines = mask(text, secrets).expandtabs().splitlines()
+    return "".join(f"{line if line.isprintable() else printable(line)}\n" for line in lines).encode()
+
+
+def describe_record(record: ClusterRecord, secrets: Collection[str]) -> Json:
+    """Return a record's document without secrets and user data."""
+    redacted, removed = redact_record(record, secrets, _get_cloud_keys(record))
+    nodes = tuple(replace(node, failure=None) for node in redacted.nodes)  # the events have the failures
+    return mask_values(encode(replace(redacted, nodes=nodes)), secrets) | {"removed": removed}
+
+
+def mask_values(value: Json, secrets: Collection[str]) -> Json:
+    """Return a JSON document with all its strings masked."""
+    if isinstance(value, Mapping):
+        return {
+            name: MASK if item and name == "image_userdata" else mask_values(item, secrets)
+            for name, item in value.items()
+        }
+    if isinstance(value, list | tuple):
+        return [mask_values(item, secrets) for item in value]
+    return mask(value, secrets) if isinstance(value, str) and value else value
+
+
+def _get_cloud_keys(record: ClusterRecord) -> dict[str, Key]:
+    with contextlib.suppress(ElastiClusterError):  # the provider may not be installed
+        return {key.name: key for key in cloud_keys(record.cloud.type)[0]}
+    return {}
