@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster, ClusterKeptWarning, JobResult, Node, NodeNamingPolicy, Run
-    from elasticluster.cluster._api import load, start
+    from elasticluster.cluster._api import histories, history, load, start, usage, usages, write_bundle
     from elasticluster.conf import get_configurator, make_creator
     from elasticluster.providers.ansible_provider import AnsibleSetupProvider
     from elasticluster.providers.docker import DockerProvider
@@ -29,6 +29,7 @@ if TYPE_CHECKING:
         SqlRepository,
         YamlRepository,
     )
+    from elasticluster.state.history import History, LogEvent
 
 log = logging.getLogger("elasticluster")
 """The package logger."""
@@ -36,6 +37,13 @@ log = logging.getLogger("elasticluster")
 _MODULES = {
     "start": "cluster._api",
     "load": "cluster._api",
+    "history": "cluster._api",
+    "histories": "cluster._api",
+    "write_bundle": "cluster._api",
+    "History": "state.history",
+    "LogEvent": "state.history",
+    "usage": "cluster._api",
+    "usages": "cluster._api",
     "Cluster": "cluster",
     "ClusterKeptWarning": "cluster",
     "JobResult": "cluster",
@@ -62,8 +70,10 @@ __all__ = [
     "DiskRepository",
     "DockerProvider",
     "GoogleCloudProvider",
+    "History",
     "JobResult",
     "JsonRepository",
+    "LogEvent",
     "MemRepository",
     "MultiDiskRepository",
     "Node",
@@ -74,10 +84,15 @@ __all__ = [
     "SqlRepository",
     "YamlRepository",
     "get_configurator",
+    "histories",
+    "history",
     "load",
     "log",
     "make_creator",
     "start",
+    "usage",
+    "usages",
+    "write_bundle",
 ]
 
 

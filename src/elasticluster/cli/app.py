@@ -26,6 +26,7 @@ from elasticluster.cli.help import ShowHelp, format_unknown_command, group_comma
 from elasticluster.cli.init import Init
 from elasticluster.cli.limits import Extend
 from elasticluster.cli.lists import ListClusters, ListNodes, ListTemplates
+from elasticluster.cli.logs import ShowLogs
 from elasticluster.cli.migrate import MigrateClusters
 from elasticluster.cli.orphans import Adopt, Gc
 from elasticluster.cli.pages import OpenPage
@@ -37,13 +38,14 @@ from elasticluster.cli.ssh_config import PrintSshConfig
 from elasticluster.cli.start import SetupCluster, Start
 from elasticluster.cli.status import ShowStatus
 from elasticluster.cli.stop import Pause, Resume, Stop
+from elasticluster.cli.usage import ShowUsage
 from elasticluster.cli.volumes import Volumes
 from elasticluster.exceptions import ElastiClusterError
 
 COMMAND_GROUPS: dict[str, tuple[type[Command], ...]] = {
     "start and stop": (Start, Pause, Resume, Stop),
     "use a cluster": (RunJob, CopyFiles, SshFrontend, SftpFrontend, OpenPage, PrintSshConfig, GC3PieConfig),
-    "inspect clusters": (ShowStatus, ListClusters, ListNodes),
+    "inspect clusters": (ShowStatus, ListClusters, ListNodes, ShowLogs, ShowUsage),
     "change a cluster": (Resize, RemoveNode, Autoscale, Extend, SetupCluster),
     "prepare templates": (Init, ListTemplates, ShowConfiguration, Bake),
     "manage resources and records": (Volumes, Gc, Adopt, ExportCluster, ImportCluster, MigrateClusters),

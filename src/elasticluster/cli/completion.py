@@ -24,11 +24,12 @@ if TYPE_CHECKING:
 
 SHELLS = ("bash", "zsh", "fish")
 
-_VALUES = ("clusters", "templates", "nodes", "targets", "counts", "clouds")
+_VALUES = ("clusters", "templates", "nodes", "targets", "counts", "clouds", "histories")
 
 _COMPLETION_BY_DEST: Mapping[str, str] = {
     "add": "counts",
     "append": "file",
+    "bundle": "file",
     "cloud": "clouds",
     "cluster": "clusters",
     "clusters": "clusters",
@@ -49,12 +50,15 @@ _COMPLETION_OVERRIDES: Mapping[tuple[str, str], str] = {
     ("bake", "cluster"): "templates",
     ("config", "cluster"): "templates",
     ("list-templates", "clusters"): "templates",
+    ("logs", "cluster"): "histories",
+    ("logs", "node"): "nodes",
     ("remove-node", "node"): "nodes",
     ("run", "attach"): "clusters",
     ("run", "results"): "directory",
     ("run", "upload"): "directory",
     ("start", "cluster"): "templates",
     ("start", "nodes"): "counts",
+    ("usage", "cluster"): "histories",
 }
 """Per-command exceptions, keyed by command name and ``dest``."""
 
@@ -209,8 +213,8 @@ class CompletionCandidates:
         ``nodes`` omits nodes already on the command line, ``targets`` includes nodes and node kinds, and
         ``counts`` have the form ``2:compute``.
         """
-        if kind == "clusters":
-            return self._clusters
+        if kind in {"clusters", "histories"}:
+            return self._clusters if kind == "clusters" else self._complete_histories(current)
         if kind == "templates":
             return self._templates
         if kind == "clouds":
@@ -243,6 +247,12 @@ class CompletionCandidates:
     @cached_property
     def _templates(self) -> list[str]:
         return _load_or_empty(lambda: list(self._creator.configuration.template_names()))
+
+    def _complete_histories(self, current: str) -> Iterable[str]:
+        histories = _load_or_empty(lambda: self._creator.create_repository().histories.all())
+        if "@" in current:
+            return [history.selector for history in histories]
+        return dict.fromkeys([*self._clusters, *(history.name for history in histories)])
 
     def _complete_counts(self, current: str) -> list[str]:
         """Return ``N:KIND`` candidates that keep the prefix typed so far."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import warnings
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -15,10 +16,12 @@ from elasticluster.cluster import Cluster
 from elasticluster.cluster._access import StrPath
 from elasticluster.cluster._block import suggest_next_steps
 from elasticluster.cluster._progress import Progress, is_interactive, log_event
+from elasticluster.cluster._usage.report import Usage, find_usage, list_usage
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.conf import Creator, make_creator
 from elasticluster.config.masking import redact_value
 from elasticluster.exceptions import ClusterNotFound, ElastiClusterError
+from elasticluster.state.history import History
 
 
 class _Options(TypedDict, total=False):
@@ -94,6 +97,70 @@ def load(
     """
     session = _Session(config, storage, progress)
     return session.attach(session.open().load_cluster(name))
+
+
+def history(name: str, *, config: StrPath | None = None, storage: StrPath | None = None) -> History:
+    """Return the history of a running, paused or stopped cluster, which ``elasticluster logs`` shows.
+
+    Args:
+        name: the cluster's name, or ``NAME@ID`` for an earlier cluster of that name.
+        config: as for :func:`load`.
+        storage: as for :func:`load`.
+
+    Raises:
+        ClusterNotFound: there is no such cluster, and no history of one.
+    """
+    session = _Session(config, storage)
+    with use_options(session.flags):
+        return session.open().create_repository().histories.find(name)
+
+
+def histories(*, config: StrPath | None = None, storage: StrPath | None = None) -> list[History]:
+    """Return every stored :func:`history`, oldest cluster first."""
+    return _Session(config, storage).open().create_repository().histories.all()
+
+
+def write_bundle(
+    name: str,
+    file: StrPath,
+    *,
+    overwrite: bool = False,
+    config: StrPath | None = None,
+    storage: StrPath | None = None,
+) -> Path:
+    """Write a ZIP archive for a bug report, like ``elasticluster logs --bundle``, and return its path.
+
+    The other arguments are those of :func:`history`.
+
+    Raises:
+        UsageError: the file exists and `overwrite` is not set, or its directory does not exist.
+    """
+    from elasticluster.cluster._history.bundle import create_bundle
+
+    session = _Session(config, storage)
+    with use_options(session.flags):
+        return create_bundle(session.open(), name, os.fspath(file), overwrite=overwrite)
+
+
+def usage(name: str, *, config: StrPath | None = None, storage: StrPath | None = None) -> Usage:
+    """Return the node-hours, cost and jobs of a running, paused or stopped cluster.
+
+    Args:
+        name: the cluster's name, or ``NAME@ID`` for an earlier cluster of that name.
+        config: as for :func:`load`.
+        storage: as for :func:`load`.
+
+    Raises:
+        ClusterNotFound: there is no such cluster, and no history of one.
+    """
+    session = _Session(config, storage)
+    with use_options(session.flags):
+        return find_usage(session.open(), name)
+
+
+def usages(*, config: StrPath | None = None, storage: StrPath | None = None) -> list[Usage]:
+    """Return the :func:`usage` of every cluster, oldest first. An unreadable one causes a warning."""
+    return list_usage(_Session(config, storage).open(), warnings.warn)
 
 
 @dataclass(frozen=True, slots=True)

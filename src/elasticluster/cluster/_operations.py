@@ -13,6 +13,8 @@ from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._stored import StoredCluster, without_instance
+from elasticluster.cluster._usage.collect import Collector
+from elasticluster.cluster._usage.report import Usage, read_usage
 from elasticluster.cluster._workflows.hosts import find_further_changes
 from elasticluster.engine import resize, start, stop
 from elasticluster.engine.configure import StartOptions, make_setup_job
@@ -168,8 +170,11 @@ class ClusterOperations(StoredCluster):
             ClusterError: some resources may remain. The record is kept unless `force` is set.
         """
         with self._recorded("stop") as recorder:
+            recorder.enabled &= self._stored is not None  # otherwise it was stopped already, or never started
             recorder.save_snapshot(self.record)
-            failures = stop.stop_cluster(self.record, self._context(), force=force, wait=wait)
+            context = self._context()
+            collector = Collector(self.history, self.record, context)
+            failures = stop.stop_cluster(self.record, context, force=force, wait=wait, recorder=collector)
             if not failures or force:
                 nodes = (without_instance(node.record) for node in self.get_all_nodes())
                 self._adopt(replace(self.record, nodes=tuple(nodes), ready=False, cloud_account=""))
@@ -188,7 +193,9 @@ class ClusterOperations(StoredCluster):
     def pause_nodes(self, names: Collection[str]) -> None:
         """Stop the named nodes' instances, keeping their disks."""
         with self._traced("pause"):
-            self._adopt(stop.pause_cluster_nodes(self.record, self._context(), names))
+            context = self._context()
+            collector = Collector(self.history, self.record, context)
+            self._adopt(stop.pause_cluster_nodes(self.record, context, names, collector))
 
     def bake(self, specs: Mapping[str, NodeSpec], *, force: bool = False) -> tuple[Baked, ...]:
         """Build node images with the template's software preinstalled."""
@@ -213,6 +220,10 @@ class ClusterOperations(StoredCluster):
     def estimate_cost(self) -> Cost:
         """Estimate the hourly and total cost of the instances, without locking the cluster."""
         return read_cost(self.record, self._context())
+
+    def usage(self) -> Usage:
+        """Return the node-hours, cost and jobs, like ``elasticluster usage``; also after :meth:`stop`."""
+        return read_usage(self)
 
     def extend(self, duration: str | float) -> Mapping[str, str]:
         """Extend the lifetime by a duration such as ``"4h"``, or by a number of seconds.

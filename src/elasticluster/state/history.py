@@ -30,7 +30,7 @@ from elasticluster._util.files import file_errors, make_private_directory, open_
 from elasticluster._util.hints import CommandLine
 from elasticluster.exceptions import ClusterNotFound, StateError, UsageError
 from elasticluster.model import ClusterRecord
-from elasticluster.naming import printable
+from elasticluster.naming import CLUSTER_NAME_RE, printable
 from elasticluster.state.checks import read_owned
 
 VERSION = 1
@@ -48,7 +48,9 @@ MAX_DAYS = 90  # since a stopped cluster's last event
 
 _HEADER = "cluster.json"
 _SEGMENT = re.compile(r"events-([0-9]+)\.jsonl")
+_FILE_NAME = re.compile(rf"({EVIDENCE}/)?\w[\w.+-]*")
 _LAST_TIME = 2**37  # later than any real event, and within the range of `datetime`
+_FOLLOW_INTERVAL = 0.5  # seconds
 _LOCK_ATTEMPTS = 50
 _LOCK_INTERVAL = 0.005  # seconds
 
@@ -100,7 +102,7 @@ class History:
     def stopped(self) -> bool:
         """Whether the cluster's record is gone."""
         try:
-            return not self.name or self._load(self.name).uuid != self.uuid
+            return not CLUSTER_NAME_RE.fullmatch(self.name) or self._load(self.name).uuid != self.uuid
         except (ClusterNotFound, KeyError):  # third-party repositories may raise either
             return True
         except StateError:
@@ -109,42 +111,30 @@ class History:
     @property
     def updated(self) -> float:
         """The time of the last write, in seconds since the epoch."""
-        return max((status.st_mtime for status in _stat_files(self.path).values()), default=self.created)
+        return _measure(self.path)[0] or self.created
 
     @property
     def size(self) -> int:
         """The total size of the history's files, in bytes."""
-        return sum(status.st_size for status in _stat_files(self.path).values())
+        return _measure(self.path)[1]
 
     def append(self, event: LogEvent) -> bool:
         """Add an event to the log, and return whether it was stored."""
         return self._try_write(lambda: self._append(_encode(event)))
 
-    def events(self, *, follow: bool = False, interval: float = 0.5) -> Iterator[LogEvent]:
+    def events(self, *, node: str | None = None, follow: bool = False) -> Iterator[LogEvent]:
         """Yield the events in the order in which they were logged, skipping damaged lines.
 
         Args:
+            node: yield only the events about the nodes that have had this name.
             follow: wait for new events until the cluster is stopped.
-            interval: seconds between checks for new events.
 
         Raises:
             StateError: the history is unreadable, or was written by a newer version.
         """
         self._check_version()
-        offsets: dict[int, int] = {}
-        remaining = 2 if follow else 1  # `stop` logs its result just after deleting the record
-        while True:
-            if not follow or self.stopped:
-                remaining -= 1
-            for number in self._segments():
-                data = self._read_from(number, offsets.get(number, 0))
-                if remaining:  # the last line may be incomplete
-                    data = data[: data.rfind(b"\n") + 1]
-                offsets[number] = offsets.get(number, 0) + len(data)
-                yield from filter(None, map(_decode, data.splitlines()))
-            if not remaining:
-                return
-            time.sleep(interval)
+        events = filter(None, map(_decode, self._read_lines(follow=follow)))
+        return (event for event in events if node is None or node in event.nodes)
 
     def recent(self, count: int) -> list[LogEvent]:
         """Return the last `count` events, oldest first, without decoding the whole log."""
@@ -169,6 +159,18 @@ class History:
         self._check_version()
         return read_owned(self._file(name))
 
+    def read_evidence(self, event: LogEvent) -> str:
+        """Return the logs that were saved for an event's failed node, or an empty string if there are none."""
+        path = self.locate_evidence(event)
+        return ((path and read_owned(path)) or b"").decode(errors="replace")
+
+    def locate_evidence(self, event: LogEvent) -> Path | None:
+        """Return the file that :meth:`read_evidence` reads, if it exists."""
+        name = event.details.get("evidence")
+        if isinstance(name, str) and _FILE_NAME.fullmatch(name) and os.path.isfile(self.path / name):  # noqa: PTH113 - never raises
+            return self.path / name
+        return None
+
     def delete(self) -> None:
         """Delete the history. If the cluster is running, its next event begins a new one.
 
@@ -181,7 +183,7 @@ class History:
             shutil.rmtree(self.path)
 
     def _file(self, name: str) -> Path:
-        if not re.fullmatch(rf"({EVIDENCE}/)?\w[\w.+-]*", name):
+        if not _FILE_NAME.fullmatch(name):
             raise StateError(f"Invalid file name '{printable(name)}' in the history at {self.path}.")
         return self.path / name
 
@@ -191,6 +193,24 @@ class History:
     def _segments(self) -> list[int]:
         matches = (_SEGMENT.fullmatch(path.name) for path in _list(self.path))
         return sorted(int(match[1]) for match in matches if match)
+
+    def _read_lines(self, *, follow: bool) -> Iterator[bytes]:
+        offsets: dict[int, int] = {}
+        remaining = 2 if follow else 1  # `stop` logs its result just after deleting the record
+        while True:
+            if not follow or self.stopped:
+                remaining -= 1
+            if not self.path.exists():  # it was removed, and may begin again
+                offsets.clear()
+            for number in self._segments():
+                data = self._read_from(number, offsets.get(number, 0))
+                if remaining:  # the last line may be incomplete
+                    data = data[: data.rfind(b"\n") + 1]
+                offsets[number] = offsets.get(number, 0) + len(data)
+                yield from data.splitlines()
+            if not remaining:
+                return
+            time.sleep(_FOLLOW_INTERVAL)
 
     def _read_from(self, number: int, offset: int) -> bytes:
         path = self._segment(number)
@@ -282,11 +302,11 @@ class Histories:
         """
         name, _, prefix = selector.partition("@")
         with contextlib.suppress(ClusterNotFound, KeyError, StateError):
-            if name and (record := self._load(name)).uuid.startswith(prefix):
+            if CLUSTER_NAME_RE.fullmatch(name) and (record := self._load(name)).uuid.startswith(prefix):
                 current = self.of(record)
                 if not prefix or not current.path.exists():
                     return current
-        named = [history for history in self.all() if history.name == name or (prefix and not name)]
+        named = [history for history in self.all() if (history.name == name if name else prefix)]
         matches = [history for history in named if history.uuid.startswith(prefix)]
         if not matches:
             raise ClusterNotFound(
@@ -300,15 +320,17 @@ class Histories:
 
     def prune(self) -> list[History]:
         """Delete and return the histories of stopped clusters that exceed the age or total size limit."""
-        deleted, total = [], 0
+        deleted, total, oldest = [], 0, time.time() - MAX_DAYS * 86400
         with contextlib.suppress(StateError):
-            oldest = time.time() - MAX_DAYS * 86400
-            histories = sorted(self.all(), key=lambda history: history.updated, reverse=True)
-            for history in (history for history in histories if history.stopped):
-                total += history.size
-                if history.updated < oldest or total > MAX_TOTAL_SIZE:
-                    history.delete()
-                    deleted.append(history)
+            usage = {path: _measure(path) for path in _list(self.path) if path.is_dir()}
+            too_large = sum(size for _, size in usage.values()) > MAX_TOTAL_SIZE
+            for path in sorted(usage, key=usage.__getitem__, reverse=True):
+                updated, size = usage[path]
+                if (too_large or 0 < updated < oldest) and (history := self._open(path)).stopped:
+                    total += size
+                    if 0 < updated < oldest or total > MAX_TOTAL_SIZE:
+                        history.delete()
+                        deleted.append(history)
         return deleted
 
     def _open(self, path: Path) -> History:
@@ -374,10 +396,16 @@ def _list(directory: Path) -> list[Path]:
     return []
 
 
+def _measure(directory: Path) -> tuple[float, int]:
+    """Return when a directory's files were last changed (0 if it has none), and their total size."""
+    files = _stat_files(directory).values()
+    return max((file.st_mtime for file in files), default=0), sum(file.st_size for file in files)
+
+
 def _stat_files(directory: Path) -> dict[Path, os.stat_result]:
     found = {}
-    for path in directory.rglob("*"):
-        with contextlib.suppress(OSError):  # another process may delete it
-            if path.is_file():
+    for parent, _, names in os.walk(directory):
+        for path in (Path(parent, name) for name in names):
+            with contextlib.suppress(OSError):  # another process may delete it
                 found[path] = path.stat()
     return found

@@ -241,7 +241,8 @@ class Resize(Workflow[ResizePlan]):
         )
         args = {**record.setup.args, "environment_vars": wanted.setup.args.get("environment_vars", {})}
         setup = replace(record.setup, args=args)
-        return Draft(cluster, replace(record, setup=setup, pending_edits=wanted.pending_edits))
+        edited = replace(record, pending_edits=wanted.pending_edits, former_users=wanted.former_users)
+        return Draft(cluster, replace(edited, setup=setup))
 
     def _select_nodes(self, draft: Draft) -> dict[str, str]:
         """Choose the nodes to remove besides the named ones, and return their running jobs by name."""

@@ -1,6 +1,6 @@
 """Keep the cost ledger and the nodes' power-off timers up to date during an operation.
 
-These functions perform no I/O for a cluster that has neither limits nor prices.
+These functions contact neither the cloud nor the nodes of a cluster that has neither limits nor prices.
 """
 
 from __future__ import annotations
@@ -24,6 +24,7 @@ from elasticluster.engine.limits.ledger import (
 )
 from elasticluster.engine.limits.observe import apply_power_offs
 from elasticluster.engine.limits.prices import has_prices
+from elasticluster.engine.limits.uptime import count_plan
 from elasticluster.engine.operation import Context, Operation, with_address
 from elasticluster.engine.plan import StartPlan, plan_start
 from elasticluster.exceptions import ConfigurationError, LimitError, UsageError
@@ -68,6 +69,8 @@ def commit_limits(operation: Operation, plan: StartPlan) -> None:
     If the coordinator node is running, it receives the new deadlines before any nodes are added.
     """
     if not _is_metered(operation):
+        operation.cluster = count_plan(operation.cluster, plan, operation.context.wall_time())
+        operation.context.store.save(operation.cluster)
         return
     context, cluster = operation.context, _project(operation, plan)
     coordinator, growing = timers.get_coordinator(operation.cluster), bool(plan.create or plan.resume)
