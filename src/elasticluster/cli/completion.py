@@ -249,7 +249,7 @@ class CompletionCandidates:
         return _load_or_empty(lambda: list(self._creator.configuration.template_names()))
 
     def _complete_histories(self, current: str) -> Iterable[str]:
-        histories = _load_or_empty(lambda: self._creator.create_repository().histories.all())
+        histories = _load_or_empty(lambda: [*self._creator.create_repository().histories.all()])
         if "@" in current:
             return [history.selector for history in histories]
         return dict.fromkeys([*self._clusters, *(history.name for history in histories)])

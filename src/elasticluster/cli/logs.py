@@ -123,7 +123,7 @@ class ShowLogs(Command):
             say(f"No events have been logged for {subject}cluster `{history.selector}`.")
 
     def _format(self, history: History, event: LogEvent) -> str:
-        """Format an event. Only its first line starts at the margin, so that its text cannot imitate another."""
+        """Format an event. Later lines are indented, so that they cannot imitate another event."""
         level = "" if event.level == "info" else f"{event.level.upper()}: "
         lines = f"{_format_time(event.time)} {event.kind:7} {level}{event.message}".splitlines()
         if "evidence" in event.details and event.nodes:

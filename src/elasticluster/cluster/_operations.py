@@ -5,16 +5,17 @@ from __future__ import annotations
 import contextlib
 import logging
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
+from pkgutil import resolve_name
+from typing import Any
 
 from elasticluster._compat.setup_provider import call_cleanup
 from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._stored import StoredCluster, without_instance
-from elasticluster.cluster._usage.collect import Collector
-from elasticluster.cluster._usage.report import Usage, read_usage
+from elasticluster.cluster._usage.collect import Collector, checkpoint
 from elasticluster.cluster._workflows.hosts import find_further_changes
 from elasticluster.engine import resize, start, stop
 from elasticluster.engine.configure import StartOptions, make_setup_job
@@ -55,6 +56,12 @@ log = logging.getLogger("elasticluster")
 
 
 class ClusterOperations(StoredCluster):
+    @contextlib.contextmanager
+    def _traced(self, action: str, nodes: Collection[str] = ()) -> Iterator[None]:
+        with super()._traced(action, nodes):
+            yield
+            checkpoint(self)
+
     def _add(self, spec: NodeSpec, *names: str) -> None:
         taken = {node.name for node in self.record.nodes}
         self._specs = {kind: own for kind, own in self._specs.items() if kind != spec.kind or own == spec}
@@ -221,9 +228,10 @@ class ClusterOperations(StoredCluster):
         """Estimate the hourly and total cost of the instances, without locking the cluster."""
         return read_cost(self.record, self._context())
 
-    def usage(self) -> Usage:
-        """Return the node-hours, cost and jobs, like ``elasticluster usage``; also after :meth:`stop`."""
-        return read_usage(self)
+    def usage(self) -> Any:
+        """Return the cluster's :class:`Usage`, like ``elasticluster usage``; also after :meth:`stop`."""
+        # That module also loads clusters, so importing it here would create a cycle.
+        return resolve_name("elasticluster.cluster._usage.report:read_usage")(self)
 
     def extend(self, duration: str | float) -> Mapping[str, str]:
         """Extend the lifetime by a duration such as ``"4h"``, or by a number of seconds.

@@ -14,7 +14,6 @@ from elasticluster._compat.setup_provider import LegacySetupAdapter
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._locks import lock_between_rounds
 from elasticluster.cluster._node import Node, NodeOwner
-from elasticluster.cluster._usage.collect import checkpoint
 from elasticluster.cluster._view import ClusterView, Repository
 from elasticluster.config.clouds import cloud_location
 from elasticluster.engine.events import Event, Listener, ignore
@@ -151,7 +150,6 @@ class StoredCluster(ClusterView):
         with self._recorded(action, nodes), trace.recording(self._store.trace_path(self.name), action):
             self._store.check_upgrade(self._base)
             yield
-            checkpoint(self)
 
     @contextlib.contextmanager
     def _recorded(self, action: str, nodes: Collection[str] = ()) -> Iterator[Recorder]:

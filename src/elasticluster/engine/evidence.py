@@ -8,16 +8,20 @@ import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextvars import copy_context
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from elasticluster._util.remote import encode_command, extract_output, isolate
-from elasticluster.engine.ports import LogSource
+from elasticluster.engine.ports import (
+    CloudProvider,
+    ClusterStore,
+    EventLog,
+    LogSource,
+    SetupProvider,
+    SshProber,
+)
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, Layer, NodeRecord, NodeState
-
-if TYPE_CHECKING:
-    from elasticluster.engine.operation import Context
 
 TIMEOUT = 10
 """Seconds allowed for collecting the evidence of all nodes that fail together."""
@@ -36,12 +40,27 @@ _AFTER_LOGIN = (Layer.SETUP, Layer.CHECK)
 _Task = Callable[[], str]
 
 
-def record_failures(cluster: ClusterRecord, context: Context, nodes: Sequence[NodeRecord]) -> None:
+class _Context(Protocol):
+    """The part of :class:`.operation.Context` that is needed here."""
+
+    @property
+    def provider(self) -> CloudProvider: ...
+    @property
+    def prober(self) -> SshProber: ...
+    @property
+    def setup(self) -> SetupProvider: ...
+    @property
+    def store(self) -> ClusterStore: ...
+    @property
+    def log(self) -> EventLog: ...
+
+
+def record_failures(cluster: ClusterRecord, context: _Context, nodes: Sequence[NodeRecord]) -> None:
     """Log nodes that have just been marked as down."""
     _record(cluster, context, {node.name: f"failed: {node.failure}" for node in nodes})
 
 
-def record_losses(cluster: ClusterRecord, context: Context, causes: Mapping[str, str]) -> None:
+def record_losses(cluster: ClusterRecord, context: _Context, causes: Mapping[str, str]) -> None:
     """Log the broken nodes that are about to be destroyed, unless their failure has been logged already."""
     nodes = [node for node in map(cluster.node, causes) if node and node.instance_id and node.staying]
     unknown = [node for node in nodes if not context.log.has_evidence(node)]
@@ -50,7 +69,10 @@ def record_losses(cluster: ClusterRecord, context: Context, causes: Mapping[str,
 
 
 def record_lost_instances(
-    cluster: ClusterRecord, context: Context, listing: Sequence[Instance], only: Collection[str] | None = None
+    cluster: ClusterRecord,
+    context: _Context,
+    listing: Sequence[Instance],
+    only: Collection[str] | None = None,
 ) -> None:
     """Call :func:`record_losses` for the nodes that are down, or whose instance is no longer running."""
     instances = {item.id: item for item in listing if item.state is not InstanceState.TERMINATED}
@@ -71,7 +93,7 @@ def record_lost_instances(
     )
 
 
-def _record(cluster: ClusterRecord, context: Context, messages: Mapping[str, str]) -> None:
+def _record(cluster: ClusterRecord, context: _Context, messages: Mapping[str, str]) -> None:
     if not (messages and context.log.enabled):
         return
     nodes = [*filter(None, map(cluster.node, messages))]
@@ -81,7 +103,7 @@ def _record(cluster: ClusterRecord, context: Context, messages: Mapping[str, str
 
 
 def collect_evidence(
-    cluster: ClusterRecord, context: Context, nodes: Sequence[NodeRecord]
+    cluster: ClusterRecord, context: _Context, nodes: Sequence[NodeRecord]
 ) -> dict[str, dict[str, str]]:
     """Return each node's logs by title, within :data:`TIMEOUT`. A log that is unavailable says why."""
     tasks: dict[tuple[str, str], _Task] = {}
@@ -101,7 +123,7 @@ def collect_evidence(
 
 
 def _list_commands(
-    cluster: ClusterRecord, context: Context, node: NodeRecord
+    cluster: ClusterRecord, context: _Context, node: NodeRecord
 ) -> Iterator[tuple[NodeRecord, str, Sequence[str]]]:
     """Yield ``(where, title, command)`` for the logs on a node and on its controllers."""
     if not node.host_keys:  # it never accepted a login, so no service knows it
@@ -118,7 +140,7 @@ def _list_commands(
                 yield host, log.title, log.argv
 
 
-def _run(cluster: ClusterRecord, context: Context, node: NodeRecord, argv: Sequence[str]) -> str:
+def _run(cluster: ClusterRecord, context: _Context, node: NodeRecord, argv: Sequence[str]) -> str:
     target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
     return extract_output(context.prober.output(target, encode_command(argv, root=True), TIMEOUT))
 

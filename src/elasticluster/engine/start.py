@@ -12,6 +12,7 @@ from dataclasses import replace
 from elasticluster.engine.account import list_cluster_instances, record_account
 from elasticluster.engine.configure import StartOptions, configure
 from elasticluster.engine.events import Phase
+from elasticluster.engine.evidence import record_lost_instances
 from elasticluster.engine.images.cache import apply_cached_images, fill_cache
 from elasticluster.engine.images.selection import check_baked_images, check_images, get_image_bases
 from elasticluster.engine.launch.connect import (
@@ -145,6 +146,7 @@ def _observe_instances(operation: Operation) -> Sequence[Instance]:
 def _plan_operation(operation: Operation, specs: Mapping[str, NodeSpec] | None = None) -> StartPlan:
     listing = _observe_instances(operation)
     if operation.starting:
+        record_lost_instances(operation.cluster, operation.context, listing)
         operation.cluster = restore_floor(operation.cluster, listing)
     return plan_start(operation.cluster, listing, specs or {})
 

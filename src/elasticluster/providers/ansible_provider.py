@@ -15,10 +15,10 @@ from elasticluster.engine.hosts.footprint import Footprint
 from elasticluster.engine.inspection.jobs import JobReport
 from elasticluster.engine.inspection.systems import BATCH, Ask, StoredData, SystemStatus
 from elasticluster.engine.limits.ports import PowerOffRules, Probe
-from elasticluster.engine.ports import SetupJob, SetupProvider
+from elasticluster.engine.ports import LogCommand, SetupJob, SetupProvider
 from elasticluster.engine.scaling.demand import Demand
 from elasticluster.engine.wait import SystemClock
-from elasticluster.model import ClusterRecord, Json, Page, SetupResult
+from elasticluster.model import ClusterRecord, Json, NodeRecord, Page, SetupResult
 from elasticluster.providers.base import AbstractSetupProvider
 from elasticluster.setup import demand, jobs, secrets, usage
 from elasticluster.setup.activity import list_activity_probes
@@ -29,6 +29,7 @@ from elasticluster.setup.footprint import list_footprints
 from elasticluster.setup.home import find_home_server
 from elasticluster.setup.installed import ansible_playbook
 from elasticluster.setup.inventory import group_members, is_provided_by_nodes
+from elasticluster.setup.logs import list_log_commands
 from elasticluster.setup.members import leave_services, list_stored_data, query_jobs_by_node, query_refusals
 from elasticluster.setup.power_off import collect_power_off_rules
 from elasticluster.setup.progress import ProgressEstimator
@@ -199,6 +200,10 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         self, cluster: ClusterRecord, ask: Ask, since: Mapping[str, int], seconds: float
     ) -> Sequence[JobReport]:
         return usage.report_jobs(self._settings, cluster, ask, since, seconds)
+
+    def list_logs(self, cluster: ClusterRecord, node: NodeRecord) -> Sequence[LogCommand]:
+        """Return the commands that print the logs of a node's services and of their controllers."""
+        return [*list_log_commands(self._settings, cluster, node)]
 
     def find_job_script(self, cluster: ClusterRecord) -> tuple[str, Path] | None:
         """Return the node that accepts jobs and its role's ``files/job.py``, if there is one."""

@@ -160,7 +160,7 @@ class History:
         return read_owned(self._file(name))
 
     def read_evidence(self, event: LogEvent) -> str:
-        """Return the logs that were saved for an event's failed node, or an empty string if there are none."""
+        """Return the logs saved for an event's failed node, or an empty string if there are none."""
         path = self.locate_evidence(event)
         return ((path and read_owned(path)) or b"").decode(errors="replace")
 

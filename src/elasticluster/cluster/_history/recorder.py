@@ -12,20 +12,27 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 from elasticluster._util.parsing import format_duration
 from elasticluster.cluster._history.sanitize import describe_record, encode_text, find_secrets, mask
-from elasticluster.engine.events import Event, Notice, Phase, PhaseStarted, TaskDone, TaskStatus, Warned
+from elasticluster.cluster._view import Repository
+from elasticluster.engine.events import (
+    Event,
+    Listener,
+    Notice,
+    Phase,
+    PhaseStarted,
+    TaskDone,
+    TaskStatus,
+    Warned,
+)
 from elasticluster.engine.ports import EventLog
 from elasticluster.exceptions import ElastiClusterError, LimitError
-from elasticluster.model import ClusterRecord, NodeRecord, Report, Verdict
+from elasticluster.model import ClusterRecord, ComponentRef, NodeRecord, Report, Verdict
 from elasticluster.naming import format_names
 from elasticluster.state.files import LOG
-from elasticluster.state.history import EVIDENCE, LogEvent
-
-if TYPE_CHECKING:
-    from elasticluster.cluster._stored import StoredCluster
+from elasticluster.state.history import EVIDENCE, History, LogEvent
 
 RECORD, SETUP_LOG = "record.json", "setup.log"
 """The files that keep a stopped cluster's settings and last setup log for a bug report."""
@@ -38,6 +45,21 @@ _SUBJECTS = {"resize": "adding", "remove": "removing", "launch": "launching", "d
 _LEVELS = {Verdict.PARTLY_READY: "warning", Verdict.NOT_READY: "error"}
 
 _log = logging.getLogger("elasticluster")
+
+
+class _Cluster(Protocol):
+    """The part of a cluster object that is needed to log its operations."""
+
+    repository: Repository
+    listener: Listener
+    _base: ClusterRecord
+    _stored: ClusterRecord | None
+
+    @property
+    def history(self) -> History: ...
+    @property
+    def cloud_access(self) -> ComponentRef: ...
+    def _load(self) -> ClusterRecord | None: ...
 
 
 @contextlib.contextmanager
@@ -58,7 +80,7 @@ class Recorder(EventLog):
         report: the operation's result, if it has one.
     """
 
-    def __init__(self, cluster: StoredCluster, kind: str = "command") -> None:
+    def __init__(self, cluster: _Cluster, kind: str = "command") -> None:
         self.enabled = not cluster._base.bake
         self.report: Report | None = None
         self._cluster = cluster
@@ -162,7 +184,7 @@ class Recorder(EventLog):
     def take_snapshot(self, cluster: ClusterRecord) -> dict[str, bytes]:
         """Return the cluster's record and the end of its setup log, without secrets."""
         files = {RECORD: json.dumps(describe_record(cluster, self._secrets), indent=2).encode()}
-        path = Path(self._cluster._store.trace_path(cluster.name)).with_name(cluster.name + LOG)
+        path = Path(self._cluster.repository.store.trace_path(cluster.name)).with_name(cluster.name + LOG)
         with contextlib.suppress(OSError):
             files[SETUP_LOG] = self.encode({"": path.read_text(encoding="utf-8", errors="replace")})
         return files
