@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster, ClusterKeptWarning, JobResult, Node, NodeNamingPolicy, Run
     from elasticluster.cluster._api import histories, history, load, start, usage, usages, write_bundle
+    from elasticluster.cluster._usage.report import Job, Usage, UserUsage
     from elasticluster.conf import get_configurator, make_creator
     from elasticluster.providers.ansible_provider import AnsibleSetupProvider
     from elasticluster.providers.docker import DockerProvider
@@ -40,6 +41,9 @@ _MODULES = {
     "history": "cluster._api",
     "histories": "cluster._api",
     "write_bundle": "cluster._api",
+    "Job": "cluster._usage.report",
+    "Usage": "cluster._usage.report",
+    "UserUsage": "cluster._usage.report",
     "History": "state.history",
     "LogEvent": "state.history",
     "usage": "cluster._api",
@@ -71,6 +75,7 @@ __all__ = [
     "DockerProvider",
     "GoogleCloudProvider",
     "History",
+    "Job",
     "JobResult",
     "JsonRepository",
     "LogEvent",
@@ -82,6 +87,8 @@ __all__ = [
     "PickleRepository",
     "Run",
     "SqlRepository",
+    "Usage",
+    "UserUsage",
     "YamlRepository",
     "get_configurator",
     "histories",

@@ -544,3 +544,10 @@ def test_watcher_does_not_prevent_an_idle_pause(simulation):
 def is_session_in(pid, directory):
     with contextlib.suppress(OSError):
         return os.getsid(pid) == pid and Path(f"/proc/{pid}/cwd").resolve() == directory
+
+
+def test_history_of_a_run_outlives_its_cluster(simulation):
+    assert simulation.run("run a job.sh").code == 7
+    (history,) = simulation.creator().create_repository().histories.all()
+    assert history.stopped
+    assert "the job exited with 7" in simulation.ok(f"logs {history.name}")

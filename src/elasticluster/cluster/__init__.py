@@ -21,20 +21,16 @@ from elasticluster.cluster._block import ClusterKeptWarning
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._run.run import Run, RunResult
-from elasticluster.cluster._usage.report import Job, Usage, UserUsage
 from elasticluster.naming import NodeNamingPolicy
 
 __all__ = [
     "Autoscaler",
     "Cluster",
     "ClusterKeptWarning",
-    "Job",
     "JobResult",
     "Node",
     "NodeNamingPolicy",
     "Run",
     "RunResult",
     "ScalingStatus",
-    "Usage",
-    "UserUsage",
 ]

@@ -229,7 +229,7 @@ class ClusterOperations(StoredCluster):
         return read_cost(self.record, self._context())
 
     def usage(self) -> Any:
-        """Return the cluster's :class:`Usage`, like ``elasticluster usage``; also after :meth:`stop`."""
+        """Return the cluster's :class:`~elasticluster.Usage`, also after :meth:`stop`."""
         # That module also loads clusters, so importing it here would create a cycle.
         return resolve_name("elasticluster.cluster._usage.report:read_usage")(self)
 

@@ -15,6 +15,7 @@ from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._autoscaler import Autoscaler
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._run.follow import Follower, Writer
 from elasticluster.cluster._run.inputs import check_results, list_upload, read_script
 from elasticluster.cluster._run.record import list_runs, lock_run, store_run
@@ -228,6 +229,8 @@ class Run:
                 job = self._remote.call("submit", watcher_label=ENCODED_COMMAND)
                 if job["id"]:
                     self._submitted = True
+                    if job["is_new"]:
+                        self._log(flatten(f"submitted {self._record.script} as job {job['id']}"))
                     action = "Submitted" if job["is_new"] else "Found"
                     self._tell(flatten(f"{action} job {job['id']} in {self.cluster.name}:{job['directory']}"))
             if scale and self._submitted and self.cluster.record.elastic:
@@ -380,6 +383,8 @@ class Run:
     def _finish(self, follower: Follower) -> RunResult:
         if self._record.phase == "job":
             outcome = follower.wait()
+            level = "error" if outcome.error or outcome.exit_code else "info"
+            self._log(outcome.error or f"the job exited with {outcome.exit_code}", level)
             self._reload()
             self._save(phase="clean", **asdict(outcome), fetched=self._fetch())
         record = self._record
@@ -533,6 +538,9 @@ class Run:
     def _save(self, **changes: Any) -> None:
         self._record = replace(self._record, **changes)
         store_run(self.cluster, self._record)
+
+    def _log(self, text: str, level: str = "info") -> None:
+        Recorder(self.cluster).record("command", f"run {self.name}: {text}", level=level)
 
     def _tell(self, text: str) -> None:
         self.cluster.listener(Notice(text))
