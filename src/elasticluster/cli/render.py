@@ -261,6 +261,9 @@ def format_stop_impact(
         lines.append(f"  baked images ({len(impact.images)}); to delete them: {delete}")
     lines += [f"This list may be incomplete: {error}" for error in impact.errors]
     if not cluster.bake and any(node.instance_id for node in cluster.nodes):
+        lines.append(
+            f"Node-hours, cost and a list of the jobs are saved for: {command('usage', cluster.name)}"
+        )
         lines.append(f"To shut the nodes down and keep their disks instead: {command('pause', cluster.name)}")
     return lines
 
