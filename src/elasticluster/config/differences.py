@@ -12,6 +12,7 @@ from enum import StrEnum
 from elasticluster._util.hostlist import parse_hosts
 from elasticluster._util.parsing import format_duration, truncate
 from elasticluster.config.clouds import strip_cloud_secrets
+from elasticluster.config.former_users import find_former_users
 from elasticluster.config.masking import MASK, collect_secrets, format_config_value, is_secret, redact_value
 from elasticluster.config.template import Template
 from elasticluster.engine.hosts.claims import HOSTS
@@ -133,6 +134,7 @@ def merge_template(record: ClusterRecord, template: Template) -> ClusterRecord:
         start_failure=template.start_failure,
         elastic=template.merge_elastic(record),
         limits=template.limits,
+        former_users=find_former_users(record, template.setup),
         former_groups=find_former_groups(record, template.setup.args.get("groups", {})),
     )
 

@@ -14,7 +14,7 @@ Each value is processed in this order:
 either syntax.
 
 ``[DEFAULT]`` keys apply to every section except ``[cluster/NAME/KIND]``, where they would override
-``[cluster/NAME]``. Scaling and spending keys are never inherited.
+``[cluster/NAME]``. Keys for scaling, spending, sudo and Unix groups are never inherited.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ import contextlib
 import os
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
@@ -35,10 +35,12 @@ from elasticluster.config.masking import SCRIPT_KEYS, is_secret
 from elasticluster.config.problems import Problem, did_you_mean
 from elasticluster.config.reader import DEFAULT, Document, Entry, Section
 from elasticluster.config.tables import is_opt_in
-from elasticluster.config.variables import is_variable
+from elasticluster.config.variables import grants_privileges, is_variable
 
 _PLAYBOOKS = str(Path(__file__).resolve().parent.parent / "playbooks")
 _BUILT_IN = {"elasticluster_playbooks": _PLAYBOOKS, "ansible_pb_dir": _PLAYBOOKS}
+
+_OPT_IN: Mapping[str, Callable[[str], bool]] = {"cluster": is_opt_in, "setup": grants_privileges}
 
 _NAME_RE = re.compile(r"%%|%\(([^()]*)\)s")
 _VARIABLE_RE = re.compile(r"\$(?:\{([A-Za-z_][A-Za-z0-9_]*)\}|([A-Za-z_][A-Za-z0-9_]*))")
@@ -123,8 +125,8 @@ def _expand(raw: Section, defaults: Mapping[str, Entry], *, literal: bool) -> tu
         known = {key: _lint(entry, section) for key, entry in known.items()}
     interpolator = _Interpolator(known)
     for entry in map(known.__getitem__, applicable):
-        if kind == "cluster" and entry.section == DEFAULT and is_opt_in(entry.key):
-            message = f"not inherited from [{DEFAULT}]; to apply it, set it in [cluster/NAME]"
+        if entry.section == DEFAULT and kind in _OPT_IN and _OPT_IN[kind](entry.key):
+            message = f"not inherited from [{DEFAULT}]; to apply it, set it in [{kind}/NAME]"
             section.warnings.append(entry.problem(message))
             continue
         section.named.update(_NAME_RE.findall(entry.text))

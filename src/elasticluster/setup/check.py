@@ -10,6 +10,7 @@ from elasticluster.engine.inspection.systems import BATCH
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import SET_UP, ClusterRecord, Json, NodeState
+from elasticluster.setup.accounts import find_account_problems
 from elasticluster.setup.arguments import find_option_problem
 from elasticluster.setup.custom_playbooks import find_role_problems, playbook_problem
 from elasticluster.setup.demand import DEMAND_SCRIPT
@@ -30,6 +31,7 @@ def find_problems(settings: Settings, cluster: ClusterRecord) -> list[str]:
 
 def _collect_problems(settings: Settings, cluster: ClusterRecord) -> list[str]:
     results = [*_check_playbooks(settings), *_check_groups(settings, cluster), *_check_variables(settings)]
+    results += find_account_problems(settings, cluster)
     if not any(node.requested for node in cluster.nodes):  # removing nodes ignores these options
         results.append(find_option_problem(settings))
     return [message for message in results if message]

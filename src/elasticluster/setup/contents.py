@@ -14,7 +14,9 @@ from elasticluster.setup.systems import Catalog, catalog
 from elasticluster.setup.variables import known_variables
 
 _COMMON_FORMATS = {  # the `common` role is not a system, so it has no service.yml
+    "common_admins": "user_names",
     "common_ca_certificate": "certificate_file",
+    "common_groups": "groups",
     "common_home_clients": "names",
     "common_mounts": "fstab_lines",
     "common_packages": "package_names",

@@ -8,9 +8,9 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from elasticluster.engine.events import Listener, TaskDone, TaskStarted, TaskStatus, Warned
+from elasticluster.engine.events import Listener, Notice, TaskDone, TaskStarted, TaskStatus, Warned
 from elasticluster.model import Failure, Json, Layer, SetupResult
-from elasticluster.naming import printable
+from elasticluster.naming import format_names, printable
 from elasticluster.setup.settings import Settings
 
 _GENERIC_MESSAGES = ("non-zero return code", "MODULE FAILURE")
@@ -36,6 +36,7 @@ class PlaybookEvents:
         checks: health check results reported by the playbooks; see :func:`_parse_checks`.
         busy: ``"busy NODE JOB"`` lines from each queried system.
         os_releases: the os-release(5) fields that each node reported.
+        summary: the nodes that reported each notice or warning, to be emitted once at the end of the run.
     """
 
     playing: bool = False
@@ -46,6 +47,7 @@ class PlaybookEvents:
     checks: Json = field(default_factory=dict)
     busy: Mapping[str, Sequence[str]] = field(default_factory=dict)
     os_releases: dict[str, Mapping[str, str]] = field(default_factory=dict)
+    summary: dict[tuple[type[Notice | Warned], str], list[str]] = field(default_factory=dict)
 
     def read(self, line: str, emit: Listener) -> None:
         event = json.loads(line)
@@ -61,13 +63,27 @@ class PlaybookEvents:
                 self.os_releases[event["node"]] = event["release"]
             case "warning":
                 emit(Warned(printable(f"{event['node']}: {event['text']}")))
+            case "summary":
+                self._add_to_summary(event["node"], event["messages"])
             case "end":
-                self.ended, self.left = True, event["left"]
-                self.nodes, self.checks = event["nodes"], event["checks"]
-                self.busy = event.get("busy", {})
-                warnings = event.get("warnings")
-                for node, text in warnings.items() if isinstance(warnings, dict) else ():
-                    emit(Warned(printable(f"{node}: {text}")))
+                self._handle_end(event, emit)
+
+    def _add_to_summary(self, node: str, messages: Mapping[str, Json]) -> None:
+        """Collect a task's ``notices`` and ``warnings``. In them, ``{nodes}`` stands for the node names."""
+        for key, kind in (("notices", Notice), ("warnings", Warned)):
+            texts = messages.get(key)
+            for text in texts if isinstance(texts, list) else ():
+                self.summary.setdefault((kind, str(text)), []).append(node)
+
+    def _handle_end(self, event: Mapping[str, Any], emit: Listener) -> None:
+        self.ended, self.left = True, event["left"]
+        self.nodes, self.checks = event["nodes"], event["checks"]
+        self.busy = event.get("busy", {})
+        warnings = event.get("warnings")
+        for node, text in warnings.items() if isinstance(warnings, dict) else ():
+            emit(Warned(printable(f"{node}: {text}")))
+        for (kind, text), nodes in self.summary.items():
+            emit(kind(printable(text.replace("{nodes}", format_names(sorted(nodes))))))
 
     def _handle_task_result(self, event: Mapping[str, Any], emit: Listener) -> None:
         status = TaskStatus(event["status"])

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 
 from elasticluster.engine.hosts.footprint import Footprint
 from elasticluster.model import ClusterRecord, Json, NodeRecord
+from elasticluster.setup.accounts import read_gids, read_users
 from elasticluster.setup.home import find_controller, find_home_server
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.variables import convert_variables, known_variables
@@ -24,8 +25,11 @@ _BASE = Footprint(
         "/etc/needrestart/conf.d/elasticluster.conf",
         "/etc/firewalld/zones/trusted.xml",
         "/etc/apt/apt.conf.d/90elasticluster-proxy",
+        "/etc/profile.d/zz-elasticluster-banner.sh",
+        "/etc/sudoers.d/elasticluster-admins",
     ),
     changes=(
+        "login banner: added after the host's own",
         "firewall: firewalld, if it is running, trusts the nodes' subnet",
         "packages: installed as needed, and not removed afterwards",
     ),
@@ -68,6 +72,7 @@ def list_footprints(settings: Settings, cluster: ClusterRecord) -> dict[str, Foo
             _describe_resolver(variables[node.kind], name_server),
             _describe_home(node, variables[node.kind], home_server),
             _describe_variables(variables[node.kind]),
+            _describe_accounts(variables[node.kind], cluster.former_users),
             *_describe_systems(settings, node.kind, variables[node.kind]),
             _SSH_TRUST,
             _BASE,
@@ -102,16 +107,30 @@ def _describe_home(node: NodeRecord, variables: Mapping[str, Json], server: str)
 
 def _describe_variables(variables: Mapping[str, Json]) -> Footprint:
     mounts = [point for line in variables.get("common_mounts", ()) for point in line.split()[1:2]]
-    users = {name: int(uid) for name, uid in variables.get("common_users", {}).items()}
     edited = [name for name in _FILES_BY_VARIABLE if variables.get(name)]
     changes = [
         *([f"mounts: {', '.join(mounts)}"] if mounts else []),
-        *([f"new users, not removed afterwards: {', '.join(users)}"] if users else []),
         *([f"system settings: {', '.join(edited)}"] if edited else []),
         *(text for name, text in _LASTING_CHANGES.items() if variables.get(name)),
     ]
     files = tuple(path for name in edited for path in _FILES_BY_VARIABLE[name])
-    return Footprint(files=files, mounts=tuple(mounts), users=users, changes=tuple(changes))
+    return Footprint(files=files, mounts=tuple(mounts), changes=tuple(changes))
+
+
+def _describe_accounts(variables: Mapping[str, Json], former_users: Collection[str]) -> Footprint:
+    """The host's own script undoes group memberships, because ``/etc/group`` has other writers."""
+    users, groups = read_users(variables), read_gids(variables)
+    lists = {
+        "new users, not removed afterwards": users,
+        "groups, which only lose their new members afterwards": groups,
+        "sudo without a password": variables.get("common_admins", ()),
+    }
+    return Footprint(
+        files=("/etc/pam.d/su-l",) if users or former_users else (),  # edited when a user is locked
+        users={name: uid for name, uid in users.items() if uid is not None},
+        groups={name: gid for name, gid in groups.items() if gid is not None},
+        changes=tuple(f"{label}: {', '.join(names)}" for label, names in lists.items() if names),
+    )
 
 
 def _describe_systems(settings: Settings, kind: str, variables: Mapping[str, Json]) -> Iterable[Footprint]:
@@ -152,6 +171,7 @@ def _merge(*parts: Footprint) -> Footprint:
         mounts=join("mounts"),
         links=join("links"),
         users={name: uid for part in parts for name, uid in part.users.items()},
+        groups={name: gid for part in parts for name, gid in part.groups.items()},
         shares_home=any(part.shares_home for part in parts),
         changes=join("changes"),
     )

@@ -136,6 +136,21 @@ def _validate_users(users: Json) -> None:
     )
 
 
+def _validate_group(group: Json) -> None:
+    is_complete = isinstance(group, Mapping) and "gid" in group and group.keys() <= {"gid", "members"}
+    _expect(is_complete, "{gid: 3000, members: [alice, bob]}")
+    gid, members = group["gid"], group.get("members") or []
+    is_valid = re.fullmatch("[0-9]{1,10}", str(gid)) and 0 < int(gid) <= _MAX_UID
+    _expect(is_valid or is_template(gid), "a positive numeric GID such as 3000")
+    if not is_template(members):
+        _expect(isinstance(members, list | tuple), "the members in brackets, such as [alice, bob]")
+        _list_of(_MEMBER)(members)
+
+
+def _validate_user_keys(keys: Json) -> None:
+    (_list_of(_PUBLIC_KEY) if isinstance(keys, list | tuple) else _PUBLIC_KEY)(keys)
+
+
 def _validate_scalar_or_list(value: Json) -> None:
     (_list_of(_SCALAR) if isinstance(value, list | tuple) else _optional(_SCALAR))(value)
 
@@ -145,6 +160,8 @@ _SCALAR = _matching(
 )
 _NAME = _matching(r"\S+", "a name without spaces; separate names with commas")
 _USER = _matching(r"\w[\w.@-]*\$?", "a user name such as alice")
+_MEMBER = _matching(r"(?!\d+$)\w[\w.@-]*\$?", "a user name such as alice; separate names with commas")
+_GROUP = _matching(r"[A-Za-z_][A-Za-z0-9_.-]{0,31}", "a group name such as lab, with at most 32 characters")
 _PACKAGE = _matching(r"(?![\w.+-]+\s+\w).+", "one package; separate packages with commas")
 _MOUNT = _matching(
     r"\S+\s+/\S*\s+\S+\s+\S+(\s+\d+){0,2}(\s+#.*)?",
@@ -163,6 +180,7 @@ FORMATS: Mapping[str, Validator] = {
     "absolute_paths": _list_of(_matching(r"/[^:\n]*", "an absolute directory path without a colon")),
     "certificate_file": _validate_certificate,
     "fstab_lines": _list_of(_MOUNT),
+    "groups": _dict_of(_validate_group, _GROUP),
     "list_setting_sections": _dict_of(_optional(_LIST_SETTINGS), _SCALAR),
     "list_settings": _LIST_SETTINGS,
     "names": _list_of(_NAME),
@@ -180,7 +198,8 @@ FORMATS: Mapping[str, Validator] = {
     "shell_variables": _dict_of(_SCALAR, _matching(r"(export )?[A-Za-z_]\w*", "a shell variable name")),
     "url": _URL,
     "user_ids": _validate_users,
-    "user_keys": _dict_of(_PUBLIC_KEY, _USER),
+    "user_keys": _dict_of(_validate_user_keys, _USER),
+    "user_names": _list_of(_MEMBER),
 }
 
 validate_checksums = _list_of(_validate_checksum)

@@ -31,6 +31,13 @@ def test_every_structured_variable_is_validated(files, name):
         ("common_users", "{alice: hush}"),
         ("common_users", "{alice: 2001, bob: 2001}"),
         ("common_user_keys", "{alice: ~/.ssh/id_rsa.pub}"),
+        ("common_user_keys", "{alice: [ssh-rsa AAAA, hush]}"),
+        ("common_admins", "alice bob"),
+        ("common_groups", "{lab: 3000}"),
+        ("common_groups", "{lab: {gid: 0}}"),
+        ("common_groups", "{lab: {gid: 3000, member: [alice]}}"),
+        ("common_groups", "{lab: {gid: 3000, members: alice}}"),
+        ("common_groups", "{../lab: {gid: 3000}}"),
         ("common_user_keys", "{../alice: ssh-rsa AAAA}"),
         ("gridengine_parallel_environments", "{pairs: 2}"),
         ("hadoop_conf", "{password: a,hush}"),
@@ -57,6 +64,8 @@ def test_invalid_entry_is_rejected_without_showing_secrets(files, name, value):
         ("common_trusted_networks", "10.8.0.0/16, fd00::/64"),
         ("common_users", "{alice: '2001', j.doe: '{{ uid }}', bob: null}"),
         ("common_user_keys", "{alice: no-pty ssh-ed25519 AAAAC3 a@b, bob: ''}"),
+        ("common_user_keys", "{alice: [ssh-ed25519 AAAAC3 a@b, ssh-rsa AAAAB3], bob: []}"),
+        ("common_groups", "{lab: {gid: 3000, members: [alice, j.doe]}, empty: {gid: '3001'}}"),
         ("gridengine_parallel_environments", "{pairs: {allocation_rule: 2}}"),
         ("htcondor_conf", "{A: null, B: true, C: 1.5}"),
         ("ipython_packages", '["scipy >=1.15,<2", "a @ https://example.org/a.zip#egg=a"]'),
@@ -89,3 +98,13 @@ def test_custom_variable_follows_its_argument_spec(files, spec, valid, invalid):
     (meta / "argument_specs.yml").write_text(f"argument_specs:\n main:\n  options:\n   mine_x: {spec}\n")
     assert find_errors(files, "mine_x", valid) == []
     assert "two" in find_errors(files, "mine_x", invalid)[0]
+
+
+@pytest.mark.parametrize(
+    "line", ["global_var_common_admins=ann", "compute_var_common_groups={a: {gid: 3000}}"]
+)
+def test_privileges_are_not_inherited_from_default(files, line):
+    configuration = files.read(f"[DEFAULT]\n{line}\nglobal_var_common_users={{ann: 2001}}\n{files.good}")
+    template = configuration.template("slurm")
+    assert [*template.setup.args["environment_vars"]["compute"]] == ["common_users"]
+    assert ["not inherited" in warning.message for warning in configuration.warnings("slurm")] == [True]

@@ -62,3 +62,11 @@ def test_setup_may_not_change_the_uid_of_an_existing_user():
 def test_two_names_for_one_host_are_detected():
     facts = {"a": {"identity": "1"}, "b": {"identity": "2"}, "10.0.0.1": {"identity": "1"}}
     assert [host for host, _ in checks.find_aliases(facts)] == ["10.0.0.1"]
+
+
+@pytest.mark.parametrize(
+    ("groups", "conflicts"), [({"lab": 3000}, 0), ({"lab": 3001}, 1), ({"new": 3000}, 1)]
+)
+def test_group_must_match_the_groups_of_the_host(groups, conflicts):
+    facts = {"path_conflicts": {}, "users": {}, "groups": {"lab": 3000}}
+    assert len([*checks.find_conflicts(facts, Footprint(groups=groups))]) == conflicts

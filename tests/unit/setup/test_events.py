@@ -8,7 +8,16 @@ from typing import Any
 import pytest
 from tests.snapshots import Snapshot
 
-from elasticluster.engine.events import Event, Listener, TaskDone, TaskStarted, TaskStatus, Warned, ignore
+from elasticluster.engine.events import (
+    Event,
+    Listener,
+    Notice,
+    TaskDone,
+    TaskStarted,
+    TaskStatus,
+    Warned,
+    ignore,
+)
 from elasticluster.model import Failure, Json, Layer
 from elasticluster.setup.events import PlaybookEvents
 from elasticluster.setup.settings import Settings
@@ -50,6 +59,14 @@ def test_warnings_name_their_nodes() -> None:
     emitted: list[Event] = []
     read(PLAY, end(GOOD) | {"warnings": {"compute001": "its disk is slow"}}, emit=emitted.append)
     assert emitted == [Warned("compute001: its disk is slow")]
+
+
+def test_summary_is_emitted_once_for_all_nodes() -> None:
+    emitted: list[Event] = []
+    messages = {"notices": ["Locked {x} on {nodes}."], "warnings": ["Hm\x1b"]}
+    summaries = [{"event": "summary", "node": node, "messages": messages} for node in ("b", "a")]
+    read(PLAY, *summaries, end(GOOD), emit=emitted.append)
+    assert emitted == [Notice("Locked {x} on a, b."), Warned("Hm?")]
 
 
 def test_nodes_whose_checks_passed_are_checked() -> None:

@@ -76,3 +76,11 @@ def test_variables_add_mounts_users_and_settings():
     assert (footprint.mounts, footprint.users) == (("/data",), {"ann": 2001})
     assert "/etc/selinux/config" in footprint.files
     assert "/etc/selinux/config" not in get_footprints(common_disable_selinux="no")["frontend"].files
+
+
+def test_groups_and_administrators_need_confirmation():
+    variables = {"common_users": "{ann: null}", "common_groups": "{lab: {gid: 3000}}", "common_admins": "ann"}
+    footprint = get_footprints(**variables)["frontend"]
+    assert (footprint.users, footprint.groups) == ({}, {"lab": 3000})
+    assert "sudo without a password: ann" in footprint.changes
+    assert "/etc/sudoers.d/elasticluster-admins" in footprint.files

@@ -25,6 +25,7 @@ class Footprint:
         mounts: mount points.
         links: symbolic links that setup may point to another target.
         users: the UIDs of the accounts that setup creates, by name. They are not deleted.
+        groups: likewise, the GIDs of the groups.
         shares_home: whether the node shares ``/home`` with the others.
         changes: a description of the changes, for the user to confirm.
     """
@@ -35,6 +36,7 @@ class Footprint:
     mounts: tuple[str, ...] = ()
     links: tuple[str, ...] = ()
     users: Mapping[str, int] = field(default_factory=dict)
+    groups: Mapping[str, int] = field(default_factory=dict)
     shares_home: bool = False
     changes: tuple[str, ...] = ()
 

@@ -30,6 +30,7 @@ CLAIM = STATE / "claim.json"
 BACKUP = STATE / "backup.json"
 ORIGINALS = STATE / "originals"
 ARCHIVE = Path("/var/lib/elasticluster-released")
+ACCOUNTS = Path("/var/lib/elasticluster-accounts.json")  # written by the elasticluster_accounts module
 HEADER = "# Written by ElastiCluster: do not edit here.\n"
 FSTAB = Path("/etc/fstab")
 HOSTS = Path("/etc/hosts")
@@ -262,6 +263,17 @@ def remove_ssh_includes() -> None:
             write_text(path, read_text(path).replace(lines, ""))
 
 
+def remove_group_members() -> None:
+    """Undo the group memberships that setup added. Users and groups stay, because they own files."""
+    registry = json.loads(read_text(ACCOUNTS) or "{}")
+    for group, user in registry.get("memberships", ()):
+        run("gpasswd", f"--delete={user}", "--", group, check=False)  # fails if already removed
+    if registry:
+        write_text(ACCOUNTS, json.dumps({**registry, "memberships": []}))
+    else:
+        ACCOUNTS.unlink(missing_ok=True)
+
+
 def restore_file(path: Path) -> None:
     temporary = path.with_name(f".{path.name}.new")
     copy(locate_copy(ORIGINALS, path), temporary)
@@ -357,6 +369,7 @@ def release(tags: dict[str, str]) -> list[str]:
         unmount(backup["mounts"], backup["resolved_mounts"])
         restore_resolver()
         remove_ssh_includes()
+        remove_group_members()
         restore_files(backup["files"], ARCHIVE / label)
         restore_links(backup["links"])
         if socket.gethostname() != backup["hostname"]:

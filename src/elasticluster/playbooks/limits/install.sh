@@ -2,6 +2,8 @@
 # Installs or updates the power-off timer and, given its configuration, the monitor.
 # Arguments: boot (from user data) or update; the cluster's UUID; pairs of a file name and its contents.
 set -eu
+# The login banner reads the limits.
+umask 022
 state=/var/lib/elasticluster-limits run=/run/elasticluster-limits
 units=/etc/systemd/system name=elasticluster-limits hooks=/lib/systemd/system-shutdown
 mode=$1 cluster=$2 changed=

@@ -37,6 +37,8 @@ def find_conflicts(facts: Json, footprint: Footprint) -> Iterator[str]:
     new = {name: uid for name, uid in footprint.users.items() if name not in facts["users"]}
     for conflict in accounts.compare("groups", facts["groups"], new):
         yield f"{conflict} in common_users; choose a UID that is also free as a GID"
+    for conflict in accounts.compare("groups", facts["groups"], footprint.groups):
+        yield f"{conflict} in common_groups; choose another name or GID"
 
 
 def find_login_conflicts(logins: Mapping[str, str]) -> Iterator[tuple[str, str]]:

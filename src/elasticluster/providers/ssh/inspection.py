@@ -29,7 +29,7 @@ class Candidate:
         planned = self.footprint.users
         request = {
             "users": [self.client.target.user, *planned, *planned.values(), *users],
-            "groups": [*planned.values(), *groups],
+            "groups": [*planned.values(), *self.footprint.groups, *self.footprint.groups.values(), *groups],
             "services": self.footprint.services,
             "mounts": self.footprint.mounts,
             "data": self.footprint.data,

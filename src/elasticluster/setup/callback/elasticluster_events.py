@@ -89,6 +89,8 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
         system = (result.result.get("ansible_facts") or {}).get("common_system")
         if isinstance(system, dict) and "os_release" in system:
             self._write(event="os", node=result.host.get_name(), release=system["os_release"])
+        if isinstance(summary := result.result.get("elasticluster_summary"), dict):
+            self._write(event="summary", node=result.host.get_name(), messages=summary)
         items = result.result.get("results")
         for item in items if isinstance(items, list) else [result.result]:
             if isinstance(item, dict) and (text := item.get("elasticluster_warning")):

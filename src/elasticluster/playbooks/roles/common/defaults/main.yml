@@ -2,6 +2,8 @@
 common_packages: []
 common_users: {}
 common_user_keys: {}
+common_groups: {}
+common_admins: []
 common_mounts: []
 common_shared_home: "{{ elasticluster.shared_home }}"
 common_home_server: "{{ elasticluster.home_server }}"

@@ -2,7 +2,7 @@
 # Sets the host name, installs the prerequisites for Ansible and prints facts about the OS as JSON. Idempotent.
 # Arguments: node name; the setting that selected this user; package proxy; package mirror; security mirror;
 # yes to make SELinux permissive; Unix time on the control host; EPEL mirror; login user;
-# yes to trust the CA certificates on standard input.
+# yes to trust the CA certificates on standard input; the script that prints the login banner.
 # Empty arguments keep the image defaults.
 set -eu
 name=$1 why=$2 proxy=$3 mirror=$4 security=$5 selinux=$6 now=$7 epel_mirror=$8 login=$9
@@ -102,6 +102,12 @@ if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 9))'; then
   exit 1
 fi
 [ "$selinux" != yes ] || relax_selinux
+banner=/etc/profile.d/zz-elasticluster-banner.sh registry=/var/lib/elasticluster-accounts.json
+# SSH trust without a banner is the work of an earlier release. An empty registry tells elasticluster_accounts so.
+if [ -d /etc/ssh/elasticluster ] && [ ! -e $banner ] && [ ! -e $registry ]; then : >$registry; fi
+[ -z "${11-}" ] || update_file $banner "$(printf %s "${11}")" || :
+accounts=false
+if [ -e $registry ]; then accounts=true; fi
 container=false
 if [ -e /run/systemd/container ]; then container=true; fi
 clock=$(($(date +%s) - now - $(cut -d. -f1 /proc/uptime) + began))
@@ -109,6 +115,6 @@ printf '{"family": "%s", "name": "%s", "processor": "%s", "container": %s, "cloc
   "$family" "$system" "$(uname -m)" "$container" "$clock" "$warning" "$changed"
 printf '"packages": "%s", ' "$(list_packages | tr '\n' ' ')"
 printf '"addresses": "%s", ' "$(hostname -I 2>/dev/null)"
-printf '"login_uid": %s, ' "$(id -u "$login")"
+printf '"login_uid": %s, "accounts": %s, ' "$(id -u "$login")" "$accounts"
 printf '"os_release": {"ID": "%s", "ID_LIKE": "%s", "VERSION_ID": "%s", "ARCHITECTURE": "%s"}}\n' \
   "$ID" "${ID_LIKE-}" "${VERSION_ID-}" "$(uname -m)"

@@ -16,14 +16,26 @@ argument_specs:
         description:
           - >-
             Additional users to create on all nodes, with their UIDs, such as C({alice: 2001, bob: 2002}). Removing an entry
-            does not delete the user.
+            locks the account, but keeps its files and jobs.
       common_user_keys:
         type: dict
         default: {}
         description:
           - >-
-            One public SSH key per additional user, such as C({alice: ssh-ed25519 AAAA… alice}). Users can add more keys in
-            their home directories.
+            A public SSH key or a list of keys for each additional user, such as C({alice: ssh-ed25519 AAAA… alice}). Users
+            can add more keys in their home directories.
+      common_groups:
+        type: dict
+        default: {}
+        description:
+          - >-
+            Groups with their GIDs and members, such as C({lab: {gid: 3000, members: [alice, bob]}}). Each new group gets the
+            directory C(/home/GROUP).
+      common_admins:
+        type: list
+        elements: str
+        default: []
+        description: Users in O(common_users) who may run any command with C(sudo), without a password.
       common_mounts:
         type: list
         elements: str

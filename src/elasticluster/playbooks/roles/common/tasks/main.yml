@@ -3,6 +3,8 @@
 
 - name: Install common software
   ansible.builtin.import_tasks: install.yml
+  vars:
+    common_banner: "{{ lookup('ansible.builtin.template', 'banner.sh.j2') if common_is_new else '' }}"
 
 - name: Set up the firewall # before any service listens
   ansible.builtin.include_tasks: firewall.yml
@@ -20,10 +22,10 @@
     user_key: "{{ elasticluster_secrets.ssh_user_key }}"
     user_public: "{{ elasticluster_ssh.user_public }}"
     passwords: "{{ common_ssh_password_auth | default(omit) }}"
-    others: "{{ common_user_keys }}"
+    others: "{{ common_authorized_keys }}"
   # API callers may not have generated keys. In that case, fail instead of ignoring common_ssh_password_auth.
   when: common_is_new and (elasticluster_ssh is defined or common_ssh_password_auth is defined)
 
 - name: Set up names, file systems and users
   ansible.builtin.include_tasks: shared.yml
-  when: '[common_has_resolver, common_volumes, common_shared_home == "nfs", common_mounts, common_users] is any'
+  when: '[common_has_resolver, common_volumes, common_shared_home == "nfs", common_mounts, common_has_accounts] is any'

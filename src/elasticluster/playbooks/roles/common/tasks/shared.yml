@@ -19,4 +19,4 @@
 
 - name: Set up additional users
   ansible.builtin.include_tasks: users.yml
-  when: common_users | length > 0
+  when: common_has_accounts

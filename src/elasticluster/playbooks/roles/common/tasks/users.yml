@@ -1,9 +1,11 @@
 ---
-- name: Create users with fixed UIDs
-  ansible.builtin.user:
-    name: "{{ item.key }}"
-    uid: "{{ item.value }}"
-    shell: /bin/bash
-    create_home: "{{ common_shared_home == 'none' or inventory_hostname == (common_home_server or elasticluster.nodes | first) }}"
-  loop: "{{ common_users | dict2items }}"
-  loop_control: {label: "{{ item.key }}"}
+- name: Set up users, groups and administrators
+  elasticluster_accounts:
+    cluster: "{{ elasticluster.uuid }}"
+    login: "{{ elasticluster.nodes[inventory_hostname].image_user }}"
+    users: "{{ common_users }}"
+    former_users: "{{ common_former_users }}"
+    groups: "{{ common_groups }}"
+    admins: "{{ common_admins }}"
+    create_homes: "{{ common_shared_home == 'none' or inventory_hostname == (common_home_server or elasticluster.nodes | first) }}"
+    absent_nodes: "{{ common_absent_nodes if inventory_hostname == ansible_play_hosts | first else [] }}"

@@ -93,10 +93,23 @@ common_volumes: "{{ elasticluster.volumes | default({}) }}"
 common_shared_volumes: "{{ common_volumes | difference(['/home']) | sort }}"
 common_volume_server: "{{ common_home_server or elasticluster.nodes | first }}"
 common_nfs_side: "{{ 'nfs_server' if inventory_hostname == common_home_server else 'nfs_client' }}"
+# The shared directories that are not network mounts on this node.
+common_exported_directories: >-
+  {{ ["/home"] + elasticluster.volume_paths | default(common_shared_volumes)
+     if common_shared_home == "volume" or (common_shared_home == "nfs" and common_nfs_side == "nfs_server") else [] }}
 # The resolver must be given by IP address, since its name cannot be resolved yet.
 common_resolver_address: "{{ (elasticluster.nodes[elasticluster.name_server] | default({})).private_ip | default('', true) }}"
 common_has_resolver: "{{ common_resolver == 'frontend' and common_resolver_address != '' }}"
 common_is_resolver: "{{ inventory_hostname == elasticluster.name_server }}"
+
+common_former_users: "{{ elasticluster.former_users | default({}) }}"
+# A node that has had accounts may have some to lock, even if the template now lists none.
+common_has_accounts: >-
+  {{ [common_users, common_groups, common_admins, common_is_new and (common_former_users or common_system.accounts | default(false))] is any }}
+common_authorized_keys: >- # one line per key
+  {{ dict(common_user_keys | zip(common_user_keys.values() | batch(1) | map("flatten") | map("join", common_newline))) }}
+common_newline: "\n"
+common_absent_nodes: "{{ elasticluster.members.values() | flatten | difference(ansible_play_hosts) | sort }}"
 
 # The unauthenticated ports of this node. A node without any still reports its subnet if other nodes need it.
 common_ports: >-
@@ -124,3 +137,4 @@ common_bootstrap_arguments: # in the order that bootstrap.sh expects
   - "{{ common_epel_mirror }}"
   - "{{ ansible_user }}"
   - "{{ 'yes' if common_ca_certificate else '' }}"
+  - "{{ common_banner | default('') }}" # set by main.yml, so baked images have none

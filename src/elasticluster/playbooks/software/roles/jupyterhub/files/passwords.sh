@@ -1,5 +1,6 @@
 #!/bin/sh
 # Keeps one password file per user, readable only by that user, and prints the users whose file was created or deleted.
+# A user who loses the file also loses the notebook server, which would go on serving open sessions.
 #
 # usage: passwords.sh DIRECTORY USER...
 set -eu
@@ -7,7 +8,11 @@ mkdir -p "$1"
 cd "$1"
 shift
 for file in *; do
-  case " $* * " in *" $file "*) ;; *) rm -- "$file" && echo "$file" ;; esac
+  case " $* * " in *" $file "*) continue ;; esac
+  rm -- "$file"
+  echo "$file"
+  find /proc/[0-9]*/cmdline -user "$file" -exec grep -lsz '/jupyterhub-singleuser$' {} + 2>/dev/null |
+    cut -d / -f 3 | while read -r pid; do kill "$pid" || :; done
 done
 umask 0377
 for user; do

@@ -1,0 +1,380 @@
+#!/usr/bin/python
+# ruff: noqa: E402, EXE001, T201 - JSONARGS module; see docs/architecture.md
+"""Ansible module that manages a node's users, groups and administrators, and locks removed users.
+
+Nothing is changed if a name or ID conflicts with an existing account. No account or file is ever deleted.
+
+Options:
+    cluster: the cluster's UUID. Users that another cluster left on an existing host are not locked.
+    login: the login user, who is never locked.
+    users: UIDs by user name. None takes the owner of the user's home directory, or any free UID.
+    former_users: likewise, for removed users. A new node gets locked accounts for them, which reserve their
+        UIDs and let their queued jobs run.
+    groups: ``{gid, members}`` by group name.
+    admins: users who may run any command with sudo.
+    create_homes: whether this node creates the users' and groups' directories in ``/home``.
+    absent_nodes: nodes that this setup does not reach, to warn about.
+"""
+
+from __future__ import annotations
+
+import sys
+
+sys.path = [*filter(None, sys.path)]  # do not import from the login user's directory
+
+import contextlib
+import grp
+import json
+import os
+import pwd
+import shutil
+import signal
+import struct
+import subprocess
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any, NamedTuple
+
+_PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
+REGISTRY = Path("/var/lib/elasticluster-accounts.json")  # also read by bootstrap.sh and hosts/claim.py
+HOST_CLAIM = Path("/var/lib/elasticluster-host")
+SUDOERS = Path("/etc/sudoers.d/elasticluster-admins")
+SU_RULES = Path("/etc/pam.d/su-l")
+HOME = Path("/home")
+HEADER = "# Written by ElastiCluster: do not edit here.\n"
+EXPIRED = "1"  # days since 1970; PAM then denies SSH, cron, at, su and sudo, whatever the credentials
+FIRST_REGULAR_UID = 1000
+
+
+class Process(NamedTuple):
+    parent: int
+    name: str
+    program: str
+
+
+def run(*command: str) -> str:
+    return subprocess.run(command, input="", capture_output=True, errors="replace", check=True).stdout
+
+
+def find(lookup: Callable[[Any], Any], key: str | int | None) -> Any:
+    """Return a passwd or group entry, or None if there is none."""
+    try:
+        return None if key is None else lookup(key)
+    except KeyError:
+        return None
+
+
+def read_text(path: Path) -> str:
+    return path.read_text(errors="surrogateescape") if path.exists() else ""
+
+
+def update_file(path: Path, text: str, mode: int = 0o644, validate: tuple[str, ...] = ()) -> bool:
+    """Replace a file atomically, or delete it if `text` is empty. Return whether its contents changed."""
+    changed = read_text(path) != text
+    if not text:
+        path.unlink(missing_ok=True)
+    elif changed:
+        new = path.with_name(f".{path.name}.new")
+        try:
+            with new.open("w", errors="surrogateescape") as stream:
+                stream.write(text)
+                stream.flush()
+                os.fchmod(stream.fileno(), mode)
+                os.fsync(stream.fileno())
+            if validate:
+                run(*validate, str(new))
+            new.replace(path)
+        finally:
+            new.unlink(missing_ok=True)
+    return changed
+
+
+def read_table(path: str) -> dict[str, list[str]]:
+    """Return the rows of a local account file, in order and by name."""
+    return {line.partition(":")[0]: line.split(":") for line in read_text(Path(path)).splitlines()}
+
+
+def list_inherited_users(login: str) -> list[str]:
+    """Return the accounts that a release without a registry may have created.
+
+    They follow the login user in ``/etc/passwd``. On an existing host, its owner's accounts do too.
+    """
+    names = [*read_table("/etc/passwd")]
+    return [] if HOST_CLAIM.exists() or login not in names else names[names.index(login) + 1 :]
+
+
+def resolve_uid(name: str, uid: str | int | None) -> int | None:
+    if uid is not None:
+        return int(uid)
+    if find(pwd.getpwnam, name) or not (HOME / name).is_dir():
+        return None
+    return (HOME / name).stat().st_uid or None
+
+
+def create_group_directory(path: Path, gid: int) -> None:
+    """Create a directory in which new files belong to the group, and are writable by it despite the umask."""
+    new = path.with_name(f".{path.name}.new")
+    new.mkdir(mode=0o700, exist_ok=True)
+    os.chown(new, 0, gid)
+    new.chmod(0o2770)
+    entries = ((0x01, 0o7), (0x04, 0o7), (0x20, 0))  # owner, group and others, as in <linux/posix_acl.h>
+    acl = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", tag, mode, -1) for tag, mode in entries)
+    with contextlib.suppress(OSError):  # the file system has no ACLs
+        os.setxattr(new, "system.posix_acl_default", acl)
+    new.rename(path)
+
+
+def list_processes(uid: int) -> dict[int, Process]:
+    processes = {}
+    for directory in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):  # it has exited
+            lines = (directory / "status").read_text(errors="replace").splitlines()
+            status = {key: value.strip() for key, _, value in (line.partition(":") for line in lines)}
+            if int(status["Uid"].split()[0]) == uid and not status["State"].startswith("Z"):
+                program = (directory / "cmdline").read_text(errors="replace").partition("\0")[0]
+                processes[int(directory.name)] = Process(int(status["PPid"]), status["Name"], program)
+    return processes
+
+
+def runs_command(pid: int, processes: dict[int, Process]) -> bool:
+    """Return whether a process has any descendants besides login shells and SFTP servers."""
+    return any(
+        not process.program.startswith(("-", "sshd")) and process.name != "sftp-server"
+        for process in iter_descendants(pid, processes)
+    )
+
+
+def iter_descendants(pid: int, processes: dict[int, Process]) -> Iterator[Process]:
+    for child, process in processes.items():
+        if process.parent == pid:
+            yield process
+            yield from iter_descendants(child, processes)
+
+
+def close_idle_connections(uid: int) -> bool:
+    """Close a user's SSH connections, except those that may carry a job. Return whether any remain."""
+    processes = list_processes(uid)
+    connections = {pid for pid, process in processes.items() if process.name.startswith("sshd")}
+    idle = {pid for pid in connections if not runs_command(pid, processes)}
+    for pid in idle:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)
+    return idle != connections
+
+
+def let_root_switch_to_locked_users() -> None:
+    """Adopt Enterprise Linux's rule on Debian: schedulers use ``su -`` to get a queued job's environment."""
+    rule, text = "account sufficient pam_rootok.so\n", read_text(SU_RULES)
+    if text and rule not in text and Path("/etc/debian_version").exists():
+        update_file(SU_RULES, f"#%PAM-1.0\n# ElastiCluster has added the next line.\n{rule}{text}")
+
+
+class Accounts:
+    """Applies the module's options to this node.
+
+    The registry records what is ours to change later:
+
+    - ``users``: by name, the ``cluster`` that last listed the user, whether we ``created`` the account, its
+      ``uid`` and, while it is locked, the ``usermod`` options that ``unlock`` it.
+    - ``groups``: the groups that we created.
+    - ``memberships``: the ``[group, user]`` pairs to undo once they are no longer listed.
+
+    An empty file means that an earlier release set up the node.
+    """
+
+    def __init__(self, params: dict[str, Any]) -> None:
+        self.params = params
+        self.users = {name: resolve_uid(name, uid) for name, uid in params["users"].items()}
+        self.gids = {name: int(group["gid"]) for name, group in params["groups"].items()}
+        text = read_text(REGISTRY)
+        self.is_upgrade = REGISTRY.exists() and not text
+        self.registry = json.loads(text) if text else {"users": {}, "groups": [], "memberships": []}
+        self.changed = False
+        self.notices: list[str] = []
+        self.warnings: list[str] = []
+
+    def apply(self) -> None:
+        if conflict := next(self.find_conflicts(), ""):
+            raise ValueError(conflict)
+        self.register_existing_users()
+        self.create_groups()  # before useradd picks GIDs for the users' own groups
+        self.reserve_former_users()
+        for name in sorted(self.users, key=lambda name: self.users[name] is None):
+            self.enable_user(name, self.users[name])
+        for name, entry in [*self.registry["users"].items()]:
+            if name not in self.users and entry["cluster"] == self.params["cluster"]:
+                self.remove_user(name)
+        self.update_memberships()
+        rules = "".join(f'"{name}" ALL=(ALL:ALL) NOPASSWD: ALL\n' for name in self.params["admins"])
+        self.changed |= update_file(SUDOERS, rules and HEADER + rules, 0o440, ("visudo", "-cf"))
+        self.save()
+
+    def change(self, *command: str) -> None:
+        """Run a command, saving the registry first so that an interruption leaves no unrecorded change."""
+        self.save()
+        run(*command)
+        self.changed = True
+
+    def save(self) -> None:
+        update_file(REGISTRY, json.dumps(self.registry) if any(self.registry.values()) else "", 0o600)
+
+    def find_conflicts(self) -> Iterator[str]:
+        for name, uid in self.users.items():
+            user, owner = find(pwd.getpwnam, name), find(pwd.getpwuid, uid)
+            if uid is None or (user and user.pw_uid == uid):
+                continue
+            if owner:
+                yield f"common_users: UID {uid} of {name} belongs to {owner.pw_name}; choose another UID"
+            elif user and (user.pw_uid < FIRST_REGULAR_UID or name == self.params["login"]):
+                yield f"common_users: {name} already exists with UID {user.pw_uid}; choose another name"
+        for name, gid in self.gids.items():
+            group, owner = find(grp.getgrnam, name), find(grp.getgrgid, gid)
+            if group and group.gr_gid != gid:
+                yield (
+                    f"common_groups: {name} already exists with GID {group.gr_gid}, not {gid}; "
+                    "use that GID or choose another name"
+                )
+            elif owner and not group:
+                yield f"common_groups: GID {gid} of {name} belongs to {owner.gr_name}; choose another GID"
+        for name in (*self.params["admins"], *(user for _, user in self.list_memberships())):
+            if name not in self.users and not find(pwd.getpwnam, name):
+                yield f"user {name} does not exist; add it to common_users"
+
+    def register(self, name: str, uid: int | None, *, created: bool) -> None:
+        self.registry["users"][name] = {"cluster": self.params["cluster"], "created": created, "uid": uid}
+
+    def register_existing_users(self) -> None:
+        entries = self.registry["users"]
+        for name, entry in [*entries.items()]:
+            user = find(pwd.getpwnam, name)
+            if not user or user.pw_uid not in (entry["uid"] or user.pw_uid, self.users.get(name)):
+                del entries[name]  # someone has deleted or replaced the account
+        inherited = list_inherited_users(self.params["login"]) if self.is_upgrade else []
+        for name in (*self.users, *(self.params["former_users"] if self.is_upgrade else ())):
+            if name in entries:
+                entries[name]["cluster"] = self.params["cluster"]
+            elif user := find(pwd.getpwnam, name):
+                self.register(name, user.pw_uid, created=name in inherited)
+
+    def create_groups(self) -> None:
+        for name, gid in self.gids.items():
+            if not find(grp.getgrnam, name):
+                self.registry["groups"] = sorted({*self.registry["groups"], name})
+                self.change("groupadd", f"--gid={gid}", "--", name)
+            if self.params["create_homes"] and name in self.registry["groups"] and not (HOME / name).exists():
+                create_group_directory(HOME / name, gid)
+                self.changed = True
+
+    def create_user(self, name: str, uid: int | None, *, create_home: bool) -> None:
+        self.register(name, uid, created=True)
+        options = [
+            "--create-home" if create_home else "--no-create-home",
+            *([] if uid is None else [f"--uid={uid}"]),
+            *(["--no-user-group"] if find(grp.getgrnam, name) else []),
+        ]
+        self.change("useradd", "--shell=/bin/bash", *options, "--", name)
+
+    def reserve_former_users(self) -> None:
+        for name, listed_uid in self.params["former_users"].items():
+            uid = resolve_uid(name, listed_uid)
+            is_taken = uid in self.users.values() or find(pwd.getpwuid, uid) or find(pwd.getpwnam, name)
+            if uid is not None and name not in self.users and not is_taken:
+                self.create_user(name, uid, create_home=False)
+                self.lock(name)
+
+    def enable_user(self, name: str, uid: int | None) -> None:
+        if not find(pwd.getpwnam, name):
+            self.create_user(name, uid, create_home=self.params["create_homes"])
+        elif uid not in (None, pwd.getpwnam(name).pw_uid):
+            self.change("usermod", f"--uid={uid}", "--", name)
+        user, entry = pwd.getpwnam(name), self.registry["users"][name]
+        entry["uid"] = user.pw_uid
+        if self.params["create_homes"] and not Path(user.pw_dir).exists():
+            self.change("mkhomedir_helper", name, "0077")
+        if "unlock" in entry:
+            self.change("usermod", *entry["unlock"], "--", name)
+            del entry["unlock"]
+            self.notices.append(f"Unlocked user {name} on {{nodes}}.")
+
+    def remove_user(self, name: str) -> None:
+        entry = self.registry["users"][name]
+        if name == self.params["login"] or not entry["created"]:
+            del self.registry["users"][name]
+            if name != self.params["login"]:
+                self.warnings.append(
+                    f"User {name} was not locked on {{nodes}}, because ElastiCluster has no record of "
+                    f"creating the account. To lock it, run there: sudo usermod --expiredate 1 {name}"
+                )
+            return
+        if self.lock(name):
+            self.notices.append(f"Locked user {name} on {{nodes}}. Files and jobs are kept.")
+            if absent := self.params["absent_nodes"]:
+                self.warnings.append(
+                    f"User {name} is not locked yet on {', '.join(absent)}. "
+                    "Run `setup` once all nodes are reachable."
+                )
+        if Path("/var/lib/systemd/linger", name).exists():  # the user's timers would keep running
+            self.change("loginctl", "disable-linger", name)
+        if close_idle_connections(pwd.getpwnam(name).pw_uid):
+            self.warnings.append(
+                f"User {name} is still running a command over SSH on {{nodes}}. "
+                f"To close the connection, run there: sudo pkill -u {name} sshd"
+            )
+
+    def lock(self, name: str) -> bool:
+        """Lock an account, and return whether it was usable until now."""
+        _, password, *_, expiry, _ = read_table("/etc/shadow")[name]
+        entry, has_password = self.registry["users"][name], not password.startswith(("!", "*"))
+        if "unlock" in entry and expiry == EXPIRED:
+            return False
+        let_root_switch_to_locked_users()
+        previous = "" if expiry == EXPIRED else expiry
+        entry.setdefault(
+            "unlock", [f"--expiredate={previous or -1}", *(["--unlock"] if has_password else [])]
+        )
+        self.change("usermod", f"--expiredate={EXPIRED}", *(["--lock"] if has_password else []), "--", name)
+        return True
+
+    def list_memberships(self) -> list[list[str]]:
+        groups = self.params["groups"]
+        return [[name, user] for name in groups for user in groups[name].get("members") or ()]
+
+    def update_memberships(self) -> None:
+        wanted, ours, changed = self.list_memberships(), self.registry["memberships"], False
+        for group, user in [pair for pair in ours if pair not in wanted]:
+            if (entry := find(grp.getgrnam, group)) and user in entry.gr_mem:
+                self.change("gpasswd", f"--delete={user}", "--", group)
+                changed = True
+            ours.remove([group, user])
+        for group, user in wanted:
+            is_member = user in grp.getgrnam(group).gr_mem
+            if [group, user] not in ours and (not is_member or group in self.registry["groups"]):
+                ours.append([group, user])
+            if not is_member:
+                self.change("gpasswd", f"--add={user}", "--", group)
+                changed = True
+        if changed and shutil.which("exportfs"):  # an NFS server caches group lists for 30 minutes
+            subprocess.run(["exportfs", "-f"], capture_output=True, check=False)
+
+
+def run_module(params: dict[str, Any]) -> dict[str, Any]:
+    os.umask(0o022)  # sudo keeps a stricter umask of the login user
+    os.environ["PATH"] += ":/usr/sbin:/sbin"
+    if params["_ansible_check_mode"]:
+        return {"skipped": True, "msg": "check mode is not supported"}
+    try:
+        accounts = Accounts(params)
+        accounts.apply()
+    except subprocess.CalledProcessError as exc:
+        return {
+            "failed": True,
+            "msg": f"`{' '.join(exc.cmd)}` failed: {exc.stderr.strip() or exc.returncode}",
+        }
+    except (OSError, ValueError) as exc:
+        return {"failed": True, "msg": str(exc)}
+    summary = {"notices": accounts.notices, "warnings": accounts.warnings}
+    return {"changed": accounts.changed, "elasticluster_summary": summary}
+
+
+if __name__ == "__main__":
+    print(json.dumps(run_module(json.loads(_PARAMS))))

@@ -1,0 +1,159 @@
+"""The accounts module with Debian's real tools, each time in a new container without an init system."""
+
+import json
+import subprocess
+
+import pytest
+from tests.unit.playbooks.modules import JSONARGS
+
+from elasticluster.providers.docker.client import Engine
+from elasticluster.providers.docker.images import ensure
+from elasticluster.setup.settings import PLAYBOOKS
+
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
+
+DEFAULTS = {
+    "_ansible_check_mode": False,
+    "cluster": "first",
+    "login": "debian",
+    "users": {},
+    "former_users": {},
+    "groups": {},
+    "admins": [],
+    "create_homes": True,
+    "absent_nodes": [],
+}
+REGISTRY = "/var/lib/elasticluster-accounts.json"
+FILES = "cat /etc/passwd /etc/shadow /etc/group; ls /home /etc/sudoers.d"
+LAB = {"lab": {"gid": 3000, "members": ["alice", "bob"]}}
+USERS = {"alice": 2001, "bob": "2002"}
+
+
+class Node:
+    def __init__(self, container):
+        self.container = container
+
+    def run(self, script, stdin="", *, check=True):
+        command = ["docker", "exec", "--interactive", self.container.id, "sh", "-ec", script]
+        result = subprocess.run(command, input=stdin, capture_output=True, text=True, check=False)
+        assert not (check and result.returncode), result.stderr
+        return result.stdout.strip()
+
+    def call(self, **options):
+        source = (PLAYBOOKS / "library/elasticluster_accounts.py").read_text()
+        return json.loads(self.run("python3", source.replace(JSONARGS, json.dumps(DEFAULTS | options))))
+
+    def apply(self, **options):
+        """Apply options twice, which must change nothing more, and return the first run's messages."""
+        result = self.call(**options)
+        assert "failed" not in result, result
+        assert not self.call(**options)["changed"]
+        return " ".join(text for texts in result["elasticluster_summary"].values() for text in texts)
+
+    def is_locked(self, name):
+        """Return whether PAM's account check, which sshd and cron share, rejects the user."""
+        return not self.run(f"su {name} -c 'echo in'", check=False)
+
+
+@pytest.fixture
+def node(engine):
+    options = {"entrypoint": ["sleep", "3600"], "network_mode": "none", "detach": True}
+    container = engine.containers.run(ensure(Engine(), "debian-13"), **options)
+    try:
+        node = Node(container)
+        node.run("useradd -m debian")
+        yield node
+    finally:
+        container.remove(force=True, v=True)
+
+
+def test_unlocking_restores_the_password_and_expiry_date(node):
+    node.apply(users=USERS)
+    node.run("echo bob:secret | chpasswd; chage -E 2100-01-01 bob")
+    before = node.run(FILES)
+    report = node.apply(absent_nodes=["compute007"])
+    assert "Locked user alice" in report
+    assert "bob is not locked yet on compute007" in report
+    assert node.is_locked("bob")
+    assert node.run("passwd -S bob").split()[1] == "L"
+    assert node.run("su - bob -c 'id -un'") == "bob"  # as a scheduler does for a queued job
+    assert "Unlocked user bob" in node.apply(users=USERS)
+    assert node.run(FILES) == before
+
+
+def test_only_accounts_that_we_created_are_locked(node):
+    node.run("useradd -u 1500 -s /bin/sh carol")
+    node.apply(users={"carol": 1500, "debian": 1000, **USERS})
+    node.run("userdel bob; useradd -u 1600 bob")
+    report = node.apply(former_users={"carol": 1500, "debian": 1000, "bob": 2002})
+    assert [name for name in ("alice", "bob", "carol", "debian") if node.is_locked(name)] == ["alice"]
+    assert "carol was not locked" in report
+    assert node.run("getent passwd carol").endswith(":/bin/sh")
+
+
+@pytest.mark.parametrize(("existing_host", "locked"), [(False, ["alice", "bob"]), (True, [])])
+def test_upgrade_spares_users_that_an_earlier_release_removed(node, existing_host, locked):
+    node.run(f"for name in alice bob gone; do useradd $name; done; : >{REGISTRY}")
+    if existing_host:
+        node.run("mkdir /var/lib/elasticluster-host")
+    report = node.apply(users={"alice": 1001}, former_users={"bob": 1002})
+    assert ("bob was not locked" if existing_host else "Locked user bob") in report
+    node.apply()
+    assert [name for name in ("alice", "bob", "gone") if node.is_locked(name)] == locked
+
+
+def test_new_node_reserves_the_uids_of_removed_users(node):
+    node.run("install -d -o 1001 /home/unnumbered")
+    assert not node.apply(users={"carol": None}, former_users={"bob": 1002, "unnumbered": None})
+    assert node.run("id -u unnumbered bob carol").split() == ["1001", "1002", "1003"]
+    assert node.is_locked("bob")
+    node.apply(users={"bob": 1002})
+    assert node.run("su - bob -c pwd") == "/home/bob"
+
+
+def test_members_and_administrators_lose_only_what_we_granted(node):
+    node.run("groupadd -g 4000 site; useradd -u 1500 -G site carol")
+    users = {**USERS, "carol": 1500, "J.DOE": 2003}
+    groups = {**LAB, "site": {"gid": 4000, "members": ["alice", "carol"]}}
+    node.apply(users=users, groups=groups, admins=["J.DOE"])
+    node.run("su alice -c 'umask 022; mkdir /home/lab/a'; su bob -c 'touch /home/lab/a/b'")
+    assert node.run("su J.DOE -c 'sudo -n id -u'") == "0"
+    assert node.run("ls /home").split() == ["J.DOE", "alice", "bob", "carol", "debian", "lab"]
+    node.apply(users=users)
+    assert node.run("id -Gn alice; id -Gn carol; stat -c %G /home/lab/a/b") == "alice\ncarol site\nlab"
+    assert not node.run("su J.DOE -c 'sudo -n id -u'", check=False)
+
+
+def test_released_host_keeps_its_users_but_not_their_groups(node):
+    node.apply(users=USERS, groups=LAB)
+    node.apply(users={"alice": 2001}, groups={"lab": {"gid": 3000, "members": ["alice"]}})
+    source = (PLAYBOOKS / "hosts/claim.py").read_text()
+    node.run("cat >claim.py; python3 -c 'import claim; claim.remove_group_members()'", source)
+    assert node.run("id -Gn alice") == "alice"
+    node.apply(cluster="second", users={"bob": 2002})
+    assert not node.is_locked("alice")
+    assert not node.is_locked("bob")
+
+
+def test_connection_that_runs_a_command_stays_open(node):
+    node.apply(users=USERS)
+    node.run("cp /bin/sh /opt/sshd-session; mkfifo -m 666 /tmp/idle")
+    for name, command in (("alice", "read line </tmp/idle"), ("bob", "sleep 600; :")):
+        node.container.exec_run(["/opt/sshd-session", "-c", command], user=name, detach=True)
+    node.run("until pgrep -u bob sleep && pgrep -u alice sshd; do sleep 0.1; done")
+    report = node.apply()
+    assert "bob is still running a command" in report
+    assert node.run("ps -u alice,bob -o user=").split() == ["bob", "bob"]
+
+
+def test_conflict_is_named_and_changes_nothing(node):
+    before = node.run(FILES)
+    for options, problem in (
+        ({"users": {"carol": 1000}}, "UID 1000 of carol belongs to debian"),
+        ({"users": {"backup": 2005}}, "backup already exists with UID 34"),
+        ({"groups": {"staff": {"gid": 3000}}}, "staff already exists with GID 50"),
+        ({"groups": {"lab": {"gid": 1000}}}, "GID 1000 of lab belongs to debian"),
+        ({"admins": ["nosuchuser"]}, "nosuchuser does not exist"),
+    ):
+        assert problem in node.call(**{**options, "users": USERS | options.get("users", {})})["msg"]
+    assert node.run(FILES) == before
