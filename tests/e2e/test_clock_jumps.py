@@ -138,7 +138,7 @@ def test_clock_that_jumps_within_a_command_ends_no_wait_early_or_late(user, engi
 def test_cluster_from_the_future_is_not_younger_than_new(user, residue):
     run(user, 400, "start", "slurm", "--no-setup")
     (uuid,) = user.uuids()
-    for file in (user.home / ".elasticluster/storage").iterdir():
+    for file in (user.home / ".elasticluster/storage").glob("[!.]*"):
         file.unlink()
     listed = json.loads(run(user, -400, "gc", "--dry-run", "--json"))
     (found,) = [one for one in listed if one["uuid"] == uuid]

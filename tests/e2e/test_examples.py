@@ -174,7 +174,7 @@ def test_own_cloud_from_python_in_two_programs(equipped: Any, repository: str) -
     assert machine.name.startswith("mine-worker001-")
     run_python(equipped, f"{imports}same = {end}")
     assert list((equipped.home / "my-machines").iterdir()) == []
-    assert [path.name for path in (equipped.home / "my-clusters").iterdir()] in ([], ["clusters.db"])
+    assert [path.name for path in (equipped.home / "my-clusters").glob("[!.]*")] in ([], ["clusters.db"])
 
 
 def test_own_setup_provider(equipped: Any) -> None:

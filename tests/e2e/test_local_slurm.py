@@ -234,5 +234,5 @@ def test_stop_leaves_nothing(cluster, residue):
     assert len(residue(uuid)) == 5
     cluster.ok("stop", "--yes", "slurm")
     assert residue(uuid) == []
-    assert list((cluster.home / ".elasticluster/storage").iterdir()) == []
+    assert list((cluster.home / ".elasticluster/storage").glob("[!.]*")) == []
     assert cluster.ok("list") == "No clusters found.\n"

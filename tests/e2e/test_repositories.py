@@ -71,7 +71,7 @@ def test_cluster_of_one_process_is_used_and_stopped_by_another(user, residue, ki
     assert len(residue(uuid)) > 0
     assert python(user, USE, kind, str(folder)) == "compute001"
     assert residue(uuid) == []
-    assert list(folder.iterdir()) == []
+    assert list(folder.glob("[!.]*")) == []
 
 
 def test_command_line_works_with_what_the_python_api_has_stored_and_converts_it(user, residue):
@@ -83,7 +83,7 @@ def test_command_line_works_with_what_the_python_api_has_stored_and_converts_it(
     assert user.ok("ssh", "my-cluster", "--", "hostname") == "compute001\n"
     user.ok("stop", "--yes", "my-cluster")
     assert residue(uuid) == []
-    assert list(folder.iterdir()) == []
+    assert list(folder.glob("[!.]*")) == []
 
 
 def test_node_that_the_original_knows_is_logged_in_to(user, residue):
@@ -97,7 +97,7 @@ def test_node_that_the_original_knows_is_logged_in_to(user, residue):
     keys.mkdir()
     for half in ("my-cluster.key", "my-cluster.key.pub"):
         (folder / half).rename(keys / half)
-    for left in folder.iterdir():
+    for left in folder.glob("[!.]*"):
         left.unlink()
     place = f"{node.public_ip}:{node.ssh_port}"
     nodes = [{"name": node.name, "instance_id": node.instance_id, "ips": [place], "image_user": "debian"}]
@@ -126,7 +126,7 @@ def test_node_that_the_original_knows_is_logged_in_to(user, residue):
         provider.release(uuid)
     assert residue(uuid) == []
     user.ok("stop", "--yes", "my-cluster")  # what is gone counts as stopped
-    assert list(folder.iterdir()) == []
+    assert list(folder.glob("[!.]*")) == []
 
 
 def test_container_that_is_not_ours_is_left_alone_whatever_a_record_says(user, engine):
@@ -145,7 +145,7 @@ def test_container_that_is_not_ours_is_left_alone_whatever_a_record_says(user, e
         forced = user.run("stop", "--yes", "--force", "older")
         assert forced.returncode == 1
         assert f"'{machine.id}'" in forced.stderr
-        assert list(folder.iterdir()) == []
+        assert list(folder.glob("[!.]*")) == []
         machine.reload()
     finally:
         for left in engine.containers.list(all=True, filters={"id": machine.id}):

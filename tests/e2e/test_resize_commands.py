@@ -198,7 +198,7 @@ def test_pause_and_resume(user, engine):
 
 def lose(user, *, with_key):
     """Delete the cluster's stored state, optionally including its key."""
-    for path in (user.home / ".elasticluster/storage").iterdir():
+    for path in (user.home / ".elasticluster/storage").glob("[!.]*"):
         if with_key or "key" not in path.name:
             path.unlink()
 

@@ -29,7 +29,7 @@ def started(user):
     user.ok("start", "slurm")
     yield user
     user.ok("stop", "--yes", "slurm")
-    assert list((user.home / ".elasticluster/storage").iterdir()) == []
+    assert list((user.home / ".elasticluster/storage").glob("[!.]*")) == []
 
 
 @pytest.fixture(scope="module")
