@@ -197,6 +197,8 @@ def _describe_cluster(
         "login_kind": login.kind if (login := login_node(job.cluster)) else "",
         "home_server": find_home_server(settings, job.cluster),
         "volumes": {**job.volumes},
+        "volume_paths": [volume.mount for volume in job.cluster.volumes],
+        "former_users": {**job.cluster.former_users},
         "elastic": {kind: _describe_elastic_kind(kind, job, nodes, settings) for kind in job.cluster.elastic},
         "name_server": find_controller(settings, job.cluster) or find_home_server(settings, job.cluster),
         **{name: _get_sharing_method(name, job) for name in _DEFAULT_SHARING},

@@ -44,7 +44,7 @@ def list_stored_data(settings: Settings, cluster: ClusterRecord) -> list[StoredD
         holders = tuple(dict.fromkeys(name for group in system.holds_data for name in members[group]))
         stored.append(StoredData(description=f"the {system.name} file system", nodes=holders, movable=True))
         if system.groups[system.answers].most == 1 and system.answers not in system.holds_data:
-            state = "job queue and history" if system.kind == BATCH else "server state"
+            state = "job queue and accounting" if system.kind == BATCH else "server state"
             state = "file system metadata" if system.holds_data else state
             controller = tuple(members[system.answers])
             stored.append(StoredData(description=f"the {system.name} {state}", nodes=controller))
@@ -195,7 +195,8 @@ def _query_systems(settings: Settings, job: SetupJob, playbook: Path, seconds: i
         return _QueryResult({}, {})
     if not all(targets.values()):
         raise SetupProviderError(_QUERY_FAILED + "the node is unreachable.", hint=_repair_hint(job))
-    leaving = {"nodes": [*job.leaving], "wait": job.wait_for_jobs, "seconds": seconds}
+    lost = [node.name for node in job.cluster.nodes if node.name in job.leaving and not node.usable]
+    leaving = {"nodes": [*job.leaving], "lost": lost, "wait": job.wait_for_jobs, "seconds": seconds}
     variables: dict[str, Json] = {"elasticluster_leave": leaving}
     limit = tuple(dict.fromkeys(targets.values()))
     playbook_run = PlaybookRun(playbooks=(str(playbook),), limit=limit, variables=variables, whole=True)

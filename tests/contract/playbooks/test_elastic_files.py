@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 import pytest
-from tests.contract.playbooks.local_play import ROLES, cluster, play, tasks
+from tests.contract.playbooks.local_play import CONTAINER, ROLES, cluster, play, tasks
 
 TEMPLATES = {
     "slurm.conf": "slurm",
@@ -64,3 +64,37 @@ def test_htcondor_limits_include_the_kind(files: dict[str, str]) -> None:
         "sizes": {"gpu": {"cpus": 8, "memory_mb": 4000, "gpus": 1}},
         "nodes": {"frontend001": "frontend"},
     }
+
+
+def build_render_task(path, members, version=(24, 11), **variables):
+    """Return a task that renders slurm.conf for virtual machines, with these members of an elastic kind."""
+    hardware = {"Boards": 1, "SocketsPerBoard": 1, "CoresPerSocket": 2, "RealMemory": 2000}
+    found = {"hardware": hardware, "gpus": []}
+    kind = {"kind": "compute", "groups": ["slurm_worker"], "vars": {}}
+    kind["absent"] = [name for name in ("compute000", "compute001") if name not in members]
+    description = cluster("nfs") | {"elastic": {"compute": kind}}
+    for number, node in enumerate(description["nodes"].values()):
+        node["private_ip"] = f"10.0.0.{number}"
+    saved = {"limits": "cgroup", "kinds": {"compute": found | {"spec": {"kind": "compute"}}}}
+    (derive,) = [task for task in tasks() if "slurm_rules" in task.get("ansible.builtin.set_fact", ())]
+    variables |= derive["vars"] | derive["ansible.builtin.set_fact"]
+    variables |= {"elasticluster": description, "slurm_workers": members, "slurm_saved": saved}
+    variables["slurm_all_facts"] = [CONTAINER | {"version": version}]
+    facts = {"slurm_node": CONTAINER | found | {"memory": saved}}
+    template = {"src": f"{ROLES}/slurm/templates/slurm.conf.j2", "dest": str(path)}
+    return {"block": [{"set_fact": facts}, {"template": template}], "vars": variables, "run_once": True}
+
+
+def test_only_a_slurm_workers_state_changes_when_it_joins(tmp_path):
+    cases = {
+        "empty": {"members": []},
+        "joined": {"members": ["compute001"]},
+        "old": {"members": ["compute001"], "version": (22, 5)},
+        "foreign-dns": {"members": ["compute001"], "common_resolver": "provider"},
+    }
+    result = play(tmp_path, *(build_render_task(tmp_path / name, **case) for name, case in cases.items()))
+    assert result.returncode == 0, result.stdout + result.stderr
+    empty, joined, *restarting = ((tmp_path / name).read_text() for name in cases)
+    assert joined.count("State=UNKNOWN") == 1
+    assert joined.replace("State=UNKNOWN", "State=FUTURE") == empty
+    assert all("NodeName=compute001 NodeAddr=10.0.0.1 " in text for text in restarting)

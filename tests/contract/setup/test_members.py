@@ -252,7 +252,7 @@ def test_leaving_waits_for_jobs_and_says_so_once(job: SetupJob, ansible: Ansible
     assert ansible.playbooks() == [str(LEAVE)] * 3 + [str(SITE)]
     first, second, _, last = ansible.calls()
     asked = [call["run"]["vars"]["elasticluster_leave"] for call in (first, second)]
-    assert asked == [{"nodes": ["compute001"], "wait": True, "seconds": wait} for wait in (0, 45)]
+    assert asked == [{"nodes": ["compute001"], "lost": [], "wait": True, "seconds": n} for n in (0, 45)]
     assert limit(last) == ["frontend001"]
     for call in ansible.calls():
         assert "--extra-vars=a=b" in call["args"]

@@ -51,7 +51,8 @@ def test_first_partition_is_the_default_unless_another_is() -> None:
 def worker(own: dict[str, Any], said: dict[str, Any], limits: str = "cgroup", **found: Any) -> Any:
     """Return a worker's table entry, with `found` as its cached facts."""
     nodes = {"a007": {"kind": "big", "private_ip": None, **said}}
-    return FILTERS["slurm_worker_table"](["a007"], {"a007": own}, nodes, {"a007": found}, limits)["a007"]
+    saved = {"workers": {"a007": found}}
+    return FILTERS["slurm_worker_table"](["a007"], {"a007": own}, nodes, saved, limits)["a007"]
 
 
 SIZE = {"cpus": 8, "memory_mb": 65536}
@@ -88,6 +89,27 @@ def test_container_and_one_whose_size_the_user_sets_are_as_large_as_they_are_sai
     found = worker(own, SIZE, limits, hardware=HARDWARE)
     assert (found["options"]["CPUs"], found["options"]["RealMemory"]) == size
     assert found["measured"] is False
+
+
+@pytest.mark.parametrize(
+    ("hardware", "tmp_mb", "flavor", "fits"),
+    [
+        ({"RealMemory": 63980}, 10000, "large", True),
+        ({"RealMemory": 64020}, 10100, "large", True),
+        ({"RealMemory": 63000}, 10000, "large", False),
+        ({"RealMemory": 128000}, 10000, "large", False),
+        ({"CoresPerSocket": 8, "ThreadsPerCore": 1}, 10000, "large", False),
+        ({}, 5000, "large", False),
+        ({"RealMemory": 63980}, 10000, "other", False),
+    ],
+)
+def test_worker_takes_its_placeholders_size_only_if_it_fits(hardware, tmp_mb, flavor, fits) -> None:
+    known = {"hardware": HARDWARE, "gpus": [], "tmp_mb": 9500}
+    saved = {"kinds": {"big": known | {"spec": {"flavor": "large"}}}}
+    hostvars = {"a007": {"slurm_node": {"hardware": HARDWARE | hardware, "gpus": [], "tmp_mb": tmp_mb}}}
+    nodes = {"a007": {"kind": "big", "flavor": flavor}}
+    table = FILTERS["slurm_worker_table"](["a007"], hostvars, nodes, saved, "cgroup")
+    assert (table["a007"]["found"] == known) is fits
 
 
 GPUS = ["/dev/nvidia0", "/dev/nvidia1"]

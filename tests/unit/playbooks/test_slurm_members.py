@@ -72,6 +72,21 @@ def test_forced_removal_requeues_or_cancels_jobs(slurm):
     ]
 
 
+def test_lost_worker_gets_its_own_reason(slurm):
+    slurm.run("members.py", "leave", "wait", "0", "compute001", "compute005", stdin="compute005")
+    assert told(slurm.path) == [
+        DRAIN.format("compute001"),
+        DRAIN.format("compute005").replace("leaving", "lost"),
+    ]
+
+
+def test_withdrawn_worker_that_registers_again_is_not_resumed(slurm):
+    conf = slurm.path / "slurm.conf"
+    conf.write_text(conf.read_text() + "NodeName=compute004 CPUs=1 State=FUTURE\n")
+    os.utime(conf, (0, 0))
+    assert not slurm.query(*TELL)["changed"]
+
+
 def test_only_workers_that_we_drained_are_resumed(slurm):
     reasons = ("like compute001 now", "elasticluster-leaving", "not elasticluster-leaving at all")
     slurm.set_workers(*(f"compute00{number} drained {reason}" for number, reason in enumerate(reasons, 3)))

@@ -62,7 +62,7 @@ def test_settings_follow_from_what_the_nodes_can_do(
 
 def test_cluster_keeps_the_limits_that_it_was_set_up_with() -> None:
     """Clusters set up by an older role have no limits and may have running jobs."""
-    found = RULES([node((24, 11), V2, V2)], {}, "none")
+    found = RULES([node((24, 11), V2, V2)], {}, {"limits": "none"})
     assert (found["ProctrackType"], found["CgroupPlugin"]) == (LINUXPROC, "disabled")
 
 
@@ -76,6 +76,12 @@ def test_devices_are_watched_where_there_are_gpus() -> None:
     able = node((24, 11), V2, V2)
     assert RULES([able], {})["ConstrainDevices"] == ""
     assert RULES([able, node((24, 11), V2, V2, gpus=1)], {})["ConstrainDevices"] == "yes"
+
+
+@pytest.mark.parametrize("key", ["workers", "kinds"])
+def test_devices_stay_constrained_in_a_run_without_the_gpu_workers(key) -> None:
+    saved = {key: {"gpu": {"gpus": ["/dev/nvidia0"]}}}
+    assert RULES([node((24, 11), V2, V2)], {}, saved)["ConstrainDevices"] == "yes"
 
 
 def test_only_one_of_slurm_s_ways_watches_over_memory() -> None:

@@ -20,7 +20,7 @@ slurm_selecttypeparameters: "{{ 'CR_Memory' if slurm_selecttype == 'select/linea
 slurm_taskplugin: ""
 slurm_proctracktype: ""
 slurm_jobacctgathertype: jobacct_gather/linux
-slurm_jobacctgatherfrequency: 60
+slurm_jobacctgatherfrequency: 2
 slurm_returntoservice: 2
 slurm_maxarraysize: 1001
 slurm_maxjobcount: 10000

@@ -5,6 +5,7 @@
     Print ``busy NODE JOB`` for each running job.
 ``leave wait|end SECONDS NODE...``
     Drain the nodes (``end`` also stops their jobs), then print the jobs still running after SECONDS.
+    Reads the names of those that are lost.
 ``restart CONF``
     Restart slurmctld, whose files are in the directory CONF. Print a warning if dispatch cannot be paused.
 ``tell STATE CONF NODE...``
@@ -18,13 +19,15 @@ from __future__ import annotations
 import contextlib
 import sys
 import time
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 
 from elasticluster.playbooks.nodelib import output, poll, report, report_busy, run
+from elasticluster.playbooks.roles.slurm.files.conf import PUSH_STAMP, has_unpushed_changes, list_absent
 from elasticluster.playbooks.roles.slurm.files.dispatch import pause_dispatch, requeue_lost_jobs
 from elasticluster.playbooks.roles.slurm.files.query import (
     LEAVING,
+    LOST,
     OFFLINE,
     Worker,
     expand,
@@ -34,20 +37,21 @@ from elasticluster.playbooks.roles.slurm.files.query import (
     query_workers,
 )
 
-CONF_FILES = ("slurm.conf", "cgroup.conf", "gres.conf")
+
+def read_input() -> str:
+    return "" if sys.stdin.isatty() else sys.stdin.read()
 
 
-def drain_nodes(names: Collection[str]) -> list[str]:
-    """Drain the named nodes that Slurm knows, and return them.
+def drain_nodes(reasons: Mapping[str, str]) -> None:
+    """Drain the named nodes that Slurm knows, each with its reason.
 
     A node that is offline for another reason keeps it, so that we never resume an administrator's drain.
     """
-    workers = {name: worker for name, worker in query_workers().items() if name in names}
+    workers = {name: worker for name, worker in query_workers().items() if name in reasons}
     for name, (state, _, _, reason) in workers.items():
-        may_return = reason in ("none", LEAVING) or reason.startswith("Not responding")
+        may_return = reason in ("none", LEAVING, LOST) or reason.startswith("Not responding")
         if not state.startswith(OFFLINE) or (may_return and not state.startswith("drain")):
-            query("scontrol", "update", f"NodeName={name}", "State=DRAIN", f"Reason={LEAVING}")
-    return list(workers)
+            query("scontrol", "update", f"NodeName={name}", "State=DRAIN", f"Reason={reasons[name]}")
 
 
 def end_jobs(jobs: Iterable[str]) -> None:
@@ -58,19 +62,21 @@ def end_jobs(jobs: Iterable[str]) -> None:
 
 
 def leave(mode: str, seconds: str, *names: str) -> None:
-    nodes = drain_nodes(names)
+    lost = read_input().split()
+    reasons = {name: LOST if name in lost else LEAVING for name in names}
+    drain_nodes(reasons)
 
     def wait_for_jobs(timeout: float) -> list[tuple[str, str]]:
         def list_jobs() -> list[tuple[str, str]]:
-            return [(node, job) for node, job in query_running() if node in nodes]
+            return [(node, job) for node, job in query_running() if node in reasons]
 
         return poll(list_jobs, timeout, until=lambda jobs: not jobs, delay=1)
 
-    if nodes and mode == "end":
+    if mode == "end":
         end_jobs(job for _, job in wait_for_jobs(0))
-        if wait_for_jobs(float(seconds)):  # DOWN ends jobs even on unresponsive nodes
-            query("scontrol", "update", f"NodeName={','.join(nodes)}", "State=DOWN", f"Reason={LEAVING}")
-    report_busy(wait_for_jobs(float(seconds)) if nodes else ())
+        for node in dict(wait_for_jobs(float(seconds))):  # DOWN ends jobs even on unresponsive nodes
+            query("scontrol", "update", f"NodeName={node}", "State=DOWN", f"Reason={reasons[node]}")
+    report_busy(wait_for_jobs(float(seconds)))
 
 
 def resume_nodes(selected: Callable[[str, Worker], bool]) -> bool:
@@ -126,24 +132,26 @@ def restart(conf: str) -> None:
 
 def reconfigure(state: Path, conf: Path) -> bool:
     """Push the configuration to the workers if it is newer than theirs, and return whether it was."""
-    stamp = state / "elasticluster-told"  # its mtime records the last reconfigure
-    # The controller creates `clustername` when it first starts, before any worker.
-    reference = stamp if stamp.exists() else state / "clustername"
-    if all((conf / name).stat().st_mtime <= reference.stat().st_mtime for name in CONF_FILES):
+    if not has_unpushed_changes(state, conf):
         return False
     with pause_dispatch(conf / "slurm.conf"):
         output("scontrol", "reconfigure", timeout=300)
     # Slurm drains workers if the controller sees added GPUs first. It drains again any that lack them.
     resume_nodes(lambda _, worker: worker.reason.startswith("gres/gpu count reported lower than configured"))
-    stamp.touch()
+    (state / PUSH_STAMP).touch()
     return True
 
 
 def tell(state: str, conf: str, *joining: str) -> None:
+    absent = set(list_absent(Path(conf)))  # listed only if their slurmd has registered once more
     changes = [
         reconfigure(Path(state), Path(conf)),
-        recover_workers("" if sys.stdin.isatty() else sys.stdin.read()),
-        resume_nodes(lambda name, worker: name in joining or worker.reason.startswith(LEAVING)),
+        recover_workers(read_input()),
+        resume_nodes(
+            lambda name, worker: (
+                name in joining or (name not in absent and worker.reason.startswith((LEAVING, LOST)))
+            )
+        ),
     ]
     lost = requeue_lost_jobs()
     warnings = {

@@ -27,11 +27,12 @@ BUSY = ("allocated", "mixed", "planned", "blocked", "perfctrs", "npc")
 OFFLINE = ("drain", "down", "fail")  # set by an administrator or by Slurm
 NOT_RESPONDING = "*"
 LEAVING = "elasticluster-leaving"  # the reason that we drain a node with
-# Reasons that Slurm sets itself. Those from slurmd are recorded under root, like an administrator's.
+LOST = "elasticluster-lost"  # the same, if its instance has stopped or cannot be reached
+# Reasons that report a fault. Those from slurmd are recorded under root, like an administrator's.
 FAULT_RE = re.compile(
     r"Not responding|Node unexpectedly rebooted|Low (RealMemory|TmpDisk|CPUs|socket)|gres/\S+ count"
     r"|Kill task failed|(Prolog|Epilog) error|batch job complete failure|Duplicate jobid|SlurmdSpoolDir"
-    r"|.*\[slurm@"
+    rf"|{LOST}|.*\[slurm@"
 )
 
 

@@ -114,7 +114,7 @@ def worker_table(
     workers: Iterable[str],
     hostvars: Mapping[str, Options],
     nodes: Mapping[str, Options],
-    cached: Mapping[str, Options],
+    saved: Mapping[str, Any],
     limits: str,
 ) -> dict[str, dict[str, Any]]:
     """Return each worker's settings for slurm.conf and gres.conf.
@@ -124,13 +124,13 @@ def worker_table(
         hostvars: Ansible variables by worker, which override provider values. ``slurm_node`` holds the
             slurm_facts result for workers in this play.
         nodes: provider-reported ``cpus``, ``memory_mb`` and ``gpus``, if known.
-        cached: worker facts from earlier runs.
+        saved: facts about ``workers`` and elastic ``kinds`` from earlier runs.
         limits: enforcement mode. With ``none``, the hardware detected by slurmd is ignored.
 
     Raises:
         ValueError: a worker's size is unknown.
     """
-    table = {}
+    table, cached = {}, saved.get("workers", {})
     for name in workers:
         variables, provider_info = hostvars[name], nodes[name]
         live_facts = variables.get("slurm_node")
@@ -138,6 +138,7 @@ def worker_table(
         if live_facts and live_facts.get("tmp_mb"):
             # Round down with a margin: Slurm drains a node that has less than configured.
             facts = {**facts, "tmp_mb": live_facts["tmp_mb"] * 95 // 10000 * 100}
+        facts = _prefer_kind_facts(facts, saved.get("kinds", {}).get(provider_info["kind"]), provider_info)
         size = {key: variables.get(f"slurm_{key}") for key in ("cpus", "memory_mb")}
         measured = facts.get("hardware") if limits != "none" and not any(size.values()) else {}
         gpus = _gpu_settings(variables, provider_info, facts)
@@ -152,12 +153,52 @@ def worker_table(
             "options": {"NodeName": name, "NodeAddr": provider_info.get("private_ip"), **options}
             | ({"TmpDisk": facts["tmp_mb"]} if facts.get("tmp_mb") else {})
             | {"Gres": gpus.get("gres"), "Feature": features, "State": "UNKNOWN"},
+            "kind": provider_info["kind"],
             "gpus": gpus,
             "share": mem_per_cpu,
             "measured": bool(measured),
             "found": facts,
         }
     return table
+
+
+def _prefer_kind_facts(facts: Options, kind: Options | None, provider_info: Options) -> Options:
+    """Return the facts of a worker's kind if they describe it well enough, so that it fits its placeholder.
+
+    Instances of one flavor differ by a few megabytes. The tolerance is within the margins of their settings.
+    """
+    if not kind or any(provider_info.get(key) != value for key, value in kind["spec"].items()):
+        return facts
+    known = {key: value for key, value in kind.items() if key != "spec"}
+    if not facts:  # its setup has failed
+        return known
+    actual, expected = ({**found["hardware"], **found, "hardware": None} for found in (facts, known))
+    fits = all(
+        0.995 * expected.get(key, 0) <= actual.get(key, 0) <= 1.02 * expected.get(key, 0)
+        if key in ("RealMemory", "tmp_mb")
+        else actual.get(key) == expected.get(key)
+        for key in {*actual, *expected}
+    )
+    return known if fits else facts
+
+
+def without_addresses(table: Mapping[str, Options], kinds: Collection[str]) -> dict[str, Options]:
+    """Return a node table in which only ``State`` changes when workers of these kinds come and go.
+
+    Other workers keep their copy of slurm.conf meanwhile, so an address in it would become stale.
+    """
+    return {name: node for name, node in table.items() if node["kind"] not in kinds} | {
+        name: {**node, "options": {**node["options"], "NodeAddr": None}}
+        for name, node in sorted(table.items())
+        if node["kind"] in kinds
+    }
+
+
+def addresses(table: Mapping[str, Options], kinds: Collection[str]) -> dict[str, str]:
+    """Return the address of each worker of these kinds, or its name if the address is unknown."""
+    return {
+        name: node["options"]["NodeAddr"] or name for name, node in table.items() if node["kind"] in kinds
+    }
 
 
 def kind_facts(
@@ -200,9 +241,8 @@ def placeholder_table(
             if not variables.get("slurm_memory_mb"):  # otherwise its workers are not measured either
                 variables = {"slurm_threads_per_core": kind.get("threads_per_core"), **variables}
         for name in kind["absent"]:
-            worker = worker_table(
-                [name], {name: variables}, {name: size}, {name: facts[kind["kind"]]}, limits
-            )[name]
+            saved = {"workers": {name: facts[kind["kind"]]}}
+            worker = worker_table([name], {name: variables}, {name: size}, saved, limits)[name]
             table[name] = {**worker, "options": {**worker["options"], "State": "FUTURE"}}
     return table
 
@@ -271,11 +311,13 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filters by name."""
         return {
+            "slurm_addresses": addresses,
             "slurm_boots": format_boots,
             "slurm_kind_facts": kind_facts,
             "slurm_placeholder_table": placeholder_table,
             "slurm_node_sets": node_sets,
             "slurm_partition_table": partition_table,
             "slurm_warnings": warnings,
+            "slurm_without_addresses": without_addresses,
             "slurm_worker_table": worker_table,
         }

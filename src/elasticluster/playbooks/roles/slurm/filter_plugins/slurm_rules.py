@@ -12,6 +12,7 @@ Facts = Mapping[str, Any]
 _RELEASES = [(20, 11), (21, 8), (22, 5), (23, 2), (23, 11)]
 _RELEASES += [(year, month) for year in range(24, 40) for month in (5, 11)]
 _MIN_VERSION = (21, 8)
+_LIVE_JOIN_VERSION = (24, 11)  # older releases restart slurmctld for each change of size
 _SETTINGS = {
     "cgroup": {"ProctrackType": "proctrack/cgroup", "TaskPlugin": "task/cgroup,task/affinity"},
     "polling": {
@@ -23,18 +24,21 @@ _SETTINGS = {
 }
 
 
-def rules(nodes: Sequence[Facts], overrides: Mapping[str, Any], limits: str = "") -> dict[str, Any]:
+def rules(nodes: Sequence[Facts], overrides: Mapping[str, Any], saved: Facts | None = None) -> dict[str, Any]:
     """Return the Slurm settings that depend on node capabilities. Callers omit empty values.
 
     Args:
         nodes: facts for the controller, followed by the reachable workers.
         overrides: the user's slurm.conf settings, which take precedence.
-        limits: the enforcement mode chosen at first setup, which must not change while jobs run.
+        saved: facts about ``workers`` and elastic ``kinds`` from earlier runs, and ``limits``, the
+            enforcement mode chosen at first setup, which must not change while jobs run.
 
     Returns:
         slurm.conf and cgroup.conf settings, plus ``limits`` (``cgroup``, ``polling`` or ``none``).
     """
-    limits = limits or _detect_enforcement(nodes)
+    saved = saved or {}
+    limits = saved.get("limits") or _detect_enforcement(nodes)
+    known = [*nodes, *saved.get("workers", {}).values(), *saved.get("kinds", {}).values()]
     version = tuple(nodes[0]["version"])
     user_settings = {name.lower(): str(value) for name, value in overrides.items() if value}
     settings = {"JobAcctGatherParams": "", **_SETTINGS[limits]}
@@ -48,11 +52,12 @@ def rules(nodes: Sequence[Facts], overrides: Mapping[str, Any], limits: str = ""
     return {
         **settings,
         "limits": limits,
+        "joins_live": version >= _LIVE_JOIN_VERSION,
         "MpiDefault": "pmix" if has_pmix else "",
         # Slurm detects the cgroup version. Older releases need a plugin even if cgroups are unused.
         "CgroupPlugin": "" if uses_cgroups else "disabled" if version >= (24, 5) else "cgroup/v1",
         "ConstrainCores": "yes" if uses_cgroups else "",
-        "ConstrainDevices": "yes" if uses_cgroups and any(node["gpus"] for node in nodes) else "",
+        "ConstrainDevices": "yes" if uses_cgroups and any(node.get("gpus") for node in known) else "",
         # Slurm fails to start if both OverMemoryKill and cgroups enforce memory limits.
         "constrains_memory": "overmemorykill" not in effective["jobacctgatherparams"].lower()
         or not uses_cgroups,

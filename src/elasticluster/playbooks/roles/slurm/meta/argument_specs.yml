@@ -153,8 +153,8 @@ argument_specs:
         description: C(JobAcctGatherType) in C(slurm.conf). It should not be changed while jobs run, see slurm.conf(5).
       slurm_jobacctgatherfrequency:
         type: int
-        default: 60
-        description: C(JobAcctGatherFrequency) in C(slurm.conf), in seconds.
+        default: 2
+        description: C(JobAcctGatherFrequency) in C(slurm.conf), in seconds. Shorter jobs report no peak memory.
       slurm_returntoservice:
         type: int
         choices: [0, 1, 2]

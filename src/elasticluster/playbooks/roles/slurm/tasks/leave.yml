@@ -7,6 +7,7 @@
       - "{{ 'wait' if elasticluster_leave.wait else 'end' }}"
       - "{{ elasticluster_leave.seconds }}"
       - "{{ elasticluster_leave.nodes }}"
+    stdin: "{{ elasticluster_leave.lost | default([]) | join(' ') }}"
   register: slurm_busy
   changed_when: true
 

@@ -1,6 +1,6 @@
 ---
 # Order matters: the controller must list a new worker before that worker fetches its configuration. Existing workers
-# are reconfigured last.
+# are reconfigured last. Elastic workers are already listed as placeholders, so they need neither step.
 # Instead of handlers, `elasticluster_service` restarts a service whose files changed since it started, so an
 # interrupted run loses no restart.
 
@@ -17,8 +17,19 @@
     tmp: "{{ slurm_conf | slurm_option('TmpFS', '/tmp') or '/tmp' }}"
   register: slurm_node
 
-- name: Check that the controller can be reconfigured # before any file is written
-  ansible.builtin.include_tasks: preflight.yml
+- name: Derive Slurm settings from node capabilities
+  ansible.builtin.set_fact:
+    slurm_rules: "{{ slurm_derived }}"
+    slurm_worker_table: "{{ slurm_workers | slurm_worker_table(hostvars, elasticluster.nodes, slurm_saved, slurm_derived.limits) }}"
+  vars:
+    slurm_saved: "{{ hostvars[slurm_master].slurm_node.memory }}"
+    slurm_all_facts: "{{ ([slurm_master] + slurm_workers) | map('extract', hostvars) | map(attribute='slurm_node') | select('defined') }}"
+    slurm_overrides: "{{ {'ProctrackType': slurm_proctracktype, 'TaskPlugin': slurm_taskplugin} | combine(slurm_conf) }}"
+    slurm_derived: "{{ slurm_all_facts | slurm_rules(slurm_overrides, slurm_saved) }}"
+  when: slurm_has_own_conf
+
+- name: Prepare the controller # before any other file is written
+  ansible.builtin.include_tasks: prepare.yml
   when: slurm_is_controller
 
 - name: Check that the node can join the controller
@@ -41,6 +52,7 @@
     slurm_worker_files:
       - path: /etc/systemd/system/slurmd.service.d/elasticluster.conf
         content: "{{ lookup('ansible.builtin.template', 'slurmd.service.j2') }}"
+  when: not slurm_is_current
 
 - name: Link libpmix.so for Slurm versions before 23.11
   ansible.builtin.file:
@@ -51,11 +63,11 @@
 
 - name: Set up PBS compatibility # before the node can receive a queued job
   ansible.builtin.include_tasks: pbs.yml
-  when: "'slurm_pbs' in group_names"
+  when: "'slurm_pbs' in group_names and not slurm_is_current"
 
 - name: Set up the controller and submit hosts
   ansible.builtin.include_tasks: frontend.yml
-  when: slurm_is_controller or slurm_is_submit_host or not slurm_is_worker
+  when: (slurm_is_controller or slurm_is_submit_host or not slurm_is_worker) and not slurm_is_current
 
 - name: Abort if the controller failed to start
   ansible.builtin.fail:

@@ -50,4 +50,18 @@ slurm_elastic: "{{ (elasticluster.elastic | default({})).values() | selectattr('
 slurm_kind_facts: >-
   {{ slurm_elastic
      | slurm_kind_facts(slurm_worker_table, elasticluster.nodes, hostvars[slurm_master].slurm_node.memory.kinds | default({})) }}
-slurm_node_table: "{{ slurm_worker_table | combine(slurm_elastic | slurm_placeholder_table(slurm_kind_facts, slurm_rules.limits)) }}"
+slurm_node_table: >-
+  {{ slurm_worker_table | combine(slurm_elastic | slurm_placeholder_table(slurm_kind_facts, slurm_rules.limits))
+     | slurm_without_addresses(slurm_live_kinds) }}
+slurm_found: "{{ dict(slurm_worker_table.keys() | zip(slurm_worker_table.values() | map(attribute='found'))) }}"
+slurm_facts_to_save: "{{ {'limits': slurm_rules.limits, 'workers': slurm_found, 'kinds': slurm_kind_facts} | to_nice_json }}"
+
+# The elastic kinds whose workers join and leave without a restart. They find each other by name, so this needs the
+# cluster's own DNS; an existing host may have other entries in /etc/hosts.
+slurm_live_kinds: >-
+  {{ slurm_elastic | rejectattr("existing_host", "defined") | map(attribute="kind") | list
+     if slurm_elastic and slurm_rules.joins_live and slurm_master_address
+        and common_resolver | default("frontend") in ["frontend", elasticluster.resolver] else [] }}
+# Whether this is the controller, and the resize needs nothing more from its files and services.
+slurm_is_current: >-
+  {{ "elasticluster_set_up" in group_names and slurm_members.stdout is defined and (slurm_members.stdout | from_json).current }}
