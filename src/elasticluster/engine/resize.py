@@ -16,6 +16,7 @@ from elasticluster.engine.configure import (
     make_setup_job,
 )
 from elasticluster.engine.events import Phase
+from elasticluster.engine.evidence import record_lost_instances
 from elasticluster.engine.hosts.claims import back_up_hosts, warn_still_claimed
 from elasticluster.engine.inspection.live import read_live_state
 from elasticluster.engine.inspection.status import read_status
@@ -112,6 +113,7 @@ def remove_nodes(
     if not leaving:
         _raise_failures(cluster, failures, {})
     instances = list_cluster_instances(cluster, context.provider, strict=True)
+    record_lost_instances(cluster, context, instances, {node.name for node in leaving})
     server = (cluster.home_server or cluster.nodes[0].name) if leaving else ""
     if any(node.name == server for node in leaving):
         flush_volumes(operation, server)
