@@ -11,6 +11,8 @@ from typing import Self
 
 from elasticluster._util.hints import suggest_start
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._dashboard import Activity, Publisher
+from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._locks import has_autoscaler, lock_autoscaler
 from elasticluster.cluster._queue_watch import QueueWatch
 from elasticluster.cluster._workflows.scale import Scale
@@ -32,6 +34,7 @@ INTERVAL = 15
 
 _MAX_OVERSLEEP = 60  # seconds; a longer delay means that the computer was suspended
 _SHUTDOWN_TIMEOUT = 360  # seconds from reaching a limit until even a hung node is forced off
+_USAGE_INTERVAL = 600  # seconds; a cluster that powers itself off keeps only the jobs saved until then
 _TICK = 0.05  # seconds between looks at the queue watch
 
 
@@ -87,19 +90,22 @@ class Autoscaler:
         self._last_pause: tuple[ClusterRecord, tuple[str, ...]] | None = None
         self._shutdown_deadline: float | None = None
         self._watch = QueueWatch()
+        self._dashboard = Publisher()
         self._depth = 0
         self._stack = contextlib.ExitStack()
 
     def __enter__(self) -> Self:
         if not self._depth:
             self._stack.enter_context(lock_autoscaler(self.cluster.repository.store, self.cluster.record))
+            self._dashboard = Publisher()
+            self._stack.callback(self._dashboard.close)
+            self._stack.callback(self._watch.stop)
         self._depth += 1
         return self
 
     def __exit__(self, *_exc: object) -> None:
         self._depth -= 1
         if not self._depth:
-            self._watch.stop()
             self._stack.close()
 
     @property
@@ -130,8 +136,12 @@ class Autoscaler:
         """
         stop = stop or threading.Event()
         wall_time = Scale(self.cluster).now
+        saved = wall_time()
         with self:
             while not stop.is_set() and self.step():
+                if wall_time() - saved >= _USAGE_INTERVAL:
+                    Scale(self.cluster).save_usage()
+                    saved = wall_time()
                 asleep = wall_time()
                 self._wait(stop, interval)
                 self._missed_rounds |= wall_time() - asleep > interval + _MAX_OVERSLEEP
@@ -183,9 +193,11 @@ class Autoscaler:
             self._watch.stop()
             try:
                 planned = self._plan_round(check)
-            except ElastiClusterError:
+            except ElastiClusterError as error:
                 self._missed_rounds = True
+                self._dashboard.report(Activity.FAILING, error.message)
                 raise
+            self._dashboard.report_round(self.cluster, planned)
             planned.send_heartbeat()
             plan, record = planned.plan, self.cluster.record
             self._report(plan)
@@ -216,20 +228,28 @@ class Autoscaler:
         cluster = self.cluster
         Scale(cluster).pause(names)
         self._last_pause = cluster.record, names
-        cluster.listener(Notice(f"Paused the nodes that had powered off: {', '.join(names)}"))
+        self._tell(Notice(f"Paused the nodes that had powered off: {', '.join(names)}"))
 
     def _apply(self, planned: Round) -> None:
         cluster = self.cluster
         self._needs_reload = bool(planned.plan.decisions)
-        errors = Scale(cluster).apply(planned)
+        try:
+            errors = Scale(cluster).apply(planned)
+        finally:
+            self._dashboard.report(Activity.WATCHING)
         for error in errors[:-1]:
-            cluster.listener(Warned(str(error)))
+            self._tell(Warned(str(error)))
         if errors:
             raise errors[-1]
 
+    def _tell(self, event: Event) -> None:
+        """Emit an event and add it to the cluster's history."""
+        Recorder(self.cluster).record_condition(event)
+        self.cluster.listener(event)
+
     def _report_error(self, key: str, event: Event) -> None:
         if key != self._last_error:
-            self.cluster.listener(event)
+            self._tell(event)
         self._last_error = key
 
     def _report(self, plan: ScalePlan) -> None:
@@ -240,5 +260,5 @@ class Autoscaler:
             events[plan.suspended] = Notice(f"Not scaling: {plan.suspended}")
         for key, event in events.items():
             if key not in self._reported:
-                self.cluster.listener(event)
+                self._tell(event)
         self._reported = {*events}

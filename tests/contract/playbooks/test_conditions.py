@@ -40,7 +40,10 @@ def test_conditions_are_true_or_false(tmp_path: Path) -> None:
     known |= {"common_date": {"stdout": "0", "finished_at": 0}, "common_controllers": ["frontend001"]}
     known |= {"common_conda_spec": {"dependencies": ["numpy"]}}
     steps = [
-        {"ansible.builtin.assert": {"that": that}, "vars": {**known, "elasticluster": cluster(home)}}
+        {
+            "ansible.builtin.assert": {"that": that},
+            "vars": {**known, "elasticluster": {"elastic": {}} | cluster(home)},
+        }
         for home in homes
     ]
     done = play(tmp_path, *steps)

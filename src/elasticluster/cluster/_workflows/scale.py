@@ -6,6 +6,7 @@ import contextlib
 from collections.abc import Collection, Iterator, Sequence
 
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._usage.collect import save_usage
 from elasticluster.engine.inspection.summary import read_state
 from elasticluster.engine.scaling.apply import apply_round
 from elasticluster.engine.scaling.observe import QueueCheck, Round, check_queue, plan_round
@@ -43,6 +44,10 @@ class Scale:
         """Add and remove nodes, and return the errors."""
         with self._lock_unchanged() as cluster:
             return apply_round(cluster.record, cluster._context(), planned)
+
+    def save_usage(self) -> None:
+        """Save the jobs and totals in the history. This raises no error, and takes at most ten seconds."""
+        save_usage(self.cluster)
 
     def pause(self, names: Collection[str]) -> None:
         """Pause the nodes that a round found powered off."""

@@ -122,8 +122,7 @@ class _Executor:
         If a scheduler call fails, the round is aborted.
         """
         plan, context, cluster = planned.plan, self._context, self.load()
-        broken = {name: why for name, why in plan.retire.items() if (n := cluster.node(name)) and n.failure}
-        record_losses(cluster, context, plan.discard | broken)
+        record_losses(cluster, context, plan.broken)
         self._announce(replace(plan, add={}, join=[]))
         if plan.reopen:
             context.setup.reopen_nodes(cluster, planned.ask, plan.reopen)

@@ -53,6 +53,7 @@ class ScalePlan:
         join: nodes whose launch was interrupted and will be completed.
         retire: reasons by node name, for nodes to remove once the scheduler confirms that they are empty.
         discard: reasons by node name, for dead nodes to remove unconditionally.
+        broken: the nodes in `retire` and `discard` that have failed or been lost.
         reopen: nodes on which an interrupted removal left scheduling disabled.
         lost: IDs of running jobs that their workers do not know, to requeue if that is confirmed.
         waiting: queued jobs that get no new node.
@@ -68,6 +69,7 @@ class ScalePlan:
     join: list[str] = field(default_factory=list)
     retire: dict[str, str] = field(default_factory=dict)
     discard: dict[str, str] = field(default_factory=dict)
+    broken: dict[str, str] = field(default_factory=dict)
     reopen: list[str] = field(default_factory=list)
     lost: list[str] = field(default_factory=list)
     waiting: list[WaitingJobs] = field(default_factory=list)
@@ -265,6 +267,7 @@ class _KindPlanner:
                 self._joining.append(name)
             elif load and load.available:
                 self._working[name] = load
+        self._plan.broken |= broken
         self._record_successes()
         established = broken.keys() - self._trials.keys()
         self._record_failures(broken)

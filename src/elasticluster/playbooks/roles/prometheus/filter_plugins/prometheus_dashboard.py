@@ -15,16 +15,17 @@ def locate_file(path: str, distribution: str) -> str:
     return str(metadata.distribution(distribution).locate_file(path))
 
 
-def list_files(cluster_name: str, directory: str) -> list[dict[str, str]]:
+def list_files(cluster_name: str, directory: str, elastic: dict[str, Any]) -> list[dict[str, str]]:
     """Return each file's path under `directory`, and its content.
 
     Asset URLs include a digest, because Prometheus lets browsers cache them.
     """
     assets = {path.name: path.read_text("utf-8") for path in sorted(FILES.glob("dashboard/[!.]*"))}
     version = hashlib.sha256(json.dumps([assets, metadata.version("plotly")]).encode()).hexdigest()[:12]
+    kinds = [{"name": name, "maximum": kind["max"]} for name, kind in elastic.items()]
     files = {
         **{f"dashboard/{version}/{name}": text for name, text in assets.items()},
-        "dashboard/cluster.json": json.dumps({"name": cluster_name}),
+        "dashboard/cluster.json": json.dumps({"name": cluster_name, "kinds": kinds}),
         "consoles/nodes.html": (FILES / "nodes.html").read_text("utf-8").replace("VERSION", version),
     }
     return [{"path": f"{directory}/{name}", "content": text} for name, text in files.items()]

@@ -1,8 +1,24 @@
 ---
 - name: Install the dashboard
   elasticluster_files:
-    files: "{{ elasticluster.name | prometheus_dashboard('/etc/prometheus') }}"
+    files: "{{ elasticluster.name | prometheus_dashboard('/etc/prometheus', elasticluster.elastic) }}"
   when: prometheus_is_new
+
+- name: Create the autoscaler's report, so that the dashboard can read it before the first round
+  ansible.builtin.copy:
+    content: "{}"
+    dest: /var/lib/elasticluster-autoscaler.json
+    force: false
+    mode: "0644"
+  when: prometheus_is_new and elasticluster.elastic | length > 0
+
+- name: Serve the autoscaler's report
+  ansible.builtin.file:
+    src: /var/lib/elasticluster-autoscaler.json
+    dest: /etc/prometheus/dashboard/autoscaler.json
+    state: link
+    follow: false
+  when: prometheus_is_new and elasticluster.elastic | length > 0
 
 - name: Install the chart library
   ansible.builtin.copy:

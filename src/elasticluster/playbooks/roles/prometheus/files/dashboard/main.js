@@ -4,6 +4,7 @@ import { refreshCharts, showControls } from "./activity.js";
 import { find, setText, syncChildren } from "./dom.js";
 import { formatCount, formatDuration, formatTime, MISSING, pluralize } from "./format.js";
 import { fetchSnapshot } from "./metrics.js";
+import { showScaling } from "./scaling.js";
 import { showNodes, showQueues } from "./tables.js";
 
 const REFRESH_MS = 5000;
@@ -27,7 +28,9 @@ function showSummary({ name, nodes, queues, failedSystems, problems }) {
   document.title = `${name} · ElastiCluster`;
   setText(find("#cluster"), name);
   const count = (key) => nodes.filter((node) => node[key]).length;
-  const overall = problems.length ? pluralize(problems.length, "cluster problem") : "No problems";
+  const launching = nodes.filter(({ transition }) => transition === "launching").length;
+  const normal = launching ? `${formatCount(launching)} launching` : "No problems";
+  const overall = problems.length ? pluralize(problems.length, "cluster problem") : normal;
   const health = count("severity") ? `${pluralize(count("severity"), "node")} with problems` : overall;
   const color = ["", "amber", "red"][Math.max(problems.length ? 2 : 0, ...nodes.map(({ severity }) => severity))];
   showTile("nodes-up", `${count("up")} / ${nodes.length}`, nodes.length ? health : "No data", color);
@@ -83,6 +86,7 @@ function show() {
   showFreshness();
   if (!snapshot) return;
   showSummary(snapshot);
+  showScaling(snapshot);
   showNodes(snapshot.nodes);
   showQueues(snapshot.queues);
   if (!disconnected) refreshCharts(snapshot.now);

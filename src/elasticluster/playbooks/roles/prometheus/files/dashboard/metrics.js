@@ -12,10 +12,25 @@ export const USAGE = {
   sent: "node:network:sent",
 };
 
-async function fetchJson(url, timeout = TIMEOUT_MS) {
+const CONTACT_SECONDS = 90; // a running autoscaler reports every 30 seconds
+
+async function request(url, timeout = TIMEOUT_MS) {
   const response = await fetch(url, { cache: "no-store", signal: AbortSignal.timeout(timeout) });
   if (!response.ok) throw new Error(`HTTP ${response.status} from ${url}`);
-  return response.json();
+  return response;
+}
+
+const fetchJson = async (url, timeout) => (await request(url, timeout)).json();
+
+/** Return the autoscaler's last report and its age. Until there is one, `kinds` come from the setup. */
+async function fetchScaling(kinds) {
+  const response = await request("/user/autoscaler.json").catch(() => null);
+  const report = await response?.json().catch(() => null);
+  if (!report?.activity) return { kinds, activity: "unknown", current: false, waiting: [], events: [] };
+  const [now, written] = ["Date", "Last-Modified"].map((name) => Date.parse(response.headers.get(name)) / 1000);
+  const lost = report.activity !== "stopped" && now - written > CONTACT_SECONDS;
+  const activity = lost ? "lost" : report.activity;
+  return { ...report, activity, written, current: !lost && activity !== "stopped" };
 }
 
 async function callApi(endpoint, parameters, timeout) {
@@ -32,7 +47,7 @@ export async function fetchHistory(query, { start, end, step }) {
 
 /** Return the current state of the cluster. */
 export async function fetchSnapshot() {
-  const [{ name }, [lastScrape], samples] = await Promise.all([
+  const [{ name, kinds }, [lastScrape], samples] = await Promise.all([
     fetchJson("/user/cluster.json"),
     callApi("query", { query: `max(timestamp(${UP})) or vector(0)` }),
     callApi("query", { query: '{__name__=~"up|node:.+|system_.+|cluster_deadline_seconds"}' }),
@@ -41,11 +56,13 @@ export async function fetchSnapshot() {
     samples
       .filter(({ metric }) => metric.__name__ === metricName)
       .map(({ metric, value }) => ({ ...metric, value: Number(value[1]) }));
+  const scaling = kinds?.length ? await fetchScaling(kinds) : null;
   return {
     name,
+    scaling,
     now: lastScrape.value[0],
     scraped: Number(lastScrape.value[1]),
-    nodes: listNodes(select),
+    nodes: listNodes(select, scaling?.current ? scaling.transitions : {}),
     queues: listQueues(select("system_jobs")),
     failedSystems: select("system_up").filter(({ value }) => !value).map(({ system }) => system),
     problems: select("system_problem").map(({ system, problem }) => `${system}: ${problem}`),
@@ -53,7 +70,7 @@ export async function fetchSnapshot() {
   };
 }
 
-function listNodes(select) {
+function listNodes(select, transitions) {
   const targets = select("up").filter(({ job }) => job === "nodes");
   const nodes = new Map(targets.map(({ node, value }) => [node, { name: node, up: value === 1, workers: [] }]));
   for (const [key, metricName] of Object.entries(USAGE)) {
@@ -69,7 +86,12 @@ function listNodes(select) {
     if (entry) Object.assign(entry, { unusable: true, reason });
   }
   for (const { worker, state } of select("system_worker_transition")) {
-    if (nodes.has(worker)) nodes.get(worker).transition = state;
+    if (nodes.has(worker)) nodes.get(worker).transition = state === "joining" ? "launching" : state;
+  }
+  for (const [name, transition] of Object.entries(transitions)) {
+    // Prometheus learns of a node only when it is set up.
+    if (!nodes.has(name) && transition === "launching") nodes.set(name, { name, up: false, workers: [] });
+    if (nodes.has(name)) nodes.get(name).transition = transition;
   }
   return [...nodes.values()].map((node) => ({ ...node, ...assessNode(node) }));
 }

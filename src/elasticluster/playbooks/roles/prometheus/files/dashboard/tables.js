@@ -28,7 +28,8 @@ function fillName([link], node) {
 }
 
 function fillStatus([badge, detail], node) {
-  badge.className = `badge ${[node.busy ? "blue" : "green", "amber", "red"][node.severity]}`;
+  const normal = node.busy ? "blue" : "green";
+  badge.className = `badge ${[node.transition ? "muted" : normal, "amber", "red"][node.severity]}`;
   setText(badge, node.status);
   setText(detail, node.problems);
 }

@@ -1,0 +1,58 @@
+"""The report that the autoscaler publishes for the dashboard."""
+
+import json
+import threading
+
+import pytest
+from tests.e2e.custom_playbook import wait_for
+from tests.simulation.world import create_world
+
+from elasticluster.cluster import Autoscaler, _dashboard
+from elasticluster.conf import make_creator
+from elasticluster.state.history import LogEvent
+
+
+@pytest.fixture
+def world(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"] |= {"compute_nodes": 0, "compute_nodes_max": 2}
+        world.config["setup/test"]["frontend_groups"] = "slurm_master,prometheus_server"
+        world.ok("start a")
+        world.nodes.schedulers["a"].submit(3)
+        yield world
+
+
+@pytest.fixture
+def autoscaler(world):
+    return Autoscaler(make_creator(world.storage().with_name("config")).load_cluster("a"))
+
+
+def test_report_follows_the_autoscaler_and_has_no_secret(autoscaler, monkeypatch):
+    reports = []
+    monkeypatch.setattr(_dashboard, "_send", lambda planned, node, report: reports.append(report))
+    secrets = [*autoscaler.cluster.record.secrets.values(), "hunter2hunter2"]
+    autoscaler.cluster.history.append(LogEvent(1, "node", f"failed: {secrets[0]} password={secrets[-1]}"))
+    autoscaler.cluster.history.append(LogEvent(2, "command", "private command line"))
+    with autoscaler:
+        autoscaler.step()
+        wait_for(lambda: reports and reports[-1]["activity"] == "watching")
+    report = reports[-1]
+    assert report["activity"] == "stopped"
+    assert report["kinds"] == [{"name": "compute", "floor": 0, "maximum": 2, "ready": 2, "launching": 0}]
+    assert "103" in report["waiting"][0]
+    assert any(event["message"].startswith("failed: ") for event in report["events"])
+    assert not any(text in json.dumps(reports) for text in (*secrets, "private command line"))
+
+
+def test_round_neither_waits_for_publishing_nor_fails_with_it(autoscaler, monkeypatch):
+    finished = threading.Event()
+
+    def send(*_args):
+        finished.wait()
+        raise OSError
+
+    monkeypatch.setattr(_dashboard, "_send", send)
+    with autoscaler:
+        autoscaler.run_once()
+        finished.set()
+    assert len(autoscaler.cluster.record.of_kind("compute")) == 2
