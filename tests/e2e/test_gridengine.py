@@ -98,6 +98,27 @@ def test_jobs_of_all_kinds_run(cluster: Any) -> None:
     assert environments.split() == ["make", "mpi", "pairs", "smp"]
 
 
+def test_usage_matches_qacct(cluster: Any) -> None:
+    options = "-sync y -terse -N =usage -t 1-2 -j y -o /dev/null"
+    number = ssh(cluster, f"qsub {options} || true", stdin="sleep 1; exit 3").partition(".")[0]
+    qacct = ["ssh", "grid", "-n", "frontend001", "--", f"qacct -j {number}"]
+    wait_for(lambda: cluster.run(*qacct).stdout.count("jobnumber") == 2)
+    records = [
+        dict(re.findall(r"(?m)^(\w+) +(\S+)", text)) for text in cluster.ok(*qacct).split("=" * 62)[1:]
+    ]
+    (usage,) = json.loads(cluster.ok("usage", "grid", "--jobs", "--json"))
+    jobs = {job["id"]: job for job in usage["jobs"] if job["name"] == "=usage"}
+    assert (len(jobs), len(records), usage["missing"]) == (2, 2, [])
+    for record in records:
+        job = jobs[f"{number}.{record['taskid']}"]
+        assert (job["user"], job["state"], job["exit_code"]) == (record["owner"], "failed", 3)
+        assert job["cpus"] * job["elapsed"] == int(record["slots"]) * float(
+            record["ru_wallclock"].rstrip("s")
+        )
+        assert job["cpu_time"] == pytest.approx(float(record["cpu"].rstrip("s")), abs=0.002)
+        assert job["peak_memory"] > 0
+
+
 @pytest.mark.parametrize(
     ("options", "why"),
     [

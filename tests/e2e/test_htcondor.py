@@ -30,6 +30,12 @@ output = array.$(Process)
 log = array.log
 queue 3
 """
+FAILING = """
+executable = /bin/sh
+arguments = "-c 'sleep 1; exit 3'"
+batch_name = =usage
+queue 2
+"""
 BUSY = """
 executable = /bin/sh
 arguments = "-c 'echo started >>busy.starts; until test -e busy.end; do sleep 0.1; done'"
@@ -66,6 +72,27 @@ def status(pool: Any) -> dict[str, str]:
 def test_jobs_run_on_all_nodes_at_once(pool: Any) -> None:
     submit(pool, "array", ARRAY)
     assert sorted(on(pool, "condor_wait -wait 60 array.log >&2; cat array.?").split()) == NODES
+
+
+def test_usage_matches_condor_history(pool: Any) -> None:
+    submit(pool, "usage", FAILING)
+    fields = "Owner ExitCode 'RequestCpus * RemoteWallClockTime' 'RemoteUserCpu + RemoteSysCpu'"
+    history = f"condor_history -constraint 'JobBatchName == \"=usage\"' -af:j {fields}"
+    wait_for(lambda: len(on(pool, history).splitlines()) == 2)
+    rows = map(str.split, on(pool, history).splitlines())
+    (usage,) = json.loads(pool.ok("usage", "htcondor", "--jobs", "--json"))
+    assert {
+        job["id"]: [
+            job["user"],
+            job["state"],
+            job["exit_code"],
+            job["cpus"] * job["elapsed"],
+            job["cpu_time"],
+        ]
+        for job in usage["jobs"]
+        if job["name"] == "=usage"
+    } == {job: [user, "failed", *map(float, numbers)] for job, user, *numbers in rows}
+    assert usage["missing"] == []
 
 
 @pytest.mark.parametrize(
