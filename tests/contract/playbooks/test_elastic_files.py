@@ -12,6 +12,7 @@ TEMPLATES = {
     "cluster.json": "gridengine",
     "sge_request": "gridengine",
     "pool.conf": "htcondor",
+    "scaling.conf": "htcondor",
 }
 KIND = {
     "kind": "gpu",
@@ -60,7 +61,8 @@ def test_grid_engine_accepts_all_jobs(files: dict[str, str]) -> None:
 def test_htcondor_limits_include_the_kind(files: dict[str, str]) -> None:
     settings = dict(line.split(" = ", 1) for line in files["pool.conf"].splitlines() if " = " in line)
     assert settings["SUBMIT_REQUIREMENT_CPUS"].endswith("<= 8")
-    assert json.loads(settings["ELASTICLUSTER_SCALING"]) == {
+    assert "ELASTICLUSTER_SCALING" not in settings  # it changes with every worker
+    assert json.loads(files["scaling.conf"].partition("\nELASTICLUSTER_SCALING = ")[2]) == {
         "sizes": {"gpu": {"cpus": 8, "memory_mb": 4000, "gpus": 1}},
         "nodes": {"frontend001": "frontend"},
     }

@@ -13,9 +13,12 @@
         ignore_comments: true
       - path: /etc/condor/config.d/60-elasticluster-pool.conf
         content: "{{ lookup('ansible.builtin.template', 'pool.conf.j2') }}"
+      - path: /etc/condor/config.d/65-elasticluster-scaling.conf
+        content: "{{ lookup('ansible.builtin.template', 'scaling.conf.j2') }}"
       - path: /etc/systemd/system/condor.service.d/elasticluster.conf
         content: "{{ lookup('ansible.builtin.template', 'condor.service.j2') }}"
         ignore_comments: true
+  register: htcondor_files
 
 - name: Start HTCondor
   elasticluster_service:
@@ -25,7 +28,10 @@
       - /etc/condor/passwords.d/POOL
       - /etc/condor/config.d/50-elasticluster-node.conf
       - /etc/systemd/system/condor.service.d/elasticluster.conf
-    ready: condor_reconfig
+    # A resize reconfigures the master only if its settings have changed.
+    ready: >-
+      {{ "condor_reconfig" if "elasticluster_set_up" not in group_names
+         or htcondor_files.written | select("search", "pool.conf") | list else omit }}
 
 - name: Update HTCondor pool membership and requeue dead jobs
   elasticluster_script:
