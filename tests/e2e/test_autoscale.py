@@ -134,6 +134,8 @@ def run_cycle(home, system, label, extra_setup="", user="debian", **settings):
             nodes = [name.partition(".")[0] for name in cluster.ssh("cat finished").split()]
             assert (len(nodes), {*nodes}) == (workload.total, {"compute001", "compute002"})
             assert max(sample["instances"] for sample in samples) == 2
+            if system == "slurm":  # the running controller withdrew the workers
+                cluster.ssh("sudo grep 'compute002 state set to FUTURE' /var/log/slurm/slurmctld.log")
             status = cluster.query("status", "test")["autoscaling"]
             assert status["controller_running"]
             assert status["heartbeat_age"] is not None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple, Protocol, runtime_checkable
 
@@ -116,7 +116,7 @@ def _to_seconds(number: float) -> float:
     return round(number, 3)
 
 
-_NUMBERS = (
+_NUMBERS: tuple[tuple[str, Callable[[float], float], float], ...] = (
     *((key, int, _MAX_NUMBER) for key in ("exit_code", "signal", "cpus", "peak_memory")),
     *((key, int, _MAX_TIME) for key in ("submitted", "started", "ended")),
     *((key, _to_seconds, _MAX_TIME) for key in ("elapsed", "cpu_time")),
