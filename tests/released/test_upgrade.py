@@ -76,7 +76,7 @@ def test_record_of_version_4_opens_whole():
             return len(then) == len(now) and all(map(is_contained, then, now))
         return then == now
 
-    document = json.loads((HERE / "96b56ddc/record.json").read_text())
+    document = json.loads((HERE / "d9621d3a/record.json").read_text())
     assert all(document["cluster"][key] for key in ENGINE_KEYS)
     assert is_contained(document["cluster"], codec.encode(codec.decode(document, "sample"))["cluster"])
 

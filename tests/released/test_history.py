@@ -1,0 +1,20 @@
+"""A stored history of version 1 stays readable."""
+
+import json
+import shutil
+
+from tests.released.record import HERE
+from tests.simulation.world import create_world
+
+
+def test_history_of_a_stopped_cluster_has_its_events_evidence_and_usage(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        shutil.copytree(
+            HERE / "d9621d3a/history", world.storage() / ".history", copy_function=shutil.copyfile
+        )
+        assert len(json.loads(world.ok("logs a --json"))["events"]) == 9
+        assert "Instance toy-3" in world.ok("logs a --node compute002")
+        (usage,) = json.loads(world.ok("usage a --jobs --json"))
+    assert (usage["state"], round(usage["node_hours"]), round(usage["cost"])) == ("stopped", 2, 4)
+    assert usage["users"] == [{"user": "alice", "jobs": 1, "cpu_hours": 2.0, "efficiency": 0.75}]
+    assert [(job["name"], job["peak_memory"]) for job in usage["jobs"]] == [("align", 2**30)]
