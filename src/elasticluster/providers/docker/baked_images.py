@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Mapping
 from typing import Any
 
@@ -90,7 +91,7 @@ def parse_cache_limit(gigabytes: float | None) -> int:
                 f"{_CACHE_VARIABLE}: expected a number of gigabytes, not {quote(text)}.",
                 hint="Set it to 0 to turn the image cache off.",
             )
-    return int(float(gigabytes) * 1e9)
+    return int(min(float(gigabytes) * 1e9, sys.maxsize))
 
 
 def _get_repository(key: str) -> str:

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import sys
 from dataclasses import fields, replace
 from typing import Any
 
+import pytest
+
+from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ImageRequest, Tags
 from elasticluster.providers.common.tags import to_strings, to_tags
 from elasticluster.providers.docker import baked_images
@@ -71,3 +75,19 @@ def test_inherited_labels_do_not_make_an_image_ours() -> None:
     assert not baked_images._is_baked(summary(RepoTags=["derived:1"]), None)
     assert not baked_images._is_baked(summary(RepoTags=[]), labels)
     assert not baked_images._is_baked(summary(RepoTags=[], Labels=labels | to_strings(TAGS)), None)
+
+
+@pytest.mark.parametrize(
+    ("setting", "variable", "limit"),
+    [(None, "", 10**10), (None, "0.5", 5 * 10**8), (0, "5", 0), (1e300, "", sys.maxsize)],
+)
+def test_cache_limit_comes_from_the_setting_then_the_environment(monkeypatch, setting, variable, limit):
+    monkeypatch.setenv("ELASTICLUSTER_IMAGE_CACHE_GB", variable)
+    assert baked_images.parse_cache_limit(setting) == limit
+
+
+@pytest.mark.parametrize("variable", ["-1", "off", "10GB", "inf", "nan"])
+def test_invalid_cache_limit_is_rejected(monkeypatch, variable):
+    monkeypatch.setenv("ELASTICLUSTER_IMAGE_CACHE_GB", variable)
+    with pytest.raises(ConfigurationError, match=f"ELASTICLUSTER_IMAGE_CACHE_GB.*'{variable}'"):
+        baked_images.parse_cache_limit(None)
