@@ -2,9 +2,13 @@
 
 import errno
 import json
+import os
+import shlex
+import subprocess
 import threading
 import zipfile
 from importlib.resources import files
+from urllib.parse import quote
 
 import jsonschema
 import pytest
@@ -13,7 +17,9 @@ from tests.simulation.world import create_world
 
 import elasticluster
 from elasticluster.engine import evidence
+from elasticluster.exceptions import ClusterNotFound
 from elasticluster.model import InstanceState
+from elasticluster.repository import AbstractClusterRepository
 from elasticluster.ssh.probe import ParamikoProber
 from elasticluster.state import history
 
@@ -102,3 +108,88 @@ def test_full_disk_fails_no_command(world):
     world.ok("start a")
     world.ok("stop a --yes")
     assert not world.records()
+
+
+@pytest.mark.parametrize("escape", [json.dumps, repr, shlex.quote, quote])
+def test_escaped_secret_is_masked(world, escape):
+    value = "corr\\ect'h\"örse battery"
+    world.config["setup/test"] |= {"global_var_db_password": value}
+    world._patch.setattr(ParamikoProber, "output", lambda *_: f"marker {escape(value)}")
+    world.nodes.broken = {"compute001"}
+    world.run("start a --on-failure stop")
+    shown = world.ok("logs a --node compute001")
+    assert ("marker" in shown, "battery" in shown) == (True, False)
+
+
+def test_journal_omits_the_commands_that_sudo_logs(tmp_path):
+    """They crowd out other lines, and secrets cannot be masked in their encoded arguments."""
+    noise = [
+        "sudo[7]:   admin : PWD=/ ; USER=root ; COMMAND=/bin/sh -c c2VjcmV0",
+        "sudo[7]:   admin : (command continued) c2VjcmV0",
+        "sudo[7]: pam_unix(sudo:session): session closed for user root",
+    ]
+    wanted = ["slurmd[5]: fatal: out of memory", "sudo[6]: unable to resolve host"]
+    (tmp_path / "journal").write_text("".join(f"12:00 node {line}\n" for line in wanted + 200 * noise))
+    (tmp_path / "journalctl").write_text('#!/bin/sh\nfor count; do :; done\ntail -n "$count" journal\n')
+    (tmp_path / "journalctl").chmod(0o755)
+    environment = {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
+    output = subprocess.check_output(["sh", "-c", evidence._SYSTEM_LOGS], env=environment, cwd=tmp_path)
+    assert output.decode().splitlines() == [f"12:00 node {line}" for line in wanted]
+
+
+def test_limits_and_the_pause_that_they_cause_are_logged_once(world):
+    world.config["cluster/a"]["lifetime"] = "1h"
+    world.ok("start a")
+    world.ok("extend a 1h")
+    world.advance(3 * 3600)
+    for name in ("frontend001", "compute001"):
+        set_state(world, name, InstanceState.STOPPED)
+    for command in ("status a", "usage a", "stop a --yes"):
+        world.run(command)
+    started, extended, paused = (e.message for e in elasticluster.history("a").events() if e.kind == "limit")
+    assert started != extended
+    assert "the lifetime ends at" in extended
+    assert ("paused itself" in paused, paused.endswith("lifetime")) == (True, True)
+
+
+def test_history_of_a_cluster_in_a_database_survives_stop(world, tmp_path):
+    world.config["storage"] = {"storage_path": f"sqlite:///{tmp_path}/clusters.db"}
+    world.ok("start a")
+    assert not elasticluster.history("a").stopped
+    world.advance(3600)
+    world.ok("stop a --yes")
+    assert "stop finished" in world.ok("logs a")
+    usage = elasticluster.usage("a")
+    assert (usage.state, usage.node_hours) == ("stopped", pytest.approx(2, abs=0.1))
+
+
+class DictRepository(AbstractClusterRepository):
+    """A third-party repository that knows nothing of histories."""
+
+    def __init__(self):
+        self.documents = {}
+
+    def save_or_update(self, cluster):
+        self.documents[cluster.name] = self.to_document(cluster)
+
+    def get(self, name):
+        if name not in self.documents:
+            raise ClusterNotFound(name)
+        return self.from_document(self.documents[name])
+
+    def get_all(self):
+        return [*map(self.get, self.documents)]
+
+    def delete(self, cluster):
+        del self.documents[cluster.name]
+
+
+def test_history_of_a_cluster_in_a_third_party_repository_survives_stop(world):
+    cluster = world.creator().create_cluster("a")
+    cluster.repository = DictRepository()
+    cluster.start()
+    world.advance(3600)
+    cluster.stop()
+    assert DictRepository().histories.find("a").recent(1)[0].message.startswith("stop finished")
+    usage = cluster.usage()
+    assert (usage.state, usage.node_hours) == ("stopped", pytest.approx(2, abs=0.1))

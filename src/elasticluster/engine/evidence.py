@@ -30,8 +30,11 @@ MAX_NODES = 20
 """The most nodes that are examined at once. Larger failures nearly always have a common cause."""
 
 _CONTEXT_LINES = 20  # from the end of a controller's log, besides the lines that name the node
-_SYSTEM_LOGS = """
-journalctl --no-pager --output short-iso --lines 500 | cut -c -1000
+# The commands that sudo logs would crowd out other lines, and their encoded arguments cannot be masked.
+_SYSTEM_LOGS = r"""
+journalctl --no-pager --output short-iso --lines 3000 |
+    grep -avE ' sudo\[[0-9]+\]: .*(COMMAND=|\(command continued\)|\(sudo:session\))' |
+    tail -n 500 | cut -c -1000
 [ ! -f "$1" ] || tail -v -n 200 "$1" | cut -c -1000
 """
 _CLOUD_INIT_LOG = "/var/log/cloud-init-output.log"

@@ -6,10 +6,12 @@ This happens before anything is written, because a stopped cluster's secrets are
 from __future__ import annotations
 
 import contextlib
+import json
 import os
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from urllib.parse import quote
 
 from elasticluster.config.keys import Key
 from elasticluster.config.masking import MASK, collect_secrets, redact_value
@@ -37,12 +39,24 @@ def find_secrets(record: ClusterRecord, access: ComponentRef) -> set[str]:
 def mask(text: str, secrets: Collection[str]) -> str:
     """Mask `secrets`, key material, and whatever looks like a password."""
     text = _KEY_RE.sub(MASK, text)
-    for secret in sorted(secrets, key=len, reverse=True):
+    spellings = {spelling for secret in secrets for spelling in _list_spellings(secret)}
+    for secret in sorted(spellings, key=len, reverse=True):
         if len(secret) >= _LONG:
             text = text.replace(secret, MASK)
         elif _SHORT_SECRET_RE.fullmatch(secret):
             text = re.sub(rf"(?<!\w){re.escape(secret)}(?!\w)", MASK, text)
     return "\n".join(redact_value("", line) for line in text.split("\n"))
+
+
+def _list_spellings(secret: str) -> set[str]:
+    """Return a secret as it is, and as JSON, Python, shell commands and URLs escape it."""
+    return {
+        secret,
+        *(json.dumps(secret, ensure_ascii=is_ascii)[1:-1] for is_ascii in (True, False)),
+        repr(secret)[1:-1],
+        *(secret.replace("'", escaped) for escaped in ("'\"'\"'", "'\\''")),
+        *(quote(secret, safe=safe, errors="replace") for safe in ("", "/")),
+    }
 
 
 def encode_text(text: str, secrets: Collection[str]) -> bytes:
