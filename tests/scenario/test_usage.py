@@ -4,9 +4,11 @@ import csv
 import io
 import json
 import re
+import sys
 import threading
 from dataclasses import replace
 from importlib.resources import files
+from pathlib import Path
 
 import pytest
 from jsonschema import Draft202012Validator
@@ -14,15 +16,25 @@ from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
 
 import elasticluster
+from elasticluster._util.remote import build_script_argv
+from elasticluster.cluster._run.remote import Remote
 from elasticluster.cluster._usage import collect, jobs
 from elasticluster.exceptions import CloudProviderError, ClusterNotFound, ReadinessError
 from elasticluster.model import InstanceState
+from elasticluster.playbooks.run import agent
+from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh.probe import ParamikoProber
 from elasticluster.state import history
 
 HOUR = 3600
 NOW = 1_800_000_000
 SCHEMA = json.loads(files("elasticluster").joinpath("schemas/usage.schema.json").read_text())
+SCHEDULER = """
+import json, subprocess, sys
+if sys.argv[1] == "submit":
+    subprocess.run(sys.argv[2], capture_output=True)
+print(json.dumps({"directives": [], "id": 1, "state": "finished", "directories": []}))
+"""
 
 
 @pytest.fixture
@@ -214,7 +226,7 @@ def test_stop_succeeds_if_collection_fails(world, monkeypatch, fault):
         if fault == "garbage":
             patch.setattr(world.nodes.schedulers["a"], "usage", {"jobs": [], "missing": 7})
         elif fault == "bug":
-            patch.setattr(collect, "load_jobs", fail)
+            patch.setattr(collect, "read_jobs", fail)
         elif fault == "full disk":
             patch.setattr(history, "write_private", fail)
         else:
@@ -386,3 +398,52 @@ def test_batch_system_without_a_usage_script_is_named(world):
 def test_unknown_cluster_is_an_error_and_no_clusters_are_not(world):
     assert world.run("usage nope").code == ClusterNotFound.exit_code
     assert read_all(world) == []
+
+
+def test_query_that_outlasts_a_stop_does_not_overwrite_the_final_jobs(world, monkeypatch):
+    world.ok("start a")
+    report(world, job(1), job(2, "running"))
+
+    def lose_connection(*_args):
+        patch.undo()
+        world.creator().load_cluster("a").stop()
+        raise ReadinessError("connection reset")
+
+    with monkeypatch.context() as patch:
+        patch.setattr(ParamikoProber, "output", lose_connection)
+        read(world)
+    usage = read(world)
+    assert (list_states(usage), usage["missing"]) == ([("1", "completed"), ("2", "interrupted")], [])
+
+
+@pytest.mark.parametrize(("answers", "state"), [(True, "pending"), (False, "unknown")])
+def test_job_stays_pending_only_if_the_last_query_succeeded(world, answers, state):
+    world.ok("start a")
+    report(world, job(1, "pending"))
+    read(world)
+    if not answers:
+        frontend = world.records()["a"].node("frontend001")
+        MemoryProvider.service.set_state(frontend.instance_id, InstanceState.STOPPED)
+    world.ok("stop a -y")
+    assert list_states(read(world)) == [("1", state)]
+
+
+@pytest.mark.requires("linux")
+def test_usage_and_events_survive_run(world, monkeypatch, tmp_path):
+    world.config["cluster/a"]["hourly_cost"] = 1
+    monkeypatch.chdir(tmp_path)
+    Path("job.sh").write_text("exit 7\n")
+    Path("job.py").write_text(SCHEDULER)
+    monkeypatch.setattr(AnsibleSetupProvider, "find_job_script", lambda *_: ("frontend001", Path("job.py")))
+
+    def run_agent_locally(_remote):
+        for scheduler in world.nodes.schedulers.values():
+            scheduler.usage = {"jobs": [job(1, "failed", exit_code=7)]}
+        return [sys.executable, *build_script_argv(Path(agent.__file__), isolated=False)[1:]]
+
+    monkeypatch.setattr(Remote, "_build_command", run_agent_locally)
+    result = world.run("run a job.sh")
+    assert (result.code, world.records()) == (7, {}), result.output
+    (usage,) = read_all(world)
+    assert (usage["state"], list_states(usage), usage["missing"]) == ("stopped", [("1", "failed")], [])
+    assert "the job exited with 7" in world.ok(f"logs {usage['name']}")

@@ -16,7 +16,8 @@ from elasticluster.cluster import Cluster
 from elasticluster.cluster._access import StrPath
 from elasticluster.cluster._block import suggest_next_steps
 from elasticluster.cluster._progress import Progress, is_interactive, log_event
-from elasticluster.cluster._usage.report import Usage, find_usage, list_usage
+from elasticluster.cluster._usage.lookup import find_usage, list_usage
+from elasticluster.cluster._usage.report import Usage
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.conf import Creator, make_creator
 from elasticluster.config.masking import redact_value

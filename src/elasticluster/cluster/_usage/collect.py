@@ -11,7 +11,7 @@ from contextvars import copy_context
 from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
-from elasticluster.cluster._usage.jobs import SavedJobs, load_jobs, store_jobs
+from elasticluster.cluster._usage.jobs import SavedJobs, decode_jobs, read_jobs, store_jobs
 from elasticluster.cluster._usage.totals import Totals, compute_totals, load_totals, store_totals
 from elasticluster.engine.events import Warned
 from elasticluster.engine.inspection.jobs import JobReport, JobSource
@@ -98,11 +98,16 @@ class Collector:
         Raises:
             ElastiClusterError: the history or the setup provider is unusable, or the timeout has passed.
         """
-        saved = load_jobs(self._history)
+        data = read_jobs(self._history)
+        saved = decode_jobs(data)
         if self.cluster.bake or not may_have_services(self.cluster):
             return saved
         since = {name: query.cursor for name, query in saved.queries.items()}
         reports = call_with_timeout(lambda: self._query(since, timeout, hurry=hurry), timeout + 1)
+        if not ending and (current := read_jobs(self._history)) != data:
+            latest = decode_jobs(current)
+            if latest.is_newer_than(saved):  # a concurrent `stop` may have saved the final jobs
+                return latest
         saved = saved.merge(reports, self._context.wall_time(), ending=ending)
         if reports and not store_jobs(self._history, saved):
             self._context.tell(Warned(f"Could not save the jobs: cannot write to {self._history.path}."))

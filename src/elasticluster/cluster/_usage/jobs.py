@@ -59,6 +59,10 @@ class SavedJobs:
     trimmed: bool = False
     damaged: bool = False
 
+    def is_newer_than(self, other: Self) -> bool:
+        """Return whether a batch system has answered since `other` was saved."""
+        return any(query.time > other.queries.get(name, Query()).time for name, query in self.queries.items())
+
     def merge(self, reports: Iterable[JobReport], now: float, *, ending: bool) -> Self:
         """Add new reports. Jobs that a scheduler has forgotten since an earlier one are kept."""
         jobs, queries = self.jobs, dict(self.queries)
@@ -101,7 +105,14 @@ def _get_order(job: Job) -> tuple[int, int, str, bool, int]:
 
 def load_jobs(history: History) -> SavedJobs:
     """Return the stored jobs, skipping damaged lines."""
-    data = history.read(_FILE)
+    return decode_jobs(read_jobs(history))
+
+
+def read_jobs(history: History) -> bytes | None:
+    return history.read(_FILE)
+
+
+def decode_jobs(data: bytes | None) -> SavedJobs:
     jobs, summary, damaged = [], None, False
     for line in (data or b"").splitlines():
         try:

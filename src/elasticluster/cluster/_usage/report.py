@@ -4,30 +4,26 @@ from __future__ import annotations
 
 import time
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from elasticluster._util.pool import run_all
 from elasticluster.cluster._usage.collect import Collector, call_with_timeout, describe_error
-from elasticluster.cluster._usage.jobs import SavedJobs, load_jobs
+from elasticluster.cluster._usage.jobs import Query, SavedJobs, load_jobs
 from elasticluster.cluster._usage.totals import Totals, compute_totals, load_totals, store_totals
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.inspection.jobs import Job as Job  # noqa: PLC0414 - part of the API
 from elasticluster.engine.limits.observe import assume_running
-from elasticluster.exceptions import ElastiClusterError, StateError
+from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord
-from elasticluster.state.checks import load_readable
 from elasticluster.state.history import History
 
 if TYPE_CHECKING:
     from elasticluster.cluster._stored import StoredCluster
-    from elasticluster.conf import Creator
 
 CLOUD_TIMEOUT = 20  # seconds
 JOBS_TIMEOUT = 120
 
-_MAX_QUERIES = 8
 _REQUEUE_DELAY = 10  # seconds between the end of a run and the submission of the next
 
 
@@ -80,39 +76,16 @@ class Usage:
     missing: tuple[str, ...]
 
 
-def find_usage(creator: Creator, selector: str) -> Usage:
-    """Return the usage of a cluster, or of the last one that had its name; see `Histories.find`."""
-    return _read(creator, creator.create_repository().histories.find(selector))
-
-
-def list_usage(creator: Creator, warn: Callable[[str], None]) -> list[Usage]:
-    """Return the usage of all clusters, oldest first. `warn` is called for each unreadable one."""
-    repository = creator.create_repository()
-    records = load_readable(repository.store.names(), repository.store.load, warn)
-    stored = map(repository.histories.of, records)  # older ones have no history yet
-    histories = {history.uuid: history for history in (*repository.histories.all(), *stored)}
-
-    def read(history: History) -> Usage | None:
-        try:
-            return _read(creator, history)
-        except StateError as error:
-            warn(f"Skipping {history.selector}: {error.message}")
-            return None
-
-    found = filter(None, run_all(read, [*histories.values()], _MAX_QUERIES))
-    return sorted(found, key=lambda usage: usage.created)
-
-
 def read_usage(cluster: StoredCluster) -> Usage:
     """Query a cluster's cloud and batch systems without locking it, and save the result in its history."""
     history = cluster.history
     if history.stopped:
-        return _summarize_stopped(history)
+        return summarize_stopped(history)
     record = cluster._store.load(cluster.name)  # an autoscaler changes it at any time
     try:
         context = cluster._context()
     except ElastiClusterError as error:
-        return _summarize_stored(history, record, error)
+        return summarize_stored(history, record, error)
     collector, missing = Collector(history, record, context), []
     try:
         listing = call_with_timeout(lambda: list_cluster_instances(record, context.provider), CLOUD_TIMEOUT)
@@ -131,23 +104,13 @@ def read_usage(cluster: StoredCluster) -> Usage:
     return _summarize(history, "paused" if collector.cluster.paused else "running", totals, saved, missing)
 
 
-def _read(creator: Creator, history: History) -> Usage:
-    if history.stopped:
-        return _summarize_stopped(history)
-    try:
-        cluster = creator.load_cluster(history.name)
-    except ElastiClusterError as error:
-        return _summarize_stored(history, creator.create_repository().store.load(history.name), error)
-    return read_usage(cluster)
-
-
-def _summarize_stored(history: History, record: ClusterRecord, error: ElastiClusterError) -> Usage:
+def summarize_stored(history: History, record: ClusterRecord, error: ElastiClusterError) -> Usage:
     totals = compute_totals(assume_running(record), time.time(), load_totals(history))
     missing = [f"The latest jobs and any power-offs: {describe_error(error)}"]
     return _summarize(history, "paused" if record.paused else "running", totals, load_jobs(history), missing)
 
 
-def _summarize_stopped(history: History) -> Usage:
+def summarize_stopped(history: History) -> Usage:
     totals, missing = load_totals(history), []
     if totals is None:
         totals = Totals(time=0)
@@ -161,8 +124,10 @@ def _summarize(
     history: History, state: str, totals: Totals, saved: SavedJobs, missing: Iterable[str]
 ) -> Usage:
     stale = {name for name, query in saved.queries.items() if query.error or state != "running"}
+    outdated = {name for name, query in saved.queries.items() if _has_gap(query, totals, state)}
+    uncertain = {"running": stale, "pending": outdated}
     jobs = tuple(
-        job._replace(state="unknown") if job.state == "running" and job.system in stale else job
+        job._replace(state="unknown") if job.system in uncertain.get(job.state, ()) else job
         for job in saved.jobs
     )
     partial = state == "stopped" and not totals.final
@@ -185,6 +150,11 @@ def _summarize(
     )
 
 
+def _has_gap(query: Query, totals: Totals, state: str) -> bool:
+    """Return whether jobs may have run since a batch system last answered."""
+    return bool(query.error or state == "stopped") and query.is_outdated(totals.last_running)
+
+
 def _explain_totals(totals: Totals) -> Iterator[str]:
     if not totals.counted:
         yield "Some node-hours: the cluster was adopted, or started by a release that did not count them"
@@ -201,7 +171,7 @@ def _explain_jobs(saved: SavedJobs, totals: Totals, state: str) -> Iterator[str]
         yield "The oldest jobs: they exceeded the history's size limit"
     for name, query in saved.queries.items():
         yield from (f"From {name}: {line}" for line in query.missing)
-        if (query.error or state == "stopped") and query.is_outdated(totals.last_running):
+        if _has_gap(query, totals, state):
             jobs = f"jobs after {format_time(query.time)}" if query.time else "all jobs"
             yield f"From {name}: {jobs}, because {query.error or 'it was not queried again'}"
 

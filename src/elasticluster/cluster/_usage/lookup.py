@@ -1,0 +1,50 @@
+"""Find the usage of clusters by name."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from elasticluster._util.pool import run_all
+from elasticluster.cluster._usage.report import Usage, read_usage, summarize_stopped, summarize_stored
+from elasticluster.exceptions import ElastiClusterError, StateError
+from elasticluster.state.checks import load_readable
+from elasticluster.state.history import History
+
+if TYPE_CHECKING:
+    from elasticluster.conf import Creator
+
+_MAX_QUERIES = 8
+
+
+def find_usage(creator: Creator, selector: str) -> Usage:
+    """Return the usage of a cluster, or of the last one that had its name; see `Histories.find`."""
+    return _read(creator, creator.create_repository().histories.find(selector))
+
+
+def list_usage(creator: Creator, warn: Callable[[str], None]) -> list[Usage]:
+    """Return the usage of all clusters, oldest first. `warn` is called for each unreadable one."""
+    repository = creator.create_repository()
+    records = load_readable(repository.store.names(), repository.store.load, warn)
+    stored = map(repository.histories.of, records)  # older ones have no history yet
+    histories = {history.uuid: history for history in (*repository.histories.all(), *stored)}
+
+    def read(history: History) -> Usage | None:
+        try:
+            return _read(creator, history)
+        except StateError as error:
+            warn(f"Skipping {history.selector}: {error.message}")
+            return None
+
+    found = filter(None, run_all(read, [*histories.values()], _MAX_QUERIES))
+    return sorted(found, key=lambda usage: usage.created)
+
+
+def _read(creator: Creator, history: History) -> Usage:
+    if history.stopped:
+        return summarize_stopped(history)
+    try:
+        cluster = creator.load_cluster(history.name)
+    except ElastiClusterError as error:
+        return summarize_stored(history, creator.create_repository().store.load(history.name), error)
+    return read_usage(cluster)
