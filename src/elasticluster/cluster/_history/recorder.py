@@ -163,7 +163,8 @@ class Recorder(EventLog):
         if node.instance_id in self._examined:
             return True
         with _never_fail():
-            return bool(node.failure) and any(self._cluster.history.path.glob(_name_evidence(node, "*")))
+            if node.failure:
+                return any(self._cluster.history.path.glob(_name_evidence(node, "*")))
         return False
 
     def record_failure(self, node: NodeRecord, message: str, logs: Mapping[str, str] | None) -> None:
