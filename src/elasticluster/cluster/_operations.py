@@ -7,8 +7,6 @@ import logging
 import time
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from pkgutil import resolve_name
-from typing import Any
 
 from elasticluster._compat.setup_provider import call_cleanup
 from elasticluster.cluster._draft import Draft
@@ -16,6 +14,7 @@ from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._stored import StoredCluster, without_instance
 from elasticluster.cluster._usage.collect import Collector, checkpoint
+from elasticluster.cluster._usage.report import Usage, read_usage
 from elasticluster.cluster._workflows.hosts import find_further_changes
 from elasticluster.engine import resize, start, stop
 from elasticluster.engine.configure import StartOptions, make_setup_job
@@ -228,10 +227,9 @@ class ClusterOperations(StoredCluster):
         """Estimate the hourly and total cost of the instances, without locking the cluster."""
         return read_cost(self.record, self._context())
 
-    def usage(self) -> Any:
+    def usage(self) -> Usage:
         """Return the cluster's :class:`~elasticluster.Usage`, also after :meth:`stop`."""
-        # That module also loads clusters, so importing it here would create a cycle.
-        return resolve_name("elasticluster.cluster._usage.report:read_usage")(self)
+        return read_usage(self)
 
     def extend(self, duration: str | float) -> Mapping[str, str]:
         """Extend the lifetime by a duration such as ``"4h"``, or by a number of seconds.
