@@ -118,7 +118,7 @@ ORDERED = [
     *_select_e2e("access", "bake", "engine_restart", "glusterfs", "gridengine", "hadoop", "htcondor"),
     *_select_e2e("ipython", "local_slurm", "machines", "matlab", "members", "openpbs", "orangefs"),
     *_select_e2e("package_sources", "resize_commands", "setup_bare", "slurm", "timings", "trust", "volumes"),
-    *_select_e2e("software"),
+    *_select_e2e("image_cache", "sharing", "slurm_join", "software"),
     "docs/test_tour.py",
 ]
 
