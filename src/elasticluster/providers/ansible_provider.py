@@ -199,6 +199,7 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
     def report_jobs(
         self, cluster: ClusterRecord, ask: Ask, since: Mapping[str, int], seconds: float
     ) -> Sequence[JobReport]:
+        """Ask each batch system for its unfinished jobs and those that ended since its time in `since`."""
         return usage.report_jobs(self._settings, cluster, ask, since, seconds)
 
     def list_logs(self, cluster: ClusterRecord, node: NodeRecord) -> Sequence[LogCommand]:

@@ -35,6 +35,7 @@ footprint:
     - /etc/slurm/slurmdbd.conf
     - /etc/slurm/cgroup.conf
     - /etc/slurm/gres.conf
+    - /etc/systemd/system/slurmctld.service.d/elasticluster-names.conf
     - /etc/systemd/system/slurmd.service.d
     - /etc/my.cnf.d/slurmdbd.cnf
     - /etc/mysql/mariadb.conf.d/slurmdbd.cnf
