@@ -183,7 +183,7 @@ def test_machine_that_the_original_has_made_is_stopped_by_its_id(desk: Desk, sna
     stopped = desk.run("stop", "--yes", "older")
     assert stopped.returncode == 0, stopped.stderr
     assert desk.machines == {"somebody-elses"}
-    assert list(folder.iterdir()) == []
+    assert [path.name for path in folder.iterdir()] == [".history"]
 
 
 @pytest.mark.parametrize("words", [("remove-node", "plain", "work002"), ("resize", "-r", "1:work", "plain")])

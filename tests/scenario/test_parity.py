@@ -66,6 +66,9 @@ def normalize(record):
     nodes = tuple(replace(node, batch=None) for node in record.nodes)
     login = replace(record.login, user_key_private="", user_key_public="")
     secrets = dict.fromkeys(record.secrets)
+    if uptime := record.ledger.uptime:
+        uptime = replace(uptime, began=0, since=dict.fromkeys(uptime.since), seconds=0)
+        record = replace(record, ledger=replace(record.ledger, uptime=uptime))
     return replace(record, uuid="", owner="", created=0, secrets=secrets, nodes=nodes, login=login)
 
 

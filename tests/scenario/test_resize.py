@@ -122,8 +122,8 @@ def test_stop_on_failure_takes_back_what_grow_has_made_and_nothing_else(world, c
     assert report.verdict is Verdict.NOT_READY
     assert report.lost["compute004"].message.startswith("denied")
     assert report.undone == tuple(NEW)
-    assert report.cluster == before
-    assert world.store.load("slurm") == before
+    assert replace(report.cluster, ledger=before.ledger) == before  # the new nodes' running time counts
+    assert world.store.load("slurm") == report.cluster
     assert len(world.cloud.machines) == 3
 
 

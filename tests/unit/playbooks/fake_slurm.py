@@ -79,7 +79,7 @@ class FakeSlurm:
 
     def set_config(self, **settings):
         defaults = {"BatchStartTimeout": "10 sec", "SLURM_VERSION": "24.11.5", "Prolog": "(null)"}
-        defaults["SelectTypeParameters"] = "CR_CORE_MEMORY"
+        defaults |= {"SelectTypeParameters": "CR_CORE_MEMORY", "StateSaveLocation": "/var/spool/slurmctld"}
         (self.path / "config").write_text(
             "".join(f"{k:23} = {v}\n" for k, v in (defaults | settings).items())
         )
