@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+from os import PathLike
 
 from elasticluster._compat.configurator import (
     ConfigReader,
@@ -34,7 +35,9 @@ __all__ = [
 ]
 
 
-def make_creator(configfiles: ConfigFiles | None = None, storage_path: str | None = None) -> Creator:
+def make_creator(
+    configfiles: ConfigFiles | None = None, storage_path: str | PathLike[str] | None = None
+) -> Creator:
     """Return a :class:`Creator` for one or more configuration files.
 
     For each ``PATH``, ``PATH.d/*.conf`` is also read. Later files take precedence.

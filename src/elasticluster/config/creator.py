@@ -39,7 +39,7 @@ DEFAULT_STORAGE_TYPE = "json"
 _DEFAULT_TIMEOUT = 600
 
 
-def make_creator(configfiles: ConfigFiles, storage_path: str | None = None) -> Creator:
+def make_creator(configfiles: ConfigFiles, storage_path: str | PathLike[str] | None = None) -> Creator:
     """Return a :class:`Creator` for one or more configuration files.
 
     For each ``PATH``, ``PATH.d/*.conf`` is also read. Later files take precedence.
@@ -52,7 +52,9 @@ def make_creator(configfiles: ConfigFiles, storage_path: str | None = None) -> C
     return Creator(lambda: Configuration.read(*(fspath(path) for path in paths)), storage_path)
 
 
-def open_creator(config: str | None, storage_path: str | None, say: Callable[[str], None]) -> Creator:
+def open_creator(
+    config: str | None, storage_path: str | PathLike[str] | None, say: Callable[[str], None]
+) -> Creator:
     """Return a :class:`Creator` for the CLI, installing the default configuration on first use."""
     if config is None and deploy_default():
         say(f"Deploying default configuration file to {Path(DEFAULT_PATH).expanduser()}")
@@ -78,7 +80,7 @@ class Creator:
     def __init__(
         self,
         conf: Mapping[str, Any] | Callable[[], Configuration],
-        storage_path: str | None = None,
+        storage_path: str | PathLike[str] | None = None,
         storage_type: str | None = None,
     ) -> None:
         self._conf = conf
@@ -113,7 +115,7 @@ class Creator:
     def storage_path(self) -> str:
         """The directory or database URL where clusters are stored."""
         if self._storage_path:
-            return self._storage_path
+            return fspath(self._storage_path)
         storage = self.configuration.storage()
         for warning in storage.warnings:
             self._warn(warning)

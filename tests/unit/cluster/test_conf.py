@@ -43,6 +43,12 @@ def test_cluster_may_have_another_name_and_other_numbers_of_nodes(creator):
     assert len(cluster.get_all_nodes()) == 1
 
 
+def test_storage_path_may_be_a_path_object(config, tmp_path):
+    creator = make_creator(config, tmp_path / "storage")
+    assert creator.storage_path == str(tmp_path / "storage")
+    assert not creator.create_repository().get_all()
+
+
 def test_unknown_kind_is_refused(creator, snapshot: Snapshot):
     with snapshot.raises(UsageError, "cmopute"):
         creator.create_cluster("slurm", counts={"cmopute": 1})
