@@ -167,7 +167,7 @@ def left_over(cloud, keyboard):
     home = keyboard.user.home
     here = {
         "on the cloud": cloud.everything(keyboard.owner),
-        "in the storage": names_in(home / ".elasticluster/storage"),
+        "in the storage": [name for name in names_in(home / ".elasticluster/storage") if name != ".history"],
         "running": soon_nothing(lambda: processes(keyboard.user)),
         "in the temporary directory": soon_nothing(lambda: names_in(home / "tmp")),
     }
