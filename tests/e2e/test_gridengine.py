@@ -43,7 +43,7 @@ ssh_to=submit
 """
 MPI_JOB = """#!/bin/sh
 #$ -N mpi -cwd -pe mpi 2
-mpirun hostname
+timeout -k 5 60 mpirun hostname || true # Open MPI 5 occasionally hangs while exiting
 """
 UNTIL_TOLD = "until test -e {0}; do sleep 0.2; done; hostname >{0}.ran"
 
