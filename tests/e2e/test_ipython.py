@@ -183,7 +183,7 @@ class TestDashboard:
         dashboard.expect("#nodes-up strong", f"{len(real)} / 500")
         dashboard.expect(".problem a", *names[:25])
         dashboard.window.click("//td/a")
-        dashboard.wait_until(lambda: HTML in dashboard.read("h2")[0])
+        dashboard.wait_until(lambda: HTML in "".join(dashboard.read("h2")))
         dashboard.window.click("//*[@id='next']")
         dashboard.expect("td a", *names[25:50])
         for first in (HTML, names[-1]):

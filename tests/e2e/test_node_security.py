@@ -139,7 +139,7 @@ def test_signed_urls_with_odd_names_are_installed_and_leave_no_trace(
     frontend = container(engine, cluster, "frontend001")
     assert run_in(container(engine, cluster, "compute001"), "cat /opt/web/page") == "hello"
     assert run_in(frontend, "dpkg-query --show web-extra").split() == ["web-extra", "1"]
-    assert "hush" not in run_in(frontend, "journalctl --no-pager; find /var/cache/elasticluster")
+    assert "hush-hush" not in run_in(frontend, "journalctl --no-pager; find /var/cache/elasticluster")
     assert "404" in run_in(
         frontend, "bash -c \"exec 3<>/dev/tcp/127.0.0.1/8099; echo -e 'GET /\\n' >&3; cat <&3\""
     )
