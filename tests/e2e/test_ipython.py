@@ -163,6 +163,7 @@ class TestDashboard:
             backgrounds.add(dashboard.window.run("return getComputedStyle(document.body).backgroundColor"))
         assert len(backgrounds) == 2
 
+    @pytest.mark.full
     def test_follows_extend_and_resize(self, cluster: Any, dashboard: Dashboard) -> None:
         dashboard.wait_until(lambda: dashboard.read("#time-left strong")[0].startswith("3h "))
         cluster.ok("extend", "ipython", "2h")

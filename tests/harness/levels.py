@@ -82,6 +82,9 @@ FULL = [
     "scenario/test_autoscale.py::test_round_recovers_from_a_kill_*",
     "e2e/test_docker_provider.py::test_debian_12_*",
     "e2e/test_examples.py::test_features_of_slurm_*",
+    "e2e/test_examples.py::test_own_role_*",
+    "e2e/test_existing_hosts.py::test_slurm_survives_*",
+    "contract/playbooks/test_orangefs_servers.py",
     "e2e/test_hadoop.py::test_killed_data_node_*",
 ]
 
