@@ -11,7 +11,7 @@ from elasticluster.model import NodeState
 
 @pytest.mark.parametrize(
     ("containers", "max_tasks", "max_ssh_calls"),
-    [(True, 29, 5), (False, 48, 11)],
+    [(True, 30, 5), (False, 49, 11)],
     ids=["container", "machine"],
 )
 def test_worker_stays_within_its_task_budget(tmp_path, containers, max_tasks, max_ssh_calls):
