@@ -33,7 +33,7 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any
 
-from measurement import commit, verdict, write
+from measurement import context, verdict, write
 from tests.clouds.ec2.server import DEBIAN, Ec2Server
 from tests.clouds.google.programs import logged_in
 from tests.clouds.google.server import FAMILY, PROJECT, GoogleServer
@@ -440,7 +440,7 @@ def main() -> None:
     parser.add_argument("--cloud", choices=[*SIZES], action="append", help="only this cloud")
     given = parser.parse_args()
     os.environ["AWS_EC2_METADATA_DISABLED"] = "true"
-    loaded = round(os.getloadavg()[0], 2)
+    host = context(engine=False)
     results: dict[str, Any] = {}
     good = True
     print(f"{'nodes':>6} {'':<14}{'calls':>7}{'seconds':>9}{'apart':>7}")
@@ -454,16 +454,7 @@ def main() -> None:
             good &= verdict(f"calls, {cloud}, {nodes} nodes, ours : floor", ratio, GOAL)
     write(
         "-".join(["api_calls", *(given.cloud or ())]),
-        {
-            "date": time.strftime("%Y-%m-%d"),
-            "commit": commit(),
-            "cores": os.cpu_count(),
-            "load_before": loaded,
-            "latency": LATENCY,
-            "boot_seconds": BOOT,
-            "interval": INTERVAL,
-            "nodes": results,
-        },
+        host | {"latency": LATENCY, "boot_seconds": BOOT, "interval": INTERVAL, "nodes": results},
     )
     sys.exit(0 if good else 1)
 

@@ -10,8 +10,6 @@ import argparse
 import gzip
 import heapq
 import math
-import os
-import platform
 import random
 import statistics
 import sys
@@ -23,7 +21,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
-from measurement import commit, verdict, write
+from measurement import context, verdict, write
 
 from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.scaling.demand import Availability, Demand, JobGroup, NodeLoad, Size
@@ -224,6 +222,7 @@ def main() -> int:
     )
     parser.add_argument("--save", action="store_true", help="write the result to benchmarks/results")
     args = parser.parse_args()
+    host = context(engine=False) if args.save else None
     jobs = read_trace(args.trace) if args.trace else generate_workload()
     workload = args.trace.name if args.trace else "generated"
     print(f"{workload}: {len(jobs)} jobs", flush=True)
@@ -240,9 +239,8 @@ def main() -> int:
     if workload.startswith("NASA-iPSC"):  # other workloads have no target
         met.append(verdict("node-hours / ideal", scaled["times_ideal"], 1.2))
         met.append(verdict("mean wait, s", scaled["mean_wait_s"], 100))
-    if args.save:
-        host = {"commit": commit(), "cores": os.cpu_count(), "python": platform.python_version()}
-        write("autoscale", {"date": time.strftime("%Y-%m-%d"), **host, "workload": workload, **rows})
+    if host:
+        write("autoscale", {**host, "workload": workload, **rows})
     return 0 if all(met) else 1
 
 

@@ -22,8 +22,10 @@ import threading
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from pathlib import Path
+
+from measurement import context, write
 
 from elasticluster.model import ClusterRecord, ComponentRef, NodeRecord, NodeSpec, NodeState
 from elasticluster.naming import NodeNamingPolicy, new_uuid
@@ -252,6 +254,7 @@ def main() -> None:
     if arguments.against:
         compare(arguments.against, runs)
         return
+    host, results = context(engine=False), {}
     with tempfile.TemporaryDirectory() as home:
         os.environ["HOME"] = home
         # Cache bytecode as an installed package would, so that runs do not include compilation.
@@ -265,7 +268,10 @@ def main() -> None:
             statement = (
                 f"import sys; sys.argv[1:] = {command[1:]}; from elasticluster.main import main; main()"
             )
-            report(" ".join(command), measure(command, statement, runs), floor)
+            figures = measure(command, statement, runs)
+            report(" ".join(command), figures, floor)
+            results[command[1]] = asdict(figures)
+        write("cli_startup", host | {"runs": runs, "floor": asdict(floor), "commands": results})
         print(f"{'budget':28} {'':9} {BUDGET_SECONDS:7.3f} s {BUDGET_MB:6.1f} MB")
         print("\nfirst use of each provider, below its SDK alone:")
         first_uses(max(1, runs // FEWER), floor)

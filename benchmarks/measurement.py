@@ -15,9 +15,11 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from importlib.metadata import version
 from pathlib import Path
+from typing import Any
 
 HERE = Path(__file__).resolve().parent
 RESULTS = HERE / "results"
+MAX_LOAD_PER_CORE = 0.25
 
 
 @dataclass(frozen=True)
@@ -78,34 +80,57 @@ def new_user() -> Iterator[Path]:
 
 
 def commit() -> str:
-    """Return the current Git commit, or ``unknown`` if it cannot be determined."""
-    git = ["git", "-C", str(HERE), "describe", "--always", "--dirty", "--abbrev=12"]
+    """Return the current Git commit, or ``unknown``. Changes outside the results add ``-dirty``."""
+    git = ["git", "-C", str(HERE.parent)]
     try:
-        return subprocess.run(git, capture_output=True, text=True, check=True).stdout.strip()
+        head = subprocess.check_output([*git, "rev-parse", "--short=12", "HEAD"], text=True)
+        changes = subprocess.check_output([*git, "status", "--porcelain", "--", ":!benchmarks/results"])
     except (OSError, subprocess.CalledProcessError):
         return "unknown"
+    return head.strip() + ("-dirty" if changes else "")
 
 
-def context(*, engine: bool = True) -> dict[str, object]:
-    """Describe the environment in which the benchmark ran."""
+def context(*, engine: bool = True) -> dict[str, Any]:
+    """Describe the environment. Call this before measuring; it warns if the result cannot be saved."""
     from elasticluster.setup.strategy import select_strategy
 
-    return {
+    result = {
         "date": time.strftime("%Y-%m-%d"),
         "commit": commit(),
-        "cores": os.cpu_count(),
+        "cores": os.cpu_count() or 1,
         "load_before": round(os.getloadavg()[0], 2),
         "python": platform.python_version(),
         "ansible": version("ansible-core"),
         "strategy": select_strategy(),
         "engine": quiet("docker", "version", "--format", "{{.Server.Version}}").strip() if engine else None,
     }
+    if reason := reason_not_to_save(result):
+        print(f"The result will not be saved: {reason}", file=sys.stderr, flush=True)
+    return result
 
 
-def write(name: str, result: Mapping[str, object]) -> None:
-    """Save a result and print its path."""
+def reason_not_to_save(result: Mapping[str, Any]) -> str | None:
+    """Explain why a result could not be reproduced, or return None."""
+    limit = MAX_LOAD_PER_CORE * result["cores"]
+    if result["load_before"] > limit:
+        return f"the load average was {result['load_before']}. Wait until it is at most {limit:g}."
+    now = commit()
+    if now == "unknown":
+        return "the commit is unknown. Run the benchmark in a Git checkout."
+    if now.endswith("-dirty"):
+        return "the checkout has uncommitted changes. Commit or stash them."
+    if now != result["commit"]:
+        return "the checkout changed during the benchmark. Run it again."
+    return None
+
+
+def write(name: str, result: Mapping[str, Any]) -> None:
+    """Replace the saved result of a benchmark, unless the host was loaded or the checkout modified."""
+    if reason := reason_not_to_save(result):
+        print(f"The result was not saved: {reason}", file=sys.stderr)
+        return
     RESULTS.mkdir(exist_ok=True)
-    path = RESULTS / f"{name}-{result['date']}.json"
+    path = RESULTS / f"{name}.json"
     path.write_text(json.dumps(result, indent=1) + "\n", encoding="utf-8")
     print(f"written to {path.relative_to(HERE.parent)}")
 
