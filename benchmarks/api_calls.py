@@ -40,7 +40,7 @@ from tests.clouds.google.server import FAMILY, PROJECT, GoogleServer
 from tests.clouds.machines import console
 from tests.clouds.openstack.cloud import FLAVOR as SMALL
 from tests.clouds.openstack.cloud import IMAGE, REGION, OpenStackCloud, Project
-from tests.fakes import FakeNetwork, FakeSetup
+from tests.support.fakes import FakeNetwork, FakeSetup
 
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.operation import Context

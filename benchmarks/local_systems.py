@@ -42,7 +42,9 @@ def measure(system: str, rounds: int) -> dict[str, object]:
 
 def use_archive(home: Path) -> None:
     """Install Hadoop from a local archive, and disable Spark to match the baseline."""
-    archive = quiet(sys.executable, str(HERE.parent / "tests/e2e/apache/archives.py"), "hadoop").strip()
+    archive = quiet(
+        sys.executable, str(HERE.parent / "tests/support/e2e/apache/archives.py"), "hadoop"
+    ).strip()
     os.environ["HADOOP_ARCHIVE"] = archive
     folder = home / ".elasticluster/config.d"
     folder.mkdir()

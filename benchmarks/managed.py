@@ -12,7 +12,7 @@ import sys
 import time
 
 from measurement import context, new_user, verdict, write
-from tests.e2e.managed import NAME, ManagedCluster, managed_cluster
+from tests.support.e2e.managed import NAME, ManagedCluster, managed_cluster
 
 from elasticluster.cluster._managed import layout
 from elasticluster.engine.managed.placement import SERVICE_MEMORY_MB

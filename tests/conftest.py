@@ -1,4 +1,4 @@
-"""Settings and fixtures for all tests. Levels, groups and prerequisites are in harness/levels.py."""
+"""Settings and fixtures for all tests. Groups and prerequisites are in harness/levels.py."""
 
 import os
 import socket
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 import pytest
 from hypothesis import HealthCheck, settings
-from tests.snapshots import snapshot  # noqa: F401 - a fixture
+from tests.support.snapshots import snapshot  # noqa: F401 - a fixture
 
 # Keep the cloud SDKs away from instance metadata servers.
 os.environ["NO_GCE_CHECK"] = "true"

@@ -21,7 +21,7 @@ import docker
 from docker import APIClient
 from docker.errors import APIError, NotFound
 from docker.types import IPAMConfig, IPAMPool
-from tests.e2e.images import slurm_image
+from tests.support.e2e.images import slurm_image
 
 from elasticluster.model import InstanceRequest, KeyPair, NodeSpec, Tags
 from elasticluster.naming import new_uuid, object_name

@@ -12,8 +12,8 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
-from tests.contract.clouds_under_test import CLOUDS, CloudUnderTest, params
-from tests.contract.orders import Orders, Standing
+from tests.support.providers.clouds_under_test import CLOUDS, CloudUnderTest, params
+from tests.support.providers.orders import Orders, Standing
 
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.model import InstanceState

@@ -13,9 +13,9 @@ from typing import Any
 
 import pytest
 from tests.clouds.google.programs import section
-from tests.contract.clouds_under_test import CloudOfOthers, Ec2, Google, OpenStack, on
-from tests.contract.orders import Orders
-from tests.fakes import FakeNetwork, FakeSetup, QuickClock
+from tests.support.fakes import FakeNetwork, FakeSetup, QuickClock
+from tests.support.providers.clouds_under_test import CloudOfOthers, Ec2, Google, OpenStack, on
+from tests.support.providers.orders import Orders
 
 from elasticluster.conf import make_creator
 from elasticluster.engine.configure import StartOptions
@@ -27,6 +27,8 @@ from elasticluster.engine.stop import stop_cluster
 from elasticluster.exceptions import UnsupportedError
 from elasticluster.model import ClusterRecord, Verdict
 from elasticluster.state.memory import MemoryStore
+
+pytestmark = pytest.mark.integration
 
 
 class Commands:
@@ -83,7 +85,7 @@ def commands(cloud: CloudOfOthers, orders: Orders) -> Iterator[Commands]:
     commands.delete_images()
 
 
-@on("ec2", "google", "openstack", rarely=["openstack"])
+@on("ec2", "google", "openstack", full=["openstack"])
 def test_image_is_kept_while_an_instance_uses_it(commands: Commands) -> None:
     image = commands.bake()
     (node,) = commands.start().nodes
@@ -92,7 +94,7 @@ def test_image_is_kept_while_an_instance_uses_it(commands: Commands) -> None:
     assert commands.delete_images() == {image: ""}
 
 
-@on("google", "openstack", rarely=["openstack"])
+@on("google", "openstack", full=["openstack"])
 def test_image_too_large_for_a_node_is_skipped_and_baked_again(commands: Commands) -> None:
     large: dict[str, Any] = {"boot_disk_size": 40}
     small: dict[str, Any] = {"boot_disk_size": 20}

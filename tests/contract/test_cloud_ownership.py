@@ -5,12 +5,14 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from tests.contract.clouds_under_test import CloudOfOthers, Ec2, Google, on
-from tests.contract.orders import Orders
+from tests.support.providers.clouds_under_test import CloudOfOthers, Ec2, Google, on
+from tests.support.providers.orders import Orders
 
 from elasticluster.exceptions import KeypairError
 from elasticluster.providers.common.provider import CommonCloudProvider
 from elasticluster.providers.common.tags import shared_name
+
+pytestmark = pytest.mark.integration
 
 
 def create_unfiltered_provider(cloud: CloudOfOthers, monkeypatch: pytest.MonkeyPatch) -> CommonCloudProvider:

@@ -1,6 +1,9 @@
 """Provider contract: the instance lifecycle.
 
 See ``test_cloud_provider_sharing`` for shared resources and preflight checks.
+
+The `cloud` parameter carries the level: Docker, EC2, Google and OpenStack are marked `integration`, EC2 as
+OpenStack serves it is marked `full`, and the other clouds run at the default level.
 """
 
 from __future__ import annotations
@@ -12,14 +15,14 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from tests.contract.clouds_under_test import (
+from tests.support.fakes import FakeCloud
+from tests.support.providers.clouds_under_test import (
     CloudOfOthers,
     CloudUnderTest,
     ProcessProvider,
     on,
 )
-from tests.contract.orders import NAMES, TIMEOUT, Order, Orders, Standing, alive
-from tests.fakes import FakeCloud
+from tests.support.providers.orders import NAMES, TIMEOUT, Order, Orders, Standing, alive
 
 from elasticluster._util.pool import run_all
 from elasticluster.engine.ports import CloudProvider
@@ -70,6 +73,7 @@ def test_every_method_of_the_port_can_be_called_as_the_port_says(provider_class:
             )
 
 
+@pytest.mark.lowest_versions
 def test_created_instances_run_and_say_which_node_they_are(standing: Standing) -> None:
     request, running = standing.order.request, standing.instances
     assert ids_by_name(request, standing.created) == ids_by_name(request, running)
@@ -111,7 +115,7 @@ def test_every_process_is_told_the_same_account(provider: CloudProvider, cloud: 
     assert provider.account() == cloud.provider().account() != ""
 
 
-@on(*WITH_TAGS, rarely=["openstack"])
+@on(*WITH_TAGS, full=["openstack"])
 def test_another_process_makes_nothing_again_and_can_stop_what_it_finds(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
@@ -223,7 +227,7 @@ def images_of(order: Order, ids: Sequence[str]) -> list[ImageRequest]:
     return [ImageRequest(instance_id=one, key=f"key of {one}", tags=tags) for one in ids]
 
 
-@on("docker", "ec2", "google", "openstack", "fake", rarely=["openstack"])
+@on("docker", "ec2", "google", "openstack", "fake", full=["openstack"])
 def test_prepared_image_that_is_gone_does_not_keep_instances_from_being_made(
     provider: CloudProvider, orders: Orders
 ) -> None:
@@ -274,7 +278,7 @@ def test_size_of_a_flavor_is_told_in_full_or_not_at_all(
     )
 
 
-@on(rarely=["openstack"])
+@on(full=["openstack"])
 def test_clusters_of_the_same_name_made_by_several_threads_do_not_meet(
     provider: CloudProvider, orders: Orders
 ) -> None:
@@ -347,7 +351,7 @@ def test_machine_without_tags_is_stopped_only_where_the_original_program_has_mad
         assert provider.stop_instances([machine]).keys() == (set() if provider.untagged else {machine})
 
 
-@on(*WITH_DOCUMENTED_VERBS, rarely=["openstack"])
+@on(*WITH_DOCUMENTED_VERBS, full=["openstack"])
 def test_documented_verbs_start_look_at_and_stop_one_instance(
     provider: CloudProvider, cloud: CloudUnderTest, orders: Orders
 ) -> None:

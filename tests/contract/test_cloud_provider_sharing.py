@@ -1,6 +1,9 @@
 """Provider contract: shared resources and preflight checks.
 
 See ``test_cloud_provider`` for the instance lifecycle.
+
+The `cloud` parameter carries the level: Docker, EC2, Google and OpenStack are marked `integration`, EC2 as
+OpenStack serves it is marked `full`, and the other clouds run at the default level.
 """
 
 from __future__ import annotations
@@ -8,8 +11,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from tests.contract.clouds_under_test import CloudOfOthers, CloudUnderTest, Ec2, on
-from tests.contract.orders import Order, Orders
+from tests.support.providers.clouds_under_test import CloudOfOthers, CloudUnderTest, Ec2, on
+from tests.support.providers.orders import Order, Orders
 
 from elasticluster._util.pool import run_all
 from elasticluster.engine.events import Event, Warned, ignore
@@ -56,7 +59,7 @@ def test_another_process_finds_and_releases_what_is_shared(
     assert orders.contents() == before
 
 
-@on(rarely=["openstack"])
+@on(full=["openstack"])
 def test_shared_things_are_made_once_by_several_threads(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:

@@ -6,12 +6,15 @@ import time
 from dataclasses import replace
 
 import pytest
-from tests.contract.clouds_under_test import CloudUnderTest, on
-from tests.contract.orders import TIMEOUT, Orders
+from tests.support.providers.clouds_under_test import CloudUnderTest, on
+from tests.support.providers.orders import TIMEOUT, Orders
 
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.exceptions import InstanceError
 from elasticluster.model import Volume, VolumeSpec
+
+pytestmark = pytest.mark.integration
+
 
 SPEC = VolumeSpec(name="results", size=10, mount="/data")
 OWNER = "me@here"

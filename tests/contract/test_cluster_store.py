@@ -15,7 +15,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
+from tests.support.state.records import CLUSTER, NODE, running
 
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import (
@@ -27,28 +28,9 @@ from elasticluster.exceptions import (
     NodeNotFound,
     StateError,
 )
-from elasticluster.model import ClusterRecord, ComponentRef, Failure, Layer, NodeRecord, NodeSpec, NodeState
 from elasticluster.state.memory import MemoryStore
 from elasticluster.state.sql import SqlStore
 from elasticluster.state.store import DiskStore
-
-SPEC = NodeSpec(kind="compute", image_id="debian-13", image_user="debian", flavor="2cpu-4ram")
-NODE = NodeRecord(name="compute001", spec=SPEC)
-LOST = Failure(layer=Layer.LOGIN, message="no such user", evidence="line one\nline two")
-CLUSTER = ClusterRecord(
-    uuid="11111111-2222-3333-4444-555555555555",
-    name="slurm",
-    template="slurm",
-    created=1700000000.5,
-    cloud=ComponentRef(type="docker", args={"network": None, "ports": [22, 80]}),
-    setup=ComponentRef(type="ansible", section="setup/slurm"),
-    kinds=("frontend", "compute"),
-    nodes=(NODE, replace(NODE, name="compute002", host_keys=("ssh-ed25519 AAAA",), failure=LOST)),
-    min_nodes={"compute": 1},
-    secrets={"munge_key": "s3cret"},
-    extra={"deep": {"list": [1, 2.5, True, None, "ü\ud800\n"]}},
-)
-
 
 ON_DISK = {
     "json": ("json",),
@@ -91,10 +73,6 @@ def store(request: pytest.FixtureRequest, tmp_path: Path) -> ClusterStore:
         return MemoryStore()
     found: ClusterStore = make_place(request, request.param, tmp_path / "storage").open()
     return found
-
-
-def running(name: str) -> NodeRecord:
-    return replace(NODE, name=name, state=NodeState.RUNNING, instance_id=f"i-{name}")
 
 
 def test_saved_cluster_comes_back_whole(store: ClusterStore) -> None:
@@ -223,6 +201,7 @@ def test_lock_can_be_taken_again_in_the_same_process(store: ClusterStore) -> Non
         assert store.load("slurm") == CLUSTER
 
 
+@pytest.mark.lowest_versions
 def test_generated_key_pair_stays_the_same(store: ClusterStore) -> None:
     pair = store.key_pair(CLUSTER)
     assert store.key_pair(CLUSTER) == pair

@@ -10,6 +10,9 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.integration
+
+
 SCRIPT = files("elasticluster.engine.volumes").joinpath("format-volume.sh").read_text(encoding="utf-8")
 UUID = "1f0c2a4e-8a1b-4c3d-9e5f-0123456789ab"
 SIZE = 1_100_000_000

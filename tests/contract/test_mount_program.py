@@ -7,9 +7,12 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
-from tests.unit.playbooks.programs import install
+from tests.support.playbooks.programs import install
 
 from elasticluster.setup.settings import PLAYBOOKS
+
+pytestmark = pytest.mark.integration
+
 
 PROGRAM = PLAYBOOKS / "roles/common/files/mount.sh"
 UUID = "1f0c2a4e-8a1b-4c3d-9e5f-0123456789ab"

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from tests.contract.test_cluster_store import CLUSTER, running
+from tests.support.state.records import CLUSTER, running
 
 from elasticluster import SqlRepository
 from elasticluster.exceptions import KeypairError, StateError

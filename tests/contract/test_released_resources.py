@@ -6,11 +6,13 @@ import json
 from dataclasses import asdict
 
 import pytest
-from tests.contract.clouds_under_test import CloudUnderTest, on
-from tests.released.record import HERE
-from tests.released.resources import CREATE, OWNER, select
+from tests.support.paths import RELEASED
+from tests.support.providers.clouds_under_test import CloudUnderTest, on
+from tests.support.released.resources import CREATE, OWNER, select
 
 from elasticluster.engine.ports import CloudProvider
+
+pytestmark = pytest.mark.integration
 
 
 @on(*CREATE)
@@ -19,7 +21,7 @@ def test_released_volume_and_image_are_found_and_deleted(
     cloud: CloudUnderTest, provider: CloudProvider, release: str
 ) -> None:
     name = type(cloud).__name__.lower()
-    sample = json.loads((HERE / f"{release}/resources/{name}.json").read_text())
+    sample = json.loads((RELEASED / f"{release}/resources/{name}.json").read_text())
     if (release, name) == ("a8d6ee0", "docker"):  # wrongly reported as blank, even with data
         del sample["volume"]["state"]
     with CREATE[name](cloud, *sample["stored"]):

@@ -15,6 +15,9 @@ from elasticluster.providers.ec2_boto import BotoCloudProvider
 from elasticluster.providers.google import GoogleCloudProvider
 from elasticluster.setup.systems import ROLES
 
+pytestmark = pytest.mark.integration
+
+
 SIZE = 64 * 2**20
 Attach = Callable[..., str]
 

@@ -6,10 +6,13 @@ import re
 from pathlib import Path
 
 import pytest
-from tests.docs.blocks import CLAIMS, MANUAL, NEEDS_ARGUMENT, Block, blocks_of, claiming
-from tests.docs.reader import Reader
+from tests.support.docs.blocks import CLAIMS, MANUAL, NEEDS_ARGUMENT, Block, blocks_of, claiming
+from tests.support.docs.reader import Reader
 
 from elasticluster.config.default import deploy_default
+
+pytestmark = pytest.mark.integration
+
 
 ALL = [block for page in MANUAL for block in blocks_of(page)]
 
@@ -24,7 +27,7 @@ def name(page: Path) -> str:
 
 
 def test_blocks_are_found() -> None:
-    assert {block.claim for block in ALL} <= set(CLAIMS), "see tests/docs/blocks.py"
+    assert {block.claim for block in ALL} <= set(CLAIMS), "see tests/support/docs/blocks.py"
     assert len(ALL) > 30
 
 

@@ -10,11 +10,11 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cache
 from importlib import import_module
-from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.docs.original import NAMES, PROMISES, RULINGS
+from tests.support.docs.original import NAMES, PROMISES, RULINGS
+from tests.support.paths import SUPPORT
 
 from elasticluster._compat import keys as legacy_keys
 from elasticluster._compat.cloud_keys import DOCUMENTED
@@ -29,7 +29,10 @@ from elasticluster.providers.registry import CLOUDS, cloud_keys
 from elasticluster.setup.systems import catalog
 from elasticluster.setup.variables import known_variables
 
-PAGE = Path(__file__).with_name("inventory.md")
+pytestmark = pytest.mark.integration
+
+
+PAGE = SUPPORT / "docs/inventory.md"
 COLUMNS = 3
 CODE_RE = re.compile(r"`([^`]+)`")
 VERDICT_RE = re.compile(r"works|validated only|(changed|later), because [^ ].*[^ .]")

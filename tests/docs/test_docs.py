@@ -9,12 +9,15 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from tests.docs.blocks import MANUAL, ROOT, blocks_of
+from tests.support.docs.blocks import MANUAL, ROOT, blocks_of
 
 import elasticluster
 from elasticluster import naming
 from elasticluster.cli.app import build_parser
 from elasticluster.providers.docker.flavors import parse_flavor
+
+pytestmark = pytest.mark.integration
+
 
 DOCUMENTS = sorted({*ROOT.glob("*.md"), *MANUAL, *ROOT.glob("examples/*/README.md")})
 INTERNAL = {

@@ -7,7 +7,10 @@ import re
 from functools import cache
 
 import pytest
-from tests.docs.blocks import ROOT, claiming
+from tests.support.docs.blocks import ROOT, claiming
+
+pytestmark = pytest.mark.integration
+
 
 ENOUGH = 6
 """Minimum number of literal letters for a string to count as a message."""

@@ -5,7 +5,11 @@ from __future__ import annotations
 import json
 import re
 
-from tests.docs.blocks import ROOT, blocks_of
+import pytest
+from tests.support.docs.blocks import ROOT, blocks_of
+
+pytestmark = pytest.mark.integration
+
 
 SERVICES = {"pricing": "pricing", "ec2": "ec2", "iam": "iam", "quotas": "servicequotas"}
 """IAM service prefixes by client name."""

@@ -7,11 +7,14 @@ from textwrap import indent
 
 import docker
 import pytest
-from tests.docs.blocks import ROOT, blocks_of, claiming
-from tests.docs.reader import Reader
-from tests.e2e.images import mpi_image
+from tests.support.docs.blocks import ROOT, blocks_of, claiming
+from tests.support.docs.reader import Reader
+from tests.support.e2e.images import mpi_image
 
 from elasticluster.config.default import deploy_default
+
+pytestmark = pytest.mark.integration
+
 
 GUIDE = ROOT / "docs" / "python.md"
 FIRST, *OTHERS = claiming("python with a cluster", pages=[GUIDE])

@@ -17,12 +17,16 @@ import pytest
 from tests.clouds.ec2.listing import everything
 from tests.clouds.ec2.server import Ec2Server
 from tests.clouds.fixtures import ec2_with_machines
+from tests.support.paths import SUPPORT
 
 from elasticluster import helpers
 from elasticluster.cluster import NodeNamingPolicy
 
+pytestmark = pytest.mark.integration
+
+
 ROOT = Path(__file__).parents[2]
-SAMPLES = Path(__file__).with_name("samples")
+SAMPLES = SUPPORT / "docs/samples"
 
 REGION, ACCESS_KEY, SECRET_KEY, GROUP = "lab-east", "lab-id", "lab-secret", "lab-open"
 

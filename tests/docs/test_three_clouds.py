@@ -6,8 +6,11 @@ import configparser
 from pathlib import Path
 
 import pytest
-from tests.docs.blocks import ROOT
-from tests.docs.reader import Reader
+from tests.support.docs.blocks import ROOT
+from tests.support.docs.reader import Reader
+
+pytestmark = pytest.mark.integration
+
 
 EXAMPLE = ROOT / "examples/three-clouds.conf"
 MAY_DIFFER = {"cloud", "login", "image_id", "flavor"}

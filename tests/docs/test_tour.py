@@ -6,8 +6,11 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from tests.docs.blocks import MANUAL, ROOT, Block, claiming
-from tests.docs.reader import Reader
+from tests.support.docs.blocks import MANUAL, ROOT, Block, claiming
+from tests.support.docs.reader import Reader
+
+pytestmark = [pytest.mark.integration, pytest.mark.ordered]
+
 
 TOUR = ROOT / "docs" / "tour.md"
 OTHERS = [page for page in MANUAL if page != TOUR and claiming("tour", pages=[page])]

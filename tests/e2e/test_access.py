@@ -13,14 +13,14 @@ from typing import Any
 import pytest
 from docker import DockerClient
 from tests.clouds.assertions import assert_mentions
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.images import bare_image
-from tests.e2e.package_server import PackageServer, package_server
-from tests.e2e.progress import read_task_name
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.images import bare_image
+from tests.support.e2e.package_server import PackageServer, package_server
+from tests.support.e2e.progress import read_task_name
 
 from elasticluster._util.subprocesses import child
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 WHO = """
 - name: Say who runs tasks
@@ -137,15 +137,11 @@ def test_nobody_logs_in_by_password(bare: Any) -> None:
     assert offered(bare) == "publickey"
 
 
-@pytest.mark.full
 @pytest.mark.parametrize(
     "spoil",
     [
         f"sed -i /^Include/d /etc/ssh/sshd_config; {FORGET}",
-        pytest.param(
-            f"{FORGET}; sleep 1; mv /root/{OURS.name} {OURS}; touch /run/elasticluster-sshd",
-            marks=pytest.mark.full,
-        ),
+        f"{FORGET}; sleep 1; mv /root/{OURS.name} {OURS}; touch /run/elasticluster-sshd",
     ],
     ids=["where sshd_config includes nothing", "where setup was interrupted before sshd was told"],
 )
@@ -156,13 +152,11 @@ def test_nobody_logs_in_by_password_after_another_setup(bare: Any, spoil: str) -
     wait_for(lambda: offered(bare) == "publickey")
 
 
-@pytest.mark.full
 def test_second_setup_of_the_bare_node_changes_nothing(bare: Any) -> None:
     again = bare.run("setup", "-v", "bare")
     assert re.findall(r"changed=(\d+)", again.stdout + again.stderr) == ["0"]
 
 
-@pytest.mark.full
 def test_node_forgets_the_proxy_and_the_rule_for_passwords(bare: Any) -> None:
     setup = BARE_SETUP.replace("after=HOME/after.yml\n", "")
     configure(bare, "bare", login=BARE_LOGIN, setup=setup, image=bare.image)
@@ -294,7 +288,6 @@ def test_agent_without_the_key_is_told(proxied: Any, agent: Path) -> None:
     assert_mentions(refused.stderr, agent, f"SSH_AUTH_SOCK={os.environ['SSH_AUTH_SOCK']} does not have")
 
 
-@pytest.mark.full
 def test_key_with_a_passphrase_is_used_through_the_agent(new_user: Any, agent: Path) -> None:
     user = new_user("protected")
     mark(user, "mine")
@@ -351,7 +344,6 @@ def test_root_under_another_name_sets_nodes_up(plain: Any) -> None:
     assert plain.ssh("test -O /var/tmp/after || sudo stat -c %u /var/tmp/after", "plain") == "0\n"
 
 
-@pytest.mark.full
 def test_proxy_command_that_fails_is_named(plain: Any) -> None:
     command = "sh -c 'echo the gate is closed >&2; exit 9'"
     cluster = f"ssh_proxy_command={command}\nssh_probe_timeout=1"

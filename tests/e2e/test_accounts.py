@@ -4,7 +4,7 @@ import json
 import subprocess
 
 import pytest
-from tests.unit.playbooks.modules import JSONARGS
+from tests.support.playbooks.modules import JSONARGS
 
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.images import ensure

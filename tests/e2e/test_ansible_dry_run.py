@@ -1,7 +1,10 @@
 """Ansible options that set nothing up, with a custom playbook."""
 
 import pytest
-from tests.e2e import custom_playbook
+from tests.support.e2e import custom_playbook
+
+pytestmark = pytest.mark.full
+
 
 FAILS_IN_CHECK_MODE = """
 - hosts: all
@@ -14,7 +17,6 @@ def read_states(user):
     return {name: node["state"] for name, node in custom_playbook.nodes(user).items()}
 
 
-@pytest.mark.full
 def test_dry_run_marks_no_node_as_configured_or_failed(new_user):
     user = new_user()
     custom_playbook.write(user)

@@ -14,15 +14,15 @@ from tests.clouds.ec2.listing import everything
 from tests.clouds.ec2.server import DEBIAN
 from tests.clouds.fixtures import ec2_with_machines
 from tests.clouds.template import account
-from tests.e2e.custom_playbook import wait_for
 from tests.lifecycle.cluster import ClusterUnderTest
 from tests.lifecycle.driver import load_driver
+from tests.support.e2e.custom_playbook import wait_for
 
 from elasticluster.cluster import Autoscaler
 from elasticluster.conf import make_creator
 from elasticluster.state.store import DiskStore
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 CONFIGURATION = """
 [cloud/test]

@@ -10,13 +10,13 @@ import time
 from pathlib import Path
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.images import slurm_image
 from tests.lifecycle import managed
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.images import slurm_image
 
 from elasticluster.exceptions import ClusterLocked, ReadinessError, UsageError
 
-pytestmark = [pytest.mark.e2e, pytest.mark.requires("linux")]
+pytestmark = [pytest.mark.e2e, pytest.mark.integration, pytest.mark.requires("linux")]
 
 NAME = "autoscaling"
 PROGRAM = """

@@ -8,16 +8,16 @@ import tarfile
 
 import pytest
 from tests.clouds.assertions import assert_mentions
-from tests.e2e.custom_playbook import nodes, wait_for
-from tests.e2e.images import slurm_image
-from tests.e2e.progress import read_task_name
-from tests.e2e.slurm_template import configure
+from tests.support.e2e.custom_playbook import nodes, wait_for
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.progress import read_task_name
+from tests.support.e2e.slurm_template import configure
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 WITHOUT_ACCOUNTING = ("debian-13", "no")
 WITH_ACCOUNTING = ("debian-12", "yes")
-RELEASES = [WITHOUT_ACCOUNTING, pytest.param(WITH_ACCOUNTING, marks=pytest.mark.full)]
+RELEASES = [WITHOUT_ACCOUNTING, WITH_ACCOUNTING]
 INSTALLS = read_task_name("packages-debian", "apt")
 NODE = "elasticluster.node"
 PREPARED = "elasticluster.prepared.key"
@@ -147,7 +147,6 @@ def test_container_made_of_an_image_by_hand_belongs_to_no_cluster(baked, engine)
         container.remove(v=True)
 
 
-@pytest.mark.full
 def test_new_nodes_are_made_of_the_images_too(baked, engine):
     baked.grown = baked.run("resize", "-v", "-a", "1:compute", "slurm")
     assert baked.grown.returncode == 0, baked.grown.stderr
@@ -201,7 +200,6 @@ def test_value_that_its_variable_cannot_have_is_a_problem_of_the_configuration(b
     assert_mentions(result.stderr, "slurm_mpi", "'perhaps'")
 
 
-@pytest.mark.full
 def test_what_a_killed_bake_has_left_is_on_record_and_removed_by_the_next(baked, residue):
     process = baked.begin("bake", "slurm", "--force", stderr=subprocess.PIPE)
     wait_for(lambda: process.stderr.readline().startswith("Connecting"))
@@ -221,7 +219,6 @@ def test_what_a_killed_bake_has_left_is_on_record_and_removed_by_the_next(baked,
     assert listed(baked) == baked.images
 
 
-@pytest.mark.full
 def test_name_that_a_bake_needs_is_not_taken_from_a_cluster(baked):
     baked.ok("start", "slurm", "--name", "bake-slurm", "--nodes", "0:compute", "--no-setup")
     result = baked.run("bake", "slurm", "--force")
@@ -241,7 +238,6 @@ def test_images_are_removed_when_nothing_is_made_of_them(baked):
     baked.ok("stop", "--yes", "slurm")
 
 
-@pytest.mark.full
 def test_new_images_take_the_names_of_old_ones_that_are_then_removed(baked, engine):
     before = ids_of(engine, baked)
     forced = baked.run("bake", "slurm", "--force")
@@ -269,7 +265,6 @@ def test_images_of_a_template_that_is_not_configured_any_more_can_be_listed_and_
     assert baked.ok("bake", "slurm", "--list", "--json").strip() == "[]"
 
 
-@pytest.mark.full
 def test_nodes_from_one_image_have_their_own_default_tls_key(new_user, engine):
     user = new_user("tls")
     setup = "global_var_slurm_mpi=no\ncompute_var_common_packages=ssl-cert"

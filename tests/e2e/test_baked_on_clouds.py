@@ -15,7 +15,7 @@ from tests.clouds.google.programs import google_with_machines, section
 from tests.clouds.openstack import guests
 from tests.clouds.openstack.cloud import FLAVOR, IMAGE
 from tests.clouds.template import ON_MACHINES, account
-from tests.e2e.progress import read_task_name
+from tests.support.e2e.progress import read_task_name
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

@@ -12,10 +12,10 @@ import time
 from pathlib import Path
 
 import pytest
-from tests.e2e import slurm_template
-from tests.e2e.images import slurm_image
-from tests.e2e.nodes import container
-from tests.e2e.python_index import CACHE, GLIBC, PYTHON
+from tests.support.e2e import slurm_template
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.nodes import container
+from tests.support.e2e.python_index import CACHE, GLIBC, PYTHON
 
 from elasticluster.state.store import DiskStore
 

@@ -11,9 +11,9 @@ import sys
 import time
 
 import pytest
-from tests.e2e.custom_playbook import UNTIL_ALLOWED, ids, nodes, wait_for, write
+from tests.support.e2e.custom_playbook import UNTIL_ALLOWED, ids, nodes, wait_for, write
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 DAY = 24 * 3600
 SLEEP = """
@@ -97,7 +97,6 @@ def test_the_clock_of_these_tests_does_jump(user):
         assert abs(float(told) - time.time() - days * DAY) < 60
 
 
-@pytest.mark.full
 def test_clock_that_jumps_between_commands_changes_nothing(user, residue):
     run(user, 30, "start", "slurm")
     before = ids(user)
@@ -111,7 +110,6 @@ def test_clock_that_jumps_between_commands_changes_nothing(user, residue):
     assert residue(uuid) == []
 
 
-@pytest.mark.full
 def test_clock_that_jumps_within_a_command_ends_no_wait_early_or_late(user, engine):
     write(user, UNTIL_ALLOWED)
     starting = begin(user, "start", "slurm")
@@ -134,7 +132,6 @@ def test_clock_that_jumps_within_a_command_ends_no_wait_early_or_late(user, engi
     assert all(node["failure"] is None for node in nodes(user).values())
 
 
-@pytest.mark.full
 def test_cluster_from_the_future_is_not_younger_than_new(user, residue):
     run(user, 400, "start", "slurm", "--no-setup")
     (uuid,) = user.uuids()

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from docker import APIClient
 from tests.clouds.assertions import assert_mentions
-from tests.e2e.images import bare_image, minimal_image
+from tests.support.e2e.images import bare_image, minimal_image
 
 from elasticluster.engine.events import Event, Notice
 from elasticluster.exceptions import (
@@ -37,7 +37,7 @@ from elasticluster.model import (
 from elasticluster.naming import new_uuid, object_name
 from elasticluster.providers.docker import DockerProvider
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 USERDATA = "id -un; date +%s%N; echo made-by-userdata >/root/mark; sleep 1; echo the end"
 
@@ -328,6 +328,7 @@ def test_image_without_an_init_gets_what_a_node_needs(few: Nodes, engine: APICli
     )
 
 
+@pytest.mark.full
 def test_debian_12_is_a_base_system_too(few: Nodes) -> None:
     [node] = few.start(few.request("old001", image_id="debian-12"))
     assert few.run(

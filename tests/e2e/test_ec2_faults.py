@@ -10,10 +10,10 @@ from tests.clouds.ec2.listing import everything, nodes_of
 from tests.clouds.ec2.server import DEBIAN
 from tests.clouds.fixtures import ec2_with_stand_in
 from tests.clouds.template import quick
-from tests.e2e.killing import PAUSE, RESUME, START, STOP, Keyboard
-from tests.e2e.warm import ROOT, Warm
+from tests.support.e2e.killing import PAUSE, RESUME, START, STOP, Keyboard
+from tests.support.e2e.warm import ROOT, Warm
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 ZONES = ("us-east-1a", "us-east-1b")
 
@@ -170,7 +170,6 @@ def test_create_call_without_a_reply_makes_its_machines_once(keyboard, ec2):
     stop_and_assert_clean(keyboard, ec2)
 
 
-@pytest.mark.full
 def test_machines_that_are_not_listed_at_once_are_waited_for(keyboard, ec2):
     ec2.set(consistency_seconds=2)
     keyboard.ok(*START)
@@ -190,7 +189,6 @@ def test_machines_that_a_listing_leaves_out_are_not_made_again(keyboard, ec2):
 # -- throttling and outages --
 
 
-@pytest.mark.full
 def test_throttled_account_is_served_in_the_end(keyboard, ec2):
     ec2.inject("*", "RequestLimitExceeded", message="Request limit exceeded.", status=503, times=4)
     result = keyboard.run(*START)
@@ -200,7 +198,6 @@ def test_throttled_account_is_served_in_the_end(keyboard, ec2):
     stop_and_assert_clean(keyboard, ec2)
 
 
-@pytest.mark.full
 def test_account_that_is_throttled_for_a_minute_is_served_in_the_end(keyboard, ec2):
     keyboard.ok("list")
     ec2.inject(
@@ -244,7 +241,6 @@ def survive_outage(keyboard, ec2, words, action, seconds):
     assert everything(ec2) == {}
 
 
-@pytest.mark.full
 @pytest.mark.parametrize(("words", "action"), PHASES, ids=name_of)
 def test_service_may_be_gone_for_half_a_minute_after_any_phase(keyboard, ec2, words, action):
     survive_outage(keyboard, ec2, words, action, 30)
@@ -278,7 +274,6 @@ def test_stop_waits_until_ending_machines_let_go_of_the_group(keyboard, ec2):
 # -- instances that fail to boot --
 
 
-@pytest.mark.full
 def test_machine_that_never_runs_is_named(keyboard, ec2):
     configure(keyboard, ec2, start_timeout="3")
     ec2.set(boot_seconds=10**9)

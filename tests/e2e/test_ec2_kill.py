@@ -1,7 +1,6 @@
 """After a command is killed on EC2, `start` must be able to resume and `stop` to clean up.
 
-One stand-in host serves all instance addresses, and no setup runs. `scripts/test` kills each command once per
-state that it can leave behind; `--full` kills it at every kill point.
+One stand-in host serves all instance addresses, and no setup runs.
 """
 
 import threading
@@ -13,39 +12,17 @@ from tests.clouds.ec2.listing import everything, nodes_of, of_owner
 from tests.clouds.ec2.openstack import FOLDER
 from tests.clouds.fixtures import ec2_with_stand_in
 from tests.clouds.template import quick
-from tests.e2e.killing import (
+from tests.support.e2e.kill_commands import COMMANDS, USERS
+from tests.support.e2e.killing import (
     CHANGES,
-    FORGET,
-    GC,
-    GROW,
-    PAUSE,
-    RESUME,
-    SHRINK,
-    START,
-    STOP,
-    Command,
     Keyboard,
     try_all,
 )
-from tests.e2e.warm import ROOT, several
+from tests.support.e2e.warm import ROOT, several
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
-USERS = 3
 ALL = 1000
-
-COMMANDS = [
-    Command(START, least=60),
-    Command(STOP, before=(START,), least=20),
-    Command(GROW, before=(START,), least=40),
-    Command(SHRINK, before=(START,), least=20),
-    Command(PAUSE, before=(START,), least=15),
-    Command(RESUME, before=(START, PAUSE), least=25),
-    Command(GC, before=(START, FORGET), least=12, then=(GC,)),
-]
-EVERYDAY = [
-    one if one.words in (START, STOP) else pytest.param(one, marks=pytest.mark.full) for one in COMMANDS
-]
 
 
 class Account:
@@ -107,7 +84,7 @@ def keyboards(new_user, server, launch, monkeypatch):
     return make
 
 
-@pytest.mark.parametrize("command", EVERYDAY, ids=str)
+@pytest.mark.parametrize("command", COMMANDS, ids=str)
 def test_command_killed_after_any_change_leaves_nothing_on_ec2(server, keyboards, command, capsys):
     """Recovery alternates between `stop` and `start`."""
     chosen = replace(command, in_turn=True, always=CHANGES)
@@ -115,7 +92,6 @@ def test_command_killed_after_any_change_leaves_nothing_on_ec2(server, keyboards
     assert everything(server) == {}
 
 
-@pytest.mark.full
 @pytest.mark.parametrize("command", COMMANDS, ids=str)
 def test_command_killed_at_any_of_its_points_leaves_nothing_on_ec2(server, keyboards, command, capsys):
     """Each kill point is tested with both `stop` and `start` as the recovery."""
@@ -123,7 +99,6 @@ def test_command_killed_at_any_of_its_points_leaves_nothing_on_ec2(server, keybo
     assert everything(server) == {}
 
 
-@pytest.mark.full
 @pytest.mark.parametrize("command", COMMANDS[:2], ids=str)
 def test_command_killed_after_any_change_leaves_nothing_on_ec2_of_openstack(
     server, keyboards, command, capsys

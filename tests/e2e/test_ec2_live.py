@@ -13,8 +13,8 @@ from tests.clouds.ec2.listing import everything
 from tests.clouds.ec2.server import DEBIAN
 from tests.clouds.fixtures import ec2_with_machines
 from tests.clouds.template import account, configure_three_clouds
-from tests.e2e.custom_playbook import wait_for
 from tests.lifecycle.suite import STEPS
+from tests.support.e2e.custom_playbook import wait_for
 
 from elasticluster.exceptions import ConfigurationError, UsageError
 

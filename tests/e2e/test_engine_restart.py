@@ -5,13 +5,13 @@ import re
 import subprocess
 
 import pytest
-from tests.e2e.custom_playbook import ids, nodes, write
-from tests.e2e.second_engine import Inside, SecondEngine
+from tests.support.e2e.custom_playbook import ids, nodes, write
+from tests.support.e2e.second_engine import Inside, SecondEngine
 
 from elasticluster.providers.docker import images
 from elasticluster.providers.docker.client import Engine
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 KEPT = "kept on its own disk"
 

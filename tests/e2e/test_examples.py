@@ -2,63 +2,29 @@
 
 from __future__ import annotations
 
-import getpass
-import os
 import re
 import subprocess
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.examples import blocks, commands, follow, typed
+from tests.support.paths import ROOT
 
 from elasticluster import Cluster, JsonRepository
 from elasticluster.conf import make_creator
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
-ROOT = Path(__file__).parents[2]
 LISTENS_ELSEWHERE = """sudo mkdir /etc/systemd/system/memcached.service.d
 printf '[Service]\\nExecStart=\\nExecStart=/usr/bin/memcached -u memcache -p 1\\n' |
 sudo tee /etc/systemd/system/memcached.service.d/elsewhere.conf
 sudo systemctl daemon-reload
 sudo systemctl restart memcached
 """
-
-
-def blocks(example: str, language: str) -> list[str]:
-    """Return the code blocks in an example's README."""
-    readme = (ROOT / "examples" / example / "README.md").read_text(encoding="utf-8")
-    return re.findall(rf"^```{language}\n(.*?)^```$", readme, flags=re.MULTILINE | re.DOTALL)
-
-
-def commands(example: str) -> list[str]:
-    """Return the shell commands in an example's README."""
-    return [line for block in blocks(example, "sh") for line in block.splitlines()]
-
-
-def typed(user: Any, command: str) -> subprocess.CompletedProcess[str]:
-    """Run a shell command from the root of the checkout."""
-    path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
-    return subprocess.run(
-        ["bash", "-c", command],
-        cwd=ROOT,
-        env=user.environment() | {"PATH": path, "USER": getpass.getuser()},
-        stdin=subprocess.DEVNULL,
-        capture_output=True,
-        text=True,
-        timeout=600,
-        check=False,
-    )
-
-
-def follow(user: Any, lines: Sequence[str]) -> list[str]:
-    """Run commands that must succeed and return the stdout of each."""
-    done = [(line, typed(user, line)) for line in lines]
-    assert [(line, one.stderr) for line, one in done if one.returncode] == []
-    return [one.stdout for _, one in done]
 
 
 @pytest.fixture
@@ -70,6 +36,7 @@ def somebody(new_user: Any) -> Iterator[Any]:
         user.run("stop", "--yes", "--force", record.stem)
 
 
+@pytest.mark.full
 def test_own_role_is_a_system_like_any_other(somebody: Any) -> None:
     _, start, _, status, ask, _, stop = commands("own-role")
     started, shown, memory = follow(somebody, [start, status, ask.replace("cache003", "cache002")])
@@ -95,6 +62,7 @@ def test_own_role_is_baked_and_its_nodes_come_and_go(somebody: Any) -> None:
     assert somebody.ok("list") == "No clusters found.\n"
 
 
+@pytest.mark.full
 def test_features_of_slurm_can_be_configured_so(somebody: Any) -> None:
     start, *_ = commands("slurm-features")
     (planned,) = follow(somebody, [f"{start} --dry-run"])

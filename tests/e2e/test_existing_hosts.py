@@ -9,14 +9,14 @@ import urllib.request
 from pathlib import Path
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.existing_hosts import Lab, build_config
-from tests.e2e.images import slurm_image
-from tests.e2e.pages import page
-from tests.e2e.python_index import python_index
 from tests.lifecycle.driver import load_driver
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.existing_hosts import Lab, build_config
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.pages import page
+from tests.support.e2e.python_index import python_index
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 SLURM = """
 global_var_common_shared_home=none
@@ -173,6 +173,7 @@ def test_claim_is_found_after_a_kill(make_user, hosts, restart):
     user.ok("stop", "--yes", "lab")
 
 
+@pytest.mark.full
 def test_slurm_survives_a_kill_resizes_and_waits_for_a_host_that_is_off(make_user, hosts):
     user, (head, first, second) = make_user(), hosts
     start = user.begin("start", "lab", "--yes", **QUIET)

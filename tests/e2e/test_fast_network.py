@@ -7,7 +7,7 @@ import os
 
 import pytest
 from tests.clouds.ec2.managed import managed_cloud
-from tests.e2e.managed import NAME, ManagedCluster
+from tests.support.e2e.managed import NAME, ManagedCluster
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.images import slurm_image
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.images import slurm_image
 
 from elasticluster import JsonRepository
 

@@ -8,10 +8,10 @@ from typing import Any
 from urllib.request import urlopen
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.pages import page
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.pages import page
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 CONFIGURATION = """
 [cloud/local]

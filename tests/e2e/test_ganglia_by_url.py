@@ -12,10 +12,10 @@ from docker import DockerClient
 from tests.clouds import machines
 from tests.clouds.openstack import guests
 from tests.clouds.openstack.cloud import FLAVOR, Project
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.outsider import NETWORK, Outsider, create_outsider, get_address, run_in
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.outsider import NETWORK, Outsider, create_outsider, get_address, run_in
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 CONFIGURATION = """
 [cloud/openstack]

@@ -21,7 +21,7 @@ from tests.clouds.vendor_config import (
     run_first_cluster,
 )
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 TEMPLATE = """
 {cloud}

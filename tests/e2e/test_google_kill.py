@@ -9,9 +9,9 @@ from dataclasses import replace
 import pytest
 from tests.clouds.google.programs import Account, google_with_stand_in, section
 from tests.clouds.template import NO_SETUP
-from tests.e2e.killing import CHANGES, Keyboard, try_all
-from tests.e2e.test_ec2_kill import COMMANDS, USERS
-from tests.e2e.warm import ROOT, several
+from tests.support.e2e.kill_commands import COMMANDS, USERS
+from tests.support.e2e.killing import CHANGES, Keyboard, try_all
+from tests.support.e2e.warm import ROOT, several
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

@@ -2,7 +2,7 @@
 
 import pytest
 from tests.clouds.google.iam import Iam
-from tests.e2e.managed import NAME, managed_cluster
+from tests.support.e2e.managed import NAME, managed_cluster
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import pytest
-from tests.e2e.job_stream import JOBS, Stream
-from tests.e2e.nodes import container
+from tests.support.e2e.job_stream import JOBS, Stream
+from tests.support.e2e.nodes import container
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

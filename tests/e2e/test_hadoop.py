@@ -16,15 +16,15 @@ from threading import Thread
 from typing import Any
 
 import pytest
-from tests.e2e.apache import archives
-from tests.e2e.browser import browser
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.images import java_image, release_image
-from tests.e2e.nodes import container
-from tests.e2e.outsider import NETWORK, create_outsider, list_listening_ports, run_in
-from tests.e2e.pages import page
+from tests.support.e2e.apache import archives
+from tests.support.e2e.browser import browser
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.images import java_image, release_image
+from tests.support.e2e.nodes import container
+from tests.support.e2e.outsider import NETWORK, create_outsider, list_listening_ports, run_in
+from tests.support.e2e.pages import page
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration, pytest.mark.ordered]
 
 CONFIGURATION = """
 [cloud/local]
@@ -186,6 +186,7 @@ def test_pages_open_in_a_browser_and_lead_to_those_of_workers(cluster: Any, tmp_
                 window.wait_for_text(text)
 
 
+@pytest.mark.full
 def test_killed_data_node_comes_back(cluster: Any) -> None:
     kill = "sudo systemctl kill --signal=KILL hadoop-datanode; hdfs dfs -cat words"
     assert on(cluster, "compute001", kill) == WORDS

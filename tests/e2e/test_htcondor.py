@@ -10,11 +10,11 @@ from typing import Any
 
 import pytest
 from docker.types import IPAMConfig, IPAMPool
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.demand import Demand
-from tests.e2e.nodes import container
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.demand import Demand
+from tests.support.e2e.nodes import container
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration, pytest.mark.ordered]
 
 SETTINGS = """
 [setup/htcondor]

@@ -5,10 +5,10 @@ from __future__ import annotations
 import json
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.demand import Demand
-from tests.e2e.job_stream import JOBS, Stream
-from tests.e2e.nodes import container
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.demand import Demand
+from tests.support.e2e.job_stream import JOBS, Stream
+from tests.support.e2e.nodes import container
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

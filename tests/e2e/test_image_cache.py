@@ -9,11 +9,11 @@ import subprocess
 import tarfile
 
 import pytest
-from tests.e2e.custom_playbook import nodes, wait_for
-from tests.e2e.progress import read_task_name
-from tests.e2e.slurm_template import configure
+from tests.support.e2e.custom_playbook import nodes, wait_for
+from tests.support.e2e.progress import read_task_name
+from tests.support.e2e.slurm_template import configure
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 INSTALLS = read_task_name("packages-debian", "apt")
 CACHING = "Caching the software"

@@ -12,14 +12,14 @@ from urllib.parse import urlsplit
 
 import pytest
 import yaml
-from tests.e2e.browser import browser
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.dashboard import Dashboard
-from tests.e2e.images import slurm_image
-from tests.e2e.pages import page
-from tests.e2e.python_index import python_index
+from tests.support.e2e.browser import browser
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.dashboard import Dashboard
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.pages import page
+from tests.support.e2e.python_index import python_index
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration, pytest.mark.ordered]
 
 CONFIGURATION = """
 [cloud/local]

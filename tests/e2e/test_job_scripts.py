@@ -4,8 +4,8 @@ import shlex
 from types import SimpleNamespace
 
 import pytest
-from tests.e2e.differential import CORPUS, compare
-from tests.e2e.images import slurm_image
+from tests.support.e2e.differential import CORPUS, compare
+from tests.support.e2e.images import slurm_image
 
 from elasticluster._util.remote import build_script_argv
 from elasticluster.setup.settings import PLAYBOOKS

@@ -6,8 +6,11 @@ import subprocess
 import sys
 
 import pytest
-from tests.e2e import custom_playbook
-from tests.e2e.custom_playbook import nodes, wait_for
+from tests.support.e2e import custom_playbook
+from tests.support.e2e.custom_playbook import nodes, wait_for
+
+pytestmark = pytest.mark.full
+
 
 CLOUD = '''
 """Containers of which only the frontend shows the port that is published."""
@@ -70,7 +73,6 @@ def logins(engine, node):
     return [line.split(" from ")[1].split()[0] for line in journal.splitlines() if "Accepted pub" in line]
 
 
-@pytest.mark.full
 def test_cluster_is_used_through_its_frontend(user, engine):
     started = user.run("start", "slurm")
     assert started.returncode == 0, started.stdout + started.stderr

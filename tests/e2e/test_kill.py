@@ -7,9 +7,9 @@ import time
 from pathlib import Path
 
 import pytest
-from tests.e2e.custom_playbook import NOTHING, WAITING, write
-from tests.e2e.images import slurm_image
-from tests.e2e.killing import (
+from tests.support.e2e.custom_playbook import NOTHING, WAITING, write
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.killing import (
     GROW,
     PAUSE,
     RESUME,
@@ -21,10 +21,10 @@ from tests.e2e.killing import (
     left_over,
     try_all,
 )
-from tests.e2e.slurm_template import configure
-from tests.e2e.warm import several
+from tests.support.e2e.slurm_template import configure
+from tests.support.e2e.warm import several
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 USERS = 3  # at the same time: each waits for machines more than it computes
 COMMANDS = [

@@ -4,10 +4,10 @@ import json
 import time
 
 import pytest
-from tests.e2e.custom_playbook import ids, wait_for
-from tests.e2e.images import slurm_image
+from tests.support.e2e.custom_playbook import ids, wait_for
+from tests.support.e2e.images import slurm_image
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 FAIL_UNTIL_FIXED = """
 - hosts: all

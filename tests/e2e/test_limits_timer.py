@@ -3,8 +3,8 @@
 import time
 
 import pytest
-from tests.e2e import custom_playbook
-from tests.e2e.custom_playbook import wait_for
+from tests.support.e2e import custom_playbook
+from tests.support.e2e.custom_playbook import wait_for
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

@@ -9,9 +9,9 @@ import sys
 import time
 
 import pytest
-from tests.e2e.images import mpi_image
+from tests.support.e2e.images import mpi_image
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.ordered]
 
 RELEASES = [
     "debian-13",

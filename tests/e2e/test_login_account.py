@@ -1,9 +1,9 @@
 """Commands work however the login user has customized the account or filled the disks."""
 
 import pytest
-from tests.e2e.images import slurm_image
-from tests.e2e.nodes import container
-from tests.e2e.slurm_template import TEMPLATE
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.nodes import container
+from tests.support.e2e.slurm_template import TEMPLATE
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

@@ -7,14 +7,17 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.full
+
+
 ROOT = Path(__file__).parents[2]
-# Together, these exercise every dependency.
-TESTS = [
-    "tests/contract/test_cloud_provider.py::test_created_instances_run_and_say_which_node_they_are",
-    "tests/contract/setup/test_runner.py::test_run_has_one_outcome_for_each_node",
-    "tests/contract/ssh/test_client.py::test_paramiko_client_runs_commands",
-    "tests/contract/test_cluster_store.py::test_generated_key_pair_stays_the_same",
-    "tests/scenario/test_completion.py::test_shell_completes[bash-elasticluster remove-n]",
+# Together, the tests marked `lowest_versions` in these files exercise every dependency.
+FILES = [
+    "tests/contract/test_cloud_provider.py",
+    "tests/contract/setup/test_runner.py",
+    "tests/contract/ssh/test_client.py",
+    "tests/contract/test_cluster_store.py",
+    "tests/scenario/test_completion.py",
     "tests/unit/cli/test_help.py",
     "tests/unit/config/test_template_problems.py",
     "tests/unit/providers/docker/test_client.py",
@@ -26,12 +29,13 @@ def test_lowest_dependency_versions_pass(tmp_path_factory: pytest.TempPathFactor
     tmp_path = tmp_path_factory.mktemp("v")  # short, because socket paths go below it
     venv = tmp_path / "venv"
     install = [sys.executable, "-m", "uv", "--quiet", "pip", "install", "--python", venv]
-    options = ["-q", "-p", "no:cacheprovider", "-m", "not full", f"--basetemp={tmp_path}/t"]
+    options = ["-q", "-p", "no:cacheprovider", f"--basetemp={tmp_path}/t"]
+    options += ["-m", "lowest_versions and not full", "--without=zsh,fish"]
     env = os.environ | {"PATH": f"{venv}/bin:{os.environ['PATH']}"}
     for command in (
         [sys.executable, "-m", "venv", "--without-pip", venv],
         [*install, "--resolution=lowest-direct", "--editable", ".[all]"],
         [*install, "--group=lowest"],  # keeps the versions that are already installed
-        [venv / "bin/python", "-m", "pytest", *options, *TESTS],
+        [venv / "bin/python", "-m", "pytest", *options, *FILES],
     ):
         subprocess.run(command, cwd=ROOT, env=env, check=True)

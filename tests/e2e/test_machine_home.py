@@ -6,7 +6,7 @@ import pytest
 from tests.clouds.virtual.image import disk
 from tests.clouds.virtual.provider import VirtualMachines
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 CONFIGURATION = """
 [cloud/virtual]

@@ -6,8 +6,8 @@ import subprocess
 import pytest
 from tests.clouds.virtual.image import SLURM, disk
 from tests.clouds.virtual.provider import VirtualMachines
-from tests.e2e.existing_hosts import build_config
-from tests.e2e.test_machines import BOOT, wait_for
+from tests.support.e2e.existing_hosts import build_config
+from tests.support.e2e.virtual_machines import BOOT, wait_for
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

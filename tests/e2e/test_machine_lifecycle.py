@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from tests.clouds.virtual.image import disk
 from tests.clouds.virtual.provider import VirtualMachines
-from tests.e2e.test_lifecycle import KEEP, open_cluster, run_suite
 from tests.lifecycle.driver import load_driver
+from tests.support.e2e.lifecycle_runner import KEEP, open_cluster, run_suite
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from tests.clouds.virtual.image import disk
 from tests.clouds.virtual.provider import VirtualMachines
-from tests.e2e.custom_playbook import ids, wait_for
+from tests.support.e2e.custom_playbook import ids, wait_for
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

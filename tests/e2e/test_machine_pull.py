@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from tests.clouds.virtual.image import disk
 from tests.clouds.virtual.provider import VirtualMachines
-from tests.e2e.pull import list_changes
+from tests.support.e2e.pull import list_changes
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

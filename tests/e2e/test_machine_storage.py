@@ -19,7 +19,7 @@ from tests.clouds.seaweed import S3Server, s3_server
 from tests.clouds.virtual.image import SLURM, disk
 from tests.clouds.virtual.provider import SERVICE, VirtualMachines
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.requires("micromamba")]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered, pytest.mark.requires("micromamba")]
 
 CONFIGURATION = """
 [cloud/virtual]

@@ -6,8 +6,7 @@ The frontend also runs jobs. The tests run in order.
 from __future__ import annotations
 
 import re
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -15,8 +14,9 @@ import pytest
 from docker import DockerClient
 from tests.clouds.virtual.image import disk
 from tests.clouds.virtual.provider import VirtualMachines
+from tests.support.e2e.virtual_machines import BOOT, wait_for
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 # Built without PMIx, and knows only cgroups that its own kernel does not have.
 UBUNTU_22_04 = ["/usr/lib/*/slurm-wlm/mpi_pmix*.so", "/usr/lib/*/slurm-wlm/cgroup_v2.so"]
@@ -59,15 +59,6 @@ NODES = ["compute001", "frontend001"]
 NEIGHBOUR = "sbatch --nodelist=compute001 --mem=100 --output=neighbour --wrap='sleep 20; echo alive'"
 GREEDY = "import time; some = bytearray(400 * 2**20); time.sleep(90)"
 TOO_MUCH = f"srun --nodelist=compute001 --mem=150 python3 -c '{GREEDY}'"
-BOOT = 900  # seconds that a machine may take: its processor is emulated
-
-
-def wait_for(look: Callable[[], bool], seconds: float = 120) -> None:
-    """Poll slowly: each login takes a second of emulated CPU time."""
-    deadline = time.monotonic() + seconds
-    while not look():
-        assert time.monotonic() < deadline
-        time.sleep(5)
 
 
 @pytest.fixture(scope="module", params=IMAGES)

@@ -1,11 +1,11 @@
 """A cluster with `autoscaler=managed` follows its queue while nothing runs on the user's computer."""
 
 import pytest
-from tests.e2e.managed import NAME, managed_cluster
+from tests.support.e2e.managed import NAME, managed_cluster
 
 from elasticluster.cluster._managed import layout
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 CLOUDS = ["ec2", *(pytest.param(name, marks=pytest.mark.full) for name in ("google", "openstack"))]
 

@@ -5,8 +5,8 @@ import subprocess
 import sys
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.managed import NAME, managed_cluster
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.managed import NAME, managed_cluster
 
 from elasticluster.exceptions import ReadinessError
 

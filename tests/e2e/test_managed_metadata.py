@@ -3,11 +3,11 @@
 import json
 
 import pytest
-from tests.e2e.images import slurm_image
+from tests.support.e2e.images import slurm_image
 
 from elasticluster.playbooks.autoscaler.installer import format_metadata_rules
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 SERVICE_UID, USER_UID = 990, 1000
 ADDRESSES = ["169.254.169.254", "fd00:ec2::254", "fd20:ce::254"]

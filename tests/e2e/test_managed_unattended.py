@@ -8,7 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from tests.e2e.managed import NAME, managed_cluster
+from tests.support.e2e.managed import NAME, managed_cluster
 
 import elasticluster
 from elasticluster.cluster._managed import layout, reserve

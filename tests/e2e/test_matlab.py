@@ -9,17 +9,17 @@ import json
 import re
 import subprocess
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urljoin
 from urllib.request import urlopen
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.pages import page
-from tests.e2e.progress import wait_for_drain
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.pages import page
+from tests.support.e2e.progress import wait_for_drain
+from tests.support.paths import SUPPORT
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 CONFIGURATION = """
 [cloud/local]
@@ -57,7 +57,7 @@ IMAGE = f"""
     - ansible.builtin.file: {{path: "{{{{ folder }}}}", state: directory}}
     - ansible.builtin.copy: {{content: "HOSTNAME=`hostname -f`\\n", dest: "{{{{ folder }}}}/mjs_def.sh"}}
     - ansible.builtin.copy:
-        src: {Path(__file__).with_name("matlab_stand_in.py")}
+        src: {SUPPORT / "e2e/matlab_stand_in.py"}
         dest: "{{{{ folder }}}}/{{{{ item }}}}"
         mode: "0755"
       loop: [mjs, startjobmanager, startworker, stopworker, resize]
@@ -97,7 +97,6 @@ def test_job_manager_has_the_workers_of_all_nodes(cluster: Any) -> None:
     assert found == "worker001_1\nworker001_2\nelasticluster"
 
 
-@pytest.mark.full
 def test_second_setup_changes_nothing(cluster: Any) -> None:
     again = cluster.run("setup", "-v", "matlab")
     assert re.findall(r"changed=(\d+)", again.stdout + again.stderr) == ["0", "0"]
@@ -126,7 +125,6 @@ def test_page_follows_nodes_that_join_and_leave(cluster: Any) -> None:
         wait_for(lambda: measured(address) == ["frontend001", "worker002"])
 
 
-@pytest.mark.full
 def test_more_workers_start_but_where_the_service_is_not(cluster: Any) -> None:
     more = "global_var_matlab_workers=3\nglobal_var_matlab_check_timeout=1"
     cluster.configure(CONFIGURATION.replace("before=", f"{more}\nbefore="))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 import signal
 import subprocess
@@ -12,13 +11,13 @@ from typing import Any
 
 import pytest
 from docker import DockerClient
-from tests.e2e.custom_playbook import nodes
-from tests.e2e.images import slurm_image
-from tests.e2e.nodes import container
-from tests.e2e.progress import wait_for_drain
-from tests.e2e.slurm_template import configure
+from tests.support.e2e.custom_playbook import nodes
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.nodes import addresses_taken, container
+from tests.support.e2e.progress import wait_for_drain
+from tests.support.e2e.slurm_template import configure
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 RELEASES = ["debian-13", "debian-12"]
 UNTIL_TOLD = "sh -c 'until test -e {0}; do sleep 0.2; done; hostname'"
@@ -148,22 +147,6 @@ def test_master_is_not_removed_and_nothing_happens(cluster: Any, words: list[str
     assert "elasticluster stop slurm" in refused.stderr
     assert nodes(cluster) == before
     assert cluster.ssh("srun hostname").split() == ["compute001"]
-
-
-@contextlib.contextmanager
-def addresses_taken(engine: DockerClient, user: Any, image: Any, count: int) -> Iterator[None]:
-    """Occupy the lowest free addresses on a cluster's network, forcing nodes to get new ones."""
-    (network,) = engine.networks.list(filters={"label": f"elasticluster.uuid={user.uuids()[0]}"})
-    guests: list[Any] = []
-    try:
-        guests.extend(
-            engine.containers.run(image, "600", entrypoint="sleep", network=network.name, detach=True)
-            for _ in range(count)
-        )
-        yield
-    finally:
-        for guest in guests:
-            guest.remove(force=True, v=True)
 
 
 def test_node_that_is_made_again_runs_jobs_under_another_address(cluster: Any, engine: DockerClient) -> None:

@@ -11,9 +11,9 @@ import threading
 from pathlib import Path
 
 import pytest
-from tests.e2e.custom_playbook import WAITING, wait_for, write
+from tests.support.e2e.custom_playbook import WAITING, wait_for, write
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 FAILING = """
 - name: A play of mine

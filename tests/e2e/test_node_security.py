@@ -15,11 +15,11 @@ from typing import Any
 
 import pytest
 from docker import DockerClient
-from tests.e2e.images import slurm_image
-from tests.e2e.nodes import container
-from tests.e2e.outsider import PROBE, create_outsider, run_in
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.nodes import container
+from tests.support.e2e.outsider import PROBE, create_outsider, run_in
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 CONFIGURATION = """
 [cloud/local]

@@ -15,12 +15,11 @@ from typing import Any
 import pytest
 import yaml
 from docker import APIClient, DockerClient
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.images import built
-from tests.e2e.job_stream import JOBS, Stream
-from tests.e2e.nodes import container
-from tests.e2e.progress import wait_for_drain
-from tests.e2e.test_members import addresses_taken
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.images import built
+from tests.support.e2e.job_stream import JOBS, Stream
+from tests.support.e2e.nodes import addresses_taken, container
+from tests.support.e2e.progress import wait_for_drain
 
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.images import ensure
@@ -30,6 +29,7 @@ ARCHIVE = os.environ.get("ELASTICLUSTER_TEST_OPENPBS", "")
 pytestmark = [
     pytest.mark.e2e,
     pytest.mark.full,
+    pytest.mark.ordered,
     pytest.mark.skipif(
         not ARCHIVE, reason="ELASTICLUSTER_TEST_OPENPBS does not name an archive of OpenPBS's source"
     ),

@@ -13,7 +13,7 @@ from tests.clouds.openstack import guests
 from tests.clouds.openstack.cloud import DELETION
 from tests.clouds.openstack.fast_polling import PROVIDER
 from tests.clouds.template import quick_on_openstack
-from tests.e2e.killing import (
+from tests.support.e2e.killing import (
     FORGET,
     GC,
     GROW,
@@ -27,9 +27,9 @@ from tests.e2e.killing import (
     soon_nothing,
     try_all,
 )
-from tests.e2e.warm import ROOT, several
+from tests.support.e2e.warm import ROOT, several
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 USERS = 3
 
@@ -136,7 +136,6 @@ def keyboards(new_user, projects, launch, monkeypatch):
     return make
 
 
-@pytest.mark.full
 @pytest.mark.parametrize("command", COMMANDS, ids=str)
 def test_command_killed_at_any_of_its_points_leaves_nothing_on_openstack(
     projects, keyboards, command, capsys

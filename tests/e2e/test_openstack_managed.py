@@ -6,11 +6,11 @@ import time
 from datetime import UTC, datetime
 
 import pytest
-from tests.e2e.managed import NAME, managed_cluster
+from tests.support.e2e.managed import NAME, managed_cluster
 
 from elasticluster.playbooks.autoscaler import installer
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 DAY = 24 * 3600
 END_LIFETIME = (

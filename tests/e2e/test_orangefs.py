@@ -20,6 +20,7 @@ PACKAGE = os.environ.get("ORANGEFS_PACKAGE", "")
 pytestmark = [
     pytest.mark.e2e,
     pytest.mark.full,
+    pytest.mark.ordered,
     pytest.mark.skipif(
         not PACKAGE, reason="Debian has no package of OrangeFS: ORANGEFS_PACKAGE has to name a file"
     ),

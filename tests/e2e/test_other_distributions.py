@@ -1,11 +1,11 @@
 """The Enterprise Linux and Ubuntu code paths, run with Debian's dnf, firewalld and needrestart."""
 
 import json
-from pathlib import Path
 
 import pytest
-from tests.e2e.images import built
-from tests.e2e.nodes import container
+from tests.support.e2e.images import built
+from tests.support.e2e.nodes import container
+from tests.support.paths import SUPPORT
 
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.images import ensure
@@ -67,7 +67,7 @@ def shell(user, engine):
     playbook.write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]))
     try:
         user.ok("start", "--no-setup", "el")
-        run(Path(__file__).with_name("enterprise-linux.sh").read_text() + PREPARE)
+        run((SUPPORT / "e2e/enterprise-linux.sh").read_text() + PREPARE)
         user.ok("setup", "el", "--", str(playbook))
         yield run
     finally:

@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.e2e.apt_repository import package, repository, served
+from tests.support.e2e.apt_repository import package, repository, served
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 SERVICE = """
 class: monitoring
@@ -152,7 +152,6 @@ def test_key_that_is_not_the_makers_is_refused(cluster: Any) -> None:
     assert cluster.run("ssh", "greeter", "-n", "forged001", "--", "greeter").returncode == 127
 
 
-@pytest.mark.full
 def test_second_setup_installs_nothing(cluster: Any) -> None:
     again = cluster.run("setup", "-v", "greeter", "--", "--limit", "!forged001")
     assert re.findall(r"changed=(\d+)", again.stdout + again.stderr) == ["0"] * 3

@@ -9,10 +9,10 @@ from typing import Any
 
 import pytest
 from docker import DockerClient
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.images import mpi_image
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.images import mpi_image
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 CONFIGURATION = """
 [cloud/local]

@@ -8,12 +8,12 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from tests.e2e.custom_playbook import UNTIL_ALLOWED, WAITING, ids, nodes, wait_for, write
-from tests.e2e.frozen import Frozen
+from tests.support.e2e.custom_playbook import UNTIL_ALLOWED, WAITING, ids, nodes, wait_for, write
+from tests.support.e2e.frozen import Frozen
 
 from elasticluster.naming import new_uuid
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 
 @pytest.fixture(scope="module")
@@ -101,7 +101,6 @@ def remove_everything(engine, uuid):
         thing.remove()
 
 
-@pytest.mark.full
 def test_all_of_a_cluster_removed_is_made_anew_by_start(cluster, engine, residue):
     (uuid,) = cluster.uuids()
     before = ids(cluster)
@@ -114,7 +113,6 @@ def test_all_of_a_cluster_removed_is_made_anew_by_start(cluster, engine, residue
     assert cluster.ssh("hostname").strip() == "frontend001"
 
 
-@pytest.mark.full
 def test_all_of_a_cluster_removed_can_be_stopped(cluster, engine):
     remove_everything(engine, cluster.uuids()[0])
     cluster.ok("stop", "--yes", "slurm")
@@ -124,7 +122,6 @@ def test_all_of_a_cluster_removed_can_be_stopped(cluster, engine):
 # -- stopped -------------------------------------------------------------------------------------
 
 
-@pytest.mark.full
 def test_stopped_killed_and_frozen_nodes_are_named_and_started_again(cluster, container):
     before, ports = ids(cluster), {name: node["ssh_port"] for name, node in nodes(cluster).items()}
     container(cluster, "frontend001").stop()
@@ -153,7 +150,6 @@ def test_stopped_killed_and_frozen_nodes_are_named_and_started_again(cluster, co
 # -- SSH -----------------------------------------------------------------------------------------
 
 
-@pytest.mark.full
 def test_node_without_ssh_after_a_reboot_is_named_with_its_layer_until_that_is_mended(cluster, container):
     write(cluster, start_timeout="5")
     node = container(cluster, "compute001")
@@ -190,7 +186,6 @@ def test_changed_host_key_is_never_accepted(cluster, container):
 # -- two commands --------------------------------------------------------------------------------
 
 
-@pytest.mark.full
 def test_second_command_is_refused_at_once_and_looking_goes_on(cluster, container):
     write(cluster, WAITING)
     first = cluster.begin("setup", "slurm", stdout=subprocess.PIPE, stderr=subprocess.PIPE)
@@ -249,7 +244,6 @@ def test_cluster_that_is_content_with_fewer_nodes_is_ready_without_one_that_neve
     assert [name for name, failure in failures(user).items() if failure] == ["compute002"]
 
 
-@pytest.mark.full
 def test_failed_start_keeps_what_it_made_and_one_that_is_to_stop_takes_back_its_own(user, engine, container):
     write(user, compute_nodes="2", start_timeout="15")
     with Frozen(engine, user, "compute002"):
@@ -273,7 +267,6 @@ def test_failed_start_keeps_what_it_made_and_one_that_is_to_stop_takes_back_its_
     assert fine(user)
 
 
-@pytest.mark.full
 def test_new_cluster_that_is_to_be_stopped_on_failure_leaves_nothing_but_the_evidence(user, engine):
     write(user, start_timeout="15")
     seen = []
@@ -329,7 +322,6 @@ def test_containers_with_labels_of_other_clusters_are_never_touched(cluster, eng
     assert exists(engine, stranger)
 
 
-@pytest.mark.full
 def test_containers_with_labels_of_a_cluster_are_named_as_strays_and_stopped_with_it(cluster, engine, forge):
     before = ids(cluster)
     (uuid,) = cluster.uuids()

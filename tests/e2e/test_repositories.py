@@ -9,11 +9,11 @@ import textwrap
 
 import pytest
 import yaml
-from tests.e2e.custom_playbook import nodes, write
+from tests.support.e2e.custom_playbook import nodes, write
 
 from elasticluster import DockerProvider, JsonRepository
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 MAKE = """
     import sys

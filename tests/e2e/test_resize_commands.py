@@ -11,9 +11,9 @@ import subprocess
 
 import pytest
 from tests.clouds.assertions import assert_mentions
-from tests.e2e.custom_playbook import NOTHING
+from tests.support.e2e.custom_playbook import NOTHING
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 CONFIG = """
 [cloud/local]
@@ -132,7 +132,6 @@ def test_nodes_are_added_like_the_newest_or_as_templates_say_and_removed_again(u
     assert machines(engine, user) == ["compute001", "frontend001"]
 
 
-@pytest.mark.full
 def test_nodes_are_replaced_by_others_in_one_command(user, engine):
     told = user.ok("resize", "-a", "1:compute", "-r", "1:compute", "--yes", "slurm")
     assert find_node_names(told.splitlines()[0]) == ["compute001"]
@@ -140,7 +139,6 @@ def test_nodes_are_replaced_by_others_in_one_command(user, engine):
     assert machines(engine, user) == ["compute002", "frontend001"]
 
 
-@pytest.mark.full
 def test_nodes_that_fail_are_destroyed_again_if_asked_for_and_nothing_else_is(user, engine, failing):
     for node in list(nodes(user)):
         user.ok("ssh", "slurm", "-n", node, "--", "touch /tmp/mended")
@@ -164,7 +162,6 @@ def test_node_is_removed_by_name(user, engine):
     assert machines(engine, user) == sorted(["frontend001", new])
 
 
-@pytest.mark.full
 def test_last_node_of_a_kind_may_go_and_the_template_knows_how_to_make_others(user, engine):
     (last,) = set(nodes(user)) - {"frontend001"}
     told = user.run("remove-node", "--yes", "--force", "slurm", last)
@@ -267,7 +264,6 @@ def test_what_is_forgotten_is_removed(user, residue):
     assert uuid not in user.ok("gc", "--dry-run")
 
 
-@pytest.mark.full
 def test_start_that_fails_leaves_nothing_if_asked_for_by_option_or_template(user, failing, residue):
     asked = user.run("start", "slurm", "--on-failure", "stop")
     config = user.home / ".elasticluster/config"

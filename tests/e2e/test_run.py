@@ -11,14 +11,15 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.images import slurm_image
-from tests.e2e.test_examples import ROOT, commands, follow
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.examples import commands, follow
+from tests.support.e2e.images import slurm_image
+from tests.support.paths import ROOT
 
 from elasticluster import JsonRepository
 from elasticluster.cluster import Run
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 CONFIGURATION = """
 [cloud/local]

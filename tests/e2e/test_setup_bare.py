@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 from docker import DockerClient
-from tests.e2e.images import bare_image
+from tests.support.e2e.images import bare_image
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 DOCUMENT = Path(__file__).parents[2] / "docs/playbooks.md"
 CONFIG = """

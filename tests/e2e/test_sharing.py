@@ -5,10 +5,10 @@ import ssl
 import subprocess
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.images import slurm_image
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.images import slurm_image
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 CONFIGURATION = """
 [cloud/local]

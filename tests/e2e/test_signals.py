@@ -7,9 +7,9 @@ import subprocess
 import sys
 
 import pytest
-from tests.e2e.custom_playbook import NOTHING, WAITING, wait_for, write
+from tests.support.e2e.custom_playbook import NOTHING, WAITING, wait_for, write
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 PHASES = {"create": "Creating 2 nodes", "connect": "Connecting to 2 nodes", "setup": "Configuring 2 nodes"}
 HINTS = ("elasticluster start slurm\n", "elasticluster stop slurm\n")
@@ -84,7 +84,6 @@ def test_start_that_is_interrupted_says_how_to_go_on_and_that_is_so(user, residu
     carries_on_and_leaves_nothing(user, residue)
 
 
-@pytest.mark.full
 def test_growing_that_is_interrupted_is_carried_on_with_by_start(user, residue):
     (user.home / "mine.yml").write_text(NOTHING)
     user.ok("start", "slurm")
@@ -122,7 +121,6 @@ def test_second_interrupt_ends_at_once_and_takes_ansible_along(user, residue):
     carries_on_and_leaves_nothing(user, residue)
 
 
-@pytest.mark.full
 @pytest.mark.parametrize(("number", "expected"), [(signal.SIGTERM, 143), (signal.SIGHUP, 129)])
 def test_being_asked_to_end_is_like_an_interrupt_with_its_own_status(user, residue, number, expected):
     starting = Begun(user, "start", "slurm")
@@ -134,7 +132,6 @@ def test_being_asked_to_end_is_like_an_interrupt_with_its_own_status(user, resid
     carries_on_and_leaves_nothing(user, residue)
 
 
-@pytest.mark.full
 def test_closed_terminal_is_like_an_interrupt(user, residue):
     starting, ours = begin_on_terminal(user)
     seen = b""

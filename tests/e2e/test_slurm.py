@@ -9,12 +9,12 @@ from typing import Any
 
 import pytest
 from docker import DockerClient
-from tests.e2e.demand import Demand
-from tests.e2e.differential import compare
-from tests.e2e.images import mpi_image, slurm_image
-from tests.e2e.slurm_template import configure
+from tests.support.e2e.demand import Demand
+from tests.support.e2e.differential import compare
+from tests.support.e2e.images import mpi_image, slurm_image
+from tests.support.e2e.slurm_template import configure
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration, pytest.mark.ordered]
 
 BASES = [
     pytest.param(mpi_image, id="debian-13"),

@@ -7,8 +7,8 @@ from functools import partial
 from operator import itemgetter
 
 import pytest
-from tests.e2e.images import slurm_image
 from tests.lifecycle.cluster import ClusterUnderTest
+from tests.support.e2e.images import slurm_image
 
 from elasticluster._util.remote import build_script_argv, encode_command
 

@@ -5,10 +5,10 @@ import os
 from functools import partial
 
 import pytest
-from tests.e2e.images import mpi_image
 from tests.lifecycle.cluster import ClusterUnderTest
+from tests.support.e2e.images import mpi_image
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 CONFIGURATION = """
 [cloud/test]

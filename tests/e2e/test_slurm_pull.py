@@ -4,13 +4,13 @@ import json
 import subprocess
 
 import pytest
-from tests.e2e import slurm_template
-from tests.e2e.custom_playbook import nodes
-from tests.e2e.images import slurm_image
-from tests.e2e.nodes import container
-from tests.e2e.pull import is_running_ansible, list_changes, list_self_configured
+from tests.support.e2e import slurm_template
+from tests.support.e2e.custom_playbook import nodes
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.nodes import container
+from tests.support.e2e.pull import is_running_ansible, list_changes, list_self_configured
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 SETUP = """
 setup_mode={mode}

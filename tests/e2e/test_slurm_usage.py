@@ -7,8 +7,8 @@ import shlex
 from collections import Counter
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.images import slurm_image
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.images import slurm_image
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

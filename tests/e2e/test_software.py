@@ -2,7 +2,6 @@
 
 import json
 import re
-import ssl
 import tarfile
 from functools import partial
 from http.server import ThreadingHTTPServer
@@ -11,16 +10,15 @@ from urllib.error import HTTPError
 from urllib.parse import urlsplit
 
 import pytest
-from tests.e2e.browser import browser
-from tests.e2e.custom_playbook import wait_for
-from tests.e2e.images import mpi_image
-from tests.e2e.pages import page
-from tests.e2e.python_index import Quiet
+from tests.support.e2e.browser import browser
+from tests.support.e2e.certificates import HOST_CERTIFICATES
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.images import mpi_image
+from tests.support.e2e.pages import page
+from tests.support.e2e.python_index import Quiet
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
-# Nodes trust the same authorities as the host, which may be behind a TLS proxy.
-HOST_CERTIFICATES = ssl.get_default_verify_paths().cafile or ""
 CONFIGURATION = """
 [cloud/local]
 provider=docker

@@ -7,8 +7,8 @@ from http.server import ThreadingHTTPServer
 from threading import Thread
 
 import pytest
-from tests.e2e.images import slurm_image
-from tests.e2e.python_index import Quiet
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.python_index import Quiet
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

@@ -5,8 +5,8 @@ import subprocess
 from contextlib import contextmanager
 
 import pytest
-from tests.e2e.images import mpi_image
-from tests.e2e.test_software import HOST_CERTIFICATES
+from tests.support.e2e.certificates import HOST_CERTIFICATES
+from tests.support.e2e.images import mpi_image
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

@@ -3,8 +3,8 @@
 import json
 
 import pytest
-from tests.e2e.slurm_template import TEMPLATE
 from tests.lifecycle.driver import load_driver
+from tests.support.e2e.slurm_template import TEMPLATE
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

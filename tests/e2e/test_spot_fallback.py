@@ -6,7 +6,7 @@ import os
 import time
 
 import pytest
-from tests.e2e.managed import NAME, ManagedCluster
+from tests.support.e2e.managed import NAME, ManagedCluster
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

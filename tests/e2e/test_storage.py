@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from docker import DockerClient
 from tests.clouds.seaweed import S3Server, s3_server
-from tests.e2e.images import slurm_image
+from tests.support.e2e.images import slurm_image
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.requires("micromamba")]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered, pytest.mark.requires("micromamba")]
 
 CONFIGURATION = """
 [cloud/local]

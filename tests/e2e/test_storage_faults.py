@@ -5,9 +5,9 @@ import shutil
 import subprocess
 
 import pytest
-from tests.e2e.custom_playbook import UNTIL_ALLOWED, ids, nodes, wait_for, write
+from tests.support.e2e.custom_playbook import UNTIL_ALLOWED, ids, nodes, wait_for, write
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "-n"]
 
@@ -85,7 +85,6 @@ def owner(user):
     return f"elasticluster.owner={JsonRepository(str(user.home / '.elasticluster/storage')).owner}"
 
 
-@pytest.mark.full
 def test_disk_that_fills_up_on_the_way_loses_nothing(user, disk, engine):
     starting = user.begin("start", "slurm", stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     wait_for(lambda: engine.containers.list(filters={"label": owner(user)}))
@@ -104,7 +103,6 @@ def test_disk_that_fills_up_on_the_way_loses_nothing(user, disk, engine):
     assert made <= set(ids(user).values())
 
 
-@pytest.mark.full
 def test_full_disk_during_setup_is_said_and_does_not_keep_from_stopping(user, disk, engine, residue):
     write(user, UNTIL_ALLOWED)
     user.ok("start", "slurm", "--no-setup")
@@ -127,7 +125,6 @@ def test_full_disk_during_setup_is_said_and_does_not_keep_from_stopping(user, di
     assert user.ok("list") == "No clusters found.\n"
 
 
-@pytest.mark.full
 def test_read_only_disk_lets_users_look_and_log_in_and_nothing_else(user, disk):
     user.ok("start", "slurm")
     before = ids(user)
@@ -162,7 +159,6 @@ def test_storage_of_another_system_user_is_refused_by_name(user):
     user.ok("stop", "--yes", "slurm")
 
 
-@pytest.mark.full
 def test_storage_copied_from_another_machine_works_since_the_record_says_whose_it_is(user, new_user, residue):
     user.ok("start", "slurm")
     (uuid,) = user.uuids()

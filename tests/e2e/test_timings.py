@@ -3,9 +3,9 @@
 import json
 
 import pytest
-from tests.e2e.custom_playbook import write
+from tests.support.e2e.custom_playbook import write
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 PLAYBOOK = """
 - name: A play of mine

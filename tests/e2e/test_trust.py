@@ -12,14 +12,14 @@ from typing import Any
 
 import pytest
 from docker import DockerClient
-from tests.e2e.custom_playbook import nodes
-from tests.e2e.images import slurm_image
-from tests.e2e.slurm_template import configure
-from tests.e2e.test_members import addresses_taken, container
+from tests.support.e2e.custom_playbook import nodes
+from tests.support.e2e.images import slurm_image
+from tests.support.e2e.nodes import addresses_taken, container
+from tests.support.e2e.slurm_template import configure
 
 from elasticluster.setup.secrets import REQUIRED_SECRETS
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration, pytest.mark.ordered]
 
 RELEASES = [
     "debian-13",

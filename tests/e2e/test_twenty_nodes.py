@@ -5,8 +5,8 @@ import sys
 import time
 
 import pytest
-from tests.e2e.custom_playbook import nodes
-from tests.e2e.frozen import Frozen
+from tests.support.e2e.custom_playbook import nodes
+from tests.support.e2e.frozen import Frozen
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 

@@ -1,9 +1,9 @@
 """Two independent users run clusters with the same name on one engine."""
 
 import pytest
-from tests.e2e.custom_playbook import write
+from tests.support.e2e.custom_playbook import write
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 
 @pytest.fixture(scope="module")
@@ -16,7 +16,6 @@ def two_users(new_user):
         user.run("stop", "--yes", "--force", "slurm")
 
 
-@pytest.mark.full
 def test_both_start_at_the_same_time_and_each_stops_only_its_own(two_users, residue):
     alice, bob = two_users
     starting = [user.begin("start", "slurm") for user in two_users]

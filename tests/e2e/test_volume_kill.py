@@ -14,13 +14,14 @@ from typing import Any
 import pytest
 from tests.clouds.google.server import PROJECT
 from tests.clouds.template import account
-from tests.contract.clouds_under_test import CLOUDS, Ec2, Google
-from tests.contract.orders import TIMEOUT, Orders
-from tests.e2e.warm import ROOT
+from tests.support.e2e.warm import ROOT
+from tests.support.paths import SUPPORT
+from tests.support.providers.clouds_under_test import CLOUDS, Ec2, Google
+from tests.support.providers.orders import TIMEOUT, Orders
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
-PROGRAM = Path(__file__).with_name("volume_program.py")
+PROGRAM = SUPPORT / "e2e/volume_program.py"
 
 
 def detach_on_google(cloud: Google) -> None:

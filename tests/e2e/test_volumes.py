@@ -8,11 +8,11 @@ import secrets
 from typing import Any
 
 import pytest
-from tests.e2e import custom_playbook
+from tests.support.e2e import custom_playbook
 
 from elasticluster.setup.settings import PLAYBOOKS
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration, pytest.mark.ordered]
 
 HOMES, RESULTS = (f"{name}-{secrets.token_hex(4)}" for name in ("homes", "results"))  # the engine is shared
 

@@ -1,7 +1,7 @@
-"""The level, group and prerequisites of every test.
+"""Groups and prerequisites, and the levels that each group may contain.
 
-A selector is ``fixture:NAME``, ``marker:NAME``, ``param:NAME=VALUE``, or a glob for the test's path below
-``tests/``, optionally followed by ``::function``.
+A test's own markers set its level. The tables use selectors: ``fixture:NAME``, ``marker:NAME``,
+``param:NAME=VALUE``, or a glob for the test's path below ``tests/``.
 """
 
 from __future__ import annotations
@@ -41,53 +41,41 @@ _LOOPBACK_CLOUD = [  # its instances are sshd processes, which it finds in /proc
 ]
 _PACKAGING = _select_e2e("install", "lowest_versions")
 
-# (group, level, selectors). The first match applies, and the last row matches every test.
+# (group, selectors). The first match applies, and the last row matches every test.
 GROUPS = [
-    ("unit", "default", ["unit/*"]),
-    ("smoke", "default", _select_e2e("local_slurm")),
-    ("vm", "integration", _VIRTUAL_MACHINES),
-    ("hadoop", "integration", _select_e2e("hadoop*", "spark*")),
-    ("slurm", "integration", _select_e2e("slurm*", "pbs", "members", "trust")),
-    ("gridengine", "integration", _select_e2e("gridengine*")),
-    ("htcondor", "integration", _select_e2e("htcondor*")),
-    ("glusterfs", "integration", _select_e2e("glusterfs*")),
-    ("jupyter", "integration", _select_e2e("ipython*")),
-    ("matlab", "full", _select_e2e("matlab*")),
-    ("ganglia", "full", _select_e2e("ganglia*")),
-    ("software", "full", _select_e2e("software*")),
-    ("clients", "full", _select_e2e("clients")),
-    ("openpbs", "full", _select_e2e("openpbs*")),
-    ("postgres", "full", _POSTGRES),
-    ("ec2", "integration", [*_select_cloud("ec2"), "param:cloud=ec2 of openstack", "fixture:ec2_server"]),
-    ("google", "integration", _select_cloud("google")),
-    ("openstack", "integration", _OPENSTACK),
-    ("ssh", "integration", _select_e2e("existing_hosts")),
-    ("docker", "integration", [*_select_e2e("docker*"), "param:cloud=docker"]),
-    ("volumes", "integration", [*_select_e2e("volume*", "storage"), *_LOOP_DEVICES]),
-    ("ansible", "integration", ["contract/playbooks/*", "contract/setup/*"]),
-    ("packaging", "integration", _PACKAGING),
-    ("docs", "integration", ["docs/*", *_select_e2e("examples", "demo")]),
-    ("lifecycle", "integration", ["e2e/*", "marker:e2e"]),
-    ("released", "default", ["released/*"]),
-    ("contract", "default", ["contract/*"]),
-    ("scenario", "default", ["*"]),
+    ("unit", ["unit/*"]),
+    ("smoke", _select_e2e("local_slurm")),
+    ("vm", _VIRTUAL_MACHINES),
+    ("hadoop", _select_e2e("hadoop*", "spark*")),
+    ("slurm", _select_e2e("slurm*", "pbs", "members", "trust")),
+    ("gridengine", _select_e2e("gridengine*")),
+    ("htcondor", _select_e2e("htcondor*")),
+    ("glusterfs", _select_e2e("glusterfs*")),
+    ("jupyter", _select_e2e("ipython*")),
+    ("matlab", _select_e2e("matlab*")),
+    ("ganglia", _select_e2e("ganglia*")),
+    ("software", _select_e2e("software*")),
+    ("clients", _select_e2e("clients")),
+    ("openpbs", _select_e2e("openpbs*")),
+    ("postgres", _POSTGRES),
+    ("ec2", [*_select_cloud("ec2"), "param:cloud=ec2 of openstack", "fixture:ec2_server"]),
+    ("google", _select_cloud("google")),
+    ("openstack", _OPENSTACK),
+    ("ssh", _select_e2e("existing_hosts")),
+    ("docker", [*_select_e2e("docker*"), "param:cloud=docker"]),
+    ("volumes", [*_select_e2e("volume*", "storage"), *_LOOP_DEVICES]),
+    ("ansible", ["contract/playbooks/*", "contract/setup/*"]),
+    ("packaging", _PACKAGING),
+    ("docs", ["docs/*", *_select_e2e("examples", "demo")]),
+    ("lifecycle", ["e2e/*", "marker:e2e"]),
+    ("released", ["released/*"]),
+    ("contract", ["contract/*"]),
+    ("scenario", ["*"]),
 ]
 
-# Variants that only the full level runs, whatever their group.
-FULL = [
-    "marker:full",
-    *_select_e2e("access", "bake", "clock_jumps", "demo", "ec2_faults", "ec2_kill", "recovery"),
-    *_select_e2e("package_sources", "repositories", "signals", "storage_faults", "timings"),
-    *_select_e2e("lowest_versions", "resize_commands"),
-    "scenario/test_openstack_faults.py",
-    "scenario/test_autoscale.py::test_round_recovers_from_a_kill_*",
-    "e2e/test_docker_provider.py::test_debian_12_*",
-    "e2e/test_examples.py::test_features_of_slurm_*",
-    "e2e/test_examples.py::test_own_role_*",
-    "e2e/test_existing_hosts.py::test_slurm_survives_*",
-    "contract/playbooks/test_orangefs_servers.py",
-    "e2e/test_hadoop.py::test_killed_data_node_*",
-]
+# Any group may contain `full` tests. Its other tests are all at one level: `integration`, except in these.
+DEFAULT_GROUPS = {"unit", "smoke", "released", "contract", "scenario"}
+FULL_ONLY_GROUPS = {"matlab", "ganglia", "software", "clients", "openpbs", "postgres"}
 
 # The tests that need each entry of `prerequisites.PREREQUISITES`, besides those marked `requires`.
 REQUIRES = {
@@ -100,8 +88,6 @@ REQUIRES = {
         *_LOOPBACK_CLOUD,
         "param:cloud=six verbs",
         "scenario/test_streams.py",
-        "unit/state/test_store.py::test_lock_ends_while_*",
-        "unit/state/test_store.py::test_started_program_*",
         "unit/providers/docker/test_images.py",
     ],
     "root": [*_VIRTUAL_MACHINES, *_LOOP_DEVICES, *_select_e2e("engine_restart", "storage_faults")],
@@ -116,16 +102,6 @@ REQUIRES = {
     "faketime": _select_e2e("clock_jumps"),
     "iproute": _select_e2e("engine_restart"),
 }
-
-# Files whose tests are consecutive steps on one cluster: a step may rely on the steps above it.
-ORDERED = [
-    *_select_e2e("access", "bake", "engine_restart", "glusterfs", "gridengine", "hadoop", "htcondor"),
-    *_select_e2e("ipython", "local_slurm", "machines", "matlab", "members", "openpbs", "orangefs"),
-    *_select_e2e("package_sources", "resize_commands", "setup_bare", "slurm", "timings", "trust", "volumes"),
-    *_select_e2e("image_cache", "sharing", "slurm_join", "software"),
-    *_select_e2e("machine_storage", "openstack_managed", "storage"),
-    "docs/test_tour.py",
-]
 
 # Parallel runs start with these files, so that no worker ends up running a long one alone.
 START_FIRST = [
@@ -153,25 +129,30 @@ class Placement:
         return 300 if self.level == "default" else 900
 
 
-def place_test(path: str, function: str, traits: frozenset[str]) -> Placement:
+def place_test(path: str, traits: frozenset[str]) -> Placement:
     """Look up a test; `traits` are the fixture, marker and parameter selectors that apply to it."""
 
     def matches(selectors: Iterable[str]) -> bool:
-        return any(
-            selector in traits or fnmatchcase(f"{path}::{function}" if "::" in selector else path, selector)
-            for selector in selectors
-        )
+        return any(selector in traits or fnmatchcase(path, selector) for selector in selectors)
 
-    group, level = next((group, level) for group, level, selectors in GROUPS if matches(selectors))
+    group = next(group for group, selectors in GROUPS if matches(selectors))
+    level = next((level for level in ("full", "integration") if f"marker:{level}" in traits), "default")
     # The clouds and shells that a unit test names in its parameters are only data.
     if group == "unit":
         traits = frozenset(trait for trait in traits if not trait.startswith("param:"))
     requires = {name for name, selectors in REQUIRES.items() if matches(selectors)}
     if group == "packaging":
         requires.discard("docker")
-    return Placement(group, "full" if matches(FULL) else level, frozenset(requires), matches(ORDERED))
+    return Placement(group, level, frozenset(requires), "marker:ordered" in traits)
+
+
+def get_lowest_level(group: str) -> str:
+    """Return the first level that runs a group."""
+    if group in DEFAULT_GROUPS:
+        return "default"
+    return "full" if group in FULL_ONLY_GROUPS else "integration"
 
 
 def list_groups(level: str) -> list[str]:
     """Return the groups that a level runs."""
-    return sorted(group for group, own_level, _ in GROUPS if level in (own_level, "full"))
+    return sorted(group for group, _ in GROUPS if level in (get_lowest_level(group), "full"))

@@ -1,4 +1,4 @@
-"""Pytest plugin that applies the tables in `levels`: selection, prerequisites, timeouts and order."""
+"""Pytest plugin for selection, prerequisites, timeouts and order, based on markers and `levels`."""
 
 from __future__ import annotations
 
@@ -12,11 +12,12 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 import pytest
-from tests.harness.levels import LEVELS, START_FIRST, Placement, list_groups, place_test
+from tests.harness.levels import LEVELS, START_FIRST, Placement, get_lowest_level, list_groups, place_test
 from tests.harness.network import confine_to_loopback
 from tests.harness.prerequisites import PREREQUISITES, explain_missing
 
 pytest_plugins = ["tests.harness.summary"]
+pytest.register_assert_rewrite("tests.support")
 
 PLACEMENT = pytest.StashKey[Placement]()
 EARLIER_STEPS = pytest.StashKey[list[pytest.Item]]()
@@ -34,7 +35,10 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "e2e: needs a Docker engine")
-    config.addinivalue_line("markers", "full: runs only at the full level")
+    config.addinivalue_line("markers", "integration: runs at the integration and full levels")
+    config.addinivalue_line("markers", "full: runs only at the full level, even if also marked integration")
+    config.addinivalue_line("markers", "ordered: the file's tests are consecutive steps on one cluster")
+    config.addinivalue_line("markers", "lowest_versions: is repeated with the lowest dependency versions")
     config.addinivalue_line("markers", f"requires(*names): needs some of {', '.join(PREREQUISITES)}")
     if config.option.help:
         return
@@ -75,10 +79,21 @@ def _place_item(item: pytest.Function) -> Placement:
         *(f"marker:{marker.name}" for marker in item.iter_markers()),
         *(f"param:{name}={value}" for name, value in params.items() if isinstance(value, str)),
     }
-    placement = place_test(_get_path(item), item.name.partition("[")[0], frozenset(traits))
+    placement = place_test(_get_path(item), frozenset(traits))
     marked = {name for marker in item.iter_markers("requires") for name in marker.args}
     _check_names(f"prerequisite of {item.nodeid}:", marked, PREREQUISITES)
     return replace(placement, requires=placement.requires | marked)
+
+
+def _check_level(item: pytest.Item, placement: Placement) -> None:
+    """Reject a test whose level does not run its group, because it would silently be left out."""
+    expected = get_lowest_level(placement.group)
+    if placement.level not in (expected, "full"):
+        remedy = "Remove its `integration` marker" if expected == "default" else f"Mark it `{expected}`"
+        raise pytest.UsageError(
+            f"{item.nodeid} is at the {placement.level} level, which does not run its group "
+            f"'{placement.group}'. {remedy}, or change its group in tests/harness/levels.py."
+        )
 
 
 def _rank_file(item: pytest.Item) -> int:
@@ -93,13 +108,12 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Func
     steps = defaultdict(list)
     for item in items:
         placement = item.stash[PLACEMENT] = _place_item(item)
+        _check_level(item, placement)
         if level not in (placement.level, "full") or placement.group not in groups:
             deselected.append(item)
             continue
         selected.append(item)
         item.user_properties.append(("group", placement.group))
-        if placement.level == "full":
-            item.add_marker(pytest.mark.full)
         if config.option.timeout is None and not item.get_closest_marker("timeout"):
             # A signal lets fixtures delete their containers, but an in-process CLI takes over SIGALRM.
             method = "signal" if "docker" in placement.requires else "thread"

@@ -1,5 +1,5 @@
 import pytest
-from tests.released.simulated_site import create_site
+from tests.support.released.simulated_site import create_site
 
 
 @pytest.fixture

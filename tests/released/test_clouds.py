@@ -7,10 +7,11 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from tests.released.on_clouds import CLOUDS, NAME, Account, configured
-from tests.released.record import HERE, Home
+from tests.support.paths import RELEASED, ROOT
+from tests.support.released.on_clouds import CLOUDS, NAME, Account, configured
+from tests.support.released.record import Home
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 
 def remembered(home: Home, account: Account, sample: Path, closed_port: int) -> None:
@@ -42,11 +43,11 @@ def remembered(home: Home, account: Account, sample: Path, closed_port: int) -> 
 def test_stored_cluster_is_listed_resized_and_stopped(
     release: str, cloud: str, closed_port: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setenv("PYTHONPATH", f"{HERE.parents[1] / 'src'}:{HERE.parents[1]}")
+    monkeypatch.setenv("PYTHONPATH", f"{ROOT / 'src'}:{ROOT}")
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
     with CLOUDS[cloud]() as account:
         home = configured(tmp_path, account)
-        remembered(home, account, HERE / release / f"clouds/{cloud}.json", closed_port)
+        remembered(home, account, RELEASED / release / f"clouds/{cloud}.json", closed_port)
 
         def run(command: str) -> str:
             done = home.run(f"elasticluster {command}")

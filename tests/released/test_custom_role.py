@@ -3,8 +3,8 @@
 import json
 
 import pytest
-from tests.released.record import HERE
-from tests.released.running import HOUR, JOB
+from tests.support.released.record import INPUTS
+from tests.support.released.running import HOUR, JOB
 
 from elasticluster.setup.systems import catalog
 
@@ -37,7 +37,7 @@ def test_service_file_keeps_its_meaning(site):
     assert rejected.code
     assert "toy_master" in rejected.output
 
-    role = catalog((str(HERE / "roles"),)).groups["toy_master"]
+    role = catalog((str(INPUTS / "roles"),)).groups["toy_master"]
     store = role.groups["toy_store"]
     assert (store.holds_data, store.own_kernel, store.settled) == (True, True, True)
     assert (role.runs_jobs, role.informed, role.memory_mb) == (("toy_worker",), ("toy_submit",), 256)

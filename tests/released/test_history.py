@@ -3,14 +3,14 @@
 import json
 import shutil
 
-from tests.released.record import HERE
 from tests.simulation.world import create_world
+from tests.support.paths import RELEASED
 
 
 def test_history_of_a_stopped_cluster_has_its_events_evidence_and_usage(tmp_path):
     with create_world("fake", tmp_path) as world:
         shutil.copytree(
-            HERE / "d9621d3a/history", world.storage() / ".history", copy_function=shutil.copyfile
+            RELEASED / "d9621d3a/history", world.storage() / ".history", copy_function=shutil.copyfile
         )
         assert len(json.loads(world.ok("logs a --json"))["events"]) == 9
         assert "Instance toy-3" in world.ok("logs a --node compute002")

@@ -14,8 +14,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.released.interface import INVENTORIES, describe_arguments
-from tests.released.record import HERE, RELEASES, Home, calls
+from tests.support.paths import RELEASED, ROOT
+from tests.support.released.interface import INVENTORIES, describe_arguments
+from tests.support.released.record import INPUTS, RELEASES, Home, calls
 
 pytestmark = pytest.mark.usefixtures("source")
 
@@ -26,7 +27,7 @@ SLOW = [pytest.param(name, marks=pytest.mark.full if name == "a8d6ee0" else ()) 
 @pytest.fixture
 def source(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let child processes find the package where it is not installed."""
-    monkeypatch.setenv("PYTHONPATH", str(HERE.parents[1] / "src"))
+    monkeypatch.setenv("PYTHONPATH", str(ROOT / "src"))
 
 
 @pytest.fixture
@@ -53,7 +54,7 @@ def refused(then: str, now: str) -> list[str]:
 @pytest.mark.parametrize("release", RELEASES)
 def test_documented_names_take_the_same_arguments(release: str) -> None:
     broken = {}
-    for line in (HERE / release / "api.txt").read_text().splitlines():
+    for line in (RELEASED / release / "api.txt").read_text().splitlines():
         name, _, arguments = line.partition(" ")
         current = describe_arguments(name)
         if wrong := refused(arguments, current):
@@ -69,7 +70,7 @@ def parse_features(lines: Iterable[str]) -> set[tuple[str, str]]:
 @pytest.mark.parametrize("release", RELEASES[1:])
 @pytest.mark.parametrize("name", INVENTORIES)
 def test_nothing_released_is_missing(name: str, release: str) -> None:
-    released = parse_features((HERE / release / name).read_text().splitlines())
+    released = parse_features((RELEASED / release / name).read_text().splitlines())
     assert sorted(released - parse_features(INVENTORIES[name]())) == []
 
 
@@ -103,10 +104,10 @@ def strip_wording(output: str) -> list[list[str]]:
 
 
 def test_program_prints_the_same(home: Home) -> None:
-    done = home.run(f"python {HERE}/program.py")
+    done = home.run(f"python {INPUTS}/program.py")
     assert done.returncode == 0, done.stderr
     for release in RELEASES:
-        assert strip_wording(done.stdout) == strip_wording((HERE / release / "program.txt").read_text())
+        assert strip_wording(done.stdout) == strip_wording((RELEASED / release / "program.txt").read_text())
 
 
 def list_and_stop(home: Home, name: str, command: str = "elasticluster") -> None:
@@ -125,7 +126,7 @@ def list_and_stop(home: Home, name: str, command: str = "elasticluster") -> None
 @pytest.mark.parametrize("form", ["json", "yaml", "pickle"])
 def test_stored_cluster_is_listed_and_stopped(home: Home, form: str, release: str) -> None:
     storage = home.path / ".elasticluster/storage"
-    shutil.copytree(HERE / release / "storage", storage)
+    shutil.copytree(RELEASED / release / "storage", storage)
     list_and_stop(home, form)
     assert list(storage.glob(f"{form}.*")) == []
 
@@ -133,12 +134,12 @@ def test_stored_cluster_is_listed_and_stopped(home: Home, form: str, release: st
 @pytest.mark.parametrize("release", SLOW[1:])
 def test_cluster_in_a_database_is_listed_and_stopped(home: Home, release: str) -> None:
     with contextlib.closing(sqlite3.connect(home.path / "clusters.db")) as database:
-        database.executescript((HERE / release / "database.sql").read_text())
+        database.executescript((RELEASED / release / "database.sql").read_text())
     list_and_stop(home, "sql", "elasticluster --storage sqlite:///clusters.db")
 
 
 @pytest.mark.parametrize("release", SLOW[1:])
 def test_exported_cluster_is_imported_and_stopped(home: Home, release: str) -> None:
-    imported = home.run(f"elasticluster import --yes {HERE}/{release}/export.zip")
+    imported = home.run(f"elasticluster import --yes {RELEASED}/{release}/export.zip")
     assert imported.returncode == 0, imported.stderr
     list_and_stop(home, "json")

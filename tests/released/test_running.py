@@ -3,13 +3,13 @@
 import json
 
 import pytest
-from tests.released.record import HERE
-from tests.released.running import HOUR, SETUP_FILES
-from tests.released.simulated_site import START
+from tests.support.paths import RELEASED
+from tests.support.released.running import HOUR, SETUP_FILES
+from tests.support.released.simulated_site import START
 
 pytestmark = pytest.mark.requires("linux", "root")
 
-SAMPLES = HERE / "dc28b0ab/running"
+SAMPLES = RELEASED / "dc28b0ab/running"
 LIMITS = "/var/lib/elasticluster-limits"
 
 

@@ -8,7 +8,7 @@ import sys
 
 import pytest
 import yaml
-from tests.released.record import HERE
+from tests.support.paths import RELEASED
 
 from elasticluster.cluster import Cluster
 from elasticluster.exceptions import ClusterLocked
@@ -16,7 +16,7 @@ from elasticluster.state import codec
 from elasticluster.state.sql import SqlStore
 from elasticluster.state.store import DiskStore
 
-SAMPLES = HERE / "dc28b0ab/running"
+SAMPLES = RELEASED / "dc28b0ab/running"
 HOLD_LOCK = """
 import sys
 from elasticluster.state import clients, sql, store
@@ -80,7 +80,7 @@ def test_later_record_versions_open_whole(commit, added):
             return len(then) == len(now) and all(map(is_contained, then, now))
         return then == now
 
-    document = json.loads((HERE / commit / "record.json").read_text())
+    document = json.loads((RELEASED / commit / "record.json").read_text())
     assert all(document["cluster"][key] for key in added)
     assert is_contained(document["cluster"], codec.encode(codec.decode(document, "sample"))["cluster"])
 

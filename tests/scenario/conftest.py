@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import pytest
-from tests.fakes import FakeClock, FakeCloud, FakeNetwork, FakeSetup
+from tests.support.fakes import FakeClock, FakeCloud, FakeNetwork, FakeSetup
 
 from elasticluster.cluster import Cluster
 from elasticluster.engine.configure import StartOptions

@@ -15,8 +15,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
-from tests.unit.test_archives import CLUSTER, Place
+from tests.support.snapshots import Snapshot
+from tests.support.state.archives import CLUSTER, Place
 
 from elasticluster.archives import export_cluster, import_cluster
 from elasticluster.repository import JsonRepository

@@ -12,10 +12,10 @@ from importlib.resources import files
 
 import jsonschema
 import pytest
-from tests.contract.toy_cloud import ToyError
-from tests.fakes import FakeNetwork
 from tests.simulation.memory_cloud import MemoryProvider, MemoryService
 from tests.simulation.world import KILLED, create_world
+from tests.support.fakes import FakeNetwork
+from tests.support.providers.toy_cloud import ToyError
 
 from elasticluster.cli import progress
 from elasticluster.cli.data import status_data
@@ -157,6 +157,7 @@ def test_dry_run_shows_the_decision_that_a_round_logs(world, elastic):
     assert len(elastic.instances) == 2
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("phase", ["growth", "removal", "removal, then a new job"])
 def test_round_recovers_from_a_kill_at_any_step(world, elastic, phase):
     for step in itertools.count():

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 from tests.clouds.assertions import assert_mentions
-from tests.fakes import FakeCloud
-from tests.snapshots import Snapshot
+from tests.support.fakes import FakeCloud
+from tests.support.snapshots import Snapshot
 
 from elasticluster.engine.events import NodeDone, Notice, Phase, PhaseStarted, Warned
 from elasticluster.engine.images.bake import bake_images, delete_images, list_baked, list_template_images

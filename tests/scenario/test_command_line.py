@@ -7,7 +7,7 @@ import subprocess
 import sys
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
 from elasticluster.model import NodeState

@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster._util.subprocesses import child
 from elasticluster.cli.app import build_parser
@@ -192,6 +192,7 @@ def offered(request: pytest.FixtureRequest, shells: Shells) -> Mapping[str, list
     return dict(zip(LINES, shells.complete(request.param, list(LINES)), strict=True)) | {"": [request.param]}
 
 
+@pytest.mark.lowest_versions
 @pytest.mark.parametrize("line", LINES)
 def test_shell_completes(offered: Mapping[str, list[str]], line: str) -> None:
     expected = [LINES[line]] if LINES[line] else []

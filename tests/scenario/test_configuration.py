@@ -4,7 +4,7 @@ import json
 import os
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster._compat.roles import GROUP_ALTERNATIVES
 

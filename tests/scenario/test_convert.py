@@ -12,8 +12,9 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
-from tests.unit.state.test_convert import FORMS, HERE, files, node_of, store_version1
+from tests.support.paths import STATE_SAMPLES
+from tests.support.snapshots import Snapshot
+from tests.support.state.conversion import FORMS, files, node_of, store_version1
 
 from elasticluster.config.default import deploy_default
 from elasticluster.model import ClusterRecord
@@ -52,7 +53,7 @@ def run(storage: Path, config: Path) -> Run:
 
 def originals(folder: Path) -> None:
     """Copy the original ElastiCluster's YAML and JSON sample records into `folder`."""
-    for sample in (HERE / "original").glob("*.*"):
+    for sample in (STATE_SAMPLES / "original").glob("*.*"):
         if sample.suffix != ".py":
             shutil.copy(sample, folder)
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from tests.fakes import FakeCloud, FakeNetwork, FakeSetup
+from tests.support.fakes import FakeCloud, FakeNetwork, FakeSetup
 
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.images.bake import bake_images

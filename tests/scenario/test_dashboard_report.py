@@ -4,8 +4,8 @@ import json
 import threading
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
 from tests.simulation.world import create_world
+from tests.support.e2e.custom_playbook import wait_for
 
 from elasticluster.cluster import Autoscaler, _dashboard
 from elasticluster.conf import make_creator

@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 import pytest
-from tests.fakes import FakeNetwork
-from tests.snapshots import Snapshot
+from tests.support.fakes import FakeNetwork
+from tests.support.snapshots import Snapshot
 
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.inspection.status import read_status

@@ -5,7 +5,7 @@ import os
 import shlex
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cli.app import build_parser
 from elasticluster.cli.start import build_options

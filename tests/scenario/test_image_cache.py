@@ -4,7 +4,7 @@ import threading
 from dataclasses import replace
 
 import pytest
-from tests.fakes import FakeCloud, FakeSetup
+from tests.support.fakes import FakeCloud, FakeSetup
 
 from elasticluster.engine.events import Notice, Warned, is_failure
 from elasticluster.engine.images.bake import bake_images, list_baked

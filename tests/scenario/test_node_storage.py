@@ -68,6 +68,7 @@ def list_nodes(world):
     return [node.name for node in world.records()["a"].nodes]
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("cloud", ["ec2", "google", "openstack"])
 def test_flavor_without_local_disks_is_rejected_even_with_no_workers_yet(world):
     edit(world, compute_nodes=0, compute_nodes_max=2)
@@ -75,6 +76,7 @@ def test_flavor_without_local_disks_is_rejected_even_with_no_workers_yet(world):
     assert_rejected_early(world, os.EX_UNAVAILABLE, world.cloud.flavor, "[cluster/a/compute]")
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(
     ("cloud", "keys"),
     [
@@ -112,8 +114,15 @@ def test_pause_says_that_scratch_space_is_erased(world, monkeypatch):
     ("cloud", "keys", "remedy"),
     [
         ("fake", {"buckets": "s3:a:/a"}, "Set `bucket_key_file`"),
-        ("ec2", {"buckets": "s3:a:/a"}, "Set `instance_profile` in [cloud/test], or"),
-        ("google", {"buckets": "gs:a:/a"}, "Set `service_account` or"),
+        pytest.param(
+            "ec2",
+            {"buckets": "s3:a:/a"},
+            "Set `instance_profile` in [cloud/test], or",
+            marks=pytest.mark.integration,
+        ),
+        pytest.param(
+            "google", {"buckets": "gs:a:/a"}, "Set `service_account` or", marks=pytest.mark.integration
+        ),
     ],
 )
 def test_bucket_without_credentials_is_rejected(world, keys, remedy):
@@ -121,6 +130,7 @@ def test_bucket_without_credentials_is_rejected(world, keys, remedy):
     assert_rejected_early(world, os.EX_CONFIG, remedy)
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("cloud", ["ec2"])
 def test_key_that_manages_the_cloud_is_rejected(world):
     own = world.config["cloud/test"]["ec2_access_key"]

@@ -1,10 +1,13 @@
 """`open_ports` in each cloud's firewall, through the life of a cluster."""
 
 import pytest
-from tests.contract.clouds_under_test import params
 from tests.simulation.world import create_world
+from tests.support.providers.clouds_under_test import params
 
 from elasticluster.providers.common.firewall import Rule
+
+pytestmark = pytest.mark.integration
+
 
 HOME, OFFICE = "127.0.0.1/32", "192.0.2.0/24"
 
@@ -32,7 +35,7 @@ def list_open(world):
     return {(rule.protocol, rule.first, rule.source) for rule in group.rules if rule.first not in (None, 22)}
 
 
-@pytest.mark.parametrize("cloud", params("ec2", "google", "openstack", rarely=["ec2", "openstack"]))
+@pytest.mark.parametrize("cloud", params("ec2", "google", "openstack", full=["ec2", "openstack"]))
 def test_only_start_applies_edits_and_revokes_what_is_no_longer_listed(world, caplog):
     world.ok("start a")
     first = {("tcp", 80, HOME), ("udp", 5000, HOME)}

@@ -7,13 +7,13 @@ import subprocess
 
 import pytest
 from tests.clouds.openstack import guests
-from tests.scenario.openstack_program import Program, ShortTimeoutProvider
-from tests.snapshots import contains_value
+from tests.support.providers.openstack_program import Program, ShortTimeoutProvider
+from tests.support.snapshots import contains_value
 
 from elasticluster.exceptions import CloudProviderError, SecurityGroupError
 from elasticluster.model import KeyPair
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 MOMENTS = {
     "login": ("POST", "/auth/tokens$"),
@@ -78,7 +78,6 @@ def shared_program(shared_project, new_program):
 # -- preflight errors --
 
 
-@pytest.mark.full
 def test_wrong_password_is_told(shared_program):
     shared_program.configure({"password": "wrong"})
     result = shared_program.start()
@@ -160,7 +159,6 @@ def test_security_group_that_something_else_uses_is_told_and_removed_later(
 # -- failures during start and stop --
 
 
-@pytest.mark.full
 def test_quota_that_others_use_up_meanwhile_costs_only_the_nodes_that_find_no_room(program):
     program.project.set_quota(instances=2)
     program.cloud.amend("GET", "/limits", lambda body: body["limits"]["absolute"].update(maxTotalInstances=9))
@@ -182,7 +180,6 @@ def test_server_for_which_there_is_no_host_is_told(program):
     assert_values(result.out, "flavor", "availability_zone")
 
 
-@pytest.mark.full
 def test_server_that_never_runs_is_told(program):
     def building(body):
         for server in body["servers"]:
@@ -199,7 +196,6 @@ def test_server_that_never_runs_is_told(program):
     assert_values(result.get_failure("frontend001"), "boot", 6)
 
 
-@pytest.mark.full
 def test_server_that_never_answers_ssh_is_told(servers, program):
     program.project = servers.new_project(pool=servers.silent)
     program.configure(start_timeout=10, compute_nodes=0)
@@ -210,7 +206,6 @@ def test_server_that_never_answers_ssh_is_told(servers, program):
     assert_values(result.get_failure("frontend001"), address, "No route to host")
 
 
-@pytest.mark.full
 def test_start_waits_where_it_is_throttled_and_stop_does_not_miss_what_is_gone(program):
     slowly = {"status": 429, "times": 2, "headers": {"Retry-After": "1"}}
     faults = [program.cloud.inject(method, path, **slowly) for method, path in MOMENTS.values()]
@@ -227,7 +222,6 @@ def test_start_waits_where_it_is_throttled_and_stop_does_not_miss_what_is_gone(p
     assert program.project.things() == {}
 
 
-@pytest.mark.full
 def test_servers_are_not_made_twice_where_the_replies_of_the_calls_are_lost(program):
     lost = program.cloud.inject("POST", "/servers$", drop_reply=True, times=2)
     assert program.start().status == 0
@@ -237,12 +231,10 @@ def test_servers_are_not_made_twice_where_the_replies_of_the_calls_are_lost(prog
     assert len(program.nodes()) == 3
 
 
-@pytest.mark.full
 def test_start_and_stop_go_on_where_the_cloud_is_down_for_a_moment_in_each_phase(program):
     _survive(program, {**MOMENTS, **AT_THE_END}, 1.5)
 
 
-@pytest.mark.full
 @pytest.mark.parametrize("moment", [*MOMENTS, *AT_THE_END])
 def test_start_and_stop_go_on_where_the_cloud_is_down_for_half_a_minute(program, moment):
     _survive(program, {moment: {**MOMENTS, **AT_THE_END}[moment]}, 30)
@@ -261,7 +253,6 @@ def _survive(program, moments, outage):
 # -- lost cluster records --
 
 
-@pytest.mark.full
 def test_machines_of_a_lost_record_are_adopted_and_those_of_nobody_collected(program):
     assert program.start().status == 0
     made = {name: node["instance_id"] for name, node in program.nodes().items()}

@@ -4,8 +4,8 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from tests.fakes import FakeCloud
-from tests.snapshots import Snapshot
+from tests.support.fakes import FakeCloud
+from tests.support.snapshots import Snapshot
 
 from elasticluster.engine import orphans
 from elasticluster.exceptions import InstanceError, KeypairError

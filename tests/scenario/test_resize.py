@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 import pytest
-from tests.fakes import FakeCloud
-from tests.snapshots import Snapshot
+from tests.support.fakes import FakeCloud
+from tests.support.snapshots import Snapshot
 
 from elasticluster.engine.ports import Created
 from elasticluster.engine.resize import choose_nodes

@@ -17,6 +17,9 @@ from elasticluster.cluster import Cluster
 from elasticluster.conf import Creator, make_creator
 from elasticluster.config.clouds import cloud_location
 
+pytestmark = pytest.mark.integration
+
+
 CONFIG = """\
 [cloud/amazon]
 provider=ec2_boto

@@ -4,8 +4,8 @@ import time
 from dataclasses import replace
 
 import pytest
-from tests.fakes import FakeCloud, host_key
-from tests.snapshots import Snapshot
+from tests.support.fakes import FakeCloud, host_key
+from tests.support.snapshots import Snapshot
 
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import NodeDone, Notice, Phase, PhaseStarted, Warned

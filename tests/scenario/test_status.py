@@ -6,7 +6,7 @@ import os
 from dataclasses import replace
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cli.data import status_data
 from elasticluster.cli.status import ShowStatus, format_status

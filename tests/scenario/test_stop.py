@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 import pytest
-from tests.fakes import FakeCloud
-from tests.snapshots import Snapshot
+from tests.support.fakes import FakeCloud
+from tests.support.snapshots import Snapshot
 
 from elasticluster.engine.stop import destroy_nodes, read_stop_plan
 from elasticluster.exceptions import InstanceError, SubnetError

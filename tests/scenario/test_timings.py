@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
 from elasticluster.engine.progress.timeline import PhaseSpan

@@ -12,8 +12,10 @@ from tests.simulation.world import KILLED, create_world
 from elasticluster.engine.wait import SystemClock, wait_until
 
 
-def on(*kinds):
-    return pytest.mark.parametrize("cloud", kinds)
+def on(*clouds):
+    """Run a test on these clouds. All except the fake cloud are at the integration level."""
+    cases = [pytest.param(name, marks=() if name == "fake" else pytest.mark.integration) for name in clouds]
+    return pytest.mark.parametrize("cloud", cases)
 
 
 @pytest.fixture

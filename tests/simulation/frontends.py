@@ -4,8 +4,8 @@ import contextlib
 import sys
 from collections import deque
 
-from tests.fakes import FakeIdentities
 from tests.simulation.memory_cloud import MemoryProvider
+from tests.support.fakes import FakeIdentities
 
 from elasticluster.cluster import Autoscaler
 from elasticluster.cluster._managed import control, frontend, inputs, install, maintenance, service

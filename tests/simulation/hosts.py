@@ -12,7 +12,7 @@ from pathlib import Path
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
-from tests.fakes import FakeCloud, FakeNetwork
+from tests.support.fakes import FakeCloud, FakeNetwork
 
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import Listener, TaskDone, TaskStarted

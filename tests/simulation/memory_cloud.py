@@ -7,7 +7,7 @@ as a snapshot, and snapshots inherit the properties of the instance's image.
 from dataclasses import replace
 from types import SimpleNamespace
 
-from tests.contract.toy_cloud import ToyProvider, ToyService
+from tests.support.providers.toy_cloud import ToyProvider, ToyService
 
 from elasticluster.model import InstanceState
 from elasticluster.providers.common.volumes import OWNER, Volumes, build_volume

@@ -5,8 +5,8 @@ import shlex
 from collections import defaultdict
 from dataclasses import replace
 
-from tests.fakes import FakeNetwork, FakeSetup
 from tests.simulation.scheduler import Scheduler
+from tests.support.fakes import FakeNetwork, FakeSetup
 
 from elasticluster.engine.inspection.systems import Partition, SystemStatus
 from elasticluster.exceptions import ReadinessError, SetupProviderError

@@ -11,9 +11,9 @@ from dataclasses import dataclass, replace
 import pytest
 from tests.clouds.google.server import PROJECT
 from tests.clouds.template import account
-from tests.contract.clouds_under_test import CLOUDS
 from tests.simulation.memory_cloud import MemoryProvider, MemoryService
 from tests.simulation.nodes import Nodes
+from tests.support.providers.clouds_under_test import CLOUDS
 
 from elasticluster.cli.app import main
 from elasticluster.cluster import Cluster

@@ -14,10 +14,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
+from tests.support.state.archives import CLUSTER, NODE, SPEC, Place
 
 from elasticluster.archives import Imported, export_cluster, import_cluster, without_secrets
-from elasticluster.conf import Creator, make_creator
 from elasticluster.exceptions import (
     ClusterConflict,
     ClusterLocked,
@@ -27,70 +27,13 @@ from elasticluster.exceptions import (
     StateError,
     UsageError,
 )
-from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec, NodeState, RunRecord
-from elasticluster.setup.authority import generate_key, get_public_key
+from elasticluster.model import ComponentRef, Login, RunRecord
 from elasticluster.state.archive import read, write
 from elasticluster.state.lock import process_lock
-from elasticluster.state.store import DiskStore
-
-SPEC = NodeSpec(kind="compute", image_id="debian-13", image_user="debian", flavor="1cpu-1ram")
-NODE = NodeRecord(
-    name="compute001",
-    spec=SPEC,
-    state=NodeState.READY,
-    instance_id="i-1",
-    public_ip="192.0.2.1",
-    host_keys=("ssh-ed25519 AAAA",),
-)
-CLUSTER = ClusterRecord(
-    uuid="11111111-2222-4333-8444-555555555555",
-    name="slurm",
-    template="slurm",
-    owner="me@there/12345678",
-    cloud=ComponentRef(type="docker", section="local", args={"docker_host": "unix:///x"}),
-    setup=ComponentRef(type="ansible", args={"groups": {"compute": ["slurm_worker"]}}),
-    kinds=("compute",),
-    nodes=(NODE,),
-    ready=True,
-    secrets={"munge_key": "s3cret", "ssh_ca_key": "hidden"},
-)
-CONFIG = "[cloud/other]\nprovider=docker\n"
 
 
 def ansible(**args: Any) -> ComponentRef:
     return ComponentRef(type="ansible", args={"groups": {}, **args})
-
-
-class Place:
-    """A simulated host with its own configuration and storage directory."""
-
-    def __init__(self, path: Path) -> None:
-        path.mkdir()
-        self.path = path
-        self.storage = path / "storage"
-        (path / "config").write_text(CONFIG)
-
-    @property
-    def creator(self) -> Creator:
-        return make_creator(str(self.path / "config"), str(self.storage))
-
-    @property
-    def store(self) -> DiskStore:
-        return DiskStore(self.storage)
-
-    def files(self) -> list[str]:
-        """Return the file names in storage, excluding lock files."""
-        found = self.storage.iterdir() if self.storage.exists() else ()
-        return sorted(path.name for path in found if path.suffix != ".lock")
-
-    def write_key(self, name: str) -> Path:
-        """Write a key pair and return the path of its private half."""
-        key = generate_key()
-        path = self.path / name
-        path.write_text(key)
-        path.chmod(0o600)
-        path.with_name(f"{name}.pub").write_text(f"{get_public_key(key)} me\n")
-        return path
 
 
 @pytest.fixture

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import fnmatch
 import os
 import re
 import subprocess
@@ -14,11 +13,15 @@ import yaml
 from tests.harness import levels
 
 ROOT = Path(__file__).parents[2]
+TESTS = ROOT / "tests"
 SUITE = {
     "unit/test_a.py": "def test_quick(): pass\n@pytest.mark.full\ndef test_variant(): pass",
     "unlisted/test_b.py": "def test_unlisted(): pass",
-    "contract/test_c.py": "@pytest.mark.parametrize('cloud', ['fake', 'ec2'])\ndef test_on(cloud): pass",
-    "e2e/test_d.py": "def test_cluster(): pass",
+    "contract/test_c.py": (
+        "EC2 = pytest.param('ec2', marks=pytest.mark.integration)\n"
+        "@pytest.mark.parametrize('cloud', ['fake', EC2])\ndef test_on(cloud): pass"
+    ),
+    "e2e/test_d.py": "pytestmark = pytest.mark.integration\ndef test_cluster(): pass",
 }
 
 
@@ -84,12 +87,47 @@ def test_unknown_name_is_a_usage_error(run_pytest, option: str) -> None:
 
 
 def test_tables_name_existing_tests() -> None:
-    tables = [*(row[2] for row in levels.GROUPS), *levels.REQUIRES.values(), levels.FULL, levels.ORDERED]
-    for selector in (selector for table in tables for selector in table):
-        path, _, function = selector.partition("::")
-        if path.endswith(".py") and "*" not in path:
-            functions = re.findall(r"def (test_\w+)", (ROOT / "tests" / path).read_text())
-            assert fnmatch.filter(functions, function or "*"), selector
+    for table in (*(selectors for _, selectors in levels.GROUPS), *levels.REQUIRES.values()):
+        for selector in table:
+            assert "::" not in selector, "use a marker to select a function"
+            if selector.endswith(".py"):
+                assert list(TESTS.glob(selector)), selector
+
+
+@pytest.mark.parametrize(
+    ("name", "marks", "remedy"),
+    [
+        ("e2e/test_new.py", "[]", "Mark it `integration`"),
+        ("e2e/test_matlab.py", "pytest.mark.integration", "Mark it `full`"),
+        ("unit/test_new.py", "pytest.mark.integration", "Remove its `integration` marker"),
+    ],
+)
+def test_level_that_does_not_run_the_group_is_rejected(run_pytest, tmp_path, name, marks, remedy) -> None:
+    (tmp_path / "tests" / name).write_text(f"import pytest\npytestmark = {marks}\ndef test_new(): pass\n")
+    done = run_pytest("")
+    assert done.returncode == pytest.ExitCode.USAGE_ERROR
+    assert f"{name}::test_new" in done.stderr
+    assert remedy in done.stderr
+
+
+def test_test_modules_and_conftests_are_never_imported() -> None:
+    statement = re.compile(
+        r"^ *(?:from (?:tests|\.)\S* import (?:\([^)]*\)|.*)|import tests.*)", re.MULTILINE
+    )
+    offenders = [
+        f"{path.relative_to(ROOT)}: {line}"
+        for path in TESTS.rglob("*.py")
+        for line in statement.findall(path.read_text(encoding="utf-8"))
+        if re.search(r"\b(test_\w+|conftest)\b", line)
+    ]
+    assert offenders == [], "move shared code to tests/support"
+
+
+def test_test_directories_contain_no_support_modules() -> None:
+    support = {"clouds", "harness", "lifecycle", "simulation", "support"}
+    for path in TESTS.rglob("*.py"):
+        is_support = path.relative_to(TESTS).parts[0] in support
+        assert is_support != path.name.startswith(("test_", "conftest")), path
 
 
 def test_workflow_has_a_job_for_every_integration_group() -> None:

@@ -1,6 +1,6 @@
 """The legacy helpers module."""
 
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.helpers import Singleton
 

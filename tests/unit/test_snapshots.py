@@ -1,7 +1,7 @@
 """Updating snapshots accepts new wording, but never a wrong value or error type."""
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 
 @pytest.mark.parametrize("text", ["config:41: invalid", "invalid", "", None])

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from docker import APIClient
-from tests.e2e.images import bare_image, built
+from tests.support.e2e.images import bare_image, built
 
 CACHE = Path(__file__).parents[3] / ".cache" / "virtual"
 SIZE = "4G"

@@ -8,7 +8,10 @@ import pytest
 from botocore.exceptions import ClientError, ConnectionClosedError, EndpointConnectionError, HTTPClientError
 from tests.clouds.ec2.faults import Bucket
 from tests.clouds.ec2.server import DEBIAN
-from tests.e2e.custom_playbook import wait_for
+from tests.support.e2e.custom_playbook import wait_for
+
+pytestmark = pytest.mark.integration
+
 
 ONE = {"ImageId": DEBIAN, "InstanceType": "t3.micro", "MinCount": 1, "MaxCount": 1}
 

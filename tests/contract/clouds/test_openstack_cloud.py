@@ -10,6 +10,8 @@ import pytest
 import requests
 from tests.clouds.openstack.cloud import FLAVOR, IMAGE, OpenStackCloud, Project
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture(scope="module")
 def services() -> Iterator[OpenStackCloud]:

@@ -10,7 +10,11 @@ from pathlib import Path
 from threading import Thread
 from typing import Any
 
-from tests.contract.playbooks.local_play import ROLES, WORKERS, cluster, play, tasks
+import pytest
+from tests.support.playbooks.local_play import ROLES, WORKERS, cluster, play, step, tasks
+
+pytestmark = pytest.mark.integration
+
 
 ARCHIVE = {  # roles find what builds theirs in folders of their own
     "name": "built",
@@ -19,11 +23,6 @@ ARCHIVE = {  # roles find what builds theirs in folders of their own
     "server": "frontend001",
     "build": "make install",
 }
-
-
-def step(name: str) -> dict[str, Any]:
-    (found,) = [task for task in tasks() if task["name"] == name]
-    return found
 
 
 def conditions() -> list[str]:

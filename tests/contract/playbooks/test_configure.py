@@ -9,9 +9,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.contract.playbooks.local_play import play
+from tests.support.playbooks.local_play import play
 
 from elasticluster.setup.settings import PLAYBOOKS
+
+pytestmark = pytest.mark.integration
+
 
 KEY = "0123456789abcdef" * 4
 

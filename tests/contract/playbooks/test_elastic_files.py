@@ -5,7 +5,10 @@ from __future__ import annotations
 import json
 
 import pytest
-from tests.contract.playbooks.local_play import CONTAINER, ROLES, cluster, play, tasks
+from tests.support.playbooks.local_play import CONTAINER, ROLES, cluster, play, tasks
+
+pytestmark = pytest.mark.integration
+
 
 TEMPLATES = {
     "slurm.conf": "slurm",

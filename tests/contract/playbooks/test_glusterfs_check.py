@@ -4,7 +4,9 @@ import json
 
 import pytest
 import yaml
-from tests.contract.playbooks.local_play import ROLES, play
+from tests.support.playbooks.local_play import ROLES, play
+
+pytestmark = pytest.mark.integration
 
 
 @pytest.mark.parametrize(("server_error", "failures"), [("", ["big001"]), ("brick is not running", [])])

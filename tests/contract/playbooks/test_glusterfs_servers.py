@@ -7,7 +7,10 @@ from typing import Any
 
 import pytest
 import yaml
-from tests.contract.playbooks.local_play import ROLES, cluster, play
+from tests.support.playbooks.local_play import ROLES, cluster, play
+
+pytestmark = pytest.mark.integration
+
 
 SERVERS = ["frontend001", "compute001", "big001"]
 TASKS = yaml.safe_load((ROLES / "glusterfs/tasks/main.yml").read_text())

@@ -8,6 +8,9 @@ from elasticluster.setup.image_inputs import load_image_inputs
 from elasticluster.setup.systems import ROLES, SOFTWARE_ROLES, load_yaml
 from elasticluster.setup.variables import known_variables
 
+pytestmark = pytest.mark.integration
+
+
 SYSTEMS = [
     path.parents[1] for parent in (ROLES, SOFTWARE_ROLES) for path in parent.glob("*/meta/service.yml")
 ]

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 import yaml
-from tests.contract.playbooks.local_play import ROLES, play
+from tests.support.playbooks.local_play import ROLES, play
+
+pytestmark = pytest.mark.integration
+
 
 SETTINGS = {
     "": {},

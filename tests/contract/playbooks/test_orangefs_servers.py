@@ -8,7 +8,10 @@ from typing import Any
 
 import pytest
 import yaml
-from tests.contract.playbooks.local_play import ROLES, cluster, play
+from tests.support.playbooks.local_play import ROLES, cluster, play
+
+pytestmark = pytest.mark.full
+
 
 ROLE = ROLES / "orangefs"
 SERVERS = ["frontend001", "compute001"]

@@ -5,7 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from tests.contract.playbooks.local_play import play, tasks
+import pytest
+from tests.support.playbooks.local_play import play, tasks
+
+pytestmark = pytest.mark.integration
 
 
 def states(that: str, **variables: Any) -> dict[str, Any]:

@@ -7,7 +7,9 @@ from pathlib import Path
 
 import pytest
 import yaml
-from tests.contract.playbooks.local_play import ROLES, play
+from tests.support.playbooks.local_play import ROLES, play
+
+pytestmark = pytest.mark.integration
 
 
 @pytest.mark.parametrize(("error", "reporters"), [("", {"frontend001", "big001"}), ("down", {"frontend001"})])

@@ -9,7 +9,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.contract.playbooks.local_play import ROLES, play, tasks
+from tests.support.playbooks.local_play import ROLES, play, tasks
+
+pytestmark = pytest.mark.integration
+
 
 FILES = ("slurm.conf", "gres.conf", "cgroup.conf", "slurmdbd.conf")
 CASES: dict[str, dict[str, Any]] = {

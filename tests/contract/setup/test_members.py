@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.fakes import FakeClock
-from tests.snapshots import Snapshot
+from tests.support.fakes import FakeClock
+from tests.support.snapshots import Snapshot
 
 from elasticluster.engine.events import Event, Notice, Warned, ignore
 from elasticluster.engine.ports import SetupJob
@@ -20,6 +20,9 @@ from elasticluster.model import NodeState
 from elasticluster.setup.members import leave_services, query_jobs_by_node, query_refusals
 from elasticluster.setup.runner import configure_nodes
 from elasticluster.setup.settings import BUSY, LEAVE, REFUSE, SITE, Settings
+
+pytestmark = pytest.mark.integration
+
 
 STAND_IN = f"""#!{sys.executable}
 import json, os, pathlib, sys

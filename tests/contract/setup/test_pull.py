@@ -7,14 +7,16 @@ import sys
 import zlib
 
 import pytest
-from tests.contract.playbooks.test_conditions import step
 from tests.simulation.hosts import start_simulated
+from tests.support.playbooks.local_play import step
 
 from elasticluster.engine.events import TaskDone, ignore
 from elasticluster.model import NodeState
 from elasticluster.setup.installed import ansible_playbook
 from elasticluster.setup.pull.payload import Payloads
 from elasticluster.setup.settings import PLAYBOOKS
+
+pytestmark = pytest.mark.integration
 
 
 def play(directory, variables, **fields):

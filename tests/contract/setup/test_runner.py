@@ -7,9 +7,9 @@ import stat
 import tempfile
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any
 
 import pytest
+from tests.support.setup.local_settings import LOCAL, own
 
 from elasticluster.engine.configure import DryRunResult
 from elasticluster.engine.events import Event, TaskDone, TaskStarted, TaskStatus, ignore
@@ -19,7 +19,8 @@ from elasticluster.model import NodeState, SetupResult
 from elasticluster.setup.runner import configure_nodes, environment
 from elasticluster.setup.settings import Settings
 
-LOCAL = {"ansible_connection": "local", "ansible_become": "false"}
+pytestmark = pytest.mark.integration
+
 
 PLAYBOOK = """
 - hosts: mine
@@ -98,13 +99,6 @@ FOR_ANOTHER_ANSIBLE = {
 }
 
 
-def own(playbook: Path, **changes: Any) -> Settings:
-    """Return settings that run a playbook of one's own, without SSH."""
-    groups = {"frontend": ("mine",), "compute": ("mine",)}
-    variables = dict.fromkeys(groups, LOCAL)
-    return Settings(groups=groups, kind_vars=variables, playbook=str(playbook), become=False, **changes)
-
-
 @dataclass
 class Finished:
     """A run, and all that there is to see of it."""
@@ -126,6 +120,7 @@ def finished(job: SetupJob, tmp_path_factory: pytest.TempPathFactory) -> Finishe
     return done
 
 
+@pytest.mark.lowest_versions
 def test_run_has_one_outcome_for_each_node(finished: Finished) -> None:
     assert {node: str(failure) for node, failure in finished.result.failures.items()} == {
         "compute001": "check: mine: wrong colour",

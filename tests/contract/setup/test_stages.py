@@ -1,9 +1,13 @@
 """Real Ansible runs report which role each task runs under."""
 
-from tests.contract.setup.test_runner import own
+import pytest
+from tests.support.setup.local_settings import own
 
 from elasticluster.engine.events import TaskStarted
 from elasticluster.setup.runner import configure_nodes
+
+pytestmark = pytest.mark.integration
+
 
 FILES = {
     "site.yml": """

@@ -15,6 +15,9 @@ import pytest
 from elasticluster.setup.installed import ansible_playbook
 from elasticluster.setup.settings import PLAYBOOKS
 
+pytestmark = pytest.mark.integration
+
+
 BUNDLED = r"""
 - hosts: all
   gather_facts: false

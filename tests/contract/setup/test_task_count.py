@@ -8,6 +8,8 @@ from tests.simulation.hosts import start_simulated
 from elasticluster.engine.events import TaskDone, TaskStatus
 from elasticluster.model import NodeState
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.parametrize(
     ("containers", "max_tasks", "max_ssh_calls"),

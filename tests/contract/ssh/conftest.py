@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
+from tests.support.ports import free_port
 
 from elasticluster._util.subprocesses import child
 from elasticluster.model import SshTarget
@@ -43,12 +44,6 @@ def make_key(path: Path, kind: str = "ed25519", passphrase: str = "") -> Path:
 def public_line(private: Path) -> str:
     """Return the public half of a key as ``"TYPE BASE64"``."""
     return " ".join(private.with_name(f"{private.name}.pub").read_text().split()[:2])
-
-
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
 
 
 @dataclass

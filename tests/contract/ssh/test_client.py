@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec, NodeState
@@ -120,6 +120,7 @@ def test_sftp_fetches_a_path(server: Any, known_hosts: Path, tmp_path: Path) -> 
     assert (tmp_path / "here" / "there").read_text() == "data"
 
 
+@pytest.mark.lowest_versions
 def test_paramiko_client_runs_commands(server: Any) -> None:
     client = paramiko_client(server.target(host_keys=(server.host_key,)))
     assert client

@@ -9,7 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from tests.contract.ssh.conftest import free_port
+from tests.support.ports import free_port
 
 from elasticluster import Cluster, JsonRepository
 from elasticluster.exceptions import ClusterError, ClusterNotFound, NodeNotFound, ReadinessError, UsageError

@@ -3,7 +3,7 @@
 import time
 
 import pytest
-from tests.e2e.custom_playbook import wait_for
+from tests.support.e2e.custom_playbook import wait_for
 
 from elasticluster.cluster._queue_watch import FileWatch
 from elasticluster.engine.scaling.demand import QueueFiles

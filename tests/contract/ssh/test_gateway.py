@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.leftovers import nothing_left_over
-from tests.snapshots import Snapshot
+from tests.support.leftovers import nothing_left_over
+from tests.support.snapshots import Snapshot
 
 from elasticluster._util.pool import run_all
 from elasticluster._util.subprocesses import child

@@ -1,7 +1,7 @@
 """GlusterFS has no scheduler: its job is a process on the frontend that keeps writing to the file system."""
 
-from tests.e2e.images import glusterfs_image
 from tests.lifecycle.driver import RUNNING, BaseDriver
+from tests.support.e2e.images import glusterfs_image
 
 
 class Driver(BaseDriver):

@@ -2,9 +2,9 @@
 
 import json
 
-from tests.e2e.apache import archives
-from tests.e2e.images import java_image, release_image
 from tests.lifecycle.driver import QUEUED, RUNNING, BaseDriver
+from tests.support.e2e.apache import archives
+from tests.support.e2e.images import java_image, release_image
 
 MAX_CONTAINER_MB = 8192
 REQUEST = """

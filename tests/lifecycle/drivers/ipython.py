@@ -3,8 +3,8 @@
 import contextlib
 import json
 
-from tests.e2e.python_index import python_index
 from tests.lifecycle.driver import QUEUED, RUNNING, BaseDriver
+from tests.support.e2e.python_index import python_index
 
 SUBMIT = """
 import os, time

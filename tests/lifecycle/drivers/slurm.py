@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.e2e.images import slurm_image
 from tests.lifecycle.driver import QUEUED, RUNNING, BaseDriver
+from tests.support.e2e.images import slurm_image
 
 _STATES = {"RUNNING": RUNNING, "PENDING": QUEUED}
 

@@ -9,7 +9,7 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cli.gc3pie import append
 from elasticluster.cli.gc3pie_facts import FACTS_SCRIPT, Facts, Worker, build_sections, format_ini, read_facts

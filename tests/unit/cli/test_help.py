@@ -10,6 +10,8 @@ import pytest
 
 from elasticluster.cli.app import COMMAND_GROUPS, build_parser, main
 
+pytestmark = pytest.mark.lowest_versions
+
 
 def parsers() -> dict[str, argparse.ArgumentParser]:
     """Return the parser of each command by its name."""

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cli.app import COMMANDS, build_parser, main
 from elasticluster.exceptions import UsageError

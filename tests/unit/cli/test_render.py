@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cli import render
 from elasticluster.cli.data import cluster_data

@@ -7,7 +7,7 @@ import threading
 import time
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cli.app import main
 from elasticluster.cli.live import Live

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cli import timings
 from elasticluster.engine.progress.timeline import Arrival, Call, HostTask, PhaseSpan, Step, Trace

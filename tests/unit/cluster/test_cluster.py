@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster, Node, NodeNamingPolicy
 from elasticluster.exceptions import (

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.conf import Creator, make_creator
 from elasticluster.config.default import deploy_default

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 import voluptuous
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 import elasticluster
 from elasticluster.conf import (

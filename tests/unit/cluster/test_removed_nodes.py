@@ -3,7 +3,7 @@
 import copy
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
 from elasticluster.exceptions import CloudProviderError, InstanceError, NodeNotFound

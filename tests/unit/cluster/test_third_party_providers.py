@@ -3,7 +3,7 @@
 import threading
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
 from elasticluster.engine.events import ignore

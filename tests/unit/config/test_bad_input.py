@@ -12,7 +12,7 @@ from types import SimpleNamespace
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from tests.snapshots import Snapshot, contains_value
+from tests.support.snapshots import Snapshot, contains_value
 
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.problems import Problem

@@ -12,10 +12,11 @@ import shutil
 from pathlib import Path
 
 import pytest
+from tests.support.paths import SUPPORT
 
 from elasticluster.cli.app import main
 
-BROKEN = Path(__file__).with_name("broken")
+BROKEN = SUPPORT / "config/broken"
 LOCATION = re.compile(r"\.conf:\d+:(?: \[\S+\](?: \w+:)?)?")
 NAMES = sorted(path.stem for path in BROKEN.glob("*.conf"))
 

@@ -4,7 +4,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.default import deploy_default

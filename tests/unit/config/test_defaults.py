@@ -3,7 +3,7 @@
 from types import SimpleNamespace
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 
 def warnings(files: SimpleNamespace, text: str, name: str | None = None) -> list[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster._compat.cloud_keys import DOCUMENTED, PASSTHROUGH_PROVIDERS
 from elasticluster.providers.registry import CLOUDS, cloud_keys

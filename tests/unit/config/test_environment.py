@@ -7,7 +7,7 @@ import threading
 from types import SimpleNamespace
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.config import environment
 from elasticluster.providers.registry import CLOUDS, cloud_keys

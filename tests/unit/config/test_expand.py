@@ -1,7 +1,7 @@
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 import elasticluster
 from elasticluster.config.expand import Sections

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster._compat.roles import GROUP_ALTERNATIVES
 from elasticluster.config.configuration import Configuration, Template

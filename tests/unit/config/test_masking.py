@@ -1,7 +1,7 @@
 """Secret detection and masking."""
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.config.keys import Key
 from elasticluster.config.masking import (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from tests.snapshots import contains_value
+from tests.support.snapshots import contains_value
 
 from elasticluster._compat.roles import GROUP_ALTERNATIVES
 from elasticluster.config.configuration import Configuration

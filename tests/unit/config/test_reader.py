@@ -1,7 +1,7 @@
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.config.reader import Document, config_files, read_files
 from elasticluster.exceptions import ConfigurationError

@@ -1,7 +1,7 @@
 """A template's effective settings and their origins."""
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.config.masking import MASK
 from elasticluster.exceptions import ConfigurationError, TemplateNotFound

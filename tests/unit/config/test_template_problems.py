@@ -4,10 +4,12 @@ from types import SimpleNamespace
 
 import pytest
 import voluptuous
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster._compat.errors import InvalidConfigurationError
 from elasticluster.exceptions import ConfigurationError, TemplateNotFound
+
+pytestmark = pytest.mark.lowest_versions
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ import threading
 from pathlib import Path
 
 import pytest
-from tests.fakes import FakeClock
+from tests.support.fakes import FakeClock
 
 from elasticluster._util.pool import run_all
 from elasticluster.engine.events import (

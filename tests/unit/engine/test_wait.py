@@ -1,6 +1,6 @@
 """Polling, tested with a fake clock."""
 
-from tests.fakes import FakeClock
+from tests.support.fakes import FakeClock
 
 from elasticluster.engine.wait import SystemClock, wait_until
 

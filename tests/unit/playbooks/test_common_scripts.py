@@ -5,7 +5,7 @@ import runpy
 import tarfile
 
 import pytest
-from tests.unit.playbooks.programs import install, on
+from tests.support.playbooks.programs import install, on
 
 from elasticluster.setup.systems import ROLES
 

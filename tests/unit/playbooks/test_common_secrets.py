@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from tests.unit.playbooks.filters import filters
+from tests.support.playbooks.filters import filters
 
 from elasticluster.setup.schema import SetupSchema
 from elasticluster.setup.settings import Settings

@@ -7,7 +7,7 @@ import sys
 import pytest
 import yaml
 from ansible.template import Templar, trust_as_template
-from tests.unit.playbooks.programs import install, on, told
+from tests.support.playbooks.programs import install, on, told
 
 from elasticluster.setup.systems import SOFTWARE_ROLES
 

@@ -11,7 +11,7 @@ from threading import Thread
 from typing import Any
 
 import pytest
-from tests.unit.playbooks.modules import run_module
+from tests.support.playbooks.modules import run_module
 
 from elasticluster.setup.settings import PLAYBOOKS
 

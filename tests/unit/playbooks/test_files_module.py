@@ -3,7 +3,7 @@
 import os
 
 import pytest
-from tests.unit.playbooks.modules import run_module
+from tests.support.playbooks.modules import run_module
 
 from elasticluster.setup.settings import PLAYBOOKS
 

@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from tests.unit.playbooks.programs import install, on, told
+from tests.support.playbooks.programs import install, on, told
 
 from elasticluster.setup.settings import PLAYBOOKS
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from xml.etree import ElementTree as ET
 
 import pytest
-from tests.unit.playbooks.programs import install
+from tests.support.playbooks.programs import install
 
 from elasticluster.setup.settings import PLAYBOOKS
 

@@ -7,8 +7,8 @@ import sys
 from pathlib import Path
 
 import pytest
-from tests.unit.playbooks.fake_slurm import LAUNCHER
-from tests.unit.playbooks.programs import install, on
+from tests.support.playbooks.fake_slurm import LAUNCHER
+from tests.support.playbooks.programs import install, on
 
 from elasticluster.setup.settings import PLAYBOOKS
 

@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
-from tests.unit.playbooks.programs import install, on
+from tests.support.playbooks.programs import install, on
+from tests.support.snapshots import Snapshot
 
 from elasticluster.setup.settings import PLAYBOOKS
 

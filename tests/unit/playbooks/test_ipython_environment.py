@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.unit.playbooks.programs import install, on
+from tests.support.playbooks.programs import install, on
 
 from elasticluster.setup.settings import PLAYBOOKS
 

@@ -5,7 +5,7 @@ import sys
 from importlib.resources import files
 
 import pytest
-from tests.unit.playbooks.programs import install, on
+from tests.support.playbooks.programs import install, on
 
 from elasticluster.setup.systems import ROLES
 

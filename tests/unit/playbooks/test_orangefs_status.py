@@ -7,8 +7,8 @@ import socket
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
-from tests.unit.playbooks.programs import install
+from tests.support.playbooks.programs import install
+from tests.support.snapshots import Snapshot
 
 from elasticluster.setup.settings import PLAYBOOKS
 

@@ -7,9 +7,9 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
-from tests.unit.playbooks.pbs import install_command
-from tests.unit.playbooks.programs import install, on, told
+from tests.support.playbooks.pbs import install_command
+from tests.support.playbooks.programs import install, on, told
+from tests.support.snapshots import Snapshot
 
 SBATCH = """for last; do :; done
 for word; do [ "$word" = "$last" ] || echo "$word" >>done; done

@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 
 import pytest
-from tests.unit.playbooks.pbs import install_command
-from tests.unit.playbooks.programs import install, on, told
+from tests.support.playbooks.pbs import install_command
+from tests.support.playbooks.programs import install, on, told
 
 RECORDS = {
     "config": "SlurmctldHost[0]        = front(127.0.0.1)\n",

@@ -11,7 +11,7 @@ import urllib.request
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.setup.settings import PLAYBOOKS
 

@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.unit.playbooks.modules import run_module
-from tests.unit.playbooks.programs import install, told
+from tests.support.playbooks.modules import run_module
+from tests.support.playbooks.programs import install, told
 
 from elasticluster.setup.settings import PLAYBOOKS
 

@@ -1,7 +1,7 @@
 """The slurm role's demand script and the planner, on the output of each supported Slurm version."""
 
 import pytest
-from tests.unit.playbooks.fake_slurm import FILES, FakeSlurm
+from tests.support.playbooks.fake_slurm import FILES, FakeSlurm
 
 from elasticluster.engine.scaling.packing import Packer, Pool
 from elasticluster.setup.demand import _Script

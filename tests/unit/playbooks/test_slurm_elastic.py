@@ -4,8 +4,8 @@ import json
 import os
 
 import pytest
-from tests.unit.playbooks.fake_slurm import FakeSlurm, running
-from tests.unit.playbooks.programs import install, told
+from tests.support.playbooks.fake_slurm import FakeSlurm, running
+from tests.support.playbooks.programs import install, told
 
 ADDRESSES = {"compute001": "10.0.0.1", "compute002": "10.0.0.2"}
 

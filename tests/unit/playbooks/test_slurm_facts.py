@@ -7,9 +7,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
-from tests.unit.playbooks.modules import run_module
-from tests.unit.playbooks.programs import install
+from tests.support.playbooks.modules import run_module
+from tests.support.playbooks.programs import install
+from tests.support.snapshots import Snapshot
 
 from elasticluster.setup.settings import PLAYBOOKS
 

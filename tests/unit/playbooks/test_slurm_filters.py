@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from tests.unit.playbooks.filters import filters
+from tests.support.playbooks.filters import filters
 
 FILTERS = filters("slurm")
 

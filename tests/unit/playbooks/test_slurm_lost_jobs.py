@@ -1,8 +1,8 @@
 """Running jobs that their Slurm workers do not know, against stub commands."""
 
 import pytest
-from tests.unit.playbooks.fake_slurm import FakeSlurm, running
-from tests.unit.playbooks.programs import told
+from tests.support.playbooks.fake_slurm import FakeSlurm, running
+from tests.support.playbooks.programs import told
 
 TELL = ["members.py", "tell", ".", "."]
 

@@ -4,8 +4,8 @@ import fcntl
 import os
 
 import pytest
-from tests.unit.playbooks.fake_slurm import FakeSlurm, running
-from tests.unit.playbooks.programs import install, told
+from tests.support.playbooks.fake_slurm import FakeSlurm, running
+from tests.support.playbooks.programs import install, told
 
 from elasticluster.playbooks.roles.slurm.files import dispatch
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
-from tests.unit.playbooks.programs import install, on, told
+from tests.support.playbooks.programs import install, on, told
+from tests.support.snapshots import Snapshot
 
 from elasticluster.setup.settings import PLAYBOOKS
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
-from tests.unit.playbooks.filters import filters
+from tests.support.playbooks.filters import filters
+from tests.support.snapshots import Snapshot
 
 FILTERS = filters("slurm")
 RULES, VERSION_PROBLEM = FILTERS["slurm_rules"], FILTERS["slurm_version_problem"]

@@ -3,8 +3,8 @@
 import time
 
 import pytest
-from tests.unit.playbooks.fake_slurm import FakeSlurm
-from tests.unit.playbooks.programs import install
+from tests.support.playbooks.fake_slurm import FakeSlurm
+from tests.support.playbooks.programs import install
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@ from __future__ import annotations
 import runpy
 
 import pytest
-from tests.unit.playbooks.filters import filters
+from tests.support.playbooks.filters import filters
 
 from elasticluster.setup.settings import PLAYBOOKS
 

@@ -6,7 +6,7 @@ import copy
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import CredentialsError, InstanceError, InstanceNotFoundError, QuotaError
 from elasticluster.model import (

@@ -1,7 +1,7 @@
 """The public disk repository classes."""
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 import elasticluster
 from elasticluster import repository

@@ -6,7 +6,7 @@ import json
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.engine.events import (
     Event,

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import AnsibleError
 from elasticluster.model import ClusterRecord

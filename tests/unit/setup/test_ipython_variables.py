@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.model import Json
 from elasticluster.setup.schema import SetupSchema

@@ -8,8 +8,8 @@ from itertools import combinations
 from typing import Any
 
 import pytest
-from tests.snapshots import Snapshot
-from tests.unit.setup.conftest import node
+from tests.support.setup.small_cluster import node
+from tests.support.snapshots import Snapshot
 
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import ConfigurationError

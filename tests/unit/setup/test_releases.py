@@ -1,7 +1,7 @@
 """Which images have packages for what is to be installed."""
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.setup.releases import check_releases

@@ -6,7 +6,7 @@ import json
 from dataclasses import replace
 from unittest.mock import ANY
 
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.engine.inspection.systems import Partition, SystemStatus, Worker
 from elasticluster.engine.ports import SetupJob

@@ -9,8 +9,8 @@ import threading
 from collections.abc import Callable, Iterator
 
 import pytest
-from tests.leftovers import nothing_left_over
-from tests.snapshots import Snapshot
+from tests.support.leftovers import nothing_left_over
+from tests.support.snapshots import Snapshot
 
 from elasticluster.model import Failure, Layer, SshTarget
 from elasticluster.ssh.probe import ParamikoProber

@@ -4,7 +4,7 @@ import shlex
 from collections.abc import Callable, Sequence
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget

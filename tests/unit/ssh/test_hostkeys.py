@@ -5,7 +5,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import StateError
 from elasticluster.model import ClusterRecord, ComponentRef, NodeRecord, NodeSpec

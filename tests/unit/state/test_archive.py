@@ -19,15 +19,16 @@ import pytest
 import yaml
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from tests.snapshots import Snapshot
-from tests.unit.state.mutations import JSON, altered, damaged
+from tests.support.paths import STATE_SAMPLES
+from tests.support.snapshots import Snapshot
+from tests.support.state.mutations import JSON, altered, damaged
 
 from elasticluster.exceptions import StateError
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec, NodeState
 from elasticluster.state import codec, unzip
 from elasticluster.state.archive import Archive, read, write
 
-ORIGINAL = Path(__file__).parent / "original"
+ORIGINAL = STATE_SAMPLES / "original"
 PRIVATE = b"-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA\n-----END OPENSSH PRIVATE KEY-----\n"
 PUBLIC = b"ssh-ed25519 AAAA elasticluster slurm\n"
 SPEC = NodeSpec(kind="compute", image_id="debian-13", image_user="debian", flavor="1cpu-1ram")

@@ -7,7 +7,8 @@ from dataclasses import fields, replace
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.paths import STATE_SAMPLES
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import StateError
 from elasticluster.model import (
@@ -90,7 +91,7 @@ def test_every_attribute_is_written() -> None:
 
 @pytest.mark.parametrize("version", range(1, CURRENT_VERSION + 1))
 def test_every_version_can_be_read_for_ever(version: int) -> None:
-    stored = json.loads((Path(__file__).parent / f"version{version}.json").read_text())
+    stored = json.loads((STATE_SAMPLES / f"version{version}.json").read_text())
     assert stored["version"] == version
     assert decode(stored, "stored") == CLUSTER
 

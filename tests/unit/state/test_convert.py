@@ -2,48 +2,19 @@
 
 from __future__ import annotations
 
-import binascii
-import json
 import shutil
 import subprocess
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
+from tests.support.state.conversion import FORMS, files, node_of, store_version1
 
 from elasticluster.exceptions import ClusterConflict, ClusterLocked, ClusterNotFound, StateError
-from elasticluster.model import ClusterRecord, NodeRecord
 from elasticluster.state import formats
 from elasticluster.state.codec import CURRENT_VERSION
 from elasticluster.state.store import DiskStore
-
-FORMS = tuple(formats.SUFFIXES)
-HERE = Path(__file__).parent
-
-
-def version1() -> dict[str, object]:
-    stored: dict[str, object] = json.loads((HERE / "version1.json").read_text())
-    return stored | {"generation": "g1"}
-
-
-def store_version1(path: Path, form: str) -> DiskStore:
-    """Write a version 1 snapshot and a journal that changes a port."""
-    path.mkdir(exist_ok=True)
-    document = version1()
-    (path / f"slurm{formats.SUFFIXES[form]}").write_bytes(formats.dump(document, form))
-    node = document["cluster"]["nodes"][0] | {"ssh_port": 4711}  # type: ignore[index]
-    line = json.dumps({"generation": "g1", "nodes": [node]}).encode()
-    (path / "slurm.journal").write_bytes(b"%08x %s\n" % (binascii.crc32(line), line))
-    return DiskStore(path, FORMS)
-
-
-def files(path: Path) -> list[str]:
-    return sorted(file.name for file in path.iterdir() if file.suffix != ".lock")
-
-
-def node_of(cluster: ClusterRecord) -> NodeRecord:
-    return cluster.nodes[0]
 
 
 @pytest.mark.parametrize("form", FORMS)

@@ -10,7 +10,8 @@ from pathlib import Path
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from tests.snapshots import Snapshot
+from tests.support.paths import STATE_SAMPLES
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import ConfigurationError, StateError
 from elasticluster.state.formats import SUFFIXES, dump, parse
@@ -90,7 +91,7 @@ def test_file_that_is_no_such_thing_is_named(
 
 @pytest.mark.parametrize("form", SUFFIXES)
 def test_file_cut_anywhere_is_an_error_or_no_cluster(form: str, tmp_path: Path, snapshot: Snapshot) -> None:
-    stored = json.loads((Path(__file__).parent / "version2.json").read_text())
+    stored = json.loads((STATE_SAMPLES / "version2.json").read_text())
     whole = dump(stored | {"generation": "g"}, form)
     path = tmp_path / f"slurm{SUFFIXES[form]}"
     for size in range(0, len(whole) - 1, 37):
@@ -111,7 +112,7 @@ def test_unknown_format_is_refused(snapshot: Snapshot) -> None:
 
 @pytest.mark.parametrize(("form", "imported"), [("json", set()), ("yaml", {"yaml"}), ("pickle", {"pickle"})])
 def test_only_what_a_format_needs_is_imported(form: str, imported: set[str], tmp_path: Path) -> None:
-    stored = json.loads((Path(__file__).parent / "version2.json").read_text())
+    stored = json.loads((STATE_SAMPLES / "version2.json").read_text())
     (tmp_path / f"slurm{SUFFIXES[form]}").write_bytes(dump(stored | {"generation": "g"}, form))
     code = (
         "import sys\n"

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster._util.subprocesses import child
 from elasticluster.exceptions import KeypairError

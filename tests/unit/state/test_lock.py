@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from tests.processes import read_state
+from tests.support.processes import read_state
 
 from elasticluster.exceptions import ClusterLocked
 from elasticluster.state.lock import describe_process

@@ -14,7 +14,8 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.paths import STATE_SAMPLES
+from tests.support.snapshots import Snapshot
 
 from elasticluster._compat.state import to_record
 from elasticluster.exceptions import ClusterConflict, StateError
@@ -23,7 +24,7 @@ from elasticluster.state import formats
 from elasticluster.state.codec import CURRENT_VERSION
 from elasticluster.state.store import DiskStore
 
-SAMPLES = Path(__file__).parent / "original"
+SAMPLES = STATE_SAMPLES / "original"
 FORMS = tuple(formats.SUFFIXES)
 KEY_A, KEY_B = (f"ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI{letter * 43}" for letter in "AB")
 RUNNING, PLANNED, PAUSED = NodeState.RUNNING, NodeState.PLANNED, NodeState.PAUSED

@@ -14,7 +14,7 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import ClusterLocked, ClusterNotFound, StateError
 from elasticluster.model import ClusterRecord, ComponentRef, NodeRecord, NodeSpec, NodeState
@@ -425,6 +425,7 @@ def test_forked_child_does_not_keep_the_lock(store: DiskStore) -> None:
         os.waitpid(child, 0)
 
 
+@pytest.mark.requires("linux")
 def test_lock_ends_while_somebody_has_a_copy_of_its_descriptor(store: DiskStore) -> None:
     """As a forked child has at first, before it comes to close it."""
     path = store.path / "slurm.lock"
@@ -441,6 +442,7 @@ def _leads_to(link: Path, path: Path) -> bool:
     return link.is_symlink() and str(link.readlink()) == str(path)
 
 
+@pytest.mark.requires("linux")
 def test_started_program_does_not_keep_the_lock(store: DiskStore) -> None:
     path = store.path / "slurm.lock"
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}

@@ -14,21 +14,21 @@ import pytest
 import yaml
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from tests.snapshots import Snapshot
-from tests.unit.state.mutations import JSON, altered, damaged
+from tests.support.paths import STATE_SAMPLES
+from tests.support.snapshots import Snapshot
+from tests.support.state.mutations import JSON, altered, damaged
 
 from elasticluster.exceptions import StateError
 from elasticluster.state.codec import encode
 from elasticluster.state.formats import SUFFIXES, dump
 from elasticluster.state.store import DiskStore
 
-HERE = Path(__file__).parent
-STORED: Any = json.loads((HERE / "version2.json").read_text()) | {"generation": "g"}
+STORED: Any = json.loads((STATE_SAMPLES / "version2.json").read_text()) | {"generation": "g"}
 ORIGINALS: Any = {
-    "slurm": yaml.safe_load((HERE / "original" / "slurm.yaml").read_text()),
-    "paused": json.loads((HERE / "original" / "paused.json").read_text()),
+    "slurm": yaml.safe_load((STATE_SAMPLES / "original" / "slurm.yaml").read_text()),
+    "paused": json.loads((STATE_SAMPLES / "original" / "paused.json").read_text()),
 }
-KNOWN_HOSTS = (HERE / "original" / "slurm.known_hosts").read_bytes()
+KNOWN_HOSTS = (STATE_SAMPLES / "original" / "slurm.known_hosts").read_bytes()
 MANY = settings(
     max_examples=40,
     deadline=None,
@@ -108,7 +108,7 @@ def test_damaged_pickle_of_the_original_is_read_or_refused(
 def pickles(tmp_path_factory: pytest.TempPathFactory) -> dict[str, bytes]:
     """Return version 1.x pickles."""
     folder = tmp_path_factory.mktemp("pickles")
-    subprocess.run([sys.executable, HERE / "original" / "write_pickles.py", folder], check=True)
+    subprocess.run([sys.executable, STATE_SAMPLES / "original" / "write_pickles.py", folder], check=True)
     return {path.name: path.read_bytes() for path in folder.iterdir()}
 
 

@@ -6,7 +6,7 @@ import sys
 import time
 
 import pytest
-from tests.processes import read_state
+from tests.support.processes import read_state
 
 from elasticluster._util.subprocesses import child
 

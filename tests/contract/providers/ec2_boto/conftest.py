@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from tests.clouds.ec2.server import Ec2Server
 from tests.clouds.fixtures import ec2, ec2_server
-from tests.contract.providers.ec2_boto.clusters import Cluster, public_key
+from tests.support.providers.ec2_clusters import Cluster, public_key
 
 __all__ = ["ec2", "ec2_server"]
 

@@ -9,6 +9,9 @@ from elasticluster.engine.account import check_account, with_account
 from elasticluster.exceptions import CredentialsError
 from elasticluster.providers.ec2_boto import BotoCloudProvider
 
+pytestmark = pytest.mark.integration
+
+
 MOTOS = "123456789012 (us-east-1)"
 
 

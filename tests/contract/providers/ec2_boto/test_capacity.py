@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from botocore.validate import ParamValidator
 from tests.clouds.ec2.managed import ManagedEc2
-from tests.e2e.managed import NAME, ManagedCluster
-from tests.fakes import FakeClock
+from tests.support.e2e.managed import NAME, ManagedCluster
+from tests.support.fakes import FakeClock
 
 from elasticluster.engine.events import Warned
 from elasticluster.exceptions import (
@@ -17,6 +17,9 @@ from elasticluster.exceptions import (
     SubnetError,
     UnsupportedError,
 )
+
+pytestmark = pytest.mark.integration
+
 
 FLAVOR, ZONE = "c5n.18xlarge", "us-east-1b"
 RESERVATION = {"instanceType": FLAVOR, "availabilityZone": ZONE}

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.ec2.server import Ec2Server
-from tests.contract.providers.ec2_boto.clusters import Cluster
+from tests.support.providers.ec2_clusters import Cluster
 
 from elasticluster.engine.events import Event, Warned, ignore
 from elasticluster.exceptions import (
@@ -22,6 +22,9 @@ from elasticluster.exceptions import (
     VpcError,
 )
 from elasticluster.model import NodeSpec
+
+pytestmark = pytest.mark.integration
+
 
 New = Callable[..., Cluster]
 

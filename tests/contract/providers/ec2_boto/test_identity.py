@@ -12,13 +12,16 @@ import pytest
 from botocore.exceptions import ClientError
 from tests.clouds.ec2.listing import everything, list_identities
 from tests.clouds.ec2.managed import ManagedEc2
-from tests.contract.providers.ec2_boto.clusters import public_key
-from tests.contract.providers.ec2_boto.managed import CloudTime, Managed, create_profile
-from tests.e2e.managed import NAME, ManagedCluster
+from tests.support.e2e.managed import NAME, ManagedCluster
+from tests.support.providers.ec2_clusters import public_key
+from tests.support.providers.ec2_managed import CloudTime, Managed, create_profile
 
 from elasticluster.engine.storage.checks import check_storage
 from elasticluster.exceptions import CloudProviderError, CredentialsError, UnsupportedError
 from elasticluster.model import Bucket, BucketKey, ImageRequest, NodeStorage, Resource
+
+pytestmark = pytest.mark.integration
+
 
 MANUAL = Path(__file__).parents[4] / "docs/ec2.md"
 RESERVATION = {"cr-0123": {"instanceType": "c5n.18xlarge", "availabilityZone": "us-east-1b"}}

@@ -7,10 +7,13 @@ from tests.clouds.vendor_config import (
     hide_accounts,
     log_in_to_aws,
 )
-from tests.contract.providers.init_command import init
+from tests.support.providers.init_command import init
 
 from elasticluster.cli.app import main
 from elasticluster.conf import make_creator
+
+pytestmark = pytest.mark.integration
+
 
 __all__ = ["init"]
 

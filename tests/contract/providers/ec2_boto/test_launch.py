@@ -9,8 +9,8 @@ from dataclasses import replace
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.ec2.server import DEBIAN, Ec2Server
-from tests.contract.providers.ec2_boto.clusters import Cluster, Downtime
-from tests.fakes import FakeClock
+from tests.support.fakes import FakeClock
+from tests.support.providers.ec2_clusters import Cluster, Downtime
 
 from elasticluster.engine.events import ignore
 from elasticluster.exceptions import (
@@ -19,6 +19,9 @@ from elasticluster.exceptions import (
     UnsupportedError,
 )
 from elasticluster.model import ImageRequest, InstanceState
+
+pytestmark = pytest.mark.integration
+
 
 New = Callable[..., Cluster]
 

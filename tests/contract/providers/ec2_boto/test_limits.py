@@ -7,6 +7,8 @@ import pytest
 from elasticluster.engine.limits.checks import describe_effects
 from elasticluster.model import Limits
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.parametrize(
     ("flavor", "erased"), [("t3.small", False), ("m6id.large", True), ("m6i.large, g5.xlarge", True)]

@@ -5,12 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
+import pytest
 from tests.clouds.ec2.server import Ec2Server
-from tests.contract.providers.ec2_boto.clusters import Cluster
-from tests.fakes import FakeClock
+from tests.support.fakes import FakeClock
+from tests.support.providers.ec2_clusters import Cluster
 
 from elasticluster.model import Instance, InstanceState
 from elasticluster.providers.ec2_boto import BotoCloudProvider
+
+pytestmark = pytest.mark.integration
+
 
 New = Callable[..., Cluster]
 NOTHING = "i-0123456789abcdef0"

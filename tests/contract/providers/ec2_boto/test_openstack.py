@@ -8,10 +8,13 @@ import pytest
 from tests.clouds.ec2.listing import everything
 from tests.clouds.ec2.openstack import FOLDER
 from tests.clouds.ec2.server import Ec2Server
-from tests.contract.providers.ec2_boto.clusters import Cluster
+from tests.support.providers.ec2_clusters import Cluster
 
 from elasticluster.engine.orphans import find
 from elasticluster.exceptions import SecurityGroupError
+
+pytestmark = pytest.mark.integration
+
 
 New = Callable[..., Cluster]
 

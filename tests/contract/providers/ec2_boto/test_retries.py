@@ -7,10 +7,13 @@ from collections.abc import Callable
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.ec2.server import Ec2Server
-from tests.contract.providers.ec2_boto.clusters import Cluster
-from tests.fakes import FakeClock
+from tests.support.fakes import FakeClock
+from tests.support.providers.ec2_clusters import Cluster
 
 from elasticluster.exceptions import CloudProviderError
+
+pytestmark = pytest.mark.integration
+
 
 New = Callable[..., Cluster]
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIBvB3Ad1rLJ4QqSHkVIdSVC6Z4uBy2yC0ecBpP3oN2xU"

@@ -11,13 +11,16 @@ from typing import Any
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.ec2.server import Ec2Server
-from tests.contract.providers.ec2_boto.clusters import Cluster, public_key
-from tests.fakes import FakeClock
+from tests.support.fakes import FakeClock
+from tests.support.providers.ec2_clusters import Cluster, public_key
 
 from elasticluster.exceptions import FlavorError, KeypairError, QuotaError, SecurityGroupError
 from elasticluster.model import InstanceState
 from elasticluster.providers.common import access
 from elasticluster.providers.common.firewall import get_allowed_networks
+
+pytestmark = pytest.mark.integration
+
 
 New = Callable[..., Cluster]
 

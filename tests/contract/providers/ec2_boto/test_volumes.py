@@ -7,10 +7,12 @@ from pathlib import Path
 
 import pytest
 from tests.clouds.ec2.server import Ec2Server
-from tests.contract.clouds_under_test import Ec2
-from tests.contract.orders import Order, Orders
+from tests.support.providers.clouds_under_test import Ec2
+from tests.support.providers.orders import Order, Orders
 
 from elasticluster.exceptions import SubnetError
+
+pytestmark = pytest.mark.integration
 
 
 def place_in_zone(order: Order, zone: str) -> Order:

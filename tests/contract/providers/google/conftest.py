@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from tests.clouds.google.programs import logged_in
 from tests.clouds.google.server import GoogleServer
-from tests.contract.clouds_under_test import Google
-from tests.contract.orders import Orders
+from tests.support.providers.clouds_under_test import Google
+from tests.support.providers.orders import Orders
 
 
 @pytest.fixture

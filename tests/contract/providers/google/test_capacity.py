@@ -5,11 +5,14 @@ from dataclasses import replace
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.google.server import PROJECT
-from tests.contract.orders import alive
-from tests.fakes import FakeClock
+from tests.support.fakes import FakeClock
+from tests.support.providers.orders import alive
 
 from elasticluster.engine.events import ignore
 from elasticluster.exceptions import CapacityError, FlavorError, ImageError, QuotaError, UnsupportedError
+
+pytestmark = pytest.mark.integration
+
 
 A, B = "us-central1-a", "us-central1-b"
 N2 = "n2-standard-2"

@@ -7,8 +7,8 @@ from google.auth.compute_engine import _metadata
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.google.iam import ACT_AS
 from tests.clouds.google.server import HOST_PROJECT, PROJECT, GoogleServer
-from tests.contract.clouds_under_test import quick
-from tests.fakes import FakeNetwork, FakeSetup, QuickClock
+from tests.support.fakes import FakeNetwork, FakeSetup, QuickClock
+from tests.support.providers.clouds_under_test import quick
 
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.launch.create import build_requests
@@ -40,6 +40,9 @@ from elasticluster.naming import new_uuid
 from elasticluster.providers.google import GoogleCloudProvider
 from elasticluster.providers.google.roles import PROJECT_PERMISSIONS, WORKER_PERMISSIONS
 from elasticluster.state.memory import MemoryStore
+
+pytestmark = pytest.mark.integration
+
 
 JOBS = f"job-data@{PROJECT}.iam.gserviceaccount.com"
 FRONTEND = NodeSpec(kind="frontend", image_id="debian-13", image_user="me", flavor="n2-standard-2")

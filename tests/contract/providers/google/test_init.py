@@ -10,10 +10,13 @@ from tests.clouds.google.server import PROJECT, GoogleServer
 from tests.clouds.vendor_config import (
     log_in_to_google,
 )
-from tests.contract.providers.init_command import init
+from tests.support.providers.init_command import init
 
 from elasticluster.cli.app import main
 from elasticluster.conf import make_creator
+
+pytestmark = pytest.mark.integration
+
 
 __all__ = ["init"]
 

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.google.server import HOST_PROJECT, PROJECT, PROJECT_NUMBER, GoogleServer
-from tests.contract.clouds_under_test import Google, quick
-from tests.contract.orders import Order, Orders
+from tests.support.providers.clouds_under_test import Google, quick
+from tests.support.providers.orders import Order, Orders
 
 from elasticluster.engine.events import ignore
 from elasticluster.engine.limits.checks import describe_effects
@@ -31,6 +31,9 @@ from elasticluster.model import ImageRequest, NodeState
 from elasticluster.naming import new_uuid
 from elasticluster.providers.common.errors import WORKERS
 from elasticluster.providers.google import NODE_KEYS, GoogleCloudProvider
+
+pytestmark = pytest.mark.integration
+
 
 ZONES = "us-central1-a,us-central1-b"
 SHARED_VPC = f"projects/{HOST_PROJECT}/global/networks/shared"

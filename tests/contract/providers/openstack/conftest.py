@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from tests.clouds.openstack.cloud import FLAVOR, IMAGE, OpenStackCloud, Project
 from tests.clouds.openstack.fixtures import openstack_cloud, openstack_services
-from tests.contract.providers.openstack.sites import Site, new_key
+from tests.support.providers.openstack_sites import Site, new_key
 
 from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.model import ClusterRecord, ComponentRef, InstanceRequest, KeyPair, NodeSpec

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.openstack.cloud import ADMIN, OpenStackCloud
-from tests.contract.providers.openstack.sites import Site
+from tests.support.providers.openstack_sites import Site
 
 from elasticluster.engine.events import Event, Warned, ignore
 from elasticluster.exceptions import (
@@ -20,6 +20,8 @@ from elasticluster.exceptions import (
 )
 from elasticluster.model import InstanceState, OpenPorts
 from elasticluster.providers.common.errors import NoAnswerError
+
+pytestmark = pytest.mark.integration
 
 
 def test_compute_service_that_does_not_tell_its_versions_is_not_taken_for_an_old_one(

@@ -13,8 +13,8 @@ from typing import Any
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.openstack.cloud import OpenStackCloud, Project
-from tests.contract.providers.openstack.sites import Site
-from tests.fakes import QuickClock
+from tests.support.fakes import QuickClock
+from tests.support.providers.openstack_sites import Site
 
 from elasticluster.engine.events import ignore
 from elasticluster.engine.ports import AutoscalerAccess
@@ -37,8 +37,11 @@ from elasticluster.naming import new_uuid
 from elasticluster.providers.openstack import OpenStackCloudProvider, access_rules, identity
 from elasticluster.providers.registry import make_cloud_provider
 
+pytestmark = pytest.mark.integration
+
+
 DAY = 24 * 3600
-PROVIDER = "tests.contract.providers.openstack.sites:ShortTimeoutProvider"
+PROVIDER = "tests.support.providers.openstack_sites:ShortTimeoutProvider"
 RULES = access_rules.build_rules(access_rules.list_services(volumes=True), ["block-storage"])
 
 Install = Callable[[AutoscalerAccess], OpenStackCloudProvider]

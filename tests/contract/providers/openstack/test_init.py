@@ -1,7 +1,11 @@
 """`init openstack`."""
 
+import pytest
 from tests.clouds.assertions import assert_mentions
-from tests.contract.providers.init_command import init
+from tests.support.providers.init_command import init
+
+pytestmark = pytest.mark.integration
+
 
 __all__ = ["init"]
 

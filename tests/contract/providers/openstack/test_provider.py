@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.openstack.cloud import FLAVOR, OpenStackCloud
-from tests.contract.providers.openstack.sites import Site
+from tests.support.providers.openstack_sites import Site
 
 from elasticluster.engine.events import Event, Warned, ignore
 from elasticluster.exceptions import (
@@ -25,6 +25,9 @@ from elasticluster.exceptions import (
 )
 from elasticluster.model import InstanceState
 from elasticluster.naming import new_uuid
+
+pytestmark = pytest.mark.integration
+
 
 RUNNING, STOPPED = InstanceState.RUNNING, InstanceState.STOPPED
 NOBODY = "00000000-0000-4000-8000-000000000000"

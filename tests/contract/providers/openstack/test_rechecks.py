@@ -10,14 +10,17 @@ from typing import Any
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.openstack.cloud import OpenStackCloud
-from tests.contract.providers.openstack.sites import Site
-from tests.fakes import FakeClock
+from tests.support.fakes import FakeClock
+from tests.support.providers.openstack_sites import Site
 
 from elasticluster.engine.events import ignore
 from elasticluster.exceptions import InstanceError
 from elasticluster.model import Instance, InstanceState
 from elasticluster.providers.common.errors import NoAnswerError
 from elasticluster.providers.openstack import OpenStackCloudProvider
+
+pytestmark = pytest.mark.integration
+
 
 RUNNING = InstanceState.RUNNING
 

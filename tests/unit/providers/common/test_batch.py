@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 from tests.clouds.assertions import assert_mentions
-from tests.fakes import FakeClock
+from tests.support.fakes import FakeClock
 
 from elasticluster.exceptions import CapacityError, CloudProviderError, CredentialsError, QuotaError
 from elasticluster.model import InstanceRequest, InstanceState, KeyPair, NodeSpec, Tags

@@ -9,35 +9,15 @@ from collections.abc import Callable, Iterable
 
 import pytest
 from tests.clouds.assertions import assert_mentions
-from tests.fakes import FakeClock
-from tests.snapshots import Snapshot
+from tests.support.fakes import FakeClock
+from tests.support.providers.stub_client import Client, SdkError
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import CloudProviderError, ThrottledError
-from elasticluster.providers.common.connection import Action, CloudClient
+from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import ExistsError, NoAnswerError, NotReachedError, is_retryable
 
 URL = "https://cloud.example:5000/v3"
-
-
-class SdkError(Exception):
-    """An SDK exception that carries the provider error it translates to."""
-
-    def __init__(self, means: type[CloudProviderError]) -> None:
-        super().__init__("No.")
-        self.means = means
-
-
-class Client(CloudClient[None]):
-    @property
-    def api(self) -> None:
-        return None
-
-    def get_sdk_errors(self) -> tuple[type[Exception], ...]:
-        return (SdkError,)
-
-    def translate(self, exc: Exception, doing: str, default: type[CloudProviderError]) -> CloudProviderError:
-        assert isinstance(exc, SdkError)
-        return exc.means(f"Cannot {doing}: {exc}")
 
 
 @pytest.fixture

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from tests.clouds.assertions import assert_mentions
-from tests.fakes import FakeClock
-from tests.unit.providers.common.test_connection import Client
+from tests.support.fakes import FakeClock
+from tests.support.providers.stub_client import Client
 
 from elasticluster.exceptions import InstanceNotFoundError
 from elasticluster.model import (

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 import pytest
 from tests.clouds.assertions import assert_mentions
-from tests.snapshots import Snapshot
+from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import SubnetError
 from elasticluster.providers.common.lookup import select_by_id_or_name, suggest_names

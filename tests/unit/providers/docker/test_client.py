@@ -34,6 +34,8 @@ from elasticluster.providers.docker import DockerProvider, images
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.local_client import LocalClient
 
+pytestmark = pytest.mark.lowest_versions
+
 
 class EngineHandler(BaseHTTPRequestHandler):
     """Serves canned responses by path, and disconnects on unknown paths."""

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from tests.clouds.assertions import assert_mentions
-from tests.fakes import FakeClock
+from tests.support.fakes import FakeClock
 
 from elasticluster.engine.events import Event, Notice, ignore
 from elasticluster.exceptions import ImageError

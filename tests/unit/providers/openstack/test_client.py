@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from tests.clouds.assertions import assert_mentions
-from tests.unit.providers.openstack.answering import answering
+from tests.support.providers.scripted_server import answering
 
 from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.providers.openstack import OpenStackCloudProvider

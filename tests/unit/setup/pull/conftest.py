@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 import pytest
-from tests.unit.setup.conftest import node
+from tests.support.setup.small_cluster import node
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ import tarfile
 import zlib
 from dataclasses import replace
 
-from tests.unit.setup.conftest import node
+from tests.support.setup.small_cluster import node
 
 from elasticluster.model import ElasticKind
 from elasticluster.setup.pull.payload import Payloads

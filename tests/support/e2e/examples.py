@@ -1,0 +1,47 @@
+"""Runs the commands in an example's README."""
+
+from __future__ import annotations
+
+import getpass
+import os
+import re
+import subprocess
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+from tests.support.paths import ROOT
+
+
+def blocks(example: str, language: str) -> list[str]:
+    """Return the code blocks in an example's README."""
+    readme = (ROOT / "examples" / example / "README.md").read_text(encoding="utf-8")
+    return re.findall(rf"^```{language}\n(.*?)^```$", readme, flags=re.MULTILINE | re.DOTALL)
+
+
+def commands(example: str) -> list[str]:
+    """Return the shell commands in an example's README."""
+    return [line for block in blocks(example, "sh") for line in block.splitlines()]
+
+
+def typed(user: Any, command: str) -> subprocess.CompletedProcess[str]:
+    """Run a shell command from the root of the checkout."""
+    path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
+    return subprocess.run(
+        ["bash", "-c", command],
+        cwd=ROOT,
+        env=user.environment() | {"PATH": path, "USER": getpass.getuser()},
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        timeout=600,
+        check=False,
+    )
+
+
+def follow(user: Any, lines: Sequence[str]) -> list[str]:
+    """Run commands that must succeed and return the stdout of each."""
+    done = [(line, typed(user, line)) for line in lines]
+    assert [(line, one.stderr) for line, one in done if one.returncode] == []
+    return [one.stdout for _, one in done]
