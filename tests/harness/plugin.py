@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import gc
 import os
 import signal
 from collections import defaultdict
@@ -98,6 +99,17 @@ def _check_level(item: pytest.Item, placement: Placement) -> None:
 
 def _rank_file(item: pytest.Item) -> int:
     return next(rank for rank, glob in enumerate([*START_FIRST, "*"]) if fnmatchcase(_get_path(item), glob))
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection():
+    """Exempt the collected tests and the imported SDKs from garbage collection, which would rescan them."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
 
 
 @pytest.hookimpl(tryfirst=True)  # before -m and -k deselect anything
