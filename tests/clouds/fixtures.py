@@ -38,7 +38,7 @@ def ec2_with_machines(prefix: str, **server_options: str) -> Iterator[Ec2Server]
     with Machines(prefix) as machines:
 
         def look() -> list[Wanted]:
-            return [Wanted(**one) for one in server.machines()]
+            return [Wanted(**machine) for machine in server.machines()]
 
         with (
             Ec2Server(public=machines.public, vpc=machines.subnet, **server_options) as server,

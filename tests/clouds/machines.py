@@ -190,7 +190,7 @@ class Machines:
 
     def find(self, private_ip: str) -> str:
         """Return the ID of the instance with this address."""
-        return next(name for name, one in [*self._present.items()] if one.private_ip == private_ip)
+        return next(name for name, machine in [*self._present.items()] if machine.private_ip == private_ip)
 
     def reboot(self, instance_id: str) -> None:
         with self._guard:
@@ -206,7 +206,12 @@ class Machines:
         with self._guard:
             there = {machine.instance_id: machine for machine in wanted}
             with ThreadPoolExecutor(_AT_A_TIME) as pool:
-                list(pool.map(self.destroy, [one for one in self._present if one not in there]))
+                list(
+                    pool.map(
+                        self.destroy,
+                        [instance_id for instance_id in self._present if instance_id not in there],
+                    )
+                )
                 list(pool.map(self._follow, there.values()))
 
     @contextlib.contextmanager
@@ -226,10 +231,10 @@ class Machines:
             while not end.wait(0.2):
                 wanted = look()
                 self.reconcile(wanted)
-                for one in {machine.instance_id for machine in wanted if machine.running} - said:
-                    if text := self.console(one):
-                        say(one, text)
-                        said.add(one)
+                for instance_id in {machine.instance_id for machine in wanted if machine.running} - said:
+                    if text := self.console(instance_id):
+                        say(instance_id, text)
+                        said.add(instance_id)
 
         with ThreadPoolExecutor(1) as pool:
             running = pool.submit(follow)
@@ -311,7 +316,7 @@ def console(instance_id: str, host_keys: Sequence[str]) -> str:
 
 def networks_of(pool: ipaddress.IPv4Network | ipaddress.IPv6Network, bits: int) -> list[str]:
     """Return a pool's subnets in random order, to avoid collisions with concurrent tests."""
-    networks = [str(one) for one in pool.subnets(new_prefix=bits)]
+    networks = [str(subnet) for subnet in pool.subnets(new_prefix=bits)]
     random.shuffle(networks)
     return networks
 

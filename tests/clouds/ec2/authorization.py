@@ -47,7 +47,7 @@ def authorize(cloud: Cloud, call: Call, principal: str, policies: Sequence[Polic
 
 
 def list_role_policies(cloud: Cloud, role: str) -> list[Policy]:
-    found = next((one for one in cloud.iam.roles.values() if one.name == role), None)
+    found = next((known for known in cloud.iam.roles.values() if known.name == role), None)
     return [json.loads(text) for text in found.policies.values()] if found else []
 
 
@@ -92,8 +92,10 @@ def _list_accesses(cloud: Cloud, call: Call) -> Iterator[Access]:
 def _list_iam_accesses(cloud: Cloud, call: Call) -> Iterator[Access]:
     """Use an existing object's path. IAM authorizes a call on a missing object without any path."""
     role, profile = (call.parameters.get(name, "") for name in ("RoleName", "InstanceProfileName"))
-    arns = {("role", one.name): one.arn for one in cloud.iam.roles.values()}
-    arns |= {("instance-profile", one.name): one.arn for one in cloud.iam.instance_profiles.values()}
+    arns = {("role", role.name): role.arn for role in cloud.iam.roles.values()}
+    arns |= {
+        ("instance-profile", profile.name): profile.arn for profile in cloud.iam.instance_profiles.values()
+    }
 
     def get_arn(kind: str, name: str) -> str:
         return (

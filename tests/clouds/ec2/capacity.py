@@ -40,7 +40,9 @@ def count_available(cloud: Cloud, call: Call, zone: str) -> int:
         return free
     if market != "spot" or cloud.settings.spot_capacity is None:
         return wanted
-    free = cloud.settings.spot_capacity - sum(one.lifecycle == "spot" for one in cloud.instances(call.region))
+    free = cloud.settings.spot_capacity - sum(
+        instance.lifecycle == "spot" for instance in cloud.instances(call.region)
+    )
     if free <= 0:
         raise Refusal(
             "InsufficientInstanceCapacity",
@@ -97,5 +99,7 @@ def _find(cloud: Cloud, name: str) -> dict:
 
 
 def _count_free(cloud: Cloud, call: Call, name: str) -> int:
-    used = sum(getattr(one, "capacity_reservation_id", "") == name for one in cloud.instances(call.region))
+    used = sum(
+        getattr(instance, "capacity_reservation_id", "") == name for instance in cloud.instances(call.region)
+    )
     return int(_find(cloud, name)["totalInstanceCount"]) - used

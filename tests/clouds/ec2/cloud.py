@@ -159,7 +159,7 @@ class Cloud:
     def instances(self, region: str) -> list[Instance]:
         """Return all instances that are not terminated."""
         found = self.backend(region).all_instances()
-        return [one for one in found if one.state_code != TERMINATED]
+        return [instance for instance in found if instance.state_code != TERMINATED]
 
     # -- time ------------------------------------------------------------------------------------------
 
@@ -187,7 +187,7 @@ class Cloud:
 
     def tick(self, region: str) -> None:
         """Complete the state transitions that are due."""
-        due = {one for one, change in self._changes.items() if change.due <= self.now()}
+        due = {instance_id for instance_id, change in self._changes.items() if change.due <= self.now()}
         for instance in self.backend(region).all_instances() if due else ():
             if instance.id in due:
                 state = self._changes.pop(instance.id).state
@@ -211,7 +211,7 @@ class Cloud:
         hidden = [
             key
             for key, reservation in reservations.items()
-            if any(self._born.get(one.id, 0) > horizon for one in reservation.instances)
+            if any(self._born.get(instance.id, 0) > horizon for instance in reservation.instances)
         ]
         taken = {key: reservations.pop(key) for key in hidden}
         try:
@@ -224,7 +224,7 @@ class Cloud:
     def machines(self, region: str) -> list[dict[str, Any]]:
         """Return the container settings for each instance that is not terminated."""
         self.tick(region)
-        return [self._machine(region, one) for one in self.instances(region)]
+        return [self._machine(region, instance) for instance in self.instances(region)]
 
     def _machine(self, region: str, instance: Instance) -> dict[str, Any]:
         backend = self.backend(region)
@@ -243,10 +243,10 @@ class Cloud:
     def _public_ip(self) -> str:
         """Return a public address, preferring an unused one."""
         backends = [backend for regions in ec2_backends.values() for backend in regions.values()]
-        used = {one.public_ip for backend in backends for one in backend.enis.values()}
-        used |= {one.public_ip for backend in backends for one in backend.addresses}
+        used = {interface.public_ip for backend in backends for interface in backend.enis.values()}
+        used |= {address.public_ip for backend in backends for address in backend.addresses}
         tried = itertools.islice(self._addresses, self._public.num_addresses)
-        return str(next((one for one in tried if str(one) not in used), self._public[2]))
+        return str(next((candidate for candidate in tried if str(candidate) not in used), self._public[2]))
 
 
 def _fingerprint(of_moto: Callable[..., str]) -> Callable[..., str]:
@@ -291,7 +291,7 @@ def _offer_region(region: str) -> None:
     zones[region] = [availability_zones_and_regions.Zone(region, region, f"{region}-1")]
     for kind, places in instance_types.INSTANCE_TYPE_OFFERINGS.items():
         location = region if kind in {"region", "availability-zone"} else f"{region}-1"
-        offered = {one["InstanceType"] for one in places["us-east-1"]}
+        offered = {offering["InstanceType"] for offering in places["us-east-1"]}
         places[region] = [
             {"InstanceType": name, "LocationType": kind, "Location": location} for name in sorted(offered)
         ]
@@ -303,8 +303,8 @@ def _offer_flavors() -> None:
         instance_types.InstanceTypeBackend.instance_types.append(instance_types.InstanceType(name))
         for places in instance_types.INSTANCE_TYPE_OFFERINGS.values():
             for offered in places.values():
-                alike = [one for one in offered if one["InstanceType"] == like]
-                offered.extend(one | {"InstanceType": name} for one in alike)
+                alike = [offering for offering in offered if offering["InstanceType"] == like]
+                offered.extend(offering | {"InstanceType": name} for offering in alike)
 
 
 def _place_default_network(cidr: str) -> None:

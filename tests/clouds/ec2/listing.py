@@ -13,22 +13,23 @@ def everything(server: Ec2Server) -> dict[str, list[str]]:
     """Return the names or IDs of user-created resources by type, omitting empty lists."""
     client = server.client()
     found = {
-        "instances": [one["InstanceId"] for one in _instances(client)],
-        "volumes": [one["VolumeId"] for one in client.describe_volumes()["Volumes"]],
+        "instances": [instance["InstanceId"] for instance in _instances(client)],
+        "volumes": [volume["VolumeId"] for volume in client.describe_volumes()["Volumes"]],
         "interfaces": [
-            one["NetworkInterfaceId"] for one in client.describe_network_interfaces()["NetworkInterfaces"]
+            interface["NetworkInterfaceId"]
+            for interface in client.describe_network_interfaces()["NetworkInterfaces"]
         ],
         "groups": [
-            one["GroupName"]
-            for one in client.describe_security_groups()["SecurityGroups"]
-            if one["GroupName"] != "default"
+            group["GroupName"]
+            for group in client.describe_security_groups()["SecurityGroups"]
+            if group["GroupName"] != "default"
         ],
-        "keys": [one["KeyName"] for one in client.describe_key_pairs()["KeyPairs"]],
-        "addresses": [one["PublicIp"] for one in client.describe_addresses()["Addresses"]],
+        "keys": [pair["KeyName"] for pair in client.describe_key_pairs()["KeyPairs"]],
+        "addresses": [address["PublicIp"] for address in client.describe_addresses()["Addresses"]],
         "spot requests": [
-            one["SpotInstanceRequestId"]
-            for one in client.describe_spot_instance_requests()["SpotInstanceRequests"]
-            if one["State"] in {"open", "active"}
+            request["SpotInstanceRequestId"]
+            for request in client.describe_spot_instance_requests()["SpotInstanceRequests"]
+            if request["State"] in {"open", "active"}
         ],
     }
     client.close()
@@ -39,8 +40,10 @@ def list_identities(server: Ec2Server) -> dict[str, list[str]]:
     """Return the names of the IAM roles and instance profiles, omitting empty lists."""
     iam = server.client("iam")
     found = {
-        "roles": [one["RoleName"] for one in iam.list_roles()["Roles"]],
-        "profiles": [one["InstanceProfileName"] for one in iam.list_instance_profiles()["InstanceProfiles"]],
+        "roles": [role["RoleName"] for role in iam.list_roles()["Roles"]],
+        "profiles": [
+            profile["InstanceProfileName"] for profile in iam.list_instance_profiles()["InstanceProfiles"]
+        ],
     }
     iam.close()
     return {what: sorted(names) for what, names in found.items() if names}
@@ -51,11 +54,13 @@ def of_owner(server: Ec2Server, owner: str) -> list[str]:
     client = server.client()
     tag = {"Name": "tag:elasticluster.owner", "Values": [owner]}
     groups = client.describe_security_groups(Filters=[tag])["SecurityGroups"]
-    found = [f"instance {one['InstanceId']}" for one in _instances(client, tag)]
-    found += [f"group {one['GroupName']}" for one in groups]
-    found += [f"key {one['KeyName']}" for one in client.describe_key_pairs(Filters=[tag])["KeyPairs"]]
-    found += [f"address {one['PublicIp']}" for one in client.describe_addresses(Filters=[tag])["Addresses"]]
-    found += [f"volume {one['VolumeId']}" for one in client.describe_volumes(Filters=[tag])["Volumes"]]
+    found = [f"instance {instance['InstanceId']}" for instance in _instances(client, tag)]
+    found += [f"group {group['GroupName']}" for group in groups]
+    found += [f"key {pair['KeyName']}" for pair in client.describe_key_pairs(Filters=[tag])["KeyPairs"]]
+    found += [
+        f"address {address['PublicIp']}" for address in client.describe_addresses(Filters=[tag])["Addresses"]
+    ]
+    found += [f"volume {volume['VolumeId']}" for volume in client.describe_volumes(Filters=[tag])["Volumes"]]
     client.close()
     return found
 
@@ -64,7 +69,7 @@ def _instances(client: Any, *filters: dict[str, Any]) -> list[dict[str, Any]]:
     """List instances, skipping terminated ones: moto takes a second to describe a few hundred."""
     there = {"Name": "instance-state-name", "Values": [*PRESENT]}
     pages = client.get_paginator("describe_instances").paginate(Filters=[there, *filters])
-    return [one for page in pages for group in page["Reservations"] for one in group["Instances"]]
+    return [instance for page in pages for group in page["Reservations"] for instance in group["Instances"]]
 
 
 def nodes_of(server: Ec2Server, owner: str) -> list[str]:
@@ -72,4 +77,4 @@ def nodes_of(server: Ec2Server, owner: str) -> list[str]:
     client = server.client()
     found = _instances(client, {"Name": "tag:elasticluster.owner", "Values": [owner]})
     client.close()
-    return sorted(one["InstanceId"] for one in found)
+    return sorted(instance["InstanceId"] for instance in found)

@@ -35,7 +35,7 @@ class ManagedEc2:
         return {**endpoints, "AWS_EC2_METADATA_DISABLED": "true"}
 
     def instances(self) -> list[str]:
-        return [one["instance_id"] for one in self.server.machines()]
+        return [machine["instance_id"] for machine in self.server.machines()]
 
     def leftovers(self) -> dict[str, list[str]]:
         return everything(self.server) | list_identities(self.server)
@@ -54,5 +54,7 @@ def managed_cloud(prefix: str) -> Iterator[ManagedEc2]:
         with Ec2Server(host=gateway, public=machines.public, vpc=machines.subnet) as server:
             machines.environment["AWS_EC2_METADATA_SERVICE_ENDPOINT"] = server.url
             machines.environment["AWS_ENDPOINT_URL_STS"] = server.url
-            with machines.following(lambda: [Wanted(**one) for one in server.machines()], server.console):
+            with machines.following(
+                lambda: [Wanted(**machine) for machine in server.machines()], server.console
+            ):
                 yield ManagedEc2(server, machines)

@@ -46,9 +46,9 @@ class Metadata:
     def answer(self, environ: Environ, named: str | None, path: str) -> Answer:
         instance = next(
             (
-                one
-                for one in self._cloud.instances(self._region)
-                if (one.id == named if named else one.private_ip == environ["REMOTE_ADDR"])
+                instance
+                for instance in self._cloud.instances(self._region)
+                if (instance.id == named if named else instance.private_ip == environ["REMOTE_ADDR"])
             ),
             None,
         )

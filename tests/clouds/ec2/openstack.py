@@ -76,9 +76,9 @@ def check(call: Call) -> None:
     if wrong and call.action in _WITHOUT_TAGS:
         raise Refusal("InvalidParameterValue", f"Value ({wrong}) for parameter filter is invalid.")
     if call.action == "CreateTags":
-        for one in call.listed("ResourceId"):
-            if one.partition("-")[0] not in _TAGGABLE:
-                raise Refusal("InvalidID", f"The ID '{one}' is not valid")
+        for resource_id in call.listed("ResourceId"):
+            if resource_id.partition("-")[0] not in _TAGGABLE:
+                raise Refusal("InvalidID", f"The ID '{resource_id}' is not valid")
         if any(text.isdecimal() for name, text in call.parameters.items() if name.endswith(".Value")):
             raise Refusal("TypeError", "Unknown error occurred.", 500)  # ec2-api calls len() on an int
 

@@ -40,7 +40,9 @@ def run_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
                 "Arguments on this idempotent request are inconsistent with arguments used in previous "
                 "request(s).",
             )
-        if not _made_by(answer) <= {one.id for one in cloud.instances(call.region)}:  # boto3's issue 4406
+        if not _made_by(answer) <= {
+            instance.id for instance in cloud.instances(call.region)
+        }:  # boto3's issue 4406
             raise Refusal(
                 "IdempotentInstanceTerminated",
                 "The client token you have provided is associated with a terminated instance. Please use a "
@@ -72,7 +74,10 @@ def run_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
 def find_profile(cloud: Cloud, call: Call) -> Any:
     """Return the instance profile that a call names, or None."""
     wanted = {call.parameters.get(f"IamInstanceProfile.{field}") for field in ("Name", "Arn")}
-    return next((one for one in cloud.iam.instance_profiles.values() if wanted & {one.name, one.arn}), None)
+    return next(
+        (profile for profile in cloud.iam.instance_profiles.values() if wanted & {profile.name, profile.arn}),
+        None,
+    )
 
 
 def find_subnet(cloud: Cloud, call: Call) -> str:
@@ -113,7 +118,10 @@ def _show_profiles(cloud: Cloud, call: Call) -> None:
 
 def _made_by(answer: Answer) -> set[str]:
     """Return the instance IDs in a response."""
-    return {one.decode() for one in re.findall(rb"<instanceId>(i-[0-9a-f]+)</instanceId>", answer.body)}
+    return {
+        instance_id.decode()
+        for instance_id in re.findall(rb"<instanceId>(i-[0-9a-f]+)</instanceId>", answer.body)
+    }
 
 
 def _in_a_network(cloud: Cloud, call: Call) -> Call:
@@ -132,7 +140,9 @@ def _with_disk_sizes(cloud: Cloud, call: Call) -> Call:
     """Default each disk's size to its size in the image (API Reference, EbsBlockDevice, VolumeSize)."""
     image = cloud.backend(call.region).amis.get(call.parameters.get("ImageId"))
     sizes = (
-        {one["DeviceName"]: one["Ebs"]["VolumeSize"] for one in image.block_device_mappings} if image else {}
+        {mapping["DeviceName"]: mapping["Ebs"]["VolumeSize"] for mapping in image.block_device_mappings}
+        if image
+        else {}
     )
     missing = {}
     for key, device in call.parameters.items():
@@ -167,8 +177,8 @@ def _check_launch(cloud: Cloud, call: Call) -> None:
 
 def _check_near(cloud: Cloud, call: Call, group: str) -> None:
     """Keep a placement group in one zone (User Guide, "Placement strategies for your placement groups")."""
-    there = [one for one in cloud.instances(call.region) if cloud.placed.get(one.id) == group]
-    zones = {str(one.availability_zone) for one in there} - {_zone(cloud, call)}
+    there = [instance for instance in cloud.instances(call.region) if cloud.placed.get(instance.id) == group]
+    zones = {str(instance.availability_zone) for instance in there} - {_zone(cloud, call)}
     if zones:
         raise Refusal(
             "InvalidPlacementGroup.InUse",
@@ -183,10 +193,10 @@ def _granted(cloud: Cloud, call: Call) -> int:
     zone = _zone(cloud, call)
     free = cloud.settings.capacity.get(zone, most)
     if zone in cloud.settings.capacity:
-        free -= sum(one.availability_zone == zone for one in present)
+        free -= sum(instance.availability_zone == zone for instance in present)
     allowed, limit = most, cloud.settings.vcpu_limit
     if limit is not None:
-        used = sum(_vcpus(one.instance_type) for one in present)
+        used = sum(_vcpus(instance.instance_type) for instance in present)
         allowed = (limit - used) // _vcpus(call.parameters["InstanceType"])
     if allowed < least:
         raise Refusal(
@@ -208,7 +218,9 @@ def _granted(cloud: Cloud, call: Call) -> int:
 
 def _zone(cloud: Cloud, call: Call) -> str:
     subnet = _subnet(call)
-    known = {one.id: one for zones in cloud.backend(call.region).subnets.values() for one in zones.values()}
+    known = {
+        zone.id: zone for zones in cloud.backend(call.region).subnets.values() for zone in zones.values()
+    }
     if subnet in known:
         return str(known[subnet].availability_zone)
     first = cloud.backend(call.region).describe_availability_zones()[0].name
@@ -265,7 +277,7 @@ def _page(answer: Answer, start: int, size: int) -> Answer:
 def create_tags(cloud: Cloud, call: Call, done: Done) -> Answer:
     """CreateTags: fails for instances that are not visible yet (API Reference, "Eventual consistency")."""
     with cloud.without_the_newest(call.region):
-        shown = {one.id for one in cloud.instances(call.region)}
+        shown = {instance.id for instance in cloud.instances(call.region)}
     for resource in call.listed("ResourceId"):
         if _INSTANCE_RE.fullmatch(resource) and resource not in shown:
             raise Refusal("InvalidInstanceID.NotFound", f"The instance ID '{resource}' does not exist")
@@ -277,10 +289,16 @@ def terminate_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
 
     Interfaces created with an instance are deleted with it (User Guide, "Elastic network interfaces").
     """
-    going = [one for one in cloud.instances(call.region) if one.id in call.listed("InstanceId")]
+    going = [
+        instance for instance in cloud.instances(call.region) if instance.id in call.listed("InstanceId")
+    ]
     seconds = cloud.settings.shutdown_seconds
     listed = cloud.backend(call.region).all_instances()
-    gone = [one for one in listed if one.id in call.listed("InstanceId") and one not in going]
+    gone = [
+        instance_id
+        for instance_id in listed
+        if instance_id.id in call.listed("InstanceId") and instance_id not in going
+    ]
     for instance in gone:  # moto deletes their interfaces again
         cloud.keep_interfaces(instance, there=True)
     answer = _changing(cloud, call, done, (SHUTTING_DOWN, TERMINATED), seconds)
@@ -308,17 +326,26 @@ def start_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
     """StartInstances: validates IDs, takes time and needs capacity for every instance (API Reference)."""
     present = cloud.instances(call.region)
     for zone, most in cloud.settings.capacity.items():
-        there = [one for one in present if one.availability_zone == zone]
-        wanted = [one for one in there if one.id in call.listed("InstanceId") and one.state_code == STOPPED]
-        if wanted and len(wanted) + sum(one.state_code in {PENDING, RUNNING} for one in there) > most:
+        there = [instance for instance in present if instance.availability_zone == zone]
+        wanted = [
+            instance
+            for instance in there
+            if instance.id in call.listed("InstanceId") and instance.state_code == STOPPED
+        ]
+        if (
+            wanted
+            and len(wanted) + sum(instance.state_code in {PENDING, RUNNING} for instance in there) > most
+        ):
             raise Refusal("InsufficientInstanceCapacity", "Insufficient capacity.", 500)
     return _changing(cloud, call, done, (PENDING, RUNNING), cloud.settings.boot_seconds)
 
 
 def _changing(cloud: Cloud, call: Call, done: Done, states: tuple[int, int], seconds: float) -> Answer:
     _check_ids(call)
-    wanted = [one for one in cloud.instances(call.region) if one.id in call.listed("InstanceId")]
-    on_the_way = [one for one in wanted if one.state_code != states[1]]
+    wanted = [
+        instance for instance in cloud.instances(call.region) if instance.id in call.listed("InstanceId")
+    ]
+    on_the_way = [instance_id for instance_id in wanted if instance_id.state_code != states[1]]
     answer = done(call)
     if answer.good:
         for instance in on_the_way:
@@ -341,9 +368,9 @@ def delete_security_group(cloud: Cloud, call: Call, done: Done) -> Answer:
     for instance in cloud.instances(call.region):
         groups = {
             *instance.security_groups,
-            *(one for nic in instance.nics.values() for one in nic.group_set),
+            *(group for nic in instance.nics.values() for group in nic.group_set),
         }
-        if group in {one.id for one in groups}:
+        if group in {group.id for group in groups}:
             raise Refusal("DependencyViolation", f"resource {group} has a dependent object")
     return done(call)
 
@@ -377,7 +404,7 @@ def attach_volume(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 def delete_key_pair(cloud: Cloud, call: Call, done: Done) -> Answer:
     """DeleteKeyPair: also accepts a key pair ID (API Reference)."""
-    names = {one.id: name for name, one in cloud.backend(call.region).key_pairs.items()}
+    names = {pair.id: name for name, pair in cloud.backend(call.region).key_pairs.items()}
     name = names.get(call.parameters.get("KeyPairId", ""))
     return done(call.changed(KeyName=name) if name else call)
 
@@ -385,7 +412,7 @@ def delete_key_pair(cloud: Cloud, call: Call, done: Done) -> Answer:
 def get_console_output(cloud: Cloud, call: Call, done: Done) -> Answer:
     """GetConsoleOutput: returns the instance's console output, which is initially empty."""
     found = call.parameters["InstanceId"]
-    if found not in {one.id for one in cloud.instances(call.region)}:
+    if found not in {instance.id for instance in cloud.instances(call.region)}:
         return done(call)
     text = base64.b64encode(cloud.consoles.get(found, cloud.console).encode()).decode()
     output = f"<output>{text}</output>" if text else ""
@@ -419,7 +446,11 @@ def create_placement_group(cloud: Cloud, call: Call, done: Done) -> Answer:
     if name in cloud.placement_groups:
         raise Refusal("InvalidPlacementGroup.Duplicate", f"The Placement Group '{name}' already exists.")
     cloud.placement_groups[name] = {"strategy": call.parameters.get("Strategy", "cluster")}
-    keys = [one for one in call.parameters if re.fullmatch(r"TagSpecification\.1\.Tag\.\d+\.Key", one)]
+    keys = [
+        parameter
+        for parameter in call.parameters
+        if re.fullmatch(r"TagSpecification\.1\.Tag\.\d+\.Key", parameter)
+    ]
     cloud.placement_tags[name] = {
         call.parameters[key]: call.parameters[f"{key.removesuffix('Key')}Value"] for key in keys
     }
@@ -431,7 +462,7 @@ def delete_placement_group(cloud: Cloud, call: Call, done: Done) -> Answer:
     name = call.parameters["GroupName"]
     if name not in cloud.placement_groups:
         raise Refusal("InvalidPlacementGroup.Unknown", f"The Placement Group '{name}' is unknown.")
-    if any(cloud.placed.get(one.id) == name for one in cloud.instances(call.region)):
+    if any(cloud.placed.get(instance.id) == name for instance in cloud.instances(call.region)):
         raise Refusal("InvalidPlacementGroup.InUse", f"The placement group '{name}' is in use.")
     del cloud.placement_groups[name], cloud.placement_tags[name]
     return Answer.of("DeletePlacementGroup", "<return>true</return>")
@@ -445,7 +476,7 @@ def describe_placement_groups(cloud: Cloud, call: Call, done: Done) -> Answer:
             raise Refusal("InvalidPlacementGroup.Unknown", f"The Placement Group '{name}' is unknown.")
     wanted = {value for key, value in call.parameters.items() if re.fullmatch(r"Filter\.\d+\.Value\.1", key)}
     tags = cloud.placement_tags
-    names = [one for one in names if not wanted or wanted & {*tags[one], *tags[one].values()}]
+    names = [name for name in names if not wanted or wanted & {*tags[name], *tags[name].values()}]
     items = "".join(_group(name, cloud, "item") for name in names)
     return Answer.of("DescribePlacementGroups", f"<placementGroupSet>{items}</placementGroupSet>")
 

@@ -65,7 +65,9 @@ class Account:
     def nodes(self, owner: str) -> list[str]:
         self._server.things()
         return sorted(
-            name for name, one in self._server.instances.items() if _owner(_metadata(one)[TAGS]) == owner
+            name
+            for name, instance in self._server.instances.items()
+            if _owner(_metadata(instance)[TAGS]) == owner
         )
 
     def everything(self, owner: str) -> list[str]:
@@ -76,7 +78,9 @@ class Account:
             **self._server.images,
             **self._server.policies,
         }
-        others = [name for name, one in described.items() if _owner(one.get("description", "")) == owner]
+        others = [
+            name for name, instance in described.items() if _owner(instance.get("description", "")) == owner
+        ]
         return [*self.nodes(owner), *others]
 
 
@@ -91,9 +95,9 @@ def _metadata(instance: dict[str, dict[str, list[dict[str, str]]]]) -> dict[str,
 def list_wanted(server: GoogleServer, *, boot_scripts: bool = False) -> list[Wanted]:
     server.things()
     found = []
-    for name, one in [*server.instances.items()]:
-        user, _, key = _metadata(one)["ssh-keys"].partition(":")
-        network = one["networkInterfaces"][0]
+    for name, instance in [*server.instances.items()]:
+        user, _, key = _metadata(instance)["ssh-keys"].partition(":")
+        network = instance["networkInterfaces"][0]
         access = network.get("accessConfigs") or [{}]
         found.append(
             Wanted(
@@ -101,9 +105,9 @@ def list_wanted(server: GoogleServer, *, boot_scripts: bool = False) -> list[Wan
                 private_ip=network["networkIP"],
                 public_key=key,
                 user=user,
-                user_data=_metadata(one).get("startup-script", "") if boot_scripts else "",
+                user_data=_metadata(instance).get("startup-script", "") if boot_scripts else "",
                 public_ip=access[0].get("natIP"),
-                running=one["status"] in {"STAGING", "RUNNING"},
+                running=instance["status"] in {"STAGING", "RUNNING"},
             )
         )
     return found

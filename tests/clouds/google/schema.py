@@ -76,14 +76,14 @@ def methods() -> tuple[Method, ...]:
     everywhere = document()["parameters"]
     return tuple(
         Method(
-            name=one["id"].removeprefix("compute."),
-            verb=one["httpMethod"],
-            path=re.compile(_PREFIX + re.sub(r"\{(\w+)\}", r"(?P<\1>[^/]+)", one["flatPath"])),
-            known={**everywhere, **one.get("parameters", {})},
-            request=one.get("request"),
-            response=one.get("response", {"type": "any"}),
+            name=method["id"].removeprefix("compute."),
+            verb=method["httpMethod"],
+            path=re.compile(_PREFIX + re.sub(r"\{(\w+)\}", r"(?P<\1>[^/]+)", method["flatPath"])),
+            known={**everywhere, **method.get("parameters", {})},
+            request=method.get("request"),
+            response=method.get("response", {"type": "any"}),
         )
-        for one in _described(document())
+        for method in _described(document())
     )
 
 
@@ -101,13 +101,19 @@ def problems(schema: Mapping[str, Any], value: Any, place: str = "body") -> list
         return [f"{place}: {value!r} is no {kind}"]
     if isinstance(value, list):
         items = enumerate(value)
-        return [one for index, item in items for one in problems(schema["items"], item, f"{place}[{index}]")]
+        return [
+            problem
+            for index, item in items
+            for problem in problems(schema["items"], item, f"{place}[{index}]")
+        ]
     if isinstance(value, dict):
         known, others = schema.get("properties", {}), schema.get("additionalProperties")
         found = [f"{place}.{name}: unknown" for name in value if not others and name not in known]
         inner = {name: known.get(name, others) for name in value if others or name in known}
         return found + [
-            one for name, part in inner.items() for one in problems(part, value[name], f"{place}.{name}")
+            problem
+            for name, part in inner.items()
+            for problem in problems(part, value[name], f"{place}.{name}")
         ]
     if isinstance(value, str) and value not in schema.get("enum", [value]):
         return [f"{place}: {value!r} is not among the values"]

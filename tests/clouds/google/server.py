@@ -89,7 +89,7 @@ class GoogleServer:
         self, private: str = "10.128.0.0/16", public: str = "203.0.113.0/24", host: str = "127.0.0.1"
     ) -> None:
         self._host = host
-        self._addresses = [ipaddress.ip_network(one) for one in (private, public)]
+        self._addresses = [ipaddress.ip_network(network) for network in (private, public)]
         self._lock = threading.RLock()
         self._faults: deque[tuple[str, str, RefusalError | None]] = deque()
         self._numbers = itertools.count(4_000_000_000)
@@ -241,7 +241,10 @@ class GoogleServer:
     def _read_metadata(self, http: BaseHTTPRequestHandler) -> Any:
         """Return the service account of the instance that asks, or its token."""
         with self._lock:
-            by_address = {one["networkInterfaces"][0]["networkIP"]: one for one in self.instances.values()}
+            by_address = {
+                instance["networkInterfaces"][0]["networkIP"]: instance
+                for instance in self.instances.values()
+            }
             instance = by_address.get(http.client_address[0]) or self.instances.get(self.local_instance, {})
         path = urlsplit(http.path).path.removeprefix("/computeMetadata/v1/instance/service-accounts/")
         for account in instance.get("serviceAccounts", ()) if http.headers["Metadata-Flavor"] else ():
@@ -273,8 +276,10 @@ class GoogleServer:
 
     def _call(self, verb: str, target: str, body: Any) -> tuple[schema.Method, str, Any]:
         place = urlsplit(target)
-        found = ((one, one.path.fullmatch(place.path)) for one in schema.methods() if one.verb == verb)
-        method, match = next(((one, match) for one, match in found if match), (None, None))
+        found = (
+            (method, method.path.fullmatch(place.path)) for method in schema.methods() if method.verb == verb
+        )
+        method, match = next(((method, match) for method, match in found if match), (None, None))
         if method is None or match is None:
             raise RefusalError(404, "notFound", f"no method has the path {place.path}")
         query = {name: values[0] for name, values in parse_qs(place.query).items()}
@@ -305,7 +310,7 @@ class GoogleServer:
         return method, *self._do(method, given, body)
 
     def _do(self, method: schema.Method, given: dict[str, str], body: Any) -> tuple[str, Any]:
-        fault = next((one for one in self._faults if one[0] == method.name), None)
+        fault = next((fault for fault in self._faults if fault[0] == method.name), None)
         if fault:
             self._faults.remove(fault)
             if fault[2]:
@@ -328,7 +333,11 @@ class GoogleServer:
         return f"{self.url}projects/{project}/{path}"
 
     def _page(self, given: Mapping[str, str], things: Sequence[Any]) -> dict[str, Any]:
-        passing = [one for one in things if self.ignore_filters or _passes(given.get("filter", ""), one)]
+        passing = [
+            resource
+            for resource in things
+            if self.ignore_filters or _passes(given.get("filter", ""), resource)
+        ]
         start, size = int(given.get("pageToken", "0")), int(given.get("maxResults", PAGE))
         more = {"nextPageToken": str(start + size)} if passing[start + size :] else {}
         return {"items": passing[start : start + size], **more} if passing else {}
@@ -338,7 +347,7 @@ class GoogleServer:
         nothing = {"warning": {"code": "NO_RESULTS_ON_PAGE", "message": "There are no results."}}
         items = {}
         for zone in ZONES:
-            there = [one for one in page.get("items", ()) if one["zone"].endswith(f"/{zone}")]
+            there = [resource for resource in page.get("items", ()) if resource["zone"].endswith(f"/{zone}")]
             items[f"zones/{zone}"] = {kind: there} if there else nothing
         return {**page, "items": items}
 
@@ -360,7 +369,7 @@ class GoogleServer:
             **more,
         }
         self._operations[made["name"]] = made
-        running = [one for one in self._operations.values() if one["status"] == "RUNNING"]
+        running = [operation for operation in self._operations.values() if operation["status"] == "RUNNING"]
         self.running = max(self.running, len(running))
         return made
 
@@ -469,7 +478,11 @@ class GoogleServer:
 
     def _on_images_get_from_family(self, given: Mapping[str, str], _body: Any) -> Any:
         known = self._list_images(given["project"]).values()
-        family = [one for one in known if one.get("family") == given["family"] and "deprecated" not in one]
+        family = [
+            resource
+            for resource in known
+            if resource.get("family") == given["family"] and "deprecated" not in resource
+        ]
         if not family:
             raise RefusalError(
                 404, "notFound", f"The resource 'images/family/{given['family']}' was not found"
@@ -482,7 +495,12 @@ class GoogleServer:
     def _on_images_insert(self, given: Mapping[str, str], body: Any) -> Any:
         disk = body["sourceDisk"].rpartition("/")[2]
         user = next(
-            (one for one in self.instances.values() if one["name"] in self.disks[disk]["users"][0]), None
+            (
+                instance
+                for instance in self.instances.values()
+                if instance["name"] in self.disks[disk]["users"][0]
+            ),
+            None,
         )
         if user and user["status"] != "TERMINATED":
             raise RefusalError(400, "resourceInUseByAnotherResource", f"The disk '{disk}' is in use")
@@ -532,7 +550,10 @@ class GoogleServer:
         return self._operation(given, "insert", path)
 
     def _on_resource_policies_delete(self, given: Mapping[str, str], _body: Any) -> Any:
-        if any(given["resourcePolicy"] in one.get("resourcePolicies", ()) for one in self.instances.values()):
+        if any(
+            given["resourcePolicy"] in instance.get("resourcePolicies", ())
+            for instance in self.instances.values()
+        ):
             raise RefusalError(400, "resourceInUseByAnotherResource", "The resource policy is in use")
         return self._delete(self.policies, given, "resourcePolicy")
 
@@ -544,7 +565,7 @@ class GoogleServer:
         found = self.reservations.get(name)
         if not found or not found["zone"].endswith(f"/{given['zone']}"):
             raise RefusalError(404, "notFound", f"The resource 'reservations/{name}' was not found")
-        used = sum(_get_reservation(one) == name for one in self.instances.values())
+        used = sum(_get_reservation(instance) == name for instance in self.instances.values())
         return found | {"specificReservation": found["specificReservation"] | {"inUseCount": str(used)}}
 
     def _on_disks_aggregated_list(self, given: Mapping[str, str], _body: Any) -> Any:
@@ -703,7 +724,9 @@ class GoogleServer:
         return int(reserved["count"]) - int(reserved["inUseCount"])
 
     def _cpus(self) -> int:
-        return sum(FLAVORS[one["machineType"].rpartition("/")[2]][0] for one in self.instances.values())
+        return sum(
+            FLAVORS[instance["machineType"].rpartition("/")[2]][0] for instance in self.instances.values()
+        )
 
     def _make(self, zone: str, name: str, common: Any, own: Any) -> None:
         link = self._link(f"zones/{zone}/disks/{name}")
@@ -718,13 +741,15 @@ class GoogleServer:
             "sizeGb": asked.get("diskSizeGb", "10"),
             "sourceImage": self.url + asked.get("sourceImage", ""),
         }
-        used = {one["networkInterfaces"][0]["networkIP"] for one in self.instances.values()}
+        used = {instance["networkInterfaces"][0]["networkIP"] for instance in self.instances.values()}
         private, public = self._free(0, used), None
         interface = common["networkInterfaces"][0]
         if interface.get("accessConfigs"):
-            known = [one["networkInterfaces"][0].get("accessConfigs") for one in self.instances.values()]
+            known = [
+                instance["networkInterfaces"][0].get("accessConfigs") for instance in self.instances.values()
+            ]
             public = self._free(1, {access[0]["natIP"] for access in known if access})
-        access = [{**one, "natIP": public} for one in interface.get("accessConfigs", ())]
+        access = [{**config, "natIP": public} for config in interface.get("accessConfigs", ())]
         self.instances[name] = {
             "id": str(next(self._numbers)),
             "name": name,
@@ -748,7 +773,7 @@ class GoogleServer:
     def _free(self, which: int, used: set[str]) -> str:
         hosts = self._addresses[which].hosts()
         next(hosts)
-        return next(str(one) for one in hosts if str(one) not in used)
+        return next(str(address) for address in hosts if str(address) not in used)
 
     def _on_instances_delete(self, given: Mapping[str, str], _body: Any) -> Any:
         self._instance(given)["status"] = "STOPPING"
@@ -778,7 +803,11 @@ class GoogleServer:
     def _on_instances_test_iam_permissions(self, given: Mapping[str, str], body: Any) -> Any:
         path = self._instance({**given, "instance": given["resource"]})["selfLink"].removeprefix(self.url)
         return {
-            "permissions": [one for one in body["permissions"] if self.iam.allows(self._caller, one, path)]
+            "permissions": [
+                permission
+                for permission in body["permissions"]
+                if self.iam.allows(self._caller, permission, path)
+            ]
         }
 
     def _on_instances_get_serial_port_output(self, given: Mapping[str, str], _body: Any) -> Any:

@@ -74,23 +74,27 @@ class Project:
         """
         user = self.connect()
         deadline = time.monotonic() + DELETION
-        while any("DELET" in f"{one.status} {one.task_state}".upper() for one in user.compute.servers()):
+        while any(
+            "DELET" in f"{server.status} {server.task_state}".upper() for server in user.compute.servers()
+        ):
             if time.monotonic() > deadline:
                 break
             time.sleep(0.2)
         network = user.network
         found = {
-            "server": [one.name for one in user.compute.servers()],
-            "key pair": [one.name for one in user.compute.keypairs()],
-            "server group": [one.name for one in user.compute.server_groups()],
+            "server": [server.name for server in user.compute.servers()],
+            "key pair": [pair.name for pair in user.compute.keypairs()],
+            "server group": [group.name for group in user.compute.server_groups()],
             "security group": [
-                one.name for one in network.security_groups(project_id=self.id) if one.name != "default"
+                group.name for group in network.security_groups(project_id=self.id) if group.name != "default"
             ],
-            "floating IP": [one.floating_ip_address for one in network.ips(project_id=self.id)],
-            "port": [one.id for one in network.ports(project_id=self.id) if "router" not in one.device_owner],
-            "volume": [one.name or one.id for one in user.block_storage.volumes()],
+            "floating IP": [address.floating_ip_address for address in network.ips(project_id=self.id)],
+            "port": [
+                port.id for port in network.ports(project_id=self.id) if "router" not in port.device_owner
+            ],
+            "volume": [volume.name or volume.id for volume in user.block_storage.volumes()],
             "application credential": [
-                one.name for one in user.identity.application_credentials(user.current_user_id)
+                credential.name for credential in user.identity.application_credentials(user.current_user_id)
             ],
         }
         return {kind: sorted(names) for kind, names in found.items() if names}

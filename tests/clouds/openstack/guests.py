@@ -60,8 +60,8 @@ class _Look:
 
 def _machine(server: Any, public_key: str) -> Wanted | None:
     """Return the desired state of a server's container, or None if it should have none."""
-    addresses = [one for network in (server.addresses or {}).values() for one in network]
-    of_type = {one["OS-EXT-IPS:type"]: one["addr"] for one in addresses}
+    addresses = [entry for network in (server.addresses or {}).values() for entry in network]
+    of_type = {address["OS-EXT-IPS:type"]: address["addr"] for address in addresses}
     if server.status not in {"ACTIVE", "SHUTOFF", "SHELVED", "SHELVED_OFFLOADED"} or "fixed" not in of_type:
         return None
     return Wanted(
@@ -95,7 +95,7 @@ def backed_by(machines: Machines) -> Iterator[Guests]:
 def stand_in(prefix: str) -> Iterator[Guests]:
     """Run a cloud where a single container serves the private addresses of all servers."""
     with StandIn(prefix) as machine, OpenStackCloud() as cloud:
-        eighths = [str(one) for one in ipaddress.ip_network(machine.subnet).subnets(3)]
+        eighths = [str(subnet) for subnet in ipaddress.ip_network(machine.subnet).subnets(3)]
         cloud.write_console("[^/]*", console("machine", [machine.host_key]))
 
         def new_project(**options: Any) -> Project:

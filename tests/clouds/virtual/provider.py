@@ -119,11 +119,13 @@ class VirtualMachines(AbstractCloudProvider):
     def list_volumes(self) -> list[Volume]:
         """Return the volumes, each stored as a disk file and a metadata file."""
         found = (Volume(**json.loads(file.read_text())) for file in sorted(self.folder.glob("*.volume")))
-        return [replace(one, devices=tuple(one.devices), instance=self._user(one)) for one in found]
+        return [
+            replace(volume, devices=tuple(volume.devices), instance=self._user(volume)) for volume in found
+        ]
 
     def ensure_volume(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
         """Hot-plug a disk into a running VM."""
-        known = {one.name: one for one in self.list_volumes()}
+        known = {volume.name: volume for volume in self.list_volumes()}
         volume = known.get(spec.name) or Volume(
             id=spec.name,
             name=spec.name,
@@ -137,7 +139,7 @@ class VirtualMachines(AbstractCloudProvider):
             with (self.folder / f"{spec.name}.raw").open("ab") as disk:
                 disk.truncate(spec.size * 2**30)
             volume = replace(volume, instance=instance_id)
-            slot = f"slot{sum(one.instance == instance_id for one in known.values())}"
+            slot = f"slot{sum(volume.instance == instance_id for volume in known.values())}"
             file = {"driver": "file", "filename": str(self.folder / f"{spec.name}.raw")}
             _command(
                 self._home(instance_id),
@@ -191,7 +193,9 @@ class VirtualMachines(AbstractCloudProvider):
     def _list_volume_options(self, home: Path) -> list[str]:
         """Return the options that attach a VM's volumes again after a pause."""
         options = []
-        for slot, name in enumerate(one.name for one in self.list_volumes() if one.instance == home.name):
+        for slot, name in enumerate(
+            volume.name for volume in self.list_volumes() if volume.instance == home.name
+        ):
             options += [
                 "-blockdev",
                 f"raw,node-name={name},file.driver=file,file.filename={self.folder}/{name}.raw",
@@ -245,7 +249,7 @@ def _command(home: Path, name: str, arguments: dict[str, Any]) -> None:
         answers.readline()  # skip the greeting
         for command in ({"execute": "qmp_capabilities"}, {"execute": name, "arguments": arguments}):
             connection.sendall(json.dumps(command).encode() + b"\n")
-            said = next(one for one in map(json.loads, answers) if "event" not in one)
+            said = next(reply for reply in map(json.loads, answers) if "event" not in reply)
             if "error" in said:
                 raise InstanceError(f"QEMU refuses {name}: {said['error']['desc']}")
 

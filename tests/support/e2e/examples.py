@@ -43,5 +43,5 @@ def typed(user: Any, command: str) -> subprocess.CompletedProcess[str]:
 def follow(user: Any, lines: Sequence[str]) -> list[str]:
     """Run commands that must succeed and return the stdout of each."""
     done = [(line, typed(user, line)) for line in lines]
-    assert [(line, one.stderr) for line, one in done if one.returncode] == []
-    return [one.stdout for _, one in done]
+    assert [(line, result.stderr) for line, result in done if result.returncode] == []
+    return [result.stdout for _, result in done]

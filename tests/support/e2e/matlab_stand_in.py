@@ -114,7 +114,7 @@ def resize(verb):
         is_busy = (BUSY / host.name).exists()
         if is_busy or not (STOPPING / host.name).exists():
             workers += [{"host": host.name, "secondsIdle": 0 if is_busy else 9} for _ in host.iterdir()]
-    managers = [{"name": one.read_text(), "workers": workers} for one in MANAGERS.iterdir()]
+    managers = [{"name": manager.read_text(), "workers": workers} for manager in MANAGERS.iterdir()]
     sys.stdout.write(json.dumps({"jobManagers": managers}))
 
 

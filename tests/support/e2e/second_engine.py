@@ -75,7 +75,7 @@ class SecondEngine:
 
     def cut_power(self):
         """Simulate a power failure: kill all processes and clear the runtime directory."""
-        inits = [str(one.attrs["State"]["Pid"]) for one in self._containers()]
+        inits = [str(container.attrs["State"]["Pid"]) for container in self._containers()]
         self.kill()
         self._end("containerd", signal.SIGKILL)
         self._signal("KILL", [*self._left(), *inits])
@@ -149,7 +149,7 @@ class SecondEngine:
 
     def _unmount(self, folder):
         mounts = [line.split()[1] for line in Path("/proc/self/mounts").read_text().splitlines()]
-        for mount in reversed([one for one in mounts if Path(one).is_relative_to(folder)]):
+        for mount in reversed([mount for mount in mounts if Path(mount).is_relative_to(folder)]):
             subprocess.run([*AS_ROOT, "umount", "--lazy", mount], check=True)
 
 

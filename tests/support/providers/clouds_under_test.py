@@ -159,8 +159,8 @@ class Fake(CloudUnderTest):
         return self._cloud
 
     def contents(self, uuids: set[str]) -> set[str]:
-        resources = {one.id for one in self._cloud.list_resources()}
-        return {one.id for one in self._cloud.list_instances()} | resources
+        resources = {resource.id for resource in self._cloud.list_resources()}
+        return {instance.id for instance in self._cloud.list_instances()} | resources
 
 
 @dataclass(kw_only=True)

@@ -122,7 +122,7 @@ class Cluster:
         """Create the instances, assert that none failed, and return their IDs."""
         created = self.create()
         assert not created.failures
-        return [one.id for one in created.instances]
+        return [instance.id for instance in created.instances]
 
     def instances(self) -> Sequence[Any]:
         """Return EC2's descriptions of the cluster's instances."""

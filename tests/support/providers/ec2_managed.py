@@ -100,7 +100,7 @@ class Managed:
 
     def stop(self) -> None:
         for error in self.provider.stop_instances(
-            [one.id for one in self.provider.list_instances()]
+            [instance.id for instance in self.provider.list_instances()]
         ).values():
             raise error
         self.provider.release_identity(self.record.uuid)
@@ -123,7 +123,7 @@ class Managed:
         created = provider.create_instances(self.request(**changes))
         for error in created.failures.values():
             raise error
-        return [one.id for one in created.instances]
+        return [instance.id for instance in created.instances]
 
     def work(self, provider: Any = None) -> None:
         """Add and remove a worker with the calls that the autoscaler makes."""

@@ -62,8 +62,8 @@ def api() -> dict[str, str]:
     """
     found = dict(pair for module in MODULES for pair in _members(f"elasticluster.{module}"))
     found |= {name: pkgutil.resolve_name(f"elasticluster.{name}") for name in EXTRA_NAMES}
-    classes = {one for one in found.values() if isinstance(one, type)} | {str, int, Exception}
-    named = {name: _arguments(one) for name, one in found.items()}
+    classes = {member for member in found.values() if isinstance(member, type)} | {str, int, Exception}
+    named = {name: _arguments(member) for name, member in found.items()}
     for name, kind in found.items():
         if isinstance(kind, type):
             above = [base for base in kind.__mro__[1:] if base in classes]
@@ -96,10 +96,11 @@ def _arguments(found: object) -> str:
         return ""
     marks = {inspect.Parameter.VAR_POSITIONAL: "*", inspect.Parameter.VAR_KEYWORD: "**"}
     words = []
-    for one in parameters:
-        if one.kind is one.KEYWORD_ONLY and "*" not in "".join(words):
+    for parameter in parameters:
+        if parameter.kind is parameter.KEYWORD_ONLY and "*" not in "".join(words):
             words.append("*")
-        words.append(f"{marks.get(one.kind, '')}{one.name}{'' if one.default is one.empty else '='}")
+        suffix = "" if parameter.default is parameter.empty else "="
+        words.append(f"{marks.get(parameter.kind, '')}{parameter.name}{suffix}")
     return " ".join(words)
 
 

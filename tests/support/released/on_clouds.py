@@ -88,13 +88,15 @@ class Ec2(Account):
 
     def described(self) -> dict[str, Any]:
         api = self.server.client()
-        groups = [one for one in api.describe_security_groups()["SecurityGroups"] if one.get("Tags")]
+        groups = [group for group in api.describe_security_groups()["SecurityGroups"] if group.get("Tags")]
         found = api.describe_instances()["Reservations"]
         key = api.describe_key_pairs()["KeyPairs"][0]
         return {
             "group": {name: groups[0][name] for name in ("GroupName", "Description")} | texts(groups[0]),
             "key": {"KeyName": key["KeyName"]} | texts(key),
-            "machines": {one["InstanceId"]: texts(one) for each in found for one in each["Instances"]},
+            "machines": {
+                instance["InstanceId"]: texts(instance) for each in found for instance in each["Instances"]
+            },
         }
 
     def make(self, described: Mapping[str, Any], public_key: str) -> dict[str, str]:
@@ -144,13 +146,13 @@ class OpenStack(Account):
 
     def described(self) -> dict[str, Any]:
         api = self.project.connect()
-        (group,) = [one for one in api.network.security_groups() if one.name != "default"]
+        (group,) = [group for group in api.network.security_groups() if group.name != "default"]
         return {
             "group": {"name": group.name, "description": group.description},
             "key": {"name": next(api.compute.keypairs()).name},
             "machines": {
-                one.id: {"name": one.name, "metadata": one.metadata, "tags": one.tags}
-                for one in api.compute.servers()
+                server.id: {"name": server.name, "metadata": server.metadata, "tags": server.tags}
+                for server in api.compute.servers()
             },
         }
 
@@ -169,7 +171,9 @@ class OpenStack(Account):
         made = {
             old: api.compute.create_server(**its, **made_of) for old, its in described["machines"].items()
         }
-        return {old: str(api.compute.wait_for_server(one, interval=0.2).id) for old, one in made.items()}
+        return {
+            old: str(api.compute.wait_for_server(server, interval=0.2).id) for old, server in made.items()
+        }
 
 
 class Google(Account):

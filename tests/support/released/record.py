@@ -62,9 +62,9 @@ class Home:
 def fields(value: Any) -> Any:
     """Return the fields of JSON: of a list those of its first element, of other values their type."""
     if isinstance(value, dict):
-        return {key: fields(one) for key, one in value.items()}
+        return {key: fields(item) for key, item in value.items()}
     if isinstance(value, list):
-        return [fields(one) for one in value[:1]]
+        return [fields(item) for item in value[:1]]
     return type(value).__name__
 
 

@@ -37,7 +37,7 @@ class Services:
     def __init__(self, state: Path) -> None:
         self.state = state
         self.sockets = {name: _listen() for name in settings.CATALOG}
-        self.ports = {name: one.getsockname()[1] for name, one in self.sockets.items()}
+        self.ports = {name: listener.getsockname()[1] for name, listener in self.sockets.items()}
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
 
     def start(self, *names: str) -> None:
@@ -121,7 +121,7 @@ def _start(services: Services, prepared: Path) -> None:
     if not prepared.exists():
         _prepare(services, prepared)
         services.sockets = {name: _listen() for name in settings.CATALOG}
-        services.ports = {name: one.getsockname()[1] for name, one in services.sockets.items()}
+        services.ports = {name: listener.getsockname()[1] for name, listener in services.sockets.items()}
         shutil.rmtree(services.state)
     shutil.copytree(prepared, services.state, symlinks=True)
     settings.write(services.state, services.ports)

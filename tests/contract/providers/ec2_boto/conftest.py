@@ -37,4 +37,4 @@ def new(ec2: Ec2Server, tmp_path: Path) -> Callable[..., Cluster]:
 def subnets(ec2: Ec2Server) -> dict[str, str]:
     """Return the default subnet IDs by zone."""
     found = ec2.client().describe_subnets()["Subnets"]
-    return {one["AvailabilityZone"]: one["SubnetId"] for one in found}
+    return {subnet["AvailabilityZone"]: subnet["SubnetId"] for subnet in found}

@@ -59,7 +59,7 @@ def cleaned(site: Site, cloud: OpenStackCloud) -> Iterator[Site]:
     yield site
     cloud.reset()
     provider, uuid = site.provider(), site.cluster.uuid
-    provider.stop_instances([one.id for one in provider.list_instances(uuid)])
+    provider.stop_instances([instance.id for instance in provider.list_instances(uuid)])
     provider.release(uuid)
 
 
