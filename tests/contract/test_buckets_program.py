@@ -12,7 +12,7 @@ WRONG_REGION = """\
 """
 
 
-def test_public_bucket_in_another_region_is_not_called_private() -> None:
+def test_public_bucket_in_another_region_is_not_reported_as_private() -> None:
     program = runpy.run_path(str(ROLES / "elasticluster_storage/files/buckets.py"))
     bucket = program["Bucket"]("s3", "open", "/open", "public", endpoint="", region="", key={})
     message = program["explain"](bucket, WRONG_REGION, writing=False)

@@ -59,7 +59,7 @@ def ids_by_name(request: InstanceRequest, instances: Sequence[Instance]) -> dict
         FakeCloud,
     ],
 )
-def test_every_method_of_the_port_can_be_called_as_the_port_says(provider_class: type[Any]) -> None:
+def test_provider_signatures_match_the_protocol(provider_class: type[Any]) -> None:
     assert provider_class.polling_interval > 0
     assert provider_class.delivers_host_keys in {True, False}
     assert provider_class.tags_instances in {True, False}
@@ -74,7 +74,7 @@ def test_every_method_of_the_port_can_be_called_as_the_port_says(provider_class:
 
 
 @pytest.mark.lowest_versions
-def test_created_instances_run_and_say_which_node_they_are(standing: Standing) -> None:
+def test_created_instances_are_running_and_map_to_nodes(standing: Standing) -> None:
     request, running = standing.order.request, standing.instances
     assert ids_by_name(request, standing.created) == ids_by_name(request, running)
     named = {replace(request.tags, node=name) for name in NAMES}
@@ -86,12 +86,12 @@ def test_running_instances_have_an_address(standing: Standing) -> None:
     assert all(0 < one.ssh_port < 65536 for one in standing.instances)
 
 
-def test_listing_keeps_clusters_apart(standing: Standing) -> None:
+def test_listing_is_filtered_by_cluster(standing: Standing) -> None:
     assert not standing.provider.list_instances(new_uuid())
     assert {one.id for one in standing.instances} <= {one.id for one in standing.provider.list_instances()}
 
 
-def test_listing_finds_what_another_process_made_where_instances_carry_tags(
+def test_listing_finds_tagged_instances_from_another_process(
     standing: Standing, cloud: CloudUnderTest
 ) -> None:
     found = alive(cloud.provider(), standing.order.uuid)
@@ -99,7 +99,7 @@ def test_listing_finds_what_another_process_made_where_instances_carry_tags(
     assert found == (known if standing.provider.tags_instances else [])
 
 
-def test_stopped_instances_are_gone_and_the_others_are_not(
+def test_stop_terminates_only_the_given_instances(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     order = orders.new()
@@ -111,12 +111,12 @@ def test_stopped_instances_are_gone_and_the_others_are_not(
 
 
 @on("docker", "google", "openstack")
-def test_every_process_is_told_the_same_account(provider: CloudProvider, cloud: CloudUnderTest) -> None:
+def test_account_is_the_same_across_processes(provider: CloudProvider, cloud: CloudUnderTest) -> None:
     assert provider.account() == cloud.provider().account() != ""
 
 
 @on(*WITH_TAGS, full=["openstack"])
-def test_another_process_makes_nothing_again_and_can_stop_what_it_finds(
+def test_second_process_reuses_and_can_stop_existing_instances(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     """The request token prevents duplicates after a crash or a lost response."""
@@ -132,7 +132,7 @@ def test_another_process_makes_nothing_again_and_can_stop_what_it_finds(
 
 
 @on("ec2", "google", "openstack")
-def test_machines_whose_reply_was_lost_are_not_made_twice(orders: Orders, cloud: CloudOfOthers) -> None:
+def test_lost_response_does_not_duplicate_instances(orders: Orders, cloud: CloudOfOthers) -> None:
     cloud.lose_reply()
     order, provider = orders.new(), cloud.provider()
     made = order.place(provider)
@@ -140,7 +140,7 @@ def test_machines_whose_reply_was_lost_are_not_made_twice(orders: Orders, cloud:
 
 
 @on("ec2", "google", "openstack")
-def test_limit_reached_after_some_machines_gives_each_name_its_outcome(
+def test_quota_reached_mid_launch_reports_outcome_per_node(
     provider: CloudProvider, orders: Orders, cloud: CloudOfOthers
 ) -> None:
     order = orders.new(names=("a", "b", "c"))
@@ -155,7 +155,7 @@ def test_limit_reached_after_some_machines_gives_each_name_its_outcome(
     assert {name: type(error) for name, error in made.failures.items()} == {"c": QuotaError}
 
 
-def test_paused_instances_are_stopped_and_run_again_when_resumed(standing: Standing) -> None:
+def test_instances_can_be_paused_and_resumed(standing: Standing) -> None:
     provider, order, ids = standing.provider, standing.order, standing.ids
     order.wait_for_host_keys(provider, ids)
     errors = provider.pause_instances(ids)
@@ -174,14 +174,14 @@ def test_paused_instances_are_stopped_and_run_again_when_resumed(standing: Stand
     assert not provider.resume_instances(ids)
 
 
-def test_pausing_and_resuming_what_is_not_there_is_an_error_of_each(
+def test_pause_and_resume_report_each_unknown_instance(
     provider: CloudProvider, cloud: CloudUnderTest
 ) -> None:
     assert provider.pause_instances(cloud.nothing).keys() == set(cloud.nothing)
     assert provider.resume_instances(cloud.nothing).keys() == set(cloud.nothing)
 
 
-def test_calls_about_no_instances_do_nothing(provider: CloudProvider) -> None:
+def test_calls_with_empty_lists_do_nothing(provider: CloudProvider) -> None:
     assert not provider.stop_instances([])
     assert not provider.pause_instances([])
     assert not provider.resume_instances([])
@@ -191,9 +191,7 @@ def test_calls_about_no_instances_do_nothing(provider: CloudProvider) -> None:
 
 
 @on("docker", "ec2", "google", "openstack", "fake")
-def test_captured_instances_become_images_until_these_are_removed(
-    provider: CloudProvider, orders: Orders
-) -> None:
+def test_captured_images_are_listed_until_removed(provider: CloudProvider, orders: Orders) -> None:
     order = orders.new()
     ids = [one.id for one in order.bring_up(provider)]
     order.wait_for_host_keys(provider, ids)
@@ -212,7 +210,7 @@ def test_captured_instances_become_images_until_these_are_removed(
 
 
 @on("toy", "four verbs", "six verbs")
-def test_capturing_where_a_provider_cannot_is_an_error_of_each(standing: Standing) -> None:
+def test_unsupported_capture_fails_for_each_instance(standing: Standing) -> None:
     provider = standing.provider
     assert not provider.captures_instances
     errors = provider.capture_instances(images_of(standing.order, standing.ids))
@@ -228,30 +226,28 @@ def images_of(order: Order, ids: Sequence[str]) -> list[ImageRequest]:
 
 
 @on("docker", "ec2", "google", "openstack", "fake", full=["openstack"])
-def test_prepared_image_that_is_gone_does_not_keep_instances_from_being_made(
-    provider: CloudProvider, orders: Orders
-) -> None:
+def test_missing_baked_image_does_not_block_launch(provider: CloudProvider, orders: Orders) -> None:
     order = orders.new()
     order = replace(order, request=replace(order.request, image="elasticluster/prepared:gone"))
     assert provider.captures_instances
     order.bring_up(provider)
 
 
-def test_capturing_what_is_not_there_is_an_error_of_its_own(provider: CloudProvider, orders: Orders) -> None:
+def test_capturing_unknown_instance_fails(provider: CloudProvider, orders: Orders) -> None:
     order = orders.new()
     wanted = ImageRequest(instance_id="no-such-instance", key="key", tags=order.request.tags)
     assert list(provider.capture_instances([wanted])) == ["no-such-instance"]
     assert not [image for image in provider.list_images() if image.tags.uuid == order.uuid]
 
 
-def test_questions_about_an_unknown_instance_have_empty_answers(
+def test_unknown_instance_has_no_host_keys_or_console_output(
     provider: CloudProvider, cloud: CloudUnderTest
 ) -> None:
     assert not provider.host_keys(cloud.nothing)
     assert not any(provider.console_output(one) for one in cloud.nothing)
 
 
-def test_host_keys_are_delivered_for_every_machine_where_that_is_promised(standing: Standing) -> None:
+def test_host_keys_are_delivered_if_supported(standing: Standing) -> None:
     ids = [one.id for one in standing.instances]
     standing.order.wait_for_host_keys(standing.provider, ids)
     found = standing.provider.host_keys(ids)
@@ -259,13 +255,11 @@ def test_host_keys_are_delivered_for_every_machine_where_that_is_promised(standi
     assert all(keys and all(len(key.split()) == 2 for key in keys) for keys in found.values())
 
 
-def test_console_of_a_machine_is_text(standing: Standing) -> None:
+def test_console_output_is_a_string(standing: Standing) -> None:
     assert all(isinstance(standing.provider.console_output(one.id), str) for one in standing.instances)
 
 
-def test_size_of_a_flavor_is_told_in_full_or_not_at_all(
-    provider: CloudProvider, cloud: CloudUnderTest
-) -> None:
+def test_flavor_size_is_reported_fully_or_not_at_all(provider: CloudProvider, cloud: CloudUnderTest) -> None:
     assert "cpus" not in provider.node_vars(""), "an adopted node may have no flavor"
     node_vars = provider.node_vars(cloud.flavor)
     if not cloud.cpus:
@@ -279,9 +273,7 @@ def test_size_of_a_flavor_is_told_in_full_or_not_at_all(
 
 
 @on(full=["openstack"])
-def test_clusters_of_the_same_name_made_by_several_threads_do_not_meet(
-    provider: CloudProvider, orders: Orders
-) -> None:
+def test_concurrent_clusters_with_same_name_are_isolated(provider: CloudProvider, orders: Orders) -> None:
     first, second = (orders.new(name="twin", names=names) for names in (NAMES, NAMES[:1]))
     made: dict[str, dict[str, str]] = {}
 
@@ -307,7 +299,7 @@ def test_clusters_of_the_same_name_made_by_several_threads_do_not_meet(
 
 
 @on(*WITH_TAGS)
-def test_machines_of_another_cluster_are_left_alone_whatever_a_record_says(
+def test_forged_record_cannot_affect_another_clusters_instances(
     standing: Standing, cloud: CloudUnderTest, orders: Orders
 ) -> None:
     order, machine = orders.new(), standing.instances[0]
@@ -326,7 +318,7 @@ def test_machines_of_another_cluster_are_left_alone_whatever_a_record_says(
 
 
 @on(*WITH_TAGS)
-def test_machines_that_are_not_ours_are_left_alone(provider: CloudProvider, cloud: CloudUnderTest) -> None:
+def test_foreign_instances_are_left_alone(provider: CloudProvider, cloud: CloudUnderTest) -> None:
     with cloud.stranger() as theirs:
         assert theirs not in {one.id for one in provider.list_instances()}
         for verb in (provider.stop_instances, provider.pause_instances, provider.resume_instances):
@@ -336,7 +328,7 @@ def test_machines_that_are_not_ours_are_left_alone(provider: CloudProvider, clou
 
 
 @on(*WITH_TAGS)
-def test_machine_without_tags_is_stopped_only_where_the_original_program_has_made_some(
+def test_untagged_instance_is_stopped_only_on_legacy_providers(
     provider: CloudProvider, cloud: CloudUnderTest, orders: Orders
 ) -> None:
     order = orders.new()
@@ -352,7 +344,7 @@ def test_machine_without_tags_is_stopped_only_where_the_original_program_has_mad
 
 
 @on(*WITH_DOCUMENTED_VERBS, full=["openstack"])
-def test_documented_verbs_start_look_at_and_stop_one_instance(
+def test_legacy_api_starts_queries_and_stops_an_instance(
     provider: CloudProvider, cloud: CloudUnderTest, orders: Orders
 ) -> None:
     assert isinstance(provider, AbstractCloudProvider)
@@ -397,9 +389,7 @@ def running(provider: AbstractCloudProvider, machine: str) -> bool:
 
 
 @on(*WITH_DOCUMENTED_VERBS)
-def test_addresses_of_an_instance_that_is_not_there_are_an_error(
-    provider: CloudProvider, cloud: CloudUnderTest
-) -> None:
+def test_get_ips_fails_for_unknown_instance(provider: CloudProvider, cloud: CloudUnderTest) -> None:
     assert isinstance(provider, AbstractCloudProvider)
     for one in cloud.nothing:
         with pytest.raises(CloudProviderError):

@@ -26,7 +26,7 @@ WITH_KEYS = ("ec2", "openstack")
 REFUSING = ("docker", "google", *WITH_KEYS)
 
 
-def test_shared_things_are_made_once_found_by_their_cluster_and_released(
+def test_shared_resources_are_created_once_listed_and_released(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     order = orders.new()
@@ -46,7 +46,7 @@ def test_shared_things_are_made_once_found_by_their_cluster_and_released(
     assert orders.contents() == before
 
 
-def test_another_process_finds_and_releases_what_is_shared(
+def test_another_process_finds_and_releases_shared_resources(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     order = orders.new()
@@ -60,7 +60,7 @@ def test_another_process_finds_and_releases_what_is_shared(
 
 
 @on(full=["openstack"])
-def test_shared_things_are_made_once_by_several_threads(
+def test_concurrent_prepare_creates_shared_resources_once(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     order = orders.new()
@@ -68,7 +68,7 @@ def test_shared_things_are_made_once_by_several_threads(
     assert len(provider.list_resources(order.uuid)) == len(cloud.shares)
 
 
-def test_preflight_makes_nothing(provider: CloudProvider, orders: Orders) -> None:
+def test_preflight_creates_nothing(provider: CloudProvider, orders: Orders) -> None:
     order = orders.new()
     before = orders.contents()
     provider.preflight(order.cluster, [order.request], ignore)
@@ -76,7 +76,7 @@ def test_preflight_makes_nothing(provider: CloudProvider, orders: Orders) -> Non
     assert not provider.list_resources(order.uuid)
 
 
-def test_machines_and_all_they_share_are_gone_after_stop_and_release(
+def test_stop_and_release_delete_instances_and_shared_resources(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     order = orders.new(names=("worker001",))
@@ -89,7 +89,7 @@ def test_machines_and_all_they_share_are_gone_after_stop_and_release(
     assert orders.contents() == before
 
 
-def test_releasing_one_cluster_leaves_what_another_shares(provider: CloudProvider, orders: Orders) -> None:
+def test_release_keeps_other_clusters_resources(provider: CloudProvider, orders: Orders) -> None:
     first, second = orders.new(name="twin"), orders.new(name="twin")
     for order in (first, second):
         provider.prepare(order.cluster, order.request.key)
@@ -100,7 +100,7 @@ def test_releasing_one_cluster_leaves_what_another_shares(provider: CloudProvide
 
 
 @on(*REFUSING)
-def test_unknown_names_are_refused_before_anything_is_made(
+def test_unknown_names_are_rejected_in_preflight(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     before = orders.contents()
@@ -115,7 +115,7 @@ def test_unknown_names_are_refused_before_anything_is_made(
 
 
 @on(*WITH_KEYS)
-def test_own_group_lets_in_ssh_and_the_other_members(orders: Orders, cloud: CloudOfOthers) -> None:
+def test_cluster_security_group_allows_ssh_and_internal_traffic(orders: Orders, cloud: CloudOfOthers) -> None:
     for ssh_from in ("", "203.0.113.0/24,2001:db8::/48"):
         order, provider = orders.new(), cloud.provider(ssh_from=ssh_from)
         provider.prepare(order.cluster, order.request.key)
@@ -127,16 +127,14 @@ def test_own_group_lets_in_ssh_and_the_other_members(orders: Orders, cloud: Clou
 
 
 @on(*WITH_KEYS)
-def test_user_data_that_is_too_long_is_refused_before_anything_is_made(
-    provider: CloudProvider, orders: Orders
-) -> None:
+def test_oversized_user_data_is_rejected_in_preflight(provider: CloudProvider, orders: Orders) -> None:
     order = orders.new(image_userdata="#!/bin/sh\n" + "#" * 49140)
     with pytest.raises(UnsupportedError, match="49150"):
         provider.preflight(order.cluster, [order.request], ignore)
 
 
 @on(*WITH_KEYS)
-def test_key_pair_with_a_name_of_the_users_is_uploaded_and_stays(
+def test_user_named_key_pair_is_uploaded_and_kept(
     provider: CloudProvider, orders: Orders, cloud: CloudOfOthers
 ) -> None:
     order = orders.new(key_name="theirs")
@@ -154,7 +152,7 @@ def test_key_pair_with_a_name_of_the_users_is_uploaded_and_stays(
 
 
 @on(*WITH_KEYS)
-def test_key_pair_of_the_users_that_is_there_is_used_as_it_is(
+def test_existing_key_pair_is_used_unchanged(
     provider: CloudProvider, orders: Orders, cloud: CloudOfOthers
 ) -> None:
     order = orders.new(key_name="theirs")
@@ -171,7 +169,7 @@ def test_key_pair_of_the_users_that_is_there_is_used_as_it_is(
 
 @on(*WITH_KEYS)
 @pytest.mark.parametrize("kind", ["ed25519", pytest.param("rsa", marks=pytest.mark.full)])
-def test_key_pair_that_is_another_one_is_refused_with_both_fingerprints(
+def test_mismatched_key_pair_is_rejected_with_both_fingerprints(
     provider: CloudProvider, orders: Orders, cloud: CloudOfOthers, kind: str
 ) -> None:
     order = orders.new(key_name="theirs")
@@ -195,7 +193,7 @@ def test_key_pair_that_is_another_one_is_refused_with_both_fingerprints(
 
 @on(*WITH_KEYS)
 @pytest.mark.parametrize("kind", ["ed25519", "rsa"])
-def test_cluster_can_have_a_key_pair_of_any_type_that_clouds_take(
+def test_all_supported_key_types_are_accepted(
     provider: CloudProvider, orders: Orders, cloud: CloudOfOthers, kind: str
 ) -> None:
     order = orders.new(key_name=f"theirs-{kind}", key_type=kind)
@@ -208,7 +206,7 @@ def test_cluster_can_have_a_key_pair_of_any_type_that_clouds_take(
 
 
 @on(*WITH_KEYS)
-def test_security_group_of_the_users_is_used_instead_of_an_own_one(
+def test_custom_security_group_is_used_instead_of_creating_one(
     provider: CloudProvider, orders: Orders, cloud: CloudOfOthers
 ) -> None:
     with cloud.make_group("theirs", port=22):
@@ -222,7 +220,7 @@ def test_security_group_of_the_users_is_used_instead_of_an_own_one(
 
 
 @on(*WITH_KEYS)
-def test_security_group_that_lets_no_ssh_in_is_refused(
+def test_security_group_blocking_ssh_is_rejected(
     provider: CloudProvider, orders: Orders, cloud: CloudOfOthers
 ) -> None:
     with cloud.make_group("theirs", port=80):

@@ -34,7 +34,7 @@ def wait_until_free(provider: CloudProvider) -> None:
 
 
 @on(*WITH_VOLUMES)
-def test_volume_is_made_once_and_outlives_its_machines(
+def test_volume_is_created_once_and_outlives_instances(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     order = orders.new(names=("worker001",))

@@ -75,7 +75,7 @@ def store(request: pytest.FixtureRequest, tmp_path: Path) -> ClusterStore:
     return found
 
 
-def test_saved_cluster_comes_back_whole(store: ClusterStore) -> None:
+def test_saved_cluster_round_trips(store: ClusterStore) -> None:
     store.save(CLUSTER)
     assert store.load("slurm") == CLUSTER
 
@@ -87,7 +87,7 @@ def test_names_are_sorted(store: ClusterStore) -> None:
     assert store.names() == ["Slurm", "slurm", "slurm+pvfs2", "slurm.json", "slurm13.04", "slurm_xl"]
 
 
-def test_loading_what_is_not_there_names_it(store: ClusterStore) -> None:
+def test_loading_unknown_cluster_reports_its_name(store: ClusterStore) -> None:
     with pytest.raises(ClusterNotFound) as caught:
         store.load("slurm")
     assert "slurm" in caught.value.message
@@ -95,7 +95,7 @@ def test_loading_what_is_not_there_names_it(store: ClusterStore) -> None:
 
 
 @pytest.mark.parametrize("name", ["../slurm", "a/b", "", ".hidden", "-n", "a" * 101])
-def test_name_that_leaves_the_store_is_refused(store: ClusterStore, name: str) -> None:
+def test_path_traversal_in_name_is_rejected(store: ClusterStore, name: str) -> None:
     for use in (store.load, store.delete, store.lock, store.known_hosts_path, store.trace_path):
         with pytest.raises(ConfigurationError, match=r"\bname\b"):
             use(name)
@@ -116,7 +116,7 @@ def test_journal_keeps_the_last_of_many_changes(store: ClusterStore) -> None:
     assert store.load("slurm") == CLUSTER.with_nodes(replace(running("compute001"), ssh_port=19))
 
 
-def test_save_after_journal_wins(store: ClusterStore) -> None:
+def test_save_overrides_earlier_journal_entries(store: ClusterStore) -> None:
     store.save(CLUSTER)
     store.journal(CLUSTER.with_nodes(running("compute001")), ["compute001"])
     smaller = replace(CLUSTER, nodes=CLUSTER.nodes[1:])
@@ -124,19 +124,19 @@ def test_save_after_journal_wins(store: ClusterStore) -> None:
     assert store.load("slurm") == smaller
 
 
-def test_journal_of_what_is_not_stored_stores_it(store: ClusterStore) -> None:
+def test_journaling_unsaved_cluster_saves_it(store: ClusterStore) -> None:
     store.journal(CLUSTER, ["compute001"])
     assert store.load("slurm") == CLUSTER
 
 
-def test_journal_of_unknown_node_is_refused(store: ClusterStore) -> None:
+def test_journaling_unknown_node_is_rejected(store: ClusterStore) -> None:
     store.save(CLUSTER)
     with pytest.raises(NodeNotFound) as caught:
         store.journal(CLUSTER, ["compute001", "compute009"])
     assert "compute009" in caught.value.message
 
 
-def test_other_cluster_of_the_same_name_is_not_written_over(store: ClusterStore) -> None:
+def test_different_cluster_with_same_name_is_not_overwritten(store: ClusterStore) -> None:
     store.save(CLUSTER)
     other = replace(CLUSTER, uuid="99999999-2222-3333-4444-555555555555")
     for write in (lambda: store.save(other), lambda: store.journal(other, ["compute001"])):
@@ -146,7 +146,7 @@ def test_other_cluster_of_the_same_name_is_not_written_over(store: ClusterStore)
     assert store.load("slurm") == CLUSTER
 
 
-def test_deleted_cluster_leaves_nothing(store: ClusterStore) -> None:
+def test_delete_removes_all_cluster_files(store: ClusterStore) -> None:
     store.save(CLUSTER)
     store.journal(CLUSTER, ["compute001"])
     key = store.key_pair(CLUSTER)
@@ -162,7 +162,7 @@ def test_deleted_cluster_leaves_nothing(store: ClusterStore) -> None:
     assert not [path for path in kept if path.exists()]
 
 
-def test_delete_spares_a_cluster_whose_name_begins_alike(store: ClusterStore) -> None:
+def test_delete_keeps_clusters_with_similar_names(store: ClusterStore) -> None:
     names = ("slurm2", "slurm.key", "slurm.json", "slurm.trace", "x.slurm")
     others = [replace(CLUSTER, name=name) for name in names]
     for cluster in (CLUSTER, *others):
@@ -176,7 +176,7 @@ def test_delete_spares_a_cluster_whose_name_begins_alike(store: ClusterStore) ->
     assert [Path(store.trace_path(name)).read_text() for name in names] == list(names)
 
 
-def test_delete_of_what_is_not_there_is_no_error(store: ClusterStore) -> None:
+def test_deleting_unknown_cluster_succeeds(store: ClusterStore) -> None:
     store.delete("slurm")
     store.save(CLUSTER)
     store.delete("slurm")
@@ -194,7 +194,7 @@ def test_cluster_can_be_stored_again_after_deletion(store: ClusterStore) -> None
     assert store.load("slurm") == other
 
 
-def test_lock_can_be_taken_again_in_the_same_process(store: ClusterStore) -> None:
+def test_lock_is_reentrant(store: ClusterStore) -> None:
     with store.lock("slurm"), store.lock("slurm"):
         store.save(CLUSTER)
     with store.lock("slurm"):
@@ -213,7 +213,7 @@ def test_generated_key_pair_stays_the_same(store: ClusterStore) -> None:
     assert shown.stdout.split()[:2] == Path(pair.public_path).read_text().split()[:2]
 
 
-def test_lost_key_of_running_machines_is_not_made_anew(store: ClusterStore) -> None:
+def test_lost_key_is_not_regenerated_while_nodes_are_running(store: ClusterStore) -> None:
     pair = store.key_pair(CLUSTER)
     Path(pair.private_path).unlink()
     with pytest.raises(KeypairError) as caught:
@@ -268,7 +268,7 @@ def place(request: pytest.FixtureRequest, tmp_path: Path) -> Shared:
     return made
 
 
-def test_lock_keeps_other_processes_out_and_names_the_holder(place: Shared) -> None:
+def test_lock_blocks_other_processes_and_reports_holder(place: Shared) -> None:
     store = place.open()
     with other_process(place, HOLD) as holder:
         wait_until_ready(holder)
@@ -297,7 +297,7 @@ def test_locked_cluster_is_not_changed_by_another_process(place: Shared, write: 
     assert store.load("slurm") == CLUSTER
 
 
-def test_lock_ends_with_a_killed_process(place: Shared) -> None:
+def test_lock_is_released_when_holder_is_killed(place: Shared) -> None:
     store = place.open()
     with other_process(place, HOLD) as holder:
         wait_until_ready(holder)
@@ -308,7 +308,7 @@ def test_lock_ends_with_a_killed_process(place: Shared) -> None:
     assert list(store.path.iterdir()) == []
 
 
-def test_two_processes_that_write_at_once_lose_nothing(place: Shared) -> None:
+def test_concurrent_writers_lose_no_updates(place: Shared) -> None:
     write = """
         print("ready", flush=True)
         sys.stdin.readline()
@@ -339,7 +339,7 @@ def compact(store: ClusterStore) -> None:
             return
 
 
-def test_reader_beside_a_writer_always_finds_a_whole_cluster(place: Shared) -> None:
+def test_reader_sees_consistent_state_during_writes(place: Shared) -> None:
     store = place.open()
     read = """
         print("ready", flush=True)
@@ -360,7 +360,7 @@ def test_reader_beside_a_writer_always_finds_a_whole_cluster(place: Shared) -> N
         assert reader.wait(20) == 0
 
 
-def test_killed_writer_leaves_what_it_wrote_last(place: Shared) -> None:
+def test_last_write_survives_killed_writer(place: Shared) -> None:
     store = place.open()
     write = """
         print("ready", flush=True)
@@ -403,7 +403,7 @@ def change_owner(path: Path) -> str:
 
 
 @pytest.mark.requires("root")
-def test_cluster_of_another_user_is_refused_everywhere(disk: DiskStore) -> None:
+def test_cluster_owned_by_another_user_is_rejected_by_all_operations(disk: DiskStore) -> None:
     (snapshot,) = (path for path in disk.path.iterdir() if path.stem == "slurm" and path.suffix != ".lock")
     owner = change_owner(snapshot)
     us = f"user {pwd.getpwuid(os.geteuid()).pw_name} ({os.geteuid()})"
@@ -420,7 +420,7 @@ def test_cluster_of_another_user_is_refused_everywhere(disk: DiskStore) -> None:
 
 
 @pytest.mark.requires("root")
-def test_journal_and_key_of_another_user_are_refused(disk: DiskStore, snapshot: Snapshot) -> None:
+def test_journal_and_key_owned_by_another_user_are_rejected(disk: DiskStore, snapshot: Snapshot) -> None:
     disk.journal(CLUSTER.with_nodes(running("compute001")), ["compute001"])
     private = Path(disk.key_pair(CLUSTER).private_path)
     for path in (disk.path / "slurm.journal", private):

@@ -45,7 +45,7 @@ def uuid_of(device: str) -> str:
     ).stdout.strip()
 
 
-def test_empty_disk_gets_its_file_system_once(device: str) -> None:
+def test_empty_disk_is_formatted_once(device: str) -> None:
     assert format_volume(device).returncode == 0
     assert uuid_of(device) == UUID
     before = run("dumpe2fs", "-h", device)
@@ -80,7 +80,7 @@ CONTENTS: dict[str, Filled] = {
 
 
 @pytest.mark.parametrize("content", CONTENTS)
-def test_disk_with_anything_on_it_is_left_alone(device: str, content: str, tmp_path: Path) -> None:
+def test_nonempty_disk_is_left_alone(device: str, content: str, tmp_path: Path) -> None:
     CONTENTS[content](device)
     before = ends_of(tmp_path / "disk")
     done = format_volume(device, "check-zeros")
@@ -89,23 +89,23 @@ def test_disk_with_anything_on_it_is_left_alone(device: str, content: str, tmp_p
     assert ends_of(tmp_path / "disk") == before
 
 
-def test_what_a_killed_run_has_left_is_formatted_again(device: str) -> None:
+def test_interrupted_format_is_redone(device: str) -> None:
     write_at(device, 5_000_000)
     assert format_volume(device).returncode == 0
     assert uuid_of(device) == UUID
 
 
-def test_file_system_is_never_taken_for_what_a_killed_run_has_left(device: str) -> None:
+def test_existing_file_system_is_not_mistaken_for_interrupted_format(device: str) -> None:
     run("mkfs.ext4", "-q", device)
     assert format_volume(device, "check-signatures").returncode == 1
     assert format_volume(device).returncode == 1
 
 
-def test_disk_that_is_too_small_is_another_one(device: str) -> None:
+def test_undersized_disk_is_rejected(device: str) -> None:
     assert "2 GB" in format_volume(device, gigabytes=2).stderr
 
 
-def test_disk_that_cannot_be_read_is_left_alone(device: str, tmp_path: Path) -> None:
+def test_unreadable_disk_is_left_alone(device: str, tmp_path: Path) -> None:
     os.truncate(tmp_path / "disk", 20_000_000)  # what is behind that gives errors
     for step in ("check-zeros", "check-signatures", "format"):
         done = format_volume(device, step)

@@ -58,7 +58,7 @@ def mount(tmp_path: Path) -> Iterator[Mount]:
     subprocess.run(["losetup", "--detach", made.stdout.strip()], check=True)
 
 
-def test_next_cluster_finds_the_files_and_lets_in_its_own_key_only(mount: Mount, tmp_path: Path) -> None:
+def test_reused_home_keeps_files_and_replaces_cluster_key(mount: Mount, tmp_path: Path) -> None:
     keys = tmp_path / "home/me/.ssh/authorized_keys"
     keys.write_text("ssh-ed25519 FIRST elasticluster slurm\nssh-ed25519 MINE me@laptop\n")
     first = mount()
@@ -76,7 +76,7 @@ def test_next_cluster_finds_the_files_and_lets_in_its_own_key_only(mount: Mount,
     ]
 
 
-def test_user_with_another_number_is_refused(mount: Mount, tmp_path: Path) -> None:
+def test_uid_mismatch_is_rejected(mount: Mount, tmp_path: Path) -> None:
     assert mount().returncode == 1  # there is no key yet to be shown
     subprocess.run(["chown", "-R", "4242", str(tmp_path / "home/me")], check=True)
     (tmp_path / "etc/fstab").write_text("")

@@ -25,7 +25,7 @@ def statement(folder: Path, url: str, text: str) -> str:
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout.strip()
 
 
-def test_command_that_has_lost_its_connection_writes_nothing_more(
+def test_writes_fail_after_connection_is_lost(
     new_database: Callable[[], str], postgres: Path, tmp_path: Path
 ) -> None:
     url = new_database()
@@ -43,7 +43,7 @@ def test_command_that_has_lost_its_connection_writes_nothing_more(
     assert store.load("slurm") == changed
 
 
-def test_forked_child_leaves_the_lock_to_its_parent(
+def test_forked_child_does_not_take_over_parent_lock(
     new_database: Callable[[], str], postgres: Path, tmp_path: Path
 ) -> None:
     url = new_database()
@@ -66,7 +66,7 @@ def _is_locked(url: str, folder: Path) -> bool:
     return False
 
 
-def test_generated_key_stays_on_the_computer_that_made_it(
+def test_generated_key_stays_on_the_host_that_created_it(
     new_database: Callable[[], str], tmp_path: Path
 ) -> None:
     url = new_database()
@@ -81,7 +81,7 @@ def test_generated_key_stays_on_the_computer_that_made_it(
     assert here.names() == []
 
 
-def test_two_programs_may_make_the_tables_at_once(new_database: Callable[[], str], tmp_path: Path) -> None:
+def test_concurrent_table_creation_succeeds(new_database: Callable[[], str], tmp_path: Path) -> None:
     url = new_database()
     program = "import sys; from elasticluster.state.sql import SqlStore; SqlStore(*sys.argv[1:]).names()"
     command = [sys.executable, "-c", program, url, str(tmp_path)]

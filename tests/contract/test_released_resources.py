@@ -17,7 +17,7 @@ pytestmark = pytest.mark.integration
 
 @on(*CREATE)
 @pytest.mark.parametrize("release", [pytest.param("a8d6ee0", marks=pytest.mark.full), "dc28b0ab"])
-def test_released_volume_and_image_are_found_and_deleted(
+def test_volume_and_image_from_earlier_release_are_found_and_deleted(
     cloud: CloudUnderTest, provider: CloudProvider, release: str
 ) -> None:
     name = type(cloud).__name__.lower()

@@ -79,7 +79,7 @@ def write_at(offset: int) -> Callable[[str], object]:
         ),
     ],
 )
-def test_volumes_are_never_candidates(
+def test_volumes_are_never_used_as_scratch_disks(
     scratch: Any, attach: Attach, provider: Any, local: list[str], volumes: list[str]
 ) -> None:
     devices = {model: attach(model) for model in (*volumes, *local)}
@@ -128,7 +128,7 @@ class TestFileSystemOfTheCloud:
         disks = {"models": [], "label": "ephemeral0"}
         return {"scratch": str(tmp_path / "scratch"), "local_disks": disks, "needs_acl": False}
 
-    def test_it_is_mounted_once_with_its_files(
+    def test_scratch_is_mounted_once_and_keeps_its_files(
         self, scratch: Any, settings: dict[str, Any], capsys: pytest.CaptureFixture[str]
     ) -> None:
         path = Path(settings["scratch"])
@@ -146,14 +146,14 @@ class TestFileSystemOfTheCloud:
         directory.mkdir(0o755)
         assert directory.stat().st_mode & 0o777 == 0o700
 
-    def test_it_does_not_hide_existing_files(self, scratch: Any, settings: dict[str, Any]) -> None:
+    def test_scratch_mount_does_not_hide_existing_files(self, scratch: Any, settings: dict[str, Any]) -> None:
         Path(settings["scratch"], "results").mkdir(parents=True)
         with pytest.raises(scratch.ScratchError, match="would hide its files"):
             scratch.apply(settings)
         assert not scratch.SETTINGS.exists()
 
 
-def test_edit_waits_for_jobs_that_it_would_restart(
+def test_scratch_change_is_deferred_while_jobs_are_running(
     scratch: Any, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     name = f"job{os.getpid()}"
@@ -170,7 +170,7 @@ def test_edit_waits_for_jobs_that_it_would_restart(
     assert scratch.JOB_DIRECTORY.read_text() == f"{tmp_path}/new/.jobs\n"
 
 
-def test_slurm_hook_that_does_not_call_ours_is_reported(
+def test_custom_slurm_hook_that_skips_bundled_hook_is_reported(
     scratch: Any, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     (tmp_path / "prolog").write_text(

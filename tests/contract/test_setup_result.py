@@ -50,12 +50,12 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
 
 
 @pytest.mark.parametrize("answer", [True, False])
-def test_setup_returns_what_the_setup_provider_says(cluster: Cluster, answer: bool) -> None:  # noqa: FBT001
+def test_setup_returns_the_setup_provider_result(cluster: Cluster, answer: bool) -> None:  # noqa: FBT001
     cluster.setup_provider = Says(answer)
     assert cluster.setup() is answer
 
 
-def test_setup_returns_false_where_no_machine_is_left(cluster: Cluster) -> None:
+def test_setup_returns_false_when_no_instances_remain(cluster: Cluster) -> None:
     cluster.setup_provider = Says(answer=True)
     (node,) = cluster.get_all_nodes()
     cluster.cloud_provider.stop_instance(node.instance_id)

@@ -32,7 +32,7 @@ def test_blocks_are_found() -> None:
 
 
 @pytest.mark.parametrize("page", MANUAL, ids=name)
-def test_no_block_is_overlooked(page: Path) -> None:
+def test_every_code_fence_is_parsed(page: Path) -> None:
     """A fence that the expression does not see would go unclaimed."""
     fences = re.findall(r"^[ \t>]*(?:```|~~~)", page.read_text(encoding="utf-8"), flags=re.MULTILINE)
     directives = len(re.findall(r"^```\{", page.read_text(encoding="utf-8"), flags=re.MULTILINE))
@@ -40,7 +40,7 @@ def test_no_block_is_overlooked(page: Path) -> None:
 
 
 @pytest.mark.parametrize("block", ALL, ids=str)
-def test_block_has_a_claim(block: Block) -> None:
+def test_every_block_declares_how_it_is_tested(block: Block) -> None:
     assert block.language in CLAIMS.get(block.claim, ()), (
         f"{block}: {block.language}, {block.claim or 'nothing'}"
     )
@@ -48,7 +48,7 @@ def test_block_has_a_claim(block: Block) -> None:
 
 
 @pytest.mark.parametrize("page", pages("shell"), ids=name)
-def test_commands_without_a_cluster_run(page: Path, tmp_path: Path) -> None:
+def test_commands_needing_no_cluster_succeed(page: Path, tmp_path: Path) -> None:
     reader = Reader.new(tmp_path)
     deploy_default(tmp_path / ".elasticluster" / "config")
     for block in claiming("shell", "file", pages=[page]):
@@ -56,7 +56,7 @@ def test_commands_without_a_cluster_run(page: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("block", claiming("configuration"), ids=str)
-def test_configuration_loads(block: Block, tmp_path: Path) -> None:
+def test_configuration_blocks_are_valid(block: Block, tmp_path: Path) -> None:
     reader = Reader.new(tmp_path)
     deploy_default(tmp_path / ".elasticluster" / "config")
     reader.configure("block", block.text)
@@ -67,7 +67,7 @@ def test_configuration_loads(block: Block, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("page", pages("python"), ids=name)
-def test_python_runs(page: Path, tmp_path: Path) -> None:
+def test_python_blocks_run(page: Path, tmp_path: Path) -> None:
     reader = Reader.new(tmp_path)
     deploy_default(tmp_path / ".elasticluster" / "config")
     reader.execute(claiming("python", pages=[page]))

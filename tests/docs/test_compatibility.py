@@ -109,7 +109,7 @@ def test_every_row_has_one_verdict() -> None:
 
 
 @pytest.mark.parametrize("heading", NAMES)
-def test_every_name_of_the_original_is_accounted_for_once(heading: str) -> None:
+def test_every_legacy_name_is_listed_once(heading: str) -> None:
     found = names_below(heading)
     assert NAMES[heading] - set(found) == set()
     assert sorted(name for name in set(found) if found.count(name) > 1) == []
@@ -133,7 +133,7 @@ def options(parser: argparse.ArgumentParser, command: str = "") -> Iterator[str]
             yield from (f"{command} {word}".strip() for word in own if word not in shared)
 
 
-def test_commands_and_options_are_those_of_the_program() -> None:
+def test_listed_commands_and_options_match_the_cli() -> None:
     present = set(options(build_parser(argparse.Namespace(), ["list"])[0]))
     heading = "Commands and options"
     assert present - set(names_below(heading)) == set()
@@ -180,25 +180,25 @@ KEYS: Mapping[str, set[str]] = {
 
 
 @pytest.mark.parametrize("heading", KEYS)
-def test_keys_are_those_of_the_tables_in_the_code(heading: str) -> None:
+def test_listed_keys_match_the_code(heading: str) -> None:
     assert KEYS[heading] - set(names_below(heading)) == set()
     claimed = {name for name in working(heading) if not ANY_RE.search(name)}
     assert claimed - KEYS[heading] == set()
     assert heading.removeprefix("Keys of ") not in CLOUDS or later(heading) == set()
 
 
-def test_exit_codes_are_those_of_the_program() -> None:
+def test_listed_exit_codes_match_the_code() -> None:
     assert sorted(names_below("Exit codes"), key=int) == [str(code) for code in EXIT_CODES]
 
 
-def test_groups_are_those_that_the_code_knows() -> None:
+def test_listed_groups_match_the_catalog() -> None:
     assert GROUP_ALTERNATIVES.keys() | catalog().older.keys() | catalog().groups.keys() <= set(
         names_below("Groups")
     )
     assert {*catalog().expand_aliases(working("Groups"))} == catalog().groups.keys()
 
 
-def test_variables_are_those_that_the_roles_know() -> None:
+def test_listed_variables_match_the_roles() -> None:
     assert known_variables().keys() | OLD.keys() | CHANGED.keys() <= set(names_below("Variables"))
     assert working("Variables") <= {*known_variables(), *OLD}
     assert CHANGED.keys() <= changed("Variables")
@@ -233,9 +233,9 @@ def name_exists(path: str) -> bool:
     return True
 
 
-def test_names_of_the_python_api_are_there() -> None:
+def test_supported_python_api_names_exist() -> None:
     assert sorted(name for name in working("Python API") if not name_exists(name)) == []
 
 
-def test_names_of_the_python_api_that_come_later_are_not_there_yet() -> None:
+def test_deferred_python_api_names_do_not_exist_yet() -> None:
     assert sorted(name for name in later("Python API") if name_exists(name)) == []

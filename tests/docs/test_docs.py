@@ -72,12 +72,12 @@ def named_commands() -> set[tuple[str, str, str]]:
     return found
 
 
-def test_commands_are_named() -> None:
+def test_every_command_is_mentioned() -> None:
     assert {command for _, command, _ in named_commands()} >= parsers().keys()
 
 
 @pytest.mark.parametrize(("page", "command", "options"), sorted(named_commands()))
-def test_named_command_and_its_options_exist(page: str, command: str, options: str) -> None:
+def test_mentioned_commands_and_options_exist(page: str, command: str, options: str) -> None:
     assert command in parsers(), page
     assert set(options.split()) <= options_of(command), page
 
@@ -99,26 +99,26 @@ def test_command_is_documented_with_every_option(command: str) -> None:
 
 
 @pytest.mark.parametrize("document", DOCUMENTS, ids=lambda path: path.name)
-def test_links_lead_somewhere(document: Path) -> None:
+def test_relative_links_resolve(document: Path) -> None:
     links = re.findall(r"\]\(([^)#]+)", text_of(document))
     assert [link for link in links if "://" not in link and not (document.parent / link).exists()] == []
 
 
 @pytest.mark.parametrize("document", DOCUMENTS, ids=lambda path: path.name)
-def test_named_files_exist(document: Path) -> None:
+def test_mentioned_files_exist(document: Path) -> None:
     folders = "benchmarks|docs|examples|scripts|src|tests"
     named = re.findall(rf"(?<![\w/.-])((?:{folders})/[\w./-]*\w)", text_of(document))
     assert [name for name in named if not (ROOT / name).exists()] == []
 
 
-def test_documented_flavors_are_flavors() -> None:
+def test_documented_flavors_are_valid() -> None:
     text = text_of(ROOT / "docs" / "configuration.md")
     named = re.findall(r"\b[\d.]+cpu-[\d.]+ram\b", text)
     assert len(named) >= 4
     assert {parse_flavor(name, {}).name for name in named} == set(named)
 
 
-def test_names_of_the_package_are_in_the_reference() -> None:
+def test_every_exported_name_is_in_the_reference() -> None:
     text = text_of(ROOT / "docs" / "api.md")
     assert [name for name in elasticluster.__all__ if not re.search(rf"[`{{. ]{name}\b", text)] == []
 
@@ -139,12 +139,12 @@ def test_manual_cites_no_tests(document: Path) -> None:
     assert re.findall(r"\btest_\w+", text_of(document)) == []
 
 
-def test_readme_does_not_send_people_to_another_program() -> None:
+def test_install_instructions_avoid_the_pypi_package_name() -> None:
     for page in (ROOT / "README.md", ROOT / "docs" / "installation.md"):
         assert not re.search(r"pip install elasticluster", text_of(page))
 
 
-def test_naming_doctests() -> None:
+def test_naming_doctests_pass() -> None:
     result = doctest.testmod(naming)
     assert result.attempted > 10
     assert result.failed == 0

@@ -67,7 +67,7 @@ QUOTED = [(str(block), line) for block in claiming("messages") for line in block
 
 
 @pytest.mark.parametrize(("place", "line"), QUOTED)
-def test_quoted_message_is_one_of_the_program(place: str, line: str) -> None:
+def test_quoted_message_exists_in_source(place: str, line: str) -> None:
     assert matches_source(line), f"{place}: message not found in the source"
 
 
@@ -81,9 +81,9 @@ def test_quoted_message_is_one_of_the_program(place: str, line: str) -> None:
         "The key is bad: nobody in the world accepts it, is protected by a passphrase, and x.",
     ],
 )
-def test_message_that_only_looks_like_one_of_the_program_is_found_out(line: str) -> None:
+def test_lookalike_message_does_not_match_source(line: str) -> None:
     assert not matches_source(line)
 
 
-def test_messages_are_quoted() -> None:
+def test_enough_quoted_messages_are_found() -> None:
     assert len(QUOTED) > ENOUGH

@@ -33,7 +33,7 @@ def find_actions() -> set[str]:
     }
 
 
-def test_policy_in_the_manual_allows_what_is_called() -> None:
+def test_documented_policy_matches_provider_api_calls() -> None:
     (policy,) = (json.loads(one.text) for one in blocks_of(ROOT / "docs/ec2.md") if one.language == "json")
     allowed = [action for statement in policy["Statement"] for action in statement["Action"]]
     assert len(allowed) == len({*allowed})

@@ -39,7 +39,7 @@ def test_guide_and_readme_open_with_the_same_program():
     assert [(block.page.name, block.text) for block in elsewhere] == [("README.md", FIRST.text)]
 
 
-def test_guide_needs_no_engine():
+def test_guide_does_not_reference_engine_package():
     assert "elasticluster.engine" not in GUIDE.read_text(encoding="utf-8")
 
 

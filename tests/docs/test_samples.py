@@ -187,13 +187,13 @@ def test_log_level_can_be_set(tmp_path: Path) -> None:
     assert output == "elasticluster True\n"
 
 
-def test_node_naming_sample() -> None:
+def test_node_naming_sample_passes() -> None:
     file, names = SAMPLES / "node_names.txt", {"NodeNamingPolicy": NodeNamingPolicy}
     result = doctest.testfile(str(file), module_relative=False, globs=names)
     assert (result.attempted, result.failed) == (10, 0)
 
 
-def test_helpers_doctests() -> None:
+def test_helpers_doctests_pass() -> None:
     result = doctest.testmod(helpers)
     assert result.attempted > 0
     assert result.failed == 0

@@ -23,7 +23,7 @@ def sections() -> configparser.ConfigParser:
     return parsed
 
 
-def test_templates_differ_in_cloud_login_image_and_flavor_only() -> None:
+def test_templates_differ_only_in_cloud_login_image_and_flavor() -> None:
     found = sections()
     assert [name for name in found.sections() if name.startswith("cluster/")] == [
         f"cluster/{name}" for name in PROVIDERS
@@ -43,7 +43,7 @@ def reader(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Reader:
     return Reader.new(tmp_path)
 
 
-def test_example_is_right_as_it_stands(reader: Reader) -> None:
+def test_example_passes_config_check_without_warnings(reader: Reader) -> None:
     done = reader.run("elasticluster", "-c", "examples/three-clouds.conf", "config", "check")
     assert done.returncode == 0, done.stdout
     (summary,) = done.stdout.splitlines()  # no warnings
@@ -51,7 +51,7 @@ def test_example_is_right_as_it_stands(reader: Reader) -> None:
 
 
 @pytest.mark.parametrize("name", PROVIDERS)
-def test_each_template_is_set_up_the_same(reader: Reader, name: str) -> None:
+def test_all_templates_use_the_same_groups(reader: Reader, name: str) -> None:
     done = reader.run("elasticluster", "-c", "examples/three-clouds.conf", "config", "show", name)
     assert done.returncode == 0, done.stdout
     groups = [line.split()[0] for line in done.stdout.splitlines() if "_groups=slurm" in line]

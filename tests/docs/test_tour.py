@@ -38,7 +38,7 @@ def cluster_reader(tour_reader: Reader) -> Reader:
 
 
 @pytest.mark.parametrize("block", claiming("as in the tour"), ids=str)
-def test_short_form_says_the_same_as_the_tour(block: Block) -> None:
+def test_short_version_commands_appear_in_the_tour(block: Block) -> None:
     typed = commands_of_the_tour()
     for line in block.text.splitlines():
         command = line.partition("#")[0].strip()
@@ -46,19 +46,19 @@ def test_short_form_says_the_same_as_the_tour(block: Block) -> None:
 
 
 @pytest.mark.e2e
-def test_tour_can_be_followed(cluster_reader: Reader) -> None:
+def test_tour_produces_expected_result(cluster_reader: Reader) -> None:
     assert (cluster_reader.home / "result.txt").read_text(encoding="utf-8").startswith("Hello from compute")
 
 
 @pytest.mark.e2e
 @pytest.mark.parametrize("page", OTHERS, ids=lambda page: page.name)
-def test_commands_of_other_pages_run(cluster_reader: Reader, page: Path) -> None:
+def test_commands_from_other_pages_run(cluster_reader: Reader, page: Path) -> None:
     for block in claiming("tour", "file", pages=[page]):
         cluster_reader.follow(block)
 
 
 @pytest.mark.e2e
-def test_end_of_the_tour(cluster_reader: Reader) -> None:
+def test_final_tour_steps_leave_no_clusters(cluster_reader: Reader) -> None:
     for block in claiming("end of the tour"):
         cluster_reader.follow(block)
     assert cluster_reader.stop_all() == []

@@ -128,12 +128,12 @@ def test_every_package_comes_from_the_mirror_through_the_proxy(bare: Any, packag
     }
 
 
-def test_user_is_told_of_variables_without_effect_and_of_no_others(bare: Any) -> None:
+def test_only_unused_variables_cause_a_warning(bare: Any) -> None:
     (warning,) = re.findall(r"^WARNING: .*", bare.started.stderr, re.MULTILINE)
     assert "'multiuser_cluster'" in warning
 
 
-def test_nobody_logs_in_by_password(bare: Any) -> None:
+def test_password_login_is_disabled(bare: Any) -> None:
     assert offered(bare) == "publickey"
 
 
@@ -145,19 +145,19 @@ def test_nobody_logs_in_by_password(bare: Any) -> None:
     ],
     ids=["where sshd_config includes nothing", "where setup was interrupted before sshd was told"],
 )
-def test_nobody_logs_in_by_password_after_another_setup(bare: Any, spoil: str) -> None:
+def test_setup_disables_password_login_again(bare: Any, spoil: str) -> None:
     bare.ssh(spoil, "bare")
     wait_for(lambda: offered(bare) == "publickey,password")
     bare.ok("setup", "bare")
     wait_for(lambda: offered(bare) == "publickey")
 
 
-def test_second_setup_of_the_bare_node_changes_nothing(bare: Any) -> None:
+def test_second_setup_of_bare_node_changes_nothing(bare: Any) -> None:
     again = bare.run("setup", "-v", "bare")
     assert re.findall(r"changed=(\d+)", again.stdout + again.stderr) == ["0"]
 
 
-def test_node_forgets_the_proxy_and_the_rule_for_passwords(bare: Any) -> None:
+def test_setup_reverts_proxy_and_password_settings_when_unset(bare: Any) -> None:
     setup = BARE_SETUP.replace("after=HOME/after.yml\n", "")
     configure(bare, "bare", login=BARE_LOGIN, setup=setup, image=bare.image)
     bare.ok("setup", "bare")
@@ -238,7 +238,7 @@ def calls(user: Any) -> list[str]:
 @pytest.mark.parametrize(
     "command", [("setup", "proxied"), ("ssh", "proxied", "--", "true"), ("sftp", "proxied", "--", "-b", "-")]
 )
-def test_proxy_command_gets_the_same_from_everybody(proxied: Any, command: tuple[str, ...]) -> None:
+def test_all_commands_pass_same_arguments_to_proxy_command(proxied: Any, command: tuple[str, ...]) -> None:
     calls(proxied)
     proxied.ok(*command)
     given = calls(proxied)
@@ -248,7 +248,7 @@ def test_proxy_command_gets_the_same_from_everybody(proxied: Any, command: tuple
     }
 
 
-def test_ssh_config_leads_through_the_proxy_with_the_agents_key(proxied: Any, tmp_path: Path) -> None:
+def test_ssh_config_uses_proxy_command_and_agent_key(proxied: Any, tmp_path: Path) -> None:
     config = tmp_path / "ssh.conf"
     proxied.ok("ssh-config", "proxied", "--output", str(config))
     calls(proxied)
@@ -258,7 +258,7 @@ def test_ssh_config_leads_through_the_proxy_with_the_agents_key(proxied: Any, tm
     assert re.sub(r" \d+ ", " PORT ", given, count=1) == "127.0.0.1 PORT debian frontend001 100% +%s"
 
 
-def test_own_tasks_are_run_by_the_user_named(proxied: Any) -> None:
+def test_custom_tasks_run_as_configured_user(proxied: Any) -> None:
     proxied.ok("setup", "proxied")
     assert set(proxied.ssh("cat /var/tmp/mine", "proxied").split()) == {"worker"}
 
@@ -277,7 +277,7 @@ def test_missing_agent_is_reported(
     assert (f"SSH_AUTH_SOCK={socket}" in refused.stderr) == bool(socket)
 
 
-def test_agent_without_the_key_is_told(proxied: Any, agent: Path) -> None:
+def test_key_missing_from_agent_is_reported(proxied: Any, agent: Path) -> None:
     private = str(agent.with_name("kept"))
     subprocess.run(["ssh-add", "-q", "-d", private], check=True)
     try:
@@ -330,7 +330,7 @@ def plain(new_user: Any) -> Iterator[Any]:
         ("image_sudo=no", r"image_user=debian .*image_sudo=no .*\bdebian\b.*uid [1-9]"),
     ],
 )
-def test_user_who_is_not_root_is_refused_by_the_first_step(plain: Any, login: str, pattern: str) -> None:
+def test_setup_user_without_root_is_rejected_during_bootstrap(plain: Any, login: str, pattern: str) -> None:
     configure(plain, "plain", login=f"{plain.login}\n{login}", setup=SHIPPED)
     refused = plain.run("setup", "plain")
     assert refused.returncode == 4
@@ -338,13 +338,13 @@ def test_user_who_is_not_root_is_refused_by_the_first_step(plain: Any, login: st
     assert re.search(rf"frontend001: setup: .*{task}.*{pattern}", refused.stdout)
 
 
-def test_root_under_another_name_sets_nodes_up(plain: Any) -> None:
+def test_setup_works_with_root_alias(plain: Any) -> None:
     configure(plain, "plain", login=f"{plain.login}\nimage_user_sudo=toor", setup=SHIPPED)
     plain.ok("setup", "plain")
     assert plain.ssh("test -O /var/tmp/after || sudo stat -c %u /var/tmp/after", "plain") == "0\n"
 
 
-def test_proxy_command_that_fails_is_named(plain: Any) -> None:
+def test_failing_proxy_command_is_reported(plain: Any) -> None:
     command = "sh -c 'echo the gate is closed >&2; exit 9'"
     cluster = f"ssh_proxy_command={command}\nssh_probe_timeout=1"
     configure(plain, "plain", login=plain.login, setup=SHIPPED, cluster=cluster)

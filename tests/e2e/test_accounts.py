@@ -81,7 +81,7 @@ def test_unlocking_restores_the_password_and_expiry_date(node):
     assert node.run(FILES) == before
 
 
-def test_only_accounts_that_we_created_are_locked(node):
+def test_only_managed_accounts_are_locked(node):
     node.run("useradd -u 1500 -s /bin/sh carol")
     node.apply(users={"carol": 1500, "debian": 1000, **USERS})
     node.run("userdel bob; useradd -u 1600 bob")
@@ -92,7 +92,7 @@ def test_only_accounts_that_we_created_are_locked(node):
 
 
 @pytest.mark.parametrize(("existing_host", "locked"), [(False, ["alice", "bob"]), (True, [])])
-def test_upgrade_spares_users_that_an_earlier_release_removed(node, existing_host, locked):
+def test_upgrade_does_not_lock_users_removed_by_earlier_release(node, existing_host, locked):
     node.run(f"for name in alice bob gone; do useradd $name; done; : >{REGISTRY}")
     if existing_host:
         node.run("mkdir /var/lib/elasticluster-host")
@@ -111,7 +111,7 @@ def test_new_node_reserves_the_uids_of_removed_users(node):
     assert node.run("su - bob -c pwd") == "/home/bob"
 
 
-def test_members_and_administrators_lose_only_what_we_granted(node):
+def test_only_managed_memberships_and_sudo_rights_are_revoked(node):
     node.run("groupadd -g 4000 site; useradd -u 1500 -G site carol")
     users = {**USERS, "carol": 1500, "J.DOE": 2003}
     groups = {**LAB, "site": {"gid": 4000, "members": ["alice", "carol"]}}
@@ -135,7 +135,7 @@ def test_released_host_keeps_its_users_but_not_their_groups(node):
     assert not node.is_locked("bob")
 
 
-def test_connection_that_runs_a_command_stays_open(node):
+def test_locking_user_keeps_sessions_with_running_commands(node):
     node.apply(users=USERS)
     node.run("cp /bin/sh /opt/sshd-session; mkfifo -m 666 /tmp/idle")
     for name, command in (("alice", "read line </tmp/idle"), ("bob", "sleep 600; :")):
@@ -146,7 +146,7 @@ def test_connection_that_runs_a_command_stays_open(node):
     assert node.run("ps -u alice,bob -o user=").split() == ["bob", "bob"]
 
 
-def test_conflict_is_named_and_changes_nothing(node):
+def test_id_conflict_is_reported_and_changes_nothing(node):
     before = node.run(FILES)
     for options, problem in (
         ({"users": {"carol": 1000}}, "UID 1000 of carol belongs to debian"),

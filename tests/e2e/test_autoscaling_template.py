@@ -75,7 +75,7 @@ def user(new_user, image):
         os.kill(pid, signal.SIGKILL)
 
 
-def test_start_is_the_only_command_needed(user, engine):
+def test_start_alone_launches_the_autoscaler(user, engine):
     output = user.ok("start", NAME)
     assert "running on this computer" in output
     assert "To start one" not in output
@@ -90,7 +90,7 @@ def test_start_is_the_only_command_needed(user, engine):
 
 
 @pytest.mark.full
-def test_commands_restart_and_remove_the_process(user, image):
+def test_commands_restart_and_remove_the_autoscaler_process(user, image):
     configure(user, image, autoscaler="manual")
     user.ok("start", NAME)
     configure(user, image)
@@ -129,7 +129,7 @@ def test_commands_restart_and_remove_the_process(user, image):
 
 
 @pytest.mark.full
-def test_process_outlives_a_program_that_uses_a_database(user):
+def test_autoscaler_outlives_api_program_with_sql_storage(user):
     program = [sys.executable, "-W", "error::ResourceWarning", "-c", PROGRAM, "sqlite:///clusters.db"]
     subprocess.run(program, env=user.environment(), cwd=user.home, check=True)
     storage = f"--storage=sqlite:///{user.home}/clusters.db"
@@ -156,7 +156,7 @@ def test_detached_run_scales_and_powers_off(user, residue):
 
 
 @pytest.mark.full
-def test_live_test_passes(user, image):
+def test_live_suite_passes(user, image):
     configure(user, image, compute_nodes_max="2")
     report = user.home / "report.json"
     command = [sys.executable, "-m", "tests.lifecycle.live", NAME, "--yes", f"--report={report}"]

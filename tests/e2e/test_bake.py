@@ -85,7 +85,7 @@ def files_of(engine, image):
         container.remove(v=True)
 
 
-def test_bake_ends_with_a_line_for_each_image_and_leaves_no_machine(baked):
+def test_bake_prints_each_image_and_leaves_no_instances(baked):
     lines = baked.baked.stdout.splitlines()[-2:]
     for line, kind in zip(lines, ("frontend", "compute"), strict=True):
         assert re.fullmatch(rf"{kind}: {re.escape(baked.images[kind])}, \d+ MB, \d+ s", line)
@@ -94,7 +94,7 @@ def test_bake_ends_with_a_line_for_each_image_and_leaves_no_machine(baked):
     assert baked.kept_after_bake == []
 
 
-def test_nodes_are_made_of_the_images_and_nothing_is_installed_on_them(baked, engine):
+def test_nodes_boot_from_baked_images_without_installing_packages(baked, engine):
     made = {name: image_of(container) for name, container in containers(engine, baked).items()}
     assert made == {"frontend001": baked.images["frontend"], "compute001": baked.images["compute"]}
     assert INSTALLS not in baked.started.stderr + baked.started.stdout
@@ -109,7 +109,7 @@ def test_apt_finds_packages_without_an_update(baked):
     baked.ssh("sudo apt-get install --simulate bc")
 
 
-def test_each_node_has_an_identity_of_its_own(baked):
+def test_each_node_has_unique_machine_id_and_host_key(baked):
     command = "cat /etc/machine-id /etc/ssh/ssh_host_*_key.pub"
     said = [baked.ok("ssh", "slurm", "-n", node, "--", command) for node in ("frontend001", "compute001")]
     lines = [{line.split()[1] if " " in line else line for line in text.splitlines()} for text in said]
@@ -117,13 +117,13 @@ def test_each_node_has_an_identity_of_its_own(baked):
     assert lines[0].isdisjoint(lines[1])
 
 
-def test_no_service_waits_to_be_configured(baked):
+def test_baked_nodes_have_no_failed_services(baked):
     for node in ("frontend001", "compute001"):
         assert baked.ok("ssh", "slurm", "-n", node, "--", "systemctl --failed --no-legend") == ""
 
 
 @pytest.mark.parametrize("kind", ["frontend", "compute"])
-def test_image_holds_nothing_secret_and_nothing_of_its_machine(baked, engine, kind):
+def test_image_contains_no_secrets_or_instance_identity(baked, engine, kind):
     files = files_of(engine, baked.images[kind])
     assert "usr/sbin/munged" in files
     forbidden = re.compile(
@@ -139,7 +139,7 @@ def test_image_holds_nothing_secret_and_nothing_of_its_machine(baked, engine, ki
     assert [path for path in files if services.fullmatch(path)] == []
 
 
-def test_container_made_of_an_image_by_hand_belongs_to_no_cluster(baked, engine):
+def test_gc_ignores_container_created_manually_from_baked_image(baked, engine):
     container = engine.containers.create(baked.images["compute"])
     try:
         assert container.short_id not in baked.ok("gc", "--dry-run", "--json")
@@ -147,7 +147,7 @@ def test_container_made_of_an_image_by_hand_belongs_to_no_cluster(baked, engine)
         container.remove(v=True)
 
 
-def test_new_nodes_are_made_of_the_images_too(baked, engine):
+def test_added_nodes_use_baked_images(baked, engine):
     baked.grown = baked.run("resize", "-v", "-a", "1:compute", "slurm")
     assert baked.grown.returncode == 0, baked.grown.stderr
     assert INSTALLS not in baked.grown.stderr + baked.grown.stdout
@@ -170,7 +170,7 @@ def test_second_bake_does_nothing(baked):
     ],
     ids=["another package", "another user"],
 )
-def test_nodes_that_no_image_fits_are_made_without_and_that_is_said(baked, engine, edit):
+def test_outdated_images_are_reported_and_not_used(baked, engine, edit):
     config = baked.home / ".elasticluster/config"
     before = config.read_text()
     config.write_text(before.replace(*edit))
@@ -188,7 +188,7 @@ def test_nodes_that_no_image_fits_are_made_without_and_that_is_said(baked, engin
         baked.ok("stop", "--yes", "other")
 
 
-def test_value_that_its_variable_cannot_have_is_a_problem_of_the_configuration(baked):
+def test_invalid_variable_value_is_a_configuration_error(baked):
     config = baked.home / ".elasticluster/config"
     before = config.read_text()
     config.write_text(before.replace("slurm_mpi=no", "slurm_mpi=perhaps"))
@@ -200,7 +200,7 @@ def test_value_that_its_variable_cannot_have_is_a_problem_of_the_configuration(b
     assert_mentions(result.stderr, "slurm_mpi", "'perhaps'")
 
 
-def test_what_a_killed_bake_has_left_is_on_record_and_removed_by_the_next(baked, residue):
+def test_killed_bake_is_recorded_and_cleaned_up_by_next_bake(baked, residue):
     process = baked.begin("bake", "slurm", "--force", stderr=subprocess.PIPE)
     wait_for(lambda: process.stderr.readline().startswith("Connecting"))
     process.send_signal(signal.SIGKILL)
@@ -219,7 +219,7 @@ def test_what_a_killed_bake_has_left_is_on_record_and_removed_by_the_next(baked,
     assert listed(baked) == baked.images
 
 
-def test_name_that_a_bake_needs_is_not_taken_from_a_cluster(baked):
+def test_bake_fails_if_its_cluster_name_is_taken(baked):
     baked.ok("start", "slurm", "--name", "bake-slurm", "--nodes", "0:compute", "--no-setup")
     result = baked.run("bake", "slurm", "--force")
     assert result.returncode == 73
@@ -228,7 +228,7 @@ def test_name_that_a_bake_needs_is_not_taken_from_a_cluster(baked):
     baked.ok("stop", "--yes", "bake-slurm")
 
 
-def test_images_are_removed_when_nothing_is_made_of_them(baked):
+def test_images_in_use_are_not_removed(baked):
     in_use = baked.run("bake", "slurm", "--remove")
     assert in_use.returncode == 69
     assert in_use.stdout == ""
@@ -238,7 +238,7 @@ def test_images_are_removed_when_nothing_is_made_of_them(baked):
     baked.ok("stop", "--yes", "slurm")
 
 
-def test_new_images_take_the_names_of_old_ones_that_are_then_removed(baked, engine):
+def test_forced_bake_replaces_old_images(baked, engine):
     before = ids_of(engine, baked)
     forced = baked.run("bake", "slurm", "--force")
     assert forced.returncode == 0, forced.stderr
@@ -249,7 +249,7 @@ def test_new_images_take_the_names_of_old_ones_that_are_then_removed(baked, engi
     assert left.isdisjoint(before.values())
 
 
-def test_images_of_a_template_that_is_not_configured_any_more_can_be_listed_and_removed(baked):
+def test_images_of_deleted_template_can_be_listed_and_removed(baked):
     config = baked.home / ".elasticluster/config"
     before = config.read_text()
     config.write_text(before.replace("[cluster/slurm]", "[cluster/another]"))
@@ -265,7 +265,7 @@ def test_images_of_a_template_that_is_not_configured_any_more_can_be_listed_and_
     assert baked.ok("bake", "slurm", "--list", "--json").strip() == "[]"
 
 
-def test_nodes_from_one_image_have_their_own_default_tls_key(new_user, engine):
+def test_nodes_from_one_image_have_unique_default_tls_keys(new_user, engine):
     user = new_user("tls")
     setup = "global_var_slurm_mpi=no\ncompute_var_common_packages=ssl-cert"
     configure(user, slurm_image(engine.api), setup=setup, cluster="compute_nodes=2")

@@ -73,7 +73,7 @@ def openstack() -> Iterator[Given]:
 
 
 @pytest.mark.parametrize("cloud", [ec2, google, openstack], ids=lambda cloud: cloud.__name__)
-def test_nodes_boot_from_images_that_were_made_of_nodes(new_user: Any, cloud: Any) -> None:
+def test_nodes_boot_from_baked_images(new_user: Any, cloud: Any) -> None:
     with cloud() as (given, things):
         before = things()
         user = new_user("baked")

@@ -84,7 +84,7 @@ def run(user, days, *words):
     return ends(begin(user, *words))
 
 
-def test_the_clock_of_these_tests_does_jump(user):
+def test_fake_clock_takes_effect(user):
     for days in (-400, 400):
         user.clock.jump(days)
         told = subprocess.run(
@@ -97,7 +97,7 @@ def test_the_clock_of_these_tests_does_jump(user):
         assert abs(float(told) - time.time() - days * DAY) < 60
 
 
-def test_clock_that_jumps_between_commands_changes_nothing(user, residue):
+def test_clock_jump_between_commands_has_no_effect(user, residue):
     run(user, 30, "start", "slurm")
     before = ids(user)
     run(user, -400, "start", "slurm")
@@ -110,7 +110,7 @@ def test_clock_that_jumps_between_commands_changes_nothing(user, residue):
     assert residue(uuid) == []
 
 
-def test_clock_that_jumps_within_a_command_ends_no_wait_early_or_late(user, engine):
+def test_clock_jump_during_command_does_not_affect_timeouts(user, engine):
     write(user, UNTIL_ALLOWED)
     starting = begin(user, "start", "slurm")
     (uuid,) = wait_for(user.uuids)
@@ -132,7 +132,7 @@ def test_clock_that_jumps_within_a_command_ends_no_wait_early_or_late(user, engi
     assert all(node["failure"] is None for node in nodes(user).values())
 
 
-def test_cluster_from_the_future_is_not_younger_than_new(user, residue):
+def test_cluster_with_future_creation_time_has_age_zero(user, residue):
     run(user, 400, "start", "slurm", "--no-setup")
     (uuid,) = user.uuids()
     for file in (user.home / ".elasticluster/storage").glob("[!.]*"):

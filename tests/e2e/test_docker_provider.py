@@ -152,18 +152,18 @@ def test_login_works_with_the_key_and_the_pinned_host_key(nodes: Nodes, pair: li
         assert nodes.run(instance, "id -un; sudo -n id -un; echo $HOME") == "debian\nroot\n/home/debian"
 
 
-def test_host_keys_are_one_for_each_node(nodes: Nodes, pair: list[Instance]) -> None:
+def test_each_node_has_a_unique_host_key(nodes: Nodes, pair: list[Instance]) -> None:
     first, second = nodes.provider.host_keys([one.id for one in pair]).values()
     assert first[0].startswith("ssh-ed25519 ")
     assert first != second
     assert nodes.run(pair[0], "cut -d' ' -f1,2 /etc/ssh/ssh_host_*.pub") == "\n".join(first)
 
 
-def test_nodes_have_machine_ids_of_their_own(nodes: Nodes, pair: list[Instance]) -> None:
+def test_each_node_has_a_unique_machine_id(nodes: Nodes, pair: list[Instance]) -> None:
     assert len({nodes.run(one, "cat /etc/machine-id") for one in pair}) == 2
 
 
-def test_nodes_know_their_names_and_find_each_other(nodes: Nodes, pair: list[Instance]) -> None:
+def test_nodes_have_correct_hostnames_and_resolve_each_other(nodes: Nodes, pair: list[Instance]) -> None:
     for instance in pair:
         assert nodes.run(instance, "hostname -f") == instance.tags.node
         for other in pair:
@@ -173,12 +173,12 @@ def test_nodes_know_their_names_and_find_each_other(nodes: Nodes, pair: list[Ins
             ]
 
 
-def test_home_is_shared_and_belongs_to_the_user_everywhere(nodes: Nodes, pair: list[Instance]) -> None:
+def test_home_is_shared_and_owned_by_login_user(nodes: Nodes, pair: list[Instance]) -> None:
     nodes.run(pair[0], "echo shared >note")
     assert nodes.run(pair[1], "cat note; stat -c %U:%G note") == "shared\ndebian:debian"
 
 
-def test_whole_system_comes_up_without_a_failed_unit(nodes: Nodes, pair: list[Instance]) -> None:
+def test_system_boots_without_failed_units(nodes: Nodes, pair: list[Instance]) -> None:
     assert nodes.run(pair[0], "systemctl is-system-running --wait") == "running"
     assert nodes.run(pair[0], "cat /proc/1/cgroup | grep -c system.slice") == "0"
 
@@ -190,7 +190,7 @@ def test_flavor_limits_the_container(engine: APIClient, pair: list[Instance]) ->
     assert limits["Privileged"] is False
 
 
-def test_scratch_file_can_exceed_memory_and_running_out_is_reported(few: Nodes, engine: APIClient) -> None:
+def test_tmp_can_exceed_memory_and_oom_kill_is_reported(few: Nodes, engine: APIClient) -> None:
     [node] = few.start(few.request("x001", flavor="1cpu-0.125ram"))
     write = "systemctl is-system-running --wait; head -c 160M /dev/zero >/tmp/big; stat -c %s /tmp/big"
     assert few.run(node, write).split() == ["running", str(160 * 2**20)]
@@ -202,7 +202,7 @@ def test_scratch_file_can_exceed_memory_and_running_out_is_reported(few: Nodes, 
     assert "big" not in few.run(few.list([node.id])[0], "ls /tmp").split()
 
 
-def test_user_data_ran_as_root_and_left_its_output(nodes: Nodes, pair: list[Instance]) -> None:
+def test_user_data_runs_as_root_and_logs_its_output(nodes: Nodes, pair: list[Instance]) -> None:
     log = wait_for(lambda: _log_if_ended(nodes, pair[0])).splitlines()
     assert log[0] == "root"
     assert log[2:] == ["the end", "image_userdata ended with status 0"]
@@ -217,7 +217,7 @@ def _log_if_ended(nodes: Nodes, instance: Instance) -> str:
     return text if "ended with status" in text else ""
 
 
-def test_paused_node_keeps_its_identity_and_runs_no_user_data_again(
+def test_resumed_node_keeps_host_key_and_does_not_rerun_user_data(
     nodes: Nodes, pair: list[Instance], engine: APIClient
 ) -> None:
     before = (nodes.provider.host_keys([pair[1].id]), wait_for(lambda: _log_if_ended(nodes, pair[1])))
@@ -234,25 +234,25 @@ def test_paused_node_keeps_its_identity_and_runs_no_user_data_again(
     assert (nodes.provider.host_keys([again.id]), _log_if_ended(nodes, again)) == before
 
 
-def test_ids_are_those_that_docker_ps_prints(engine: APIClient, nodes: Nodes, pair: list[Instance]) -> None:
+def test_instance_ids_match_docker_ps(engine: APIClient, nodes: Nodes, pair: list[Instance]) -> None:
     ours = engine.containers(filters={"label": [f"elasticluster.uuid={nodes.record.uuid}"]})
     assert {one.id for one in pair} == {summary["Id"][:12] for summary in ours}
     assert nodes.provider.get_ips(ours[0]["Id"]) == nodes.provider.get_ips(ours[0]["Id"][:12])
 
 
-def test_pause_of_a_missing_container_is_an_error_of_its_own(nodes: Nodes) -> None:
+def test_pausing_missing_container_reports_not_found(nodes: Nodes) -> None:
     errors = nodes.provider.pause_instances(["no-such-container"])
     assert isinstance(errors["no-such-container"], InstanceNotFoundError)
     assert_mentions(str(errors["no-such-container"]), "'no-such-container'")
 
 
-def test_resume_of_a_missing_container_is_an_error_of_its_own(nodes: Nodes) -> None:
+def test_resuming_missing_container_reports_not_found(nodes: Nodes) -> None:
     errors = nodes.provider.resume_instances(["no-such-container"])
     assert isinstance(errors["no-such-container"], InstanceNotFoundError)
     assert_mentions(str(errors["no-such-container"]), "'no-such-container'")
 
 
-def test_same_create_call_twice_makes_the_nodes_once(few: Nodes) -> None:
+def test_repeated_create_call_is_idempotent(few: Nodes) -> None:
     request = few.request("twin001")
     [first] = few.start(request)
     again = few.provider.create_instances(request)
@@ -260,7 +260,7 @@ def test_same_create_call_twice_makes_the_nodes_once(few: Nodes) -> None:
     assert [one.id for one in few.provider.list_instances(few.record.uuid)] == [first.id]
 
 
-def test_container_made_but_not_started_by_a_killed_call_is_finished(few: Nodes, engine: APIClient) -> None:
+def test_repeated_create_call_starts_stopped_container(few: Nodes, engine: APIClient) -> None:
     request = few.request("cut001")
     [node] = few.start(request)
     engine.kill(node.id)
@@ -269,7 +269,7 @@ def test_container_made_but_not_started_by_a_killed_call_is_finished(few: Nodes,
     assert few.list([node.id])[0].state is InstanceState.RUNNING
 
 
-def test_name_taken_by_another_call_fails_that_node_only(few: Nodes) -> None:
+def test_name_conflict_fails_only_the_affected_node(few: Nodes) -> None:
     few.start(few.request("x001"))
     made = few.provider.create_instances(few.request("x001", "x002"))
     assert [one.tags.node for one in made.instances] == ["x002"]
@@ -287,7 +287,7 @@ def test_stop_and_release_leave_nothing(few: Nodes, engine: APIClient) -> None:
     assert not engine.volumes(filters=ours)["Volumes"]
 
 
-def test_release_cuts_off_what_still_hangs_on_the_network(few: Nodes, engine: APIClient) -> None:
+def test_release_disconnects_foreign_containers_from_network(few: Nodes, engine: APIClient) -> None:
     [node] = few.start(few.request("x001"))
     engine.create_volume(f"{few.record.uuid}-other")
     few.provider.stop_instances([node.id])
@@ -309,19 +309,19 @@ def _node_image(engine: APIClient) -> str:
     return str(engine.images("elasticluster/node")[0]["Id"])
 
 
-def test_bare_image_gets_nothing_installed_and_lets_root_in(few: Nodes, engine: APIClient) -> None:
+def test_bare_image_allows_root_login_without_installing_packages(few: Nodes, engine: APIClient) -> None:
     [node] = few.start(few.request("bare001", image_id=bare_image(engine), image_user="root"))
     assert few.run(node, "id -un; command -v python3 sudo; echo none", user="root") == "root\nnone"
     assert few.run(node, "systemctl is-system-running --wait", user="root") == "running"
 
 
-def test_bare_image_gets_its_user_without_sudo(few: Nodes, engine: APIClient) -> None:
+def test_login_user_is_created_on_bare_image(few: Nodes, engine: APIClient) -> None:
     [node] = few.start(few.request("bare001", image_id=bare_image(engine), image_user="joe"))
     assert few.run(node, "id -un; id -u; pwd", user="joe") == "joe\n1000\n/home/joe"
 
 
 @pytest.mark.full
-def test_image_without_an_init_gets_what_a_node_needs(few: Nodes, engine: APIClient) -> None:
+def test_image_without_init_gets_systemd_sudo_and_python(few: Nodes, engine: APIClient) -> None:
     [node] = few.start(few.request("app001", image_id=minimal_image(engine)))
     assert few.run(node, "sudo -n systemctl is-system-running --wait; command -v python3") == (
         "running\n/usr/bin/python3"
@@ -329,14 +329,14 @@ def test_image_without_an_init_gets_what_a_node_needs(few: Nodes, engine: APICli
 
 
 @pytest.mark.full
-def test_debian_12_is_a_base_system_too(few: Nodes) -> None:
+def test_debian_12_base_image_is_supported(few: Nodes) -> None:
     [node] = few.start(few.request("old001", image_id="debian-12"))
     assert few.run(
         node, ". /etc/os-release; echo $ID $VERSION_ID; sudo -n systemctl is-system-running --wait"
     ) == ("debian 12\nrunning")
 
 
-def test_system_of_an_image_is_known_before_a_node_is_made(few: Nodes, engine: APIClient) -> None:
+def test_image_os_is_detected_before_launch(few: Nodes, engine: APIClient) -> None:
     images = ("debian-13", bare_image(engine), "no-such-image")
     found = [few.provider.os_release(few.request("n", image_id=image).spec) for image in images]
     assert [(one.get("ID"), one.get("VERSION_ID")) for one in found] == [("debian", "13")] * 2 + [
@@ -344,7 +344,7 @@ def test_system_of_an_image_is_known_before_a_node_is_made(few: Nodes, engine: A
     ]
 
 
-def test_single_instance_of_the_documented_verbs(key: KeyPair) -> None:
+def test_legacy_api_starts_and_stops_an_instance(key: KeyPair) -> None:
     provider = DockerProvider()
     instance_id = provider.start_instance(
         "k", key.public_path, key.private_path, "default", "1cpu-0.5ram", "debian-13", "", username="debian"
@@ -359,16 +359,14 @@ def test_single_instance_of_the_documented_verbs(key: KeyPair) -> None:
     assert not provider.list_instances(uuid)
 
 
-def test_flavor_larger_than_the_machine_is_refused_before_anything_is_made(
-    few: Nodes, engine: APIClient
-) -> None:
+def test_flavor_larger_than_host_is_rejected_in_preflight(few: Nodes, engine: APIClient) -> None:
     cpus = engine.info()["NCPU"]
     with pytest.raises(FlavorError) as caught:
         few.provider.preflight(few.record, [few.request("x001", flavor="1000cpu-1ram")], few.told.append)
     assert_mentions(caught.value.message, cpus, "'1000cpu-1ram'", "1000")
 
 
-def test_image_that_does_not_exist_is_refused_before_anything_is_made(few: Nodes, closed_port: int) -> None:
+def test_nonexistent_image_is_rejected_before_launch(few: Nodes, closed_port: int) -> None:
     image = f"127.0.0.1:{closed_port}/no-such-image:1"
     request = few.request("x001", image_id=image)
     with pytest.raises(ImageError) as caught:
@@ -378,9 +376,7 @@ def test_image_that_does_not_exist_is_refused_before_anything_is_made(few: Nodes
     assert [type(event) for event in few.told] == [Notice]
 
 
-def test_image_that_cannot_become_a_node_is_refused_with_the_last_lines(
-    few: Nodes, engine: APIClient
-) -> None:
+def test_failed_image_build_is_reported_with_log_tail(few: Nodes, engine: APIClient) -> None:
     empty = "elasticluster/test-empty:1"
     name, tag = empty.split(":")
     before = _unnamed_images(engine)
@@ -411,7 +407,7 @@ def test_missing_public_key_fails_the_node_and_leaves_no_container(few: Nodes) -
     assert not few.provider.list_instances(few.record.uuid)
 
 
-def test_too_many_nodes_for_this_machine_are_refused(few: Nodes) -> None:
+def test_node_count_above_inotify_limit_is_rejected(few: Nodes) -> None:
     limit = int(Path("/proc/sys/fs/inotify/max_user_instances").read_text(encoding="ascii"))
     names = [f"x{number:05d}" for number in range(limit)]
     with pytest.raises(QuotaError, match=rf"inotify.*\b{limit}\b"):

@@ -53,7 +53,7 @@ def test_init_start_job_and_stop(ec2, new_user, monkeypatch):
 
 
 @pytest.mark.full
-def test_shipped_template_goes_from_the_api_to_a_job_and_leaves_what_was_the_users(ec2, owner):
+def test_bundled_template_runs_job_and_keeps_user_resources(ec2, owner):
     client = ec2.client()
     group = client.create_security_group(GroupName="of-the-user", Description="d")["GroupId"]
     client.import_key_pair(KeyName="of-the-user", PublicKeyMaterial=(owner.home / "mine.pub").read_bytes())

@@ -89,7 +89,7 @@ def stop_and_assert_clean(keyboard, ec2):
 # -- preflight errors --
 
 
-def test_wrong_credentials_are_named(keyboard, ec2):
+def test_invalid_credentials_are_reported(keyboard, ec2):
     configure(keyboard, ec2, {"ec2_secret_key": "wrong"})
     output = failed(keyboard.run(*START), 77)
     assert "AuthFailure: AWS was not able to validate the provided access credentials" in output
@@ -97,7 +97,7 @@ def test_wrong_credentials_are_named(keyboard, ec2):
     assert everything(ec2) == {}
 
 
-def test_expired_credentials_are_named(keyboard, ec2):
+def test_expired_credentials_are_reported(keyboard, ec2):
     ec2.inject("*", "RequestExpired", message="Request has expired.", every=True)
     output = failed(keyboard.run(*START), 77)
     assert "RequestExpired: Request has expired." in output
@@ -115,7 +115,7 @@ UNKNOWN = [
 
 
 @pytest.mark.parametrize(("key", "value", "suggestion"), UNKNOWN, ids=[case[0] for case in UNKNOWN])
-def test_what_does_not_exist_is_named_with_the_nearest(keyboard, ec2, key, value, suggestion):
+def test_unknown_resource_suggests_closest_match(keyboard, ec2, key, value, suggestion):
     configure(keyboard, ec2, **{key: value})
     output = failed(keyboard.run(*START), 69)
     assert value in output
@@ -126,7 +126,7 @@ def test_what_does_not_exist_is_named_with_the_nearest(keyboard, ec2, key, value
 # -- launch errors --
 
 
-def test_quota_after_two_of_four_names_those_that_are_missing(keyboard, ec2):
+def test_quota_error_reports_missing_nodes_and_start_can_resume(keyboard, ec2):
     configure(keyboard, ec2, compute_nodes="3")
     ec2.set(vcpu_limit=4)
     output = failed(keyboard.run(*START), 4)
@@ -141,7 +141,7 @@ def test_quota_after_two_of_four_names_those_that_are_missing(keyboard, ec2):
     stop_and_assert_clean(keyboard, ec2)
 
 
-def test_zone_without_capacity_is_named(keyboard, ec2):
+def test_insufficient_zone_capacity_is_reported(keyboard, ec2):
     configure(keyboard, ec2, availability_zone=ZONES[0])
     ec2.set(capacity={ZONES[0]: 1})
     output = failed(keyboard.run(*START), 4)
@@ -150,7 +150,7 @@ def test_zone_without_capacity_is_named(keyboard, ec2):
     stop_and_assert_clean(keyboard, ec2)
 
 
-def test_machines_are_made_in_another_zone_where_one_has_no_capacity(keyboard, ec2):
+def test_launch_falls_back_to_another_zone_when_full(keyboard, ec2):
     configure(keyboard, ec2, network_ids=", ".join(subnets(ec2)), compute_nodes="3")
     ec2.set(capacity={ZONES[0]: 1})
     keyboard.ok(*START)
@@ -162,7 +162,7 @@ def test_machines_are_made_in_another_zone_where_one_has_no_capacity(keyboard, e
     stop_and_assert_clean(keyboard, ec2)
 
 
-def test_create_call_without_a_reply_makes_its_machines_once(keyboard, ec2):
+def test_lost_launch_response_creates_no_duplicates(keyboard, ec2):
     ec2.inject("RunInstances", drop_reply=True, times=2)
     keyboard.ok(*START)
     assert len(everything(ec2)["instances"]) == 2
@@ -170,14 +170,14 @@ def test_create_call_without_a_reply_makes_its_machines_once(keyboard, ec2):
     stop_and_assert_clean(keyboard, ec2)
 
 
-def test_machines_that_are_not_listed_at_once_are_waited_for(keyboard, ec2):
+def test_start_waits_for_instances_to_be_listed(keyboard, ec2):
     ec2.set(consistency_seconds=2)
     keyboard.ok(*START)
     assert len(everything(ec2)["instances"]) == 2
     stop_and_assert_clean(keyboard, ec2)
 
 
-def test_machines_that_a_listing_leaves_out_are_not_made_again(keyboard, ec2):
+def test_instances_omitted_from_listing_are_not_recreated(keyboard, ec2):
     keyboard.ok(*START)
     there = nodes_of(ec2, keyboard.owner)
     ec2.inject("DescribeInstances", omits=there, times=2)
@@ -189,7 +189,7 @@ def test_machines_that_a_listing_leaves_out_are_not_made_again(keyboard, ec2):
 # -- throttling and outages --
 
 
-def test_throttled_account_is_served_in_the_end(keyboard, ec2):
+def test_start_succeeds_despite_throttling(keyboard, ec2):
     ec2.inject("*", "RequestLimitExceeded", message="Request limit exceeded.", status=503, times=4)
     result = keyboard.run(*START)
     assert result.returncode == 0, result.stdout + result.stderr
@@ -198,7 +198,7 @@ def test_throttled_account_is_served_in_the_end(keyboard, ec2):
     stop_and_assert_clean(keyboard, ec2)
 
 
-def test_account_that_is_throttled_for_a_minute_is_served_in_the_end(keyboard, ec2):
+def test_start_survives_one_minute_of_throttling(keyboard, ec2):
     keyboard.ok("list")
     ec2.inject(
         "RunInstances", "RequestLimitExceeded", message="Request limit exceeded.", status=503, every=True
@@ -242,14 +242,14 @@ def survive_outage(keyboard, ec2, words, action, seconds):
 
 
 @pytest.mark.parametrize(("words", "action"), PHASES, ids=name_of)
-def test_service_may_be_gone_for_half_a_minute_after_any_phase(keyboard, ec2, words, action):
+def test_commands_survive_30_second_outage_after_any_phase(keyboard, ec2, words, action):
     survive_outage(keyboard, ec2, words, action, 30)
 
 
 # -- resources that are already deleted or still in use --
 
 
-def test_stop_takes_what_is_gone_for_removed(keyboard, ec2):
+def test_stop_tolerates_already_deleted_resources(keyboard, ec2):
     keyboard.ok(*START)
     client = ec2.client()
     client.terminate_instances(InstanceIds=[*nodes_of(ec2, keyboard.owner)])
@@ -262,7 +262,7 @@ def test_stop_takes_what_is_gone_for_removed(keyboard, ec2):
     assert not keyboard.user.uuids()
 
 
-def test_stop_waits_until_ending_machines_let_go_of_the_group(keyboard, ec2):
+def test_stop_waits_for_termination_to_delete_security_group(keyboard, ec2):
     keyboard.ok(*START)
     ec2.set(shutdown_seconds=3)
     ec2.forget_calls()
@@ -274,7 +274,7 @@ def test_stop_waits_until_ending_machines_let_go_of_the_group(keyboard, ec2):
 # -- instances that fail to boot --
 
 
-def test_machine_that_never_runs_is_named(keyboard, ec2):
+def test_instance_stuck_pending_is_reported(keyboard, ec2):
     configure(keyboard, ec2, start_timeout="3")
     ec2.set(boot_seconds=10**9)
     output = failed(keyboard.run(*START), 4)
@@ -284,7 +284,7 @@ def test_machine_that_never_runs_is_named(keyboard, ec2):
     stop_and_assert_clean(keyboard, ec2)
 
 
-def test_machine_that_never_answers_is_named_and_its_console_shown(keyboard, ec2):
+def test_unreachable_instance_is_reported_with_console_output(keyboard, ec2):
     """The subnet is outside the address range that the stand-in serves."""
     client = ec2.client()
     vpc = client.describe_vpcs()["Vpcs"][0]

@@ -103,6 +103,6 @@ def test_repeated_ctrl_c_still_cleans_up(start_live, ec2, read_results, tmp_path
     assert read_results()[:2] == ["interrupted", "not run"]
 
 
-def test_slurm_passes(start_live, read_results):
+def test_live_suite_passes_with_slurm(start_live, read_results):
     assert start_live("--yes").wait() == 0
     assert read_results() == ["passed"] * len(STEPS)

@@ -69,7 +69,7 @@ def down_then_up_again(user):
     return ports
 
 
-def test_engine_that_was_stopped(cluster, second):
+def test_cluster_recovers_after_engine_is_stopped(cluster, second):
     second.stop()
     away(cluster)
     second.start()
@@ -80,20 +80,20 @@ def test_engine_that_was_stopped(cluster, second):
         assert f"[127.0.0.1]:{node['ssh_port']}" in lines
 
 
-def test_engine_that_was_killed(cluster, second):
+def test_cluster_recovers_after_engine_is_killed(cluster, second):
     second.kill()
     away(cluster)
     second.start()
     down_then_up_again(cluster)
 
 
-def test_power_cut_loses_no_machine(cluster, second):
+def test_cluster_recovers_after_power_loss(cluster, second):
     second.cut_power()
     second.start()
     down_then_up_again(cluster)
 
 
-def test_stop_after_the_last_restart_leaves_nothing(cluster, second):
+def test_stop_fails_while_engine_is_down_and_cleans_up_after_restart(cluster, second):
     second.stop()
     result = cluster.run("stop", "--yes", "slurm")
     assert result.returncode == os.EX_UNAVAILABLE
@@ -107,7 +107,7 @@ def test_stop_after_the_last_restart_leaves_nothing(cluster, second):
     assert cluster.ok("list") == "No clusters found.\n"
 
 
-def test_start_whose_engine_is_killed_on_the_way_is_carried_on_with(new_user, second, cluster):
+def test_start_can_be_resumed_after_engine_is_killed(new_user, second, cluster):
     user = Inside(new_user("halfway").home, second)
     write(user)
     starting = user.begin("start", "slurm", stdout=subprocess.PIPE, stderr=subprocess.PIPE)

@@ -37,7 +37,7 @@ def somebody(new_user: Any) -> Iterator[Any]:
 
 
 @pytest.mark.full
-def test_own_role_is_a_system_like_any_other(somebody: Any) -> None:
+def test_custom_role_example_starts_and_reports_health(somebody: Any) -> None:
     _, start, _, status, ask, _, stop = commands("own-role")
     started, shown, memory = follow(somebody, [start, status, ask.replace("cache003", "cache002")])
     assert started.endswith("Your cluster `cache` is ready!\n")
@@ -52,7 +52,7 @@ def test_own_role_is_a_system_like_any_other(somebody: Any) -> None:
 
 
 @pytest.mark.full
-def test_own_role_is_baked_and_its_nodes_come_and_go(somebody: Any) -> None:
+def test_custom_role_example_can_be_baked_and_resized(somebody: Any) -> None:
     bake, start, resize, *_, remove, stop = commands("own-role")
     baked, _, resized, removed = follow(somebody, [bake, start, resize, remove])
     assert "cache" in baked
@@ -63,7 +63,7 @@ def test_own_role_is_baked_and_its_nodes_come_and_go(somebody: Any) -> None:
 
 
 @pytest.mark.full
-def test_features_of_slurm_can_be_configured_so(somebody: Any) -> None:
+def test_slurm_features_example_has_valid_configuration(somebody: Any) -> None:
     start, *_ = commands("slurm-features")
     (planned,) = follow(somebody, [f"{start} --dry-run"])
     nodes = re.findall(r"^  \+ (\w+) ", planned, flags=re.MULTILINE)
@@ -73,7 +73,7 @@ def test_features_of_slurm_can_be_configured_so(somebody: Any) -> None:
 
 
 @pytest.mark.full
-def test_features_of_slurm(somebody: Any) -> None:
+def test_slurm_features_example_runs(somebody: Any) -> None:
     start, partitions, large, short, records, stop = commands("slurm-features")
     started, listed, *hosts = follow(somebody, [start, partitions, large, short])
     assert started.endswith("Your cluster `features` is ready!\n")
@@ -116,7 +116,7 @@ def run_python(user: Any, program: str) -> str:
     return done.stdout
 
 
-def test_own_cloud(equipped: Any) -> None:
+def test_custom_cloud_example_runs(equipped: Any) -> None:
     start, greet, stop = commands("own-cloud")[1:]
     started, greeting = follow(equipped, [start, greet])
     assert started.endswith("Your cluster `loop` is set up, not verified: greeted\n")
@@ -131,7 +131,7 @@ def test_own_cloud(equipped: Any) -> None:
     "repository",
     ['PickleRepository("~/my-clusters")', 'SqlRepository("sqlite:///~/my-clusters/clusters.db")'],
 )
-def test_own_cloud_from_python_in_two_programs(equipped: Any, repository: str) -> None:
+def test_custom_cloud_python_example_runs_across_two_processes(equipped: Any, repository: str) -> None:
     (program,) = blocks("own-cloud", "python")
     printed = 'PickleRepository("~/my-clusters")'
     assert program.count(printed) == 2
@@ -145,7 +145,7 @@ def test_own_cloud_from_python_in_two_programs(equipped: Any, repository: str) -
     assert [path.name for path in (equipped.home / "my-clusters").glob("[!.]*")] in ([], ["clusters.db"])
 
 
-def test_own_setup_provider(equipped: Any) -> None:
+def test_custom_setup_provider_example_runs(equipped: Any) -> None:
     start, show, stop = commands("own-setup-provider")[1:]
     started, shown = follow(equipped, [start, show])
     assert started.endswith("Your cluster `scripted` is set up, not verified: ScriptSetup\n")
@@ -153,13 +153,13 @@ def test_own_setup_provider(equipped: Any) -> None:
     follow(equipped, [stop])
 
 
-def test_own_repository(equipped: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_custom_repository_example_runs(equipped: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PYTHONPATH", str(ROOT / "examples/own-repository"))
     (program,) = blocks("own-repository", "python")
     assert run_python(equipped, program) == "remembered ['worker001']\n"
 
 
-def test_own_command(equipped: Any) -> None:
+def test_custom_command_example_runs(equipped: Any) -> None:
     help_, every, some = commands("own-command")[1:]
     cluster = Cluster("slurm", repository=JsonRepository(str(equipped.home / ".elasticluster/storage")))
     for kind in ("frontend", "compute"):

@@ -83,14 +83,14 @@ def reject(user, *arguments):
     return result.stderr
 
 
-def test_start_lists_the_changes_and_asks(make_user, hosts):
+def test_start_lists_changes_and_requires_confirmation(make_user, hosts):
     errors = reject(make_user())
     assert f"{hosts[1].address} becomes compute001 (Debian GNU/Linux 13" in errors
     for text in ("beta -> compute001", "name resolution", "slurmd", "not in known_hosts", "--yes"):
         assert text in errors
 
 
-def test_all_unsuitable_hosts_are_named_before_any_change(make_user, hosts):
+def test_all_unsuitable_hosts_are_reported_before_any_change(make_user, hosts):
     head, first, second = hosts
     head.run("useradd --uid 1500 --no-create-home ann; cp /bin/sleep /tmp/condor_master")
     head.run("mkdir -p /var/lib/slurm/slurmctld; touch /var/lib/slurm/slurmctld/job_state")
@@ -144,7 +144,7 @@ def test_known_hosts_are_honored(make_user, hosts):
     assert "known_hosts" not in user.ok("start", "lab", "--dry-run")
 
 
-def test_one_of_two_competing_clusters_gets_a_host(make_user, hosts):
+def test_only_one_of_two_competing_clusters_claims_a_host(make_user, hosts):
     users = [make_user(count=0) for _ in range(2)]
     starts = [user.begin("start", "lab", "--yes", "--no-setup", **QUIET) for user in users]
     codes = [start.wait() for start in starts]
@@ -162,7 +162,7 @@ def test_one_of_two_competing_clusters_gets_a_host(make_user, hosts):
 
 
 @pytest.mark.parametrize("restart", [False, True])
-def test_claim_is_found_after_a_kill(make_user, hosts, restart):
+def test_host_claim_is_recovered_after_a_kill(make_user, hosts, restart):
     user = make_user()
     command = [sys.executable, "-c", CLAIM_WITHOUT_RESULT, "start", "lab", "--yes"]
     assert subprocess.run(command, env=user.environment(), check=False, **QUIET).returncode == -signal.SIGKILL
@@ -174,7 +174,7 @@ def test_claim_is_found_after_a_kill(make_user, hosts, restart):
 
 
 @pytest.mark.full
-def test_slurm_survives_a_kill_resizes_and_waits_for_a_host_that_is_off(make_user, hosts):
+def test_slurm_cluster_survives_kill_resize_and_offline_host(make_user, hosts):
     user, (head, first, second) = make_user(), hosts
     start = user.begin("start", "lab", "--yes", **QUIET)
     wait_for(lambda: "Written by ElastiCluster" in first.run("cat /etc/resolv.conf"))
@@ -247,7 +247,7 @@ def test_single_label_names_resolve_and_a_dry_run_changes_nothing(make_user, hos
 
 
 @pytest.mark.full
-def test_host_that_is_gone_for_good_can_be_given_up(make_user, hosts):
+def test_permanently_lost_host_can_be_force_removed(make_user, hosts):
     user = make_user(count=2)
     user.ok("start", "lab", "--yes", "--no-setup")
     hosts[2].container.stop()
@@ -263,7 +263,7 @@ def test_host_that_is_gone_for_good_can_be_given_up(make_user, hosts):
 
 
 @pytest.mark.full
-def test_resize_does_not_mount_over_the_files_of_the_frontend(make_user, lab, hosts):
+def test_resize_does_not_mount_over_frontend_files(make_user, lab, hosts):
     user = make_user(count=0)
     user.ok("start", "lab", "--yes")
     hosts[0].run("mkdir /data; touch /data/thesis")
@@ -283,7 +283,7 @@ def test_resize_does_not_mount_over_the_files_of_the_frontend(make_user, lab, ho
 
 
 @pytest.mark.full
-def test_settings_behind_symbolic_links_are_restored(new_user, lab, engine):
+def test_symlinked_settings_are_restored(new_user, lab, engine):
     host, user = lab.add("linked", slurm_image(engine.api)), new_user()
     host.run("""set -e
         echo PRETTY_HOSTNAME=Lab >/etc/machine-info
@@ -311,7 +311,7 @@ def test_settings_behind_symbolic_links_are_restored(new_user, lab, engine):
 
 
 @pytest.mark.full
-def test_added_group_needs_confirmation_and_spares_existing_metrics(new_user, lab, engine):
+def test_added_group_needs_confirmation_and_keeps_existing_metrics(new_user, lab, engine):
     host, user = lab.add("monitored", slurm_image(engine.api)), new_user()
     host.run("mkdir -p /var/lib/prometheus/metrics2; touch /var/lib/prometheus/metrics2/block")
     config = build_config(lab.key, host.address, "localhost", count=0, setup=SLURM)
@@ -349,7 +349,7 @@ def test_removal_after_a_failed_setup_applies_no_unconfirmed_edit(make_user, lab
 
 
 @pytest.mark.full
-def test_resize_spares_a_recovered_host_that_has_a_conflict(new_user, lab, engine):
+def test_resize_skips_recovered_host_with_a_conflict(new_user, lab, engine):
     head, first, second = (lab.add(name, slurm_image(engine.api)) for name in ("x", "y", "z"))
     user, groups = new_user(), ("slurm_master", "slurm_worker")
     config = build_config(lab.key, head.address, second.address, groups, count=0, setup=SLURM)
@@ -370,7 +370,7 @@ def test_resize_spares_a_recovered_host_that_has_a_conflict(new_user, lab, engin
 
 
 @pytest.mark.full
-def test_python_example_of_the_manual_releases_its_hosts(new_user, lab, hosts, tmp_path):
+def test_documented_python_example_releases_its_hosts(new_user, lab, hosts, tmp_path):
     manual = (Path(__file__).parents[2] / "docs/ssh.md").read_text()
     program = manual.split("```python\n")[1].split("```")[0]
     for old, new in {
@@ -435,7 +435,7 @@ def test_released_hosts_can_run_the_same_system_again(new_user, lab, engine, gro
 
 @pytest.mark.full
 @pytest.mark.parametrize("system", [pytest.param("hadoop", marks=pytest.mark.requires("maven")), "spark"])
-def test_released_hosts_can_run_the_same_data_system_again(new_user, lab, engine, system):
+def test_released_hosts_can_run_hadoop_or_spark_again(new_user, lab, engine, system):
     image = load_driver(system).build_image(engine.api)
     groups = (f"{system}_master", f"{system}_worker")
     start_and_release(new_user(), lab, image, groups, "global_var_hadoop_spark=no")

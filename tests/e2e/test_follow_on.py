@@ -281,14 +281,14 @@ def test_run_follows_only_its_own_jobs(user, engine, scheduler):
             check(user, "test", SYSTEMS[scheduler])
 
 
-def test_elastic_cluster_grows_for_a_chain(user, engine):
+def test_elastic_cluster_scales_up_for_chained_jobs(user, engine):
     configure(user, engine, nodes=ELASTIC)
     user.ok("run", "test", *write_project(job=CHAIN))
     assert Path("out/final.txt").read_text() == "1\n"
     assert_nothing_left(user, engine)
 
 
-def test_attach_finishes_a_chain_after_a_kill(user, engine):
+def test_attach_completes_chained_jobs_after_a_kill(user, engine):
     configure(user, engine, nodes=ELASTIC)
     with run_until(user, "Waiting for follow-on", "test", *write_project(job=CHAIN)):
         (name,) = open_repository(user).store.names()

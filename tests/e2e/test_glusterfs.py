@@ -73,13 +73,15 @@ def on_disk(user: Any, node: str, file: str) -> str:
     return str(user.ok("ssh", "slurm", "-n", node, "--", f"sudo sh -c 'cat /srv/glusterfs/*/{file}'"))
 
 
-def test_job_writes_on_every_node_and_each_sees_the_files_of_the_others(cluster: Any) -> None:
+def test_files_written_by_jobs_are_visible_on_all_nodes(cluster: Any) -> None:
     assert cluster.started.endswith("Your cluster `slurm` is ready!\n")
     assert sorted(cluster.ssh(MEET).split()) == ["compute001"] * 2 + ["compute002"] * 2
     assert cluster.ssh("cat /glusterfs/compute*").split() == ["compute001", "compute002"]
 
 
-def test_routed_host_reaches_glusterfs_only_where_it_is_trusted(cluster: Any, engine: DockerClient) -> None:
+def test_outside_host_reaches_glusterfs_only_on_nodes_that_trust_it(
+    cluster: Any, engine: DockerClient
+) -> None:
     trusting, other = (container(engine, cluster, name) for name in ("frontend001", "compute001"))
     with create_outsider(engine, other) as outsider:
         for node in (trusting, other):
@@ -88,7 +90,7 @@ def test_routed_host_reaches_glusterfs_only_where_it_is_trusted(cluster: Any, en
             assert outsider.connect(node, {22, *ports}) == ({22, *ports} if node is trusting else {22})
 
 
-def test_lost_server_is_named_and_healed_when_it_is_back(cluster: Any, engine: DockerClient) -> None:
+def test_lost_server_is_reported_and_heals_after_restart(cluster: Any, engine: DockerClient) -> None:
     lost = container(engine, cluster, "compute002")
     lost.kill()
     cluster.ssh("echo meanwhile >/glusterfs/news; cat /glusterfs/compute002")
@@ -100,9 +102,7 @@ def test_lost_server_is_named_and_healed_when_it_is_back(cluster: Any, engine: D
 
 
 @pytest.mark.full
-def test_setup_keeps_the_jobs_of_a_worker_that_only_ssh_cannot_reach(
-    cluster: Any, engine: DockerClient
-) -> None:
+def test_setup_keeps_jobs_on_worker_unreachable_by_ssh(cluster: Any, engine: DockerClient) -> None:
     worker = container(engine, cluster, "compute001")
     job = cluster.ssh("sbatch --parsable --no-requeue --nodelist=compute001 --wrap='sleep 3600'").strip()
     state = f"squeue --noheader --jobs={job} --format=%T"
@@ -119,7 +119,7 @@ def test_setup_keeps_the_jobs_of_a_worker_that_only_ssh_cannot_reach(
         cluster.ok("start", "slurm")
 
 
-def test_number_of_servers_that_does_not_fit_is_refused_whatever_is_forced(cluster: Any) -> None:
+def test_invalid_server_count_is_rejected_even_with_force(cluster: Any) -> None:
     fewer = cluster.run("remove-node", "--yes", "--force", "slurm", "compute002")
     more = cluster.run("resize", "--add", "1:storage", "slurm")
     assert re.search(r"glusterfs_server.*\b2\b", fewer.stderr)

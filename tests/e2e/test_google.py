@@ -80,7 +80,7 @@ def test_init_start_job_and_stop(google, new_user, monkeypatch):
 
 
 @pytest.mark.full
-def test_cluster_without_public_addresses_is_used_through_a_tunnel(
+def test_private_cluster_works_through_iap_tunnel(
     google: GoogleServer, new_user: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A program that connects as `gcloud compute start-iap-tunnel` does is in its place."""

@@ -80,7 +80,7 @@ def workers(user: Any) -> dict[str, str]:
     return {node["name"]: node["scheduler"]["state"] for node in nodes if node["scheduler"]}
 
 
-def test_jobs_of_all_kinds_run(cluster: Any) -> None:
+def test_all_job_types_run(cluster: Any) -> None:
     """Two that need a whole worker each run at the same time only if both work."""
     array = "qsub -sync y -terse -cwd -N array -j y -t 1-2"
     ssh(
@@ -127,13 +127,13 @@ def test_usage_matches_qacct(cluster: Any) -> None:
         ("-pe openmp 2", 'the requested parallel environment "openmp" does not exist'),
     ],
 )
-def test_job_that_can_never_run_is_refused(cluster: Any, options: str, why: str) -> None:
+def test_unsatisfiable_job_is_rejected(cluster: Any, options: str, why: str) -> None:
     refused = cluster.run("ssh", "grid", "--", f"qsub {options} -b y true")
     assert refused.returncode == 1
     assert why in refused.stdout + refused.stderr
 
 
-def test_status_tells_workers_and_queue(cluster: Any) -> None:
+def test_status_reports_workers_and_queue(cluster: Any) -> None:
     begin(cluster, "shown", "-q '*@compute001'")
     said = cluster.ok("status", "grid")
     assert re.search(r"^compute001 .* busy$", said, re.MULTILINE)
@@ -143,7 +143,7 @@ def test_status_tells_workers_and_queue(cluster: Any) -> None:
 
 
 @pytest.mark.full
-def test_queue_of_another_name_takes_over_the_workers(cluster: Any, engine: DockerClient) -> None:
+def test_renamed_queue_takes_over_workers(cluster: Any, engine: DockerClient) -> None:
     begin(cluster, "older", "-q '*@compute001'")
     named = CONFIGURATION.replace("[cluster/", "global_var_gridengine_queue=main.q\n[cluster/")
     cluster.configure(named.format(image=mpi_image(engine.api)))
@@ -161,12 +161,12 @@ def test_queue_of_another_name_takes_over_the_workers(cluster: Any, engine: Dock
         ("", "bash"),
     ],
 )
-def test_shell_precedence(cluster: Any, header: str, shell: str) -> None:
+def test_job_shell_follows_precedence_rules(cluster: Any, header: str, shell: str) -> None:
     ssh(cluster, "qsub -sync y -o /dev/null -j y", stdin=f"{header}\nreadlink /proc/$$/exe >shell; true\n")
     assert ssh(cluster, "cat shell").strip() == f"/usr/bin/{shell}"
 
 
-def test_demand(cluster: Any) -> None:
+def test_demand_counts_only_eligible_pending_jobs(cluster: Any) -> None:
     begin(cluster, "occupant", "-q '*@compute001'")
     for options in ("-pe pairs 6 -l mem_free=100M -t 1-9 -tc 2", "-h", "-a 203701010000", "-l h=compute001"):
         ssh(cluster, f"qsub -w n -N waiting {options} -b y true")
@@ -190,7 +190,7 @@ def test_login_shell_has_sge_root(cluster: Any) -> None:
     assert ssh(cluster, "bash -lc 'ls $SGE_ROOT/$SGE_CELL/common/act_qmaster'")
 
 
-def test_status_points_out_a_job_that_failed_to_start(cluster: Any) -> None:
+def test_status_reports_job_that_failed_to_start(cluster: Any) -> None:
     job = ssh(cluster, "qsub -terse -o missing/out -b y true").strip()
     wait_for(lambda: "Eqw" in ssh(cluster, "qstat"))
     status = cluster.ok("status", "grid")
@@ -224,7 +224,7 @@ def test_worker_without_ssh_keeps_its_queue_and_job(cluster: Any, engine: Docker
 
 
 @pytest.mark.full
-def test_forced_removal_puts_the_job_back_into_the_queue(cluster: Any) -> None:
+def test_forced_removal_requeues_the_job(cluster: Any) -> None:
     begin(cluster, "again", "-q '*@compute002'")
     cluster.ok("remove-node", "--yes", "--force", "grid", "compute002")
     assert list(workers(cluster)) == ["compute001"]

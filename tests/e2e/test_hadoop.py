@@ -110,11 +110,11 @@ def workers(user: Any) -> dict[str, str]:
     return {node["name"]: node["scheduler"]["state"] for node in nodes if node["scheduler"]}
 
 
-def test_start_proves_every_service(cluster: Any) -> None:
+def test_start_verifies_every_service(cluster: Any) -> None:
     assert cluster.started.endswith("Your cluster `hadoop` is ready!\n")
 
 
-def test_routed_host_reaches_only_ssh(cluster: Any, engine: Any) -> None:
+def test_outside_host_reaches_only_ssh(cluster: Any, engine: Any) -> None:
     nodes = [container(engine, cluster, name) for name in ("frontend001", *workers(cluster))]
     frontend = container(engine, cluster, "frontend001")
     services = {8020, 8032, 8088, 7077, 8080}
@@ -151,19 +151,19 @@ def test_namenode_with_a_custom_directory_is_not_formatted_again(cluster: Any, e
     on(cluster, "frontend001", "HADOOP_USER_NAME=hdfs hdfs dfsadmin -safemode wait")
 
 
-def test_mapreduce_counts_the_words_of_a_file(cluster: Any) -> None:
+def test_mapreduce_wordcount_runs(cluster: Any) -> None:
     on(cluster, "compute001", "hdfs dfs -put - words", stdin=WORDS)
     on(cluster, "compute001", f"yarn jar {EXAMPLES} wordcount words counted")
     seen = on(cluster, "frontend001", "hdfs dfs -cat 'counted/part*'")
     assert seen.splitlines() == ["be\t2", "not\t1", "or\t1", "to\t2"]
 
 
-def test_spark_on_yarn_reads_files_of_hdfs_on_a_worker(cluster: Any) -> None:
+def test_spark_on_yarn_reads_hdfs_files(cluster: Any) -> None:
     seen = on(cluster, "frontend001", "cat >count.py; spark-submit --master yarn count.py", stdin=COUNT)
     assert seen.split() == ["2", "100m", "compute001"]
 
 
-def test_pages_open_in_a_browser_and_lead_to_those_of_workers(cluster: Any, tmp_path: Path) -> None:
+def test_master_and_worker_web_uis_open_in_a_browser(cluster: Any, tmp_path: Path) -> None:
     """Links on Spark's page work through its one tunnel; Hadoop's workers have pages of their own."""
     listed = cluster.ok("open", "hadoop").splitlines()
     assert {"hdfs: on frontend001", "spark: on frontend001", "datanode: on compute001"} < {*listed}
@@ -187,14 +187,14 @@ def test_pages_open_in_a_browser_and_lead_to_those_of_workers(cluster: Any, tmp_
 
 
 @pytest.mark.full
-def test_killed_data_node_comes_back(cluster: Any) -> None:
+def test_killed_datanode_is_restarted(cluster: Any) -> None:
     kill = "sudo systemctl kill --signal=KILL hadoop-datanode; hdfs dfs -cat words"
     assert on(cluster, "compute001", kill) == WORDS
     wait_for(lambda: on(cluster, "compute001", "systemctl is-active hadoop-datanode || :") == "active\n")
 
 
 @pytest.mark.full
-def test_masters_on_nodes_of_their_own_get_the_software_without_internet(
+def test_dedicated_masters_install_without_internet_access(
     new_user: Any, engine: Any, tmp_path: Path
 ) -> None:
     """Only this computer reaches the server, which listens on its loopback.

@@ -102,7 +102,7 @@ def test_usage_matches_condor_history(pool: Any) -> None:
         ("request_memory = 1TB", r"\b1048576\b.*\b3000\b.*request_memory"),
     ],
 )
-def test_job_that_no_node_can_run_is_refused(pool: Any, line: str, pattern: str) -> None:
+def test_unsatisfiable_job_is_rejected(pool: Any, line: str, pattern: str) -> None:
     refused = pool.run(
         "ssh", "htcondor", "--", "condor_submit -", stdin=f"executable=/bin/true\n{line}\nqueue\n"
     )
@@ -110,26 +110,26 @@ def test_job_that_no_node_can_run_is_refused(pool: Any, line: str, pattern: str)
     assert re.search(pattern, refused.stderr)
 
 
-def test_settings_of_the_user_count(pool: Any) -> None:
+def test_custom_settings_are_applied(pool: Any) -> None:
     assert on(pool, "condor_config_val MAX_HISTORY_ROTATIONS").strip() == "7"
     assert on(pool, "condor_status -af TotalSlotMemory | sort").split() == ["2048", "3000", "3000"]
 
 
-def test_every_user_sees_the_pool_from_every_node(pool: Any) -> None:
+def test_pool_is_visible_from_a_worker(pool: Any) -> None:
     seen = pool.ok(
         "ssh", "htcondor", "-n", "compute001", "--", "condor_status -af Machine; condor_q -name frontend001"
     )
     assert {*re.findall(r"^(\w+)\.elasticluster\.internal$", seen, re.MULTILINE)} == {*NODES}
 
 
-def test_first_job_of_the_manual(pool: Any) -> None:
+def test_documented_first_job_runs(pool: Any) -> None:
     manual = (Path(__file__).parents[2] / "docs/htcondor.md").read_text()
     submit(pool, "first", manual.partition("```text\n")[2].partition("```")[0])
     lines = on(pool, "condor_wait -wait 120 first.log >&2; cat first.*.out").splitlines()
     assert [line.split()[-1] in NODES for line in lines] == [True] * 10
 
 
-def test_demand(pool: Any) -> None:
+def test_demand_counts_only_eligible_pending_jobs(pool: Any) -> None:
     sizes = {"gpu": {"cpus": 4, "memory_mb": 4000, "gpus": 1}}
     scaling = json.dumps({"sizes": sizes, "nodes": {node: node[:-3] for node in NODES}})
     on(pool, "sudo tee /etc/condor/config.d/70-test.conf", stdin=f"ELASTICLUSTER_SCALING = {scaling}\n")
@@ -147,7 +147,7 @@ def test_demand(pool: Any) -> None:
     assert len(result["ignored"]) == 2
 
 
-def test_status_points_out_jobs_that_cannot_start(pool: Any) -> None:
+def test_status_reports_jobs_that_cannot_start(pool: Any) -> None:
     for line in ("request_gpus=1", "request_disk=900TB", "universe=parallel\nmachine_count=2"):
         submit(pool, "stuck", f"executable=/bin/true\n{line}\nqueue\n")
     output = pool.ok("status", "htcondor")

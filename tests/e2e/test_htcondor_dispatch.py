@@ -70,5 +70,5 @@ def test_lost_job_is_reported_and_requeued(stream, engine, by):
     assert stream.ssh("cat victim.starts").split() == ["started"] * 2
 
 
-def test_setup_reopens_a_worker_whose_removal_was_killed(stream):
+def test_setup_reenables_worker_after_killed_removal(stream):
     stream.check_killed_removal("compute001", SUBMIT_VICTIM)

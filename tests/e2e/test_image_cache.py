@@ -88,7 +88,7 @@ def test_jobs_run(cached):
     assert cached.ssh("srun hostname", "one").strip() == "compute001"
 
 
-def test_clusters_share_no_key(cached):
+def test_clusters_share_no_keys(cached):
     command = (
         "sudo sha256sum /etc/machine-id /etc/munge/munge.key /etc/ssh/ssh_host_*_key .ssh/authorized_keys"
     )

@@ -65,14 +65,14 @@ def package_files() -> set[str]:
     return {path.as_posix() for path in paths if not GENERATED & set(path.parts)}
 
 
-def test_wheel_holds_every_file_of_the_package(built: Path) -> None:
+def test_wheel_contains_every_package_file(built: Path) -> None:
     (wheel,) = built.glob("*.whl")
     with zipfile.ZipFile(wheel) as archive:
         held = {name for name in archive.namelist() if ".dist-info/" not in name}
     assert held == package_files()
 
 
-def test_sdist_holds_what_a_contributor_needs(built: Path) -> None:
+def test_sdist_contains_development_files(built: Path) -> None:
     (sdist,) = built.glob("*.tar.gz")
     with tarfile.open(sdist) as archive:
         held = {Path(*Path(name).parts[1:]).as_posix() for name in archive.getnames()}
@@ -92,7 +92,7 @@ def test_sdist_holds_what_a_contributor_needs(built: Path) -> None:
     assert (needed | files) - held == set()
 
 
-def test_first_command_finds_its_template(installed: Path, tmp_path: Path) -> None:
+def test_first_command_installs_default_templates(installed: Path, tmp_path: Path) -> None:
     listed = run(installed / "elasticluster", "list-templates", cwd=tmp_path, home=tmp_path)
     assert "\nname:     slurm\ncloud:     local\nfrontend nodes: 1\ncompute nodes: 2\n" in listed
     assert (tmp_path / ".elasticluster" / "config").is_file()
@@ -100,7 +100,7 @@ def test_first_command_finds_its_template(installed: Path, tmp_path: Path) -> No
 
 @pytest.mark.full
 @pytest.mark.requires("docker")
-def test_program_installed_for_one_user_finds_its_ansible(for_one_user: Path) -> None:
+def test_user_installation_finds_its_ansible(for_one_user: Path) -> None:
     """The folder of its commands is not on the PATH."""
     program = for_one_user / ".local/bin/elasticluster"
     planned = run(program, "start", "slurm", "--dry-run", cwd=for_one_user, home=for_one_user)

@@ -89,11 +89,11 @@ def cluster(new_user: Any, engine: Any, gateway: str) -> Iterator[Any]:
         user.run("stop", "--yes", "--force", "ipython")
 
 
-def test_every_engine_works(cluster: Any) -> None:
+def test_cluster_starts_and_is_ready(cluster: Any) -> None:
     assert cluster.started.endswith("Your cluster `ipython` is ready!\n")
 
 
-def test_notebook_in_a_browser_works_on_all_nodes_and_submits_jobs(
+def test_browser_notebook_uses_all_engines_and_submits_jobs(
     cluster: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The user's browser is told a file, as everybody can read its command line."""
@@ -135,13 +135,13 @@ class TestDashboard:
         yield
         assert dashboard.window.read_errors() == []
 
-    def test_shows_jobs_and_data_in_every_chart(self, dashboard: Dashboard) -> None:
+    def test_dashboard_shows_jobs_and_data_in_every_chart(self, dashboard: Dashboard) -> None:
         dashboard.expect("h1, #running strong, #queued strong", "ipython", "1", "2")
         dashboard.expect("td .badge", "ipython: idle, slurm: allocated", "idle")
         dashboard.wait_for_charts()
         dashboard.expect("figure:nth-child(n+5) b", "1", "2", "2", "2")  # jobs, then nodes
 
-    def test_every_link_shows_charts_from_the_cluster(self, dashboard: Dashboard) -> None:
+    def test_dashboard_links_show_charts_without_external_requests(self, dashboard: Dashboard) -> None:
         show_all, *links = dashboard.read("a")
         assert {"5m", "7d", "compute001"} <= {*links}
         for text in links:
@@ -155,7 +155,7 @@ class TestDashboard:
         urls = dashboard.window.run("return performance.getEntriesByType('resource').map(item => item.name)")
         assert {urlsplit(url).netloc for url in urls} == {urlsplit(dashboard.url).netloc}
 
-    def test_fits_a_phone_in_both_color_schemes(self, dashboard: Dashboard) -> None:
+    def test_dashboard_fits_phone_screen_in_both_color_schemes(self, dashboard: Dashboard) -> None:
         backgrounds = set()
         for scheme in ("dark", "light"):
             dashboard.window.emulate(375, 800, scheme)
@@ -164,7 +164,7 @@ class TestDashboard:
         assert len(backgrounds) == 2
 
     @pytest.mark.full
-    def test_follows_extend_and_resize(self, cluster: Any, dashboard: Dashboard) -> None:
+    def test_dashboard_updates_after_extend_and_resize(self, cluster: Any, dashboard: Dashboard) -> None:
         dashboard.wait_until(lambda: dashboard.read("#time-left strong")[0].startswith("3h "))
         cluster.ok("extend", "ipython", "2h")
         cluster.ok("resize", "--add", "1:spare", "ipython")
@@ -172,7 +172,7 @@ class TestDashboard:
         dashboard.expect("#nodes-up strong", "3 / 3")
         dashboard.wait_until(lambda: dashboard.read("#time-left strong")[0].startswith("5h "))
 
-    def test_lists_500_nodes_with_html_as_text(self, cluster: Any, dashboard: Dashboard) -> None:
+    def test_dashboard_lists_500_nodes_and_escapes_html(self, cluster: Any, dashboard: Dashboard) -> None:
         real = dashboard.read("td a")
         names = [HTML, *(f"unreachable{number}" for number in range(len(real) + 2, 501))]
         targets = [{"targets": ["127.0.0.1:9"], "labels": {"node": name}} for name in names]
@@ -196,7 +196,7 @@ class TestDashboard:
         dashboard.wait_until(lambda: "<u>queue" in dashboard.read("#queues td"))
         assert dashboard.read("main img, main u") == []
 
-    def test_marks_stale_data_and_recovers(self, cluster: Any, dashboard: Dashboard) -> None:
+    def test_dashboard_marks_stale_data_and_recovers(self, cluster: Any, dashboard: Dashboard) -> None:
         cluster.ssh("sudo systemctl stop prometheus", "ipython")
         dashboard.wait_until(lambda: dashboard.read(".stale #stale:not([hidden])"))
         assert "compute001" in dashboard.read("td a")
@@ -205,7 +205,7 @@ class TestDashboard:
         assert all("Failed to load resource" in error for error in dashboard.window.read_errors())
 
 
-def test_open_ends_when_its_cluster_is_stopped(cluster: Any, residue: Any) -> None:
+def test_open_exits_when_cluster_is_stopped(cluster: Any, residue: Any) -> None:
     (uuid,) = cluster.uuids()
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
     opened = cluster.begin("open", "ipython", "jupyter", "--no-browser", **pipes)

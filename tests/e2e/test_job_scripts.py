@@ -121,7 +121,7 @@ def test_scripts_behave_as_when_submitted_directly(site, tmp_path, subtests):
 
 
 @pytest.mark.parametrize("site", SETUPS, indirect=True)
-def test_directives_for_another_site_get_a_next_step(site, subtests):
+def test_foreign_site_directives_are_rejected_with_advice(site, subtests):
     cases = REJECTED[site.scheduler]
     errors = submit_each(site.user, site.cluster, site.scheduler, [directive for directive, _ in cases])
     for (directive, advice), error in zip(cases, errors, strict=True):

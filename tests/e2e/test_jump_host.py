@@ -73,7 +73,7 @@ def logins(engine, node):
     return [line.split(" from ")[1].split()[0] for line in journal.splitlines() if "Accepted pub" in line]
 
 
-def test_cluster_is_used_through_its_frontend(user, engine):
+def test_private_workers_are_reached_through_frontend(user, engine):
     started = user.run("start", "slurm")
     assert started.returncode == 0, started.stdout + started.stderr
     assert re.search(r"first contact.*\b2\b.*frontend001", started.stdout + started.stderr)

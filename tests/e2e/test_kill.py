@@ -96,7 +96,7 @@ def test_killed_start_leaves_nothing_behind(cloud, keyboards, capsys):
 
 @pytest.mark.full
 @pytest.mark.parametrize("command", COMMANDS, ids=str)
-def test_killed_command_leaves_nothing_behind_at_any_of_its_points(cloud, keyboards, command, capsys):
+def test_kill_at_any_point_leaks_nothing(cloud, keyboards, command, capsys):
     try_all(cloud, keyboards, command, 1000, at_a_time=USERS, capsys=capsys)
 
 
@@ -107,7 +107,7 @@ PLAIN = "global_var_slurm_accounting=no\nglobal_var_slurm_mpi=no"
 
 @pytest.mark.full
 @pytest.mark.parametrize("task", [1, 4, 8, 12])
-def test_slurm_becomes_ready_after_a_kill_at_a_task_of_its_setup(cloud, new_user, engine, task):
+def test_slurm_start_recovers_from_kill_during_setup(cloud, new_user, engine, task):
     user, words = new_user("slurm-killed"), ("start", "slurm")
     configure(user, slurm_image(engine.api), setup=PLAIN, cluster="compute_nodes=1\nssh_to=frontend")
     try:
@@ -174,7 +174,7 @@ class Watcher:
 
 @pytest.mark.full
 @pytest.mark.parametrize("after", MOMENTS, ids="killed {}s after Ansible began".format)
-def test_two_playbooks_are_never_alive_when_a_killed_start_is_repeated_at_once(users, after):
+def test_rerun_after_killed_start_never_overlaps_playbooks(users, after):
     user = users(WAITING)
     with Watcher(user) as watcher:
         killed = user.begin(*START, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)

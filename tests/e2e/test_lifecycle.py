@@ -21,7 +21,7 @@ def mark_system(system: str):
 
 
 @pytest.mark.parametrize("system", [mark_system(system) for system in SYSTEMS])
-def test_containers(system, engine, gateway, residue, tmp_path):
+def test_lifecycle_suite_passes_on_containers(system, engine, gateway, residue, tmp_path):
     driver = load_driver(system)
     with (
         driver.serve_packages(gateway) as extra_setup,

@@ -42,7 +42,7 @@ def cluster(new_user, engine, request):
     user.run("stop", "--yes", "--force", "slurm")
 
 
-def test_start_ends_with_the_summary_and_the_verdict(cluster):
+def test_start_prints_summary_and_ready_message(cluster):
     assert cluster.started.stdout.endswith("Your cluster `slurm` is ready!\n")
     assert "Frontend node: frontend001\n- frontend nodes: 1\n- compute nodes: 2\n" in cluster.started.stdout
 
@@ -59,7 +59,7 @@ def test_srun_runs_on_both_compute_nodes(cluster):
     assert sorted(hosts) == ["compute001", "compute002"]
 
 
-def test_batch_script_that_calls_srun_writes_into_the_shared_home(cluster):
+def test_batch_job_with_srun_writes_to_shared_home(cluster):
     cluster.ok("ssh", "slurm", "--", "cat > job.sh", stdin=SCRIPT)
     cluster.ssh("sbatch --wait job.sh")
     for node in ("frontend001", "compute001", "compute002"):
@@ -67,7 +67,7 @@ def test_batch_script_that_calls_srun_writes_into_the_shared_home(cluster):
         assert sorted(output.split()) == ["compute001", "compute002"]
 
 
-def test_home_is_shared_and_belongs_to_the_user(cluster):
+def test_home_is_shared_across_nodes(cluster):
     cluster.ssh("echo hello > greeting")
     assert cluster.ok("ssh", "slurm", "-n", "compute002", "--", "cat greeting; whoami; pwd").split() == [
         "hello",
@@ -76,11 +76,11 @@ def test_home_is_shared_and_belongs_to_the_user(cluster):
     ]
 
 
-def test_scheduler_knows_the_size_of_the_flavor_and_not_of_the_computer(cluster):
+def test_scheduler_uses_flavor_size_instead_of_host_size(cluster):
     assert cluster.ssh("sinfo --noheader -o '%D %c'").split() == ["2", "1"]
 
 
-def test_gc3pie_is_told_how_to_use_the_cluster(cluster):
+def test_gc3pie_config_describes_the_cluster(cluster):
     parsed = configparser.ConfigParser()
     parsed.read_string(cluster.ok("gc3pie-config", "slurm"))
     auth, resource = parsed["auth/elasticluster_slurm"], parsed["resource/elasticluster_slurm"]
@@ -102,23 +102,23 @@ def test_gc3pie_is_told_how_to_use_the_cluster(cluster):
     assert subprocess.run(command, capture_output=True, text=True, check=True).stdout.startswith("slurm")
 
 
-def test_every_node_knows_its_own_name(cluster):
+def test_every_node_has_the_correct_hostname(cluster):
     for node in ("frontend001", "compute001"):
         assert cluster.ok("ssh", "slurm", "-n", node, "--", "hostname -f").strip() == node
 
 
-def test_host_keys_are_the_nodes_own(cluster):
+def test_each_node_has_a_unique_host_key(cluster):
     lines = (cluster.home / ".elasticluster/storage/slurm.known_hosts").read_text().splitlines()
     assert len(lines) == 3
     assert len({line.split()[-1] for line in lines}) == 3
 
 
-def test_what_is_stored_is_for_its_owner_only(cluster):
+def test_stored_files_are_accessible_only_to_owner(cluster):
     for path in (cluster.home / ".elasticluster/storage").iterdir():
         assert stat.S_IMODE(path.stat().st_mode) & 0o077 == 0 or path.suffix == ".pub", path
 
 
-def test_sftp_carries_files_both_ways(cluster, tmp_path):
+def test_sftp_transfers_files_both_ways(cluster, tmp_path):
     here, back = tmp_path / "here.txt", tmp_path / "back.txt"
     here.write_text("data\n")
     batch = tmp_path / "batch"
@@ -129,7 +129,7 @@ def test_sftp_carries_files_both_ways(cluster, tmp_path):
     assert (tmp_path / "back.txt2").read_text() == "data\n"
 
 
-def test_sftp_fails_as_sftp_does(cluster, tmp_path):
+def test_sftp_exit_status_is_passed_through(cluster, tmp_path):
     batch = tmp_path / "batch"
     batch.write_text("get no-such-file\n")
     assert cluster.run("sftp", "slurm", "--", "-b", str(batch)).returncode == 1
@@ -143,7 +143,7 @@ def test_ssh_passes_exit_status_and_standard_input_through(cluster):
     )
 
 
-def test_status_finds_everything_well_and_counts_the_jobs(cluster):
+def test_status_reports_healthy_cluster_and_job_counts(cluster):
     cluster.ssh("sbatch --hold --output=/dev/null --wrap=true")
     status = json.loads(cluster.ok("status", "slurm", "--json"))
     cluster.ssh("scancel --user=debian")
@@ -154,7 +154,7 @@ def test_status_finds_everything_well_and_counts_the_jobs(cluster):
     assert cluster.ok("status", "slurm").endswith("\nCluster `slurm` is healthy.\n")
 
 
-def test_status_names_a_worker_that_was_taken_out_and_why(cluster):
+def test_status_reports_drained_worker_and_reason(cluster):
     cluster.ssh("sudo scontrol update nodename=compute002 state=drain reason='disk is full'")
     status = cluster.run("status", "slurm")
     cluster.ssh("sudo scontrol update nodename=compute002 state=resume")
@@ -162,7 +162,7 @@ def test_status_names_a_worker_that_was_taken_out_and_why(cluster):
     assert status.stdout.endswith(" is not healthy:\n  compute002: slurm: drained: disk is full\n")
 
 
-def test_programs_of_openssh_go_by_the_configuration_that_is_printed(cluster, tmp_path):
+def test_generated_ssh_config_works_with_ssh_and_scp(cluster, tmp_path):
     config, here = tmp_path / "ssh.conf", tmp_path / "here"
     cluster.ok("ssh-config", "slurm", "--output", str(config))
     here.write_text("data\n")
@@ -176,7 +176,7 @@ def test_programs_of_openssh_go_by_the_configuration_that_is_printed(cluster, tm
     assert said == ["frontend001\n", "compute002\n", "", "data\n"]
 
 
-def test_shell_idiom_of_the_manual(cluster):
+def test_documented_shell_loop_works(cluster):
     elasticluster = f"{sys.executable} -m elasticluster"
     script = (
         f"for h in `{elasticluster} list-nodes slurm | grep '  -' | cut -d'-' -f2`; "
@@ -188,7 +188,7 @@ def test_shell_idiom_of_the_manual(cluster):
     assert result.stdout.split() == ["frontend001", "compute001", "compute002"]
 
 
-def test_listing_works_while_the_engine_is_away(cluster):
+def test_list_and_ssh_work_while_engine_is_unreachable(cluster):
     away = cluster.environment() | {"DOCKER_HOST": "unix:///nonexistent/docker.sock"}
     for command in (["list"], ["list-nodes", "slurm"], ["ssh", "slurm", "--", "hostname"]):
         result = subprocess.run(
@@ -201,7 +201,7 @@ def test_listing_works_while_the_engine_is_away(cluster):
         assert result.returncode == 0, result.stderr
 
 
-def test_second_start_keeps_the_machines(cluster):
+def test_second_start_keeps_existing_instances(cluster):
     before = cluster.ok("list-nodes", "--json", "slurm")
     result = cluster.run("start", "--no-setup", "slurm")
     assert result.returncode == 0, result.stderr
@@ -218,7 +218,7 @@ def test_dry_runs_change_nothing(cluster):
     assert cluster.ssh("hostname").strip() == "frontend001"
 
 
-def test_ssh_finds_nodes_again_whose_ports_have_changed(cluster, engine):
+def test_ssh_reconnects_after_node_port_changes(cluster, engine):
     wanted = {"label": [f"elasticluster.uuid={cluster.uuids()[0]}", "elasticluster.node=compute001"]}
     (container,) = engine.containers.list(filters=wanted)
     before = cluster.ok("list-nodes", "slurm")

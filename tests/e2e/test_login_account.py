@@ -54,7 +54,7 @@ def test_new_worker_runs_queued_pbs_jobs_despite_a_strict_umask(cluster, as_root
 
 
 @pytest.mark.parametrize("login_shell", ["bash", "tcsh", "fish"])
-def test_status_and_setup_ignore_the_account(cluster, as_root, login_shell):
+def test_status_and_setup_work_with_customized_login_shell(cluster, as_root, login_shell):
     as_root(f"{CUSTOMIZE}\nchsh -s /usr/bin/{login_shell} debian")
     assert "idle" in cluster.ok("status", "slurm")
     cluster.ok("setup", "slurm")

@@ -37,7 +37,7 @@ broken_nodes_max=1
 """
 
 
-def test_log_names_both_causes_after_stop(engine, tmp_path):
+def test_log_reports_both_failure_causes_after_stop(engine, tmp_path):
     config = tmp_path / "config"
     config.write_text(CONFIGURATION.format(image=load_driver("slurm").build_image(engine.api)))
     cluster = ClusterUnderTest("test", "test", config, tmp_path, os.environ | {"HOME": str(tmp_path)})

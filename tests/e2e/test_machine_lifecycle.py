@@ -19,7 +19,7 @@ global_var_slurm_mpi=no
 """
 
 
-def test_slurm(engine, tmp_path, monkeypatch):
+def test_slurm_lifecycle_suite_passes_on_vms(engine, tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(Path(__file__).parents[2]), prepend=":")
     home = Path(KEEP or tmp_path, "vm")
     machines = VirtualMachines(str(home / "machines"))

@@ -40,7 +40,7 @@ image_userdata=#cloud-config
 TIMEOUT = 3600
 
 
-def test_deadline_keeps_nfs_home(new_user, engine, tmp_path, monkeypatch):
+def test_nfs_home_survives_power_off_at_deadline(new_user, engine, tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(Path(__file__).parents[2]))
     user, cloud = new_user("machine-limits"), VirtualMachines(str(tmp_path))
     user.configure(CONFIGURATION.format(directory=tmp_path, image=disk(engine.api, "trixie", lacking=[])))

@@ -37,9 +37,7 @@ ssh_to=frontend
 """
 
 
-def test_pushed_setup_changes_nothing_after_a_machine_configured_itself(
-    new_user, engine, tmp_path_factory, monkeypatch
-):
+def test_push_setup_changes_nothing_after_pull_setup(new_user, engine, tmp_path_factory, monkeypatch):
     user, values = (
         new_user("pull"),
         {"folder": tmp_path_factory.mktemp("machines"), "image": disk(engine.api)},

@@ -155,7 +155,7 @@ def test_scratch_files_survive_a_reboot_and_buckets_are_mounted_again(cluster: A
     check_job(cluster)
 
 
-def test_jobs_run_again_after_the_disks_come_back_blank(cluster: Any, disks: Path) -> None:
+def test_jobs_run_again_after_scratch_disks_are_erased(cluster: Any, disks: Path) -> None:
     def erase_both() -> None:
         erase(disks / "first")
         erase(disks / "second")
@@ -170,7 +170,7 @@ def test_volume_and_foreign_disk_are_untouched(cluster: Any, disks: Path) -> Non
     assert digest(disks / "foreign") == cluster.foreign
 
 
-def test_object_is_complete_after_its_worker_has_been_removed(cluster: Any, server: S3Server) -> None:
+def test_bucket_upload_completes_before_worker_is_removed(cluster: Any, server: S3Server) -> None:
     job = cluster.ssh(SLOW_WRITER).strip()
     wait_for(lambda: cluster.ssh("ls").count("opened"))
     server.freeze()

@@ -35,7 +35,7 @@ volumes=results:1:/data, homes:1:/home
 """
 
 
-def test_files_are_there_again_in_the_next_cluster(
+def test_volume_files_persist_into_next_cluster(
     new_user: Any, engine: DockerClient, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("PYTHONPATH", str(Path(__file__).parents[2]), prepend=":")

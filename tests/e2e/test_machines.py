@@ -83,7 +83,7 @@ def cluster(
         assert left == []
 
 
-def test_job_runs_over_both_nodes_and_finds_the_home_directory(cluster: Any) -> None:
+def test_two_node_job_sees_shared_home(cluster: Any) -> None:
     assert cluster.started.endswith("Your cluster `slurm` is ready!\n")
     cluster.ssh("echo kept > mark")
     assert sorted(cluster.ssh("srun --nodes=2 sh -c 'hostname; cat mark'").split()) == [
@@ -93,11 +93,11 @@ def test_job_runs_over_both_nodes_and_finds_the_home_directory(cluster: Any) -> 
     ]
 
 
-def test_user_has_one_number_everywhere(cluster: Any) -> None:
+def test_user_has_same_uid_on_all_nodes(cluster: Any) -> None:
     assert cluster.ssh("srun --nodes=2 id -u alice").split() == ["2001", "2001"]
 
 
-def test_job_that_takes_too_much_memory_ends_and_its_neighbour_lives(cluster: Any) -> None:
+def test_job_exceeding_memory_is_killed_without_affecting_others(cluster: Any) -> None:
     neighbour = cluster.ssh(NEIGHBOUR).split()[-1]
     wait_for(lambda: cluster.ssh(f"squeue --noheader --format=%T --jobs={neighbour}") == "RUNNING\n")
     killed = cluster.run("ssh", "slurm", "--", TOO_MUCH)
@@ -106,7 +106,7 @@ def test_job_that_takes_too_much_memory_ends_and_its_neighbour_lives(cluster: An
     wait_for(lambda: cluster.ssh("cat neighbour") == "alive\n")
 
 
-def test_jobs_run_again_after_all_nodes_have_booted(cluster: Any) -> None:
+def test_jobs_run_again_after_all_nodes_reboot(cluster: Any) -> None:
     """Nothing but the machines themselves brings the cluster back."""
     before = cluster.ssh("srun --nodes=2 cat /proc/sys/kernel/random/boot_id").split()
     for node in NODES:

@@ -11,7 +11,7 @@ CLOUDS = ["ec2", *(pytest.param(name, marks=pytest.mark.full) for name in ("goog
 
 
 @pytest.mark.parametrize("cloud", CLOUDS)
-def test_cluster_scales_from_zero_and_back_by_itself(cloud, tmp_path):
+def test_cluster_scales_from_zero_and_back_unattended(cloud, tmp_path):
     with managed_cluster(cloud, tmp_path) as cluster:
         assert "The autoscaler runs on frontend001" in cluster.ok("start", NAME)
         assert cluster.count_workers() == 0

@@ -41,7 +41,7 @@ def assert_job_runs_and_its_worker_leaves(cluster, job=None):
     assert "Could not add" not in cluster.read_log()
 
 
-def test_service_that_is_killed_during_a_launch_restarts_and_finishes_it(cluster):
+def test_autoscaler_killed_during_launch_restarts_and_completes_it(cluster):
     pid, job = cluster.read_pid(), submit(cluster)
     cluster.wait_for(cluster.count_workers)
     cluster.root(f"kill -9 {pid}")
@@ -49,7 +49,7 @@ def test_service_that_is_killed_during_a_launch_restarts_and_finishes_it(cluster
     assert cluster.read_pid() not in (0, pid)
 
 
-def test_user_data_authorizes_the_key_once_the_image_has_created_the_user(cluster):
+def test_user_data_authorizes_key_after_login_user_is_created(cluster):
     """The containers share /home, where the key already is, so their own user data has nothing to do."""
     record = cluster.record
     [command] = list_boot_commands(record, replace(record.nodes[0].spec, image_user="late"))
@@ -117,7 +117,7 @@ def test_setup_repairs_the_installation(cluster, damage):
     cluster.ok("autoscale", "--once", NAME)
 
 
-def test_new_workers_get_the_users_playbook_and_files(cluster, tmp_path):
+def test_new_workers_get_custom_playbook_and_files(cluster, tmp_path):
     directory = cluster.home / ".elasticluster"
     (directory / "motd.txt").write_text("beside\n")
     (tmp_path / "named.txt").write_text("named\n")
@@ -147,7 +147,7 @@ def test_paused_worker_is_resumed_instead_of_being_replaced(cluster):
     assert_job_runs_and_its_worker_leaves(cluster, job)
 
 
-def test_running_cluster_opts_out_and_in_again(cluster):
+def test_managed_autoscaler_can_be_disabled_and_reenabled(cluster):
     cluster.configure(autoscaler=None)
     cluster.ok("setup", NAME)
     assert (cluster.record.autoscaler, cluster.record.stored_on) == (None, "")

@@ -88,7 +88,7 @@ def measured(address: str) -> list[str]:
         return sorted(series["metric"]["node"] for series in json.load(response)["data"]["result"])
 
 
-def test_job_manager_has_the_workers_of_all_nodes(cluster: Any) -> None:
+def test_job_manager_lists_workers_on_all_nodes(cluster: Any) -> None:
     assert cluster.started.endswith("Your cluster `matlab` is ready!\n")
     assert workers(cluster) == {"frontend001": "idle", "worker001": "idle"}
     found = cluster.ok(
@@ -107,7 +107,7 @@ def test_page_shows_all_nodes(cluster: Any) -> None:
         wait_for(lambda: measured(address) == ["frontend001", "worker001"])
 
 
-def test_node_joins_and_another_goes_after_its_task(cluster: Any) -> None:
+def test_node_is_added_and_busy_node_is_removed_after_its_task(cluster: Any) -> None:
     cluster.ok("resize", "--add", "1:worker", "matlab")
     cluster.ok("ssh", "matlab", "--", "touch /home/.matlab/busy/worker001")
     assert workers(cluster) == {"frontend001": "idle", "worker001": "busy", "worker002": "idle"}
@@ -120,12 +120,12 @@ def test_node_joins_and_another_goes_after_its_task(cluster: Any) -> None:
     assert workers(cluster) == {"frontend001": "idle", "worker002": "idle"}
 
 
-def test_page_follows_nodes_that_join_and_leave(cluster: Any) -> None:
+def test_page_reflects_added_and_removed_nodes(cluster: Any) -> None:
     with page(cluster, "open", "matlab", "--no-browser") as address:
         wait_for(lambda: measured(address) == ["frontend001", "worker002"])
 
 
-def test_more_workers_start_but_where_the_service_is_not(cluster: Any) -> None:
+def test_added_workers_start_except_on_node_without_service(cluster: Any) -> None:
     more = "global_var_matlab_workers=3\nglobal_var_matlab_check_timeout=1"
     cluster.configure(CONFIGURATION.replace("before=", f"{more}\nbefore="))
     cluster.ok("ssh", "matlab", "--", "sudo rm /home/.matlab/services/worker002")

@@ -67,7 +67,7 @@ def wait_for(look: Callable[[], object], seconds: float = 60) -> None:
         time.sleep(0.2)
 
 
-def test_job_lives_while_a_node_joins_and_no_other_worker_is_touched(cluster: Any) -> None:
+def test_adding_node_leaves_jobs_and_other_workers_untouched(cluster: Any) -> None:
     job = Job(cluster, "old", "--nodes=2")
     grown = cluster.run("resize", "-v", "--add", "1:compute", "slurm")
     assert grown.returncode == 0, grown.stdout + grown.stderr
@@ -80,7 +80,7 @@ def test_job_lives_while_a_node_joins_and_no_other_worker_is_touched(cluster: An
     assert sorted(cluster.ssh("srun --nodes=3 hostname").split()) == nodes
 
 
-def test_idle_node_goes_while_a_job_runs_on_another(cluster: Any) -> None:
+def test_scale_down_removes_idle_node_and_keeps_busy_ones(cluster: Any) -> None:
     job = Job(cluster, "elsewhere", "--nodelist=compute001,compute003")
     cluster.ok("resize", "--remove", "1:compute", "--yes", "slurm")
     assert states(cluster) == {"compute001": "allocated", "compute003": "allocated"}
@@ -105,7 +105,7 @@ def test_busy_node_is_drained_after_a_failed_setup(cluster: Any) -> None:
     assert staying.end() == (0, ["compute001"])
 
 
-def test_node_that_is_dead_already_goes(cluster: Any, engine: DockerClient) -> None:
+def test_dead_node_can_be_removed(cluster: Any, engine: DockerClient) -> None:
     cluster.ok("setup", "slurm")
     cluster.ok("resize", "--add", "2:compute", "slurm")
     container(engine, cluster, "compute003").remove(force=True, v=True)
@@ -113,7 +113,7 @@ def test_node_that_is_dead_already_goes(cluster: Any, engine: DockerClient) -> N
     assert sorted(states(cluster)) == ["compute001", "compute002"]
 
 
-def test_forced_removal_waits_for_nobody_and_loses_no_batch_job(cluster: Any) -> None:
+def test_forced_removal_requeues_batch_job_without_waiting(cluster: Any) -> None:
     staying = Job(cluster, "beside", "--nodelist=compute001")
     batch = cluster.ssh("sbatch --parsable --output=/dev/null --wrap='sleep 600'").strip()
     wait_for(lambda: "compute002" in cluster.ssh(f"squeue --noheader --format=%N --jobs={batch}"))
@@ -124,7 +124,7 @@ def test_forced_removal_waits_for_nobody_and_loses_no_batch_job(cluster: Any) ->
     assert staying.end() == (0, ["compute001"])
 
 
-def test_removal_that_was_killed_is_undone_by_the_next_setup(cluster: Any) -> None:
+def test_killed_removal_is_undone_by_next_setup(cluster: Any) -> None:
     job = Job(cluster, "last", "--nodelist=compute001")
     removing = cluster.begin("remove-node", "slurm", "compute001", "--yes", stderr=subprocess.DEVNULL)
     wait_for(lambda: states(cluster) == {"compute001": "draining"})
@@ -139,7 +139,7 @@ def test_removal_that_was_killed_is_undone_by_the_next_setup(cluster: Any) -> No
     "words",
     [["remove-node", "--yes", "slurm", "frontend001"], ["resize", "--yes", "-r", "1:frontend", "slurm"]],
 )
-def test_master_is_not_removed_and_nothing_happens(cluster: Any, words: list[str]) -> None:
+def test_removing_master_is_rejected(cluster: Any, words: list[str]) -> None:
     before = nodes(cluster)
     refused = cluster.run(*words)
     assert refused.returncode == 1
@@ -149,7 +149,7 @@ def test_master_is_not_removed_and_nothing_happens(cluster: Any, words: list[str
     assert cluster.ssh("srun hostname").split() == ["compute001"]
 
 
-def test_node_that_is_made_again_runs_jobs_under_another_address(cluster: Any, engine: DockerClient) -> None:
+def test_recreated_node_runs_jobs_with_new_address(cluster: Any, engine: DockerClient) -> None:
     node = container(engine, cluster, "compute001")
     image = node.image
     node.remove(force=True, v=True)
@@ -158,7 +158,7 @@ def test_node_that_is_made_again_runs_jobs_under_another_address(cluster: Any, e
         assert cluster.ssh("srun hostname; srun hostname").split() == ["compute001", "compute001"]
 
 
-def test_paused_cluster_keeps_its_files_and_runs_jobs_again_under_other_addresses(
+def test_resumed_cluster_keeps_files_and_runs_jobs_with_new_addresses(
     cluster: Any, engine: DockerClient
 ) -> None:
     cluster.ok("ssh", "slurm", "-n", "compute001", "--", "echo kept | sudo tee /root/mark; echo home > mark")

@@ -47,7 +47,7 @@ def refused(user, result):
     return result.stderr
 
 
-def test_no_engine(user):
+def test_missing_engine_is_reported(user):
     write(user)
     environment = user.environment() | {"DOCKER_HOST": "unix:///nonexistent/docker.sock"}
     command = [sys.executable, "-m", "elasticluster", "start", "slurm"]
@@ -55,7 +55,7 @@ def test_no_engine(user):
     assert "/nonexistent/docker.sock" in refused(user, result)
 
 
-def test_no_permission_on_the_engine(user):
+def test_engine_permission_error_is_reported(user):
     write(user)
     path = user.home / "engine.sock"
     command = [sys.executable, "-m", "elasticluster", "start", "slurm"]
@@ -72,7 +72,7 @@ def test_no_permission_on_the_engine(user):
     assert str(path) in refused(user, result)
 
 
-def test_engine_on_another_machine(user, closed_port):
+def test_remote_engine_is_rejected(user, closed_port):
     """Only 127.0.0.1 counts as local, so another loopback address stands in for a remote host."""
     write(user)
     environment = user.environment() | {"DOCKER_HOST": f"tcp://127.0.0.2:{closed_port}"}
@@ -84,7 +84,7 @@ def test_engine_on_another_machine(user, closed_port):
 
 
 @pytest.mark.full  # an engine is asked again for a minute before it is given up
-def test_engine_that_goes_away_in_the_middle(user, residue):
+def test_engine_loss_during_start_is_reported_and_stop_cleans_up(user, residue):
     write(user)
     with Proxy(user.home / "engine.sock") as proxy:
         environment = user.environment() | {"DOCKER_HOST": f"unix://{proxy.path}"}
@@ -102,19 +102,19 @@ def test_engine_that_goes_away_in_the_middle(user, residue):
     assert residue(uuid) == []
 
 
-def test_image_that_cannot_be_had(user, closed_port):
+def test_unavailable_image_is_reported(user, closed_port):
     write(user, image_id=f"127.0.0.1:{closed_port}/no-such-image:ever")
     assert "no-such-image:ever" in refused(user, user.run("start", "slurm"))
 
 
-def test_flavor_larger_than_the_machine(user):
+def test_flavor_larger_than_host_is_rejected(user):
     write(user, flavor="1024cpu-1ram")
     message = refused(user, user.run("start", "slurm"))
     assert "1024" in message
     assert str(os.cpu_count()) in message
 
 
-def test_more_nodes_than_inotify_instances(user):
+def test_node_count_above_inotify_limit_is_rejected(user):
     write(user)
     limit = int(Path("/proc/sys/fs/inotify/max_user_instances").read_text())
     if limit > 100_000:
@@ -124,7 +124,7 @@ def test_more_nodes_than_inotify_instances(user):
 
 
 @pytest.mark.full
-def test_start_timeout_too_short_keeps_the_nodes_for_the_next_start(user, residue):
+def test_start_timeout_keeps_nodes_for_next_start(user, residue):
     write(user, start_timeout="0.05")
     result = user.run("start", "slurm")
     assert result.returncode == 4
@@ -137,7 +137,7 @@ def test_start_timeout_too_short_keeps_the_nodes_for_the_next_start(user, residu
     assert user.uuids() == [uuid]
 
 
-def test_failing_task_names_node_task_and_message_and_setup_can_be_repeated(user):
+def test_failed_task_is_reported_and_setup_can_be_rerun(user):
     write(user, FAILING)
     result = user.run("start", "slurm")
     assert result.returncode == 4
@@ -153,7 +153,7 @@ def test_failing_task_names_node_task_and_message_and_setup_can_be_repeated(user
 
 
 @pytest.mark.full
-def test_node_that_dies_during_setup_is_named_and_replaced(user, engine):
+def test_node_that_dies_during_setup_is_reported_and_replaced(user, engine):
     write(user, WAITING)
     starting = user.begin("start", "slurm", stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     (uuid,) = wait_for(user.uuids)
@@ -173,13 +173,13 @@ def test_node_that_dies_during_setup_is_named_and_replaced(user, engine):
     assert states(user)["compute001"][1] is None
 
 
-def test_playbook_that_cannot_be_read_is_refused_before_anything_is_made(user):
+def test_invalid_playbook_is_rejected_before_launch(user):
     write(user, "- hosts: [unclosed\n")
     assert "mine.yml" in refused(user, user.run("start", "slurm"))
 
 
 @pytest.mark.full
-def test_names_that_clouds_do_not_take(user, residue):
+def test_cluster_names_with_special_characters_work(user, residue):
     write(user)
     for name in ("slurm+pvfs2", "slurm13.04", "slurm_xl"):
         user.ok("start", "slurm", "--name", name, "--no-setup", "--nodes", "0:compute")

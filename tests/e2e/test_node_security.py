@@ -133,9 +133,7 @@ def cluster(new_user: Any, engine: DockerClient, gateway: str) -> Iterator[Any]:
             shared.shutdown()
 
 
-def test_signed_urls_with_odd_names_are_installed_and_leave_no_trace(
-    cluster: Any, engine: DockerClient
-) -> None:
+def test_signed_url_downloads_install_without_leaking_the_token(cluster: Any, engine: DockerClient) -> None:
     frontend = container(engine, cluster, "frontend001")
     assert run_in(container(engine, cluster, "compute001"), "cat /opt/web/page") == "hello"
     assert run_in(frontend, "dpkg-query --show web-extra").split() == ["web-extra", "1"]

@@ -191,7 +191,7 @@ def test_job_survives_a_restart_of_all_daemons(cluster, engine):
     assert count_starts(cluster, "adopted") == 1
 
 
-def test_abandoned_server_restart_waits_for_a_starting_job_and_resumes_dispatch(cluster, engine):
+def test_aborted_server_restart_keeps_starting_job_and_resumes_dispatch(cluster, engine):
     as_root(cluster, engine, "compute001", f"printf '#!/bin/sh\\nsleep 20' >{PROLOGUE}; chmod 700 {PROLOGUE}")
     job = submit(cluster, "starting", "compute001", "-r n")
     reload = (
@@ -229,7 +229,7 @@ def test_lost_jobs_are_reported_and_requeued_but_never_cancelled(cluster, engine
     Stream(cluster, "openpbs").wait_until(EMPTY)
 
 
-def test_node_joins_and_another_goes_while_jobs_run(cluster: Any) -> None:
+def test_nodes_are_added_and_removed_while_jobs_run(cluster: Any) -> None:
     begin(cluster, "staying", "compute001")
     assert workers(cluster) == {"compute001": "busy", "compute002": "idle"}
     grown = cluster.run("resize", "-v", "--add", "1:compute", "openpbs")
@@ -246,7 +246,7 @@ def test_node_joins_and_another_goes_while_jobs_run(cluster: Any) -> None:
     assert end(cluster, "staying") == "compute001"
 
 
-def test_paused_cluster_runs_jobs_again_under_other_addresses(cluster: Any, engine: DockerClient) -> None:
+def test_cluster_resumes_with_new_addresses(cluster: Any, engine: DockerClient) -> None:
     cluster.ok("pause", "--yes", "openpbs")
     with addresses_taken(engine, cluster, image(engine.api), 4):
         assert cluster.ok("resume", "openpbs").endswith("Your cluster `openpbs` is ready!\n")

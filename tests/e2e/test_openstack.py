@@ -46,7 +46,7 @@ def test_init_start_job_and_stop(project, new_user, monkeypatch):
 
 
 @pytest.mark.full
-def test_shipped_template_goes_from_the_api_to_a_job_and_leaves_what_was_the_users(project, owner):
+def test_bundled_template_runs_job_and_keeps_user_resources(project, owner):
     user = project.connect()
     user.network.create_security_group(name="of-the-user")
     user.compute.create_keypair(name="of-the-user", public_key=(owner.home / "mine.pub").read_text())

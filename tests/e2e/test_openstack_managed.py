@@ -75,7 +75,7 @@ def test_secret_is_in_one_file_and_the_password_is_on_no_node(cluster):
     ]
 
 
-def test_autoscaler_shelves_all_servers_at_a_limit_and_resume_replaces_the_credential(cluster):
+def test_limit_shelves_all_servers_and_resume_replaces_credential(cluster):
     cluster.shell("srun true")
     before, _ = read_credential(cluster)
     for server in sorted(cluster.cloud.instances(), key=lambda server: server.id == cluster.frontend):

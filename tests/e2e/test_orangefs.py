@@ -86,19 +86,19 @@ def on_client(user: Any, command: str) -> str:
     return str(user.run("ssh", "orangefs", "-n", "client001", "--", command).stdout)
 
 
-def test_client_reads_what_another_one_has_written(cluster: Any) -> None:
+def test_files_are_shared_between_clients(cluster: Any) -> None:
     cluster.ssh("echo written >/pvfs2/file", cluster="orangefs")
     found = on_client(cluster, "cat /pvfs2/file; stat -c %a /pvfs2; findmnt -no FSTYPE /pvfs2")
     assert found.split() == ["written", "1777", "pvfs2"]
 
 
-def test_status_tells_how_full_it_is(cluster: Any) -> None:
+def test_status_reports_disk_usage(cluster: Any) -> None:
     (system,) = json.loads(cluster.ok("status", "--json", "orangefs"))["systems"]
     assert (system["problems"], system["error"]) == ([], None)
     assert re.fullmatch(r"OrangeFS .*\d GB", system["notes"][0])
 
 
-def test_files_are_there_again_after_a_boot(cluster: Any) -> None:
+def test_files_are_available_after_reboot(cluster: Any) -> None:
     before = on_client(cluster, "cat /proc/sys/kernel/random/boot_id")
     on_client(cluster, "sudo systemctl reboot")
     deadline = time.monotonic() + BOOT
@@ -109,6 +109,6 @@ def test_files_are_there_again_after_a_boot(cluster: Any) -> None:
         time.sleep(5)
 
 
-def test_client_goes_and_the_files_stay(cluster: Any) -> None:
+def test_removing_client_keeps_files(cluster: Any) -> None:
     cluster.ok("remove-node", "--yes", "orangefs", "client001")
     assert cluster.ssh("cat /pvfs2/file", cluster="orangefs") == "written\n"

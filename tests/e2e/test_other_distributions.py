@@ -110,7 +110,7 @@ def test_archive_server_listens_when_its_script_returns(shell):
 
 
 @pytest.mark.usefixtures("shell")
-def test_failed_setup_names_the_unsupported_release(user):
+def test_failed_setup_reports_unsupported_release(user):
     path = user.home / ".elasticluster/config"
     path.write_text(path.read_text().replace(GROUPS, f"{GROUPS},ganglia_master"))
     result = user.run("setup", "el")

@@ -134,7 +134,7 @@ def cluster(new_user: Any, gateway: str, tmp_path_factory: pytest.TempPathFactor
 
 
 @pytest.mark.parametrize(("kind", "version"), [("made", "1.0"), ("file", "2.0"), ("fetched", "3.0")])
-def test_package_comes_from_where_it_should(cluster: Any, kind: str, version: str) -> None:
+def test_package_is_installed_from_configured_source(cluster: Any, kind: str, version: str) -> None:
     said = cluster.run("ssh", "greeter", "-n", f"{kind}001", "--", "greeter")
     assert said.stdout == f"{version}\n", cluster.started.stdout + cluster.started.stderr
 
@@ -145,7 +145,7 @@ def test_source_is_built_once_for_all_nodes(cluster: Any) -> None:
         assert said.stdout == "made001\n", cluster.started.stdout + cluster.started.stderr
 
 
-def test_key_that_is_not_the_makers_is_refused(cluster: Any) -> None:
+def test_forged_vendor_key_is_rejected(cluster: Any) -> None:
     nodes = json.loads(cluster.ok("list-nodes", "--json", "greeter"))["nodes"]
     (forged,) = [node for node in nodes if node["name"] == "forged001"]
     assert "checksum" in json.dumps(forged["failure"])

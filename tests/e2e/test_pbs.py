@@ -104,20 +104,20 @@ def states(cluster: Any) -> dict[str, str]:
     return dict(re.findall(r"^\d+ +(\w+) .* ([A-Z]) main$", on(cluster, "qstat"), re.MULTILINE))
 
 
-def test_start_says_that_slurm_does_the_work(cluster: Any) -> None:
+def test_start_reports_that_slurm_provides_pbs(cluster: Any) -> None:
     assert cluster.started.stdout.endswith("Your cluster `torque` is ready!\n")
     assert re.search(r"frontend_groups: .*Slurm", cluster.started.stderr)
 
 
 @pytest.mark.parametrize("name", JOBS)
-def test_script_does_what_it_says(cluster: Any, name: str) -> None:
+def test_pbs_scripts_produce_expected_output(cluster: Any, name: str) -> None:
     script, printed = JOBS[name]
     on(cluster, f"cat >{name}.pbs; qsub -j oe {name}.pbs argument", stdin=script)
     said = on(cluster, f"while qstat | grep -q {name}; do sleep 0.2; done; cat {name}.o*")
     assert said.split() == printed.split()
 
 
-def test_job_waits_for_another_and_goes_with_it(cluster: Any) -> None:
+def test_job_dependencies_and_deletion_work(cluster: Any) -> None:
     first = on(cluster, "qsub -N first -- sh -c 'until test -e told; do sleep 0.1; done'").strip()
     second = on(cluster, f"qsub -N second -j oe -W depend=afterok:{first} -- echo done").strip()
     wait_for(lambda: states(cluster) == {"first": "R", "second": "H"})
@@ -130,7 +130,7 @@ def test_job_waits_for_another_and_goes_with_it(cluster: Any) -> None:
         assert cluster.run("ssh", "torque", "--", command).returncode == 153
 
 
-def test_parts_of_an_array_write_files_of_their_own(cluster: Any) -> None:
+def test_array_tasks_write_separate_output_files(cluster: Any) -> None:
     path = "~/work/$PBS_JOBNAME.txt"
     on(cluster, f"qsub -N apart -t 1-2 -W block=True -j oe -o '{path}' -- sh -c 'echo $PBS_ARRAYID'")
     assert on(cluster, "grep . apart.txt*").split() == ["apart.txt-1:1", "apart.txt-2:2"]
@@ -142,7 +142,7 @@ def test_interactive_job_has_a_terminal_on_a_worker(cluster: Any) -> None:
     assert re.search(r"/dev/pts/\d+\s+1 compute001\s+1 compute002", said)
 
 
-def test_script_that_slurm_cannot_run_is_refused_with_its_line(cluster: Any) -> None:
+def test_unsupported_directive_is_rejected_with_line_number(cluster: Any) -> None:
     script = "#!/bin/sh\n#PBS -l nodes=1\n#PBS -l cput=10:00\n"
     refused = cluster.run("ssh", "torque", "--", "cat >long.pbs; qsub long.pbs", stdin=script)
     assert refused.returncode == 1

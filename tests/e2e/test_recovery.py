@@ -71,7 +71,7 @@ def fine(user):
 # -- removed -------------------------------------------------------------------------------------
 
 
-def test_removed_node_is_named_and_only_that_one_is_replaced(cluster, container):
+def test_deleted_node_is_reported_and_replaced(cluster, container):
     before = ids(cluster)
     container(cluster, "compute001").remove(force=True, v=True)
     found = failures(cluster, "--update")
@@ -101,7 +101,7 @@ def remove_everything(engine, uuid):
         thing.remove()
 
 
-def test_all_of_a_cluster_removed_is_made_anew_by_start(cluster, engine, residue):
+def test_start_recreates_externally_deleted_cluster(cluster, engine, residue):
     (uuid,) = cluster.uuids()
     before = ids(cluster)
     remove_everything(engine, uuid)
@@ -113,7 +113,7 @@ def test_all_of_a_cluster_removed_is_made_anew_by_start(cluster, engine, residue
     assert cluster.ssh("hostname").strip() == "frontend001"
 
 
-def test_all_of_a_cluster_removed_can_be_stopped(cluster, engine):
+def test_externally_deleted_cluster_can_be_stopped(cluster, engine):
     remove_everything(engine, cluster.uuids()[0])
     cluster.ok("stop", "--yes", "slurm")
     assert cluster.ok("list") == "No clusters found.\n"
@@ -122,7 +122,7 @@ def test_all_of_a_cluster_removed_can_be_stopped(cluster, engine):
 # -- stopped -------------------------------------------------------------------------------------
 
 
-def test_stopped_killed_and_frozen_nodes_are_named_and_started_again(cluster, container):
+def test_stopped_killed_and_frozen_nodes_are_reported_and_restarted(cluster, container):
     before, ports = ids(cluster), {name: node["ssh_port"] for name, node in nodes(cluster).items()}
     container(cluster, "frontend001").stop()
     container(cluster, "compute001").kill()
@@ -150,7 +150,7 @@ def test_stopped_killed_and_frozen_nodes_are_named_and_started_again(cluster, co
 # -- SSH -----------------------------------------------------------------------------------------
 
 
-def test_node_without_ssh_after_a_reboot_is_named_with_its_layer_until_that_is_mended(cluster, container):
+def test_node_without_sshd_is_reported_until_fixed(cluster, container):
     write(cluster, start_timeout="5")
     node = container(cluster, "compute001")
     assert node.exec_run("systemctl disable ssh").exit_code == 0
@@ -186,7 +186,7 @@ def test_changed_host_key_is_never_accepted(cluster, container):
 # -- two commands --------------------------------------------------------------------------------
 
 
-def test_second_command_is_refused_at_once_and_looking_goes_on(cluster, container):
+def test_concurrent_change_is_rejected_but_read_only_commands_work(cluster, container):
     write(cluster, WAITING)
     first = cluster.begin("setup", "slurm", stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     containers = [container(cluster, name) for name in ("frontend001", "compute001")]
@@ -235,7 +235,7 @@ def freeze_in_setup(user, container):
 # -- nodes that never answer -----------------------------------------------------------------------
 
 
-def test_cluster_that_is_content_with_fewer_nodes_is_ready_without_one_that_never_answers(user, engine):
+def test_cluster_is_ready_despite_unreachable_node_if_minimum_is_met(user, engine):
     write(user, compute_nodes="2", compute_nodes_min="1", start_timeout="15")
     with Frozen(engine, user, "compute002"):
         result = user.run("start", "slurm")
@@ -244,7 +244,7 @@ def test_cluster_that_is_content_with_fewer_nodes_is_ready_without_one_that_neve
     assert [name for name, failure in failures(user).items() if failure] == ["compute002"]
 
 
-def test_failed_start_keeps_what_it_made_and_one_that_is_to_stop_takes_back_its_own(user, engine, container):
+def test_failed_start_keeps_nodes_and_rollback_removes_only_new_ones(user, engine, container):
     write(user, compute_nodes="2", start_timeout="15")
     with Frozen(engine, user, "compute002"):
         result = user.run("start", "slurm")
@@ -267,7 +267,7 @@ def test_failed_start_keeps_what_it_made_and_one_that_is_to_stop_takes_back_its_
     assert fine(user)
 
 
-def test_new_cluster_that_is_to_be_stopped_on_failure_leaves_nothing_but_the_evidence(user, engine):
+def test_on_failure_stop_removes_new_cluster_and_shows_console_log(user, engine):
     write(user, start_timeout="15")
     seen = []
     with Frozen(engine, user, "compute001"):
@@ -308,7 +308,7 @@ def exists(engine, container):
     return bool(engine.containers.list(filters={"id": container.id}))
 
 
-def test_containers_with_labels_of_other_clusters_are_never_touched(cluster, engine, forge):
+def test_containers_labeled_for_other_clusters_are_never_touched(cluster, engine, forge):
     before = ids(cluster)
     nonsense = forge(uuid="no such form", name="slurm", node="compute001")
     stranger = forge(uuid=new_uuid(), name="slurm", node="compute001", owner="somebody@elsewhere/12345678")
@@ -322,7 +322,7 @@ def test_containers_with_labels_of_other_clusters_are_never_touched(cluster, eng
     assert exists(engine, stranger)
 
 
-def test_containers_with_labels_of_a_cluster_are_named_as_strays_and_stopped_with_it(cluster, engine, forge):
+def test_stray_containers_are_reported_and_removed_by_stop(cluster, engine, forge):
     before = ids(cluster)
     (uuid,) = cluster.uuids()
     unmatched = [forge(uuid=uuid), forge(uuid=uuid, node="compute001"), forge(uuid=uuid, node="compute009")]
@@ -344,7 +344,7 @@ def test_containers_with_labels_of_a_cluster_are_named_as_strays_and_stopped_wit
 # -- the end of what was begun -----------------------------------------------------------------------
 
 
-def test_node_that_freezes_in_setup_is_named_and_the_others_come_to_their_end(beginning):
+def test_node_frozen_during_setup_is_reported_and_others_finish(beginning):
     user, status, output, errors = beginning.result()
     assert status == 3, output + errors
     assert re.search(r"^  compute002: .*this host can be reached over ssh", output, re.MULTILINE), output

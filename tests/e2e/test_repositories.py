@@ -64,7 +64,7 @@ def python(user, code, *args):
         ("MultiDiskRepository", "my-cluster.yaml"),
     ],
 )
-def test_cluster_of_one_process_is_used_and_stopped_by_another(user, residue, kind, file):
+def test_cluster_created_by_one_process_is_usable_by_another(user, residue, kind, file):
     folder = user.home / ".elasticluster/storage"
     uuid = python(user, MAKE, kind, str(folder))
     assert (folder / file).exists()
@@ -74,7 +74,7 @@ def test_cluster_of_one_process_is_used_and_stopped_by_another(user, residue, ki
     assert list(folder.glob("[!.]*")) == []
 
 
-def test_command_line_works_with_what_the_python_api_has_stored_and_converts_it(user, residue):
+def test_cli_uses_and_migrates_cluster_stored_by_python_api(user, residue):
     folder = user.home / ".elasticluster/storage"
     uuid = python(user, MAKE, "ClusterRepository", str(folder))
     assert user.ok("ssh", "my-cluster", "--", "hostname") == "compute001\n"
@@ -86,7 +86,7 @@ def test_command_line_works_with_what_the_python_api_has_stored_and_converts_it(
     assert list(folder.glob("[!.]*")) == []
 
 
-def test_node_that_the_original_knows_is_logged_in_to(user, residue):
+def test_login_works_with_legacy_node_record(user, residue):
     """A real node, described as the original would have: address with port, host key under a hashed name."""
     user.ok("list-templates")
     folder = user.home / ".elasticluster/storage"
@@ -129,7 +129,7 @@ def test_node_that_the_original_knows_is_logged_in_to(user, residue):
     assert list(folder.glob("[!.]*")) == []
 
 
-def test_container_that_is_not_ours_is_left_alone_whatever_a_record_says(user, engine):
+def test_foreign_container_is_left_alone_despite_stored_record(user, engine):
     user.ok("list-templates")
     folder = user.home / ".elasticluster/storage"
     folder.mkdir(exist_ok=True)
@@ -180,7 +180,7 @@ def receiver(new_user):
     return user
 
 
-def test_cluster_exported_without_keys_is_used_elsewhere_where_its_key_is_in_the_same_place(owner, receiver):
+def test_import_without_keys_uses_key_at_original_path(owner, receiver):
     done = receiver.run("import", "--yes", str(owner.home / "bare.zip"))
     assert done.returncode == 0, done.stderr
     assert not re.search(r"WARNING: .*\bkey\b", done.stderr)  # the key's path is valid here, too
@@ -188,7 +188,7 @@ def test_cluster_exported_without_keys_is_used_elsewhere_where_its_key_is_in_the
     assert receiver.ssh("hostname") == "frontend001\n"
 
 
-def test_cluster_exported_without_keys_is_logged_in_to_with_a_key_of_another_path(owner, receiver):
+def test_import_without_keys_accepts_key_option(owner, receiver):
     key = receiver.home / "handed over"
     for end in ("", ".pub"):
         shutil.copy(owner.home / f"key{end}", f"{key}{end}")
@@ -200,7 +200,7 @@ def test_cluster_exported_without_keys_is_logged_in_to_with_a_key_of_another_pat
         (owner.home / "away").rename(owner.home / "key")
 
 
-def test_cluster_exported_with_keys_is_taken_over_grown_and_stopped_elsewhere(owner, receiver, residue):
+def test_import_with_keys_allows_login_resize_and_stop(owner, receiver, residue):
     (uuid,) = owner.uuids()
     (owner.home / "key").rename(owner.home / "away")
     try:

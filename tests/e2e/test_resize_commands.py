@@ -111,7 +111,7 @@ def test_dry_run_changes_nothing(user, engine):
     assert machines(engine, user) == ["compute001", "frontend001"]
 
 
-def test_nodes_are_added_like_the_newest_or_as_templates_say_and_removed_again(user, engine):
+def test_resize_adds_nodes_from_newest_node_or_template_and_removes_them(user, engine):
     told = user.ok("resize", "-a", "1:compute", "-t", "big", "slurm")
     assert "- compute nodes: 2\n" in told
     assert told.endswith(NOT_VERIFIED)
@@ -132,14 +132,14 @@ def test_nodes_are_added_like_the_newest_or_as_templates_say_and_removed_again(u
     assert machines(engine, user) == ["compute001", "frontend001"]
 
 
-def test_nodes_are_replaced_by_others_in_one_command(user, engine):
+def test_resize_adds_and_removes_nodes_in_one_command(user, engine):
     told = user.ok("resize", "-a", "1:compute", "-r", "1:compute", "--yes", "slurm")
     assert find_node_names(told.splitlines()[0]) == ["compute001"]
     assert told.endswith(NOT_VERIFIED)
     assert machines(engine, user) == ["compute002", "frontend001"]
 
 
-def test_nodes_that_fail_are_destroyed_again_if_asked_for_and_nothing_else_is(user, engine, failing):
+def test_on_failure_stop_removes_only_newly_added_nodes(user, engine, failing):
     for node in list(nodes(user)):
         user.ok("ssh", "slurm", "-n", node, "--", "touch /tmp/mended")
     before = machines(engine, user)
@@ -162,7 +162,7 @@ def test_node_is_removed_by_name(user, engine):
     assert machines(engine, user) == sorted(["frontend001", new])
 
 
-def test_last_node_of_a_kind_may_go_and_the_template_knows_how_to_make_others(user, engine):
+def test_last_node_of_a_kind_can_be_removed_and_added_again(user, engine):
     (last,) = set(nodes(user)) - {"frontend001"}
     told = user.run("remove-node", "--yes", "--force", "slurm", last)
     assert told.returncode == 0, told.stderr
@@ -200,7 +200,7 @@ def lose(user, *, with_key):
             path.unlink()
 
 
-def test_forgotten_cluster_is_listed_adopted_and_used(user, engine):
+def test_orphaned_cluster_is_listed_adopted_and_used(user, engine):
     (uuid,) = user.uuids()
     lose(user, with_key=False)
     listed = user.ok("gc", "--dry-run")
@@ -221,7 +221,7 @@ def test_forgotten_cluster_is_listed_adopted_and_used(user, engine):
     assert len(machines(engine, user)) == 2
 
 
-def test_start_adopts_what_is_there_if_asked_to(user, engine):
+def test_start_adopts_existing_instances_on_request(user, engine):
     (uuid,) = user.uuids()
     before = machines(engine, user)
     lose(user, with_key=False)
@@ -232,7 +232,7 @@ def test_start_adopts_what_is_there_if_asked_to(user, engine):
     assert machines(engine, user) == before
 
 
-def test_somebody_elses_is_left_alone_unless_the_owner_is_named(user, new_user):
+def test_other_owners_cluster_is_left_alone_unless_owner_is_given(user, new_user):
     (uuid,) = user.uuids()
     other = new_user("other")
     other.configure((user.home / ".elasticluster/config").read_text())
@@ -252,7 +252,7 @@ def test_somebody_elses_is_left_alone_unless_the_owner_is_named(user, new_user):
     lose(other, with_key=True)
 
 
-def test_what_is_forgotten_is_removed(user, residue):
+def test_gc_removes_orphaned_cluster(user, residue):
     (uuid,) = user.uuids()
     lose(user, with_key=True)
     asked = user.run("gc")
@@ -264,7 +264,7 @@ def test_what_is_forgotten_is_removed(user, residue):
     assert uuid not in user.ok("gc", "--dry-run")
 
 
-def test_start_that_fails_leaves_nothing_if_asked_for_by_option_or_template(user, failing, residue):
+def test_failed_start_cleans_up_if_option_or_template_requests_it(user, failing, residue):
     asked = user.run("start", "slurm", "--on-failure", "stop")
     config = user.home / ".elasticluster/config"
     text = config.read_text()
@@ -287,7 +287,7 @@ def test_start_that_fails_leaves_nothing_if_asked_for_by_option_or_template(user
 
 
 @pytest.mark.parametrize(("answer", "status"), [("n", 75), ("y", 0)])
-def test_question_on_a_terminal_is_waited_for_and_heeded(user, answer, status):
+def test_confirmation_prompt_honors_terminal_answer(user, answer, status):
     user.ok("start", "slurm", "--no-setup")
     ours, theirs = pty.openpty()
     removing = user.begin(
@@ -302,7 +302,7 @@ def test_question_on_a_terminal_is_waited_for_and_heeded(user, answer, status):
     assert ("compute001" in nodes(user)) == (status != 0)
 
 
-def test_cloud_that_cannot_be_asked_is_named_and_the_others_are_not_forgotten(user):
+def test_gc_reports_unreachable_cloud(user):
     config = user.home / ".elasticluster/config"
     text = config.read_text()
     config.write_text(text + "\n[cloud/away]\nprovider=docker\ndocker_host=unix:///nonexistent/docker.sock\n")

@@ -250,7 +250,7 @@ def test_failing_job_returns_output_files_and_exit_code(user, engine):
 @pytest.mark.full
 @pytest.mark.requires("rsync")
 @pytest.mark.parametrize("scheduler", SYSTEMS)
-def test_detached_run_shares_its_cluster(user, engine, scheduler):
+def test_detached_run_cluster_accepts_other_runs(user, engine, scheduler):
     configure(user, engine, scheduler)
     name = user.ok("run", "--detach", "test", *prepare_failing_job(SYSTEMS[scheduler])).strip()
     checks = [
@@ -307,7 +307,7 @@ def test_attach_survives_a_kill_in_each_phase_and_a_failed_fetch(user, engine):
 
 
 @pytest.mark.full
-def test_elastic_cluster_grows_pauses_itself_and_outlives_other_jobs(user, engine):
+def test_elastic_run_cluster_scales_pauses_and_is_kept_for_other_jobs(user, engine):
     configure(user, engine, nodes="compute_nodes=0\ncompute_nodes_max=1\npause_when_idle=1m")
     script = write_script("hostname", f'ssh frontend001 "cd $PWD && {SYSTEMS["slurm"].submit}" >/dev/null')
     with run_until(user, "Submitted", "test", script):

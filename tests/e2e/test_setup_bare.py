@@ -75,14 +75,14 @@ def states(user: Any) -> dict[str, str]:
     return {node["name"]: node["state"] for node in nodes}
 
 
-def test_worker_lost_in_setup_leaves_the_others_checked(bare: Any) -> None:
+def test_other_nodes_become_ready_when_worker_is_lost_during_setup(bare: Any) -> None:
     assert bare.started.returncode == 3, bare.started.stderr
     assert "Your cluster `bare` is ready, without:\n  compute002: setup: " in bare.started.stdout
     assert bare.at_first == {"frontend001": "ready", "compute001": "ready", "compute002": "down"}
     assert states(bare) == dict.fromkeys(bare.at_first, "ready")
 
 
-def test_bare_node_gets_what_ansible_and_users_need(bare: Any) -> None:
+def test_bare_node_gets_python_and_sudo(bare: Any) -> None:
     assert bare.ssh("command -v python3 sudo", "bare").split() == ["/usr/bin/python3", "/usr/bin/sudo"]
 
 
@@ -97,17 +97,17 @@ def test_bare_nodes_run_jobs(bare: Any) -> None:
     assert sorted(hosts) == ["compute001", "compute002"]
 
 
-def test_jobs_of_one_processor_share_a_node(bare: Any) -> None:
+def test_single_cpu_jobs_share_a_node(bare: Any) -> None:
     assert bare.ssh(TWO_JOBS, "bare").splitlines() == ["RUNNING compute001"] * 2
 
 
-def test_setup_makes_good_what_an_interrupted_one_left_and_the_next_changes_nothing(bare: Any) -> None:
+def test_setup_completes_interrupted_setup_and_is_then_idempotent(bare: Any) -> None:
     bare.ssh("touch /etc/slurm/slurm.conf", "bare")  # written, and nothing restarted yet
     assert changed(bare) == [0, 0, 2]  # the controller restarted, the workers told
     assert changed(bare) == [0, 0, 0]
 
 
-def test_setup_of_some_nodes_is_no_proof_for_all(bare: Any) -> None:
+def test_limited_setup_leaves_cluster_unverified(bare: Any) -> None:
     limited = bare.ok("setup", "bare", "--", "--limit", "frontend001")
     assert limited.endswith("Your cluster `bare` is set up, not verified: slurm_worker\n")
     assert bare.ok("setup", "bare").endswith("Your cluster `bare` is ready!\n")

@@ -72,7 +72,7 @@ def carries_on_and_leaves_nothing(user, residue):
 
 
 @pytest.mark.parametrize("phase", PHASES)
-def test_start_that_is_interrupted_says_how_to_go_on_and_that_is_so(user, residue, phase):
+def test_interrupted_start_prints_working_recovery_hints(user, residue, phase):
     starting = Begun(user, "start", "slurm")
     starting.hear(PHASES[phase])
     starting.process.send_signal(signal.SIGINT)
@@ -84,7 +84,7 @@ def test_start_that_is_interrupted_says_how_to_go_on_and_that_is_so(user, residu
     carries_on_and_leaves_nothing(user, residue)
 
 
-def test_growing_that_is_interrupted_is_carried_on_with_by_start(user, residue):
+def test_interrupted_resize_is_resumed_by_start(user, residue):
     (user.home / "mine.yml").write_text(NOTHING)
     user.ok("start", "slurm")
     (user.home / "mine.yml").write_text(WAITING)
@@ -99,7 +99,7 @@ def test_growing_that_is_interrupted_is_carried_on_with_by_start(user, residue):
     carries_on_and_leaves_nothing(user, residue)
 
 
-def test_second_interrupt_ends_at_once_and_takes_ansible_along(user, residue):
+def test_second_interrupt_exits_immediately_and_kills_ansible(user, residue):
     program = user.home / "stubborn"
     program.write_text(f'#!/bin/sh\ntrap "" TERM\n{sys.prefix}/bin/ansible-playbook "$@"\nsleep 600 # "$@"\n')
     program.chmod(0o700)
@@ -122,7 +122,7 @@ def test_second_interrupt_ends_at_once_and_takes_ansible_along(user, residue):
 
 
 @pytest.mark.parametrize(("number", "expected"), [(signal.SIGTERM, 143), (signal.SIGHUP, 129)])
-def test_being_asked_to_end_is_like_an_interrupt_with_its_own_status(user, residue, number, expected):
+def test_termination_signal_acts_like_interrupt_with_distinct_exit_status(user, residue, number, expected):
     starting = Begun(user, "start", "slurm")
     starting.hear(PHASES["setup"])
     starting.process.send_signal(number)
@@ -132,7 +132,7 @@ def test_being_asked_to_end_is_like_an_interrupt_with_its_own_status(user, resid
     carries_on_and_leaves_nothing(user, residue)
 
 
-def test_closed_terminal_is_like_an_interrupt(user, residue):
+def test_closed_terminal_acts_like_interrupt(user, residue):
     starting, ours = begin_on_terminal(user)
     seen = b""
     while b"Configuring" not in seen:
@@ -142,7 +142,7 @@ def test_closed_terminal_is_like_an_interrupt(user, residue):
     carries_on_and_leaves_nothing(user, residue)
 
 
-def test_interrupt_on_a_terminal_leaves_the_cursor_on(user, residue):
+def test_interrupt_restores_terminal_cursor(user, residue):
     starting, ours = begin_on_terminal(user)
     seen = b""
     while b"Wait for the end" not in seen:

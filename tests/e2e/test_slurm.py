@@ -100,7 +100,7 @@ def changed(output: str) -> dict[str, int]:
     return {node: int(count) for node, count in found}
 
 
-def test_every_node_is_ready_the_submit_host_too(cluster: Any) -> None:
+def test_all_nodes_including_submit_host_are_ready(cluster: Any) -> None:
     nodes = json.loads(cluster.ok("list-nodes", "--json", "slurm"))["nodes"]
     assert {node["name"]: node["state"] for node in nodes} == dict.fromkeys(NODES, "ready")
 
@@ -132,32 +132,32 @@ def test_scheduler_can_be_used_from_every_node(cluster: Any, node: str) -> None:
     assert found.split() == ["3", "big001"]
 
 
-def test_submit_host_runs_no_daemon_of_slurm(cluster: Any) -> None:
+def test_submit_host_runs_no_slurm_daemon(cluster: Any) -> None:
     daemons = "cat /proc/[0-9]*/comm 2>/dev/null | grep -x 'slurm.*d'"
     assert "slurmd" in on(cluster, "compute001", daemons).split()
     found = cluster.run("ssh", "slurm", "--", daemons)
     assert (found.returncode, found.stdout) == (1, "")
 
 
-def test_mpi_program_runs_over_two_nodes_by_srun(cluster: Any, program: str) -> None:
+def test_mpi_program_runs_on_two_nodes_with_srun(cluster: Any, program: str) -> None:
     said = cluster.ssh(f"srun --mpi=pmix --nodes=2 --ntasks=2 {program}")
     assert sorted(said.splitlines()) == ["compute001 3", "compute002 3"]
 
 
-def test_mpi_program_runs_over_two_nodes_by_mpirun_in_a_batch_job(cluster: Any, program: str) -> None:
+def test_mpi_program_runs_on_two_nodes_with_mpirun_in_batch_job(cluster: Any, program: str) -> None:
     cluster.ok("ssh", "slurm", "--", "cat > mpi.sh", stdin=MPI_JOB)
     cluster.ssh("sbatch --wait mpi.sh")
     assert sorted(cluster.ssh("cat mpi.out").splitlines()) == ["compute001 3", "compute002 3"]
 
 
-def test_accounting_knows_whose_jobs_have_ended_how(cluster: Any) -> None:
+def test_accounting_records_job_owner_state_and_exit_code(cluster: Any) -> None:
     job = cluster.ssh("sbatch --parsable --wait --output=/dev/null --wrap='exit 3' || :").strip()
     until = f"until sacct -j {job} -X --noheader --format=state | grep -q FAILED; do sleep 0.2; done"
     fields = f"sacct -j {job} -X --noheader --parsable2 --format=user,account,state,exitcode"
     assert cluster.ssh(f"timeout 30 sh -c '{until}'; {fields}").strip() == "debian|users|FAILED|3:0"
 
 
-def test_administrator_finds_cluster_account_and_users(cluster: Any) -> None:
+def test_sacctmgr_lists_cluster_account_and_users(cluster: Any) -> None:
     fields = "sacctmgr --noheader --parsable2 list associations account=users format=cluster,account,user"
     assert cluster.ssh(fields).split() == [
         "elasticluster|users|",
@@ -172,7 +172,7 @@ def test_array_job_runs_each_of_its_tasks(cluster: Any) -> None:
 
 
 @pytest.mark.parametrize("option", ["--array=1-1000", "--tmp=100M"])
-def test_common_request_is_accepted(cluster: Any, option: str) -> None:
+def test_common_sbatch_options_are_accepted(cluster: Any, option: str) -> None:
     cluster.ssh(f"sbatch --test-only {option} --wrap=true")
 
 
@@ -182,7 +182,7 @@ def test_job_that_exceeds_its_memory_is_killed(cluster: Any) -> None:
     assert "xceeded job memory limit" in killed.stderr
 
 
-def test_partitions_are_made_of_kinds_features_and_what_the_user_says(cluster: Any) -> None:
+def test_partitions_reflect_kinds_features_and_custom_settings(cluster: Any) -> None:
     lines = cluster.ssh("sinfo --noheader --format='%P %l %N'").splitlines()
     assert sorted(" ".join(line.split()) for line in lines) == [
         "big infinite big001",
@@ -201,7 +201,7 @@ def test_jobs_choose_nodes_by_partition_and_feature(cluster: Any) -> None:
     ]
 
 
-def test_demand(cluster: Any) -> None:
+def test_demand_counts_only_eligible_pending_jobs(cluster: Any) -> None:
     submit = "sbatch --output=/dev/null --wrap='sleep 600'"
     cluster.ssh(
         f"{submit} -p big --exclusive; timeout 60 sh -c 'until squeue -h -t R | grep .; do sleep 0.2; done'"
@@ -220,7 +220,7 @@ def test_demand(cluster: Any) -> None:
     assert sorted(group["count"] for group in result["ignored"]) == [1, 7]
 
 
-def test_each_gpu_is_one_job_s_at_a_time(cluster: Any) -> None:
+def test_each_gpu_is_allocated_to_one_job_at_a_time(cluster: Any) -> None:
     script = """
         rm -f first second told
         for name in first second; do
@@ -240,7 +240,7 @@ def test_each_gpu_is_one_job_s_at_a_time(cluster: Any) -> None:
 
 
 @pytest.mark.full
-def test_submit_host_learns_of_a_new_worker_and_no_database_is_restarted(cluster: Any) -> None:
+def test_adding_worker_updates_submit_host_without_database_restart(cluster: Any) -> None:
     since = "systemctl show --property=ActiveEnterTimestamp mariadb slurmdbd"
     before = on(cluster, "frontend001", since)
     grown = cluster.run("resize", "-v", "--add", "1:later", "slurm")
@@ -286,7 +286,7 @@ def set_up(user: Any, setup: str) -> Any:
         ("slurm_partition=other", r"partition main\b.*job {job}\b"),
     ],
 )
-def test_change_that_would_end_jobs_or_the_controller_is_refused(plain: Any, variable: str, why: str) -> None:
+def test_change_that_would_kill_jobs_or_controller_is_rejected(plain: Any, variable: str, why: str) -> None:
     look = "cat /etc/slurm/slurm.conf; squeue --noheader --states=R --format=%i"
     before = plain.ssh(look)
     refused = set_up(plain, f"{PLAIN}global_var_{variable}\n")

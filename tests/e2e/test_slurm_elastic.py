@@ -175,14 +175,14 @@ def test_first_batch_is_exactly_large_enough_for_the_queue(cluster, jobs, worker
         resize(cluster, 0)
 
 
-def test_forced_collision_with_our_reconfiguration_loses_nothing(cluster):
+def test_guarded_reconfiguration_during_dispatch_loses_no_jobs(cluster):
     resize(cluster, 2)
     for first in range(1, 81, 4):
         run_as_root(cluster, COLLIDE, GUARDED, build_submission(first, first + 3))
     check_each_task_ran_once(cluster, 80)
 
 
-def test_jobs_that_an_administrators_reconfiguration_loses_are_requeued(cluster):
+def test_jobs_lost_to_manual_reconfiguration_are_requeued(cluster):
     resize(cluster, 2)
     for last in range(4, 401, 4):
         run_as_root(cluster, COLLIDE, UNGUARDED, build_submission(last - 3, last))

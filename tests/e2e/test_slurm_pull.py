@@ -39,7 +39,7 @@ def name_workers(first, last):
 
 
 @pytest.mark.parametrize("workers", [2, pytest.param(21, marks=pytest.mark.full)])
-def test_pushed_setup_changes_nothing_after_workers_configured_themselves(cluster, engine, workers):
+def test_push_setup_changes_nothing_after_pull_setup(cluster, engine, workers):
     cluster.choose("pull", workers)
     assert cluster.ok("start", "slurm", timeout=2400).endswith("Your cluster `slurm` is ready!\n")
     assert list_self_configured(engine, cluster) == name_workers(2, workers)
@@ -53,7 +53,7 @@ def test_pushed_setup_changes_nothing_after_workers_configured_themselves(cluste
 
 
 @pytest.mark.full
-def test_worker_that_is_killed_midway_fails_alone(cluster, engine):
+def test_killing_one_worker_during_setup_does_not_fail_others(cluster, engine):
     cluster.choose("pull", 3)
     cluster.ok("start", "--no-setup", "slurm")
     victim = container(engine, cluster, "compute003")
@@ -89,7 +89,7 @@ def test_workers_join_a_busy_cluster_and_keep_its_job_running(cluster, engine):
 
 
 @pytest.mark.full
-def test_wrong_user_id_is_rejected_in_both_modes(cluster, engine):
+def test_uid_mismatch_is_rejected_in_push_and_pull_modes(cluster, engine):
     cluster.choose("pull", 2, "compute_var_common_shared_home=nfs\nglobal_var_common_home_server=frontend001")
     cluster.ok("start", "--no-setup", "slurm")
     renumber = "sed -i -e /^debian:/s/:1000:/:1234:/ -e s,/home/debian,/srv/debian, /etc/passwd"

@@ -213,7 +213,7 @@ def test_second_setup_changes_nothing(cluster):
     assert set(re.findall(r"changed=(\d+)", result.stderr)) == {"0"}, result.stderr
 
 
-def test_added_node_gets_the_versions_of_the_frontend(cluster):
+def test_added_node_gets_same_package_versions_as_frontend(cluster):
     cluster.ssh(f"""sudo sed -i 's/"toolz==[^"]*/"toolz==1.0.0/' {LOCK}""")  # as if installed long ago
     cluster.ok("resize", "slurm", "--add", "1:compute", timeout=1200)
     output = run_job(cluster, CONDA_JOB + "print(toolz.__version__)", "-w compute001")
@@ -221,7 +221,7 @@ def test_added_node_gets_the_versions_of_the_frontend(cluster):
 
 
 @pytest.mark.parametrize("variable", ["r_libraries", "jupyterhub_packages", "conda_packages"])
-def test_unknown_package_is_named(cluster, variable):
+def test_unknown_package_is_reported(cluster, variable):
     variables = {
         variable: ["nosuchpackage"],
         "jupyterhub_index_url": "file:///srv",

@@ -69,7 +69,7 @@ def node(user):
         yield user
 
 
-def test_missing_login_tools_are_a_warning_offline_and_installed_online(node):
+def test_missing_login_tools_warn_offline_and_are_installed_online(node):
     node.ssh("sudo dpkg --remove nano python3-venv python3.13-venv", "one")
     assert "nano python3-venv" in set_up(node, common_proxy_url="http://127.0.0.1:9")
     set_up(node, common_login_tools="no")
@@ -108,7 +108,7 @@ def test_custom_role_runs_instead_of_the_bundled_one(node):
     assert succeeds(node, "test -e /srv/custom && ! command -v mpicc")
 
 
-def test_nvidia_module_builds_through_dkms_unless_a_driver_works(node):
+def test_nvidia_module_is_built_with_dkms_unless_driver_already_works(node):
     headers = f"linux-headers-cloud-{node.ssh('dpkg --print-architecture', 'one').strip()}"
     node.ssh("sudo ln -s /bin/true /usr/local/bin/nvidia-smi", "one")
     set_up(node, cuda_kernel_headers=headers)

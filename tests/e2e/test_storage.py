@@ -93,7 +93,9 @@ class TestSlurm:
         wait_for(lambda: server.list_keys("results") == ["joined"])
         assert server.read("results", "joined") == b"GATTACA\nfor everyone\n"
 
-    def test_key_is_only_in_root_files_of_its_own_kind(self, cluster: Any, server: S3Server) -> None:
+    def test_bucket_key_is_readable_only_by_root_on_nodes_that_use_it(
+        self, cluster: Any, server: S3Server
+    ) -> None:
         key_id, secret = server.keys["cluster"]
         search = "grep -rlsFf - /etc /run /var/log /var/lib/elasticluster* /tmp /home/*/.ansible; true"
 
@@ -129,7 +131,7 @@ class TestSlurm:
         ],
         ids=["reading", "writing", "missing"],
     )
-    def test_unusable_bucket_is_explained_and_old_mounts_stay(
+    def test_unusable_bucket_is_reported_and_existing_mounts_are_kept(
         self, cluster: Any, bucket: str, expected: str
     ) -> None:
         cluster.edit(bucket)
@@ -162,7 +164,7 @@ class TestSlurm:
             cluster, "sudo grep -r . /etc/elasticluster/storage"
         )
 
-    def test_mount_returns_after_rclone_is_killed(self, cluster: Any) -> None:
+    def test_bucket_is_remounted_after_rclone_is_killed(self, cluster: Any) -> None:
         on_worker(cluster, "sudo systemctl kill --signal=KILL 'elasticluster-bucket@my*'")
         wait_for(lambda: on_worker(cluster, "ls /my-results; true") == "joined\n")
 
@@ -197,7 +199,7 @@ class TestSlurm:
         cluster.ok(*remove)
         assert server.read("results", "last") == b"precious\n"
 
-    def test_removing_the_keys_removes_the_mounts_and_the_key(self, cluster: Any) -> None:
+    def test_removing_storage_settings_removes_mounts_and_bucket_key(self, cluster: Any) -> None:
         cluster.edit("", "")
         cluster.ok("setup", "slurm")
         assert "/.jobs" not in cluster.ssh("srun printenv TMPDIR")

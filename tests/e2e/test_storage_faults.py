@@ -69,7 +69,7 @@ def refused(user, reason, *words):
     return result.stderr
 
 
-def test_full_disk_before_a_start_is_said_and_nothing_is_made(user, disk, engine):
+def test_full_disk_before_start_is_reported_and_nothing_is_created(user, disk, engine):
     disk.fill()
     message = refused(user, "No space left on device", "start", "slurm")
     assert "space" in message.partition("No space left on device")[2]  # the hint
@@ -85,7 +85,7 @@ def owner(user):
     return f"elasticluster.owner={JsonRepository(str(user.home / '.elasticluster/storage')).owner}"
 
 
-def test_disk_that_fills_up_on_the_way_loses_nothing(user, disk, engine):
+def test_disk_filling_up_during_start_loses_no_instances(user, disk, engine):
     starting = user.begin("start", "slurm", stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     wait_for(lambda: engine.containers.list(filters={"label": owner(user)}))
     disk.fill()
@@ -103,7 +103,7 @@ def test_disk_that_fills_up_on_the_way_loses_nothing(user, disk, engine):
     assert made <= set(ids(user).values())
 
 
-def test_full_disk_during_setup_is_said_and_does_not_keep_from_stopping(user, disk, engine, residue):
+def test_full_disk_during_setup_is_reported_and_stop_still_works(user, disk, engine, residue):
     write(user, UNTIL_ALLOWED)
     user.ok("start", "slurm", "--no-setup")
     configuring = user.begin("setup", "slurm", stdout=subprocess.PIPE, stderr=subprocess.PIPE)
@@ -125,7 +125,7 @@ def test_full_disk_during_setup_is_said_and_does_not_keep_from_stopping(user, di
     assert user.ok("list") == "No clusters found.\n"
 
 
-def test_read_only_disk_lets_users_look_and_log_in_and_nothing_else(user, disk):
+def test_read_only_storage_allows_only_listing_and_login(user, disk):
     user.ok("start", "slurm")
     before = ids(user)
     disk.read_only(yes=True)
@@ -145,7 +145,7 @@ def test_read_only_disk_lets_users_look_and_log_in_and_nothing_else(user, disk):
     user.ok("stop", "--yes", "slurm")
 
 
-def test_storage_of_another_system_user_is_refused_by_name(user):
+def test_storage_owned_by_another_user_is_rejected(user):
     user.ok("start", "slurm")
     storage = user.home / ".elasticluster/storage"
     paths = [storage, *storage.iterdir()]
@@ -159,7 +159,7 @@ def test_storage_of_another_system_user_is_refused_by_name(user):
     user.ok("stop", "--yes", "slurm")
 
 
-def test_storage_copied_from_another_machine_works_since_the_record_says_whose_it_is(user, new_user, residue):
+def test_storage_copied_from_another_host_works(user, new_user, residue):
     user.ok("start", "slurm")
     (uuid,) = user.uuids()
     third, other = new_user("third"), new_user("other")

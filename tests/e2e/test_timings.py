@@ -37,7 +37,7 @@ def timings(started):
     return json.loads(started.ok("list-nodes", "slurm", "--timings", "--json"))["timings"]
 
 
-def test_phases_fill_no_more_than_the_whole(timings):
+def test_phase_durations_do_not_exceed_total(timings):
     phases = timings["phases"]
     assert [one["name"] for one in phases] == ["preflight", "create", "boot", "connect", "setup"]
     assert 0 < sum(one["end"] - one["start"] for one in phases) <= timings["seconds"]
@@ -45,14 +45,14 @@ def test_phases_fill_no_more_than_the_whole(timings):
     assert timings["cpu_seconds"] > 0
 
 
-def test_nodes_come_through_the_phases_in_their_order(timings):
+def test_node_phases_are_in_order(timings):
     assert timings["nodes"].keys() == {"frontend001", "compute001"}
     for passed in timings["nodes"].values():
         moments = [passed[phase] for phase in ("create", "boot", "connect", "setup")]
         assert moments == sorted(moments)
 
 
-def test_calls_of_the_engine_are_counted_by_verb(timings):
+def test_engine_calls_are_counted_by_verb(timings):
     assert timings["calls_by_verb"]["make container"]["count"] == 2
     assert timings["calls_by_verb"]["make network"]["count"] == 1
     assert not [call for call in timings["calls"] if call["failed"]]
@@ -75,14 +75,14 @@ def test_task_steps_are_timed_on_each_host(timings):
     assert (timings["task_steps"], timings["host_tasks"]) == (2, 4)
 
 
-def test_slowest_host_is_named_and_lines_fit(started):
+def test_slowest_host_is_reported_and_lines_fit_terminal(started):
     lines = started.ok("list-nodes", "slurm", "--timings").splitlines()
     (line,) = (line for line in lines if line.startswith("  Take longer"))
     assert line.split()[-2] == "compute001"
     assert max(map(len, lines)) <= COLUMNS
 
 
-def test_next_command_takes_the_place_of_the_last(started, timings):
+def test_next_command_replaces_previous_timings(started, timings):
     started.ok("setup", "slurm")
     now = json.loads(started.ok("list-nodes", "slurm", "--timings", "--json"))["timings"]
     assert (timings["action"], now["action"]) == ("start", "setup")

@@ -102,27 +102,27 @@ def secrets(user: Any) -> dict[str, str]:
     return {name: some[len(some) // 2 - 1] for name, some in lines.items()}
 
 
-def test_user_gets_from_every_node_to_every_node(cluster: Any) -> None:
+def test_user_can_ssh_between_all_nodes(cluster: Any) -> None:
     get_around(cluster)
 
 
-def test_nothing_in_the_users_home_is_touched(cluster: Any) -> None:
+def test_user_ssh_directory_is_untouched(cluster: Any) -> None:
     assert on(cluster, "compute001", "ls ~/.ssh").split() == ["authorized_keys"]
     assert len(on(cluster, "compute001", "cat ~/.ssh/authorized_keys").splitlines()) == 1
 
 
-def test_key_of_ones_own_is_still_offered(cluster: Any) -> None:
+def test_personal_ssh_keys_are_still_offered(cluster: Any) -> None:
     said = on(cluster, "compute001", "ssh -G compute002")
     files = [line.split()[1] for line in said.splitlines() if line.startswith("identityfile ")]
     assert {"~/.ssh/id_rsa", "~/.ssh/id_ed25519", "/etc/ssh/elasticluster/%u"} <= {*files}
 
 
-def test_root_does_not_get_from_node_to_node(cluster: Any) -> None:
+def test_root_cannot_ssh_between_nodes(cluster: Any) -> None:
     assert "Permission denied" in fails(cluster, "compute001", f"sudo {STRICT} compute002 hostname")
     assert "Permission denied" in fails(cluster, "compute001", f"{STRICT} root@compute002 hostname")
 
 
-def test_host_that_another_authority_vouches_for_is_refused(cluster: Any) -> None:
+def test_host_certificate_from_another_ca_is_rejected(cluster: Any) -> None:
     address = addresses(cluster)["compute002"]
     on(cluster, "compute002", IMPOSTOR.format(address=address))
     for place in ("compute002", address):
@@ -130,13 +130,13 @@ def test_host_that_another_authority_vouches_for_is_refused(cluster: Any) -> Non
         assert "Host key verification failed" in said
 
 
-def test_node_cannot_pass_for_another(cluster: Any) -> None:
+def test_node_cannot_impersonate_another(cluster: Any) -> None:
     said = fails(cluster, "frontend001", f"{STRICT} -o HostKeyAlias=compute001 compute002 hostname")
     assert "name is not a listed principal" in said
 
 
 @pytest.mark.full
-def test_names_resolve_where_the_dns_of_the_engine_is_cut_off(cluster: Any) -> None:
+def test_node_names_resolve_without_engine_dns(cluster: Any) -> None:
     on(cluster, "compute001", ASK_ENGINE)
     on(cluster, "compute001", CUT_OFF)
     fails(cluster, "compute001", ASK_ENGINE)
@@ -146,18 +146,18 @@ def test_names_resolve_where_the_dns_of_the_engine_is_cut_off(cluster: Any) -> N
     get_around(cluster)
 
 
-def test_resolver_passes_other_names_on(cluster: Any, engine: DockerClient) -> None:
+def test_resolver_forwards_other_names(cluster: Any, engine: DockerClient) -> None:
     (network,) = engine.networks.list(filters={"label": f"elasticluster.uuid={cluster.uuids()[0]}"})
     name = f"compute002.{network.name}"  # which the engine knows
     assert look_up(cluster, "compute001", name) == addresses(cluster)["compute002"]
 
 
-def test_name_that_nobody_knows_is_not_found(cluster: Any) -> None:
+def test_unknown_name_does_not_resolve(cluster: Any) -> None:
     fails(cluster, "compute001", "getent hosts compute999")
 
 
 @pytest.mark.full
-def test_resolv_conf_that_something_overwrites_again_and_again_is_mended(cluster: Any) -> None:
+def test_repeatedly_overwritten_resolv_conf_is_restored(cluster: Any) -> None:
     mended = "cmp -s /etc/resolv.conf resolv.conf"
     overwrite = f"""
         cd /etc/elasticluster/resolver
@@ -209,7 +209,7 @@ def watch(seen: set[str], done: threading.Event) -> None:
                 seen.add((process / "cmdline").read_text(errors="replace"))
 
 
-def test_key_that_signs_is_on_no_node(cluster: Any) -> None:
+def test_ca_private_key_is_not_on_any_node(cluster: Any) -> None:
     keys = secrets(cluster)
     places = "/etc /home /root /run /tmp /var"
     for node in addresses(cluster):  # by standard input: sudo logs what is on its command line
@@ -219,7 +219,7 @@ def test_key_that_signs_is_on_no_node(cluster: Any) -> None:
 
 
 @pytest.mark.full
-def test_nodes_know_one_that_joins_though_nothing_is_done_on_them(cluster: Any) -> None:
+def test_existing_workers_reach_new_node_without_reconfiguration(cluster: Any) -> None:
     config = cluster.home / ".elasticluster/config"
     wanted = "frontend_var_common_packages=hello\nglobal_var_common_resolver"
     config.write_text(config.read_text().replace("global_var_common_resolver", wanted))
@@ -233,7 +233,7 @@ def test_nodes_know_one_that_joins_though_nothing_is_done_on_them(cluster: Any) 
 
 
 @pytest.mark.full
-def test_configuration_without_include_lines_gets_one_of_ours(cluster: Any) -> None:
+def test_missing_include_directive_is_added_to_ssh_config(cluster: Any) -> None:
     on(cluster, "compute002", "sudo sed -i /^Include/d /etc/ssh/sshd_config /etc/ssh/ssh_config")
     fails(cluster, "compute002", f"{STRICT} compute001 hostname")
     assert set_up_again(cluster)[0]["compute002"] == "1"
@@ -243,7 +243,7 @@ def test_configuration_without_include_lines_gets_one_of_ours(cluster: Any) -> N
 
 
 @pytest.mark.full
-def test_setup_finds_what_somebody_has_done_to_files_and_units_of_ours(cluster: Any) -> None:
+def test_setup_repairs_modified_files_and_units(cluster: Any) -> None:
     guard = "elasticluster-resolv-conf.path"
     spoil = (
         f"cd /etc/ssh/elasticluster; sudo mkdir old; sudo chown 4242 known_hosts; sudo systemctl stop {guard}"
@@ -255,7 +255,7 @@ def test_setup_finds_what_somebody_has_done_to_files_and_units_of_ours(cluster: 
 
 
 @pytest.mark.full
-def test_setup_stops_where_sshd_could_not_read_its_configuration(cluster: Any) -> None:
+def test_setup_fails_on_invalid_sshd_config(cluster: Any) -> None:
     on(
         cluster,
         "compute002",
@@ -269,7 +269,7 @@ def test_setup_stops_where_sshd_could_not_read_its_configuration(cluster: Any) -
 
 
 @pytest.mark.full
-def test_what_cannot_be_done_as_a_whole_is_taken_back(cluster: Any) -> None:
+def test_partial_update_is_rolled_back(cluster: Any) -> None:
     folder = "/etc/ssh/ssh_config.d"
     spoil = f"cd {folder}; sudo rm ../elasticluster/known_hosts 00-*; sudo mkdir .00-elasticluster.conf.new"
     on(cluster, "compute002", spoil)
@@ -283,7 +283,7 @@ def test_what_cannot_be_done_as_a_whole_is_taken_back(cluster: Any) -> None:
 
 
 @pytest.mark.full
-def test_nodes_know_each_other_under_other_addresses(cluster: Any, engine: DockerClient) -> None:
+def test_nodes_reach_each_other_after_addresses_change(cluster: Any, engine: DockerClient) -> None:
     image = container(engine, cluster, "compute001").image
     before = addresses(cluster)
     cluster.ok("pause", "--yes", "slurm")

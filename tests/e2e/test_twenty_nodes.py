@@ -32,7 +32,7 @@ def configure(user, minimum):
     path.write_text(re.sub(r"^compute_nodes=.*\n", lines, text, count=1, flags=re.MULTILINE))
 
 
-def test_nineteen_of_twenty_are_ready_and_one_is_named_with_its_layer(user, engine, capsys):
+def test_nineteen_of_twenty_workers_are_ready_and_failure_is_reported(user, engine, capsys):
     began = time.monotonic()
     with Frozen(engine, user, BROKEN):
         result = user.run("start", "slurm", timeout=1500)
@@ -49,7 +49,7 @@ def test_nineteen_of_twenty_are_ready_and_one_is_named_with_its_layer(user, engi
     assert BROKEN not in hosts
 
 
-def test_one_of_twenty_is_one_too_few_where_no_minimum_is_given(user, engine):
+def test_one_failed_worker_fails_start_if_no_minimum_is_set(user, engine):
     before = set(nodes(user))
     user.ok("stop", "--yes", "slurm", timeout=300)
     configure(user, "")

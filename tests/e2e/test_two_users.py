@@ -16,7 +16,7 @@ def two_users(new_user):
         user.run("stop", "--yes", "--force", "slurm")
 
 
-def test_both_start_at_the_same_time_and_each_stops_only_its_own(two_users, residue):
+def test_concurrent_clusters_with_same_name_are_independent(two_users, residue):
     alice, bob = two_users
     starting = [user.begin("start", "slurm") for user in two_users]
     assert [process.wait(500) for process in starting] == [0, 0]

@@ -29,7 +29,7 @@ def scale(site, nodes, jobs=(), after=60):
     return [node.name for node in site.world.records()["a"].of_kind("compute")]
 
 
-def test_service_file_keeps_its_meaning(site):
+def test_released_service_file_is_interpreted_the_same(site):
     site.world.config["setup/test"] |= {"frontend_groups": "toy", "compute_groups": "toy_client"}
     site.ok("start a")
     assert site.world.records()["a"].secrets["toy_password"]
@@ -46,7 +46,7 @@ def test_service_file_keeps_its_meaning(site):
     assert (role.footprint.files, role.footprint.data) == (("/etc/toy/*.conf",), ("/var/spool/toy",))
 
 
-def test_status_script_is_reported(site):
+def test_status_script_output_is_reported(site):
     site.ok("start a --nodes 2:compute")
     status = site.json("status a")
     (system,) = status["systems"]

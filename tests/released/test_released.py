@@ -52,7 +52,7 @@ def refused(then: str, now: str) -> list[str]:
 
 
 @pytest.mark.parametrize("release", RELEASES)
-def test_documented_names_take_the_same_arguments(release: str) -> None:
+def test_documented_api_signatures_stay_compatible(release: str) -> None:
     broken = {}
     for line in (RELEASED / release / "api.txt").read_text().splitlines():
         name, _, arguments = line.partition(" ")
@@ -87,7 +87,7 @@ def lacking(then: Any, now: Any) -> list[str]:
 
 
 @pytest.mark.parametrize("release", SLOW)
-def test_command_lines_end_with_the_same_status_and_print_the_same_fields(home: Home, release: str) -> None:
+def test_commands_keep_their_exit_codes_and_output_fields(home: Home, release: str) -> None:
     for then in calls(release):
         now = home.call(then["line"])
         assert now["status"] == then["status"], now
@@ -103,7 +103,7 @@ def strip_wording(output: str) -> list[list[str]]:
     return lines
 
 
-def test_program_prints_the_same(home: Home) -> None:
+def test_sample_program_output_is_unchanged(home: Home) -> None:
     done = home.run(f"python {INPUTS}/program.py")
     assert done.returncode == 0, done.stderr
     for release in RELEASES:

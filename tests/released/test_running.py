@@ -64,7 +64,7 @@ def test_elastic_cluster_keeps_its_nodes_limits_cost_and_history(site, elastic):
     assert elastic["record"]["cluster"]["secrets"].items() <= site.world.records()["a"].secrets.items()
 
 
-def test_elastic_cluster_scales_within_its_bounds_after_the_recorded_backoff(site, elastic):
+def test_elastic_cluster_scales_within_bounds_after_stored_backoff(site, elastic):
     scheduler = site.world.nodes.schedulers["a"]
     scheduler.submit(5)
     assert scale(site, after=1) == ["compute001"]
@@ -91,14 +91,14 @@ def test_growth_brings_the_budget_deadline_forward_on_old_and_new_nodes(site, el
         assert_powers_off_at(site, name, deadline)
 
 
-def test_shrinking_postpones_the_deadline_on_a_node_with_the_released_timer(site, elastic):
+def test_shrinking_postpones_deadline_on_node_with_legacy_timer(site, elastic):
     site.ok("remove-node a compute001 --yes --force")
     deadline = int(site.json("status a")["limits"]["budget_deadline"])
     assert deadline > elastic["status"]["limits"]["budget_deadline"] + HOUR
     assert_powers_off_at(site, "frontend001", min(deadline, START + 24 * HOUR))
 
 
-def test_paused_cluster_resumes_and_is_charged_until_it_powered_off(site):
+def test_paused_cluster_resumes_and_is_charged_only_for_uptime(site):
     sample = site.restore(SAMPLES / "paused.yaml")
     assert_same_status(site.json("status a"), sample["status"])
     assert "slurm_accounting" in site.ok("resume a")
@@ -152,7 +152,7 @@ def test_claimed_hosts_are_rejected_for_another_cluster(site):
 
 
 @pytest.mark.full
-def test_new_setup_keeps_the_backup_usable_for_stop_and_for_the_script_on_the_host(site):
+def test_host_backup_stays_restorable_after_new_setup(site):
     sample = site.restore(SAMPLES / "hosts.yaml")
     site.ok("setup a --yes")
     site.machine("beta").output("/var/lib/elasticluster-host/release")

@@ -72,7 +72,7 @@ def test_engine_state_moves_from_extra_to_fields(name):
     ("commit", "added"),
     [("d9621d3a", [*ENGINE_KEYS]), ("1d0934b0", ["autoscaler", "stored_on", "node_storage", "open_ports"])],
 )
-def test_later_record_versions_open_whole(commit, added):
+def test_later_record_versions_load_without_data_loss(commit, added):
     def is_contained(then, now):
         if isinstance(then, dict):
             return all(is_contained(value, now[key]) for key, value in then.items())
@@ -99,7 +99,7 @@ def test_metadata_does_not_change_engine_state():
 
 
 @pytest.mark.requires("linux", "root")
-def test_commands_change_nothing_while_an_earlier_autoscaler_runs(site):
+def test_commands_change_nothing_while_legacy_autoscaler_runs(site):
     uuid = site.restore(SAMPLES / "elastic.yaml")["record"]["cluster"]["uuid"]
     path = site.world.storage() / "a.json"
     before = path.read_bytes(), dict(site.instances)
@@ -131,7 +131,7 @@ def stored(request, tmp_path):
     return store, url, record
 
 
-def test_record_is_not_upgraded_under_an_earlier_client_of_a_run(stored):
+def test_record_is_not_upgraded_while_legacy_run_client_is_attached(stored):
     store, place, record = stored
     lock = f"{record.uuid}.{record.runs[0].name[-10:]}"
     with hold_lock(place, lock), pytest.raises(ClusterLocked, match="run --attach"):

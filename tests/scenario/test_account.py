@@ -45,9 +45,7 @@ COMMANDS = {
 
 
 @pytest.mark.parametrize("command", COMMANDS)
-def test_another_account_is_refused_before_anything_is_asked_or_made_there(
-    world, started, command, snapshot: Snapshot
-):
+def test_wrong_account_is_rejected_before_any_cloud_call(world, started, command, snapshot: Snapshot):
     with pytest.raises(CredentialsError) as caught:
         COMMANDS[command](world, started)
     assert caught.value.message == snapshot("slurm", "1234", "5678")
@@ -57,23 +55,21 @@ def test_another_account_is_refused_before_anything_is_asked_or_made_there(
     assert len(world.elsewhere.machines) == 3
 
 
-def test_the_error_says_which_credentials_are_wanted(world, started, snapshot: Snapshot):
+def test_wrong_account_hint_points_to_credential_settings(world, started, snapshot: Snapshot):
     with pytest.raises(CredentialsError) as caught:
         world.stop(replace(started, cloud=ComponentRef(type="fake", section="lab")))
     assert caught.value.exit_code == 77
     assert caught.value.hint == snapshot("[cloud/lab]", "FAKE_PROFILE")
 
 
-def test_stop_by_force_destroys_nothing_in_another_account_and_says_what_is_left(
-    world, started, snapshot: Snapshot
-):
+def test_forced_stop_in_wrong_account_only_deletes_the_record(world, started, snapshot: Snapshot):
     report = world.stop(started, force=True)
     assert report == {"machines": snapshot("slurm", "1234", "5678")}
     assert not world.cloud.calls
     assert world.store.names() == []
 
 
-def test_stop_by_force_names_each_machine_where_the_cloud_does_not_answer(world, started):
+def test_forced_stop_lists_leftover_nodes_if_cloud_is_unresponsive(world, started):
     class Mute(FakeCloud):
         def account(self):
             raise ThrottledError("No answer.")
@@ -92,14 +88,14 @@ def test_stop_by_force_names_each_machine_where_the_cloud_does_not_answer(world,
     assert world.store.names() == []
 
 
-def test_status_says_that_another_account_knows_nothing_of_the_cluster(world, started, snapshot: Snapshot):
+def test_status_reports_wrong_account(world, started, snapshot: Snapshot):
     status = read_status(started, world.tools)
     assert status.silent is not None
     assert (status.silent.message, status.silent.exit_code) == (snapshot("slurm", "1234", "5678"), 77)
     assert not world.cloud.calls
 
 
-def test_the_account_is_on_disk_before_anything_is_made(world, cluster):
+def test_account_is_saved_before_creating_resources(world, cluster):
     world.cloud.owner = "1234"
 
     class Narrow(FakeCloud):
@@ -112,7 +108,7 @@ def test_the_account_is_on_disk_before_anything_is_made(world, cluster):
         world.start(cluster)
 
 
-def test_a_record_without_an_account_gets_it_only_where_its_machines_are_seen(world, cluster):
+def test_missing_account_is_recorded_only_if_instances_are_visible(world, cluster):
     old = world.start(cluster).cluster
     assert not old.cloud_account
     world.cloud.owner = "1234"
@@ -121,7 +117,7 @@ def test_a_record_without_an_account_gets_it_only_where_its_machines_are_seen(wo
     assert not world.start(old).cluster.cloud_account
 
 
-def test_a_cloud_that_does_not_tell_is_used_as_ever(world, started):
+def test_stop_skips_account_check_if_cloud_reports_no_account(world, started):
     world.cloud = world.elsewhere
     world.cloud.owner = ""
     assert world.stop(started) == {}
@@ -129,9 +125,7 @@ def test_a_cloud_that_does_not_tell_is_used_as_ever(world, started):
 
 
 @pytest.mark.parametrize("command", ["start", "stop", "pause", "resize", "update"])
-def test_nothing_is_believed_gone_where_the_cloud_no_longer_tells_the_account(
-    world, started, command, snapshot: Snapshot
-):
+def test_commands_fail_if_account_cannot_be_verified(world, started, command, snapshot: Snapshot):
     world.cloud.owner = ""
     with pytest.raises(CredentialsError) as caught:
         COMMANDS[command](world, started)
@@ -140,7 +134,7 @@ def test_nothing_is_believed_gone_where_the_cloud_no_longer_tells_the_account(
     assert world.store.names() == ["slurm"]
 
 
-def test_account_is_exported_and_imported_and_is_none_of_what_the_user_gave(started, tmp_path):
+def test_account_survives_export_and_import_outside_user_metadata(started, tmp_path):
     (tmp_path / "config").touch()
     creator = make_creator(str(tmp_path / "config"), str(tmp_path / "storage"))
     repository = creator.create_repository()
@@ -153,6 +147,6 @@ def test_account_is_exported_and_imported_and_is_none_of_what_the_user_gave(star
     assert "cloud_account" not in str(cluster.to_dict())
 
 
-def test_provider_that_has_an_account_of_its_own_making_is_used_as_ever(world, cluster):
+def test_unrelated_account_attribute_on_provider_is_ignored(world, cluster):
     world.cloud.account = "something else"
     assert not world.start(cluster).cluster.cloud_account

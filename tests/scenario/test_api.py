@@ -100,14 +100,14 @@ def follow_hint(world, text, command):
 # start and load
 
 
-def test_start_returns_a_ready_cluster_that_commands_can_see(world):
+def test_start_returns_a_ready_cluster_visible_to_the_cli(world):
     cluster = elasticluster.start("a", name="demo", nodes={"compute": 2})
     assert (cluster.record.ready, len(cluster.nodes["compute"])) == (True, 2)
     assert "demo" in world.ok("list")
     assert elasticluster.load("demo").record == cluster.record
 
 
-def test_hints_of_later_calls_name_the_storage(world):
+def test_error_hints_include_custom_storage_path(world):
     cluster = elasticluster.start("a", storage="elsewhere")
     cluster.pause()
     with pytest.raises(ClusterError, match="elasticluster -s elsewhere resume a"):
@@ -115,7 +115,7 @@ def test_hints_of_later_calls_name_the_storage(world):
 
 
 @pytest.mark.parametrize("arguments", [{"compute": 3}, {"nodes": 3}])
-def test_node_counts_in_the_wrong_form_are_explained(world, arguments):
+def test_malformed_node_counts_error_shows_expected_format(world, arguments):
     with pytest.raises(TypeError, match="'compute': 4"):
         elasticluster.start("a", **arguments)
 
@@ -132,7 +132,7 @@ def test_make_creator_needs_no_arguments(tmp_path, monkeypatch):
     assert "slurm" in [template.name for template in elasticluster.make_creator().list_templates()]
 
 
-def test_mistakes_are_rejected_before_anything_is_created(world):
+def test_invalid_arguments_are_rejected_before_creating_anything(world):
     with pytest.raises(TypeError, match="confg"):
         elasticluster.start("a", confg="config")
     with pytest.raises(ClusterNotFound, match="absent"):
@@ -140,14 +140,14 @@ def test_mistakes_are_rejected_before_anything_is_created(world):
     assert list_states(world) == DESTROYED
 
 
-def test_cluster_of_another_template_is_left_alone(world):
+def test_start_rejects_name_used_by_another_template(world):
     world.ok("start a")
     with pytest.raises(ClusterConflict):
         elasticluster.start("b", name="a")
     assert list_states(world) == RUNNING
 
 
-def test_failed_start_destroys_the_new_cluster_and_carries_the_report(world):
+def test_failed_start_destroys_new_cluster_and_raises_with_report(world):
     world.nodes.broken = {"compute001"}
     with pytest.raises(ClusterNotReady, match="no such package") as caught:
         elasticluster.start("a")
@@ -163,7 +163,7 @@ def test_interrupted_start_destroys_the_new_cluster(world, monkeypatch):
     assert (list_states(world), world.records()) == (DESTROYED, {})
 
 
-def test_second_interruption_says_how_to_destroy_the_cluster(world, monkeypatch):
+def test_second_interrupt_suggests_stop_command(world, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(AnsibleSetupProvider, "setup", Mock(side_effect=KeyboardInterrupt))
         patch.setattr(MemoryProvider, "_destroy", Mock(side_effect=KeyboardInterrupt))
@@ -174,7 +174,7 @@ def test_second_interruption_says_how_to_destroy_the_cluster(world, monkeypatch)
 
 
 @pytest.mark.parametrize("existed", [False, True])
-def test_failed_start_keeps_an_existing_cluster_or_one_that_is_wanted(world, existed):
+def test_failed_start_keeps_cluster_if_preexisting_or_keep_failed(world, existed):
     if existed:
         world.ok("start a")
     world.nodes.broken = {"compute001"}
@@ -209,7 +209,7 @@ def test_partial_start_warns_once(world, caplog):
 
 
 @pytest.mark.parametrize("error", [None, ZeroDivisionError, KeyboardInterrupt, SystemExit])
-def test_new_cluster_is_destroyed_however_the_block_ends(world, error):
+def test_with_block_destroys_new_cluster_even_on_error(world, error):
     with pytest.raises(error) if error else contextlib.nullcontext(), elasticluster.start("a"):
         assert list_states(world) == RUNNING
         if error:
@@ -225,7 +225,7 @@ def test_resume_does_not_recreate_a_destroyed_cluster(world):
     assert list_states(world) == DESTROYED
 
 
-def test_resume_and_resize_pick_up_the_changes_of_commands(world):
+def test_resume_and_resize_pick_up_cli_changes(world):
     cluster = elasticluster.start("a")
     world.ok("pause --yes a")
     cluster.resume(setup=True)
@@ -234,7 +234,7 @@ def test_resume_and_resize_pick_up_the_changes_of_commands(world):
     assert len(cluster.nodes["compute"]) == 3
 
 
-def test_only_the_outermost_block_destroys(world):
+def test_only_outermost_with_block_destroys_the_cluster(world):
     with elasticluster.start("a") as cluster:
         with cluster:
             pass
@@ -242,7 +242,7 @@ def test_only_the_outermost_block_destroys(world):
     assert list_states(world) == DESTROYED
 
 
-def test_cluster_that_is_started_inside_its_block_is_destroyed(world):
+def test_cluster_started_inside_with_block_is_destroyed(world):
     with elasticluster.make_creator().create_cluster("a"):
         pass
     with elasticluster.make_creator().create_cluster("a") as cluster:
@@ -250,7 +250,7 @@ def test_cluster_that_is_started_inside_its_block_is_destroyed(world):
     assert list_states(world) == DESTROYED
 
 
-def test_existing_cluster_keeps_running(world):
+def test_with_block_leaves_existing_cluster_running(world):
     world.ok("start a")
     with elasticluster.load("a"), elasticluster.make_creator().create_cluster("a"):
         pass
@@ -270,7 +270,7 @@ def test_resumed_cluster_is_paused_again_unless_it_is_busy(world, busy):
     assert list_states(world) == (RUNNING if busy else PAUSED)
 
 
-def test_cluster_that_was_stopped_or_replaced_is_left_alone(world):
+def test_with_block_ignores_stopped_or_replaced_cluster(world):
     with elasticluster.start("a") as cluster:
         cluster.stop()
     with elasticluster.start("a"):
@@ -279,14 +279,14 @@ def test_cluster_that_was_stopped_or_replaced_is_left_alone(world):
     assert list_states(world) == RUNNING
 
 
-def test_nodes_that_a_command_added_are_destroyed_too(world):
+def test_with_block_also_destroys_nodes_added_by_cli(world):
     with elasticluster.start("a"):
         world.ok("resize a --add 1:compute")
     assert list_states(world) == DESTROYED
 
 
 @pytest.mark.parametrize("error", [None, KeyboardInterrupt])
-def test_running_job_pauses_the_cluster_and_the_hints_work(world, error):
+def test_with_block_pauses_busy_cluster_and_gives_working_hints(world, error):
     config = world.storage().with_name("config").rename(world.directory / "my config")
     with (
         pytest.warns(ClusterKeptWarning, match="unfinished jobs") as caught,
@@ -318,14 +318,14 @@ def test_queued_job_or_unreachable_scheduler_pauses_the_cluster(world, monkeypat
     assert list_states(world) == PAUSED
 
 
-def test_job_of_a_system_without_queues_pauses_the_cluster(world, monkeypatch):
+def test_running_job_pauses_cluster_even_without_queues(world, monkeypatch):
     report_status(monkeypatch, {})
     with pytest.warns(ClusterKeptWarning, match="job 17"), elasticluster.start("a") as cluster:
         start_job(world, cluster)
     assert list_states(world) == PAUSED
 
 
-def test_job_that_is_just_completing_does_not_keep_the_cluster(world, monkeypatch):
+def test_completing_job_does_not_prevent_teardown(world, monkeypatch):
     with elasticluster.start("a"):
         report_status(monkeypatch, {"partitions": (Partition(name="main", state="up", running=1),)}, {})
     assert list_states(world) == DESTROYED
@@ -340,7 +340,7 @@ def test_paused_cluster_stays_paused(world):
 
 
 @pytest.mark.parametrize("failure", [ClusterError("no space left"), KeyboardInterrupt()])
-def test_failed_download_pauses_the_cluster_even_if_it_was_caught(world, monkeypatch, failure):
+def test_failed_download_pauses_cluster_even_if_error_is_caught(world, monkeypatch, failure):
     monkeypatch.setattr(_access, "copy_files", Mock())
     with pytest.warns(ClusterKeptWarning, match="results.csv"), elasticluster.start("a") as cluster:
         fail_download(cluster, monkeypatch, "results.csv", failure)
@@ -349,7 +349,7 @@ def test_failed_download_pauses_the_cluster_even_if_it_was_caught(world, monkeyp
     assert list_states(world) == PAUSED
 
 
-def test_repeated_download_makes_up_for_the_failed_one(world, monkeypatch):
+def test_successful_download_retry_allows_teardown(world, monkeypatch):
     monkeypatch.setattr(_access, "copy_files", Mock())
     with elasticluster.start("a") as cluster:
         fail_download(cluster, monkeypatch, ["a.csv", "b.csv"])
@@ -386,7 +386,7 @@ def test_existing_hosts_need_consent_and_are_released_only_when_idle(world):
     assert list_states(world) == RUNNING
 
 
-def test_failure_to_destroy_is_raised_but_masks_no_other_error(world, monkeypatch):
+def test_teardown_error_is_raised_without_masking_other_errors(world, monkeypatch):
     failure = InstanceError("the cloud is down")
     monkeypatch.setattr(MemoryProvider, "_destroy", lambda _, ids: dict.fromkeys(ids, failure))
     with pytest.raises(ClusterError, match="elasticluster stop a"), elasticluster.start("a"):
@@ -424,7 +424,7 @@ def test_interrupted_run_is_cancelled_and_its_files_are_fetched(world, scheduler
 
 
 @pytest.mark.requires("linux")
-def test_run_that_missed_a_follow_on_job_pauses_the_cluster(world, scheduler, monkeypatch):
+def test_unfetched_follow_on_job_pauses_the_cluster(world, scheduler, monkeypatch):
     outcome = Outcome(exit_code=0, error="", warnings=["Job 2 ran in another directory."])
     monkeypatch.setattr(Follower, "wait", lambda _: outcome)
     with pytest.warns(ClusterKeptWarning, match="follow-on"), elasticluster.start("a") as cluster:
@@ -466,7 +466,7 @@ def test_progress_is_shown_on_request_as_plain_lines(world, capsys):
 
 
 @pytest.mark.parametrize("place", ["terminal", "notebook"])
-def test_progress_is_updated_in_place_when_somebody_is_watching(world, monkeypatch, place):
+def test_progress_updates_in_place_in_terminals_and_notebooks(world, monkeypatch, place):
     screen = Terminal() if place == "terminal" else io.StringIO()
     monkeypatch.setattr(sys, "stderr" if place == "terminal" else "stdout", screen)
     if place == "notebook":

@@ -62,9 +62,7 @@ def run(place: Place, *args: str, **options: Any) -> subprocess.CompletedProcess
 # -- commands --------------------------------------------------------------------------------------
 
 
-def test_cluster_is_exported_and_imported_without_its_configuration(
-    here: Place, there: Place, snapshot: Snapshot
-) -> None:
+def test_export_and_import_work_without_configuration(here: Place, there: Place, snapshot: Snapshot) -> None:
     exported = run(here, "export", "slurm", "--save-keys", "--yes")
     assert (exported.returncode, exported.stderr) == (0, "")
     assert exported.stdout == snapshot("slurm", f"{here.path}/slurm.zip")
@@ -78,7 +76,7 @@ def test_cluster_is_exported_and_imported_without_its_configuration(
     assert there.store.load("slurm") == CLUSTER
 
 
-def test_what_is_left_out_is_said_at_both_ends(here: Place, there: Place, snapshot: Snapshot) -> None:
+def test_export_and_import_both_report_omitted_secrets(here: Place, there: Place, snapshot: Snapshot) -> None:
     exported = run(here, "export", "slurm", "-o", "moved")
     assert (exported.returncode, exported.stdout) == (0, snapshot("slurm", f"{here.path}/moved.zip"))
     assert exported.stderr == snapshot("secrets.munge_key", "secrets.ssh_ca_key", "import", "setup")
@@ -91,7 +89,7 @@ def test_what_is_left_out_is_said_at_both_ends(here: Place, there: Place, snapsh
     assert run(there, "ssh", "mine").returncode == 69
 
 
-def test_keys_are_exported_only_after_a_yes(here: Place, snapshot: Snapshot) -> None:
+def test_exporting_keys_requires_confirmation(here: Place, snapshot: Snapshot) -> None:
     refused = run(here, "export", "slurm", "--save-keys")
     assert refused.returncode == os.EX_TEMPFAIL
     assert refused.stderr == snapshot("--yes")
@@ -107,7 +105,7 @@ def test_keys_are_exported_only_after_a_yes(here: Place, snapshot: Snapshot) -> 
         assert (here.path / "slurm.zip").exists() == (status == 0)
 
 
-def test_archive_that_may_run_programs_is_imported_only_after_a_yes(
+def test_importing_archive_with_custom_commands_requires_confirmation(
     here: Place, there: Place, snapshot: Snapshot
 ) -> None:
     setup = replace(CLUSTER.setup, args={"groups": {}, "ansible_command": "run \x1b[31mme"})
@@ -135,7 +133,7 @@ def test_archive_that_may_run_programs_is_imported_only_after_a_yes(
         (["gc3pie-config", "none"], os.EX_NOINPUT, "none"),
     ],
 )
-def test_command_ends_with_its_code_and_says_why(
+def test_errors_exit_with_expected_code_and_message(
     here: Place, args: list[str], status: int, message: str
 ) -> None:
     (here.path / "full.zip").write_text("full")
@@ -145,7 +143,7 @@ def test_command_ends_with_its_code_and_says_why(
     assert "Traceback" not in done.stderr
 
 
-def test_frontend_that_does_not_answer_is_named_by_gc3pie_config(
+def test_gc3pie_config_reports_unreachable_frontend(
     here: Place, closed_port: int, snapshot: Snapshot
 ) -> None:
     node = here.store.load("slurm").nodes[0]
@@ -180,9 +178,7 @@ def killed(action: Callable[[], object], folder: Path, moment: int) -> bool:
     return os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]) == 9
 
 
-def test_import_killed_anywhere_leaves_a_whole_cluster_or_none_and_can_be_repeated(
-    here: Place, there: Place
-) -> None:
+def test_killed_import_is_atomic_and_can_be_retried(here: Place, there: Place) -> None:
     file, _ = export_cluster(here.creator, "slurm", str(here.path / "out"), keys=True)
     died = moment = 0
     while killed(lambda: import_cluster(there.creator, str(file)), there.storage, moment := moment + 1):
@@ -197,7 +193,7 @@ def test_import_killed_anywhere_leaves_a_whole_cluster_or_none_and_can_be_repeat
     assert died > 10
 
 
-def test_key_of_a_killed_import_is_no_key_of_a_new_cluster(here: Place, there: Place) -> None:
+def test_new_cluster_does_not_reuse_key_from_killed_import(here: Place, there: Place) -> None:
     file, archive = export_cluster(here.creator, "slurm", str(here.path / "out"), keys=True)
     new = replace(CLUSTER, uuid="99999999-2222-4333-8444-555555555555", nodes=())
     moment = left = 0
@@ -210,7 +206,7 @@ def test_key_of_a_killed_import_is_no_key_of_a_new_cluster(here: Place, there: P
     assert left
 
 
-def test_export_killed_anywhere_leaves_the_old_file_or_the_new_one(here: Place) -> None:
+def test_killed_export_never_leaves_a_partial_file(here: Place) -> None:
     out = here.path / "out.zip"
     moment, found = 0, set()
     out.write_bytes(b"old")

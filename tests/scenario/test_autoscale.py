@@ -134,7 +134,7 @@ def quota_of_three(request, elastic, patch):
         patch.setattr(MemoryService, "make", make_within_quota)
 
 
-def test_twenty_cycles_under_backlog_reuse_names(elastic):
+def test_node_names_are_reused_across_scaling_cycles(elastic):
     for _ in range(20):
         elastic.run_jobs(MAXIMUM + 2)
         assert [*elastic.workers] == ["compute001", "compute002", "compute003", "compute004"]
@@ -147,7 +147,7 @@ def test_twenty_cycles_under_backlog_reuse_names(elastic):
     assert elastic.record.ready
 
 
-def test_dry_run_shows_the_decision_that_a_round_logs(world, elastic):
+def test_dry_run_shows_same_decision_as_real_round(world, elastic):
     elastic.scheduler.submit(nodes=2)
     before = elastic.record
     decision = world.ok("autoscale a --dry-run")
@@ -220,7 +220,7 @@ def test_preemption_during_setup_keeps_the_rest_of_the_batch(world, elastic, pat
     assert joining == [("compute001", "compute002"), ("compute002",)]
 
 
-def test_silent_worker_with_a_job_is_replaced_only_if_ssh_fails_too(elastic, patch):
+def test_unresponsive_busy_worker_is_removed_only_if_ssh_also_fails(elastic, patch):
     elastic.run_jobs(2)
     elastic.scheduler.states["compute001"] = "down"
     elastic.run_rounds(3, 300)
@@ -234,7 +234,7 @@ def test_silent_worker_with_a_job_is_replaced_only_if_ssh_fails_too(elastic, pat
 
 
 @pytest.mark.parametrize("recovers", [False, True])
-def test_silent_worker_is_removed_unless_it_gets_a_job_at_the_last_moment(world, elastic, recovers):
+def test_unresponsive_worker_is_removed_unless_it_just_got_a_job(world, elastic, recovers):
     elastic.run_jobs(1)
     elastic.scheduler.finish_jobs()
     elastic.scheduler.states["compute001"] = "down"
@@ -245,7 +245,7 @@ def test_silent_worker_is_removed_unless_it_gets_a_job_at_the_last_moment(world,
 
 
 @pytest.mark.parametrize("state", ["down", "drained"])
-def test_outage_delays_removal_and_a_drain_prevents_it(elastic, state):
+def test_worker_removal_is_delayed_by_outage_and_blocked_by_drain(elastic, state):
     elastic.run_jobs(3)
     elastic.scheduler.finish_jobs()
     elastic.scheduler.states |= dict.fromkeys(elastic.workers, state)
@@ -255,7 +255,7 @@ def test_outage_delays_removal_and_a_drain_prevents_it(elastic, state):
     assert len(elastic.instances) == (3 if state == "drained" else 0)
 
 
-def test_reachable_worker_that_the_report_omits_is_kept(elastic):
+def test_reachable_worker_missing_from_scheduler_report_is_kept(elastic):
     elastic.run_jobs(1)
     elastic.scheduler.unregister(["compute001"])
     elastic.run_rounds(2, 4000)
@@ -272,7 +272,7 @@ def test_lowered_maximum_is_reached_despite_a_backlog(world, elastic):
     assert len(elastic.instances) == 1
 
 
-def test_preempted_idle_floor_node_is_always_replaced(world):
+def test_preempted_idle_node_is_replaced_to_maintain_minimum(world):
     elastic = Elastic(world, "--nodes 1:compute")
     for _ in range(5):
         MemoryProvider.service.set_state(elastic.workers["compute001"], InstanceState.TERMINATED)
@@ -280,7 +280,7 @@ def test_preempted_idle_floor_node_is_always_replaced(world):
     assert elastic.instances
 
 
-def test_budget_that_rejects_a_batch_allows_a_smaller_one(world):
+def test_batch_is_reduced_to_fit_the_budget(world):
     world.config["cluster/a"] |= {"budget": 1, "hourly_cost": 1, "compute_nodes_max": 100}
     elastic = Elastic(world)
     elastic.scheduler.submit(100)
@@ -290,7 +290,7 @@ def test_budget_that_rejects_a_batch_allows_a_smaller_one(world):
     assert len(elastic.instances) == 2, "a third worker would leave less than 15 minutes"
 
 
-def test_job_that_kills_its_node_is_relaunched_with_growing_delays(world, elastic):
+def test_repeatedly_crashing_worker_is_relaunched_with_backoff(world, elastic):
     def crash_and_count_minutes():
         elastic.scheduler.dispatch()
         elastic.run_rounds()
@@ -316,7 +316,7 @@ def test_scattered_preemptions_are_replaced_without_delay(elastic):
         assert len(elastic.instances) == MAXIMUM
 
 
-def test_stuck_job_does_not_block_later_jobs_of_its_group(elastic):
+def test_stuck_job_does_not_block_later_jobs_in_same_group(elastic):
     elastic.scheduler.submit()
     elastic.run_rounds(14, 901)
     assert (elastic.launches, elastic.instances) == (3, set())
@@ -325,7 +325,7 @@ def test_stuck_job_does_not_block_later_jobs_of_its_group(elastic):
     assert len(elastic.instances) == 2
 
 
-def test_ineligible_and_impossible_jobs_launch_nothing_and_are_explained(world, elastic):
+def test_unrunnable_jobs_are_reported_and_launch_no_nodes(world, elastic):
     elastic.scheduler.submit(cpus=64)
     elastic.scheduler.submit(nodes=MAXIMUM + 1)
     elastic.scheduler.ignored = [{"id": 7, "reason": "held\x1b[2J"}]
@@ -337,7 +337,7 @@ def test_ineligible_and_impossible_jobs_launch_nothing_and_are_explained(world, 
 
 
 @pytest.mark.parametrize(("cpus", "keeps_awake"), [(1, True), (64, False)])
-def test_only_jobs_that_can_expect_nodes_prevent_an_idle_pause(elastic, patch, cpus, keeps_awake):
+def test_only_runnable_jobs_prevent_an_idle_pause(elastic, patch, cpus, keeps_awake):
     commands = []
     patch.setattr(ParamikoProber, "output", lambda *args: commands.append(args[2].split()[-1]) or "")
     elastic.scheduler.submit(cpus=cpus)
@@ -345,7 +345,7 @@ def test_only_jobs_that_can_expect_nodes_prevent_an_idle_pause(elastic, patch, c
     assert any(bytes(HEARTBEAT) in base64.b64decode(command) for command in commands) == keeps_awake
 
 
-def test_launches_that_keep_failing_no_longer_prevent_an_idle_pause(elastic, quota_of_three, patch):
+def test_repeated_launch_failures_allow_an_idle_pause(elastic, quota_of_three, patch):
     elastic.run_jobs(3)
     elastic.scheduler.submit()
     commands = []
@@ -357,14 +357,14 @@ def test_launches_that_keep_failing_no_longer_prevent_an_idle_pause(elastic, quo
         assert any(bytes(HEARTBEAT) in base64.b64decode(command) for command in commands) == keeps_awake
 
 
-def test_quota_is_used_as_far_as_it_goes(elastic, quota_of_three):
+def test_cluster_grows_up_to_the_quota(elastic, quota_of_three):
     elastic.scheduler.submit(4)
     elastic.run_rounds(4)
     assert [node.state for node in elastic.record.of_kind("compute")] == [NodeState.READY] * 3
     assert "quota" in elastic.query_status()["problems"][0]
 
 
-def test_job_wider_than_the_quota_causes_bounded_launches(elastic, quota_of_three):
+def test_launches_are_bounded_for_job_exceeding_quota(elastic, quota_of_three):
     elastic.scheduler.submit(nodes=4)
     elastic.run_rounds(5, 120)
     assert len(elastic.instances) == elastic.launches == 3, "a partial allocation outlasts scale_down_after"
@@ -376,7 +376,7 @@ def test_job_wider_than_the_quota_causes_bounded_launches(elastic, quota_of_thre
     assert len(elastic.scheduler.queue) == 1
 
 
-def test_wide_job_behind_a_long_job_gets_nodes_in_advance_only_once(elastic):
+def test_nodes_for_blocked_multinode_job_are_prelaunched_only_once(elastic):
     elastic.run_jobs(1)
     elastic.scheduler.submit(nodes=MAXIMUM)
     elastic.run_rounds(10, 500)
@@ -443,7 +443,7 @@ def test_failed_query_changes_nothing(world, elastic, patch, fault):
     assert not elastic.instances
 
 
-def test_time_asleep_does_not_count_as_idle(world, elastic):
+def test_host_suspend_time_does_not_count_as_idle_time(world, elastic):
     elastic.run_jobs(1)
     elastic.scheduler.finish_jobs()
     stop, naps = threading.Event(), [3600]
@@ -466,7 +466,7 @@ def test_paused_cluster_is_left_alone_and_keeps_its_scaled_nodes(world, elastic)
     assert elastic.workers == before
 
 
-def test_nodes_that_powered_off_with_their_master_are_kept(elastic):
+def test_workers_powered_off_with_the_frontend_are_kept(elastic):
     elastic.run_jobs(2)
     before = elastic.instances
     for key in MemoryProvider.service.machines:
@@ -475,7 +475,7 @@ def test_nodes_that_powered_off_with_their_master_are_kept(elastic):
     assert elastic.instances == before
 
 
-def test_nodes_option_sets_the_floor(world):
+def test_nodes_option_sets_the_minimum_size(world):
     elastic = Elastic(world, "--nodes 2:compute")
     elastic.run_rounds(2, 600)
     world.ok("remove-node a compute001 --yes")
@@ -483,7 +483,7 @@ def test_nodes_option_sets_the_floor(world):
     assert (len(elastic.workers), elastic.launches) == (2, 3)
 
 
-def test_resize_stays_between_floor_and_maximum(world):
+def test_resize_stays_between_minimum_and_maximum(world):
     elastic = Elastic(world, "--nodes 2:compute")
     before = elastic.record
     for change, flag in itertools.product(("-a 3:compute", "-r 1:compute"), ("--dry-run", "--yes")):
@@ -505,7 +505,7 @@ def test_resize_stays_between_floor_and_maximum(world):
         ({"ssh_to": "compute", "compute_nodes": 1}, {}, "ssh_to"),
     ],
 )
-def test_kind_that_cannot_scale_is_rejected(world, template, setup, culprit):
+def test_unscalable_node_kind_is_rejected(world, template, setup, culprit):
     world.config["cluster/a"] |= template
     world.config["setup/test"] |= setup
     for command in ("config check a", "start a --dry-run", "start a"):
@@ -525,7 +525,7 @@ def test_fixed_cluster_can_be_made_elastic(world):
     world.ok("autoscale b --once")
 
 
-def test_custom_role_takes_part_through_its_demand_script(world, tmp_path, patch):
+def test_custom_role_scales_through_its_demand_script(world, tmp_path, patch):
     role = tmp_path / "roles/mine"
     contents = {
         "meta/service.yml": "{class: batch, answers: head, groups: {head: {}, hand: {runs_jobs: true}}}",
@@ -546,14 +546,14 @@ def test_custom_role_takes_part_through_its_demand_script(world, tmp_path, patch
     assert len(elastic.instances) == 3
 
 
-def test_controller_exits_when_the_cluster_is_stopped(world, elastic):
+def test_autoscaler_exits_when_the_cluster_is_stopped(world, elastic):
     stop = threading.Event()
     stop.wait = lambda _: (world.ok("stop a --yes"), world.ok("start a"), elastic.scheduler.submit())
     elastic.autoscaler.run(stop)
     assert not elastic.instances, "a new cluster with the same name is not taken over"
 
 
-def test_cluster_object_follows_the_controllers_changes(elastic):
+def test_cluster_object_picks_up_autoscaler_changes(elastic):
     cluster = elastic.load()
     elastic.run_jobs(2)
     cluster.pause()
@@ -591,7 +591,7 @@ def busy_controller(world, elastic, source_tree):
         yield process
 
 
-def test_second_controller_is_rejected_until_the_first_is_gone(world, elastic, busy_controller):
+def test_second_autoscaler_is_rejected_until_the_first_exits(world, elastic, busy_controller):
     result = world.run("autoscale a")
     assert result.code == ClusterLocked.exit_code
     assert str(busy_controller.pid) in result.output
@@ -605,7 +605,7 @@ def test_second_controller_is_rejected_until_the_first_is_gone(world, elastic, b
 
 
 @pytest.mark.parametrize("command", ["stop a --yes", "resize a --add 1:compute"])
-def test_commands_wait_for_the_round(world, busy_controller, patch, command):
+def test_commands_wait_for_the_current_round_to_finish(world, busy_controller, patch, command):
     patch.setattr(progress, "say", lambda _: busy_controller.stdin.close())
     world.ok(command)
     assert busy_controller.wait() == 0
@@ -622,7 +622,7 @@ def systemctl(tmp_path, patch):
     return path
 
 
-def test_service_holds_no_secrets_and_can_be_removed_after_stop(world, elastic, systemctl, patch):
+def test_systemd_unit_has_no_secrets_and_uninstalls_after_stop(world, elastic, systemctl, patch):
     patch.setenv("AWS_PROFILE", "50% off")
     patch.setenv("AWS_SECRET_ACCESS_KEY", "hunter2")
     world.ok("autoscale a --install")
@@ -664,7 +664,7 @@ def test_queued_job_without_workers_or_an_autoscaler_is_unhealthy(world, elastic
     assert world.run("status a").code == ReadinessError.exit_code
 
 
-def test_worker_joining_above_the_floor_is_healthy(world, elastic, patch):
+def test_cluster_is_healthy_while_extra_worker_joins(world, elastic, patch):
     seen = []
 
     def setup(provider, job, tell):
@@ -679,7 +679,7 @@ def test_worker_joining_above_the_floor_is_healthy(world, elastic, patch):
     assert [node["problem"] for node in status["nodes"]] == [None, None]
 
 
-def test_node_that_waits_for_its_joining_partner_causes_no_warning(world, elastic, patch):
+def test_idle_node_awaiting_a_joining_node_causes_no_warning(world, elastic, patch):
     seen = []
 
     def setup(provider, job, tell):
@@ -695,7 +695,7 @@ def test_node_that_waits_for_its_joining_partner_causes_no_warning(world, elasti
     assert seen == [[]]
 
 
-def test_worker_leaving_above_the_floor_is_healthy(world, elastic, patch):
+def test_cluster_is_healthy_while_extra_worker_leaves(world, elastic, patch):
     seen = []
     drained = SystemStatus(name="slurm", workers={"compute001": Worker(state="drained", usable=False)})
 
@@ -730,7 +730,7 @@ def test_elastic_cluster_without_setup_is_healthy(world):
     assert json.JSONDecoder().raw_decode(world.ok("status a --json"))[0]["state"] == "unconfigured"
 
 
-def test_start_names_only_the_kinds_that_it_did_not_test(world, elastic):
+def test_start_reports_only_untested_node_kinds(world, elastic):
     assert "this command did not test" in elastic.output
     elastic.run_jobs(1)
     assert "did not test" not in world.ok("start a")
@@ -826,7 +826,7 @@ def test_heartbeat_keeps_the_dashboard_current(world, elastic, patch, node_shell
     assert read_metrics() == ""
 
 
-def test_status_shows_the_last_activity_and_recognizes_an_idle_pause(world, patch, node_shell):
+def test_status_shows_last_activity_and_detects_idle_pause(world, patch, node_shell):
     world.config["cluster/a"]["pause_when_idle"] = "30m"
     elastic = Elastic(world)
     limits = node_shell() / "elasticluster-limits"

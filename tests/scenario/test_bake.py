@@ -77,7 +77,7 @@ def nothing_is_left(world):
     return (world.cloud.machines, world.cloud.shared, world.store.names()) == ({}, set(), [])
 
 
-def test_bake_makes_an_image_for_each_kind_and_leaves_no_machine(world, baking):
+def test_bake_creates_one_image_per_kind_and_leaves_no_instances(world, baking):
     frontend, compute = bake_images(baking, world.tools, SPECS)
     assert (frontend.kinds, compute.kinds) == (("frontend",), ("compute",))
     assert {frontend.image.id, compute.image.id} == world.cloud.images.keys()
@@ -85,7 +85,7 @@ def test_bake_makes_an_image_for_each_kind_and_leaves_no_machine(world, baking):
     assert nothing_is_left(world)
 
 
-def test_machines_of_a_bake_are_on_record_while_they_are_there(world, baking):
+def test_bake_instances_are_recorded_while_running(world, baking):
     def look():
         record = world.store.load("bake-slurm")
         assert is_bake(record)
@@ -97,13 +97,13 @@ def test_machines_of_a_bake_are_on_record_while_they_are_there(world, baking):
     assert len(world.setup.jobs) == 1
 
 
-def test_bake_configures_nothing_and_needs_no_secrets(world, baking):
+def test_bake_uses_no_secrets(world, baking):
     bake_images(baking, world.tools, SPECS)
     (job,) = world.setup.jobs
     assert job.cluster.secrets == {}
 
 
-def test_kinds_that_need_the_same_share_an_image(world, baking):
+def test_kinds_with_same_software_share_an_image(world, baking):
     specs = {**SPECS, "spare": replace(COMPUTE, kind="spare", flavor="8cpu-64ram")}
     world.setup.keys["spare"] = "worker"
     baked = bake_images(baking, world.tools, specs)
@@ -112,7 +112,7 @@ def test_kinds_that_need_the_same_share_an_image(world, baking):
 
 
 @pytest.mark.parametrize("change", [{"image_id": "debian-12"}, {"image_user": "admin"}])
-def test_kinds_with_other_systems_or_users_share_none(world, baking, change):
+def test_kinds_with_different_os_or_user_get_separate_images(world, baking, change):
     world.setup.keys["spare"] = "worker"
     specs = {"compute": COMPUTE, "spare": replace(COMPUTE, kind="spare", **change)}
     assert len(bake_images(baking, world.tools, specs)) == 2
@@ -127,7 +127,7 @@ def test_second_bake_does_nothing(world, baking):
     assert [one.image for one in second] == [one.image for one in first]
 
 
-def test_force_makes_new_images_and_removes_the_old(world, baking, new_cluster):
+def test_force_replaces_existing_images(world, baking, new_cluster):
     first = {one.image.id for one in bake_images(baking, world.tools, SPECS)}
     later = new_cluster("bake-slurm", owner="me", created=1e9)
     second = {one.image.id for one in bake_images(later, world.tools, SPECS, force=True)}
@@ -135,7 +135,7 @@ def test_force_makes_new_images_and_removes_the_old(world, baking, new_cluster):
     assert world.cloud.images.keys() == second
 
 
-def test_only_what_is_out_of_date_is_made_anew(world, baking):
+def test_only_outdated_images_are_rebuilt(world, baking):
     frontend, compute = bake_images(baking, world.tools, SPECS)
     world.setup.keys["compute"] = "another worker"
     again = bake_images(baking, world.tools, SPECS)
@@ -144,7 +144,7 @@ def test_only_what_is_out_of_date_is_made_anew(world, baking):
     assert world.cloud.images.keys() == {one.image.id for one in again}
 
 
-def test_images_of_others_and_of_other_templates_are_left_alone(world, baking):
+def test_images_from_other_owners_and_templates_are_kept(world, baking):
     other = replace(baking, template="other")
     bake_images(other, world.tools, SPECS)
     bake_images(replace(baking, owner="somebody"), world.tools, SPECS)
@@ -156,7 +156,7 @@ def test_images_of_others_and_of_other_templates_are_left_alone(world, baking):
     assert len(world.cloud.images) == 4
 
 
-def test_nodes_boot_from_images_that_fit(world, baking, cluster):
+def test_nodes_boot_from_matching_images(world, baking, cluster):
     frontend, compute = bake_images(baking, world.tools, SPECS)
     assert world.start(cluster).verdict is Verdict.READY
     assert booted(world) == {
@@ -167,12 +167,12 @@ def test_nodes_boot_from_images_that_fit(world, baking, cluster):
     assert world.told(Notice) == []
 
 
-def test_start_without_images_says_nothing_of_them(world, cluster):
+def test_start_without_baked_images_emits_no_notice(world, cluster):
     world.start(cluster)
     assert world.told(Notice) == []
 
 
-def test_start_with_images_that_are_out_of_date_does_without_and_says_so(world, baking, cluster):
+def test_start_reports_outdated_images_and_continues(world, baking, cluster):
     bake_images(baking, world.tools, SPECS)
     world.setup.keys["compute"] = "another worker"
     assert world.start(cluster).verdict is Verdict.READY
@@ -180,7 +180,7 @@ def test_start_with_images_that_are_out_of_date_does_without_and_says_so(world, 
     assert_mentions(notice.text, "compute", "elasticluster bake slurm")
 
 
-def test_images_that_cannot_be_listed_do_not_keep_nodes_from_being_made(world, baking, cluster):
+def test_image_listing_failure_only_warns_during_start(world, baking, cluster):
     bake_images(baking, world.tools, SPECS)
     world.cloud.forbidden = True
     assert world.start(cluster).verdict is Verdict.READY
@@ -188,13 +188,13 @@ def test_images_that_cannot_be_listed_do_not_keep_nodes_from_being_made(world, b
     assert "Images may not be listed." in warning.text
 
 
-def test_cloud_is_not_asked_for_images_where_nothing_can_be_prepared(world, cluster):
+def test_images_are_not_listed_if_nothing_is_bakeable(world, cluster):
     world.setup.keys = {}
     world.start(cluster)
     assert world.cloud.calls["list_images"] == 0
 
 
-def test_kind_that_fails_is_named_and_the_other_has_its_image(world, baking):
+def test_failed_kind_is_reported_and_other_kind_is_baked(world, baking):
     world.setup.failing["compute001"] = "no such package"
     frontend, compute = bake_images(baking, world.tools, SPECS)
     assert frontend.image
@@ -203,7 +203,7 @@ def test_kind_that_fails_is_named_and_the_other_has_its_image(world, baking):
     assert nothing_is_left(world)
 
 
-def test_older_image_of_a_kind_that_fails_is_kept(world, baking):
+def test_failed_bake_keeps_previous_image(world, baking):
     bake_images(baking, world.tools, SPECS)
     world.setup.keys = {"frontend": "master 2", "compute": "worker 2"}
     world.setup.failing["compute001"] = "no such package"
@@ -215,7 +215,7 @@ def test_older_image_of_a_kind_that_fails_is_kept(world, baking):
     ]
 
 
-def test_machine_that_cannot_be_made_an_image_of_is_named(world, baking):
+def test_image_capture_failure_is_reported(world, baking):
     world.cloud.blurred["frontend"] = ImageError("No space.")
     frontend, compute = bake_images(baking, world.tools, SPECS)
     assert (frontend.image, frontend.error) == (None, "No space.")
@@ -225,7 +225,7 @@ def test_machine_that_cannot_be_made_an_image_of_is_named(world, baking):
     assert {event.node: event.message for event in phase} == {"frontend001": "No space.", "compute001": ""}
 
 
-def test_machine_that_does_not_come_up_is_named(world, baking):
+def test_instance_creation_failure_is_reported(world, baking):
     world.cloud.broken["compute001"] = QuotaError("No more machines.")
     frontend, compute = bake_images(baking, world.tools, SPECS)
     assert frontend.image
@@ -233,7 +233,7 @@ def test_machine_that_does_not_come_up_is_named(world, baking):
     assert nothing_is_left(world)
 
 
-def test_no_image_is_made_of_a_machine_that_nobody_knows_to_be_sealed(world, baking):
+def test_no_image_is_captured_if_ansible_ends_early(world, baking):
     world.setup.broken = "Ansible ended early"
     errors = [one.error for one in bake_images(baking, world.tools, SPECS)]
     assert errors == ["setup: Ansible ended early"] * 2
@@ -241,7 +241,7 @@ def test_no_image_is_made_of_a_machine_that_nobody_knows_to_be_sealed(world, bak
     assert nothing_is_left(world)
 
 
-def test_where_no_machine_lets_us_in_nothing_is_installed(world, baking):
+def test_nothing_is_installed_if_all_instances_are_unreachable(world, baking):
     deaf = Failure(layer=Layer.REFUSED, message="nobody there")
     world.network.deaf = {"frontend001": deaf, "compute001": deaf}
     assert all(one.error for one in bake_images(replace(baking, start_timeout=3), world.tools, SPECS))
@@ -249,14 +249,14 @@ def test_where_no_machine_lets_us_in_nothing_is_installed(world, baking):
     assert nothing_is_left(world)
 
 
-def test_bake_that_cannot_begin_leaves_nothing(world, baking):
+def test_rejected_bake_leaves_no_resources(world, baking):
     world.cloud.refused = QuotaError("No more machines.")
     with pytest.raises(QuotaError):
         bake_images(baking, world.tools, SPECS)
     assert nothing_is_left(world)
 
 
-def test_problem_in_the_configuration_is_found_before_anything_is_made(world, baking):
+def test_configuration_error_is_raised_before_creating_resources(world, baking):
     world.setup.refused = ConfigurationError("No such variable.")
     with pytest.raises(ConfigurationError):
         bake_images(baking, world.tools, SPECS)
@@ -264,7 +264,7 @@ def test_problem_in_the_configuration_is_found_before_anything_is_made(world, ba
     assert nothing_is_left(world)
 
 
-def test_cloud_that_cannot_do_it_says_so_before_anything_is_made(world, baking, snapshot: Snapshot):
+def test_unsupported_cloud_is_rejected_before_creating_resources(world, baking, snapshot: Snapshot):
     world.cloud.captures_instances = False
     with snapshot.raises(UnsupportedError, "slurm"):
         bake_images(baking, world.tools, SPECS)
@@ -272,13 +272,13 @@ def test_cloud_that_cannot_do_it_says_so_before_anything_is_made(world, baking, 
     assert list_baked(baking, world.tools, SPECS) == ()
 
 
-def test_template_for_which_nothing_can_be_prepared_is_refused(world, baking, snapshot: Snapshot):
+def test_template_with_nothing_to_bake_is_rejected(world, baking, snapshot: Snapshot):
     world.setup.keys = {}
     with snapshot.raises(UnsupportedError, "slurm"):
         bake_images(baking, world.tools, SPECS)
 
 
-def test_new_nodes_boot_from_the_image_too(world, baking, cluster):
+def test_added_nodes_boot_from_baked_image(world, baking, cluster):
     _, compute = bake_images(baking, world.tools, SPECS)
     record = world.start(cluster).cluster
     node = replace(record.node("compute002"), name="compute003", instance_id=None, batch=None)
@@ -287,7 +287,7 @@ def test_new_nodes_boot_from_the_image_too(world, baking, cluster):
     assert booted(world)["compute003"] == compute.image.id
 
 
-def test_image_is_found_again_whose_base_has_changed_after_its_machine_was_made(world, baking):
+def test_image_is_reused_if_base_image_changed_during_bake(world, baking):
     world.cloud.bases = ("old", "as made", "new")
     (compute,) = bake_images(baking, world.tools, {"compute": COMPUTE})
     assert (compute.image.id, compute.error) == (*world.cloud.images, "")
@@ -296,7 +296,7 @@ def test_image_is_found_again_whose_base_has_changed_after_its_machine_was_made(
     assert (again.image, again.seconds) == (compute.image, 0)
 
 
-def test_image_is_found_again_whose_playbooks_have_changed_while_it_was_made(world, baking):
+def test_image_is_reused_if_playbooks_changed_during_bake(world, baking):
     world.setup.meanwhile = lambda: world.setup.keys.update(compute="another worker")
     (compute,) = bake_images(baking, world.tools, {"compute": COMPUTE})
     assert compute.image
@@ -304,7 +304,7 @@ def test_image_is_found_again_whose_playbooks_have_changed_while_it_was_made(wor
     assert bake_images(baking, world.tools, {"compute": COMPUTE})[0].image == compute.image
 
 
-def test_image_that_the_cloud_does_not_list_is_an_error_and_the_older_one_stays(world, baking):
+def test_unlisted_new_image_is_an_error_and_old_image_is_kept(world, baking):
     before = bake_images(baking, world.tools, {"compute": COMPUTE})[0].image
     world.setup.keys["compute"] = "another worker"
     world.cloud.hidden = True
@@ -314,7 +314,7 @@ def test_image_that_the_cloud_does_not_list_is_an_error_and_the_older_one_stays(
     assert before.id in world.cloud.images
 
 
-def test_image_without_a_known_base_is_not_made(world, baking):
+def test_bake_fails_if_base_image_is_unknown(world, baking):
     world.cloud.bases = ("",)
     (compute,) = bake_images(baking, world.tools, {"compute": COMPUTE})
     assert compute.image is None
@@ -322,7 +322,7 @@ def test_image_without_a_known_base_is_not_made(world, baking):
     assert (world.cloud.images, nothing_is_left(world)) == ({}, True)
 
 
-def test_survey_finds_problems_in_the_configuration(world, baking):
+def test_listing_baked_images_reports_configuration_errors(world, baking):
     world.setup.refused = ConfigurationError("No such variable.")
     with pytest.raises(ConfigurationError):
         list_baked(baking, world.tools, SPECS)
@@ -340,7 +340,7 @@ def test_survey_finds_problems_in_the_configuration(world, baking):
     ],
     ids=["start", "setup", "grow", "shrink", "pause", "launch"],
 )
-def test_what_a_killed_bake_has_left_is_good_for_nothing_but_to_be_stopped(world, baking, command):
+def test_cluster_left_by_killed_bake_can_only_be_stopped(world, baking, command):
     def die():
         raise KeyboardInterrupt
 
@@ -371,7 +371,7 @@ def test_unexpected_exception_leaves_no_instance(world, baking):
     assert nothing_is_left(world)
 
 
-def test_volumes_of_the_template_are_ignored(world, baking):
+def test_bake_ignores_template_volumes(world, baking):
     baked = bake_images(replace(baking, volumes=(VolumeSpec.parse("results:1:/data"),)), world.tools, SPECS)
     assert all(result.image for result in baked)
     assert "volumes" not in world.setup.jobs[0].cluster.extra

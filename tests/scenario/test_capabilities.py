@@ -66,7 +66,7 @@ def world(tmp_path, monkeypatch):
     ("cloud", "template"),
     [("campus", "slurm-on-campus"), (f"{__name__}:CampusCloud", "slurm-on-CampusCloud")],
 )
-def test_init_writes_a_template_that_starts(world, cloud, template):
+def test_init_writes_a_working_template(world, cloud, template):
     missing = world.run(f"init {cloud}")
     assert (missing.code, "--region" in missing.output, "north, south" in missing.output) == (2, True, True)
     assert f"provider={cloud}\nsite=north\n" in world.ok(f"init {cloud} --region north")
@@ -81,7 +81,7 @@ def test_init_writes_a_template_that_starts(world, cloud, template):
         ("--set conda_packages=numpy", ["global_var_conda_packages"]),
     ],
 )
-def test_init_offers_the_right_answer(world, option, answers):
+def test_init_error_suggests_valid_values(world, option, answers):
     result = world.run(f"init campus --region north {option}")
     assert result.code
     assert all(answer in result.output for answer in answers), result.output
@@ -121,7 +121,7 @@ def test_init_rejects_a_plugin_without_a_usable_discovery(world, monkeypatch, cl
         (["the", "provider's", "own", "attribute"], {}, False),
     ],
 )
-def test_cost_lines_follow_the_declaration(world, monkeypatch, capabilities, keys, shown):
+def test_costs_are_shown_according_to_provider_capabilities(world, monkeypatch, capabilities, keys, shown):
     monkeypatch.setattr(MemoryProvider, "capabilities", capabilities)
     world.config["cluster/a"].update(keys)
     for command in ("start a --dry-run", "start a", "status a"):
@@ -132,7 +132,7 @@ def test_cost_lines_follow_the_declaration(world, monkeypatch, capabilities, key
 
 
 @pytest.mark.parametrize("declared", [True, False])
-def test_firewall_hint_follows_the_declaration(world, declared):
+def test_firewall_hint_is_shown_only_if_provider_declares_it(world, declared):
     if declared:
         world.config["cloud/test"] = {"provider": "campus", "site": "north"}
     world.ok("start a")
@@ -143,7 +143,7 @@ def test_firewall_hint_follows_the_declaration(world, declared):
     assert ("firewall" in output, "Check {allowed} in [cloud/test]" in output) == (declared, declared)
 
 
-def test_service_inherits_the_account_variables_of_plugins_and_bundled_clouds(world, monkeypatch):
+def test_service_inherits_account_variables_for_all_providers(world, monkeypatch):
     monkeypatch.setattr(systemd, "_run_systemctl", lambda *_: None)
     monkeypatch.setenv("XDG_CONFIG_HOME", str(world.directory))
     for name in ("CAMPUS_PROFILE", "AWS_PROFILE", "CAMPUS_PASSWORD"):

@@ -63,7 +63,7 @@ PAGE = """
 """
 
 
-def test_first_command_writes_the_configuration_and_says_so(run, home, snapshot: Snapshot):
+def test_first_command_creates_and_reports_default_configuration(run, home, snapshot: Snapshot):
     result = run("list-templates")
     assert result.returncode == 0
     assert result.stderr == snapshot(f"{home}/.elasticluster/config")
@@ -71,24 +71,24 @@ def test_first_command_writes_the_configuration_and_says_so(run, home, snapshot:
     assert run("list-templates").stderr == ""
 
 
-def test_list_of_nothing(run):
+def test_list_reports_no_clusters(run):
     result = run("list")
     assert (result.returncode, result.stdout) == (0, "No clusters found.\n")
 
 
-def test_relative_storage_path_is_understood(run, stored, home):
+def test_relative_storage_path_is_accepted(run, stored, home):
     stored()
     result = run("-s", os.path.relpath(home / ".elasticluster/storage"), "list")
     assert "  name:           slurm\n" in result.stdout
 
 
-def test_missing_configuration_file_is_named(run, tmp_path):
+def test_missing_configuration_file_is_reported(run, tmp_path):
     result = run("-c", str(tmp_path / "none"), "list-templates")
     assert result.returncode == os.EX_CONFIG
     assert str(tmp_path / "none") in result.stderr
 
 
-def test_unknown_template_is_an_error_with_a_guess(run, snapshot: Snapshot):
+def test_unknown_template_error_suggests_closest_match(run, snapshot: Snapshot):
     result = run("start", "slrum")
     assert result.returncode == os.EX_NOINPUT
     assert result.stderr == snapshot("slrum")
@@ -110,14 +110,14 @@ def test_unknown_template_is_an_error_with_a_guess(run, snapshot: Snapshot):
         ["status", "x"],
     ],
 )
-def test_unknown_cluster_is_an_error_everywhere(run, stored, command, snapshot: Snapshot):
+def test_all_commands_reject_unknown_cluster(run, stored, command, snapshot: Snapshot):
     stored("slurm")
     result = run(*command)
     assert result.returncode == os.EX_NOINPUT
     assert result.stderr == snapshot("x", "slurm")
 
 
-def test_cluster_of_another_template_is_not_touched(run, stored, snapshot: Snapshot):
+def test_start_rejects_name_used_by_another_template(run, stored, snapshot: Snapshot):
     stored("mine", template="other")
     result = run("start", "slurm", "--name", "mine")
     assert result.returncode == os.EX_CANTCREAT
@@ -127,13 +127,13 @@ def test_cluster_of_another_template_is_not_touched(run, stored, snapshot: Snaps
 @pytest.mark.parametrize(
     "nodes", ["2compute", "x:compute", "-1:compute", "2:cmopute", "1:compute,2:compute", ""]
 )
-def test_wrong_node_counts_are_usage_errors(run, home, nodes):
+def test_invalid_node_counts_are_usage_errors(run, home, nodes):
     result = run("start", "slurm", f"--nodes={nodes}")
     assert result.returncode == 2, result.stderr
     assert not (home / ".elasticluster/storage/slurm.json").exists()
 
 
-def test_words_after_two_hyphens_are_refused_where_they_mean_nothing(run, stored, snapshot: Snapshot):
+def test_stop_rejects_arguments_after_double_dash(run, stored, snapshot: Snapshot):
     stored()
     result = run("stop", "slurm", "--", "--yes")
     assert result.returncode == 2
@@ -147,9 +147,7 @@ def test_words_after_two_hyphens_are_refused_where_they_mean_nothing(run, stored
         (["-J"], ["--ask-vault-pass"]),
     ],
 )
-def test_arguments_that_ansible_cannot_work_with_are_refused_before_machines_are_made(
-    run, given, problem, snapshot: Snapshot
-):
+def test_invalid_ansible_arguments_are_rejected_early(run, given, problem, snapshot: Snapshot):
     result = run("start", "slurm", "--", *given)
     assert (result.returncode, result.stdout) == (2, "")
     assert result.stderr == snapshot("--", *problem)
@@ -161,21 +159,21 @@ def test_cluster_without_nodes_can_be_listed(run, home):
     assert "Frontend node: None\n" in run("list-nodes", "empty").stdout
 
 
-def test_other_node_counts_of_an_existing_cluster_are_refused(run, stored, snapshot: Snapshot):
+def test_start_rejects_different_node_counts_for_existing_cluster(run, stored, snapshot: Snapshot):
     stored()
     result = run("start", "slurm", "--nodes", "5:compute")
     assert result.returncode == 2
     assert result.stderr == snapshot("slurm", "2", "compute", "start")
 
 
-def test_resize_needs_something_to_do(run, stored, snapshot: Snapshot):
+def test_resize_requires_add_or_remove(run, stored, snapshot: Snapshot):
     stored()
     result = run("resize", "slurm")
     assert result.returncode == 2
     assert result.stderr == snapshot("resize", "--add", "--remove", "2:compute")
 
 
-def test_resize_by_nothing_changes_nothing(run, stored, snapshot: Snapshot):
+def test_resize_by_zero_changes_nothing(run, stored, snapshot: Snapshot):
     stored()
     result = run("resize", "-a", "0:compute", "-r", "0:compute", "slurm")
     assert result.returncode == 0
@@ -183,7 +181,7 @@ def test_resize_by_nothing_changes_nothing(run, stored, snapshot: Snapshot):
     assert "- compute nodes: 2\n" in result.stdout
 
 
-def test_resize_by_wrong_numbers_or_kinds_is_refused(run, stored, snapshot: Snapshot):
+def test_resize_rejects_invalid_counts_and_kinds(run, stored, snapshot: Snapshot):
     stored()
     result = run("resize", "-r", "1:cmopute", "--yes", "slurm")
     assert result.returncode == 2
@@ -202,7 +200,7 @@ def test_resize_by_wrong_numbers_or_kinds_is_refused(run, stored, snapshot: Snap
         ["pause", "slurm"],
     ],
 )
-def test_removing_or_pausing_without_an_answer_is_refused(run, stored, command, snapshot: Snapshot):
+def test_remove_and_pause_require_confirmation(run, stored, command, snapshot: Snapshot):
     stored()
     result = run(*command)
     assert result.returncode == os.EX_TEMPFAIL
@@ -210,7 +208,7 @@ def test_removing_or_pausing_without_an_answer_is_refused(run, stored, command, 
     assert "- compute nodes: 2\n" in run("list").stdout
 
 
-def test_cloud_that_cannot_pause_says_so(run, third_party, snapshot: Snapshot):
+def test_pause_reports_unsupported_cloud(run, third_party, snapshot: Snapshot):
     third_party(PLAIN_CLOUD, "cloud", state=NodeState.READY)
     result = run("pause", "--yes", "slurm")
     assert result.returncode == os.EX_UNAVAILABLE, result.stderr
@@ -219,16 +217,14 @@ def test_cloud_that_cannot_pause_says_so(run, third_party, snapshot: Snapshot):
     assert "state: paused" not in run("list-nodes", "slurm").stdout
 
 
-def test_cluster_without_machines_cannot_be_paused(run, third_party, snapshot: Snapshot):
+def test_cluster_without_instances_cannot_be_paused(run, third_party, snapshot: Snapshot):
     third_party(PLAIN_CLOUD, "cloud")
     result = run("pause", "--yes", "slurm")
     assert result.returncode == 1
     assert result.stderr == snapshot("slurm")
 
 
-def test_nodes_to_be_removed_are_chosen_and_named_by_what_they_are_at_work_on(
-    run, third_party, snapshot: Snapshot
-):
+def test_resize_prefers_idle_nodes_and_lists_affected_jobs(run, third_party, snapshot: Snapshot):
     third_party(PLAIN_CLOUD, "cloud", "setup", state=NodeState.READY)
     plan = run("resize", "-r", "1:compute", "--dry-run", "slurm")
     assert "\n  - compute001 (instance m-compute001)\n" in plan.stdout, plan.stderr
@@ -243,21 +239,21 @@ def test_nodes_to_be_removed_are_chosen_and_named_by_what_they_are_at_work_on(
     assert too_many.stderr == snapshot("slurm", "2", "compute", "3")
 
 
-def test_node_that_is_not_there_cannot_be_removed(run, stored, snapshot: Snapshot):
+def test_remove_node_rejects_unknown_node(run, stored, snapshot: Snapshot):
     stored()
     result = run("remove-node", "--yes", "slurm", "compute001", "compute009")
     assert result.returncode == os.EX_NOINPUT
     assert result.stderr == snapshot("slurm", "compute009", "frontend001", "compute001", "compute002")
 
 
-def test_growing_where_the_engine_is_not_there_adds_nothing(run, stored):
+def test_resize_adds_no_nodes_if_docker_is_unavailable(run, stored):
     stored()
     result = run("resize", "-a", "1:compute", "slurm")
     assert result.returncode == os.EX_UNAVAILABLE
     assert "- compute nodes: 2\n" in run("list").stdout
 
 
-def test_clouds_that_cannot_be_asked_are_named(run, stored, snapshot: Snapshot):
+def test_gc_and_adopt_report_unreachable_clouds(run, stored, snapshot: Snapshot):
     stored()
     result = run("gc", "--yes")
     assert result.returncode == os.EX_UNAVAILABLE
@@ -270,21 +266,19 @@ def test_clouds_that_cannot_be_asked_are_named(run, stored, snapshot: Snapshot):
     assert "/nonexistent/docker.sock" in result.stderr
 
 
-def test_start_that_is_to_adopt_makes_nothing_where_the_cloud_cannot_be_asked(run, home):
+def test_start_with_adopt_creates_nothing_if_cloud_is_unreachable(run, home):
     result = run("start", "--adopt", "slurm")
     assert result.returncode == os.EX_UNAVAILABLE
     assert run("list").stdout == "No clusters found.\n"
 
 
-def test_unknown_cloud_is_refused(run, snapshot: Snapshot):
+def test_unknown_cloud_is_rejected(run, snapshot: Snapshot):
     result = run("gc", "--cloud", "loacl")
     assert result.returncode == os.EX_CONFIG
     assert result.stderr == snapshot("[cloud/loacl]")
 
 
-def test_commands_that_are_named_as_the_next_step_work_on_the_same_storage(
-    run, stored, tmp_path, snapshot: Snapshot
-):
+def test_suggested_commands_use_the_same_storage(run, stored, tmp_path, snapshot: Snapshot):
     stored()
     result = run("-s", str(tmp_path / "else where"), "start", "slurm", "--on-failure", "stop")
     assert result.stderr == snapshot()
@@ -292,7 +286,7 @@ def test_commands_that_are_named_as_the_next_step_work_on_the_same_storage(
     assert result.stderr == snapshot("elasticluster start slurm", "elasticluster stop slurm")
 
 
-def test_stop_without_an_answer_is_refused(run, stored, snapshot: Snapshot):
+def test_stop_requires_confirmation(run, stored, snapshot: Snapshot):
     stored()
     result = run("stop", "slurm")
     assert result.returncode == os.EX_TEMPFAIL
@@ -300,7 +294,7 @@ def test_stop_without_an_answer_is_refused(run, stored, snapshot: Snapshot):
     assert "slurm" in run("list").stdout
 
 
-def test_engine_that_is_not_there_is_an_error_and_loses_nothing(run, stored):
+def test_stop_fails_and_keeps_record_if_docker_is_unavailable(run, stored):
     stored()
     result = run("stop", "--yes", "slurm")
     assert result.returncode != 0
@@ -308,7 +302,7 @@ def test_engine_that_is_not_there_is_an_error_and_loses_nothing(run, stored):
     assert "  name:           slurm\n" in run("list").stdout
 
 
-def test_listing_asks_no_engine(run, stored):
+def test_list_commands_work_without_docker(run, stored):
     stored()
     assert run("list").returncode == 0
     result = run("list-nodes", "slurm")
@@ -316,7 +310,7 @@ def test_listing_asks_no_engine(run, stored):
     assert "  - compute002\n    public IP:   None\n" in result.stdout
 
 
-def test_json_listings(run, stored):
+def test_list_commands_support_json(run, stored):
     stored()
     assert json.loads(run("list", "--json").stdout)[0]["nodes"] == {"frontend": 1, "compute": 2}
     nodes = json.loads(run("list-nodes", "--json", "slurm").stdout)["nodes"]
@@ -324,14 +318,14 @@ def test_json_listings(run, stored):
     assert "slurm" in [template["name"] for template in json.loads(run("list-templates", "--json").stdout)]
 
 
-def test_list_templates_takes_any_of_several_patterns(run):
+def test_list_templates_accepts_multiple_patterns(run):
     assert run("list-templates", "x*", "*lur*").stdout.startswith(
         "1 cluster templates found matching pattern(s) 'x*, *lur*'."
     )
     assert run("list-templates", "x*").stdout.startswith("0 cluster templates found")
 
 
-def test_list_templates_shows_the_others_beside_a_broken_one(run, home):
+def test_list_templates_continues_past_broken_template(run, home):
     run("list")
     config = home / ".elasticluster/config"
     config.write_text(config.read_text() + "\n[cluster/broken]\ncloud=local\ncompute_nodes=many\n")
@@ -340,7 +334,7 @@ def test_list_templates_shows_the_others_beside_a_broken_one(run, home):
     assert f"{config}:" in result.stderr
 
 
-def test_corrupt_state_stops_its_commands_but_not_the_list(run, stored, home):
+def test_corrupt_state_fails_cluster_commands_but_not_list(run, stored, home):
     stored("good")
     stored("bad")
     (home / ".elasticluster/storage/bad.json").write_text('{"version": 1, "clu')
@@ -359,7 +353,7 @@ def test_corrupt_state_stops_its_commands_but_not_the_list(run, stored, home):
         assert "bad.json" in result.stderr
 
 
-def test_state_of_a_newer_version_is_said_to_be_so(run, stored, home, snapshot: Snapshot):
+def test_state_from_newer_version_is_reported(run, stored, home, snapshot: Snapshot):
     stored()
     path = home / ".elasticluster/storage/slurm.json"
     path.write_text(json.dumps(json.loads(path.read_text()) | {"version": 999}))
@@ -368,7 +362,7 @@ def test_state_of_a_newer_version_is_said_to_be_so(run, stored, home, snapshot: 
     assert result.stderr == snapshot()
 
 
-def test_two_commands_at_once_are_kept_apart(run, stored, home):
+def test_command_fails_while_cluster_is_locked(run, stored, home):
     cluster = stored()
     with cluster.repository.store.lock("slurm"):
         result = run("stop", "--yes", "slurm")
@@ -376,7 +370,7 @@ def test_two_commands_at_once_are_kept_apart(run, stored, home):
     assert "slurm" in result.stderr
 
 
-def test_output_into_a_closed_pipe_is_no_traceback(home, stored):
+def test_closed_pipe_causes_no_traceback(home, stored):
     stored()
     command = ["sh", "-c", f"{sys.executable} -m elasticluster list-nodes slurm | true"]
     environment = os.environ | {"HOME": str(home)}
@@ -384,19 +378,19 @@ def test_output_into_a_closed_pipe_is_no_traceback(home, stored):
     assert "Traceback" not in result.stderr
 
 
-def test_version(run):
+def test_version_option_prints_version(run):
     result = run("--version")
     assert result.returncode == 0
     assert result.stdout.startswith("elasticluster version ")
 
 
-def test_help_of_a_command_has_an_example(run):
+def test_command_help_includes_an_example(run):
     result = run("list-nodes", "-h")
     assert (result.returncode, result.stderr) == (0, "")
     assert "example: elasticluster list-nodes" in result.stdout
 
 
-def test_start_up_is_quick_enough_to_be_used_in_loops(run):
+def test_cli_startup_imports_no_heavy_modules(run):
     run("list")
     modules = subprocess.run(
         [sys.executable, "-c", "import sys; from elasticluster.cli import app; print(*sys.modules)"],
@@ -409,13 +403,13 @@ def test_start_up_is_quick_enough_to_be_used_in_loops(run):
 
 
 @pytest.mark.parametrize("port", ["-1", "65536"])
-def test_page_at_a_port_that_no_computer_has_is_refused(run, port, snapshot: Snapshot):
+def test_open_rejects_out_of_range_port(run, port, snapshot: Snapshot):
     result = run("open", "slurm", "jobs", f"--port={port}")
     assert result.returncode == 2
     assert result.stderr == snapshot("--port", port, "1", "65535")
 
 
-def test_page_of_a_node_that_does_not_exist_is_refused(run, stored, snapshot: Snapshot):
+def test_open_rejects_unknown_node(run, stored, snapshot: Snapshot):
     stored()
     result = run("open", "slurm", "-n", "compte001")
     assert (result.returncode, result.stdout) == (os.EX_NOINPUT, "")
@@ -423,7 +417,7 @@ def test_page_of_a_node_that_does_not_exist_is_refused(run, stored, snapshot: Sn
     assert run("open", "slurm", "-n", "compute001").stdout == snapshot()
 
 
-def test_page_of_a_paused_cluster_says_how_to_resume_it(run, third_party, snapshot: Snapshot):
+def test_open_suggests_resuming_a_paused_cluster(run, third_party, snapshot: Snapshot):
     """Where machines keep their addresses, nothing else tells why they do not answer."""
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))

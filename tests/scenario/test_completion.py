@@ -194,7 +194,7 @@ def offered(request: pytest.FixtureRequest, shells: Shells) -> Mapping[str, list
 
 @pytest.mark.lowest_versions
 @pytest.mark.parametrize("line", LINES)
-def test_shell_completes(offered: Mapping[str, list[str]], line: str) -> None:
+def test_shell_offers_expected_completions(offered: Mapping[str, list[str]], line: str) -> None:
     expected = [LINES[line]] if LINES[line] else []
     if offered[""] == ["bash"]:
         expected = [re.split("[:=]", word)[-1] for word in expected]  # bash puts it after such a sign
@@ -203,7 +203,7 @@ def test_shell_completes(offered: Mapping[str, list[str]], line: str) -> None:
     assert offered[line] == expected
 
 
-def test_zsh_finds_the_script_where_it_was_installed(shells: Shells) -> None:
+def test_zsh_loads_installed_completion_script(shells: Shells) -> None:
     folder = shells.home / "site-functions"
     folder.mkdir()
     (folder / "_elasticluster").write_text(generate_script(build_parser(Namespace())[0], "zsh"))
@@ -229,7 +229,7 @@ def test_zsh_finds_the_script_where_it_was_installed(shells: Shells) -> None:
         ("templates", ["-c", "/nowhere", "start", ""], []),
     ],
 )
-def test_values_are_those_of_the_configuration_and_storage_that_are_named(
+def test_completion_respects_config_and_storage_options(
     shells: Shells, monkeypatch: pytest.MonkeyPatch, kind: str, words: list[str], expected: list[str]
 ) -> None:
     monkeypatch.setenv("HOME", str(shells.home))
@@ -241,7 +241,7 @@ def run(shells: Shells, *args: str, env: Mapping[str, str]) -> subprocess.Comple
     return subprocess.run(command, env=env, capture_output=True, text=True, check=False)
 
 
-def test_completing_writes_and_says_nothing(shells: Shells, tmp_path: Path) -> None:
+def test_completion_writes_no_files_or_messages(shells: Shells, tmp_path: Path) -> None:
     env = shells.env | {"HOME": str(tmp_path)}
     command = [
         f"{shells.home}/bin/elasticluster",
@@ -269,17 +269,17 @@ def test_completing_writes_and_says_nothing(shells: Shells, tmp_path: Path) -> N
         ("stop", "verbose", ""),
     ],
 )
-def test_what_is_completed_goes_by_the_name_of_the_value(command: str, dest: str, kind: str) -> None:
+def test_completion_type_depends_on_argument_name(command: str, dest: str, kind: str) -> None:
     assert get_completion_type(command, dest) == kind
 
 
 @pytest.mark.parametrize("shell", SHELLS)
-def test_commands_are_described_in_one_short_line(shell: str) -> None:
+def test_command_descriptions_use_only_the_first_sentence(shell: str) -> None:
     second_sentence = ShowConfiguration.description.split(".")[1].strip()
     assert second_sentence not in generate_script(build_parser(Namespace())[0], shell)
 
 
-def test_node_is_offered_once_though_two_clusters_have_one_of_its_name(
+def test_node_name_shared_by_two_clusters_is_offered_once(
     shells: Shells, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     monkeypatch.setenv("HOME", str(shells.home))
@@ -291,7 +291,7 @@ def test_node_is_offered_once_though_two_clusters_have_one_of_its_name(
     assert found.count("frontend001") == 1
 
 
-def test_shell_has_to_be_named(shells: Shells, snapshot: Snapshot) -> None:
+def test_shell_argument_is_required(shells: Shells, snapshot: Snapshot) -> None:
     done = subprocess.run(
         [f"{shells.home}/bin/elasticluster", "completion"],
         env=shells.env,

@@ -68,14 +68,14 @@ def config(tmp_path):
     return write
 
 
-def test_check_of_a_good_configuration_names_its_templates(run, snapshot: Snapshot):
+def test_check_lists_templates_in_valid_configuration(run, snapshot: Snapshot):
     assert run("list-templates").returncode == 0
     result = run("config", "check")
     assert (result.returncode, result.stderr) == (0, "")
     assert result.stdout == snapshot("slurm")
 
 
-def test_check_names_everything_that_is_wrong_in_the_order_of_the_file(run, config, snapshot: Snapshot):
+def test_check_reports_all_errors_in_file_order(run, config, snapshot: Snapshot):
     path = config(BROKEN)
     result = run("-c", path, "config", "check")
     assert result.returncode == os.EX_CONFIG
@@ -87,7 +87,7 @@ def test_check_names_everything_that_is_wrong_in_the_order_of_the_file(run, conf
     ]
 
 
-def test_check_of_one_template_looks_only_at_what_it_needs(run, config, snapshot: Snapshot):
+def test_checking_one_template_ignores_unrelated_sections(run, config, snapshot: Snapshot):
     path = config(BROKEN)
     result = run("-c", path, "config", "check", "fine")
     assert (result.returncode, result.stdout, result.stderr) == (0, snapshot("1", "fine"), "")
@@ -96,7 +96,7 @@ def test_check_of_one_template_looks_only_at_what_it_needs(run, config, snapshot
     assert [line.split()[0] for line in result.stdout.splitlines()] == [f"{path}:{n}:" for n in (5, 12, 17)]
 
 
-def test_check_warns_of_what_this_version_cannot_do_and_does_not_fail(run, config, snapshot: Snapshot):
+def test_check_only_warns_about_unsupported_providers(run, config, snapshot: Snapshot):
     text = BROKEN.replace("image_sodu=no\n", "").replace("perhaps", "yes").replace("flavour", "flavor")
     path = config(text + LATER)
     result = run("-c", path, "config", "check")
@@ -104,7 +104,7 @@ def test_check_warns_of_what_this_version_cannot_do_and_does_not_fail(run, confi
     assert result.stderr == snapshot("WARNING", f"{path}:29: [cloud/later] provider", "opennebula")
 
 
-def test_check_as_json_has_problems_and_warnings(run, config, snapshot: Snapshot):
+def test_check_json_includes_problems_and_warnings(run, config, snapshot: Snapshot):
     path = config(BROKEN + LATER)
     result = run("-c", path, "config", "check", "--json")
     assert result.returncode == os.EX_CONFIG
@@ -120,13 +120,13 @@ def test_check_as_json_has_problems_and_warnings(run, config, snapshot: Snapshot
     assert [(one["line"], one["key"]) for one in data["warnings"]] == [(30, "provider")]
 
 
-def test_check_of_a_file_without_templates_says_so(run, config, snapshot: Snapshot):
+def test_check_reports_file_without_templates(run, config, snapshot: Snapshot):
     path = config("[cloud/local]\nprovider=docker\n")
     result = run("-c", path, "config", "check")
     assert (result.returncode, result.stdout) == (0, snapshot("[cluster/NAME]", path))
 
 
-def test_check_and_show_of_an_unknown_template_fail_with_a_guess(run, config, snapshot: Snapshot):
+def test_check_and_show_suggest_closest_match_for_unknown_template(run, config, snapshot: Snapshot):
     path = config(BROKEN)
     for action in ("check", "show"):
         result = run("-c", path, "config", action, "fune")
@@ -134,7 +134,7 @@ def test_check_and_show_of_an_unknown_template_fail_with_a_guess(run, config, sn
         assert result.stderr == snapshot("fune", path, "fine")
 
 
-def test_show_prints_each_value_with_where_it_comes_from(run, config):
+def test_show_prints_each_value_with_its_origin(run, config):
     path = config(BROKEN)
     result = run("-c", path, "config", "show", "fine")
     assert (result.returncode, result.stderr) == (0, "")
@@ -155,7 +155,7 @@ def test_show_prints_each_value_with_where_it_comes_from(run, config):
     ]
 
 
-def test_show_hides_secrets_also_of_clouds_that_cannot_be_used_yet(run, config, snapshot: Snapshot):
+def test_show_masks_secrets_even_for_unsupported_clouds(run, config, snapshot: Snapshot):
     path = config(BROKEN.replace("image_sodu=no\n", "") + LATER)
     text = run("-c", path, "config", "show", "later")
     data = run("-c", path, "config", "show", "later", "--json")
@@ -167,7 +167,7 @@ def test_show_hides_secrets_also_of_clouds_that_cannot_be_used_yet(run, config, 
     assert (password["value"], password["secret"], password["origin"]["line"]) == ("********", True, 31)
 
 
-def test_options_may_stand_before_the_name_of_a_template(run, config):
+def test_options_may_precede_template_name(run, config):
     path = config(BROKEN)
     for words in (["--json", "show", "fine"], ["show", "--json", "fine"], ["show", "fine", "--json"]):
         assert json.loads(run("config", *words, "-c", path).stdout)["template"] == "fine"
@@ -176,14 +176,14 @@ def test_options_may_stand_before_the_name_of_a_template(run, config):
     assert (result.returncode, "unrecognized arguments: more" in result.stderr) == (2, True)
 
 
-def test_show_of_a_broken_template_fails_and_says_why(run, config, snapshot: Snapshot):
+def test_show_reports_errors_in_broken_template(run, config, snapshot: Snapshot):
     path = config(BROKEN)
     result = run("-c", path, "config", "show", "broken")
     assert (result.returncode, result.stdout) == (os.EX_CONFIG, "")
     assert result.stderr == snapshot(f"{path}:17: [cluster/broken] flavour", "flavor")
 
 
-def test_folder_of_the_playbooks_is_printed(run):
+def test_playbooks_action_prints_playbook_directory(run):
     folder = Path(elasticluster.__file__).parent / "playbooks"
     result = run("config", "playbooks")
     assert (result.returncode, result.stdout) == (0, f"{folder}\n")
@@ -199,7 +199,7 @@ def test_folder_of_the_playbooks_is_printed(run):
         (["verify"], ["verify"]),
     ],
 )
-def test_wrong_words_are_usage_errors(run, words, said, snapshot: Snapshot):
+def test_invalid_arguments_are_usage_errors(run, words, said, snapshot: Snapshot):
     result = run("config", *words)
     assert result.returncode == 2
     assert result.stderr == snapshot(*said)
@@ -242,9 +242,7 @@ def _no_master(tmp_path):
 
 
 @pytest.mark.parametrize("make", [_open_key, _public_for_private, _no_master])
-def test_check_dry_run_and_start_say_the_same_before_any_machine(
-    run, config, tmp_path, make, snapshot: Snapshot
-):
+def test_check_dry_run_and_start_report_the_same_error(run, config, tmp_path, make, snapshot: Snapshot):
     text, (location, *values) = make(tmp_path)
     path = config(text)
     check = run("-c", path, "config", "check", "broken")
@@ -257,7 +255,7 @@ def test_check_dry_run_and_start_say_the_same_before_any_machine(
         )
 
 
-def test_check_names_programs_that_are_missing(run, config, monkeypatch, tmp_path, snapshot: Snapshot):
+def test_check_reports_missing_programs(run, config, monkeypatch, tmp_path, snapshot: Snapshot):
     monkeypatch.setenv("PATH", str(tmp_path))
     path = config(FINE)
     check = run("-c", path, "config", "check", "fine")

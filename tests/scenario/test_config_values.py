@@ -141,14 +141,14 @@ def world(tmp_path):
     ],
     ids=lambda text: text[:30],
 )
-def test_value_that_breaks_a_check_is_a_configuration_error(world, key, value):
+def test_value_that_crashes_validator_is_a_configuration_error(world, key, value):
     world.config["setup/test"][key] = value
     result = world.run("start a")
     assert result.code == os.EX_CONFIG
     assert f"config:9: [setup/test] {key}:" in result.output
 
 
-def test_dictionary_may_mix_numeric_and_text_keys(world):
+def test_dictionary_may_mix_numeric_and_string_keys(world):
     world.config["setup/test"]["global_var_slurm_partitions"] = "{1: {}, b: {}}"
     world.ok("start a")
 

@@ -79,7 +79,7 @@ def plain_cloud(tmp_path, monkeypatch):
     return "provider=plain_cloud:Cloud\nplace=here"
 
 
-def test_commands_are_not_troubled_by_what_they_do_not_need(run, configure, stored, snapshot: Snapshot):
+def test_commands_ignore_errors_in_unrelated_sections(run, configure, stored, snapshot: Snapshot):
     """`ssh` gets so far that it asks the engine for the node's address."""
     configure(GOOD + BROKEN)
     stored()
@@ -89,7 +89,7 @@ def test_commands_are_not_troubled_by_what_they_do_not_need(run, configure, stor
     assert run("config", "check", "slurm").returncode == 0
 
 
-def test_templates_are_listed_beside_broken_ones(run, configure, snapshot: Snapshot):
+def test_valid_templates_are_listed_despite_broken_ones(run, configure, snapshot: Snapshot):
     path = configure(GOOD + BROKEN + "[cluster/third\n")
     listed = run("list-templates", "--json")
     assert {one["name"]: one["nodes"] for one in json.loads(listed.stdout)} == {
@@ -101,7 +101,7 @@ def test_templates_are_listed_beside_broken_ones(run, configure, snapshot: Snaps
     )
 
 
-def test_group_that_is_not_shipped_loads_with_one_warning_and_is_refused_before_anything(
+def test_unsupported_group_warns_on_load_and_is_rejected_on_start(
     run, configure, plain_cloud, snapshot: Snapshot
 ):
     text = GOOD.replace("provider=docker", plain_cloud)
@@ -119,22 +119,20 @@ def test_group_that_is_not_shipped_loads_with_one_warning_and_is_refused_before_
     assert run("list").stdout == "No clusters found.\n"
 
 
-def test_gc_passes_over_clouds_that_this_version_does_not_have(run, configure, snapshot: Snapshot):
+def test_gc_skips_unsupported_clouds(run, configure, snapshot: Snapshot):
     configure("[cloud/there]\nprovider=azure\n")
     done = run("gc")
     assert (done.returncode, done.stdout, done.stderr) == (0, snapshot(), "")
 
 
-def test_gc_says_which_cloud_section_is_wrong(run, configure, snapshot: Snapshot):
+def test_gc_reports_invalid_cloud_section(run, configure, snapshot: Snapshot):
     path = configure("[cloud/here]\nprovider=docker\ndocker_hots=x\n")
     done = run("gc")
     assert done.returncode == 69
     assert done.stderr == snapshot(f"{path}:3: [cloud/here] docker_hots", "docker_host")
 
 
-def test_relative_configuration_and_storage_start_from_the_current_folder(
-    run, home, monkeypatch, stored, tmp_path
-):
+def test_relative_config_and_storage_options_use_current_directory(run, home, monkeypatch, stored, tmp_path):
     """The paths in a file start from the folder of that file."""
     (tmp_path / "conf").mkdir()
     (tmp_path / "conf" / "mine").write_text(GOOD + "[storage]\nstorage_path=clusters\n")
@@ -148,29 +146,27 @@ def test_relative_configuration_and_storage_start_from_the_current_folder(
     assert "slurm" in run("--config", f"{tmp_path}/conf/mine", "list").stdout
 
 
-def test_kind_of_node_may_be_called_login(run, configure, plain_cloud):
+def test_node_kind_may_be_named_login(run, configure, plain_cloud):
     configure(GOOD.replace("provider=docker", plain_cloud) + "login_nodes=2\nssh_to=login\n")
     assert "login nodes: 2" in run("list-templates").stdout
     assert "+ login002" in run("start", "--dry-run", "slurm").stdout
 
 
-def test_keys_of_somebody_elses_cloud_are_checked(run, configure, plain_cloud, snapshot: Snapshot):
+def test_third_party_cloud_keys_are_validated(run, configure, plain_cloud, snapshot: Snapshot):
     path = configure(GOOD.replace("provider=docker", plain_cloud.replace("place", "plaec")))
     assert run("start", "slurm").stderr == snapshot(
         f"{path}:2: [cloud/local] place", f"{path}:4: [cloud/local] plaec", "place"
     )
 
 
-def test_defaults_do_not_disturb_somebody_elses_cloud(run, configure, plain_cloud):
+def test_default_section_does_not_break_third_party_cloud(run, configure, plain_cloud):
     cloud = plain_cloud.replace(":Cloud", "_bare:Cloud")
     configure("[DEFAULT]\ndomain=example.org\n" + GOOD.replace("provider=docker", cloud))
     done = run("start", "--dry-run", "slurm")
     assert (done.returncode, done.stderr) == (0, "")
 
 
-def test_variable_whose_name_ends_like_a_number_of_nodes_is_a_variable(
-    run, configure, tmp_path, snapshot: Snapshot
-):
+def test_variable_ending_in_nodes_is_not_parsed_as_node_count(run, configure, tmp_path, snapshot: Snapshot):
     (tmp_path / "own.yml").write_text("- hosts: all\n")
     text = GOOD.replace("[setup/slurm]", f"[setup/slurm]\nafter={tmp_path}/own.yml")
     configure(f"{text}global_var_reserved_nodes=4\nglobal_var_pool_min_nodes=3\n")
@@ -180,20 +176,20 @@ def test_variable_whose_name_ends_like_a_number_of_nodes_is_a_variable(
     assert "compute_var_pool_min_nodes=3" in shown
 
 
-def test_flavor_that_is_none_is_found_with_its_line(run, configure, snapshot: Snapshot):
+def test_invalid_flavor_is_reported_with_line_number(run, configure, snapshot: Snapshot):
     path = configure(GOOD.replace("flavor=1cpu-2ram", "flavor=1cpu2ram"))
     done = run("config", "check")
     assert done.returncode == 78
     assert done.stdout == snapshot(f"{path}:15: [cluster/slurm] flavor", "1cpu2ram")
 
 
-def test_flavor_of_ones_own_is_one(run, configure):
+def test_custom_flavor_is_accepted(run, configure):
     text = GOOD.replace("provider=docker", "provider=docker\nflavors=small=1cpu-0.5ram")
     configure(text.replace("flavor=1cpu-2ram", "flavor=small"))
     assert run("config", "check").returncode == 0
 
 
-def test_misspelt_storage_is_told_by_commands_that_look_there(run, configure, snapshot: Snapshot):
+def test_list_warns_about_misspelled_storage_section(run, configure, snapshot: Snapshot):
     path = configure(GOOD + "[storag]\nstorage_path=/no/such\n")
     done = run("list")
     assert (done.returncode, done.stdout) == (0, "No clusters found.\n")
@@ -201,7 +197,7 @@ def test_misspelt_storage_is_told_by_commands_that_look_there(run, configure, sn
     assert done.stderr == snapshot("storage")
 
 
-def test_variables_and_groups_of_roles_that_come_later_load(run, configure, snapshot: Snapshot):
+def test_variable_for_unsupported_role_only_warns(run, configure, snapshot: Snapshot):
     text = GOOD.replace("[setup/slurm]", "[setup/slurm]\nglobal_var_kubernetes_version=1.19")
     path = configure(text)
     done = run("config", "check")
@@ -209,7 +205,7 @@ def test_variables_and_groups_of_roles_that_come_later_load(run, configure, snap
     assert done.stderr == snapshot("WARNING", f"{path}:7: [setup/slurm] global_var_kubernetes_version")
 
 
-def test_mistake_in_settings_of_ansible_is_found_with_its_line(run, configure, snapshot: Snapshot):
+def test_invalid_ansible_settings_are_reported_with_line_numbers(run, configure, snapshot: Snapshot):
     wrong = "ansible_command=/no/ansible\nansible_fork=20\nansible_extra_args=-e @vars.yml"
     path = configure(GOOD.replace("[setup/slurm]", f"[setup/slurm]\n{wrong}"))
     done = run("config", "check")
@@ -224,7 +220,7 @@ def test_mistake_in_settings_of_ansible_is_found_with_its_line(run, configure, s
 
 
 @pytest.mark.parametrize("name", ["site.yml", "main.yml"])
-def test_playbook_of_older_files_is_ours(run, configure, name, snapshot: Snapshot):
+def test_legacy_playbook_path_is_treated_as_bundled_playbook(run, configure, name, snapshot: Snapshot):
     text = GOOD.replace("[setup/slurm]", f"[setup/slurm]\nplaybook_path=%(ansible_pb_dir)s/{name}")
     path = configure(text.replace("slurm_worker", "slurm_wroking"))
     done = run("config", "check")
@@ -232,7 +228,7 @@ def test_playbook_of_older_files_is_ours(run, configure, name, snapshot: Snapsho
     assert done.stdout == snapshot(f"{path}:9: [setup/slurm] compute_groups", "slurm_wroking")
 
 
-def test_folder_of_files_is_read_in_order_and_wins(run, configure, home):
+def test_config_d_files_override_main_file_in_order(run, configure, home):
     configure(GOOD)
     (home / ".elasticluster" / "config.d").mkdir()
     configure("[cluster/slurm]\ncompute_nodes=3\n", "config.d/1.conf")

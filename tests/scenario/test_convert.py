@@ -61,7 +61,7 @@ def originals(folder: Path) -> None:
 # -- the command -------------------------------------------------------------------------------------
 
 
-def test_migrate_says_what_it_would_do_and_then_does_it(run: Run, storage: Path, snapshot: Snapshot) -> None:
+def test_migrate_previews_and_then_converts_clusters(run: Run, storage: Path, snapshot: Snapshot) -> None:
     originals(storage)
     before = files(storage)
     foreseen = run("migrate", "--dry-run")
@@ -89,7 +89,7 @@ def test_migrate_says_what_it_would_do_and_then_does_it(run: Run, storage: Path,
     assert "compute002\n" in run("list-nodes", "slurm").stdout
 
 
-def test_migrate_goes_on_after_a_damaged_file_and_fails_in_the_end(
+def test_migrate_continues_past_corrupt_file_and_exits_nonzero(
     run: Run, storage: Path, snapshot: Snapshot
 ) -> None:
     store_version1(storage, "json")
@@ -104,7 +104,7 @@ def test_migrate_goes_on_after_a_damaged_file_and_fails_in_the_end(
     assert run("migrate", "nowhere").returncode == os.EX_NOINPUT
 
 
-def test_storage_type_is_the_format_of_new_clusters_and_of_migrate(
+def test_migrate_uses_configured_storage_type(
     run: Run, storage: Path, config: Path, snapshot: Snapshot
 ) -> None:
     store_version1(storage, "json")
@@ -117,7 +117,7 @@ def test_storage_type_is_the_format_of_new_clusters_and_of_migrate(
 # -- unconverted records from the original ElastiCluster ---------------------------------------------
 
 
-def test_cluster_of_the_original_can_be_looked_at(run: Run, storage: Path) -> None:
+def test_legacy_cluster_can_be_listed_without_migration(run: Run, storage: Path) -> None:
     originals(storage)
     listed = run("list")
     assert (listed.returncode, listed.stderr) == (0, "")
@@ -129,7 +129,7 @@ def test_cluster_of_the_original_can_be_looked_at(run: Run, storage: Path) -> No
     assert not list(storage.glob("*.original"))
 
 
-def test_cluster_whose_template_is_gone_is_not_stopped_and_it_is_said_what_to_do(
+def test_stopping_legacy_cluster_without_template_fails_with_hint(
     run: Run, storage: Path, snapshot: Snapshot
 ) -> None:
     originals(storage)
@@ -139,9 +139,7 @@ def test_cluster_whose_template_is_gone_is_not_stopped_and_it_is_said_what_to_do
     assert (storage / "slurm.yaml").exists()
 
 
-def test_cluster_of_the_original_gets_the_cloud_of_its_template(
-    run: Run, storage: Path, config: Path
-) -> None:
+def test_legacy_cluster_uses_cloud_from_its_template(run: Run, storage: Path, config: Path) -> None:
     originals(storage)
     config.write_text(config.read_text().replace("[cluster/slurm]", "[cluster/slurm-on-openstack]"))
     result = run("stop", "--yes", "slurm")
@@ -180,7 +178,7 @@ CRASH = """
 
 
 @pytest.mark.parametrize(("old", "new"), [("yaml", "pickle"), ("original", "json")])
-def test_crash_before_any_change_of_a_file_leaves_the_cluster(tmp_path: Path, old: str, new: str) -> None:
+def test_cluster_survives_crash_at_any_migration_step(tmp_path: Path, old: str, new: str) -> None:
     folders = [tmp_path / f"storage{step}" for step in range(1, 31)]
     for folder in folders:
         if old == "original":
@@ -217,7 +215,7 @@ def go_on(store: DiskStore, cluster: ClusterRecord, new: str) -> None:
     assert files(store.path) == []
 
 
-def test_killed_conversions_leave_the_cluster(tmp_path: Path) -> None:
+def test_cluster_survives_killed_conversions(tmp_path: Path) -> None:
     """From format to format without an end, and kill -9 at any moment; a reader looks on."""
     store = store_version1(tmp_path, "json")
     cluster = store.load("slurm")

@@ -198,7 +198,7 @@ def folder(tmp_path):
 
 @pytest.mark.parametrize("tags_each", [True, False], ids=["own tags", "tags of the batch"])
 @pytest.mark.parametrize("command", COMMANDS)
-def test_no_machine_is_lost_wherever_a_command_dies(folder, new_cluster, command, tags_each):
+def test_crash_at_any_step_leaks_no_instances(folder, new_cluster, command, tags_each):
     points, before, cloud = 0, folder / "before", FakeCloud(tags_each=tags_each)
     record = prepare(cloud, before, new_cluster(), command)
     while True:
@@ -216,7 +216,7 @@ def test_no_machine_is_lost_wherever_a_command_dies(folder, new_cluster, command
     assert points >= 8, process.recorder.moments
 
 
-def test_bake_that_died_anywhere_is_made_good_by_the_next_one(folder, new_cluster):
+def test_next_bake_recovers_from_crash_at_any_step(folder, new_cluster):
     points, cluster = 0, new_cluster()
     while True:
         path, cloud = folder / str(points), FakeCloud()

@@ -27,7 +27,7 @@ def autoscaler(world):
     return Autoscaler(make_creator(world.storage().with_name("config")).load_cluster("a"))
 
 
-def test_report_follows_the_autoscaler_and_has_no_secret(autoscaler, monkeypatch):
+def test_report_reflects_autoscaler_state_and_omits_secrets(autoscaler, monkeypatch):
     reports = []
     monkeypatch.setattr(_dashboard, "_send", lambda planned, node, report: reports.append(report))
     secrets = [*autoscaler.cluster.record.secrets.values(), "hunter2hunter2"]
@@ -44,7 +44,7 @@ def test_report_follows_the_autoscaler_and_has_no_secret(autoscaler, monkeypatch
     assert not any(text in json.dumps(reports) for text in (*secrets, "private command line"))
 
 
-def test_round_neither_waits_for_publishing_nor_fails_with_it(autoscaler, monkeypatch):
+def test_slow_or_failed_publishing_does_not_affect_the_round(autoscaler, monkeypatch):
     finished = threading.Event()
 
     def send(*_args):

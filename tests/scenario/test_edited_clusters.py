@@ -27,7 +27,7 @@ def test_dropping_a_storage_group_keeps_its_data_guarded(world):
     world.ok("remove-node a compute001 --yes --discard-data")
 
 
-def test_every_node_that_is_not_drained_is_listed_as_a_loss(world):
+def test_all_undrained_nodes_are_listed_in_data_loss_error(world):
     world.config["setup/test"]["compute_groups"] = WITH_STORAGE
     world.ok("start a --nodes 4:compute")
     world.provider().pause_instances([world.records()["a"].node("compute004").instance_id])
@@ -36,14 +36,14 @@ def test_every_node_that_is_not_drained_is_listed_as_a_loss(world):
     assert "compute003:" in result.output
 
 
-def test_one_hint_applies_a_new_count_and_a_new_image(world):
+def test_suggested_resize_applies_both_new_count_and_new_image(world):
     world.ok("start a --nodes 3:compute")
     world.config["cluster/a/compute"] = {"image_id": "newer"}
     world.ok(world.run("setup a").find_command("resize") + " --yes")
     assert [node.spec.image_id for node in world.records()["a"].of_kind("compute")] == ["newer"]
 
 
-def test_home_counts_as_lost_until_its_volume_is_mounted(world):
+def test_home_is_listed_as_data_loss_until_its_volume_is_mounted(world):
     world.config["cluster/a"]["volumes"] = "homes:5:/home"
     world.ok("start a")
     assert "  /home\n" not in world.ok("stop a --yes")
@@ -51,7 +51,7 @@ def test_home_counts_as_lost_until_its_volume_is_mounted(world):
     assert "  /home\n" in world.ok("stop a --yes")
 
 
-def test_removing_the_serving_node_flushes_its_volumes(world, monkeypatch):
+def test_removing_volume_server_flushes_its_volumes(world, monkeypatch):
     flushed = []
     monkeypatch.setattr(VolumeServer, "sync", lambda server: flushed.append(server.node.name))
     world.config["cluster/a"]["volumes"] = "data:5:/data"

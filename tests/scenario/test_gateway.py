@@ -41,19 +41,19 @@ def lost(report):
     return {name: str(failure) for name, failure in report.lost.items()}
 
 
-def test_nodes_behind_are_tried_once_the_gateway_has_let_us_in(world, cluster):
+def test_private_nodes_are_probed_after_gateway_login(world, cluster):
     report = world.start(cluster)
     assert report.verdict is Verdict.READY
     inner = {"compute001": "frontend001", "compute002": "frontend001"}
     assert world.network.rounds == ({"frontend001": ""}, inner)
 
 
-def test_first_contact_through_the_gateway_is_said_openly(world, cluster, snapshot: Snapshot):
+def test_trust_on_first_use_through_gateway_is_reported(world, cluster, snapshot: Snapshot):
     world.start(cluster)
     assert snapshot(3, 2, "frontend001") in texts(world)
 
 
-def test_nodes_behind_wait_for_a_gateway_that_is_late(world, cluster):
+def test_private_nodes_wait_for_slow_gateway(world, cluster):
     world.network.deaf["frontend001"] = DEAF
     world.network.rounds = ()
     tried = world.network.probe
@@ -68,7 +68,7 @@ def test_nodes_behind_wait_for_a_gateway_that_is_late(world, cluster):
     assert all(names == {"frontend001": ""} for names in world.network.rounds[:-1])
 
 
-def test_nodes_behind_say_that_the_gateway_did_not_answer_in_time(world, cluster, snapshot: Snapshot):
+def test_private_nodes_report_gateway_timeout(world, cluster, snapshot: Snapshot):
     world.network.deaf["frontend001"] = DEAF
     report = world.start(cluster)
     assert lost(report) == {
@@ -79,7 +79,7 @@ def test_nodes_behind_say_that_the_gateway_did_not_answer_in_time(world, cluster
     assert world.cloud.clock.now() < 620
 
 
-def test_nodes_behind_are_given_up_with_a_gateway_that_dies(world, cluster, snapshot: Snapshot):
+def test_private_nodes_fail_fast_if_gateway_dies(world, cluster, snapshot: Snapshot):
     world.network.deaf["frontend001"] = DEAF
     tried = world.network.probe
 
@@ -98,7 +98,7 @@ def test_nodes_behind_are_given_up_with_a_gateway_that_dies(world, cluster, snap
     assert world.cloud.clock.now() < 60
 
 
-def test_new_nodes_are_reached_through_the_old_frontend(world, cluster):
+def test_new_nodes_are_reached_through_existing_frontend(world, cluster):
     started = world.start(cluster).cluster
     world.network.rounds = ()
     new = replace(started.nodes[1], name="compute003", state=NodeState.PLANNED, instance_id=None)
@@ -108,7 +108,7 @@ def test_new_nodes_are_reached_through_the_old_frontend(world, cluster):
     assert world.network.rounds == ({"compute003": "frontend001"},)
 
 
-def test_resumed_nodes_are_reached_through_the_gateway_at_its_new_address(world, cluster):
+def test_resumed_nodes_use_new_gateway_address(world, cluster):
     started = world.start(cluster).cluster
     paused = world.pause(started)
     world.network.rounds = ()
@@ -119,7 +119,7 @@ def test_resumed_nodes_are_reached_through_the_gateway_at_its_new_address(world,
     assert report.cluster.nodes[0].ssh_port != started.nodes[0].ssh_port
 
 
-def test_status_names_the_gateway_that_bars_the_way(world, cluster, snapshot: Snapshot):
+def test_status_reports_unreachable_gateway(world, cluster, snapshot: Snapshot):
     started = world.start(cluster).cluster
     world.network.deaf["frontend001"] = DEAF
     status = read_status(started, world.tools)
@@ -145,7 +145,7 @@ def seen_at(name):
     return (f"ssh-ed25519 SEEN-AT-{name}",)
 
 
-def test_keys_that_a_console_shows_are_pinned_without_a_word(telling, cluster):
+def test_console_host_keys_are_pinned_silently(telling, cluster):
     for node in cluster.nodes:
         telling.cloud.consoles[node.name] = seen_at(node.name)
     report = telling.start(cluster)
@@ -155,7 +155,7 @@ def test_keys_that_a_console_shows_are_pinned_without_a_word(telling, cluster):
     assert telling.cloud.clock.now() < 15
 
 
-def test_console_that_lags_is_asked_once_more(telling, cluster, snapshot: Snapshot):
+def test_lagging_console_is_queried_again(telling, cluster, snapshot: Snapshot):
     for node in cluster.nodes[:2]:
         telling.cloud.consoles[node.name] = seen_at(node.name)
     report = telling.start(cluster)
@@ -165,9 +165,7 @@ def test_console_that_lags_is_asked_once_more(telling, cluster, snapshot: Snapsh
     assert 15 < telling.cloud.clock.now() < 25
 
 
-def test_node_that_shows_another_key_than_its_console_is_given_up(
-    telling, cluster, monkeypatch, snapshot: Snapshot
-):
+def test_node_fails_if_host_key_differs_from_console(telling, cluster, monkeypatch, snapshot: Snapshot):
     telling.cloud.consoles["compute001"] = ("ssh-ed25519 ANOTHER",)
     tried = telling.network.probe
     wrong = Failure(layer=Layer.HOST_KEY, message="shows another host key")
@@ -182,7 +180,7 @@ def test_node_that_shows_another_key_than_its_console_is_given_up(
     assert lost(report) == {"compute001": snapshot()}
 
 
-def test_cloud_that_may_not_be_asked_for_consoles_stops_nobody(telling, cluster, snapshot: Snapshot):
+def test_denied_console_access_only_warns(telling, cluster, snapshot: Snapshot):
     def refused(_ids):
         raise CloudProviderError("You may not read consoles.")
 
@@ -193,7 +191,7 @@ def test_cloud_that_may_not_be_asked_for_consoles_stops_nobody(telling, cluster,
     assert telling.cloud.clock.now() < 15
 
 
-def test_console_of_the_gateway_is_asked_before_anybody_is_reached_through_it(telling, cluster):
+def test_gateway_console_is_read_before_probing_private_nodes(telling, cluster):
     telling.cloud.inner_kinds = frozenset({"compute"})
     for node in cluster.nodes:
         telling.cloud.consoles[node.name] = seen_at(node.name)
@@ -202,7 +200,7 @@ def test_console_of_the_gateway_is_asked_before_anybody_is_reached_through_it(te
     assert telling.network.rounds[0] == {"frontend001": ""}
 
 
-def test_nodes_behind_a_gateway_that_is_believed_last_are_tried_all_the_same(telling, cluster):
+def test_setup_reaches_private_nodes_after_gateway_recovers(telling, cluster):
     telling.cloud.inner_kinds = frozenset({"compute"})
     telling.network.deaf["frontend001"] = DEAF
     record = telling.start(cluster).cluster

@@ -35,7 +35,7 @@ def parsed(line):
 
 
 @pytest.mark.parametrize("line", ["-c {0} list-templates", "list-templates --config {0}"])
-def test_configuration_file_can_be_named_before_and_after_the_command(run, home, line):
+def test_config_option_works_before_and_after_the_command(run, home, line):
     (home / "my-config").write_text(CONFIG)
     result = run(*line.format(os.path.relpath(home / "my-config")).split())
     assert (result.returncode, result.stderr) == (0, "")
@@ -43,7 +43,7 @@ def test_configuration_file_can_be_named_before_and_after_the_command(run, home,
 
 
 @pytest.mark.parametrize("line", ["-s {0} list", "list --storage={0}"])
-def test_storage_folder_can_be_named_before_and_after_the_command(run, stored, home, line):
+def test_storage_option_works_before_and_after_the_command(run, stored, home, line):
     stored("mine")
     (home / ".elasticluster/storage").rename(home / "elsewhere")
     result = run(*line.format(home / "elsewhere").split())
@@ -57,7 +57,7 @@ def test_verbosity_adds_up_before_and_after_the_command(line):
     assert params.verbose + params.verbose_after == 2
 
 
-def test_v_shows_messages_of_the_program_and_vvv_where_an_error_came_from(run):
+def test_traceback_is_shown_only_with_vvv(run):
     quiet, loud = run("stop", "--yes", "x"), run("stop", "--yes", "x", "-vvv")
     assert "Traceback" not in quiet.stderr
     assert "Traceback" in loud.stderr
@@ -65,13 +65,13 @@ def test_v_shows_messages_of_the_program_and_vvv_where_an_error_came_from(run):
 
 
 @pytest.mark.parametrize(("verbose", "parallel"), [(0, 0), (3, 0), (4, 1), (5, 1)])
-def test_four_times_v_starts_one_machine_after_another(verbose, parallel):
+def test_vvvv_disables_parallel_requests(verbose, parallel):
     params = argparse.Namespace(verbose=verbose, rest=[], max_concurrent_requests=0)
     assert build_options(params).max_parallel == parallel
 
 
 @pytest.mark.parametrize("line", ["-v", "stat slurm", "--no-such-option list"])
-def test_command_line_that_is_none_is_refused_with_the_usage(run, line):
+def test_invalid_command_line_prints_usage(run, line):
     result = run(*line.split())
     assert result.returncode == 2
     assert result.stdout == ""
@@ -80,13 +80,13 @@ def test_command_line_that_is_none_is_refused_with_the_usage(run, line):
 
 @pytest.mark.parametrize("program", ["ssh", "sftp"])
 @pytest.mark.parametrize("line", ["-n compute001 slurm", "slurm -n compute001", "slurm --node=compute001"])
-def test_node_can_be_named_before_and_after_the_cluster(program, line):
+def test_node_option_works_before_and_after_cluster_name(program, line):
     params = parsed(f"{program} {line}")
     assert (params.cluster, params.node) == ("slurm", "compute001")
 
 
 @pytest.mark.parametrize("program", ["ssh", "sftp"])
-def test_node_that_is_not_there_is_an_error(run, stored, program, snapshot: Snapshot):
+def test_unknown_node_is_an_error(run, stored, program, snapshot: Snapshot):
     stored()
     result = run(program, "slurm", "-n", "compute009", "--", "hostname")
     assert result.returncode == os.EX_NOINPUT

@@ -32,7 +32,7 @@ def start(world, cluster):
     return record
 
 
-def test_start_names_the_identity_only_in_the_request_for_the_frontend(world, managed, monkeypatch):
+def test_start_attaches_identity_only_to_first_frontend(world, managed, monkeypatch):
     requests, create = [], world.cloud.create_instances
     monkeypatch.setattr(world.cloud, "create_instances", lambda item: requests.append(item) or create(item))
     second = replace(managed.nodes[0], name="frontend002")
@@ -45,13 +45,13 @@ def test_start_names_the_identity_only_in_the_request_for_the_frontend(world, ma
     assert len({request.token for request in requests}) == 3
 
 
-def test_start_says_what_the_identity_can_do_and_who_can_use_it(world, managed):
+def test_start_reports_identity_permissions_and_users(world, managed):
     start(world, managed)
     text = world.told(Notice)[-1].text
     assert all(words in text for words in ("launch and delete", "sudo on frontend001", "`debian`"))
 
 
-def test_missing_rights_reject_a_start_and_its_dry_run_before_anything_exists(world, managed):
+def test_missing_permissions_fail_start_and_dry_run_early(world, managed):
     world.cloud.identity_errors["plan_identity"] = CredentialsError("Cannot create roles.")
     with pytest.raises(CredentialsError):
         check_start(managed, world.tools, world.store.key_pair(managed))
@@ -60,7 +60,7 @@ def test_missing_rights_reject_a_start_and_its_dry_run_before_anything_exists(wo
     assert (world.cloud.machines, world.cloud.shared, world.store.names()) == ({}, set(), [])
 
 
-def test_missing_rights_reject_opting_in_before_setup_changes_anything(world, managed):
+def test_missing_permissions_fail_opt_in_before_any_change(world, managed):
     running = world.start(replace(managed, autoscaler=None)).cluster
     world.cloud.identity_errors["plan_identity"] = CredentialsError("Cannot create roles.")
     with pytest.raises(CredentialsError):
@@ -75,7 +75,7 @@ def test_provider_without_identities_is_rejected(world, managed):
     assert not world.cloud.machines
 
 
-def test_adding_workers_needs_no_right_to_manage_identities(world, managed):
+def test_adding_workers_needs_no_identity_permissions(world, managed):
     record = start(world, managed)
     world.cloud.identity_errors["plan_identity"] = CredentialsError("Cannot create roles.")
     new = replace(managed.nodes[1], name="compute003")
@@ -101,7 +101,7 @@ def test_stop_keeps_the_record_until_the_identity_is_deleted(world, managed):
     assert not world.cloud.identities
 
 
-def test_identity_of_an_administrator_is_never_deleted(world, managed):
+def test_administrator_provided_identity_is_never_deleted(world, managed):
     world.cloud.identity_errors["release_identity"] = AssertionError("not ours")
     record = start(world, edit(managed, given_identity="theirs"))
     assert [*world.cloud.attached.values()] == ["theirs"]
@@ -110,12 +110,12 @@ def test_identity_of_an_administrator_is_never_deleted(world, managed):
     assert world.stop(record) == {}
 
 
-def test_naming_an_identity_deletes_the_one_that_was_created(world, managed):
+def test_switching_to_provided_identity_deletes_generated_identity(world, managed):
     record = start(world, edit(start(world, managed), given_identity="theirs"))
     assert (record.autoscaler.identity.name, world.cloud.identities) == ("theirs", {})
 
 
-def test_gc_deletes_an_identity_that_is_all_that_remains(world, managed, new_cluster):
+def test_gc_deletes_orphaned_identity(world, managed, new_cluster):
     record = start(world, managed)
     other = start(world, replace(managed, name="other", uuid=new_cluster().uuid))
     world.cloud.stop_instances([node.instance_id for node in record.nodes])
@@ -126,14 +126,14 @@ def test_gc_deletes_an_identity_that_is_all_that_remains(world, managed, new_clu
     assert [*world.cloud.identities] == [other.autoscaler.identity.name]
 
 
-def test_stop_of_an_adopted_cluster_deletes_its_identity(world, managed):
+def test_stopping_adopted_cluster_deletes_its_identity(world, managed):
     start(world, managed)
     (orphan,) = orphans.find(world.cloud)
     assert world.stop(orphans.rebuild(orphan, replace(managed, nodes=(), autoscaler=None), {})) == {}
     assert not world.cloud.identities
 
 
-def test_renewal_is_stored_only_by_the_caller_that_delivers_it(world, managed):
+def test_ensure_renews_identity_without_saving_the_record(world, managed):
     world.cloud.identity_term = DAY
     record = replace(start(world, managed), timers=Timers(expires=time.time() + 2 * DAY))
     assert identity.is_due(record, time.time())
@@ -143,7 +143,7 @@ def test_renewal_is_stored_only_by_the_caller_that_delivers_it(world, managed):
     assert identity.is_due(world.store.load("slurm"), time.time())
 
 
-def test_opting_out_keeps_the_identity_recorded_while_the_frontend_has_it(world, managed):
+def test_opting_out_keeps_identity_recorded_until_detached(world, managed):
     record = edit(start(world, managed), enabled=False)
     world.cloud.identity_errors["detach_identity"] = UnsupportedError("It is running.")
     assert identity.release(record, world.tools) == record

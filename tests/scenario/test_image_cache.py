@@ -105,7 +105,7 @@ def suggests_baking(world):
     return any("elasticluster bake slurm" in text for text in list_texts(world, Notice))
 
 
-def test_baked_image_that_lacks_a_package_is_used_until_the_next_bake(world, new):
+def test_baked_image_missing_a_package_is_used_until_next_bake(world, new):
     world.setup.packages = ["numpy"]
     old = {result.image.id for result in bake_images(new("bake-slurm"), world.tools, SPECS)}
     world.setup.packages = ["numpy", "tabulate"]
@@ -125,7 +125,7 @@ def test_baked_image_with_an_unwanted_package_is_not_used(world, new):
 
 
 @pytest.mark.parametrize(("packages", "suggested"), [(["numpy"], False), (["numpy", "bc"], True), ([], True)])
-def test_setup_says_when_baking_again_would_help(world, new, packages, suggested):
+def test_setup_suggests_rebaking_when_useful(world, new, packages, suggested):
     world.setup.packages = ["numpy"]
     bake_images(new("bake-slurm"), world.tools, SPECS)
     cluster = world.start(new()).cluster
@@ -151,7 +151,7 @@ def test_elastic_kind_is_cached_before_it_has_nodes(world, new):
 
 
 @pytest.mark.parametrize("options", [{"configure": False}, {"extra_args": ("-e", "slurm_mpi=no")}])
-def test_start_bypasses_the_cache_with_options_that_change_the_installation(world, new, options):
+def test_options_affecting_installation_bypass_the_cache(world, new, options):
     start_and_stop(world, new())
     assert get_images(world, world.start(new(), **options).cluster) == {""}
 
@@ -163,7 +163,7 @@ def test_nodes_with_user_data_bypass_the_cache(world, new):
     assert not world.setup.builds
 
 
-def test_disabled_cache_is_neither_used_nor_filled(world, new):
+def test_disabled_cache_is_neither_read_nor_written(world, new):
     start_and_stop(world, new())
     world.cloud.limit, world.setup.keys["compute"] = 0, "another worker"
     assert start_and_stop(world, new()) == {""}
@@ -175,14 +175,14 @@ def test_dry_run_builds_nothing(world, new):
     assert (world.cloud.images, world.cloud.machines) == ({}, {})
 
 
-def test_cache_of_another_owner_is_neither_used_nor_pruned(world, new):
+def test_other_owners_cache_is_neither_used_nor_pruned(world, new):
     theirs = start_and_stop(world, new(owner="you"))
     world.cloud.limit = 1
     assert start_and_stop(world, new()).isdisjoint(theirs)
     assert theirs < world.cloud.images.keys()
 
 
-def test_bake_ignores_the_cache_and_takes_precedence(world, new):
+def test_baked_images_take_precedence_over_cached_images(world, new):
     cached = start_and_stop(world, new())
     assert list_baked(new(), world.tools, SPECS) == ()
     baked = {result.image.id for result in bake_images(new("bake-slurm"), world.tools, SPECS)}
@@ -228,21 +228,21 @@ def test_interrupt_destroys_the_build_nodes(world, new):
     assert (world.cloud.machines, world.store.names()) == ({}, ["slurm"])
 
 
-def test_next_start_destroys_the_build_nodes_of_a_killed_one(world, new):
+def test_next_start_destroys_leftover_build_nodes(world, new):
     leftover = world.start(new("cache-other"), configure=False).cluster
     world.store.save(replace(leftover, bake=True))
     start_and_stop(world, new())
     assert (world.cloud.machines, world.store.names()) == ({}, [])
 
 
-def test_cluster_with_the_name_of_the_build_cluster_is_kept(world, new):
+def test_user_cluster_named_like_build_cluster_is_kept(world, new):
     mine = world.start(new("cache-slurm"), configure=False).cluster
     assert start_and_stop(world, new()) == {""}
     assert world.store.load("cache-slurm").uuid == mine.uuid
     assert len(world.cloud.machines) == len(mine.nodes)
 
 
-def test_start_gives_up_on_a_build_that_never_ends(world, new, monkeypatch):
+def test_start_skips_cache_if_build_stays_locked(world, new, monkeypatch):
     lock = world.store.lock
 
     def refuse(name):
@@ -255,7 +255,7 @@ def test_start_gives_up_on_a_build_that_never_ends(world, new, monkeypatch):
     assert "'cache-slurm'" in list_texts(world, Warned)[0]
 
 
-def test_another_thread_leaves_a_running_build_alone(world, new):
+def test_concurrent_start_does_not_disturb_running_build(world, new):
     def start_another():
         world.setup.while_building = SetupResult
         thread = threading.Thread(target=start_and_stop, args=(world, new("other")))
@@ -276,7 +276,7 @@ def test_images_expire_after_30_days(world, new, days, builds):
     assert len(world.setup.builds) == builds
 
 
-def test_expired_image_is_kept_for_the_cluster_that_uses_it(world, new):
+def test_expired_image_is_kept_while_in_use(world, new):
     running = world.start(new("old")).cluster
     world.now += 31 * DAY
     assert add_worker(world, running) in get_images(world, running)
@@ -293,6 +293,6 @@ def test_full_cache_drops_its_oldest_images(world, new):
     assert all(any(image in text for text in list_texts(world, Notice)) for image in generations[0])
 
 
-def test_full_cache_keeps_the_images_that_the_start_needs(world, new):
+def test_full_cache_keeps_images_needed_by_current_start(world, new):
     world.cloud.limit = 1
     assert start_and_stop(world, new()) == start_and_stop(world, new()) == world.cloud.images.keys()

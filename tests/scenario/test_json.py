@@ -45,7 +45,7 @@ def objects(schema):
 
 
 @pytest.mark.parametrize("name", SCHEMAS)
-def test_schema_is_one_and_describes_every_key(name):
+def test_schema_is_valid_and_describes_every_key(name):
     schema = SCHEMAS[name]
     Draft202012Validator.check_schema(schema)
     assert schema["$schema"] == "https://json-schema.org/draft/2020-12/schema"
@@ -81,7 +81,7 @@ def test_every_command_that_prints_json_has_a_schema():
         ("config-playbooks", ["config", "playbooks", "--json"]),
     ],
 )
-def test_output_is_as_its_schema_says(run, stored, home, name, command):
+def test_output_matches_schema(run, stored, home, name, command):
     stored()
     (home / ".elasticluster/storage/slurm.trace.jsonl").write_text(TRACE)
     data = json.loads(run(*command).stdout)
@@ -89,7 +89,7 @@ def test_output_is_as_its_schema_says(run, stored, home, name, command):
     assert data
 
 
-def test_problems_of_a_configuration_are_as_the_schema_says(run, home):
+def test_configuration_problems_match_schema(run, home):
     run("list")
     config = home / ".elasticluster/config"
     config.write_text(config.read_text() + "\n[cluster/broken]\ncloud=nowhere\ncompute_nodes=many\nx=1\n")
@@ -98,14 +98,14 @@ def test_problems_of_a_configuration_are_as_the_schema_says(run, home):
     assert data["problems"]
 
 
-def test_timings_that_are_not_recorded_are_null(run, stored):
+def test_unrecorded_timings_are_null(run, stored):
     stored()
     data = json.loads(run("list-nodes", "slurm", "--json", "--timings").stdout)
     check("list-nodes", data)
     assert data["timings"] is None
 
 
-def test_clusters_and_nodes_of_every_state_are_as_the_schemas_say(world, cluster):
+def test_clusters_and_nodes_match_schemas_in_every_state(world, cluster):
     world.network.deaf["compute001"] = Failure(layer=Layer.REFUSED, message="nobody listens")
     started = world.start(cluster).cluster
     check(
@@ -117,7 +117,7 @@ def test_clusters_and_nodes_of_every_state_are_as_the_schemas_say(world, cluster
     assert states == [str(state) for state in NodeState]
 
 
-def test_status_of_healthy_and_ill_clusters_is_as_the_schema_says(world, cluster):
+def test_healthy_and_unhealthy_status_match_schema(world, cluster):
     started = world.start(cluster).cluster
     workers = {"compute001": Worker(state="down", usable=False, reason="why")}
     partitions = (Partition(name="main", state="up", running=1, pending=2),)
@@ -134,7 +134,7 @@ def test_status_of_healthy_and_ill_clusters_is_as_the_schema_says(world, cluster
 
 
 @pytest.mark.parametrize("left", [None, "", "network: in use"])
-def test_leftovers_are_as_the_schema_says(left):
+def test_gc_output_matches_schema(left):
     tags = Tags(uuid="u", name="slurm", template="slurm", owner="me@here/1", created="")
     orphan = Orphan(tags=tags, resources=(Resource(type="network", id="n", tags=tags),))
     ref = ComponentRef(type="docker")
@@ -143,18 +143,18 @@ def test_leftovers_are_as_the_schema_says(left):
 
 
 @pytest.mark.parametrize("kinds", [(), ("frontend", "compute")])
-def test_images_are_as_the_schema_says(kinds):
+def test_bake_output_matches_schema(kinds):
     tags = Tags(uuid="u", name="bake-slurm", template="slurm", owner="me@here/1", created="2025-11-21")
     image = PreparedImage(id="sha256:1", key="k", tags=tags, size=1000)
     check("bake", json.loads(json.dumps([bake._to_json(Kept(image=image, kinds=kinds))])))
 
 
 @pytest.mark.parametrize("cluster", ["", "slurm"])
-def test_volumes_are_as_the_schema_says(cluster):
+def test_volumes_output_matches_schema(cluster):
     volume = Volume(id="vol-1", name="results", owner="me@here/1", size=100 if cluster else 0, zone=cluster)
     check("volumes", [volumes._to_json(volumes_of_clouds.Found("local", volume, cluster, None), ours=True)])
 
 
-def test_lists_of_nothing_are_lists(run):
+def test_empty_listings_print_empty_arrays(run):
     for command in (["list", "--json"], ["list-templates", "--json", "no-such-template"]):
         assert json.loads(run(*command).stdout) == []

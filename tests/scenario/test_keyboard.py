@@ -149,17 +149,17 @@ def begun(desk: Desk) -> Desk:
     return desk
 
 
-def test_four_times_verbose_makes_one_machine_after_another(desk: Desk) -> None:
+def test_vvvv_creates_instances_sequentially(desk: Desk) -> None:
     desk.run("-v", "start", "-vvv", "plain")
     nodes = ("front001", "work001", "work002")
     assert desk.calls == [f"{what} {node}" for node in nodes for what in ("begin", "end")]
 
 
-def test_machines_are_made_at_the_same_time_otherwise(begun: Desk) -> None:
+def test_instances_are_created_in_parallel_by_default(begun: Desk) -> None:
     assert {call.split()[0] for call in begun.calls[:2]} == {"begin"}
 
 
-def test_one_template_makes_clusters_of_several_names_side_by_side(begun: Desk) -> None:
+def test_multiple_clusters_can_share_a_template(begun: Desk) -> None:
     begun.run("start", "plain", "--name", "second", "--nodes", "1:work")
     begun.run("start", "other")
     begun.run("stop", "--yes", "plain")
@@ -170,7 +170,7 @@ def test_one_template_makes_clusters_of_several_names_side_by_side(begun: Desk) 
     assert "  name:           plain\n" not in listed
 
 
-def test_machine_that_the_original_has_made_is_stopped_by_its_id(desk: Desk, snapshot: Snapshot) -> None:
+def test_untagged_legacy_instance_is_stopped_by_id(desk: Desk, snapshot: Snapshot) -> None:
     """It carries no tags of ours: the id in the file of the original is enough."""
     for machine in ("older-front001", "somebody-elses"):
         (desk.home / "machines" / machine).touch()
@@ -187,7 +187,7 @@ def test_machine_that_the_original_has_made_is_stopped_by_its_id(desk: Desk, sna
 
 
 @pytest.mark.parametrize("words", [("remove-node", "plain", "work002"), ("resize", "-r", "1:work", "plain")])
-def test_nodes_are_removed_without_a_word_to_their_services(
+def test_no_setup_removes_nodes_without_draining(
     begun: Desk, words: tuple[str, ...], snapshot: Snapshot
 ) -> None:
     removed = begun.run(*words, "--no-setup", "--yes")
@@ -198,7 +198,7 @@ def test_nodes_are_removed_without_a_word_to_their_services(
 
 
 @pytest.mark.parametrize(("answer", "status", "left"), [("n", 75, 3), ("y", 0, 0)])
-def test_question_of_stop_is_asked_and_heeded(
+def test_stop_prompts_for_confirmation_and_respects_answer(
     begun: Desk, answer: str, status: int, left: int, snapshot: Snapshot
 ) -> None:
     ours, theirs = pty.openpty()
@@ -231,7 +231,7 @@ def test_question_of_stop_is_asked_and_heeded(
         ("program stop plain </dev/null", 75, 3, "--yes"),
     ],
 )
-def test_answer_is_read_wherever_it_comes_from(
+def test_confirmation_is_read_from_redirected_stdin(
     begun: Desk, line: str, status: int, left: int, told: str
 ) -> None:
     program = shlex.join(begun.command())
@@ -247,7 +247,7 @@ def test_answer_is_read_wherever_it_comes_from(
     assert told in done.stderr
 
 
-def test_mistake_in_a_program_is_told_without_its_inside(desk: Desk, snapshot: Snapshot) -> None:
+def test_internal_error_shows_traceback_only_with_vvv(desk: Desk, snapshot: Snapshot) -> None:
     result = desk.run("mistaken")
     assert result.returncode == 70
     assert result.stderr == snapshot("ZeroDivisionError")

@@ -65,7 +65,7 @@ def handler():
     signal.signal(signal.SIGINT, before)
 
 
-def test_start_leaves_the_callers_handler_in_place_all_the_time(new_cluster, handler):
+def test_start_never_replaces_callers_signal_handler(new_cluster, handler):
     cloud = Cloud()
     with pytest.raises(ClusterSizeError):
         new_cluster(cloud).start()
@@ -93,7 +93,7 @@ def test_start_and_stop_work_in_another_thread(new_cluster, handler):
     assert cloud.handlers == [handler, handler]
 
 
-def test_interrupt_in_the_middle_reaches_the_caller_and_what_was_made_is_known(new_cluster, handler):
+def test_interrupt_propagates_and_created_instances_are_recorded(new_cluster, handler):
     cloud = Cloud(send=signal.SIGINT)
     cluster = new_cluster(cloud)
     with pytest.raises(KeyboardInterrupt, match="mine"):

@@ -139,7 +139,7 @@ def test_lifetime_is_kept_until_it_expires_and_then_renewed(site):
     assert [node.instance_id for node in site.record.nodes] == [node.instance_id for node in before.nodes]
 
 
-def test_extend_names_missed_nodes_and_needs_the_coordinator(site):
+def test_extend_reports_unreachable_nodes_and_requires_coordinator(site):
     site.start(lifetime="1h")
     site.ok("extend a 4h")
     assert site.hours_left("lifetime", "compute001") == 5
@@ -176,7 +176,7 @@ def test_template_edits_reach_existing_nodes(site, command):
     assert dict(site.events)["compute001"] == dict(site.events)["frontend001"] == {}
 
 
-def test_budget_deadline_follows_the_size_and_is_shortened_first(site):
+def test_budget_deadline_tracks_size_and_shortens_before_growth(site):
     site.start(budget=10, hourly_cost=1)
     assert site.hours_left("budget") == 5
     site.now += HOUR
@@ -192,7 +192,7 @@ def test_budget_deadline_follows_the_size_and_is_shortened_first(site):
     assert len(site.record.nodes) == len(site.world.provider().list_instances()) == 1
 
 
-def test_killed_growth_never_outspends_the_budget(site):
+def test_killed_resize_never_exceeds_the_budget(site):
     site.start(budget=120, hourly_cost=1)
     for step in range(100):
         command = "resize a --add 1:compute" if len(site.record.nodes) == 2 else "start a"
@@ -238,7 +238,7 @@ def test_paused_time_is_free(site, command):
     assert "4.00" in site.ok("stop a -y")
 
 
-def test_resume_restores_the_floor(site):
+def test_resume_restores_minimum_size(site):
     site.start(lifetime="1h", compute_nodes_max=3)
     site.ok("resize a --add 2:compute")
     site.power_off()
@@ -277,7 +277,7 @@ def test_autoscale_suggests_resuming_a_self_paused_cluster(site, key, reason):
     site.ok("status a")
 
 
-def test_controller_pauses_powered_off_instances_until_it_succeeds(site):
+def test_autoscaler_retries_pausing_powered_off_instances(site):
     site.start(lifetime="1h", compute_nodes_max=3)
     frontend, worker = (site.record.node(name).instance_id for name in ("frontend001", "compute001"))
     calls, results = [], [{frontend: InstanceError("busy")}, {}, {}]
@@ -299,7 +299,7 @@ def test_dry_run_and_start_show_the_same_rates(site):
         assert re.search(r"0\.25 .* 2\.25 ", site.run(command).output)
 
 
-def test_price_edit_applies_from_now_on(site):
+def test_price_change_is_not_retroactive(site):
     site.start()
     assert site.status()["cost"]["spent"] is None
     for price in (1, 3):
@@ -318,7 +318,7 @@ def test_budget_needs_a_price_for_every_kind(site):
     assert (site.events, site.world.records()) == ([], {})
 
 
-def test_zero_is_a_price_only_if_configured(site):
+def test_zero_price_is_accepted_only_if_configured(site):
     site.offer_prices(lambda _: Price(hourly=0, source="list"))
     site.template["budget"] = 5
     assert site.run("start a").code == os.EX_CONFIG
@@ -352,7 +352,7 @@ def test_hanging_price_list_does_not_block_a_start(site):
     ],
     ids=["spot", "local-ssd"],
 )
-def test_power_off_must_not_destroy_data(site, cloud, key, safe):
+def test_limits_are_rejected_if_power_off_would_destroy_data(site, cloud, key, safe):
     site.world.config["cloud/test"] = cloud
     site.template.update({"lifetime": "1h", key: 1})
     for command in ("config check a", "start a --dry-run", "start a"):
@@ -364,7 +364,7 @@ def test_power_off_must_not_destroy_data(site, cloud, key, safe):
     assert "[cluster/a/compute]" in site.run("config check a").output
 
 
-def test_python_api(site):
+def test_python_api_sets_and_extends_limits(site):
     site.ok("config check")
     cluster = make_creator(site.world.storage().with_name("config")).create_cluster("a")
     with pytest.raises(ConfigurationError, match="-1"):
@@ -381,7 +381,7 @@ def test_python_api(site):
 
 
 @pytest.mark.parametrize("lifetime", ["12h", ""])
-def test_status_reports_an_undelivered_edit(site, lifetime):
+def test_status_reports_limit_change_not_applied_to_nodes(site, lifetime):
     site.start(lifetime="1h")
     site.template["lifetime"], site.unreachable = lifetime, {"frontend001"}
     site.run("setup a")
@@ -393,7 +393,7 @@ def test_status_reports_an_undelivered_edit(site, lifetime):
 
 
 @pytest.mark.parametrize(("hours", "code"), [(1, 0), (5, LimitError.exit_code)])
-def test_resume_asks_the_coordinator_when_it_paused(site, hours, code):
+def test_resume_reads_pause_time_from_coordinator(site, hours, code):
     site.start(budget=10, hourly_cost=1, pause_when_idle="1h")
     site.now += hours * HOUR
     site.power_off()
@@ -412,7 +412,7 @@ def test_new_node_without_a_monitor_does_not_join(site):
     assert "release.sh continue" in site.last_script
 
 
-def test_growth_must_leave_time_to_use_the_nodes(site):
+def test_growth_is_rejected_if_budget_would_run_out_too_soon(site):
     site.start(budget=1, hourly_cost=1)
     for options in ("--dry-run", ""):
         assert site.run(f"resize a --add 3:compute {options}").code == LimitError.exit_code

@@ -34,7 +34,7 @@ def set_state(world, name, state):
     MemoryProvider.service.set_state(world.records()["a"].node(name).instance_id, state)
 
 
-def test_log_names_a_failed_and_a_lost_worker_after_stop(world):
+def test_log_shows_failed_and_lost_workers_after_stop(world):
     world.config["cluster/a"] |= {"compute_nodes": 0, "compute_nodes_max": 2}
     world.ok("start a")
     before = world.ok("logs a")
@@ -59,7 +59,7 @@ def test_log_names_a_failed_and_a_lost_worker_after_stop(world):
     assert world.run("logs a").code == 66
 
 
-def test_start_logs_the_lost_node_that_it_replaces(world):
+def test_start_logs_lost_node_when_replacing_it(world):
     world.ok("start a")
     set_state(world, "compute001", InstanceState.TERMINATED)
     world.ok("start a --dry-run")
@@ -68,7 +68,7 @@ def test_start_logs_the_lost_node_that_it_replaces(world):
     assert "compute001 was lost: its instance is gone" in world.ok("logs a")
 
 
-def test_evidence_of_a_rolled_back_start_has_no_secrets_or_escape_sequences(world, tmp_path):
+def test_rollback_evidence_has_no_secrets_or_escape_sequences(world, tmp_path):
     world.config["setup/test"] |= {"global_var_db_password": "correct-horse"}
     journal = "marker \x1b[2J correct-horse https://me:battery@host\n-----BEGIN KEY-----\nstaple\n"
     world._patch.setattr(ParamikoProber, "output", lambda *_: journal)
@@ -87,7 +87,7 @@ def test_evidence_of_a_rolled_back_start_has_no_secrets_or_escape_sequences(worl
         ]
 
 
-def test_node_that_hangs_is_destroyed_anyway(world):
+def test_node_is_destroyed_even_if_log_collection_hangs(world):
     released = threading.Event()
     world._patch.setattr(evidence, "TIMEOUT", 0.1)
     world._patch.setattr(evidence, "_run", lambda *_: released.wait())
@@ -100,7 +100,7 @@ def test_node_that_hangs_is_destroyed_anyway(world):
     assert "no answer within" in world.ok("logs a --node compute001")
 
 
-def test_full_disk_fails_no_command(world):
+def test_commands_succeed_if_log_disk_is_full(world):
     def fail(*_):
         raise OSError(errno.ENOSPC, "No space left on device")
 
@@ -121,7 +121,7 @@ def test_escaped_secret_is_masked(world, escape):
     assert ("marker" in shown, "battery" in shown) == (True, False)
 
 
-def test_journal_omits_the_commands_that_sudo_logs(tmp_path):
+def test_journal_omits_sudo_entries(tmp_path):
     """They crowd out other lines, and secrets cannot be masked in their encoded arguments."""
     noise = [
         "sudo[7]:   admin : PWD=/ ; USER=root ; COMMAND=/bin/sh -c c2VjcmV0",
@@ -137,7 +137,7 @@ def test_journal_omits_the_commands_that_sudo_logs(tmp_path):
     assert output.decode().splitlines() == [f"12:00 node {line}" for line in wanted]
 
 
-def test_limits_and_the_pause_that_they_cause_are_logged_once(world):
+def test_limit_changes_and_resulting_pause_are_logged_once(world):
     world.config["cluster/a"]["lifetime"] = "1h"
     world.ok("start a")
     world.ok("extend a 1h")
@@ -152,7 +152,7 @@ def test_limits_and_the_pause_that_they_cause_are_logged_once(world):
     assert ("paused itself" in paused, paused.endswith("lifetime")) == (True, True)
 
 
-def test_history_of_a_cluster_in_a_database_survives_stop(world, tmp_path):
+def test_history_in_database_survives_stop(world, tmp_path):
     world.config["storage"] = {"storage_path": f"sqlite:///{tmp_path}/clusters.db"}
     world.ok("start a")
     assert not elasticluster.history("a").stopped
@@ -184,7 +184,7 @@ class DictRepository(AbstractClusterRepository):
         del self.documents[cluster.name]
 
 
-def test_history_of_a_cluster_in_a_third_party_repository_survives_stop(world):
+def test_history_in_third_party_repository_survives_stop(world):
     cluster = world.creator().create_cluster("a")
     cluster.repository = DictRepository()
     cluster.start()

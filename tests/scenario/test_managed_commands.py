@@ -82,7 +82,7 @@ def break_listing(patch, error):
     patch.setattr(Scale, "plan", fail)
 
 
-def test_once_reports_the_round_that_it_triggered(managed):
+def test_once_option_reports_triggered_round(managed):
     assert "No nodes to add or remove" in managed.world.run("autoscale a --once").output
     managed.scheduler.submit(1)
     assert "Add 1 compute node" in managed.world.run("autoscale a --once").output
@@ -105,7 +105,7 @@ def test_loop_survives_errors_and_status_reports_them(managed, error, code):
     assert managed.query_status() == {"node": None, "state": "running", "error": None, "identity": None}
 
 
-def test_once_waits_through_a_brief_outage(managed, patch):
+def test_once_option_tolerates_brief_outage(managed, patch):
     read, outage = managed.read_report, iter([False, True, True])
 
     def read_report():
@@ -148,7 +148,7 @@ def test_status_warns_before_the_credential_expires(managed, days, lifetime, war
     assert ("setup a" in output) == warns
 
 
-def test_resize_leaves_opting_out_to_setup(managed):
+def test_resize_defers_opting_out_to_setup(managed):
     assert "setup a" in managed.world.run("resize a --add 1:compute").output
     assert managed.load().record.autoscaler.enabled
 

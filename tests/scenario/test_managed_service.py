@@ -70,7 +70,7 @@ def managed(world, monkeypatch):
         ("os_release", {"ID": "ubuntu", "ID_LIKE": "debian", "VERSION_ID": "22.04"}, "ubuntu 22.04"),
     ],
 )
-def test_unsuitable_frontend_is_rejected_before_any_instance(managed, command, method, answer, named):
+def test_unsuitable_frontend_is_rejected_before_creating_instances(managed, command, method, answer, named):
     managed.patch.setattr(ManagedProvider, method, lambda *_: answer)
     result = managed.world.run(command)
     assert result.code == ConfigurationError.exit_code
@@ -88,7 +88,7 @@ def test_opting_in_with_a_small_frontend_changes_nothing(world, managed):
     assert (managed.record, managed.requests) == (before, {})
 
 
-def test_setting_for_this_computer_is_rejected_before_any_instance(world, managed):
+def test_local_only_setting_is_rejected_before_creating_instances(world, managed):
     world._patch.setattr(inputs, "find_problems", find_problems)
     world.config["setup/test"]["global_var_token"] = "{{ lookup('env', 'TOKEN') }}"  # noqa: S105
     result = world.run("start a")
@@ -97,7 +97,7 @@ def test_setting_for_this_computer_is_rejected_before_any_instance(world, manage
     assert not managed.cloud.machines
 
 
-def test_metadata_rule_precedes_the_identity_and_the_trial_precedes_the_switch(world, managed):
+def test_metadata_rule_and_trial_run_must_succeed_before_handover(world, managed):
     managed.replies["prepare"] = ReadinessError("nft failed")
     assert "nft failed" in world.run("start a").output
     assert not managed.cloud.identities
@@ -116,7 +116,7 @@ def test_metadata_rule_precedes_the_identity_and_the_trial_precedes_the_switch(w
 
 
 @pytest.mark.parametrize("key", [None, f"{PUBLIC_KEY}\nssh-rsa AAAA", f'command="x" {PUBLIC_KEY}'])
-def test_anything_but_one_public_key_from_the_frontend_is_rejected(world, managed, key):
+def test_invalid_public_key_from_frontend_is_rejected(world, managed, key):
     managed.replies["prepare"] = {"public_key": key}
     assert "not an Ed25519 public key" in world.run("start a").output
     assert not managed.record.autoscaler.public_key
@@ -158,7 +158,7 @@ def test_cluster_never_has_a_second_autoscaler(world, managed):
         Autoscaler(world.creator().load_cluster("a")).run_once()
 
 
-def test_trial_run_finds_a_collection_that_the_frontend_lacks(world, managed, tmp_path):
+def test_trial_run_detects_collection_missing_on_frontend(world, managed, tmp_path):
     world.ok("start a")
     trial, playbook = managed.requests["verify"]["trial"], tmp_path / "after.yml"
     trial["record"]["cluster"]["setup"]["args"]["after"] = str(playbook)
@@ -167,7 +167,7 @@ def test_trial_run_finds_a_collection_that_the_frontend_lacks(world, managed, tm
     assert "my.own.module" in service.verify(trial)["error"]
 
 
-def test_autoscaler_uses_its_own_key_and_private_addresses(world, managed):
+def test_autoscaler_uses_dedicated_key_and_private_addresses(world, managed):
     world.ok("start a")
     record, context = managed.load()
     record = replace(record, login=replace(record.login, proxy_command="nc %h %p"))
@@ -178,7 +178,7 @@ def test_autoscaler_uses_its_own_key_and_private_addresses(world, managed):
         assert target.key_path == str(installer.KEY)
 
 
-def test_new_workers_authorize_its_key_whoever_launches_them(world, managed):
+def test_all_new_workers_authorize_the_autoscaler_key(world, managed):
     requests, make = [], managed.cloud.make
     managed.patch.setattr(managed.cloud, "make", lambda *args: requests.append(args[0]) or make(*args))
     world.ok("start a")
@@ -189,7 +189,7 @@ def test_new_workers_authorize_its_key_whoever_launches_them(world, managed):
 
 
 @pytest.mark.parametrize("limit", [{"lifetime": "2h"}, {"budget": 2, "hourly_cost": 1}])
-def test_no_worker_is_launched_past_a_limit(world, managed, limit):
+def test_no_worker_is_launched_after_limit_expires(world, managed, limit):
     managed.template |= limit
     world.ok("start a")
     world.advance(2 * 3600 + 1)
@@ -198,7 +198,7 @@ def test_no_worker_is_launched_past_a_limit(world, managed, limit):
 
 
 @pytest.mark.parametrize("event", ["nothing", "resume", "workers run"])
-def test_after_a_boot_it_waits_for_stopped_workers(world, managed, tmp_path, event):
+def test_autoscaler_waits_for_stopped_workers_after_boot(world, managed, tmp_path, event):
     world.ok("start a")
     managed.run_round(1)
     (record, context), marker, slept = managed.load(), tmp_path / "resumed", []
@@ -223,7 +223,7 @@ def test_after_a_boot_it_waits_for_stopped_workers(world, managed, tmp_path, eve
     assert not slept
 
 
-def test_at_a_limit_it_pauses_its_own_instance_last(world, managed):
+def test_autoscaler_pauses_the_frontend_last(world, managed):
     world.ok("start a")
     managed.run_round(4)
     order, set_state = [], managed.cloud.set_state
@@ -234,7 +234,7 @@ def test_at_a_limit_it_pauses_its_own_instance_last(world, managed):
     assert order[-1] == managed.frontend
 
 
-def test_trial_run_waits_for_a_new_identity_and_reports_one_that_cannot_launch(world, managed, tmp_path):
+def test_trial_run_waits_for_new_identity_and_reports_denied_launch(world, managed, tmp_path):
     world.ok("start a")
     errors = [CredentialsError("not yet")] * 2
 
@@ -264,7 +264,7 @@ def test_metadata_rule_stays_while_the_frontend_has_the_identity(world, managed)
     assert (managed.record.autoscaler, managed.cloud.identities) == (None, {})
 
 
-def test_extend_renews_an_identity_that_would_expire_first(world, managed):
+def test_extend_renews_identity_expiring_before_new_deadline(world, managed):
     managed.template["lifetime"] = "1h"
     managed.patch.setattr(ManagedProvider, "identity_term", 3 * 3600)
     world.ok("start a")

@@ -84,7 +84,7 @@ def test_flavor_without_local_disks_is_rejected_even_with_no_workers_yet(world):
         ("google", {"local_ssd_count": 2, "buckets": "gs:a:/a", "service_account": "data@lab.example"}),
     ],
 )
-def test_flavor_with_local_disks_is_accepted_and_limits_warn(world, keys):
+def test_scratch_on_local_disks_is_accepted_with_erasure_warning(world, keys):
     edit(world, lifetime="1h")
     world.config["cluster/a/compute"] = {"scratch": "/scratch", **keys}
     assert "/scratch on compute nodes to be erased" in " ".join(world.ok("start a --dry-run").split())
@@ -102,7 +102,7 @@ def test_rejected_edit_changes_nothing(world):
     assert world.records()["a"].node_storage == {}
 
 
-def test_pause_says_that_scratch_space_is_erased(world, monkeypatch):
+def test_pause_warns_that_scratch_space_is_erased(world, monkeypatch):
     monkeypatch.setattr(MemoryProvider, "local_disks", LocalDisks(models=("Fast",)), raising=False)
     monkeypatch.setattr(MemoryProvider, "explain_missing_disks", lambda *_: "", raising=False)
     world.config["cluster/a/compute"] = {"scratch": "/scratch"}
@@ -132,7 +132,7 @@ def test_bucket_without_credentials_is_rejected(world, keys, remedy):
 
 @pytest.mark.integration
 @pytest.mark.parametrize("cloud", ["ec2"])
-def test_key_that_manages_the_cloud_is_rejected(world):
+def test_cloud_management_key_is_rejected_as_bucket_key(world):
     own = world.config["cloud/test"]["ec2_access_key"]
     edit(world, buckets="s3:a:/a", bucket_key_file=write_key(world, own))
     assert_rejected_early(world, os.EX_CONFIG, "never reach a node")
@@ -149,7 +149,7 @@ def test_key_is_not_shown_or_exported(world, uploads):
 
 
 @pytest.mark.parametrize("option", ["", "--force", "--no-setup"])
-def test_node_with_pending_uploads_is_kept_while_the_others_go(world, uploads, option):
+def test_removal_skips_only_nodes_with_pending_uploads(world, uploads, option):
     uploads["compute001"] = [f"failed {PENDING}"]
     result = world.run(f"remove-node --yes {option} a compute001 compute002")
     assert (result.code, PENDING in result.output) == (1, True), result.output
@@ -176,7 +176,7 @@ def test_discarding_pending_uploads_is_reported(world, uploads):
     assert "compute001" not in list_nodes(world)
 
 
-def test_node_that_cannot_be_asked_is_removed_with_a_warning(world, uploads):
+def test_unreachable_node_is_removed_with_a_warning(world, uploads):
     uploads["compute001"] = [ReadinessError("timed out")]
     assert "Cannot tell whether compute001" in world.ok("remove-node --yes a compute001")
 

@@ -105,7 +105,7 @@ def content(command):
         return answer.read().decode()
 
 
-def test_page_that_does_not_answer_is_not_opened(home, cluster, served, snapshot: Snapshot):
+def test_unresponsive_page_is_not_opened(home, cluster, served, snapshot: Snapshot):
     served.shutdown()
     served.server_close()
     with socket.socket() as silent:
@@ -117,7 +117,7 @@ def test_page_that_does_not_answer_is_not_opened(home, cluster, served, snapshot
     assert said.partition("Error: ")[2] == snapshot("first", "page001", "elasticluster setup pages")
 
 
-def test_page_is_opened_at_the_new_address_of_its_node(home, cluster):
+def test_open_uses_current_node_address(home, cluster):
     (machine,) = cluster.glob("*page001*")
     os.kill(int((machine / "pid").read_text()), signal.SIGTERM)
     with socket.socket() as probe:
@@ -134,7 +134,7 @@ def test_page_is_opened_at_the_new_address_of_its_node(home, cluster):
         assert content(command) == "/first"
 
 
-def test_proxy_commands_get_a_shell_from_an_account_without_one(home, cluster):
+def test_proxy_command_works_with_nologin_shell(home, cluster):
     """OpenSSH runs them with what SHELL says."""
     (home / "ssh").write_text(f'#!/bin/sh\n[ "$SHELL" = /bin/sh ] && exec {shutil.which("ssh")} "$@"\n')
     (home / "ssh").chmod(0o755)
@@ -142,7 +142,7 @@ def test_proxy_commands_get_a_shell_from_an_account_without_one(home, cluster):
         assert content(command) == "/first"
 
 
-def test_ctrl_c_ends_it(home, cluster, snapshot: Snapshot):
+def test_ctrl_c_exits_with_130(home, cluster, snapshot: Snapshot):
     with opened(home) as command:
         assert content(command) == "/first"
         command.send_signal(signal.SIGINT)

@@ -78,14 +78,14 @@ def shared_program(shared_project, new_program):
 # -- preflight errors --
 
 
-def test_wrong_password_is_told(shared_program):
+def test_wrong_password_is_reported(shared_program):
     shared_program.configure({"password": "wrong"})
     result = shared_program.start()
     assert result.status == 77
     assert_values(result.err, 401, "clouds.yaml")
 
 
-def test_token_that_is_no_longer_valid_is_told(shared_program):
+def test_revoked_token_is_reported(shared_program):
     token = shared_program.project.connect().auth_token
     shared_program.configure({"password": "", "username": "", "token": token})
     shared_program.cloud.revoke(token)
@@ -94,7 +94,7 @@ def test_token_that_is_no_longer_valid_is_told(shared_program):
     assert_values(result.err, "Failed to validate token", 404)
 
 
-def test_login_that_expires_on_the_way_is_made_anew(shared_program):
+def test_expired_token_is_renewed(shared_program):
     provider = ShortTimeoutProvider(**shared_program.project.section)
     assert provider.list_instances() == []
     shared_program.cloud.expire_tokens()
@@ -120,14 +120,14 @@ def test_login_that_expires_on_the_way_is_made_anew(shared_program):
     ],
     ids=["image", "disk", "flavor", "network", "group", "port 22", "zone", "external network", "quota"],
 )
-def test_what_the_cloud_would_refuse_is_told_before_anything_is_made(shared_program, settings, values):
+def test_invalid_settings_are_rejected_before_creating_resources(shared_program, settings, values):
     shared_program.configure(**settings)
     result = shared_program.start()
     assert result.status == 69
     assert_values(result.err, *values)
 
 
-def test_cloud_that_is_down_for_longer_than_we_wait_is_told(shared_program):
+def test_outage_exceeding_timeout_is_reported(shared_program):
     shared_program.cloud.down(60)
     provider = ShortTimeoutProvider(**shared_program.project.section)
     with pytest.raises(CloudProviderError) as error:
@@ -138,9 +138,7 @@ def test_cloud_that_is_down_for_longer_than_we_wait_is_told(shared_program):
     assert error.value.hint
 
 
-def test_security_group_that_something_else_uses_is_told_and_removed_later(
-    shared_program, new_cluster, tmp_path
-):
+def test_security_group_in_use_is_reported_and_removed_later(shared_program, new_cluster, tmp_path):
     private = tmp_path / "key"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(private)], check=True)
     key = KeyPair(name="", public_path=f"{private}.pub", private_path=str(private))
@@ -159,7 +157,7 @@ def test_security_group_that_something_else_uses_is_told_and_removed_later(
 # -- failures during start and stop --
 
 
-def test_quota_that_others_use_up_meanwhile_costs_only_the_nodes_that_find_no_room(program):
+def test_quota_exhausted_during_start_fails_only_excess_nodes(program):
     program.project.set_quota(instances=2)
     program.cloud.amend("GET", "/limits", lambda body: body["limits"]["absolute"].update(maxTotalInstances=9))
     program.configure(frontend_nodes=3, frontend_nodes_min=1, compute_nodes=0)
@@ -171,7 +169,7 @@ def test_quota_that_others_use_up_meanwhile_costs_only_the_nodes_that_find_no_ro
     assert sorted(program.project.things()["server"])[:2] == ["mine-frontend-1", "mine-frontend-2"]
 
 
-def test_server_for_which_there_is_no_host_is_told(program):
+def test_no_valid_host_error_is_reported(program):
     program.project.set_quota(cores=-1)
     program.configure(flavor="m1.impossible", compute_nodes=0)
     result = program.start()
@@ -180,7 +178,7 @@ def test_server_for_which_there_is_no_host_is_told(program):
     assert_values(result.out, "flavor", "availability_zone")
 
 
-def test_server_that_never_runs_is_told(program):
+def test_boot_timeout_is_reported(program):
     def building(body):
         for server in body["servers"]:
             server |= {
@@ -196,7 +194,7 @@ def test_server_that_never_runs_is_told(program):
     assert_values(result.get_failure("frontend001"), "boot", 6)
 
 
-def test_server_that_never_answers_ssh_is_told(servers, program):
+def test_ssh_timeout_is_reported(servers, program):
     program.project = servers.new_project(pool=servers.silent)
     program.configure(start_timeout=10, compute_nodes=0)
     result = program.start()
@@ -206,7 +204,7 @@ def test_server_that_never_answers_ssh_is_told(servers, program):
     assert_values(result.get_failure("frontend001"), address, "No route to host")
 
 
-def test_start_waits_where_it_is_throttled_and_stop_does_not_miss_what_is_gone(program):
+def test_start_retries_when_throttled_and_stop_ignores_deleted_servers(program):
     slowly = {"status": 429, "times": 2, "headers": {"Retry-After": "1"}}
     faults = [program.cloud.inject(method, path, **slowly) for method, path in MOMENTS.values()]
     assert program.start().status == 0
@@ -222,7 +220,7 @@ def test_start_waits_where_it_is_throttled_and_stop_does_not_miss_what_is_gone(p
     assert program.project.things() == {}
 
 
-def test_servers_are_not_made_twice_where_the_replies_of_the_calls_are_lost(program):
+def test_lost_replies_do_not_create_duplicate_servers(program):
     lost = program.cloud.inject("POST", "/servers$", drop_reply=True, times=2)
     assert program.start().status == 0
     assert lost.hits == 2
@@ -231,12 +229,12 @@ def test_servers_are_not_made_twice_where_the_replies_of_the_calls_are_lost(prog
     assert len(program.nodes()) == 3
 
 
-def test_start_and_stop_go_on_where_the_cloud_is_down_for_a_moment_in_each_phase(program):
+def test_start_and_stop_survive_brief_outage_in_each_phase(program):
     _survive(program, {**MOMENTS, **AT_THE_END}, 1.5)
 
 
 @pytest.mark.parametrize("moment", [*MOMENTS, *AT_THE_END])
-def test_start_and_stop_go_on_where_the_cloud_is_down_for_half_a_minute(program, moment):
+def test_start_and_stop_survive_30_second_outage(program, moment):
     _survive(program, {moment: {**MOMENTS, **AT_THE_END}[moment]}, 30)
 
 
@@ -253,7 +251,7 @@ def _survive(program, moments, outage):
 # -- lost cluster records --
 
 
-def test_machines_of_a_lost_record_are_adopted_and_those_of_nobody_collected(program):
+def test_orphaned_servers_can_be_adopted_or_garbage_collected(program):
     assert program.start().status == 0
     made = {name: node["instance_id"] for name, node in program.nodes().items()}
     record = program.home / ".elasticluster/storage/mine.json"

@@ -33,7 +33,7 @@ def lose_the_record(world, cluster):
 
 
 @pytest.mark.parametrize("tags_each", [True, False], ids=["own tags", "tags of the batch"])
-def test_forgotten_cluster_is_remembered_again_and_can_be_started_and_stopped(world, cluster, tags_each):
+def test_adopted_cluster_can_be_started_and_stopped(world, cluster, tags_each):
     world.cloud = FakeCloud(clock=world.cloud.clock, tags_each=tags_each)
     before = world.start(replace(cluster, owner="me@here/1", created=1e9)).cluster
     lose_the_record(world, before)
@@ -52,7 +52,7 @@ def test_forgotten_cluster_is_remembered_again_and_can_be_started_and_stopped(wo
     assert world.cloud.shared == set()
 
 
-def test_start_of_a_cluster_whose_key_is_gone_says_so_and_stop_works(world, cluster, snapshot: Snapshot):
+def test_missing_key_fails_start_but_not_stop(world, cluster, snapshot: Snapshot):
     world.start(cluster)
     world.store.delete("slurm")
     (orphan,) = orphans.find(world.cloud)
@@ -65,14 +65,14 @@ def test_start_of_a_cluster_whose_key_is_gone_says_so_and_stop_works(world, clus
     assert world.cloud.machines == {}
 
 
-def test_paused_machines_make_paused_nodes(world, cluster):
+def test_paused_instances_are_adopted_as_paused_nodes(world, cluster):
     world.pause(world.start(cluster).cluster)
     (orphan,) = orphans.find(world.cloud)
     record = orphans.rebuild(orphan, base(cluster), specs(cluster))
     assert {node.state for node in record.nodes} == {NodeState.PAUSED}
 
 
-def test_every_cluster_is_told_apart_and_removed_alone(world, cluster, new_cluster):
+def test_orphaned_clusters_are_found_and_removed_separately(world, cluster, new_cluster):
     world.start(cluster)
     other = world.start(new_cluster("other")).cluster
     first, second = orphans.find(world.cloud)
@@ -82,7 +82,7 @@ def test_every_cluster_is_told_apart_and_removed_alone(world, cluster, new_clust
     assert world.cloud.shared == {other.uuid}
 
 
-def test_what_is_shared_is_found_without_any_machine(world, cluster):
+def test_shared_resources_are_found_without_instances(world, cluster):
     world.cloud.prepare(cluster, world.store.key_pair(cluster))
     (orphan,) = orphans.find(world.cloud)
     assert (orphan.tags.uuid, orphan.instances) == (cluster.uuid, ())
@@ -90,7 +90,7 @@ def test_what_is_shared_is_found_without_any_machine(world, cluster):
     assert orphans.find(world.cloud) == []
 
 
-def test_what_is_shared_stays_as_long_as_a_machine_does(world, cluster):
+def test_shared_resources_are_kept_while_an_instance_remains(world, cluster):
     class Clinging(FakeCloud):
         def stop_instances(self, ids):
             return {ids[0]: InstanceError("It is locked.")}
@@ -107,12 +107,12 @@ def tagged(uuid="8d4ed781-364b-4b97-83d8-4654b2e7d049", **tags):
     return Instance(id="i-1", state=InstanceState.RUNNING, tags=Tags(uuid=uuid, **(given | tags)))
 
 
-def test_machines_that_are_gone_are_nobodys():
+def test_terminated_instances_are_not_orphans():
     gone = replace(tagged(), state=InstanceState.TERMINATED)
     assert orphans.group_by_cluster([gone], []) == []
 
 
-def test_tags_that_no_program_writes_are_recognised():
+def test_forged_tags_are_detected():
     (forged,) = orphans.group_by_cluster([tagged(uuid="hello")], [])
     assert forged.forged
     (genuine,) = orphans.group_by_cluster([tagged()], [])
@@ -123,12 +123,12 @@ def test_tags_that_no_program_writes_are_recognised():
     ("created", "seconds"),
     [("2026-01-02T03:04:05+00:00", 1767323045), ("2026-01-02T03:04:05", 1767323045), ("yesterday", None)],
 )
-def test_age_is_read_from_the_tag_or_not_known(created, seconds):
+def test_creation_time_is_parsed_from_tag_if_valid(created, seconds):
     (orphan,) = orphans.group_by_cluster([tagged(created=created)], [])
     assert orphan.created == seconds
 
 
-def test_names_that_no_node_can_have_and_names_given_twice_are_replaced(cluster):
+def test_invalid_and_duplicate_node_names_are_replaced(cluster):
     machines = [
         replace(tagged(kind="compute", node=name), id=f"i-{number}")
         for number, name in enumerate(["compute001", "compute001", "No Name", ""])
@@ -144,7 +144,7 @@ def test_names_that_no_node_can_have_and_names_given_twice_are_replaced(cluster)
     assert record.node("compute001").instance_id == "i-0"
 
 
-def test_node_of_a_kind_that_the_template_has_not_can_still_be_listed_and_stopped(world, cluster):
+def test_node_with_unknown_kind_can_be_adopted_and_stopped(world, cluster):
     world.start(cluster)
     (orphan,) = orphans.find(world.cloud)
     record = orphans.rebuild(orphan, base(cluster), {"frontend": cluster.nodes[0].spec})
@@ -155,7 +155,7 @@ def test_node_of_a_kind_that_the_template_has_not_can_still_be_listed_and_stoppe
     assert world.cloud.machines == {}
 
 
-def test_key_follows_a_cluster_to_its_new_name(tmp_path, cluster):
+def test_key_moves_with_renamed_cluster(tmp_path, cluster):
     store = DiskStore(tmp_path)
     public = store.key_pair(cluster).public_path
     before = Path(public).read_text()

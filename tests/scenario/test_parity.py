@@ -149,7 +149,7 @@ STARTS = pytest.mark.parametrize(
 )
 
 
-def test_new_cluster(compare):
+def test_new_cluster_starts_identically_via_cli_and_api(compare):
     assert compare(edited(before=()), "start a", start).record.ready
 
 
@@ -165,7 +165,7 @@ def test_added_volume_is_mounted_by_setup(compare):
 
 
 @GROWTH
-def test_added_volume_is_left_to_setup_when_growing(compare, program):
+def test_resize_defers_added_volume_to_setup(compare, program):
     outcome = compare(edited(volumes="data:10:/data"), "resize a --add 1:compute", program)
     assert (outcome.record.volumes, outcome.record.pending_edits) == ((), ("volumes",))
 
@@ -176,7 +176,7 @@ def test_edited_variable_stays_pending_without_setup(compare):
     assert outcome.record.pending_edits == ("compute_var_greeting",)
 
 
-def test_edited_variable_reaches_a_setup_provider_that_was_already_used(compare):
+def test_edited_variable_reaches_already_used_setup_provider(compare):
     def program(creator):
         cluster = creator.load_cluster("a")
         cluster.pages()
@@ -199,7 +199,7 @@ def test_corrected_flavor_is_used(compare, command, program):
 
 
 @GROWTH
-def test_failed_node_is_destroyed_if_the_template_says_so(compare, program):
+def test_failed_node_is_destroyed_if_start_failure_is_stop(compare, program):
     def prepare(world):
         edited(start_failure="stop")(world)
         world.nodes.broken = {"compute002"}
@@ -263,23 +263,23 @@ def test_stray_ansible_argument_creates_nothing(compare):
     assert (outcome.code, outcome.instances) == (2, {})
 
 
-def test_resume_applies_edits_and_sets_up(compare):
+def test_resume_applies_edits_and_runs_setup(compare):
     prepare = edited(before=["start a", "pause a --yes"], volumes="data:10:/data")
     outcome = compare(prepare, "resume a", lambda creator: creator.load_cluster("a").resume(setup=True))
     assert outcome.record.ready
     assert outcome.setups[0][1] == ["/data"]
 
 
-def test_resume_without_setup(compare):
+def test_resume_can_skip_setup(compare):
     prepare = edited(before=["start a", "pause a --yes"])
     assert not compare(prepare, "resume a --no-setup", lambda c: c.load_cluster("a").resume()).setups
 
 
-def test_pause(compare):
+def test_pause_is_identical_via_cli_and_api(compare):
     assert compare(edited(), "pause a --yes", lambda creator: creator.load_cluster("a").pause()).record.paused
 
 
-def test_stop(compare):
+def test_stop_is_identical_via_cli_and_api(compare):
     def program(creator):
         cluster = creator.load_cluster("a")
         cluster.preview_losses()  # the command prints these

@@ -135,7 +135,7 @@ def test_bundled_schedulers_stop_first(world, prefix, on_frontend, on_worker):
 
 
 @pytest.mark.parametrize("setup", ["role", "playbook", "provider"])
-def test_setup_without_rules_still_stops_the_schedulers_that_it_may_have_installed(world, monkeypatch, setup):
+def test_setup_without_rules_stops_all_known_schedulers(world, monkeypatch, setup):
     if setup == "role":
         use_role(world)
     elif setup == "playbook":
@@ -163,13 +163,13 @@ def test_timer_from_user_data_needs_no_rules(world):
         ("formats: {queue_conf: setings}", "formats.queue_conf"),
     ],
 )
-def test_invalid_declaration_is_located(world, text, key):
+def test_invalid_declaration_is_reported_with_file_and_key(world, text, key):
     use_role(world, system=text)
     result = world.run("start a")
     assert (result.code, f"service.yml: {key}" in result.output) == (78, True), result.output
 
 
-def test_custom_role_can_declare_the_format_of_a_variable(world):
+def test_custom_role_can_declare_variable_format(world):
     use_role(world, system="formats: {queue_users: names}")
     (world.directory / "roles/queue/meta/argument_specs.yml").write_text(
         "argument_specs: {main: {options: {queue_users: {type: list}}}}"

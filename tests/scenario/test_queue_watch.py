@@ -80,7 +80,7 @@ def test_submission_starts_a_round_before_the_interval_ends(watched):
     assert watched.size == 2
 
 
-def test_changes_that_need_no_node_do_not_query_the_cloud(watched):
+def test_queue_changes_needing_no_nodes_skip_cloud_queries(watched):
     before = watched.listings
     assert not watched.autoscaler.needs_round()
     assert not watched.change_queue()
@@ -90,7 +90,7 @@ def test_changes_that_need_no_node_do_not_query_the_cloud(watched):
 
 
 @pytest.mark.parametrize(("seconds", "size"), [(0, 1), (10, 0)])
-def test_early_round_reuses_the_check_only_while_it_is_fresh(watched, seconds, size):
+def test_early_round_reuses_queue_check_only_while_fresh(watched, seconds, size):
     assert watched.change_queue(1)
     watched.scheduler.queue.clear()
     watched.world.advance(seconds)
@@ -111,7 +111,7 @@ def test_submission_is_noticed_right_after_a_launch_or_a_removal(watched):
     assert watched.change_queue(1, nodes=3)
 
 
-def test_endless_changes_are_checked_every_few_seconds(watched):
+def test_continuous_queue_changes_are_checked_every_few_seconds(watched):
     for _ in range(20):
         watched.world.advance(watched.watches[-1].delay)
         assert not watched.change_queue()
@@ -123,7 +123,7 @@ def test_endless_changes_are_checked_every_few_seconds(watched):
 
 
 @pytest.mark.parametrize("cause", ["maximum size", "no files declared", "failed round", "paused"])
-def test_nothing_is_watched_when_a_submission_could_not_add_nodes(watched, cause):
+def test_queue_is_not_watched_if_cluster_cannot_grow(watched, cause):
     if cause == "maximum size":
         watched.scheduler.submit(3)
     elif cause == "paused":
@@ -134,7 +134,7 @@ def test_nothing_is_watched_when_a_submission_could_not_add_nodes(watched, cause
     assert [watch.closed for watch in watched.watches] == [True]
 
 
-def test_failed_check_waits_for_the_regular_round(watched):
+def test_failed_queue_check_falls_back_to_regular_round(watched):
     watched.scheduler.mangle = str.upper
     assert not watched.change_queue(1)
     assert [watch.closed for watch in watched.watches] == [True]

@@ -55,7 +55,7 @@ def lock_as_autoscaler(managed, seconds=TIMEOUT):
     return acquire_with_retry(lambda: store.lock("a"), seconds)
 
 
-def test_client_excludes_the_autoscaler_and_other_clients(world, managed):
+def test_client_lock_blocks_autoscaler_and_other_clients(world, managed):
     managed.share()
     with world.creator().load_cluster("a")._locked():
         with pytest.raises(ClusterLocked), lock_as_autoscaler(managed, 0):
@@ -151,7 +151,7 @@ def test_idle_client_keeps_the_lock(world, managed):
         pass
 
 
-def test_following_copies_new_events(world, managed):
+def test_following_logs_copies_new_remote_events(world, managed):
     world._patch.setattr(client, "_FOLLOW_INTERVAL", 0.05)
     cluster = world.creator().load_cluster("a")
     with cluster._following():

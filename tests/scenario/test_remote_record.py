@@ -41,7 +41,7 @@ def list_names(record):
     return [node.name for node in record.nodes]
 
 
-def test_start_hands_the_record_over(managed):
+def test_start_hands_record_over_to_frontend(managed):
     managed.assert_consistent()
     assert (managed.remote.uuid, managed.remote.stored_on) == (managed.mirror.uuid, "")
 
@@ -102,7 +102,7 @@ def test_upload_has_no_credentials(world, new):
 
 @pytest.mark.parametrize("stride", [4, pytest.param(1, marks=pytest.mark.full)])
 @pytest.mark.parametrize("autoscaler", ["managed", "manual"])
-def test_setup_completes_a_killed_handover_or_hand_back(world, new, autoscaler, stride):
+def test_setup_completes_interrupted_record_transfer(world, new, autoscaler, stride):
     before = "manual" if autoscaler == "managed" else "managed"
     new.template["autoscaler"] = before
     world.ok("start a")
@@ -122,7 +122,7 @@ def test_setup_completes_a_killed_handover_or_hand_back(world, new, autoscaler, 
     assert step > 10
 
 
-def test_hand_back_keeps_the_autoscalers_workers_and_events(world, managed):
+def test_opting_out_keeps_autoscaled_workers_and_events(world, managed):
     managed.grow(2)
     managed.template["autoscaler"] = "manual"
     world.ok("setup a")
@@ -138,7 +138,7 @@ def test_autoscaler_stays_managed_until_opting_out_has_succeeded(world, managed)
     assert list_boot_commands(managed.remote, managed.remote.elastic["compute"].spec)
 
 
-def test_history_includes_the_time_away_and_outlives_the_cluster(world, managed):
+def test_history_includes_offline_period_and_survives_stop(world, managed):
     job = {
         "id": "7",
         "user": "ada",
@@ -160,7 +160,7 @@ def test_history_includes_the_time_away_and_outlives_the_cluster(world, managed)
     assert (round(usage["node_hours"]), round(usage["cost"]), usage["users"][0]["user"]) == (3, 3, "ada")
 
 
-def test_evidence_of_a_failed_worker_is_copied(world, managed):
+def test_failed_worker_evidence_is_copied_to_client(world, managed):
     world.nodes.broken = {"compute001"}
     managed.scheduler.submit(1)
     managed.frontends.run_round(managed.frontend)
@@ -177,7 +177,7 @@ def test_evidence_of_a_failed_worker_is_copied(world, managed):
         "start a",
     ],
 )
-def test_changes_are_refused_without_the_frontend(world, new, command):
+def test_changes_are_rejected_if_frontend_is_unreachable(world, new, command):
     new.template["lifetime"] = "2h"
     world.ok("start a")
     new.cut_off()
@@ -188,7 +188,7 @@ def test_changes_are_refused_without_the_frontend(world, new, command):
     assert (new.mirror, new.cloud.machines) == before
 
 
-def test_lost_lock_is_reported_instead_of_the_error_that_it_causes(world, managed):
+def test_lost_lock_is_reported_instead_of_resulting_error(world, managed):
     def end_ansible(*_args):
         managed.cut_off()
         raise AnsibleError("exit status -15")
@@ -208,7 +208,7 @@ def test_status_and_export_use_the_mirror_and_show_its_age(world, managed):
     assert "using a copy from" in world.ok(f"export a -o {world.directory}")
 
 
-def test_totals_are_a_lower_bound_after_the_frontend_has_powered_itself_off(world, new):
+def test_totals_are_lower_bounds_after_frontend_powers_off(world, new):
     new.template["lifetime"] = "2h"
     world.ok("start a")
     new.grow(2)
@@ -222,14 +222,14 @@ def test_totals_are_a_lower_bound_after_the_frontend_has_powered_itself_off(worl
         assert "at least 2.0" in output
 
 
-def test_mirror_is_current_while_its_client_has_paused_the_cluster(world, managed):
+def test_mirror_is_current_after_client_pauses_cluster(world, managed):
     managed.grow(1)
     world.ok("pause a --yes")
     assert "using a copy" not in world.run("status a").output + world.ok("usage a")
 
 
 @pytest.mark.parametrize("fault", ["none", "unreachable", "broken", "deleted", "damaged", "newer"])
-def test_stop_leaves_nothing(world, managed, fault):
+def test_stop_removes_everything_despite_frontend_faults(world, managed, fault):
     managed.grow(2)
     if fault == "unreachable":
         managed.cut_off()
@@ -293,7 +293,7 @@ def test_resume_continues_from_the_frontends_record(world, managed, reachable):
     assert not managed.remote.ledger.incomplete
 
 
-def test_resume_pauses_the_frontend_again_if_its_record_has_no_budget_left(world, new):
+def test_resume_pauses_frontend_again_if_budget_is_exhausted(world, new):
     new.template["budget"] = 10
     world.ok("start a")
     new.grow(4)
@@ -306,7 +306,7 @@ def test_resume_pauses_the_frontend_again_if_its_record_has_no_budget_left(world
 
 
 @pytest.mark.parametrize("paused", [False, True])
-def test_start_updates_the_firewall_before_it_needs_the_frontend(world, managed, paused):
+def test_start_updates_firewall_before_contacting_frontend(world, managed, paused):
     managed.grow(1)
     if paused:
         world.ok("pause a --yes")
@@ -366,7 +366,7 @@ def test_stale_mirror_does_not_restart_a_stopped_cluster(world, managed):
     assert not world.records()
 
 
-def test_settings_of_another_client_are_neither_accepted_nor_silently_replaced(world, managed):
+def test_conflicting_settings_from_another_client_are_reported(world, managed):
     managed.share()
     managed.template["compute_nodes_max"] = 8
     world.ok("setup a", computer="desktop")
@@ -380,7 +380,7 @@ def test_settings_of_another_client_are_neither_accepted_nor_silently_replaced(w
     world.ok("resize a --add 5:compute --yes")
 
 
-def test_only_state_is_accepted_from_the_frontend(world, managed):
+def test_frontend_can_update_state_but_not_settings(world, managed):
     managed.grow(1)
     before = managed.mirror
 
@@ -440,7 +440,7 @@ def test_frontend_cannot_make_a_client_destroy_another_cluster(world, managed):
     assert victim in managed.cloud.machines
 
 
-def test_earlier_frontend_gets_no_write_until_setup_upgrades_it(world, managed):
+def test_outdated_frontend_is_read_only_until_setup_upgrades_it(world, managed):
     managed.grow(1)
     managed.frontends.version -= 1
     before = managed.remote
@@ -463,13 +463,13 @@ def test_broken_software_is_reinstalled_and_the_frontends_record_is_kept(world, 
     managed.assert_consistent()
 
 
-def test_later_frontend_asks_for_an_upgrade(world, managed):
+def test_newer_frontend_requires_client_upgrade(world, managed):
     managed.frontends.version += 1
     result = world.run("setup a")
     assert (result.code, "Upgrade" in result.output) == (os.EX_DATAERR, True)
 
 
-def test_full_frontend_refuses_growth_but_can_be_paused(world, managed):
+def test_full_frontend_disk_blocks_growth_but_not_pause(world, managed):
     managed.grow(1)
     for name in ("save", "journal"):
 

@@ -45,7 +45,7 @@ class Clinging(FakeCloud):
 # -- grow ---------------------------------------------------------------------------------------------
 
 
-def test_grow_makes_and_sets_up_the_new_nodes_only(world, cluster):
+def test_grow_creates_and_configures_only_new_nodes(world, cluster):
     before = world.start(cluster).cluster
     world.cloud.calls.clear()
     report = world.grow(with_new(before), NEW)
@@ -58,7 +58,7 @@ def test_grow_makes_and_sets_up_the_new_nodes_only(world, cluster):
     assert world.store.load("slurm") == report.cluster
 
 
-def test_grow_costs_as_many_calls_on_a_large_cluster_as_on_a_small_one(world, new_cluster):
+def test_grow_call_count_is_independent_of_cluster_size(world, new_cluster):
     counts = []
     for size in (2, 200):
         record = world.start(new_cluster(f"of{size}", compute=size)).cluster
@@ -69,7 +69,7 @@ def test_grow_costs_as_many_calls_on_a_large_cluster_as_on_a_small_one(world, ne
     assert counts[0] == counts[1]
 
 
-def test_grow_sets_everything_up_where_the_others_are_not(world, cluster):
+def test_grow_runs_full_setup_on_unconfigured_cluster(world, cluster):
     before = world.start(cluster, configure=False).cluster
     report = world.grow(with_new(before), NEW)
     assert report.verdict is Verdict.READY
@@ -85,7 +85,7 @@ def test_grow_without_setup_leaves_the_new_nodes_to_the_next_setup(world, cluste
     assert world.setup.jobs[-1].joining == ()
 
 
-def test_grow_leaves_lost_nodes_alone_and_names_them(world, cluster):
+def test_grow_reports_lost_nodes_without_changing_them(world, cluster):
     world.network.deaf["compute002"] = Failure(layer=Layer.LOGIN, message="denied")
     before = world.start(replace(cluster, min_nodes={"compute": 1})).cluster
     report = world.grow(with_new(before), NEW)
@@ -94,7 +94,7 @@ def test_grow_leaves_lost_nodes_alone_and_names_them(world, cluster):
     assert report.cluster.node("compute002") == before.node("compute002")
 
 
-def test_grow_keeps_a_running_node_that_failed_setup_in_the_scheduler(world, cluster):
+def test_grow_keeps_node_with_failed_setup_in_scheduler(world, cluster):
     world.setup.failing["compute002"] = "disk full"
     before = world.start(replace(cluster, min_nodes={"compute": 1})).cluster
     report = world.grow(with_new(before), NEW)
@@ -115,7 +115,7 @@ def test_new_node_that_fails_is_kept_for_the_next_start(world, cluster):
     assert len(world.cloud.machines) == 5
 
 
-def test_stop_on_failure_takes_back_what_grow_has_made_and_nothing_else(world, cluster):
+def test_stop_on_failure_rolls_back_only_new_nodes(world, cluster):
     before = world.start(cluster).cluster
     world.network.deaf["compute004"] = Failure(layer=Layer.LOGIN, message="denied")
     report = world.grow(with_new(before), NEW, stop_on_failure=True)
@@ -127,7 +127,7 @@ def test_stop_on_failure_takes_back_what_grow_has_made_and_nothing_else(world, c
     assert len(world.cloud.machines) == 3
 
 
-def test_grow_that_is_refused_keeps_the_cluster_as_it_was(world, cluster):
+def test_rejected_grow_leaves_cluster_unchanged(world, cluster):
     before = world.start(cluster).cluster
     world.cloud.refused = CapacityError("No room.")
     with pytest.raises(CapacityError):
@@ -135,7 +135,7 @@ def test_grow_that_is_refused_keeps_the_cluster_as_it_was(world, cluster):
     assert world.store.load("slurm") == before
 
 
-def test_nodes_are_found_where_they_are_now(world, cluster):
+def test_grow_and_shrink_refresh_node_addresses(world, cluster):
     before = world.start(cluster).cluster
     machine = world.cloud.machines[before.node("frontend001").instance_id]
     machine.instance = replace(machine.instance, ssh_port=4711)
@@ -146,7 +146,7 @@ def test_nodes_are_found_where_they_are_now(world, cluster):
     assert world.setup.jobs[-1].cluster.node("frontend001").ssh_port == 4712
 
 
-def test_grow_of_a_paused_cluster_is_refused(world, cluster, snapshot: Snapshot):
+def test_growing_a_paused_cluster_is_rejected(world, cluster, snapshot: Snapshot):
     before = world.pause(world.start(cluster).cluster)
     with snapshot.raises(ClusterError, "slurm", "frontend001", "compute001") as caught:
         world.grow(with_new(before), NEW)
@@ -157,7 +157,7 @@ def test_grow_of_a_paused_cluster_is_refused(world, cluster, snapshot: Snapshot)
 # -- shrink -------------------------------------------------------------------------------------------
 
 
-def test_shrink_takes_a_node_out_of_service_before_its_machine_goes(world, cluster):
+def test_shrink_drains_node_before_destroying_instance(world, cluster):
     before = world.start(cluster).cluster
     machines = []
     world.setup.meanwhile = lambda: machines.append(len(world.cloud.machines))
@@ -172,12 +172,12 @@ def test_shrink_takes_a_node_out_of_service_before_its_machine_goes(world, clust
     assert not any(line.startswith("compute001 ") for line in world.known_hosts())
 
 
-def test_shrink_by_force_does_not_wait_for_jobs(world, cluster):
+def test_forced_shrink_does_not_wait_for_jobs(world, cluster):
     world.shrink(world.start(cluster).cluster, ["compute001"], force=True)
     assert not world.setup.jobs[-1].wait_for_jobs
 
 
-def test_shrink_without_setup_asks_no_service(world, cluster):
+def test_shrink_without_setup_skips_draining(world, cluster):
     before = world.start(cluster).cluster
     jobs = len(world.setup.jobs)
     world.shrink(before, ["compute001"], configure=False)
@@ -185,7 +185,7 @@ def test_shrink_without_setup_asks_no_service(world, cluster):
     assert len(world.cloud.machines) == 2
 
 
-def test_node_that_cannot_be_taken_out_is_kept(world, cluster, snapshot: Snapshot):
+def test_node_that_cannot_be_drained_is_kept(world, cluster, snapshot: Snapshot):
     before = world.start(cluster).cluster
     world.setup.stubborn["compute001"] = "the controller does not answer"
     with pytest.raises(ClusterError) as caught:
@@ -198,7 +198,7 @@ def test_node_that_cannot_be_taken_out_is_kept(world, cluster, snapshot: Snapsho
     assert names(world.store.load("slurm")) == ["frontend001"]
 
 
-def test_machine_that_cannot_be_destroyed_is_destroyed_by_the_next_start(world, cluster, snapshot: Snapshot):
+def test_next_start_retries_failed_instance_deletion(world, cluster, snapshot: Snapshot):
     world.cloud = Clinging(clock=world.cloud.clock)
     before = world.start(cluster).cluster
     world.cloud.cling = before.node("compute001").instance_id
@@ -222,7 +222,7 @@ def test_quorum_does_not_count_nodes_that_are_leaving(world, cluster):
     assert world.configure(world.store.load("slurm")).verdict is Verdict.READY
 
 
-def test_paused_cluster_has_got_rid_of_nodes_that_were_leaving(world, cluster):
+def test_pause_removes_leaving_nodes(world, cluster):
     before = world.start(cluster).cluster
     leaving = replace(before.node("compute001"), state=NodeState.LEAVING)
     world.store.save(before.with_nodes(leaving))
@@ -230,12 +230,12 @@ def test_paused_cluster_has_got_rid_of_nodes_that_were_leaving(world, cluster):
     assert len(world.cloud.machines) == 2
 
 
-def test_node_that_is_not_there_cannot_be_removed(world, cluster, snapshot: Snapshot):
+def test_shrink_rejects_unknown_node(world, cluster, snapshot: Snapshot):
     with snapshot.raises(NodeNotFound, "compute007"):
         world.shrink(world.start(cluster).cluster, ["compute007"])
 
 
-def test_services_are_asked_though_the_last_setup_came_to_nothing(world, cluster):
+def test_scheduler_is_queried_even_after_failed_setup(world, cluster):
     before = world.start(cluster).cluster
     world.setup.broken = "the playbook cannot be read"
     failed = world.configure(before)
@@ -259,7 +259,7 @@ def test_jobs_are_found_and_drained_after_setup_failed_on_every_node(world, clus
     assert all(node.usable for node in job.cluster.nodes)  # or the scheduler would drop the other workers
 
 
-def test_leaving_node_is_neither_lost_nor_wanted(world, cluster):
+def test_setup_ignores_leaving_node(world, cluster):
     before = world.start(cluster).cluster
     leaving = replace(before.node("compute001"), state=NodeState.LEAVING)
     world.store.save(before.with_nodes(leaving))
@@ -269,20 +269,20 @@ def test_leaving_node_is_neither_lost_nor_wanted(world, cluster):
     assert report.cluster.node("compute001").state is NodeState.LEAVING
 
 
-def test_node_whose_machine_is_gone_already_can_be_removed(world, cluster):
+def test_node_with_deleted_instance_can_be_removed(world, cluster):
     before = world.start(cluster).cluster
     world.cloud.machines.clear()
     assert names(world.shrink(before, ["compute001", "compute002"])) == ["frontend001"]
 
 
-def test_quorum_is_never_more_than_what_is_left(world, cluster):
+def test_shrink_lowers_quorum_to_remaining_nodes(world, cluster):
     before = world.start(replace(cluster, min_nodes={"compute": 2})).cluster
     after = world.shrink(before, ["compute001"])
     assert after.min_nodes == {"compute": 1}
     assert world.configure(after).verdict is Verdict.READY
 
 
-def test_node_that_the_cluster_cannot_do_without_is_kept(world, cluster, snapshot: Snapshot):
+def test_essential_node_cannot_be_removed(world, cluster, snapshot: Snapshot):
     before = world.start(cluster).cluster
     world.setup.check = only_with("frontend001")
     with snapshot.raises(ClusterError, "frontend001"):
@@ -299,7 +299,7 @@ def only_with(name):
     return check
 
 
-def test_removed_name_is_given_again_to_a_machine_with_other_host_keys(world, cluster):
+def test_reused_node_name_gets_new_host_keys(world, cluster):
     before = world.start(cluster).cluster
     after = world.shrink(before, ["compute001"])
     report = world.grow(with_new(after, ["compute001"]), ["compute001"])
@@ -310,7 +310,7 @@ def test_removed_name_is_given_again_to_a_machine_with_other_host_keys(world, cl
 # -- choosing nodes to remove -------------------------------------------------------------------------
 
 
-def test_newest_idle_nodes_go_first(world, new_cluster):
+def test_newest_idle_nodes_are_removed_first(world, new_cluster):
     record = world.start(new_cluster(compute=4)).cluster
     world.setup.working = {"compute004": "job 17", "compute001": "job 18"}
     assert choose_nodes(record, world.tools, {"compute": 1}) == {"compute003": ""}
@@ -322,17 +322,17 @@ def test_newest_idle_nodes_go_first(world, new_cluster):
     assert choose_nodes(record, world.tools, {"compute": 1}, ask=False) == {"compute004": ""}
 
 
-def test_nodes_that_are_not_usable_go_before_all_others(world, cluster):
+def test_unusable_nodes_are_removed_first(world, cluster):
     world.network.deaf["compute001"] = Failure(layer=Layer.LOGIN, message="denied")
     record = world.start(replace(cluster, min_nodes={"compute": 1})).cluster
     assert choose_nodes(record, world.tools, {"compute": 1}) == {"compute001": ""}
 
 
-def test_nothing_is_chosen_where_nothing_is_to_go(world, cluster):
+def test_zero_count_selects_no_nodes(world, cluster):
     assert choose_nodes(world.start(cluster).cluster, world.tools, {"compute": 0}) == {}
 
 
-def test_more_nodes_than_there_are_cannot_go(world, cluster, snapshot: Snapshot):
+def test_removing_more_nodes_than_exist_is_rejected(world, cluster, snapshot: Snapshot):
     record = world.start(cluster).cluster
     with snapshot.raises(ClusterSizeError, "2", "compute", "3"):
         choose_nodes(record, world.tools, {"compute": 3})
@@ -341,7 +341,7 @@ def test_more_nodes_than_there_are_cannot_go(world, cluster, snapshot: Snapshot)
 # -- start --on-failure=stop --------------------------------------------------------------------------
 
 
-def test_failed_start_of_a_new_cluster_leaves_nothing_if_so_asked(world, cluster, snapshot: Snapshot):
+def test_stop_on_failure_destroys_new_cluster(world, cluster, snapshot: Snapshot):
     world.network.deaf["compute002"] = Failure(layer=Layer.LOGIN, message="denied")
     report = world.start(cluster, stop_on_failure=True, max_parallel=1)  # for predictable IDs
     assert report.verdict is Verdict.NOT_READY
@@ -352,7 +352,7 @@ def test_failed_start_of_a_new_cluster_leaves_nothing_if_so_asked(world, cluster
     assert world.store.names() == []
 
 
-def test_failed_start_touches_only_what_it_made_itself(world, cluster):
+def test_failed_start_rolls_back_only_new_instances(world, cluster):
     before = world.start(cluster).cluster
     world.cloud.halt(before.node("compute002").instance_id, InstanceState.TERMINATED)
     kept = {before.node(name).instance_id for name in ("frontend001", "compute001")}
@@ -368,7 +368,7 @@ def test_failed_start_touches_only_what_it_made_itself(world, cluster):
     assert world.store.load("slurm").node("compute002").state is NodeState.PLANNED
 
 
-def test_failed_start_keeps_what_a_cluster_shared_though_all_its_machines_are_made_anew(world, cluster):
+def test_rollback_keeps_shared_resources_of_existing_cluster(world, cluster):
     before = world.start(cluster).cluster
     world.cloud.machines.clear()
     world.network.deaf["compute002"] = Failure(layer=Layer.LOGIN, message="denied")
@@ -381,7 +381,7 @@ def test_failed_start_keeps_what_a_cluster_shared_though_all_its_machines_are_ma
     assert world.start(world.store.load("slurm")).verdict is Verdict.READY
 
 
-def test_broken_machine_that_only_its_tags_tell_of_is_undone_too(world, cluster):
+def test_rollback_finds_broken_instance_by_tags(world, cluster):
     class LosesReplies(FakeCloud):
         def create_instances(self, request):
             super().create_instances(request)
@@ -395,7 +395,7 @@ def test_broken_machine_that_only_its_tags_tell_of_is_undone_too(world, cluster)
     assert len(world.cloud.machines) == 3
 
 
-def test_error_in_the_middle_of_a_start_is_undone_too(world, cluster):
+def test_cloud_error_during_start_triggers_rollback(world, cluster):
     class Mute(FakeCloud):
         def host_keys(self, ids):
             raise CloudProviderError("The cloud is away.")
@@ -407,7 +407,7 @@ def test_error_in_the_middle_of_a_start_is_undone_too(world, cluster):
     assert world.store.names() == []
 
 
-def test_what_cannot_be_undone_is_kept_and_told(world, cluster):
+def test_incomplete_rollback_keeps_the_record(world, cluster):
     world.cloud = Clinging(clock=world.cloud.clock)
     world.cloud.cling = "i-0002"
     world.network.deaf["compute002"] = Failure(layer=Layer.LOGIN, message="denied")

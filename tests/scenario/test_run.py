@@ -152,7 +152,7 @@ def test_new_files_behind_links_and_unreadable_files_are_fetched():
     assert Path("out/locked").read_text() == "b\n"
 
 
-def test_directory_is_deleted_only_if_unchanged_since_the_fetch():
+def test_run_directory_is_deleted_only_if_unchanged_since_fetch():
     run = LocalRun().submit("touch early")
     digest = run.fetch()
     Path("elasticluster-runs/a/work/late").touch()
@@ -162,7 +162,7 @@ def test_directory_is_deleted_only_if_unchanged_since_the_fetch():
     assert not Path("elasticluster-runs").exists()
 
 
-def test_fetch_resumes_within_a_file(monkeypatch):
+def test_fetch_resumes_partial_file(monkeypatch):
     run = LocalRun().submit("head -c 3000000 /dev/urandom | tee ~/expected >large")
     receive, counts = tree.receive_chunks, []
 
@@ -256,19 +256,19 @@ def test_transfers_prevent_an_idle_pause_but_polls_do_not(verb, args, active):
     assert queries == [not active]
 
 
-def test_links_that_leave_the_results_are_reported():
+def test_links_pointing_outside_results_are_reported():
     run = LocalRun().submit("mkdir d; touch a; ln -s ../a d/inside; ln -s ../../../../absent d/outside")
     run.fetch()
     (warning,) = [event.text for event in run.events if isinstance(event, Warned)]
     assert warning.endswith(": d/outside")
 
 
-def test_lost_directory_is_an_error_and_not_a_second_submission():
+def test_missing_run_directory_fails_instead_of_resubmitting():
     with pytest.raises(ClusterError, match="elasticluster-runs/a"):
         LocalRun().call("submit")
 
 
-def test_resume_keeps_the_idle_limit_of_an_unfinished_run():
+def test_resume_keeps_idle_limit_during_unfinished_run():
     creator = open_creator(None, None, print)
     cluster = creator.create_cluster("slurm")
     cluster.update_limits(Limits(pause_when_idle=1800))
@@ -277,7 +277,7 @@ def test_resume_keeps_the_idle_limit_of_an_unfinished_run():
     assert cluster.record.limits.pause_when_idle == 1800
 
 
-def test_new_files_behind_a_link_into_the_runs_directory_are_fetched():
+def test_new_files_are_fetched_through_link_into_run_directory():
     LocalRun().submit("mkdir ../scratch; ln -s ../scratch link; echo a >link/new").fetch()
     assert Path("out/link/new").read_text() == "a\n"
 
@@ -311,7 +311,7 @@ def simulation(tmp_path):
         yield world
 
 
-def test_failed_start_is_reported_once_and_keeps_its_log_with_the_cluster(simulation):
+def test_failed_start_is_reported_once_and_log_is_kept_with_cluster(simulation):
     simulation.nodes.broken = {"compute001"}
     destroyed = simulation.run("run a job.sh")
     assert (destroyed.code, destroyed.output.count("no such package")) == (255, 1)
@@ -323,14 +323,14 @@ def test_failed_start_is_reported_once_and_keeps_its_log_with_the_cluster(simula
     assert "no such package" in Path(kept.output.split("Full log: ")[1].splitlines()[0]).read_text()
 
 
-def test_partial_start_names_the_failed_node_once(simulation):
+def test_partial_start_reports_failed_node_once(simulation):
     simulation.config["cluster/a"].update(compute_nodes=2, compute_nodes_min=1)
     simulation.nodes.broken = {"compute001"}
     result = simulation.run("run a job.sh")
     assert (result.code, result.output.count("no such package")) == (7, 1)
 
 
-def test_attach_names_the_directory_that_already_has_the_results(simulation, monkeypatch):
+def test_attach_reports_existing_results_directory(simulation, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(Run, "_delete_directory", Mock(side_effect=ClusterError("the master is unreachable")))
         attach = simulation.run("run a job.sh --results out").find_command("run --attach")
@@ -357,7 +357,7 @@ def test_late_results_can_be_redirected_after_a_failed_fetch(simulation, monkeyp
 
 
 @pytest.mark.full
-def test_job_runs_once_and_nothing_is_left_after_a_kill_at_any_step(simulation):
+def test_killed_run_executes_job_once_and_leaks_nothing(simulation):
     for step in itertools.count():
         result = simulation.run(f"run a job.sh --results out{step}", kill_after=step)
         if result.code != KILLED:
@@ -395,7 +395,7 @@ def test_full_local_disk_pauses_the_cluster_until_attach(simulation, monkeypatch
     assert not simulation.records()
 
 
-def test_run_on_a_cluster_that_is_not_set_up_advises_setup(simulation):
+def test_run_on_unconfigured_cluster_suggests_setup(simulation):
     simulation.ok("start a --no-setup")
     result = simulation.run("run --on a job.sh")
     assert result.code
@@ -452,7 +452,7 @@ def test_cluster_is_destroyed_only_if_all_results_were_fetched(simulation, monke
     assert (Path.home() / "elasticluster-runs").exists() == bool(paused)
 
 
-def test_failure_is_reported_after_the_scheduler_has_forgotten_it():
+def test_follow_on_failure_is_reported_after_scheduler_purges_job():
     run = LocalRun(set_jobs({"id": "2", "state": "finished", "error": "exit code 3"}))
     run.submit("true")
     assert poll(Path("elasticluster-runs/a/jobs").exists, 60)
@@ -470,7 +470,7 @@ def test_cancelling_spares_jobs_of_uncertain_origin():
     assert (reply["others"], reply["kept"]) == (1, True)
 
 
-def test_job_that_never_started_gets_the_schedulers_reason():
+def test_job_that_never_started_reports_scheduler_error():
     scheduler = set_jobs({"id": "1", "state": "finished", "error": "cannot open /scratch/log"})
     run = LocalRun(scheduler.replace("subprocess.run(ids[0],", "subprocess.run('true',"))
     code, error = run.submit("true").wait()
@@ -521,7 +521,7 @@ def test_scaling_reloads_the_configuration(simulation, monkeypatch):
     assert "added" in templates
 
 
-def test_start_names_the_idle_limit_and_ends_before_the_submission(simulation):
+def test_idle_limit_and_setup_are_reported_before_submission(simulation):
     output = simulation.run("run a job.sh").output
     assert output.index("after 30m of inactivity") < output.index("Configuring") < output.index("Submitted")
     assert "terminated" not in output
@@ -546,7 +546,7 @@ def is_session_in(pid, directory):
         return os.getsid(pid) == pid and Path(f"/proc/{pid}/cwd").resolve() == directory
 
 
-def test_history_of_a_run_outlives_its_cluster(simulation):
+def test_run_history_outlives_its_cluster(simulation):
     assert simulation.run("run a job.sh").code == 7
     (history,) = simulation.creator().create_repository().histories.all()
     assert history.stopped

@@ -168,32 +168,32 @@ def test_data_is_deleted_only_with_discard_data(lab, world, line):
     assert len(world.cloud.machines) < 5
 
 
-def test_dry_run_asks_whether_the_data_can_be_moved(lab, world):
+def test_dry_run_checks_whether_data_can_be_moved(lab, world):
     world.setup.immovable["storage002"] = "no space left"
     assert "no space left" in lab.reject("remove-node lab storage002 --yes --force", 1)
     assert "no space left" in lab.ok("remove-node lab storage002 --yes --discard-data")
 
 
-def test_discarding_data_ends_no_job_without_force(lab, world):
+def test_discard_data_does_not_kill_jobs_without_force(lab, world):
     world.setup.working["compute001"] = "job 17"
     assert "job 17" in lab.reject("remove-node lab frontend001 --yes --discard-data", 1)
     lab.ok("remove-node lab frontend001 --yes --discard-data --force")
 
 
-def test_paused_cluster_loses_a_worker_but_no_storage_server(lab):
+def test_paused_cluster_allows_removing_workers_but_not_storage(lab):
     lab.ok("pause lab --yes")
     lab.reject("remove-node lab storage002 --yes --force", 1)
     lab.ok("remove-node lab compute002 --yes")
 
 
-def test_stopped_server_stays_and_deleted_server_can_go(lab, world):
+def test_storage_server_is_removable_if_deleted_but_not_if_stopped(lab, world):
     world.cloud.halt(lab.instance("storage002"))
     lab.reject("remove-node lab storage002 --yes --force", 1)
     del world.cloud.machines[lab.instance("storage002")]
     lab.ok("remove-node lab storage002 --yes --no-setup")
 
 
-def test_silent_controller_requires_force_which_spares_data(lab, world):
+def test_unresponsive_controller_requires_force_but_data_stays_guarded(lab, world):
     def fail(*_args):
         raise SetupProviderError("no route to host")
 
@@ -241,12 +241,12 @@ def test_removal_after_a_failed_setup_uses_the_corrected_variables(lab, world, l
     assert "htop" in str(world.setup.jobs[-1].cluster.setup.args)
 
 
-def test_hint_in_an_error_acts_on_the_same_storage(lab):
+def test_error_hint_uses_the_same_storage(lab):
     lab.ok("pause lab --yes")
     lab.follow(lab.reject("resize lab --add 1:compute", 1), "resume")
 
 
-def test_hint_in_a_warning_acts_on_the_same_storage(lab, world):
+def test_warning_hint_uses_the_same_storage(lab, world):
     world.setup.failing["compute003"] = "disk full"
     world.cloud.stop_instances = lambda ids: dict.fromkeys(ids, CloudProviderError("locked"))
     text = lab.run("resize lab --add 1:compute --on-failure stop").text
@@ -265,7 +265,7 @@ def test_stop_lists_jobs_and_data_and_offers_pause(lab, world, line, status):
     lab.follow(result.text, "pause")
 
 
-def test_stop_lists_what_is_kept(unstarted, world, volumes):
+def test_stop_lists_retained_volumes_and_images(unstarted, world, volumes):
     unstarted.add("volumes=homes:5:/home")
     unstarted.ok("start lab")
     world.cloud.images["img"] = PreparedImage(id="img", key="k", tags=world.cloud.list_instances()[0].tags)
@@ -275,7 +275,7 @@ def test_stop_lists_what_is_kept(unstarted, world, volumes):
     assert "  /home" not in text
 
 
-def test_stop_needs_no_answer_from_nodes_or_image_service(lab, world, monkeypatch):
+def test_stop_succeeds_if_nodes_and_image_service_are_down(lab, world, monkeypatch):
     def fail():
         raise CloudProviderError("HTTP 503")
 
@@ -313,7 +313,7 @@ def test_rejected_growth_removes_no_node_first(lab, world):
 
 
 @pytest.mark.parametrize("line", ["start lab --dry-run", "start lab", "resume lab"])
-def test_replaced_node_is_named_with_its_lost_state(lab, world, line):
+def test_replaced_node_is_reported_with_its_lost_data(lab, world, line):
     del world.cloud.machines[lab.instance("frontend001")]
     assert re.search("frontend001.*/home.*slurm", lab.ok(line))
 
@@ -332,7 +332,7 @@ def test_broken_instance_is_replaced_unless_it_holds_data(lab, world):
 @pytest.mark.parametrize(
     "line", ["resize lab -a 1:compute", "resize lab -r 1:compute -y", "start lab --no-setup"]
 )
-def test_edit_that_needs_a_setup_is_reported_until_it_is_applied(lab, line):
+def test_pending_edit_is_reported_until_setup_applies_it(lab, line):
     lab.add("global_var_slurm_mpi=no")
     assert "slurm_mpi" in lab.ok(line)
     lab.follow(lab.ok(line), "setup")
@@ -348,7 +348,7 @@ def test_added_and_enlarged_volumes_are_applied(lab, volumes, command):
     assert volumes["more"].size == 2
 
 
-def test_resize_leaves_an_added_volume_to_setup(lab, volumes):
+def test_resize_defers_added_volume_to_setup(lab, volumes):
     lab.add("volumes=more:1:/more")
     text = lab.ok("resize lab --add 1:compute")
     assert not volumes
@@ -372,7 +372,7 @@ def test_suggested_command_applies_a_new_flavor(lab, kind, remedy):
 
 
 @pytest.mark.parametrize("gone", [False, True])
-def test_down_node_is_kept_if_destroying_it_may_not_free_the_quota(lab, world, gone):
+def test_failed_node_is_kept_if_removal_may_not_free_quota(lab, world, gone):
     world.setup.failing["compute001"] = "disk full"
     lab.run("setup lab")
     if gone:

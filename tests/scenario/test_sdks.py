@@ -58,7 +58,7 @@ def run(folder: Path, *words: str, missing: tuple[str, ...] = ()) -> subprocess.
 
 
 @pytest.mark.parametrize("words", ["--help", "list", "list-templates", "config check", "config show on-lab"])
-def test_command_that_asks_no_cloud_loads_no_sdk(tmp_path: Path, words: str) -> None:
+def test_offline_command_loads_no_sdk(tmp_path: Path, words: str) -> None:
     done = run(tmp_path, *words.split())
     assert done.returncode == 0, done.stderr
     assert done.stdout.splitlines()[-1] == "LOADED"
@@ -71,7 +71,7 @@ def test_command_that_asks_no_cloud_loads_no_sdk(tmp_path: Path, words: str) -> 
         ("on-lab", "lab", "openstack", "openstack", "openstack"),
     ],
 )
-def test_missing_extra_is_one_line_before_anything_is_made(
+def test_missing_extra_is_reported_in_one_line_before_start(
     tmp_path: Path, template: str, section: str, provider: str, package: str, extra: str, snapshot: Snapshot
 ) -> None:
     done = run(tmp_path, "start", template, missing=(package,))
@@ -83,7 +83,7 @@ def test_missing_extra_is_one_line_before_anything_is_made(
     assert run(tmp_path, "list").stdout.startswith("No clusters found.")
 
 
-def test_cloud_whose_sdk_is_missing_hides_no_other(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_missing_sdk_is_reported_for_each_cloud(tmp_path: Path, snapshot: Snapshot) -> None:
     done = run(
         tmp_path, "gc", "--dry-run", "--cloud", "amazon", "--cloud", "lab", missing=("boto3", "openstack")
     )

@@ -108,7 +108,7 @@ def own_groups(server: Ec2Server) -> list[str]:
     return [group["GroupName"] for group in found["SecurityGroups"]]
 
 
-def test_clouds_that_do_not_answer_are_named_and_hide_no_other(config: Path, ec2: Ec2Server) -> None:  # noqa: F811
+def test_gc_reports_unreachable_clouds_and_checks_the_rest(config: Path, ec2: Ec2Server) -> None:  # noqa: F811
     cluster = forgotten(config)
     ec2.forget_calls()
     done = run(config, "gc", "--dry-run", "--json")
@@ -126,7 +126,7 @@ def test_clouds_that_do_not_answer_are_named_and_hide_no_other(config: Path, ec2
     assert answered == 1  # two sections are for the same account
 
 
-def test_cluster_is_adopted_through_another_section_of_its_account_and_stopped(
+def test_cluster_can_be_adopted_via_another_section_for_same_account(
     config: Path,
     ec2: Ec2Server,  # noqa: F811
 ) -> None:
@@ -150,7 +150,7 @@ def test_cluster_is_adopted_through_another_section_of_its_account_and_stopped(
     assert (ec2.machines(), own_groups(ec2)) == ([], [])
 
 
-def test_what_is_left_is_removed_with_all_that_its_machines_shared(config: Path, ec2: Ec2Server) -> None:  # noqa: F811
+def test_gc_removes_orphaned_instances_and_shared_resources(config: Path, ec2: Ec2Server) -> None:  # noqa: F811
     forgotten(config)
     done = run(config, "gc", "--yes", "--cloud", "amazon")
     assert done.returncode == 0, done.stderr

@@ -40,7 +40,7 @@ def understood(path, alias):
     return dict(line.split(" ", 1) for line in done.stdout.splitlines() if " " in line)
 
 
-def test_frontend_is_called_like_the_cluster_and_each_node_by_both_names(run, cluster, snapshot: Snapshot):
+def test_host_aliases_combine_cluster_and_node_names(run, cluster, snapshot: Snapshot):
     cluster()
     result = run("ssh-config", "slurm")
     assert result.returncode == 0
@@ -48,7 +48,7 @@ def test_frontend_is_called_like_the_cluster_and_each_node_by_both_names(run, cl
     assert result.stderr == snapshot("WARNING", "slurm", "compute002")
 
 
-def test_nodes_can_be_called_by_their_names_alone(run, cluster):
+def test_bare_option_adds_plain_node_names(run, cluster):
     cluster()
     assert hosts(run("ssh-config", "slurm", "--bare").stdout) == [
         ["slurm", "slurm-frontend001", "frontend001"],
@@ -56,7 +56,7 @@ def test_nodes_can_be_called_by_their_names_alone(run, cluster):
     ]
 
 
-def test_file_is_for_its_owner_and_openssh_understands_it(run, cluster, home):
+def test_output_file_is_private_and_accepted_by_openssh(run, cluster, home):
     stored = cluster()
     path = home / "new" / "ssh.conf"
     result = run(
@@ -72,7 +72,7 @@ def test_file_is_for_its_owner_and_openssh_understands_it(run, cluster, home):
     assert found["identitiesonly"] == "yes"
 
 
-def test_all_clusters_are_in_one_file_and_one_that_is_of_no_use_is_named(run, cluster, stored, home):
+def test_all_option_includes_every_cluster_and_reports_corrupt_ones(run, cluster, stored, home):
     cluster("one")
     cluster("two.13_04+x")
     stored("new")
@@ -88,7 +88,7 @@ def test_all_clusters_are_in_one_file_and_one_that_is_of_no_use_is_named(run, cl
     assert "bad.json" in result.stderr
 
 
-def test_name_that_would_mean_several_nodes_is_left_out(run, cluster, snapshot: Snapshot):
+def test_ambiguous_alias_is_omitted(run, cluster, snapshot: Snapshot):
     cluster("one")
     cluster("one-frontend001")
     result = run("ssh-config", "one", "one-frontend001", "one", "--bare")
@@ -101,7 +101,7 @@ def test_name_that_would_mean_several_nodes_is_left_out(run, cluster, snapshot: 
     assert result.stderr == snapshot("WARNING", "compute001", "frontend001", "one-frontend001")
 
 
-def test_several_clusters_can_be_named(run, cluster):
+def test_multiple_clusters_can_be_specified(run, cluster):
     cluster("one")
     cluster("two")
     assert len(hosts(run("ssh-config", "two", "one").stdout)) == 4
@@ -114,7 +114,7 @@ def test_cluster_without_addresses_is_an_error(run, stored, snapshot: Snapshot):
     assert result.stderr == snapshot("slurm", "elasticluster start slurm")
 
 
-def test_way_to_bring_a_cluster_up_is_for_its_storage_and_its_state(run, stored, home, snapshot: Snapshot):
+def test_hint_matches_storage_path_and_cluster_state(run, stored, home, snapshot: Snapshot):
     cluster = stored()
     for node in cluster.get_all_nodes():
         node.record = replace(node.record, instance_id="m", state=NodeState.PAUSED)
@@ -126,7 +126,7 @@ def test_way_to_bring_a_cluster_up_is_for_its_storage_and_its_state(run, stored,
 
 
 @pytest.mark.parametrize("args", [(), ("--all", "slurm")])
-def test_it_has_to_be_clear_which_clusters_are_meant(run, args, snapshot: Snapshot):
+def test_either_cluster_names_or_all_option_is_required(run, args, snapshot: Snapshot):
     result = run("ssh-config", *args)
     assert result.returncode == 2
     assert result.stderr == snapshot("ssh-config", "--all")
@@ -144,7 +144,7 @@ def test_unknown_cluster_and_missing_key_are_errors(run, cluster, snapshot: Snap
     assert result.stderr == snapshot("slurm")
 
 
-def test_file_that_cannot_be_written_is_named(run, cluster, home, snapshot: Snapshot):
+def test_unwritable_output_file_is_reported(run, cluster, home, snapshot: Snapshot):
     cluster()
     (home / "file").write_text("")
     result = run("ssh-config", "slurm", "-o", str(home / "file" / "x"))
@@ -153,7 +153,7 @@ def test_file_that_cannot_be_written_is_named(run, cluster, home, snapshot: Snap
     assert result.stderr == snapshot("--output")
 
 
-def test_known_hosts_that_are_gone_are_written_anew(run, cluster):
+def test_missing_known_hosts_file_is_recreated(run, cluster):
     stored = cluster()
     node = stored.get_node_by_name("compute001")
     node.record = replace(node.record, host_keys=(KEY,))
@@ -164,7 +164,7 @@ def test_known_hosts_that_are_gone_are_written_anew(run, cluster):
     assert stat.S_IMODE(written.stat().st_mode) == 0o600
 
 
-def test_path_in_which_openssh_would_put_a_variable_is_refused(run, cluster, home, snapshot: Snapshot):
+def test_path_with_openssh_variable_syntax_is_rejected(run, cluster, home, snapshot: Snapshot):
     cluster()
     storage = home / "at ${HOME}"
     (home / ".elasticluster/storage").rename(storage)
@@ -173,7 +173,7 @@ def test_path_in_which_openssh_would_put_a_variable_is_refused(run, cluster, hom
     assert result.stderr == snapshot("OpenSSH", f"{storage}/slurm.known_hosts")
 
 
-def test_file_of_somebody_else_is_replaced_only_if_told_to(run, cluster, home, snapshot: Snapshot):
+def test_replacing_unrelated_file_requires_overwrite(run, cluster, home, snapshot: Snapshot):
     cluster()
     path = home / "config"
     path.write_text("Host precious\n")
@@ -189,7 +189,7 @@ def test_file_of_somebody_else_is_replaced_only_if_told_to(run, cluster, home, s
     assert hosts(path.read_text())[0][0] == "two"
 
 
-def test_link_stays_one_and_a_pipe_is_written_to(run, cluster, home):
+def test_output_can_be_a_symlink_pipe_or_stdout(run, cluster, home):
     cluster()
     link, pipe = home / "link", home / "pipe"
     link.symlink_to("target")
@@ -203,7 +203,7 @@ def test_link_stays_one_and_a_pipe_is_written_to(run, cluster, home):
     assert run("ssh-config", "slurm", "-o", "-").stdout == (home / "target").read_text()
 
 
-def test_no_cloud_is_asked_unless_told_to(run, cluster):
+def test_cloud_is_queried_only_with_update_option(run, cluster):
     cluster()
     assert run("ssh-config", "slurm").returncode == 0  # there is no engine
     assert run("ssh-config", "--update", "slurm").returncode == os.EX_UNAVAILABLE

@@ -44,7 +44,7 @@ def test_start_brings_every_node_to_ready(world, cluster):
     assert [event.phase for event in world.told(PhaseStarted)] == PHASES
 
 
-def test_start_pins_host_keys_had_from_the_cloud(world, cluster):
+def test_start_pins_host_keys_provided_by_cloud(world, cluster):
     report = world.start(cluster)
     assert [node.host_keys for node in report.cluster.nodes] == [
         (host_key(node.instance_id),) for node in report.cluster.nodes
@@ -53,9 +53,7 @@ def test_start_pins_host_keys_had_from_the_cloud(world, cluster):
     assert len(lines) == 3
 
 
-def test_start_believes_host_keys_on_first_contact_only_if_the_cloud_delivers_none(
-    world, cluster, snapshot: Snapshot
-):
+def test_start_trusts_on_first_use_if_cloud_provides_no_host_keys(world, cluster, snapshot: Snapshot):
     world.cloud.delivers_host_keys = False
     report = world.start(cluster)
     assert report.cluster.nodes[0].host_keys == ("ssh-ed25519 SEEN-AT-frontend001",)
@@ -63,7 +61,7 @@ def test_start_believes_host_keys_on_first_contact_only_if_the_cloud_delivers_no
     assert snapshot(3, "keys") in texts
 
 
-def test_start_again_changes_no_machine(world, cluster):
+def test_second_start_keeps_existing_instances(world, cluster):
     first = world.start(cluster).cluster
     again = world.start(first).cluster
     assert [node.instance_id for node in again.nodes] == [node.instance_id for node in first.nodes]
@@ -71,7 +69,7 @@ def test_start_again_changes_no_machine(world, cluster):
 
 
 @pytest.mark.parametrize("compute", [2, 200])
-def test_start_makes_no_more_calls_for_more_nodes(world, new_cluster, compute):
+def test_start_call_count_is_independent_of_cluster_size(world, new_cluster, compute):
     world.start(new_cluster(compute=compute))
     assert world.cloud.calls["create_instances"] == 2
     assert world.cloud.calls["list_instances"] <= 12
@@ -85,7 +83,7 @@ def test_start_without_setup_leaves_the_cluster_unconfigured(world, cluster):
     assert world.setup.jobs == []
 
 
-def test_start_stores_what_it_will_ask_for_before_it_asks(world, cluster):
+def test_start_saves_request_before_calling_cloud(world, cluster):
     stored = []
 
     class Watching(FakeCloud):
@@ -101,7 +99,7 @@ def test_start_stores_what_it_will_ask_for_before_it_asks(world, cluster):
     assert stored == [(NodeState.CREATING, True)] * 3
 
 
-def test_start_finds_the_machines_of_a_crash_between_call_and_reply(world, cluster):
+def test_start_recovers_instances_after_crash_during_create_call(world, cluster):
     class Crashing(FakeCloud):
         crashing = True
 
@@ -144,7 +142,7 @@ def interrupt_start(world, cluster, **options):
 
 
 @pytest.mark.parametrize("tags_each", [True, False])
-def test_start_destroys_a_duplicate_from_a_request_that_was_still_in_flight(world, cluster, tags_each):
+def test_start_destroys_duplicate_from_in_flight_request(world, cluster, tags_each):
     report = world.start(interrupt_start(world, cluster, tags_each=tags_each), max_parallel=1)
     (duplicate,) = world.cloud.late
     assert report.verdict is Verdict.READY
@@ -152,7 +150,7 @@ def test_start_destroys_a_duplicate_from_a_request_that_was_still_in_flight(worl
     assert any(duplicate.id in event.text for event in world.told(Notice))
 
 
-def test_start_keeps_an_unmatched_instance_that_it_saw_at_first(world, cluster):
+def test_start_keeps_preexisting_unmatched_instance(world, cluster):
     stored = interrupt_start(world, cluster)
     request = replace(world.cloud.interrupted, names=("compute009",))
     (stray,) = FakeCloud.create_instances(world.cloud, request).instances
@@ -160,7 +158,7 @@ def test_start_keeps_an_unmatched_instance_that_it_saw_at_first(world, cluster):
     assert stray.id in world.cloud.machines
 
 
-def test_start_keeps_a_recorded_instance_that_one_listing_omitted(world, new_cluster):
+def test_start_keeps_recorded_instance_missing_from_one_listing(world, new_cluster):
     world.cloud.broken["compute002"] = QuotaError("No cores left.")  # it shares a request with compute001
     cluster = world.start(new_cluster(min_nodes={"compute": 1})).cluster
     omitted, list_all = cluster.node("compute001").instance_id, world.cloud.list_instances
@@ -174,14 +172,14 @@ def test_start_keeps_a_recorded_instance_that_one_listing_omitted(world, new_clu
     assert omitted in world.cloud.machines
 
 
-def test_duplicate_that_cannot_be_destroyed_is_a_warning(world, cluster):
+def test_failure_to_destroy_duplicate_only_warns(world, cluster):
     stored = interrupt_start(world, cluster)
     world.cloud.stop_instances = lambda ids: dict.fromkeys(ids, ThrottledError("Slow down."))
     assert world.start(stored, max_parallel=1).verdict is Verdict.READY
     assert world.cloud.late[0].id in world.told(Warned)[-1].text
 
 
-def test_node_that_cannot_be_made_is_lost_and_stops_no_other(world, new_cluster, snapshot: Snapshot):
+def test_failed_node_creation_does_not_block_other_nodes(world, new_cluster, snapshot: Snapshot):
     world.cloud.broken["compute001"] = QuotaError("Quota of 2 instances reached.")
     report = world.start(new_cluster(min_nodes={"compute": 1}))
     assert report.verdict is Verdict.PARTLY_READY
@@ -189,7 +187,7 @@ def test_node_that_cannot_be_made_is_lost_and_stops_no_other(world, new_cluster,
     assert states(report)["compute002"] is NodeState.READY
 
 
-def test_too_few_nodes_are_not_configured_and_not_destroyed(world, cluster, snapshot: Snapshot):
+def test_cluster_below_minimum_is_kept_but_not_configured(world, cluster, snapshot: Snapshot):
     world.cloud.broken["compute001"] = QuotaError("Quota of 2 instances reached.")
     report = world.start(cluster)
     assert report.verdict is Verdict.NOT_READY
@@ -198,7 +196,7 @@ def test_too_few_nodes_are_not_configured_and_not_destroyed(world, cluster, snap
     assert len(world.cloud.machines) == 2
 
 
-def test_start_after_a_quota_was_raised_makes_the_missing_node(world, cluster):
+def test_start_creates_missing_node_after_quota_increase(world, cluster):
     world.cloud.broken["compute001"] = QuotaError("Quota of 2 instances reached.")
     first = world.start(cluster)
     world.cloud.broken.clear()
@@ -207,7 +205,7 @@ def test_start_after_a_quota_was_raised_makes_the_missing_node(world, cluster):
     assert len(world.cloud.machines) == 3
 
 
-def test_start_with_a_corrected_flavor_makes_the_missing_nodes_of_that(world, cluster):
+def test_start_creates_missing_nodes_with_corrected_flavor(world, cluster):
     world.cloud.broken = dict.fromkeys(["compute001", "compute002"], FlavorError("There is no such flavor."))
     first = world.start(cluster)
     world.cloud.broken.clear()
@@ -218,9 +216,7 @@ def test_start_with_a_corrected_flavor_makes_the_missing_nodes_of_that(world, cl
     assert flavors == {"frontend001": "1cpu-1ram", "compute001": "9cpu-9ram", "compute002": "9cpu-9ram"}
 
 
-def test_machine_that_comes_up_broken_is_lost_with_evidence_and_replaced_next_time(
-    world, cluster, snapshot: Snapshot
-):
+def test_broken_instance_is_reported_and_replaced_on_next_start(world, cluster, snapshot: Snapshot):
     world.cloud.ill["compute002"] = InstanceState.ERROR
     first = world.start(cluster)
     node = first.cluster.node("compute002")
@@ -232,7 +228,7 @@ def test_machine_that_comes_up_broken_is_lost_with_evidence_and_replaced_next_ti
     assert node.instance_id not in world.cloud.machines
 
 
-def test_machine_that_does_not_run_in_time_is_down_and_kept(world, cluster, snapshot: Snapshot):
+def test_boot_timeout_fails_node_but_keeps_instance(world, cluster, snapshot: Snapshot):
     world.cloud.boot_seconds = 10_000
     report = world.start(replace(cluster, start_timeout=30))
     assert str(report.lost["compute001"]) == snapshot("30")
@@ -240,7 +236,7 @@ def test_machine_that_does_not_run_in_time_is_down_and_kept(world, cluster, snap
     assert world.cloud.clock.seconds == pytest.approx(30, abs=1)
 
 
-def test_node_that_does_not_answer_names_the_layer(world, cluster, snapshot: Snapshot):
+def test_unreachable_node_reports_failing_layer(world, cluster, snapshot: Snapshot):
     failure = Failure(layer=Layer.REFUSED, message="192.0.2.3:22 refused the connection")
     world.network.deaf["compute001"] = failure
     report = world.start(replace(cluster, start_timeout=30))
@@ -248,14 +244,14 @@ def test_node_that_does_not_answer_names_the_layer(world, cluster, snapshot: Sna
     assert states(report)["compute002"] is NodeState.REACHABLE
 
 
-def test_node_with_a_wrong_host_key_is_given_up_at_once(world, cluster):
+def test_host_key_mismatch_fails_node_immediately(world, cluster):
     world.network.deaf["compute001"] = Failure(layer=Layer.HOST_KEY, message="shows another key")
     report = world.start(cluster)
     assert report.lost["compute001"].layer is Layer.HOST_KEY
     assert world.cloud.clock.seconds < 10
 
 
-def test_machine_that_dies_while_it_is_knocked_at_is_noticed(world, cluster, snapshot: Snapshot):
+def test_instance_dying_during_ssh_probe_is_detected(world, cluster, snapshot: Snapshot):
     world.network.deaf["compute001"] = Failure(layer=Layer.TIMED_OUT, message="no answer")
     real = world.network.probe
 
@@ -272,7 +268,7 @@ def test_machine_that_dies_while_it_is_knocked_at_is_noticed(world, cluster, sna
     assert world.cloud.clock.seconds < 10
 
 
-def test_stopped_machines_are_started_again_under_their_new_ports(world, cluster):
+def test_stopped_instances_are_restarted_with_new_ports(world, cluster):
     first = world.start(cluster).cluster
     node = first.node("compute001")
     world.cloud.halt(node.instance_id)
@@ -282,7 +278,7 @@ def test_stopped_machines_are_started_again_under_their_new_ports(world, cluster
     assert (again.instance_id, again.ssh_port) == (node.instance_id, node.ssh_port + 1000)
 
 
-def test_failed_task_loses_its_node_and_setup_can_be_repeated(world, cluster):
+def test_failed_task_fails_node_and_setup_can_be_retried(world, cluster):
     world.setup.failing["compute002"] = "Install packages: no such package"
     first = world.start(cluster)
     assert first.verdict is Verdict.NOT_READY
@@ -298,7 +294,7 @@ def test_group_without_a_check_is_set_up_but_not_verified(world, cluster):
     assert report.unverified == ("my_group",)
 
 
-def test_secrets_are_stored_before_they_are_used_and_made_once(world, cluster, snapshot: Snapshot):
+def test_secrets_are_generated_once_and_stored(world, cluster, snapshot: Snapshot):
     first = world.start(cluster).cluster
     assert world.store.load("slurm").secrets == {"munge_key": snapshot(cluster.uuid)}
     assert world.start(first).cluster.secrets == first.secrets
@@ -306,7 +302,7 @@ def test_secrets_are_stored_before_they_are_used_and_made_once(world, cluster, s
 
 
 @pytest.mark.parametrize("error", [FlavorError("No such flavor."), CredentialsError("Wrong password.")])
-def test_cluster_that_cannot_be_begun_is_not_kept(world, cluster, error):
+def test_new_cluster_is_not_stored_if_preflight_fails(world, cluster, error):
     world.cloud.refused = error
     with pytest.raises(type(error)):
         world.start(cluster)
@@ -315,14 +311,14 @@ def test_cluster_that_cannot_be_begun_is_not_kept(world, cluster, error):
     assert world.cloud.calls["create_instances"] == 0
 
 
-def test_wrong_variable_is_refused_before_any_machine_is_made(world, cluster):
+def test_invalid_variable_is_rejected_before_creating_instances(world, cluster):
     world.setup.refused = ConfigurationError("no such variable")
     with pytest.raises(ConfigurationError):
         world.start(cluster)
     assert world.cloud.machines == {}
 
 
-def test_image_without_packages_is_refused_before_any_machine_is_made(world, cluster):
+def test_unsupported_image_is_rejected_before_creating_instances(world, cluster):
     world.setup.without_packages = [{"ID": "debian-13"}]
     for start in (
         world.start,
@@ -333,7 +329,7 @@ def test_image_without_packages_is_refused_before_any_machine_is_made(world, clu
     assert world.cloud.machines == {}
 
 
-def test_flavor_that_is_too_small_is_refused_before_any_machine_is_made(world, cluster, snapshot: Snapshot):
+def test_undersized_flavor_is_rejected_before_creating_instances(world, cluster, snapshot: Snapshot):
     world.setup.memory = 2000
     with pytest.raises(ConfigurationError) as caught:
         world.start(cluster)
@@ -342,7 +338,7 @@ def test_flavor_that_is_too_small_is_refused_before_any_machine_is_made(world, c
     assert world.cloud.machines == {}
 
 
-def test_containers_are_refused_for_what_needs_a_kernel_of_its_own(world, cluster, snapshot: Snapshot):
+def test_containers_are_rejected_for_groups_needing_dedicated_kernel(world, cluster, snapshot: Snapshot):
     world.setup.kernel_group = "pvfs2_client"
     world.cloud.shares_kernel = True
     with pytest.raises(ConfigurationError) as caught:
@@ -353,7 +349,7 @@ def test_containers_are_refused_for_what_needs_a_kernel_of_its_own(world, cluste
     assert world.start(cluster).verdict is Verdict.READY
 
 
-def test_existing_cluster_is_kept_when_it_cannot_go_on(world, cluster):
+def test_existing_cluster_is_kept_if_preflight_fails(world, cluster):
     first = world.start(cluster).cluster
     world.cloud.refused = CredentialsError("Expired.")
     with pytest.raises(CredentialsError):
@@ -361,7 +357,7 @@ def test_existing_cluster_is_kept_when_it_cannot_go_on(world, cluster):
     assert len(world.store.load("slurm").nodes) == 3
 
 
-def test_cloud_that_is_silent_for_a_moment_is_asked_again(world, cluster, snapshot: Snapshot):
+def test_brief_cloud_outage_is_retried(world, cluster, snapshot: Snapshot):
     class Moody(FakeCloud):
         def list_instances(self, cluster=None):
             silent = self.calls["create_instances"] and 3 < self.clock.seconds < 40
@@ -376,7 +372,7 @@ def test_cloud_that_is_silent_for_a_moment_is_asked_again(world, cluster, snapsh
     assert [event.text for event in world.told(Warned)] == [snapshot("Slow down", 60)]
 
 
-def test_cloud_that_stays_silent_is_an_error_and_nothing_is_lost(world, cluster):
+def test_persistent_cloud_outage_fails_but_keeps_instance_ids(world, cluster):
     class Dying(FakeCloud):
         def list_instances(self, cluster=None):
             if self.calls["create_instances"]:
@@ -390,7 +386,7 @@ def test_cloud_that_stays_silent_is_an_error_and_nothing_is_lost(world, cluster)
     assert all(node.instance_id for node in record.nodes)
 
 
-def test_every_node_is_told_of_in_every_phase(world, cluster):
+def test_every_node_is_reported_in_every_phase(world, cluster):
     world.start(cluster)
     for phase in (Phase.CREATE, Phase.BOOT, Phase.CONNECT):
         done = {event.node for event in world.told(NodeDone) if event.phase is phase}
@@ -404,7 +400,7 @@ def test_dry_run_changes_nothing(world, cluster):
     assert set(world.cloud.calls) == {"list_instances"}
 
 
-def test_setup_does_not_call_a_cluster_ready_whose_node_never_came_up(world, new_cluster):
+def test_setup_reports_partly_ready_if_a_node_never_started(world, new_cluster):
     world.cloud.broken["compute001"] = QuotaError("Quota of 2 instances reached.")
     first = world.start(new_cluster(min_nodes={"compute": 1}))
     report = world.configure(first.cluster)
@@ -412,9 +408,7 @@ def test_setup_does_not_call_a_cluster_ready_whose_node_never_came_up(world, new
     assert "compute001" in report.lost
 
 
-def test_node_for_which_the_cloud_made_nothing_and_said_nothing_is_lost(
-    world, new_cluster, snapshot: Snapshot
-):
+def test_node_silently_skipped_by_cloud_is_marked_lost(world, new_cluster, snapshot: Snapshot):
     class Silent(FakeCloud):
         def create_instances(self, request):
             kept = replace(request, names=request.names[:1])
@@ -426,7 +420,7 @@ def test_node_for_which_the_cloud_made_nothing_and_said_nothing_is_lost(
     assert report.lost["compute002"].message == snapshot()
 
 
-def test_setup_notices_machines_that_have_stopped_or_gone(world, new_cluster, snapshot: Snapshot):
+def test_setup_detects_stopped_and_deleted_instances(world, new_cluster, snapshot: Snapshot):
     first = world.start(new_cluster(min_nodes={"compute": 0})).cluster
     world.cloud.halt(first.node("compute001").instance_id)
     del world.cloud.machines[first.node("compute002").instance_id]
@@ -436,7 +430,7 @@ def test_setup_notices_machines_that_have_stopped_or_gone(world, new_cluster, sn
     assert report.lost["compute002"].message == snapshot()
 
 
-def test_node_that_no_check_has_named_makes_the_cluster_not_verified(world, cluster):
+def test_unchecked_node_leaves_cluster_unverified(world, cluster):
     class Forgetful(type(world.setup)):
         def setup(self, job, tell):
             result = super().setup(job, tell)
@@ -448,7 +442,7 @@ def test_node_that_no_check_has_named_makes_the_cluster_not_verified(world, clus
     assert report.unverified == ("compute002",)
 
 
-def test_stored_cluster_is_not_ready_while_it_is_not_proved_anew(world, cluster):
+def test_failed_setup_clears_stored_ready_flag(world, cluster):
     first = world.start(cluster).cluster
     assert first.ready
     world.setup.failing["compute001"] = "no"
@@ -464,7 +458,7 @@ def test_setup_checks_variables_before_it_touches_a_node(world, cluster):
     assert len(world.setup.jobs) == 1
 
 
-def test_what_was_begun_of_a_refused_cluster_is_kept_if_it_cannot_be_removed(world, cluster):
+def test_record_is_kept_if_cleanup_after_failed_start_fails(world, cluster):
     class Vanishing(FakeCloud):
         def prepare(self, cluster, key):
             super().prepare(cluster, key)
@@ -480,7 +474,7 @@ def test_what_was_begun_of_a_refused_cluster_is_kept_if_it_cannot_be_removed(wor
     assert world.cloud.shared == set()
 
 
-def test_stored_cluster_without_machines_is_kept_when_its_start_is_refused(world, cluster):
+def test_stored_cluster_without_instances_survives_rejected_start(world, cluster):
     world.store.save(cluster)
     world.cloud.refused = CredentialsError("Expired.")
     with pytest.raises(CredentialsError):
@@ -488,19 +482,19 @@ def test_stored_cluster_without_machines_is_kept_when_its_start_is_refused(world
     assert world.store.names() == ["slurm"]
 
 
-def test_cloud_that_cannot_tag_machines_gets_one_call_for_each(world, cluster):
+def test_cloud_without_tags_gets_one_create_call_per_node(world, cluster):
     world.cloud.tags_instances = False
     world.start(cluster)
     assert world.cloud.calls["create_instances"] == 3
 
 
 @pytest.mark.parametrize(("limit", "expected"), [(-1, 3), (1, 3), (2, 2), (0, 2)])
-def test_limit_of_parallel_calls(world, cluster, limit, expected):
+def test_max_parallel_determines_number_of_create_calls(world, cluster, limit, expected):
     world.start(cluster, max_parallel=limit)
     assert world.cloud.calls["create_instances"] == expected
 
 
-def test_host_keys_are_asked_for_again_after_a_hiccup(world, cluster):
+def test_host_key_query_is_retried_after_throttling(world, cluster):
     class Moody(FakeCloud):
         def host_keys(self, ids):
             if not self.calls["host_keys"]:
@@ -512,7 +506,7 @@ def test_host_keys_are_asked_for_again_after_a_hiccup(world, cluster):
     assert world.start(cluster).verdict is Verdict.READY
 
 
-def test_machine_gone_while_it_is_knocked_at_is_not_waited_for(world, cluster, snapshot: Snapshot):
+def test_instance_deleted_during_ssh_probe_fails_fast(world, cluster, snapshot: Snapshot):
     first = world.start(cluster).cluster
 
     class Deadly(type(world.network)):
@@ -534,7 +528,7 @@ def test_machine_gone_while_it_is_knocked_at_is_not_waited_for(world, cluster, s
     assert world.cloud.clock.seconds - began < 10
 
 
-def test_broken_machine_that_cannot_be_destroyed_is_told_of(world, cluster):
+def test_failure_to_destroy_broken_instance_only_warns(world, cluster):
     first = world.start(cluster).cluster
     world.cloud.halt(first.node("compute001").instance_id, InstanceState.ERROR)
     world.cloud.stop_instances = lambda ids: dict.fromkeys(ids, QuotaError("It is locked."))
@@ -542,7 +536,7 @@ def test_broken_machine_that_cannot_be_destroyed_is_told_of(world, cluster):
     assert any("It is locked." in event.text for event in world.told(Warned))
 
 
-def test_thousand_lost_nodes_cost_one_entry_of_the_journal(world, new_cluster):
+def test_many_lost_nodes_are_journaled_in_one_entry(world, new_cluster):
     cluster = new_cluster(compute=300)
     world.cloud.broken |= {f"compute{n:03d}": QuotaError("no") for n in range(1, 301)}
     entries = []
@@ -553,7 +547,7 @@ def test_thousand_lost_nodes_cost_one_entry_of_the_journal(world, new_cluster):
     assert max(entries) >= 300
 
 
-def test_launch_makes_only_the_named_node_and_leaves_the_others_alone(world, cluster):
+def test_launch_creates_only_the_requested_node(world, cluster):
     first = world.start(cluster).cluster
     dead, halted = (first.node(name).instance_id for name in ("compute001", "compute002"))
     world.cloud.halt(dead, InstanceState.ERROR)
@@ -565,7 +559,7 @@ def test_launch_makes_only_the_named_node_and_leaves_the_others_alone(world, clu
     assert world.cloud.calls["resume_instances"] == 0
 
 
-def test_launch_takes_over_a_machine_found_by_its_tags(world, cluster):
+def test_launch_adopts_instance_found_by_tags(world, cluster):
     first = world.start(cluster).cluster
     forgotten = cluster.with_nodes(*(node for node in cluster.nodes))
     world.store.delete("slurm")
@@ -584,7 +578,7 @@ def test_refresh_reads_all_addresses_with_one_call(world, cluster):
     assert world.cloud.calls["list_instances"] == before + 1
 
 
-def test_paused_cluster_is_started_again_by_start(world, cluster):
+def test_start_resumes_paused_cluster(world, cluster):
     first = world.start(cluster).cluster
     paused = pause_cluster_nodes(first, world.tools, [node.name for node in first.nodes])
     assert {node.state for node in paused.nodes} == {NodeState.PAUSED}
@@ -594,7 +588,7 @@ def test_paused_cluster_is_started_again_by_start(world, cluster):
     assert [node.instance_id for node in report.cluster.nodes] == [node.instance_id for node in first.nodes]
 
 
-def test_events_come_one_at_a_time(world, cluster):
+def test_events_are_delivered_serially(world, cluster):
     at_once = []
     most = []
 
@@ -609,7 +603,7 @@ def test_events_come_one_at_a_time(world, cluster):
     assert max(most) == 1
 
 
-def test_machines_that_carry_no_tags_are_neither_made_twice_nor_given_up(world, cluster, snapshot: Snapshot):
+def test_untagged_instances_are_neither_duplicated_nor_marked_lost(world, cluster, snapshot: Snapshot):
     record = world.start(cluster).cluster
     untagged = [replace(node, batch=None) for node in record.nodes]
     world.store.save(replace(record, nodes=tuple(untagged)))
@@ -621,7 +615,7 @@ def test_machines_that_carry_no_tags_are_neither_made_twice_nor_given_up(world, 
     assert world.configure(world.store.load("slurm")).verdict is Verdict.READY
 
 
-def test_node_started_by_itself_is_not_made_twice_either(world, cluster, snapshot: Snapshot):
+def test_launch_does_not_duplicate_untagged_instance(world, cluster, snapshot: Snapshot):
     record = world.start(cluster).cluster
     old = replace(record.node("compute001"), batch=None)
     world.store.save(record.with_nodes(old))
@@ -631,9 +625,7 @@ def test_node_started_by_itself_is_not_made_twice_either(world, cluster, snapsho
     assert world.store.load("slurm").node("compute001").instance_id == old.instance_id
 
 
-def test_machine_that_does_not_start_again_stays_paused_and_is_tried_again(
-    world, cluster, snapshot: Snapshot
-):
+def test_failed_resume_leaves_nodes_paused_and_can_be_retried(world, cluster, snapshot: Snapshot):
     class Tired(FakeCloud):
         tired = True
 
@@ -654,7 +646,7 @@ def test_machine_that_does_not_start_again_stays_paused_and_is_tried_again(
     assert world.start(world.store.load("slurm")).verdict is Verdict.READY
 
 
-def test_machines_that_may_have_been_made_unseen_are_told_of(world, cluster, snapshot: Snapshot):
+def test_start_and_stop_warn_about_possible_untracked_instances(world, cluster, snapshot: Snapshot):
     world.cloud.tags_instances = False
     begun = replace(cluster.nodes[1], state=NodeState.CREATING, batch="b")
     world.store.save(cluster.with_nodes(begun))

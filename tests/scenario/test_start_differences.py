@@ -44,7 +44,7 @@ def split_report(text):
     return applied, skipped
 
 
-def test_start_of_a_cluster_that_is_as_its_template_says_tells_nothing(run, cluster):
+def test_start_reports_no_differences_for_unchanged_template(run, cluster):
     result = run("start", "slurm", "--dry-run")
     assert result.returncode == os.EX_UNAVAILABLE  # Docker is unreachable
     assert "slurm" not in result.stderr.partition("Error: ")[0]
@@ -52,7 +52,7 @@ def test_start_of_a_cluster_that_is_as_its_template_says_tells_nothing(run, clus
 
 
 @pytest.mark.parametrize("options", [[], ["--dry-run"]])
-def test_start_tells_differences_before_it_does_anything(run, cluster, edit, options):
+def test_start_reports_differences_before_making_changes(run, cluster, edit, options):
     edit(
         ("ssh_to=frontend", "ssh_to=compute\nstart_timeout=900\ncompute_nodes_min=1"),
         ("compute_nodes=2", "compute_nodes=4"),
@@ -71,7 +71,7 @@ def test_start_tells_differences_before_it_does_anything(run, cluster, edit, opt
     assert "elasticluster resize --add 2:compute slurm" in skipped
 
 
-def test_command_that_makes_the_numbers_equal_works_on_the_same_storage(run, cluster, edit, home, tmp_path):
+def test_suggested_resize_uses_the_same_storage(run, cluster, edit, home, tmp_path):
     edit(("compute_nodes=2", "compute_nodes=1"))
     storage = tmp_path / "elsewhere"
     (home / ".elasticluster/storage").rename(storage)
@@ -79,7 +79,7 @@ def test_command_that_makes_the_numbers_equal_works_on_the_same_storage(run, clu
     assert f"elasticluster -s {storage} resize --remove 1:compute slurm" in result.stderr
 
 
-def test_cluster_whose_template_is_gone_is_started_as_it_is_stored(run, cluster, edit):
+def test_start_uses_stored_settings_if_template_is_deleted(run, cluster, edit):
     edit(("[cluster/slurm]", "[cluster/other]"))
     result = run("start", "slurm")
     assert result.returncode == os.EX_UNAVAILABLE  # Docker is unreachable
@@ -102,7 +102,7 @@ class Shelf(AbstractCloudProvider):
 """
 
 
-def test_start_says_of_new_nodes_what_the_plan_makes_of_them(run, config, edit, home, monkeypatch):
+def test_reported_flavor_change_matches_plan_for_new_nodes(run, config, edit, home, monkeypatch):
     (home / "shelf.py").write_text(PROVIDER)
     monkeypatch.syspath_prepend(home)
     monkeypatch.setenv("PYTHONPATH", f"{home}{os.pathsep}{os.environ['PYTHONPATH']}")

@@ -37,7 +37,7 @@ def machine_of(cluster, name):
     return cluster.node(name).instance_id
 
 
-def test_cluster_that_works_is_healthy(world, running):
+def test_working_cluster_is_healthy(world, running):
     status = read_status(running, world.tools)
     assert status.healthy
     assert problems(status) == {}
@@ -45,14 +45,14 @@ def test_cluster_that_works_is_healthy(world, running):
     assert [one.reachable for one in status.nodes] == [True] * 3
 
 
-def test_one_call_of_the_cloud_whatever_the_number_of_nodes(world, new_cluster):
+def test_status_makes_one_cloud_call_regardless_of_size(world, new_cluster):
     started = world.start(new_cluster(compute=50)).cluster
     world.cloud.calls.clear()
     assert len(read_status(started, world.tools).nodes) == 51
     assert world.cloud.calls == {"list_instances": 1}
 
 
-def test_nothing_is_stored_and_a_lock_keeps_nobody_from_looking(world, running):
+def test_status_is_read_only_and_ignores_the_lock(world, running):
     world.cloud.halt(machine_of(running, "compute001"))
     before, known = world.store.load("slurm"), dict(world.network.known_hosts)
     with world.store.lock("slurm"):
@@ -61,7 +61,7 @@ def test_nothing_is_stored_and_a_lock_keeps_nobody_from_looking(world, running):
     assert world.network.known_hosts == known
 
 
-def test_machine_that_is_gone_stopped_or_broken_is_named(world, running, snapshot: Snapshot):
+def test_deleted_stopped_and_broken_instances_are_reported(world, running, snapshot: Snapshot):
     ids = {node.name: node.instance_id for node in running.nodes}
     world.cloud.stop_instances([ids["frontend001"]])
     world.cloud.halt(ids["compute001"])
@@ -75,27 +75,27 @@ def test_machine_that_is_gone_stopped_or_broken_is_named(world, running, snapsho
     assert [one.reachable for one in status.nodes] == [None] * 3
 
 
-def test_node_that_lets_nobody_in_is_named_with_the_layer(world, running):
+def test_login_failure_reports_node_and_failing_layer(world, running):
     world.network.deaf["compute001"] = Failure(layer=Layer.REFUSED, message="nobody listens")
     status = read_status(running, world.tools)
     assert problems(status) == {"compute001": "connection refused: nobody listens"}
     assert [one.reachable for one in status.nodes] == [True, False, True]
 
 
-def test_node_is_looked_for_at_its_present_address(world, running):
+def test_node_is_probed_at_its_current_address(world, running):
     moved = replace(running.node("compute001"), public_ip="198.51.100.7", ssh_port=1)
     status = read_status(running.with_nodes(moved), world.tools)
     assert status.healthy
     assert status.nodes[1].node.ssh_port == running.node("compute001").ssh_port
 
 
-def test_worker_that_gets_no_jobs_is_named(world, running):
+def test_drained_worker_is_reported(world, running):
     world.network.outputs["frontend001"] = "compute001 drained\ncompute002 idle\n"
     status = read_status(running, world.tools)
     assert problems(status) == {"compute001": "fake: drained"}
 
 
-def test_scheduler_that_does_not_answer_makes_a_cluster_ill(world, running):
+def test_unresponsive_scheduler_makes_cluster_unhealthy(world, running):
     world.network.outputs.clear()
     status = read_status(running, world.tools)
     assert not status.healthy
@@ -103,18 +103,18 @@ def test_scheduler_that_does_not_answer_makes_a_cluster_ill(world, running):
     assert status.scheduler == SystemStatus(name="fake", error="node frontend001: workers: not found")
 
 
-def test_scheduler_is_not_asked_on_a_node_that_cannot_be_logged_in_to(world, running, snapshot: Snapshot):
+def test_scheduler_is_not_queried_on_unreachable_node(world, running, snapshot: Snapshot):
     world.network.deaf["frontend001"] = Failure(layer=Layer.TIMED_OUT, message="silence")
     assert read_status(running, world.tools).scheduler.error == snapshot("frontend001")
 
 
-def test_node_that_failed_before_is_down_though_it_can_be_logged_in_to(world, cluster, snapshot: Snapshot):
+def test_earlier_setup_failure_is_reported_for_reachable_node(world, cluster, snapshot: Snapshot):
     world.setup.failing["compute002"] = "task 'x': no"
     started = world.start(cluster).cluster
     assert problems(read_status(started, world.tools)) == {"compute002": snapshot("task 'x': no")}
 
 
-def test_what_is_wrong_now_comes_before_what_was_wrong_then(world, cluster):
+def test_current_problem_takes_precedence_over_earlier_failure(world, cluster):
     world.setup.master = "frontend001"
     world.setup.failing["compute002"] = "task 'x': no"
     started = world.start(cluster).cluster
@@ -122,7 +122,7 @@ def test_what_is_wrong_now_comes_before_what_was_wrong_then(world, cluster):
     assert problems(read_status(started, world.tools)) == {"compute002": "fake: drained"}
 
 
-def test_scheduler_is_asked_although_no_node_has_passed_its_last_setup(world, cluster):
+def test_scheduler_is_queried_even_if_setup_failed_on_all_nodes(world, cluster):
     world.setup.master = "frontend001"
     world.network.outputs["frontend001"] = IDLE
     world.setup.failing = {node.name: "no" for node in cluster.nodes}
@@ -130,20 +130,18 @@ def test_scheduler_is_asked_although_no_node_has_passed_its_last_setup(world, cl
     assert set(status.scheduler.workers) == {"compute001", "compute002"}
 
 
-def test_cluster_that_was_not_configured_is_healthy_and_no_scheduler_is_asked(world, cluster):
+def test_unconfigured_cluster_is_healthy_and_skips_scheduler_query(world, cluster):
     world.setup.master = "frontend001"
     status = read_status(world.start(cluster, configure=False).cluster, world.tools)
     assert (status.healthy, status.scheduler) == (True, None)
 
 
-def test_node_that_was_not_configured_with_the_others_is_named(world, running, snapshot: Snapshot):
+def test_unconfigured_node_in_configured_cluster_is_reported(world, running, snapshot: Snapshot):
     late = replace(running.node("compute002"), state=NodeState.REACHABLE)
     assert problems(read_status(running.with_nodes(late), world.tools)) == {"compute002": snapshot()}
 
 
-def test_cluster_that_was_never_started_is_not_healthy_and_nobody_is_knocked_at(
-    world, cluster, snapshot: Snapshot
-):
+def test_unstarted_cluster_is_unhealthy_and_not_probed(world, cluster, snapshot: Snapshot):
     status = read_status(cluster, world.tools)
     assert set(problems(status)) == {"frontend001", "compute001", "compute002"}
     assert problems(status)["compute001"] == snapshot()
@@ -162,20 +160,20 @@ def test_cluster_without_nodes_is_not_healthy(world, new_cluster, snapshot: Snap
     assert (status.healthy, status.problems) == (False, (snapshot(),))
 
 
-def test_partition_that_starts_no_jobs_makes_a_cluster_ill(world, running):
+def test_down_partition_makes_cluster_unhealthy(world, running):
     status = read_status(running, world.tools)
     shut = (Partition(name="main", state="up"), Partition(name="big", state="down", pending=1))
     shown = replace(status, systems=(replace(status.scheduler, partitions=shut),))
     assert (shown.healthy, shown.problems) == (False, ("partition big: down",))
 
 
-def test_node_that_is_leaving_is_not_missed(world, running):
+def test_leaving_node_is_not_reported_as_missing(world, running):
     leaving = replace(running.node("compute002"), state=NodeState.LEAVING)
     world.cloud.stop_instances([leaving.instance_id])
     assert read_status(running.with_nodes(leaving), world.tools).healthy
 
 
-def test_cloud_that_does_not_answer_leaves_what_is_stored_and_what_ssh_says(world, running):
+def test_cloud_outage_falls_back_to_stored_record_and_ssh(world, running):
     world.cloud.outage = CloudProviderError("the engine is away")
     status = read_status(running, world.tools)
     assert status.silent is world.cloud.outage
@@ -185,7 +183,7 @@ def test_cloud_that_does_not_answer_leaves_what_is_stored_and_what_ssh_says(worl
     ] * 3
 
 
-def test_key_that_is_gone_is_the_reason_that_nobody_gets_in(world, running):
+def test_missing_private_key_is_reported_as_login_failure(world, running):
     class NoKey:
         def __getattr__(self, name):
             return getattr(world.store, name)
@@ -231,7 +229,7 @@ def test_worker_is_checked_in_every_system(world, running):
 # -- output ----------------------------------------------------------------------------------------
 
 
-def test_printed_form(world, running, snapshot: Snapshot):
+def test_text_output_shows_nodes_partitions_and_problems(world, running, snapshot: Snapshot):
     world.network.outputs["frontend001"] = "compute001 idle\ncompute002 drained\n"
     status = read_status(running, world.tools)
     queues = (
@@ -260,7 +258,7 @@ def test_printed_form(world, running, snapshot: Snapshot):
     ]
 
 
-def test_printed_form_without_scheduler_and_cloud(world, cluster, snapshot: Snapshot):
+def test_text_output_handles_missing_scheduler_and_cloud_outage(world, cluster, snapshot: Snapshot):
     started = world.start(cluster).cluster
     world.cloud.outage = CloudProviderError("the engine is away")
     assert format_status(read_status(started, world.tools)).splitlines()[5:] == [
@@ -276,7 +274,7 @@ def test_printed_form_without_scheduler_and_cloud(world, cluster, snapshot: Snap
     ]
 
 
-def test_printed_form_of_a_cluster_that_was_never_set_up(world, cluster, snapshot: Snapshot):
+def test_text_output_handles_unconfigured_cluster(world, cluster, snapshot: Snapshot):
     lines = format_status(
         read_status(world.start(cluster, configure=False).cluster, world.tools)
     ).splitlines()
@@ -291,7 +289,7 @@ def test_printed_form_of_a_cluster_that_was_never_set_up(world, cluster, snapsho
         ("compute001 drained\n", {}, ""),  # needs a scheduler administrator
     ],
 )
-def test_command_that_may_mend_it_is_named(world, cluster, capsys, said, failing, remedy, snapshot: Snapshot):
+def test_unhealthy_status_suggests_a_fix(world, cluster, capsys, said, failing, remedy, snapshot: Snapshot):
     world.setup.master, world.setup.failing = "frontend001", failing
     world.network.outputs |= {"frontend001": said} if said else {}
     status = read_status(world.start(cluster).cluster, world.tools)
@@ -300,13 +298,13 @@ def test_command_that_may_mend_it_is_named(world, cluster, capsys, said, failing
     assert capsys.readouterr().err == (snapshot(remedy) if remedy else "")
 
 
-def test_healthy_cluster_is_said_to_be_so_in_the_last_line(world, running, snapshot: Snapshot):
+def test_last_line_reports_healthy_cluster(world, running, snapshot: Snapshot):
     assert format_status(read_status(running, world.tools)).splitlines()[-1] == snapshot(
         "slurm", "is healthy"
     )
 
 
-def test_data_names_what_the_text_names(world, running):
+def test_json_output_includes_health_and_scheduler_state(world, running):
     data = status_data(read_status(running, world.tools))
     assert data["healthy"] is True
     assert data["nodes"][0]["scheduler"] is None
@@ -319,7 +317,7 @@ def test_data_names_what_the_text_names(world, running):
 # -- the command line ------------------------------------------------------------------------------
 
 
-def test_cloud_that_is_away_is_named_and_what_is_stored_is_shown(run, stored, snapshot: Snapshot):
+def test_unreachable_cloud_is_reported_and_stored_nodes_are_shown(run, stored, snapshot: Snapshot):
     cluster = stored()
     with cluster.repository.store.lock("slurm"):
         result = run("status", "slurm")
@@ -346,7 +344,7 @@ class Cloud(AbstractCloudProvider):
 """
 
 
-def test_node_that_lets_nobody_in_ends_with_4(run, third_party, closed_port, snapshot: Snapshot):
+def test_unreachable_node_causes_exit_code_4(run, third_party, closed_port, snapshot: Snapshot):
     third_party(CLOUD.replace("PORT", str(closed_port)), "cloud", state=NodeState.REACHABLE)
     result = run("status", "slurm")
     assert result.returncode == 4, result.stderr
@@ -355,7 +353,7 @@ def test_node_that_lets_nobody_in_ends_with_4(run, third_party, closed_port, sna
     assert run("list-nodes", "slurm").stdout == snapshot("IP")  # the address was not stored
 
 
-def test_setup_provider_of_a_third_party_need_not_know_of_schedulers(
+def test_status_works_with_setup_provider_lacking_scheduler_support(
     run, third_party, closed_port, snapshot: Snapshot
 ):
     setup = (

@@ -22,7 +22,7 @@ class Clinging(FakeCloud):
         return failures
 
 
-def test_stop_leaves_nothing(world, cluster):
+def test_stop_removes_all_resources(world, cluster):
     report = world.stop(world.start(cluster).cluster)
     assert report == {}
     assert world.cloud.machines == {}
@@ -30,7 +30,7 @@ def test_stop_leaves_nothing(world, cluster):
     assert world.store.names() == []
 
 
-def test_stop_finds_machines_that_are_in_no_record(world, cluster):
+def test_stop_destroys_unrecorded_instances(world, cluster):
     world.start(cluster)
     world.stop(cluster)
     assert world.cloud.machines == {}
@@ -44,7 +44,7 @@ def test_stop_touches_no_other_cluster(world, cluster, new_cluster):
     assert world.store.names() == ["other"]
 
 
-def test_stop_keeps_the_cluster_while_something_may_be_left(world, cluster):
+def test_stop_keeps_record_while_instances_remain(world, cluster):
     world.cloud = Clinging(clock=world.cloud.clock)
     record = world.start(cluster).cluster
     world.cloud.cling = record.node("compute001").instance_id
@@ -56,7 +56,7 @@ def test_stop_keeps_the_cluster_while_something_may_be_left(world, cluster):
     assert world.cloud.machines == {}
 
 
-def test_stop_by_force_forgets_the_cluster_and_says_what_is_left(world, cluster):
+def test_forced_stop_deletes_record_and_reports_leftovers(world, cluster):
     world.cloud = Clinging(clock=world.cloud.clock)
     record = world.start(cluster).cluster
     world.cloud.cling = record.node("compute001").instance_id
@@ -66,7 +66,7 @@ def test_stop_by_force_forgets_the_cluster_and_says_what_is_left(world, cluster)
     assert len(world.cloud.machines) == 1
 
 
-def test_stop_keeps_the_cluster_while_shared_resources_are_left(world, cluster, snapshot: Snapshot):
+def test_stop_keeps_record_while_shared_resources_remain(world, cluster, snapshot: Snapshot):
     class Stubborn(FakeCloud):
         def release(self, cluster):
             raise SubnetError("The network is in use.")
@@ -79,20 +79,20 @@ def test_stop_keeps_the_cluster_while_shared_resources_are_left(world, cluster, 
     assert world.store.names() == ["slurm"]
 
 
-def test_stop_of_a_stopped_cluster_is_no_error(world, cluster):
+def test_stop_is_idempotent(world, cluster):
     record = world.start(cluster).cluster
     world.stop(record)
     assert world.stop(record) == {}
 
 
-def test_dry_run_of_stop_changes_nothing(world, cluster):
+def test_stop_dry_run_changes_nothing(world, cluster):
     record = world.start(cluster).cluster
     plan = read_stop_plan(record, world.tools)
     assert len(plan.instances) == 3
     assert len(world.cloud.machines) == 3
 
 
-def test_stop_that_waits_comes_back_when_no_machine_is_listed_any_more(world, cluster):
+def test_stop_with_wait_returns_once_instances_are_gone(world, cluster):
     class Slow(FakeCloud):
         going, gone_at = (), 0.0
 
@@ -112,7 +112,7 @@ def test_stop_that_waits_comes_back_when_no_machine_is_listed_any_more(world, cl
     assert (world.cloud.machines, world.store.names()) == ({}, [])
 
 
-def test_stop_that_waits_in_vain_keeps_the_cluster(world, cluster, snapshot: Snapshot):
+def test_stop_keeps_record_if_wait_times_out(world, cluster, snapshot: Snapshot):
     class Slow(FakeCloud):
         def stop_instances(self, ids):
             return {}
@@ -124,7 +124,7 @@ def test_stop_that_waits_in_vain_keeps_the_cluster(world, cluster, snapshot: Sna
     assert world.store.names() == ["slurm"]
 
 
-def test_stop_by_force_goes_on_by_record_when_the_cloud_lists_nothing(world, cluster, snapshot: Snapshot):
+def test_forced_stop_uses_recorded_ids_if_listing_fails(world, cluster, snapshot: Snapshot):
     class Mute(FakeCloud):
         mute = False
 
@@ -144,7 +144,7 @@ def test_stop_by_force_goes_on_by_record_when_the_cloud_lists_nothing(world, clu
     assert world.store.names() == []
 
 
-def test_destroying_one_node_waits_for_that_one_only(world, cluster):
+def test_destroying_one_node_does_not_wait_for_other_nodes(world, cluster):
     record = world.start(cluster).cluster
     began = world.cloud.clock.seconds
     left = destroy_nodes(record, world.tools, ["compute001"], wait=True)
@@ -154,14 +154,14 @@ def test_destroying_one_node_waits_for_that_one_only(world, cluster):
 
 
 @pytest.mark.parametrize("state", [NodeState.REMOVED, NodeState.LEAVING])
-def test_node_that_is_to_leave_is_forgotten_when_its_machine_is_destroyed(world, cluster, state):
+def test_destroying_leaving_node_removes_it_from_record(world, cluster, state):
     record = world.start(cluster).cluster
     record = record.with_nodes(replace(record.node("compute002"), state=state))
     assert destroy_nodes(record, world.tools, ["compute002"]).node("compute002") is None
     assert len(world.cloud.machines) == 2
 
 
-def test_start_leaves_the_machine_of_a_removed_node_alone_and_stop_destroys_it(world, cluster):
+def test_removed_node_is_ignored_by_start_and_destroyed_by_stop(world, cluster):
     record = world.start(cluster).cluster
     removed = replace(record.node("compute002"), state=NodeState.REMOVED)
     report = world.start(record.with_nodes(removed))
@@ -172,9 +172,7 @@ def test_start_leaves_the_machine_of_a_removed_node_alone_and_stop_destroys_it(w
 
 
 @pytest.mark.parametrize(("compute", "intervals"), [(2, 2), (300, 8)])
-def test_stop_looks_again_for_machines_of_a_call_that_a_crash_cut_short(
-    world, new_cluster, compute, intervals
-):
+def test_stop_polls_for_instances_from_interrupted_create_call(world, new_cluster, compute, intervals):
     """Their ids were never learnt, and the cloud lists them only after some seconds; of many after more."""
 
     class Late(FakeCloud):
@@ -192,7 +190,7 @@ def test_stop_looks_again_for_machines_of_a_call_that_a_crash_cut_short(
     assert (world.cloud.machines, world.store.names()) == ({}, [])
 
 
-def test_stop_waits_for_no_machine_that_the_cloud_refused_to_make(world, cluster):
+def test_stop_does_not_wait_for_instances_never_created(world, cluster):
     world.cloud.broken["compute001"] = InstanceError("There is no room.")
     record = world.start(cluster).cluster
     began = world.cloud.clock.now()

@@ -36,7 +36,7 @@ def shell(home):
 
 @pytest.mark.parametrize("unbuffered", ["", "1"])
 @pytest.mark.parametrize("command", COMMANDS)
-def test_results_that_cannot_be_written_are_a_failure_of_one_line(shell, command, unbuffered):
+def test_stdout_write_failure_is_reported_in_one_line(shell, command, unbuffered):
     done = shell(f"program {command} >/dev/full", PYTHONUNBUFFERED=unbuffered)
     assert done.returncode == ElastiClusterError.exit_code
     (line,) = done.stderr.splitlines()
@@ -45,12 +45,12 @@ def test_results_that_cannot_be_written_are_a_failure_of_one_line(shell, command
 
 
 @pytest.mark.parametrize("closed", [">&-", "<&- >&-", "<&- >&- 2>&-"])
-def test_closed_streams_are_no_mistake_in_the_program(shell, closed):
+def test_closed_streams_cause_no_error(shell, closed):
     done = shell(f"program list {closed}")
     assert (done.returncode, done.stderr) == (0, "")
 
 
-def test_reader_who_has_enough_is_no_error_to_be_told(shell):
+def test_broken_pipe_is_not_reported(shell):
     done = shell("program --help | true")
     assert done.stderr == ""
 
@@ -62,7 +62,7 @@ def test_reader_who_has_enough_is_no_error_to_be_told(shell):
         {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"},
     ],
 )
-def test_character_that_an_encoding_lacks_is_replaced(shell, env):
+def test_unencodable_character_is_replaced(shell, env):
     code = "from elasticluster.cli import streams; streams.prepare(); print('wide\\u2026')"
     done = shell(f'{sys.executable} -c "{code}"', **env)
     assert (done.returncode, done.stdout) == (0, "wide?\n")

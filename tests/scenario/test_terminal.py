@@ -75,7 +75,7 @@ def test_state_follows_the_lifecycle(world):
     assert world.ok("list") == piped
 
 
-def test_commands_name_a_start_in_progress_but_not_a_dead_one(world):
+def test_start_in_progress_is_reported_only_while_running(world):
     seen = {}
 
     def locked(_cluster):
@@ -97,7 +97,7 @@ def test_commands_name_a_start_in_progress_but_not_a_dead_one(world):
     assert read_states(world)[0] == "unconfigured"
 
 
-def test_start_suggests_open_and_commands_name_a_paused_cluster(world):
+def test_start_suggests_open_and_commands_report_paused_cluster(world):
     assert "elasticluster open" not in world.ok("start b")
     world.config["setup/test"].update(frontend_groups="ipython_controller", compute_groups="ipython_engine")
     open_page = world.run("start a").find_command("open a")
@@ -199,7 +199,7 @@ def test_terminal_merges_identical_failures(world):
     assert (output.count("compute00"), output.count("the-cause")) == (3, 1)
 
 
-def test_output_replaces_a_log_that_was_deleted_with_its_cluster(world):
+def test_full_output_is_printed_if_rollback_deletes_the_log(world):
     replace_setup(world, fail_task)
     output = world.run("start a --on-failure stop").output
     assert ".log" not in output

@@ -65,7 +65,7 @@ def cluster(home: Path) -> Iterator[Cluster]:
     assert list((home / "machines").iterdir()) == []
 
 
-def test_cluster_on_a_cloud_of_a_third_party_is_set_up_by_its_provider(home: Path, cluster: Cluster) -> None:
+def test_third_party_cloud_and_setup_providers_work_together(home: Path, cluster: Cluster) -> None:
     report = cluster.bring_up(StartOptions())
     assert report.verdict is Verdict.NOT_VERIFIED
     assert sorted((home / "told").read_text().splitlines()) == ["worker001 one two", "worker002 one two"]
@@ -75,7 +75,7 @@ def test_cluster_on_a_cloud_of_a_third_party_is_set_up_by_its_provider(home: Pat
     assert len((home / "told").read_text().splitlines()) == 4
 
 
-def test_failure_of_a_third_partys_setup_is_not_ready(
+def test_third_party_setup_failure_leaves_cluster_not_ready(
     home: Path, cluster: Cluster, caplog: pytest.LogCaptureFixture, snapshot: Snapshot
 ) -> None:
     (home / "script.sh").write_text("echo no disk >&2; exit 3\n")
@@ -86,7 +86,7 @@ def test_failure_of_a_third_partys_setup_is_not_ready(
     assert cluster.setup()
 
 
-def test_new_process_finds_the_machines_of_a_third_partys_cloud(home: Path, cluster: Cluster) -> None:
+def test_reloaded_cluster_finds_third_party_instances(home: Path, cluster: Cluster) -> None:
     cluster.start()
     same = JsonRepository(str(home / "storage")).get("loop")
     assert same.record == cluster.record
@@ -115,7 +115,7 @@ def test_new_process_finds_the_machines_of_a_third_partys_cloud(home: Path, clus
         ),
     ],
 )
-def test_mistake_in_a_third_partys_section_is_located(
+def test_third_party_section_error_is_reported_with_location(
     home: Path, right: str, wrong: str, location: str, values: list[str], snapshot: Snapshot
 ) -> None:
     write(home, CONFIG.replace(right, wrong))

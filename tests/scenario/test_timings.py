@@ -60,7 +60,7 @@ def start(cluster):
     return cluster.last_trace
 
 
-def test_trace_of_a_third_partys_cloud_counts_its_verbs(cluster):
+def test_trace_records_third_party_provider_calls(cluster):
     assert cluster.last_trace is None
     trace = start(cluster)
     assert trace.action == "start"
@@ -71,7 +71,7 @@ def test_trace_of_a_third_partys_cloud_counts_its_verbs(cluster):
     assert {call.verb for call in trace.calls} == {"start_instance", "is_instance_running", "get_ips"}
 
 
-def test_cluster_that_is_stopped_leaves_no_trace(cluster, repository):
+def test_stop_deletes_the_trace_file(cluster, repository):
     start(cluster)
     path = Path(repository.store.trace_path("mine"))
     assert "password" not in path.read_text()
@@ -80,12 +80,12 @@ def test_cluster_that_is_stopped_leaves_no_trace(cluster, repository):
     assert cluster.last_trace is None
 
 
-def test_trace_is_no_cluster(cluster, repository):
+def test_trace_file_is_not_listed_as_a_cluster(cluster, repository):
     start(cluster)
     assert [one.name for one in repository.get_all()] == ["mine"]
 
 
-def test_pause_is_traced_although_the_cloud_cannot_do_it(cluster, snapshot: Snapshot):
+def test_unsupported_pause_is_still_traced(cluster, snapshot: Snapshot):
     start(cluster)
     with snapshot.raises(InstanceError, "mine"):
         cluster.pause()
@@ -127,20 +127,20 @@ PARTIAL = (
 )
 
 
-def test_cluster_without_a_trace_is_said_in_one_line_and_no_error(listed, snapshot: Snapshot):
+def test_missing_trace_is_reported_without_failing(listed, snapshot: Snapshot):
     status, printed = listed("--timings")
     assert (status, printed.splitlines()) == (0, [snapshot("mine")])
     status, printed = listed("--timings", "--json")
     assert (status, json.loads(printed)["timings"]) == (0, None)
 
 
-def test_listing_without_timings_is_as_ever(listed):
+def test_listing_omits_timings_by_default(listed):
     plain = listed()
     assert listed(trace=PARTIAL) == plain
     assert "timings" not in json.loads(listed("--json")[1])
 
 
-def test_timings_of_a_killed_command_are_shown_as_far_as_they_go(listed, snapshot: Snapshot):
+def test_killed_command_shows_partial_timings(listed, snapshot: Snapshot):
     status, printed = listed("--timings", trace=PARTIAL)
     assert status == 0
     assert printed.splitlines()[0] == snapshot("start", "0.5 s")

@@ -122,7 +122,7 @@ def test_totals_include_removed_nodes_and_exclude_pauses(world, price):
 
 
 @pytest.mark.parametrize("price", ["", 2])
-def test_node_that_was_stopped_from_outside_makes_the_total_an_upper_bound(world, price):
+def test_externally_stopped_node_makes_total_an_upper_bound(world, price):
     world.config["cluster/a"]["hourly_cost"] = price
     world.ok("start a")
     MemoryProvider.service.set_state(world.records()["a"].nodes[1].instance_id, InstanceState.STOPPED)
@@ -135,7 +135,7 @@ def test_node_that_was_stopped_from_outside_makes_the_total_an_upper_bound(world
 
 
 @pytest.mark.parametrize(("price", "before"), [("", None), (2, hours(2))])
-def test_cluster_from_an_earlier_release_shows_what_is_known(world, price, before):
+def test_cluster_from_earlier_release_shows_partial_usage(world, price, before):
     world.config["cluster/a"]["hourly_cost"] = price
     world.ok("start a")
     rewrite_record(world, lambda cluster: cluster["ledger"].update(uptime=None))
@@ -153,7 +153,7 @@ def test_cluster_from_an_earlier_release_shows_what_is_known(world, price, befor
     assert len(usage["missing"]) == 1
 
 
-def test_users_count_each_job_once_and_every_run(world):
+def test_user_totals_deduplicate_jobs_but_count_reruns(world):
     world.ok("start a")
     report(
         world,
@@ -170,7 +170,7 @@ def test_users_count_each_job_once_and_every_run(world):
     ]
 
 
-def test_later_reports_update_jobs_and_keep_those_that_the_scheduler_forgot(world):
+def test_later_reports_update_jobs_and_keep_purged_jobs(world):
     world.ok("start a")
     report(world, job(1), job(2, "running"), job(3, "running"), job(4, "pending"), time=NOW + 5 * HOUR)
     read(world)
@@ -185,7 +185,7 @@ def test_later_reports_update_jobs_and_keep_those_that_the_scheduler_forgot(worl
     ]
 
 
-def test_jobs_of_a_paused_cluster_survive_its_stop(world):
+def test_job_history_survives_stopping_a_paused_cluster(world):
     world.ok("start a")
     report(world, job(1), job(2, "running"))
     world.ok("pause a -y")
@@ -195,7 +195,7 @@ def test_jobs_of_a_paused_cluster_survive_its_stop(world):
     assert (list_states(usage), usage["missing"]) == ([("1", "completed"), ("2", "interrupted")], [])
 
 
-def test_jobs_since_a_resume_are_reported_as_missing_if_the_nodes_powered_off(world):
+def test_jobs_are_reported_missing_after_unexpected_power_off(world):
     for command in ("start a", "pause a -y", "resume a"):
         world.ok(command)
     for node in world.records()["a"].nodes:
@@ -275,7 +275,7 @@ def test_usage_survives_gc(world):
     assert usage["stopped"]
 
 
-def test_failed_start_that_is_rolled_back_has_totals(world):
+def test_rolled_back_start_has_usage_totals(world):
     world.config["cluster/a"] |= {"hourly_cost": 2, "start_failure": "stop"}
     world.nodes.setup_fails = True
     assert world.run("start a").code
@@ -284,7 +284,7 @@ def test_failed_start_that_is_rolled_back_has_totals(world):
     assert usage["cost"] > 0
 
 
-def test_clusters_that_reuse_a_name_stay_apart(world):
+def test_clusters_with_same_name_have_separate_usage(world):
     for number in (1, 2):
         world.ok("start a")
         report(world, job(number))
@@ -297,7 +297,7 @@ def test_clusters_that_reuse_a_name_stay_apart(world):
     assert re.search(r"alice +2 +4.00", overview)
 
 
-def test_object_that_is_started_again_adds_to_its_totals(world):
+def test_restarted_cluster_object_accumulates_totals(world):
     cluster = world.creator().create_cluster("a")
     for _ in range(2):
         cluster.start()
@@ -308,7 +308,7 @@ def test_object_that_is_started_again_adds_to_its_totals(world):
     assert cluster.usage().node_hours == hours(4)
 
 
-def test_python_api_returns_what_the_command_prints(world):
+def test_python_api_matches_cli_output(world):
     world.ok("start a")
     report(world, job(1, cpu_time=HOUR))
     cluster = elasticluster.load("a")
@@ -324,7 +324,7 @@ def test_python_api_returns_what_the_command_prints(world):
 @pytest.mark.parametrize(
     "name", ["=1+1", " @SUM(A1)", "a;-2+3", '+a,"b"\n1,2', "\x1b]0;title\x07\r", "\t=1", "\ud800\u202e"]
 )
-def test_job_names_stay_text(world, name):
+def test_job_names_are_escaped_in_terminal_and_csv_output(world, name):
     world.ok("start a")
     report(world, job(name, name=name, user=name, nodes=name), missing=[name])
     assert read(world)["jobs"][0]["name"] == name
@@ -386,7 +386,7 @@ def test_oldest_jobs_are_dropped_at_the_size_limit(world, monkeypatch):
     assert (usage["jobs"][-1]["id"], len(usage["missing"])) == ("19", 1)
 
 
-def test_batch_system_without_a_usage_script_is_named(world):
+def test_batch_system_without_usage_script_is_reported(world):
     world.config["setup/test"] |= {"frontend_groups": "pbspro_master", "compute_groups": "pbspro_worker"}
     cluster = world.creator().create_cluster("a")
     cluster.start()
@@ -395,12 +395,12 @@ def test_batch_system_without_a_usage_script_is_named(world):
     assert "pbspro" in read(world)["missing"][0]
 
 
-def test_unknown_cluster_is_an_error_and_no_clusters_are_not(world):
+def test_unknown_cluster_is_an_error_but_empty_history_is_not(world):
     assert world.run("usage nope").code == ClusterNotFound.exit_code
     assert read_all(world) == []
 
 
-def test_query_that_outlasts_a_stop_does_not_overwrite_the_final_jobs(world, monkeypatch):
+def test_query_concurrent_with_stop_does_not_overwrite_final_jobs(world, monkeypatch):
     world.ok("start a")
     report(world, job(1), job(2, "running"))
 

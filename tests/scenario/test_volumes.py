@@ -75,7 +75,7 @@ def test_volume_with_raw_data_is_rejected_every_time(world, tag):
     assert world.nodes.disks[volume.uuid] == RAW_DATA
 
 
-def test_new_volume_may_read_as_random_bytes(world):
+def test_new_volume_with_random_bytes_is_formatted(world):
     world.nodes.new_disk = RANDOM
     world.ok("start a")
     assert world.nodes.disks == {get_volume(world).uuid: EXT4}
@@ -103,7 +103,7 @@ def test_volume_survives_renaming_the_host_and_user(world, monkeypatch):
 
 
 @on("fake", "ec2", "google", "openstack")
-def test_another_computer_must_adopt_a_volume(world):
+def test_volume_from_another_host_requires_adoption(world):
     world.ok("start a")
     assert world.run("volumes --adopt results --yes", computer="desktop").code == os.EX_CANTCREAT
     stop(world)
@@ -190,7 +190,7 @@ def test_ebs_volume_gets_iops_and_the_boot_disks_encryption(world):
 
 
 @on("google")
-def test_disk_type_follows_the_serving_nodes_flavor(world):
+def test_disk_type_depends_on_volume_server_flavor(world):
     edit(world, compute_nodes=1)
     world.config["cluster/a/frontend"] = {"flavor": "n4-standard-2"}
     world.ok("start a")

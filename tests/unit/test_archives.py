@@ -59,7 +59,7 @@ def transfer(source: Place, target: Place, *, keys: bool = False, **options: Any
 # -- export ----------------------------------------------------------------------------------------
 
 
-def test_export_leaves_keys_and_secrets_out_and_says_so(source: Place) -> None:
+def test_export_omits_keys_and_secrets_and_lists_the_omissions(source: Place) -> None:
     file, archive = export_cluster(source.creator, "slurm", str(source.path / "out"))
     assert file == source.path / "out.zip"
     assert archive.left_out == ("key", "secrets.munge_key", "secrets.ssh_ca_key")
@@ -70,7 +70,7 @@ def test_export_leaves_keys_and_secrets_out_and_says_so(source: Place) -> None:
         assert secret not in everything
 
 
-def test_export_with_keys_holds_everything(source: Place) -> None:
+def test_export_with_keys_includes_everything(source: Place) -> None:
     file, archive = export_cluster(source.creator, "slurm", str(source.path / "out.zip"), keys=True)
     assert (file, archive.left_out) == (source.path / "out.zip", ())
     assert read(file) == archive
@@ -78,20 +78,20 @@ def test_export_with_keys_holds_everything(source: Place) -> None:
     assert archive.private_key == (source.storage / "slurm.key").read_bytes()
 
 
-def test_exported_file_is_private_and_stands_alone(source: Place) -> None:
+def test_export_is_private_and_leaves_no_temporary_files(source: Place) -> None:
     file, _ = export_cluster(source.creator, "slurm", str(source.path / "out"))
     assert file.stat().st_mode & 0o777 == 0o600
     assert sorted(path.name for path in source.path.iterdir()) == ["config", "out.zip", "storage"]
 
 
-def test_export_goes_into_the_present_folder_by_default(
+def test_export_defaults_to_the_current_directory(
     source: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
     assert export_cluster(source.creator, "slurm")[0] == tmp_path / "slurm.zip"
 
 
-def test_export_replaces_a_file_only_if_told_to(source: Place, snapshot: Snapshot) -> None:
+def test_export_replaces_a_file_only_with_overwrite(source: Place, snapshot: Snapshot) -> None:
     file = source.path / "out.zip"
     file.write_text("precious")
     with pytest.raises(UsageError) as caught:
@@ -106,7 +106,7 @@ def test_export_replaces_a_file_only_if_told_to(source: Place, snapshot: Snapsho
     ("path", "problem"),
     [("none/out", ["out.zip"]), ("folder", ["folder.zip"])],
 )
-def test_export_to_a_place_that_takes_no_file_is_refused(
+def test_export_to_an_invalid_path_is_rejected(
     source: Place, path: str, problem: list[str], snapshot: Snapshot
 ) -> None:
     (source.path / "folder.zip").mkdir()
@@ -114,7 +114,7 @@ def test_export_to_a_place_that_takes_no_file_is_refused(
         export_cluster(source.creator, "slurm", str(source.path / path), overwrite=True)
 
 
-def test_export_of_an_unknown_cluster_makes_nothing(target: Place) -> None:
+def test_exporting_an_unknown_cluster_creates_no_file(target: Place) -> None:
     with pytest.raises(ClusterNotFound):
         export_cluster(target.creator, "slurm", str(target.path / "out"))
     assert sorted(path.name for path in target.path.iterdir()) == ["config"]
@@ -140,13 +140,13 @@ def hold_lock(place: Place, name: str) -> Iterator[None]:
         os.waitpid(pid, 0)
 
 
-def test_export_of_a_cluster_that_is_worked_on_is_refused(source: Place) -> None:
+def test_exporting_a_locked_cluster_is_rejected(source: Place) -> None:
     with hold_lock(source, "slurm"), pytest.raises(ClusterLocked):
         export_cluster(source.creator, "slurm", str(source.path / "out"))
     assert not (source.path / "out.zip").exists()
 
 
-def test_secrets_in_arguments_variables_and_texts_are_left_out() -> None:
+def test_secrets_in_arguments_variables_and_strings_are_omitted() -> None:
     cluster = replace(
         CLUSTER,
         cloud=ComponentRef(type="none:Such", args={"os_password": "p", "url": "http://me:pw@x", "zone": "a"}),
@@ -180,7 +180,7 @@ def test_secrets_in_arguments_variables_and_texts_are_left_out() -> None:
     assert (shown.nodes[0].spec.image_userdata, shown.nodes[0].spec.extra) == ("", {})
 
 
-def test_value_that_a_secret_was_put_into_is_left_out() -> None:
+def test_value_containing_a_secret_is_omitted() -> None:
     variables = {"compute": {"munge_key": "hunter22", "greeting": "welcome hunter22", "size": "1"}}
     cluster = replace(CLUSTER, setup=replace(CLUSTER.setup, args={"environment_vars": variables}))
     shown, left_out = without_secrets(cluster)
@@ -192,7 +192,7 @@ def test_value_that_a_secret_was_put_into_is_left_out() -> None:
     assert shown.setup.args["environment_vars"]["compute"] == {}
 
 
-def test_list_with_a_secret_in_it_is_left_out() -> None:
+def test_list_containing_a_secret_is_omitted() -> None:
     users = [{"name": "bob", "password": "p"}]
     options = {"users": users, "opts": ["--token=x"], "names": ["a", "b"]}
     shown, left_out = without_secrets(
@@ -207,7 +207,7 @@ def test_list_with_a_secret_in_it_is_left_out() -> None:
     assert shown.extra == shown.setup.args["environment_vars"]["compute"] == {"names": ["a", "b"]}
 
 
-def test_file_that_is_no_key_is_not_exported_as_one(source: Place, snapshot: Snapshot) -> None:
+def test_export_rejects_an_invalid_key_file(source: Place, snapshot: Snapshot) -> None:
     key = with_named_key(source)
     key.write_text("root:x:0:0")
     with snapshot.raises(KeypairError, key):
@@ -218,7 +218,9 @@ def test_file_that_is_no_key_is_not_exported_as_one(source: Place, snapshot: Sna
 @pytest.mark.parametrize(
     ("path", "file"), [("folder/", "folder/slurm.zip"), ("folder", "folder/slurm.zip"), ("a.ZIP", "a.ZIP")]
 )
-def test_export_goes_into_a_folder_and_adds_no_second_ending(source: Place, path: str, file: str) -> None:
+def test_export_accepts_a_directory_and_avoids_a_double_extension(
+    source: Place, path: str, file: str
+) -> None:
     (source.path / "folder").mkdir()
     assert export_cluster(source.creator, "slurm", f"{source.path}/{path}")[0] == source.path / file
 
@@ -226,7 +228,7 @@ def test_export_goes_into_a_folder_and_adds_no_second_ending(source: Place, path
 # -- import ----------------------------------------------------------------------------------------
 
 
-def test_cluster_with_keys_is_the_same_there(source: Place, target: Place) -> None:
+def test_export_and_import_with_keys_preserves_the_cluster(source: Place, target: Place) -> None:
     imported = transfer(source, target, keys=True)
     assert target.store.load("slurm") == CLUSTER
     assert target.files() == ["slurm.json", "slurm.key", "slurm.key.pub", "slurm.known_hosts"]
@@ -236,7 +238,7 @@ def test_cluster_with_keys_is_the_same_there(source: Place, target: Place) -> No
     assert (imported.left_out, imported.passed_over, imported.missing) == ((), (), ())
 
 
-def test_cluster_without_keys_is_known_there_and_says_what_it_lacks(source: Place, target: Place) -> None:
+def test_import_without_keys_reports_the_missing_items(source: Place, target: Place) -> None:
     imported = transfer(source, target)
     assert target.files() == ["slurm.json", "slurm.known_hosts"]
     assert imported.left_out == ("key", "secrets.munge_key", "secrets.ssh_ca_key")
@@ -247,14 +249,12 @@ def test_cluster_without_keys_is_known_there_and_says_what_it_lacks(source: Plac
     assert imported.cluster.key_pair().private_path == imported.key_place
 
 
-def test_cluster_without_its_secrets_is_set_up_as_a_whole_before_it_grows(
-    source: Place, target: Place
-) -> None:
+def test_cluster_imported_without_secrets_is_not_ready(source: Place, target: Place) -> None:
     transfer(source, target)
     assert not target.store.load("slurm").ready
 
 
-def test_given_key_is_used_where_it_is(source: Place, target: Place) -> None:
+def test_key_given_on_import_is_used_in_place(source: Place, target: Place) -> None:
     key = target.path / "mine"
     for end in ("", ".pub"):
         shutil.copy(source.storage / f"slurm.key{end}", f"{key}{end}")
@@ -265,7 +265,7 @@ def test_given_key_is_used_where_it_is(source: Place, target: Place) -> None:
     assert target.files() == ["slurm.json", "slurm.known_hosts"]
 
 
-def test_another_key_than_the_clusters_is_refused(source: Place, target: Place, snapshot: Snapshot) -> None:
+def test_import_rejects_a_mismatched_key(source: Place, target: Place, snapshot: Snapshot) -> None:
     key = target.write_key("mine")
     with pytest.raises(KeypairError) as caught:
         transfer(source, target, key=str(key))
@@ -281,9 +281,7 @@ def with_named_key(source: Place) -> Path:
     return key
 
 
-def test_key_that_the_template_named_is_taken_along_and_its_paths_changed(
-    source: Place, target: Place
-) -> None:
+def test_configured_key_is_copied_and_its_paths_updated(source: Place, target: Place) -> None:
     key = with_named_key(source)
     transfer(source, target, keys=True)
     login = target.store.load("slurm").login
@@ -292,7 +290,7 @@ def test_key_that_the_template_named_is_taken_along_and_its_paths_changed(
     assert (target.storage / "slurm.key").read_bytes() == key.read_bytes()
 
 
-def test_key_that_the_template_named_is_found_where_it_is_the_same(source: Place, target: Place) -> None:
+def test_configured_key_is_reused_if_present_at_the_same_path(source: Place, target: Place) -> None:
     key = with_named_key(source)
     imported = transfer(source, target)
     assert (imported.key_place, "key" in imported.left_out) == (str(key), False)
@@ -307,27 +305,27 @@ def test_imported_cluster_can_be_renamed(source: Place, target: Place) -> None:
     assert target.store.load("other") == replace(CLUSTER, name="other")
 
 
-def test_import_refuses_a_name_that_exists(source: Place, target: Place, snapshot: Snapshot) -> None:
+def test_import_rejects_an_existing_name(source: Place, target: Place, snapshot: Snapshot) -> None:
     target.store.save(replace(CLUSTER, uuid="99999999-2222-4333-8444-555555555555"))
     with pytest.raises(ClusterConflict) as caught:
         transfer(source, target)
     assert str(caught.value) == snapshot("slurm", "--rename")
 
 
-def test_import_refuses_a_cluster_that_is_here_under_another_name(source: Place, snapshot: Snapshot) -> None:
+def test_import_rejects_a_cluster_already_stored_under_another_name(
+    source: Place, snapshot: Snapshot
+) -> None:
     with snapshot.raises(ClusterConflict, "slurm"):
         transfer(source, source, name="twin")
 
 
-def test_import_refuses_an_impossible_name(source: Place, target: Place, snapshot: Snapshot) -> None:
+def test_import_rejects_an_invalid_name(source: Place, target: Place, snapshot: Snapshot) -> None:
     with snapshot.raises(ConfigurationError, "../x"):
         transfer(source, target, name="../x")
     assert target.files() == []
 
 
-def test_import_leaves_the_key_of_a_lost_cluster_alone(
-    source: Place, target: Place, snapshot: Snapshot
-) -> None:
+def test_import_does_not_overwrite_an_orphaned_key(source: Place, target: Place, snapshot: Snapshot) -> None:
     target.store.key_pair(replace(CLUSTER, nodes=()))
     before = (target.storage / "slurm.key").read_bytes()
     with snapshot.raises(ClusterConflict, "slurm"):
@@ -335,16 +333,14 @@ def test_import_leaves_the_key_of_a_lost_cluster_alone(
     assert (target.storage / "slurm.key").read_bytes() == before
 
 
-def test_import_that_is_on_its_way_under_another_name_is_waited_for_by_none(
-    source: Place, target: Place
-) -> None:
+def test_concurrent_import_under_another_name_is_rejected(source: Place, target: Place) -> None:
     """By its UUID: there is no record yet."""
     with hold_lock(target, CLUSTER.uuid), pytest.raises(ClusterLocked):
         transfer(source, target, name="twin")
     assert target.files() == []
 
 
-def test_secret_of_the_cloud_is_taken_from_the_configuration(source: Place, target: Place) -> None:
+def test_import_restores_cloud_secrets_from_the_configuration(source: Place, target: Place) -> None:
     cloud = ComponentRef(type="docker", section="work", args={"docker_host": "tcp://me:pw@example.org"})
     source.store.save(replace(CLUSTER, cloud=cloud))
     assert "cloud.docker_host" in transfer(source, target).left_out
@@ -383,7 +379,7 @@ def add_cloud_password(source: Place, tmp_path: Path, monkeypatch: pytest.Monkey
     return args
 
 
-def test_password_of_the_cloud_is_taken_for_the_same_place_only(
+def test_cloud_password_is_restored_only_for_the_same_endpoint(
     source: Place, target: Place, add_cloud_password: dict[str, str]
 ) -> None:
     (target.path / "config").write_text(SECTION)
@@ -399,9 +395,7 @@ def test_password_of_the_cloud_is_taken_for_the_same_place_only(
 
 
 @pytest.mark.usefixtures("add_cloud_password")
-def test_archive_gets_nothing_that_is_no_secret_by_saying_that_it_was_left_out(
-    source: Place, target: Place
-) -> None:
+def test_forged_omission_list_cannot_read_local_settings(source: Place, target: Place) -> None:
     (target.path / "config").write_text(SECTION)
     file, archive = export_cluster(source.creator, "slurm", str(source.path / "out"))
     file.write_bytes(write(replace(archive, left_out=("cloud.token_name", "cloud.url")), b""))
@@ -409,7 +403,7 @@ def test_archive_gets_nothing_that_is_no_secret_by_saying_that_it_was_left_out(
     assert "token_name" not in record.cloud.args
 
 
-def test_password_of_the_cloud_is_taken_whenever_the_configuration_has_it(
+def test_cloud_password_configured_after_import_is_picked_up(
     source: Place, target: Place, add_cloud_password: dict[str, str]
 ) -> None:
     transfer(source, target)
@@ -420,7 +414,7 @@ def test_password_of_the_cloud_is_taken_whenever_the_configuration_has_it(
     assert loaded.record.cloud.args == {**add_cloud_password, "password": None}
 
 
-def test_what_an_archive_makes_this_computer_run_is_named(source: Place, target: Place) -> None:
+def test_import_lists_settings_that_run_local_commands(source: Place, target: Place) -> None:
     setup = ComponentRef(
         type="ansible", args={"groups": {}, "before": "/none.yml", "ansible_command": "run me"}
     )
@@ -462,19 +456,19 @@ def test_what_an_archive_makes_this_computer_run_is_named(source: Place, target:
         ({"setup": ComponentRef(type="subprocess:Popen")}, "setup.type=subprocess:Popen"),
     ],
 )
-def test_setting_that_may_run_a_program_here_is_told_before_anything_is_stored(
+def test_executable_setting_needs_confirmation_before_import(
     source: Place, target: Place, change: dict[str, Any], setting: str
 ) -> None:
     source.store.save(replace(CLUSTER, **change))
     assert setting in settings_to_confirm(source, target, keys=True)
 
 
-def test_key_of_the_one_who_imports_is_told_before_it_is_used(source: Place, target: Place) -> None:
+def test_using_a_local_key_needs_confirmation(source: Place, target: Place) -> None:
     key = with_named_key(source)
     assert settings_to_confirm(source, target) == [f"login.user_key_private={key}"]
 
 
-def test_nothing_is_asked_of_an_archive_that_runs_nothing(source: Place, target: Place) -> None:
+def test_harmless_archive_needs_no_confirmation(source: Place, target: Place) -> None:
     source.store.save(replace(CLUSTER, setup=ansible(ansible_forks="9", sudo=True)))
     transfer(source, target, agree=lambda _: pytest.fail("asked"))
 
@@ -495,7 +489,7 @@ def settings_to_confirm(source: Place, target: Place, *, keys: bool = False) -> 
     return list(caught.value.args)
 
 
-def test_archive_of_the_original_is_imported_with_its_keys(target: Place) -> None:
+def test_legacy_archive_is_imported_with_its_keys(target: Place) -> None:
     key = target.write_key("id_rsa")
     node = {"name": "frontend001", "instance_id": "i-9", "ips": ["192.0.2.9"], "image_user": "ubuntu"}
     state: dict[str, Any] = {
@@ -520,7 +514,7 @@ def test_archive_of_the_original_is_imported_with_its_keys(target: Place) -> Non
     assert (imported.left_out, imported.cluster.record.cloud.type) == ((), "")
 
 
-def test_refused_archive_leaves_nothing(target: Place, snapshot: Snapshot) -> None:
+def test_rejected_archive_leaves_no_files(target: Place, snapshot: Snapshot) -> None:
     file = target.path / "bad.zip"
     file.write_bytes(b"PK")
     with snapshot.raises(StateError, "bad.zip"):
@@ -528,9 +522,7 @@ def test_refused_archive_leaves_nothing(target: Place, snapshot: Snapshot) -> No
     assert target.files() == []
 
 
-def test_cluster_that_cannot_be_stored_leaves_nothing(
-    source: Place, target: Place, snapshot: Snapshot
-) -> None:
+def test_failed_save_during_import_leaves_no_files(source: Place, target: Place, snapshot: Snapshot) -> None:
     (target.storage / ".slurm.json.new").mkdir(parents=True)
     with snapshot.raises(StateError, "slurm.json"):
         transfer(source, target, keys=True)

@@ -93,14 +93,14 @@ def assert_none(offenders: list[str]) -> None:
     assert not offenders, "\n".join(["over the budget:", *offenders])
 
 
-def test_functions_parameters() -> None:
+def test_functions_stay_within_the_parameter_limit() -> None:
     def allowed(function: Found) -> int:
         return DOCUMENTED_SIGNATURES.get(function.name, MAX_PARAMETERS)
 
     assert_none([f"{f.place}: {len(f.parameters)}" for f in functions() if len(f.parameters) > allowed(f)])
 
 
-def test_documented_signatures_are_all_needed() -> None:
+def test_parameter_limit_exemptions_are_all_needed() -> None:
     counts = {function.name: len(function.parameters) for function in functions()}
     wide = {name: count for name, count in counts.items() if count > MAX_PARAMETERS}
     assert wide == DOCUMENTED_SIGNATURES
@@ -114,7 +114,7 @@ def is_call_that_prints_or_exits(node: ast.AST) -> bool:
     return isinstance(node.func, ast.Name) and node.func.id in {"print", "exit", "quit", "input"}
 
 
-def test_only_the_command_line_prints_and_exits() -> None:
+def test_only_the_cli_prints_or_exits() -> None:
     silent = [p for p in files() if not p.relative_to(SOURCE).as_posix().startswith(MAY_PRINT_AND_EXIT)]
     found = [
         f"{path.relative_to(SOURCE)}:{node.lineno}"

@@ -79,11 +79,11 @@ def scan_core():
     return {name: found for name in core if (found := find_names(files[name]))}
 
 
-def test_core_names_no_cloud_or_scheduler():
+def test_core_code_mentions_no_cloud_or_scheduler():
     assert {name: found for name, found in scan_core().items() if not matches(name, EXCEPTIONS)} == {}
 
 
-def test_every_exception_is_needed():
+def test_every_exemption_is_needed():
     assert [p for p in EXCEPTIONS if not any(fnmatchcase(name, p) for name in scan_core())] == []
 
 
@@ -99,6 +99,6 @@ def test_every_exception_is_needed():
         ("a.sh", "true # like Slurm", False),
     ],
 )
-def test_scan_reads_code_but_not_prose(tmp_path, name, text, found):
+def test_scan_checks_code_but_ignores_prose(tmp_path, name, text, found):
     (tmp_path / name).write_text(text)
     assert bool(find_names(tmp_path / name)) == found

@@ -257,7 +257,7 @@ def test_signature_is_as_documented(path: str, text: str) -> None:
 
 
 @pytest.mark.parametrize("name", ROOT_NAMES)
-def test_root_has_the_documented_name(name: str) -> None:
+def test_package_exports_the_documented_name(name: str) -> None:
     assert getattr(elasticluster, name) is not None
     assert name in dir(elasticluster)
 
@@ -271,43 +271,43 @@ def test_root_has_the_documented_name(name: str) -> None:
         ("utils", ["elasticluster.utils"]),
     ],
 )
-def test_module_that_cannot_work_any_more_says_so(
+def test_removed_module_raises_a_helpful_import_error(
     module: str, message: list[str], snapshot: Snapshot
 ) -> None:
     with snapshot.raises(ImportError, *message):
         import_module(f"elasticluster.{module}")
 
 
-def test_program_of_version_1_3_finds_the_default_configuration() -> None:
+def test_version_1_3_main_module_api_is_available() -> None:
     from elasticluster.__main__ import ElastiCluster, main
 
     assert ElastiCluster.default_configuration_file == str(Path("~/.elasticluster/config").expanduser())
     assert inspect.signature(main) == inspect.signature(found("elasticluster.main:main"))
 
 
-def test_version_of_the_package_is_told() -> None:
+def test_version_attribute_matches_package_metadata() -> None:
     assert elasticluster.__version__ == metadata.version("elasticluster")
 
 
-def test_root_refuses_unknown_names_as_any_module() -> None:
+def test_unknown_package_attribute_raises_attribute_error() -> None:
     with pytest.raises(AttributeError, match="module 'elasticluster' has no attribute 'Clutser'"):
         _ = elasticluster.Clutser
 
 
 @pytest.mark.parametrize("name", MODULES)
-def test_documented_module_is_there(name: str) -> None:
+def test_documented_module_exists(name: str) -> None:
     assert import_module(f"elasticluster.{name}").__doc__
 
 
 @pytest.mark.parametrize("name", COMMANDS)
-def test_documented_command_is_there(name: str) -> None:
+def test_documented_command_exists(name: str) -> None:
     from elasticluster import subcommands
 
     assert issubclass(getattr(subcommands, name), subcommands.AbstractCommand)
 
 
 @pytest.mark.parametrize("name", EXCEPTIONS)
-def test_documented_exception_is_there(name: str) -> None:
+def test_documented_exception_exists(name: str) -> None:
     assert issubclass(getattr(exceptions, name), exceptions.ElastiClusterError)
 
 
@@ -326,7 +326,7 @@ def test_class_attributes_have_the_documented_values() -> None:
     assert Creator.DEFAULT_STORAGE_PATH == "~/.elasticluster/storage"
 
 
-def test_public_methods_are_typed_and_described() -> None:
+def test_public_methods_have_annotations_and_docstrings() -> None:
     classes = [found(path) for path in SIGNATURES if isinstance(found(path), type)]
     lacking = [
         f"{kind.__qualname__}.{name}"

@@ -74,7 +74,7 @@ def test_missing_prerequisite_fails_only_in_ci(run_pytest, ci: str, option: str,
 
 
 @pytest.mark.parametrize(("group", "expected"), [("ec2", []), ("lifecycle", ["docker"])])
-def test_only_selected_tests_have_prerequisites(run_pytest, tmp_path, group, expected) -> None:
+def test_prerequisites_are_listed_only_for_selected_tests(run_pytest, tmp_path, group, expected) -> None:
     run_pytest(f"--collect-only --level=integration --group={group} --write-prerequisites=needs")
     assert (tmp_path / "needs").read_text().split() == expected
 
@@ -86,7 +86,7 @@ def test_unknown_name_is_a_usage_error(run_pytest, option: str) -> None:
     assert "'typo'" in done.stderr
 
 
-def test_tables_name_existing_tests() -> None:
+def test_selection_tables_refer_to_existing_tests() -> None:
     for table in (*(selectors for _, selectors in levels.GROUPS), *levels.REQUIRES.values()):
         for selector in table:
             assert "::" not in selector, "use a marker to select a function"

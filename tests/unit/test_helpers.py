@@ -9,7 +9,7 @@ class Registry:
     """A sample singleton."""
 
 
-def test_singleton_has_one_object_which_is_of_its_class():
+def test_singleton_returns_one_instance_and_supports_isinstance():
     only = Singleton(Registry)
     assert only.Instance() is only.Instance()
     assert isinstance(only.Instance(), only)

@@ -22,7 +22,7 @@ def test_volume_accepts_common_spellings(text):
         ("a:1:/data:g p", "g p"),
     ],
 )
-def test_volume_error_names_the_invalid_field(text, field):
+def test_volume_error_identifies_the_invalid_field(text, field):
     with pytest.raises(ValueError, match=f"'{field}'"):
         VolumeSpec.parse(text)
 

@@ -22,23 +22,23 @@ cluster_names = st.from_regex(r"[A-Za-z0-9][A-Za-z0-9._+-]{0,99}", fullmatch=Tru
 
 
 @pytest.mark.parametrize("name", ["slurm", "slurm+pvfs2", "slurm13.04", "slurm_xl", "13.04", "My-Cluster"])
-def test_cluster_names_in_use_are_legal(name):
+def test_common_cluster_names_are_valid(name):
     assert check_cluster_name(name) == name
 
 
 @pytest.mark.parametrize("name", ["", ".", "..", "../x", "a/b", "a b", "-a", "ä", "a\n", "x" * 101])
-def test_cluster_names_that_no_file_takes_are_refused(name, snapshot: Snapshot):
+def test_cluster_names_invalid_as_file_names_are_rejected(name, snapshot: Snapshot):
     with snapshot.raises(ConfigurationError):
         check_cluster_name(name)
 
 
 @pytest.mark.parametrize("kind", ["compute", "hadoop-data", "X", "2fast", "pvfs2-nodes"])
-def test_kinds_in_use_are_legal(kind):
+def test_common_kind_names_are_valid(kind):
     assert check_kind(kind) == kind
 
 
 @pytest.mark.parametrize("kind", ["", "pvfs2", "-a", "a_b", "a.b", "a b", "7"])
-def test_kinds_that_no_host_name_takes_are_refused(kind, snapshot: Snapshot):
+def test_kind_names_invalid_in_hostnames_are_rejected(kind, snapshot: Snapshot):
     with snapshot.raises(ValueError):
         check_kind(kind)
 
@@ -48,7 +48,7 @@ nodes = st.builds("{}{:03d}".format, kinds, st.integers(1, 100_000)).map(str.low
 
 
 @given(cluster_names, nodes, nodes)
-def test_object_name_is_legal_on_every_cloud(name: str, one: str, other: str) -> None:
+def test_object_name_is_valid_on_every_cloud(name: str, one: str, other: str) -> None:
     assert check_node_name(one) == one
     made = object_name(name, UUID, one)
     assert re.fullmatch(r"[a-z]([-a-z0-9]{0,61}[a-z0-9])?", made)
@@ -68,24 +68,22 @@ def test_object_name_is_legal_on_every_cloud(name: str, one: str, other: str) ->
         ("slurm", "a--b001", "slurm-1a2b3c4d-a-b001-63731538"),
     ],
 )
-def test_object_name_stays_the_same_and_only_what_would_be_lost_becomes_a_digest(
-    cluster: str, suffix: str, made: str
-) -> None:
+def test_object_name_is_stable_and_hashes_only_lossy_parts(cluster: str, suffix: str, made: str) -> None:
     assert object_name(cluster, UUID, suffix) == made
 
 
-def test_kind_that_leaves_no_room_for_a_number_is_refused(snapshot: Snapshot):
+def test_kind_name_too_long_for_a_numeric_suffix_is_rejected(snapshot: Snapshot):
     assert check_kind("k" * 57)
     with snapshot.raises(ValueError, "k" * 57, 57):
         check_kind("k" * 58)
 
 
-def test_object_names_of_equal_clusters_of_two_users_differ():
+def test_same_named_clusters_get_distinct_object_names():
     assert object_name("slurm", new_uuid()) != object_name("slurm", new_uuid())
 
 
 @given(st.lists(st.one_of(st.just("new"), st.integers(0, 30)), max_size=60))
-def test_naming_policy_never_gives_a_name_twice(steps):
+def test_naming_policy_never_returns_a_name_in_use(steps):
     policy, used = NodeNamingPolicy(), []
     for step in steps:
         if step == "new":
@@ -97,12 +95,12 @@ def test_naming_policy_never_gives_a_name_twice(steps):
     assert policy.new("c") not in used
 
 
-def test_naming_policy_does_not_repeat_after_the_highest_was_freed():
+def test_naming_policy_avoids_duplicates_after_freeing_the_last_name():
     policy = NodeNamingPolicy()
     policy.free("c", policy.new("c"))
     assert [policy.new("c"), policy.new("c")] == ["c001", "c002"]
 
 
-def test_naming_policy_names_what_it_cannot_parse(snapshot: Snapshot):
+def test_naming_policy_reports_an_unparsable_name(snapshot: Snapshot):
     with snapshot.raises(ValueError, "frontend"):
         NodeNamingPolicy().use("frontend", "frontend")

@@ -21,11 +21,11 @@ def modules_after(statement: str) -> set[str]:
     return set(done.stdout.splitlines()[-1].split())
 
 
-def test_package_ships_its_types() -> None:
+def test_package_ships_a_py_typed_marker() -> None:
     assert Path(elasticluster.__file__).with_name("py.typed").is_file()
 
 
-def test_import_loads_nothing_else() -> None:
+def test_importing_the_package_loads_no_submodules() -> None:
     loaded = {name for name in modules_after("import elasticluster") if name.startswith("elasticluster")}
     assert loaded == {"elasticluster"}
 
@@ -33,11 +33,11 @@ def test_import_loads_nothing_else() -> None:
 @pytest.mark.parametrize(
     "module", ["elasticluster.main", "elasticluster.engine.ports", "elasticluster.model"]
 )
-def test_import_stays_light(module: str) -> None:
+def test_import_loads_no_heavy_libraries(module: str) -> None:
     assert modules_after(f"import {module}") & set(HEAVY) == set()
 
 
-def test_help_stays_light() -> None:
+def test_help_loads_no_heavy_libraries() -> None:
     loaded = modules_after(
         "import contextlib, sys\nfrom elasticluster.main import main\nsys.argv[1:] = ['--help']\n"
         "with contextlib.suppress(SystemExit): main()"

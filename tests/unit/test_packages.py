@@ -27,7 +27,7 @@ def test_packages_with_entry_points_are_found_and_sorted(
 
 
 @pytest.mark.parametrize("group", [COMMAND_GROUP, CLOUD_GROUP, SETUP_GROUP])
-def test_nothing_is_imported_where_no_other_package_offers_anything(group: str) -> None:
+def test_importlib_metadata_is_not_imported_without_plugins(group: str) -> None:
     program = (
         "import sys\nfrom elasticluster.packages import offered\n"
         f"print(offered({group!r}), 'importlib.metadata' in sys.modules)"

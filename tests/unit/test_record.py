@@ -19,7 +19,7 @@ def write_report(folder: Path, *cases: str) -> Path:
     return path
 
 
-def test_result_has_every_outcome(tmp_path: Path) -> None:
+def test_result_file_records_every_outcome(tmp_path: Path) -> None:
     report = write_report(tmp_path, PASSED, SKIPPED, FAILED)
     subprocess.run([RECORD, report, tmp_path / "results"], check=True)
     (result,) = (tmp_path / "results").glob("tests-full-*.json")

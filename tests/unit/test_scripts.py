@@ -71,7 +71,7 @@ def test_failed_installation_leaves_no_policy_behind(policy: Path) -> None:
 
 
 @pytest.mark.requires("linux")
-def test_policy_that_somebody_has_written_stays(policy: Path) -> None:
+def test_existing_policy_file_is_preserved(policy: Path) -> None:
     own = "#!/bin/sh\nexit 104\n"
     policy.write_text(own)
     policy.chmod(0o755)
@@ -83,7 +83,7 @@ def test_policy_that_somebody_has_written_stays(policy: Path) -> None:
     }
 
 
-def test_objects_of_a_cluster_are_told_from_those_of_others() -> None:
+def test_objects_of_selects_only_the_given_cluster() -> None:
     rows = {
         "by uuid": "container\t1\t/slurm-x\tabcdef12-3\tme@here/1",
         "by name": "network\t2\tslurm-abcdef12\t-\t-",
@@ -146,12 +146,12 @@ def test_residue_waits_for_background_cleanup(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", sorted(PREREQUISITES))
-def test_prerequisite_that_is_present_is_not_installed_again(name: str) -> None:
+def test_installed_prerequisite_is_not_reinstalled(name: str) -> None:
     host = "has_program() { :; }; provide_engine() { :; }; apt_install() { exit 99; }"
     assert shell(f"{host}; provide {name}").returncode == 0
 
 
-def test_engine_that_cannot_start_ends_the_demo_but_not_a_test_run(tmp_path: Path) -> None:
+def test_engine_startup_failure_aborts_the_demo_but_not_a_test_run(tmp_path: Path) -> None:
     host = f"""
         id() {{ echo 0; }}; has_program() {{ :; }}; mktemp() {{ echo {tmp_path}/log; }}
         engine_answers() {{ false; }}; setsid() {{ false; }}

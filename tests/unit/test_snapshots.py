@@ -15,7 +15,7 @@ def test_wrong_error_type_fails_even_when_updating() -> None:
 
 
 @pytest.mark.parametrize("stored", [[], ["node is away"]])
-def test_new_wording_fails_until_it_is_updated(stored: list[str]) -> None:
+def test_changed_wording_fails_until_the_snapshot_is_updated(stored: list[str]) -> None:
     assert Snapshot(stored)("node") != "node closed port 40123"
     updated = Snapshot(stored, update=True)("node")
     assert updated == "node closed port 40123"

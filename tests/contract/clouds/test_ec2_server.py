@@ -58,19 +58,19 @@ def answers(client):
 # -- what moto lacks ---------------------------------------------------------------------------------
 
 
-def test_call_with_the_same_token_makes_instances_once(client):
+def test_repeated_client_token_creates_instances_once(client):
     assert launch(client, ClientToken="t", MaxCount=2) == launch(client, ClientToken="t", MaxCount=2)
     assert len(listed(client)) == 2
 
 
-def test_token_is_refused_with_other_parameters(client):
+def test_reused_token_with_different_parameters_is_rejected(client):
     launch(client, ClientToken="t")
     code, message = refusal(launch, client, ClientToken="t", InstanceType="t3.small")
     assert code == "IdempotentParameterMismatch"
     assert message.startswith("Arguments on this idempotent request are inconsistent")
 
 
-def test_as_many_instances_are_made_as_are_asked_for(client):
+def test_launch_honors_min_and_max_count(client):
     assert len(launch(client, MinCount=2, MaxCount=5)) == 5
     assert refusal(launch, client, MinCount=3, MaxCount=2)[0] == "InvalidParameterValue"
 
@@ -82,7 +82,7 @@ def test_instance_is_in_a_default_subnet_and_has_a_public_address(client):
     assert instance["Placement"]["AvailabilityZone"] == "us-east-1a"
 
 
-def test_interface_without_a_public_address_is_in_a_default_subnet(client):
+def test_interface_without_public_address_uses_default_subnet(client):
     interface = {"DeviceIndex": 0, "AssociatePublicIpAddress": False}
     launch(client, NetworkInterfaces=[interface])
     (instance,) = listed(client)
@@ -90,7 +90,7 @@ def test_interface_without_a_public_address_is_in_a_default_subnet(client):
     assert "PublicIpAddress" not in instance
 
 
-def test_limit_of_processors_lets_through_what_fits_and_then_nothing(ec2, client):
+def test_vcpu_limit_allows_partial_launch_then_rejects(ec2, client):
     ec2.set(vcpu_limit=8)
     assert len(launch(client, MaxCount=10)) == 4
     code, message = refusal(launch, client)
@@ -98,7 +98,7 @@ def test_limit_of_processors_lets_through_what_fits_and_then_nothing(ec2, client
     assert "your current vCPU limit of 8 allows" in message
 
 
-def test_zone_without_capacity_does_not_concern_another(ec2, client):
+def test_capacity_limit_applies_per_zone(ec2, client):
     ec2.set(capacity={"us-east-1a": 2})
     assert len(launch(client, MaxCount=3)) == 2
     code, message = refusal(launch, client)
@@ -107,7 +107,7 @@ def test_zone_without_capacity_does_not_concern_another(ec2, client):
     assert len(launch(client, Placement={"AvailabilityZone": "us-east-1b"})) == 1
 
 
-def test_user_data_is_limited(client):
+def test_user_data_size_is_limited(client):
     assert refusal(launch, client, UserData="x" * 16385) == (
         "InvalidParameterValue",
         "User data is limited to 16384 bytes",
@@ -115,7 +115,7 @@ def test_user_data_is_limited(client):
     launch(client, UserData="x" * 16384)
 
 
-def test_placement_group_has_to_exist(client):
+def test_placement_group_must_exist(client):
     where = {"Placement": {"GroupName": "near"}}
     assert refusal(launch, client, **where) == (
         "InvalidPlacementGroup.Unknown",
@@ -130,7 +130,7 @@ def test_placement_group_has_to_exist(client):
     assert (group["GroupName"], group["Strategy"], group["State"]) == ("near", "cluster", "available")
 
 
-def test_placement_group_for_near_machines_is_in_one_zone(client):
+def test_cluster_placement_group_is_limited_to_one_zone(client):
     client.create_placement_group(GroupName="near", Strategy="cluster")
     launch(client, Placement={"GroupName": "near", "AvailabilityZone": "us-east-1b"})
     assert refusal(launch, client, Placement={"GroupName": "near"}) == (
@@ -139,7 +139,7 @@ def test_placement_group_for_near_machines_is_in_one_zone(client):
     )
 
 
-def test_token_of_an_instance_that_has_ended_is_refused(client):
+def test_token_of_terminated_instance_is_rejected(client):
     first, second = launch(client, ClientToken="t", MaxCount=2)
     client.terminate_instances(InstanceIds=[first])
     assert refusal(launch, client, ClientToken="t", MaxCount=2)[0] == "IdempotentInstanceTerminated"
@@ -159,7 +159,7 @@ def test_stopped_instances_start_together_or_not_at_all(ec2, client):
     client.start_instances(InstanceIds=made[:1])
 
 
-def test_profile_that_does_not_exist_is_an_error_of_ec2_and_not_of_iam(client):
+def test_unknown_instance_profile_returns_ec2_error(client):
     code, message = refusal(launch, client, IamInstanceProfile={"Name": "nobody"})
     assert code == "InvalidParameterValue"
     assert message == (
@@ -168,7 +168,7 @@ def test_profile_that_does_not_exist_is_an_error_of_ec2_and_not_of_iam(client):
 
 
 @pytest.mark.parametrize("verb", ["describe", "terminate", "stop", "start"])
-def test_id_that_cannot_be_one_is_told_from_one_of_nothing(client, verb):
+def test_malformed_and_unknown_ids_return_different_errors(client, verb):
     call = getattr(client, f"{verb}_instances")
     assert refusal(call, InstanceIds=["nonsense"]) == (
         "InvalidInstanceID.Malformed",
@@ -177,7 +177,7 @@ def test_id_that_cannot_be_one_is_told_from_one_of_nothing(client, verb):
     assert refusal(call, InstanceIds=["i-0123456789abcdef0"])[0] == "InvalidInstanceID.NotFound"
 
 
-def test_listing_has_pages_of_instances(client):
+def test_instance_listing_is_paginated(client):
     made = launch(client, MinCount=7, MaxCount=7) + launch(client)
     first = client.describe_instances(MaxResults=5)
     assert sum(len(group["Instances"]) for group in first["Reservations"]) == 5
@@ -186,7 +186,7 @@ def test_listing_has_pages_of_instances(client):
     assert refusal(client.describe_instances, MaxResults=4)[0] == "InvalidParameterValue"
 
 
-def test_filter_takes_as_many_values_as_on_aws_and_no_more(client):
+def test_filter_accepts_at_most_200_values(client):
     ids = [f"i-{number:017x}" for number in range(201)]
     named = {"Name": "instance-id"}
     assert not listed(client, Filters=[{**named, "Values": ids[1:]}])
@@ -203,7 +203,7 @@ def test_fingerprint_of_an_ed25519_key_is_base64(client):
 # -- time --------------------------------------------------------------------------------------------
 
 
-def test_instance_runs_after_a_while(ec2, client):
+def test_instance_is_pending_until_boot_time_elapses(ec2, client):
     ec2.set(boot_seconds=60)
     (made,) = launch(client)
     assert states(client) == {made: "pending"}
@@ -211,7 +211,7 @@ def test_instance_runs_after_a_while(ec2, client):
     assert states(client) == {made: "running"}
 
 
-def test_group_is_in_use_until_its_instance_is_gone(ec2, client):
+def test_security_group_is_in_use_until_instance_terminates(ec2, client):
     ec2.set(shutdown_seconds=60)
     group = client.create_security_group(GroupName="g", Description="g")["GroupId"]
     (made,) = launch(client, SecurityGroupIds=[group])
@@ -242,12 +242,12 @@ def test_instance_stops_and_starts_again(ec2, client):
     assert states(client) == {made: "running"}
 
 
-def test_spot_instance_of_one_request_cannot_be_stopped(client):
+def test_one_time_spot_instance_cannot_be_stopped(client):
     (made,) = launch(client, InstanceMarketOptions={"MarketType": "spot"})
     assert refusal(client.stop_instances, InstanceIds=[made])[0] == "UnsupportedOperation"
 
 
-def test_new_instance_is_not_listed_at_once(ec2, client):
+def test_new_instance_is_not_listed_immediately(ec2, client):
     ec2.set(consistency_seconds=60)
     (made,) = launch(client)
     assert listed(client) == []
@@ -258,7 +258,7 @@ def test_new_instance_is_not_listed_at_once(ec2, client):
     assert list(states(client)) == [made]
 
 
-def test_console_has_what_the_machine_has_written(ec2, client):
+def test_console_output_is_returned(ec2, client):
     (made,) = launch(client)
     assert "Output" not in client.get_console_output(InstanceId=made)
     ec2.console(made, "hello\n")
@@ -268,14 +268,14 @@ def test_console_has_what_the_machine_has_written(ec2, client):
 # -- faults ------------------------------------------------------------------------------------------
 
 
-def test_injected_fault_happens_as_often_as_asked_for(ec2, client):
+def test_injected_fault_occurs_the_requested_number_of_times(ec2, client):
     ec2.inject("RunInstances", "InternalError", message="An internal error has occurred", status=500, times=2)
     for _ in range(2):
         assert refusal(launch, client) == ("InternalError", "An internal error has occurred")
     assert len(launch(client)) == 1
 
 
-def test_injected_fault_of_all_calls_lasts_until_it_is_mended(ec2, client):
+def test_wildcard_fault_persists_until_cleared(ec2, client):
     ec2.inject("*", "RequestExpired", message="Request has expired.", every=True)
     assert (
         refusal(launch, client) == refusal(client.describe_vpcs) == ("RequestExpired", "Request has expired.")
@@ -284,7 +284,7 @@ def test_injected_fault_of_all_calls_lasts_until_it_is_mended(ec2, client):
     assert client.describe_vpcs()["Vpcs"]
 
 
-def test_reply_is_lost_after_the_work_was_done(ec2, client):
+def test_request_takes_effect_when_response_is_dropped(ec2, client):
     ec2.inject("RunInstances", drop_reply=True)
     with pytest.raises((ConnectionClosedError, HTTPClientError)):
         launch(client, ClientToken="t")
@@ -293,7 +293,7 @@ def test_reply_is_lost_after_the_work_was_done(ec2, client):
     assert len(listed(client)) == 1
 
 
-def test_listing_lacks_instances_or_tags_once(ec2, client):
+def test_listing_can_omit_instances_or_tags_once(ec2, client):
     tags = [{"ResourceType": "instance", "Tags": [{"Key": "k", "Value": "v"}]}]
     first, second = launch(client, MaxCount=2, TagSpecifications=tags)
     ec2.inject("DescribeInstances", omits=[first])
@@ -303,7 +303,7 @@ def test_listing_lacks_instances_or_tags_once(ec2, client):
     assert [one["Tags"] for one in listed(client)] == [tags[0]["Tags"]] * 2
 
 
-def test_server_that_is_down_comes_back(ec2, client):
+def test_server_recovers_after_outage(ec2, client):
     ec2.down(2)
     with pytest.raises(EndpointConnectionError):
         client.describe_vpcs()
@@ -311,7 +311,7 @@ def test_server_that_is_down_comes_back(ec2, client):
 
 
 @pytest.mark.parametrize("wrong", ["aws_access_key_id", "aws_secret_access_key"])
-def test_wrong_credentials_are_refused(ec2, wrong):
+def test_invalid_credentials_are_rejected(ec2, wrong):
     client = ec2.client(**{wrong: "x" * 20})
     assert refusal(client.describe_vpcs) == (
         "AuthFailure",
@@ -320,7 +320,7 @@ def test_wrong_credentials_are_refused(ec2, wrong):
     client.close()
 
 
-def test_bucket_of_requests_runs_empty(ec2, client):
+def test_requests_are_throttled_when_token_bucket_is_empty(ec2, client):
     ec2.set(token_bucket=[2, 0.01])
     client.describe_vpcs()
     client.describe_vpcs()
@@ -328,14 +328,14 @@ def test_bucket_of_requests_runs_empty(ec2, client):
     client.describe_subnets()  # each action has a bucket of its own
 
 
-def test_instances_cost_tokens_of_their_own_on_aws(ec2, client):
+def test_launch_consumes_one_rate_limit_token_per_instance(ec2, client):
     ec2.set(token_bucket="aws", vcpu_limit=4)  # noqa: S106 - no password
     assert len(launch(client, MinCount=1, MaxCount=900)) == 2
     assert refusal(launch, client, MinCount=1, MaxCount=900)[0] == "RequestLimitExceeded"
     assert refusal(launch, client, MinCount=1, MaxCount=20)[0] == "VcpuLimitExceeded"
 
 
-def test_bucket_fills_up_to_its_size():
+def test_token_bucket_refills_up_to_its_capacity():
     now = [0.0]
     bucket = Bucket(2, 1, now=lambda: now[0])
     assert [bucket.take() for _ in range(3)] == [True, True, False]
@@ -345,7 +345,7 @@ def test_bucket_fills_up_to_its_size():
     assert [bucket.take() for _ in range(3)] == [True, True, False]
 
 
-def test_calls_are_counted_by_their_actions(ec2, client):
+def test_calls_are_recorded_by_action(ec2, client):
     ec2.forget_calls()
     client.describe_vpcs()
     launch(client)
@@ -357,7 +357,7 @@ def test_unknown_setting_is_an_error(ec2):
         ec2.set(nonsense=1)
 
 
-def test_other_service_of_the_same_account_answers(ec2):
+def test_sts_returns_the_account_id(ec2):
     sts = ec2.client("sts")
     assert sts.get_caller_identity()["Account"] == "123456789012"
     sts.close()

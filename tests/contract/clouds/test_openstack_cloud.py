@@ -60,16 +60,14 @@ def ask(method: str, url: str, token: str, body: Any = None) -> requests.Respons
     return requests.request(method, url, headers={"X-Auth-Token": token}, json=body, timeout=60)
 
 
-def test_traffic_goes_through_the_proxies_from_the_catalog_on(
-    cloud: OpenStackCloud, nova: str, token: str
-) -> None:
+def test_catalog_endpoints_and_links_point_to_proxies(cloud: OpenStackCloud, nova: str, token: str) -> None:
     assert nova == f"http://127.0.0.1:{cloud.proxies.ports['nova']}/v2.1"
     version = ask("GET", nova, token).json()
     assert version["version"]["links"][0]["href"].rstrip("/") == nova
     assert cloud.calls()[-1] == "nova GET /v2.1"
 
 
-def test_projects_see_nothing_of_each_other(cloud: OpenStackCloud, project: Project) -> None:
+def test_projects_are_isolated(cloud: OpenStackCloud, project: Project) -> None:
     other = cloud.new_project()
     project.connect().network.create_security_group(name="mine")
     assert project.things() == {"security group": ["mine"]}
@@ -77,7 +75,7 @@ def test_projects_see_nothing_of_each_other(cloud: OpenStackCloud, project: Proj
     project.connect().network.delete_security_group(project.connect().network.find_security_group("mine"))
 
 
-def test_requests_fail_as_often_as_they_are_told_to(cloud: OpenStackCloud, nova: str, token: str) -> None:
+def test_injected_fault_honors_skip_and_repeat_counts(cloud: OpenStackCloud, nova: str, token: str) -> None:
     cloud.inject(
         "GET", "/servers$", status=429, message="Slowly.", headers={"Retry-After": "7"}, times=2, skip=1
     )
@@ -87,7 +85,7 @@ def test_requests_fail_as_often_as_they_are_told_to(cloud: OpenStackCloud, nova:
     assert answers[1].json()["error"]["message"] == "Slowly."
 
 
-def test_work_is_done_where_only_the_reply_is_lost(
+def test_request_takes_effect_when_response_is_dropped(
     cloud: OpenStackCloud, project: Project, nova: str, token: str
 ) -> None:
     cloud.inject("POST", "/os-keypairs$", drop_reply=True)
@@ -98,7 +96,7 @@ def test_work_is_done_where_only_the_reply_is_lost(
     project.connect().compute.delete_keypair("lost")
 
 
-def test_services_that_are_down_answer_nobody_until_they_are_up_again(
+def test_outage_affects_only_the_selected_service_until_reset(
     cloud: OpenStackCloud, nova: str, token: str
 ) -> None:
     cloud.down(60, "nova")
@@ -109,7 +107,7 @@ def test_services_that_are_down_answer_nobody_until_they_are_up_again(
     assert ask("GET", f"{nova}/servers", token).ok
 
 
-def test_tokens_expire_when_told_to_and_new_ones_are_good(
+def test_expired_token_is_rejected_and_new_token_works(
     cloud: OpenStackCloud, project: Project, nova: str, token: str
 ) -> None:
     assert ask("GET", f"{nova}/servers", token).ok
@@ -118,12 +116,12 @@ def test_tokens_expire_when_told_to_and_new_ones_are_good(
     assert ask("GET", f"{nova}/servers", login(project).headers["X-Subject-Token"]).ok
 
 
-def test_answers_can_be_amended(cloud: OpenStackCloud, nova: str, token: str) -> None:
+def test_responses_can_be_modified(cloud: OpenStackCloud, nova: str, token: str) -> None:
     cloud.amend("GET", "/servers$", lambda said: said["servers"].append({"id": "made-up"}))
     assert ask("GET", f"{nova}/servers", token).json() == {"servers": [{"id": "made-up"}]}
 
 
-def test_use_by_somebody_else_is_of_the_same_services_through_other_proxies(cloud: OpenStackCloud) -> None:
+def test_second_cloud_shares_services_but_has_separate_proxies(cloud: OpenStackCloud) -> None:
     with OpenStackCloud() as other:
         assert other.proxies.real == cloud.proxies.real
         assert other.auth_url != cloud.auth_url
@@ -132,7 +130,7 @@ def test_use_by_somebody_else_is_of_the_same_services_through_other_proxies(clou
     assert requests.get(cloud.auth_url, timeout=60).ok
 
 
-def test_server_boots_from_a_volume_that_goes_with_it(project: Project) -> None:
+def test_boot_volume_is_deleted_with_its_server(project: Project) -> None:
     user = project.connect()
     disk = {
         "boot_index": 0,

@@ -30,7 +30,7 @@ def conditions() -> list[str]:
     return [text for when in found for text in (when if isinstance(when, list) else [when])]
 
 
-def test_conditions_are_true_or_false(tmp_path: Path) -> None:
+def test_conditions_evaluate_to_booleans(tmp_path: Path) -> None:
     that = [f"({condition}) is boolean" for condition in conditions()]
     homes = ("nfs", "volume", "none")
     known = {name: value for task in tasks() for name, value in task.get("vars", {}).items()}
@@ -57,7 +57,7 @@ def exports(path: Path) -> dict[str, Any]:
     return {module: ours | {"path": str(path)}, "when": step("Set up the NFS server")["when"]}
 
 
-def test_exports_are_written_where_their_folder_does_not_exist(tmp_path: Path) -> None:
+def test_exports_directory_is_created_if_missing(tmp_path: Path) -> None:
     (tmp_path / "templates").symlink_to(ROLES / "common/templates")
     written = tmp_path / "exports.d/elasticluster.exports"
     done = play(tmp_path, exports(written))
@@ -104,7 +104,7 @@ def stopped(folder: Path, *steps: dict[str, Any]) -> str:
     return "\n".join(line for line in done.stdout.splitlines() if line.startswith("fatal"))
 
 
-def test_only_nodes_without_a_release_fail_with_the_one_that_hands_it_out(tmp_path: Path) -> None:
+def test_archive_server_failure_fails_only_nodes_without_the_release(tmp_path: Path) -> None:
     failing = {"ansible.builtin.fail": {"msg": "broken"}, "when": "inventory_hostname == 'frontend001'"}
     found = stopped(tmp_path, failing, step("Fail if the node serving the archive has failed"))
     assert [line.split("]")[0] for line in found.splitlines()] == [
@@ -113,7 +113,7 @@ def test_only_nodes_without_a_release_fail_with_the_one_that_hands_it_out(tmp_pa
     ]
 
 
-def test_archive_server_is_reached_without_the_proxy_of_the_image(tmp_path: Path, monkeypatch) -> None:
+def test_archive_download_bypasses_http_proxy(tmp_path: Path, monkeypatch) -> None:
     digest = hashlib.sha256(b"archive").hexdigest()
     (tmp_path / digest).write_bytes(b"archive")
     monkeypatch.setenv("ANSIBLE_LIBRARY", str(ROLES.parent / "library"))
@@ -134,7 +134,7 @@ def test_archive_server_is_reached_without_the_proxy_of_the_image(tmp_path: Path
     assert (tmp_path / "copy").read_bytes() == b"archive"
 
 
-def test_release_that_was_built_for_other_processors_is_refused(tmp_path: Path) -> None:
+def test_release_built_for_another_architecture_is_rejected(tmp_path: Path) -> None:
     other = "{{ common_system | combine({'processor': 'aarch64'}) }}"
     building = {
         "ansible.builtin.set_fact": {"common_system": other},
@@ -146,7 +146,7 @@ def test_release_that_was_built_for_other_processors_is_refused(tmp_path: Path) 
     assert len(found.splitlines()) == 1
 
 
-def test_login_users_that_differ_are_refused_where_one_node_serves_their_homes(tmp_path: Path) -> None:
+def test_different_login_users_are_rejected_with_nfs_home(tmp_path: Path) -> None:
     known = cluster("nfs")
     known["nodes"]["big001"]["image_user"] = "rocky"
     refusing = step("Check that all nodes have the same login user")
@@ -155,7 +155,7 @@ def test_login_users_that_differ_are_refused_where_one_node_serves_their_homes(t
     assert "(debian, rocky)" in done.stdout
 
 
-def test_node_whose_login_user_has_another_uid_is_rejected(tmp_path: Path) -> None:
+def test_login_user_uid_mismatch_is_rejected(tmp_path: Path) -> None:
     facts = {"common_system": "{{ {'login_uid': 1003 if inventory_hostname == 'big001' else 1000} }}"}
     check = step("Check that the login user has the same UID as on the NFS server")
     mounts = step("Determine whether the node mounts /home")

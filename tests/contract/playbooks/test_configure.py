@@ -41,7 +41,7 @@ def writing(file: dict[str, str], text: str) -> dict[str, Any]:
     }
 
 
-def test_file_that_is_wrong_does_not_replace_one_that_is_right(folder: Path) -> None:
+def test_invalid_content_does_not_replace_existing_file(folder: Path) -> None:
     path = folder / "kept"
     validate = "sh -c 'grep right %s || { echo %s: line 1 >&2; exit 3; }'"
     file = owned(path=str(path), validate=validate)
@@ -52,7 +52,7 @@ def test_file_that_is_wrong_does_not_replace_one_that_is_right(folder: Path) -> 
     assert list(folder.glob(".elasticluster-*")) == []
 
 
-def test_secret_is_written_and_not_shown(folder: Path) -> None:
+def test_secret_is_written_but_not_displayed(folder: Path) -> None:
     secret = owned(path=str(folder / "kept"), mode="0400")
     done = play(folder, writing(secret, f"{KEY}\n{KEY}"))
     assert done.returncode == 0, done.stdout + done.stderr

@@ -61,7 +61,7 @@ def test_grid_engine_accepts_all_jobs(files: dict[str, str]) -> None:
     assert json.loads(files["cluster.json"])["sizes"] == {"gpu": {"cpus": 6, "memory_mb": 4000, "gpus": 0}}
 
 
-def test_htcondor_limits_include_the_kind(files: dict[str, str]) -> None:
+def test_htcondor_limits_include_autoscaling_kind(files: dict[str, str]) -> None:
     settings = dict(line.split(" = ", 1) for line in files["pool.conf"].splitlines() if " = " in line)
     assert settings["SUBMIT_REQUIREMENT_CPUS"].endswith("<= 8")
     assert "ELASTICLUSTER_SCALING" not in settings  # it changes with every worker
@@ -90,7 +90,7 @@ def build_render_task(path, members, version=(24, 11), **variables):
     return {"block": [{"set_fact": facts}, {"template": template}], "vars": variables, "run_once": True}
 
 
-def test_only_a_slurm_workers_state_changes_when_it_joins(tmp_path):
+def test_slurm_worker_join_changes_only_its_state(tmp_path):
     cases = {
         "empty": {"members": []},
         "joined": {"members": ["compute001"]},
@@ -105,7 +105,7 @@ def test_only_a_slurm_workers_state_changes_when_it_joins(tmp_path):
     assert all("NodeName=compute001 NodeAddr=10.0.0.1 " in text for text in restarting)
 
 
-def test_grid_engine_worker_in_pull_mode_has_scratch_space_for_its_first_job(tmp_path):
+def test_grid_engine_pull_worker_has_scratch_for_its_first_job(tmp_path):
     workers = ["compute001", "big001"]
     description = cluster("nfs") | {"storage": {kind: {"scratch": "/scratch"} for kind in ("compute", "big")}}
     description["groups"] = description["groups"] | {"gridengine_worker": workers}

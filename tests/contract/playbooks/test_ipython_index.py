@@ -21,7 +21,7 @@ SETTINGS = {
 }
 
 
-def test_certificates_are_checked_of_every_index_that_has_one(tmp_path: Path) -> None:
+def test_certificate_is_verified_for_every_https_index(tmp_path: Path) -> None:
     checks = [
         {
             "ansible.builtin.assert": {"that": "ipython_index == expected"},

@@ -24,7 +24,7 @@ def with_groups(**groups: list[str]) -> dict[str, Any]:
     return facts | {"uuid": "1a2b3c4d", "groups": facts["groups"] | groups}
 
 
-def test_configuration_gives_each_server_files_of_its_own(tmp_path: Path) -> None:
+def test_configuration_gives_each_server_a_distinct_handle_range(tmp_path: Path) -> None:
     (tmp_path / "templates").symlink_to(ROLE / "templates")
     copy = {
         "content": "{{ lookup('ansible.builtin.template', 'orangefs.conf.j2') }}",
@@ -56,7 +56,7 @@ def test_configuration_gives_each_server_files_of_its_own(tmp_path: Path) -> Non
         ("", "", {}),
     ],
 )
-def test_server_that_comes_later_is_refused(
+def test_server_added_after_creation_is_rejected(
     tmp_path: Path, known: str, used: str, said: dict[str, str]
 ) -> None:
     found = {"orangefs_found": {"stdout": known}, "orangefs_there": {"stdout": used}}
@@ -86,9 +86,7 @@ def test_server_that_comes_later_is_refused(
         (["etc/in-use"], "refused"),
     ],
 )
-def test_files_are_never_made_anew_where_there_were_some(
-    tmp_path: Path, there: list[str], outcome: str
-) -> None:
+def test_existing_storage_is_never_reinitialized(tmp_path: Path, there: list[str], outcome: str) -> None:
     """The configuration exists, but the data disk may be missing."""
     for name in ("disk/", "etc/", "bin/", *there):
         path = tmp_path / name
@@ -116,7 +114,7 @@ def test_files_are_never_made_anew_where_there_were_some(
     assert not (tmp_path / "disk/unfinished").exists()
 
 
-def test_server_that_has_files_may_not_leave(tmp_path: Path) -> None:
+def test_server_with_data_cannot_be_removed(tmp_path: Path) -> None:
     (tmp_path / "made").write_text(CONFIGURATION)
     look, report = yaml.safe_load((ROLE / "tasks/refuse.yml").read_text())
     lines = report["ansible.builtin.set_stats"]["data"]["elasticluster_busy"]["orangefs"]

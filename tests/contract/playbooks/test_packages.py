@@ -15,7 +15,7 @@ def states(that: str, **variables: Any) -> dict[str, Any]:
     return {"ansible.builtin.assert": {"that": [that]}, "vars": variables}
 
 
-def test_nodes_that_only_learn_of_others_are_not_upgraded_or_rebooted(tmp_path: Path) -> None:
+def test_already_configured_nodes_are_not_upgraded_or_rebooted(tmp_path: Path) -> None:
     (condition,) = [
         task["when"] for task in tasks() if task["name"] == "Upgrade packages and reboot if requested"
     ]

@@ -118,12 +118,12 @@ def written(tmp_path_factory: pytest.TempPathFactory) -> Rendered:
     return Rendered(folder, done.stdout + done.stderr)
 
 
-def test_jobs_get_the_memory_of_a_node_but_for_what_the_system_needs(written: Rendered) -> None:
+def test_real_memory_excludes_system_reserve(written: Rendered) -> None:
     (line,) = written.beginning("NodeName=compute001 ", "usual")
     assert line == "CPUs=2 RealMemory=1843 Feature=compute State=UNKNOWN"
 
 
-def test_size_and_gpus_that_the_provider_does_not_say_are_those_of_the_user(written: Rendered) -> None:
+def test_user_supplied_size_and_gpus_fill_in_for_provider_values(written: Rendered) -> None:
     (line,) = written.beginning("NodeName=big001 ", "usual")
     assert line == "CPUs=4 RealMemory=15872 Gres=gpu:a100:2 Feature=big,fast State=UNKNOWN"
     assert written.lines("usual", "gres.conf") == [
@@ -131,23 +131,23 @@ def test_size_and_gpus_that_the_provider_does_not_say_are_those_of_the_user(writ
     ]
 
 
-def test_size_that_nobody_says_is_refused(written: Rendered) -> None:
+def test_unknown_node_size_is_rejected(written: Rendered) -> None:
     assert not (written.folder / "unsized").exists()
     assert re.search("slurm_cpus.*slurm_memory_mb.*frontend001", written.output)
 
 
-def test_job_of_one_processor_gets_its_share_of_the_smallest_worker(written: Rendered) -> None:
+def test_default_memory_per_cpu_is_based_on_smallest_worker(written: Rendered) -> None:
     assert written.settings("usual")["DefMemPerCPU"] == "921"
     assert written.settings("plain")["DefMemPerCPU"] == "5"
 
 
-def test_share_of_a_job_is_replaced_by_that_of_the_user(written: Rendered) -> None:
+def test_custom_default_memory_replaces_computed_default(written: Rendered) -> None:
     found = written.settings("own")
     assert "DefMemPerCPU" not in found
     assert (found["DefMemPerNode"], found["KillWait"]) == ("100", "60")
 
 
-def test_settings_of_the_user_are_written_as_slurm_reads_them_and_null_takes_one_away(
+def test_custom_settings_use_slurm_syntax_and_null_removes_setting(
     written: Rendered,
 ) -> None:
     found = written.settings("own")
@@ -156,7 +156,7 @@ def test_settings_of_the_user_are_written_as_slurm_reads_them_and_null_takes_one
     assert written.settings("usual")["MaxJobCount"] == "10000"
 
 
-def test_variables_of_the_manual_are_settings_of_slurm(written: Rendered) -> None:
+def test_documented_variables_map_to_slurm_settings(written: Rendered) -> None:
     expected = {
         "SelectType": "select/linear",
         "SelectTypeParameters": "CR_Memory",
@@ -179,13 +179,13 @@ def test_variables_of_the_manual_are_settings_of_slurm(written: Rendered) -> Non
     }
 
 
-def test_cluster_stays_configless_whatever_the_user_sets(written: Rendered) -> None:
+def test_configless_mode_stays_enabled_with_custom_parameters(written: Rendered) -> None:
     assert written.settings("usual")["SlurmctldParameters"] == "enable_configless"
     output = "enable_configless,idle_on_node_suspend,reboot_from_controller"
     assert written.settings("parameters")["SlurmctldParameters"] == output
 
 
-def test_accounting_and_mpi_leave_nothing_behind_where_they_are_off(written: Rendered) -> None:
+def test_accounting_and_mpi_settings_are_omitted_when_disabled(written: Rendered) -> None:
     usual, plain = written.settings("usual"), written.settings("plain")
     assert usual["AccountingStorageType"] == "accounting_storage/slurmdbd"
     assert usual["AccountingStorageHost"] == "frontend001"
@@ -193,14 +193,14 @@ def test_accounting_and_mpi_leave_nothing_behind_where_they_are_off(written: Ren
     assert [name for name in plain if name.startswith(("Accounting", "Mpi"))] == []
 
 
-def test_slurmdbd_s_settings_are_merged(written: Rendered) -> None:
+def test_slurmdbd_settings_are_merged(written: Rendered) -> None:
     found = written.settings("own", "slurmdbd.conf")
     assert (found["StorageLoc"], found["PurgeJobAfter"]) == ("mine", "12months")
     assert found["StorageUser"] == "slurm"
     assert "StoragePass" not in found
 
 
-def test_limits_of_jobs_are_in_cgroup_conf(written: Rendered) -> None:
+def test_job_limits_are_written_to_cgroup_conf(written: Rendered) -> None:
     assert written.lines("usual", "cgroup.conf") == [
         "CgroupPlugin=disabled",
         "AllowedRAMSpace=100",
@@ -213,12 +213,12 @@ def test_limits_of_jobs_are_in_cgroup_conf(written: Rendered) -> None:
     assert own["ConstrainDevices"] == "YES"
 
 
-def test_cgroups_are_found_where_a_plugin_uses_them(written: Rendered) -> None:
+def test_cgroups_are_enabled_when_a_plugin_uses_them(written: Rendered) -> None:
     found = written.settings("cgroups", "cgroup.conf")
     assert (found.get("CgroupPlugin"), found["ConstrainSwapSpace"]) == (None, "NO")
 
 
-def test_each_kind_has_a_partition_besides_that_of_all(written: Rendered) -> None:
+def test_each_kind_gets_a_partition_in_addition_to_main(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "usual") == [
         "main Nodes=ALL Default=YES MaxTime=INFINITE State=UP",
         "compute Nodes=compute MaxTime=INFINITE State=UP",
@@ -227,7 +227,7 @@ def test_each_kind_has_a_partition_besides_that_of_all(written: Rendered) -> Non
     assert written.beginning("NodeSet=", "usual") == ["big Feature=big", "compute Feature=compute"]
 
 
-def test_partitions_of_the_user_are_merged(written: Rendered) -> None:
+def test_custom_partitions_are_merged(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "partitions") == [
         "main Nodes=ALL State=DRAIN",
         "compute Nodes=compute MaxTime=INFINITE State=UP",
@@ -236,7 +236,7 @@ def test_partitions_of_the_user_are_merged(written: Rendered) -> None:
     ]
 
 
-def test_names_do_not_depend_on_case(written: Rendered) -> None:
+def test_setting_names_are_case_insensitive(written: Rendered) -> None:
     found = written.settings("cases")
     assert found["SlurmctldParameters"] == "enable_configless,a,b"
     assert (found["defmempernode"], found["killwait"]) == ("500", "5")
@@ -248,7 +248,7 @@ def test_names_do_not_depend_on_case(written: Rendered) -> None:
     assert partitions[-1] == "short Nodes=big Default=yes State=DOWN"
 
 
-def test_values_with_blanks_are_quoted_once(written: Rendered) -> None:
+def test_values_with_spaces_are_quoted_once(written: Rendered) -> None:
     found = written.settings("blanks")
     assert (found["PreemptMode"], found["MailProg"]) == ("OFF", '"/usr/bin/env mail"')
     assert found["Epilog"] == '"/a b"'
@@ -256,12 +256,12 @@ def test_values_with_blanks_are_quoted_once(written: Rendered) -> None:
     assert written.beginning("PartitionName=main ", "blanks")[0].endswith(' Alternate="not this"')
 
 
-def test_partition_may_be_made_of_kinds_and_features(written: Rendered) -> None:
+def test_partition_can_reference_kinds_and_features(written: Rendered) -> None:
     sets = written.beginning("NodeSet=", "partitions")
     assert sets == ["big Feature=big", "compute Feature=compute", "fast Feature=fast"]
 
 
-def test_nodes_of_a_range_that_are_not_there_are_left_out(written: Rendered) -> None:
+def test_nonexistent_nodes_are_omitted_from_ranges(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "ranges")[-3:] == [
         "short Nodes=compute001 MaxTime=INFINITE State=UP",
         "long Nodes=big001,big MaxTime=INFINITE State=UP",
@@ -270,14 +270,14 @@ def test_nodes_of_a_range_that_are_not_there_are_left_out(written: Rendered) -> 
     assert written.beginning("NodeSet=", "ranges") == ["big Feature=big", "compute Feature=compute"]
 
 
-def test_partition_of_all_may_be_called_like_a_kind(written: Rendered) -> None:
+def test_default_partition_can_share_its_name_with_a_kind(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "renamed") == [
         "big Nodes=ALL Default=YES MaxTime=INFINITE State=UP",
         "compute Nodes=compute MaxTime=INFINITE State=UP",
     ]
 
 
-def test_partitions_stay_while_there_are_no_workers(written: Rendered) -> None:
+def test_partitions_are_kept_when_there_are_no_workers(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "none") == written.beginning("PartitionName=", "usual")
     assert written.beginning("NodeName=", "none") == ["none State=FUTURE"]
     assert "DefMemPerCPU" not in written.settings("none")

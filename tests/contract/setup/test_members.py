@@ -95,7 +95,7 @@ def down(job: SetupJob, name: str) -> SetupJob:
 # -- joining ------------------------------------------------------------------------------------------
 
 
-def test_joining_concerns_the_new_nodes_and_the_masters_only(job: SetupJob, ansible: Ansible) -> None:
+def test_join_configures_only_new_nodes_and_masters(job: SetupJob, ansible: Ansible) -> None:
     checks = {"slurm_master": {"frontend001": ""}, "slurm_worker": {"compute002": "", "compute001": "old"}}
     settings = ansible.answers([PLAY, end(checks=checks)])
     result = configure_nodes(settings, replace(job, joining=("compute002",)), ignore)
@@ -108,7 +108,7 @@ def test_joining_concerns_the_new_nodes_and_the_masters_only(job: SetupJob, ansi
     assert call["run"]["vars"]["elasticluster_joining"] == ["compute002"]
 
 
-def test_joining_takes_a_master_that_failed_for_a_failure_of_the_new_nodes(
+def test_master_failure_during_join_fails_new_nodes(
     job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     new = {"changed": 1, "failures": 0, "unreachable": 0}
@@ -121,7 +121,7 @@ def test_joining_takes_a_master_that_failed_for_a_failure_of_the_new_nodes(
     }
 
 
-def test_joining_of_nodes_that_did_not_come_up_asks_nobody(job: SetupJob, ansible: Ansible) -> None:
+def test_join_skips_ansible_if_new_nodes_are_down(job: SetupJob, ansible: Ansible) -> None:
     job = down(replace(job, joining=("compute002",)), "compute002")
     result = configure_nodes(ansible.answers(), job, ignore)
     assert (result.error, result.failures, ansible.calls()) == ("", {}, [])
@@ -151,18 +151,18 @@ def install(folder: Path, name: str, script: str) -> None:
     (folder / name).chmod(0o755)
 
 
-def test_busy_names_the_jobs_of_each_node(job: SetupJob, here: Settings, tmp_path: Path) -> None:
+def test_job_query_lists_jobs_by_node(job: SetupJob, here: Settings, tmp_path: Path) -> None:
     install(tmp_path, "squeue", "printf 'RUNNING|%s|\\n' '17|compute[001-002]' '18_3|compute001' '19|'")
     install(tmp_path, "scontrol", "printf 'compute001\\ncompute002\\n'")
     assert query_jobs_by_node(here, job) == {"compute001": "jobs 17, 18_3", "compute002": "job 17"}
 
 
-def test_busy_names_nobody_where_there_is_no_job(job: SetupJob, here: Settings, tmp_path: Path) -> None:
+def test_job_query_is_empty_without_jobs(job: SetupJob, here: Settings, tmp_path: Path) -> None:
     install(tmp_path, "squeue", "exit 0")
     assert query_jobs_by_node(here, job) == {}
 
 
-def test_busy_that_the_scheduler_does_not_answer_is_an_error(
+def test_job_query_fails_if_scheduler_is_unreachable(
     job: SetupJob, here: Settings, tmp_path: Path, snapshot: Snapshot
 ) -> None:
     install(tmp_path, "squeue", "echo 'slurm_load_jobs error: Unable to contact' >&2; exit 1")
@@ -185,7 +185,7 @@ NARROWED = [
 
 
 @pytest.mark.parametrize("arguments", NARROWED, ids=" ".join)
-def test_arguments_that_leave_tasks_out_do_not_keep_the_scheduler_from_being_asked(
+def test_job_query_ignores_task_filter_arguments(
     job: SetupJob, here: Settings, tmp_path: Path, arguments: list[str]
 ) -> None:
     install(tmp_path, "squeue", "echo 'RUNNING|17|compute001|'")
@@ -193,7 +193,7 @@ def test_arguments_that_leave_tasks_out_do_not_keep_the_scheduler_from_being_ask
     assert query_jobs_by_node(here, replace(job, extra_args=tuple(arguments))) == {"compute001": "job 17"}
 
 
-def test_variables_that_leave_tasks_out_do_not_keep_the_scheduler_from_being_asked(
+def test_job_query_ignores_tag_environment_variables(
     job: SetupJob, here: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     install(tmp_path, "squeue", "echo 'RUNNING|17|compute001|'")
@@ -204,13 +204,15 @@ def test_variables_that_leave_tasks_out_do_not_keep_the_scheduler_from_being_ask
     assert query_jobs_by_node(here, job) == {"compute001": "job 17"}
 
 
-def test_service_that_says_nothing_is_not_idle(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
+def test_missing_scheduler_response_is_not_treated_as_idle(
+    job: SetupJob, ansible: Ansible, snapshot: Snapshot
+) -> None:
     settings = ansible.answers([PLAY, end() | {"busy": {}}])
     with snapshot.raises(SetupProviderError, "slurm"):
         query_jobs_by_node(settings, job)
 
 
-def test_busy_asks_the_master_only(job: SetupJob, ansible: Ansible) -> None:
+def test_job_query_runs_only_on_master(job: SetupJob, ansible: Ansible) -> None:
     assert query_jobs_by_node(ansible.answers(answer("noise", "busy compute001 4")), job) == {
         "compute001": "job 4"
     }
@@ -219,12 +221,12 @@ def test_busy_asks_the_master_only(job: SetupJob, ansible: Ansible) -> None:
     assert ansible.playbooks() == [str(BUSY)]
 
 
-def test_busy_without_a_master_is_an_error(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
+def test_job_query_fails_if_master_is_down(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
     with snapshot.raises(SetupProviderError):
         query_jobs_by_node(ansible.answers(), down(job, "frontend001"))
 
 
-def test_nobody_is_asked_where_no_shipped_service_is_in_use(job: SetupJob, ansible: Ansible) -> None:
+def test_ansible_is_not_run_without_bundled_services(job: SetupJob, ansible: Ansible) -> None:
     leaving = replace(job, leaving=("compute001",))
     for change in ({"groups": {"compute": ("mine",)}}, {"playbook": "/mine.yml"}):
         settings = replace(ansible.answers(), **change)
@@ -247,7 +249,7 @@ def left(
     return result.error, [event.text for event in told if isinstance(event, Notice)]
 
 
-def test_leaving_waits_for_jobs_and_says_so_once(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
+def test_drain_waits_for_jobs_and_reports_once(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
     working = answer("busy compute001 17")
     settings = ansible.answers(working, working, answer(), answer())
     settings = replace(settings, extra_args=("-e", "a=b", "--tags=x"))
@@ -263,13 +265,13 @@ def test_leaving_waits_for_jobs_and_says_so_once(job: SetupJob, ansible: Ansible
     assert list(last["run"]["children"]["elasticluster_set_up"]["hosts"]) == ["frontend001", "compute002"]
 
 
-def test_leaving_by_force_does_not_wait(job: SetupJob, ansible: Ansible) -> None:
+def test_forced_removal_does_not_wait_for_jobs(job: SetupJob, ansible: Ansible) -> None:
     settings = ansible.answers(answer("busy compute001 17"), answer())
     assert left(job, settings, wait_for_jobs=False) == ("", [])
     assert ansible.calls()[0]["run"]["vars"]["elasticluster_leave"]["wait"] is False
 
 
-def test_leaving_outlives_a_connection_that_breaks(job: SetupJob, ansible: Ansible) -> None:
+def test_drain_survives_dropped_connection(job: SetupJob, ansible: Ansible) -> None:
     settings = ansible.answers(answer("busy compute001 17"), NO_ANSWER, NO_ANSWER, answer(), answer())
     clock = FakeClock()
     error, told = left(job, settings, clock)
@@ -285,7 +287,7 @@ class Hasty(FakeClock):
         super().sleep(30 * seconds)
 
 
-def test_leaving_gives_up_where_the_master_is_gone(
+def test_drain_gives_up_if_master_stays_unreachable(
     job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     settings = ansible.answers(answer("busy compute001 17"), *[NO_ANSWER] * 9)
@@ -294,21 +296,21 @@ def test_leaving_gives_up_where_the_master_is_gone(
     assert len(ansible.calls()) == 5
 
 
-def test_leaving_that_cannot_begin_fails_at_once(job: SetupJob, ansible: Ansible) -> None:
+def test_drain_fails_immediately_if_first_call_fails(job: SetupJob, ansible: Ansible) -> None:
     error, told = left(job, ansible.answers(NO_ANSWER))
     assert "no route" in error
     assert told == []
     assert len(ansible.calls()) == 1
 
 
-def test_master_that_cannot_be_set_up_without_the_nodes_is_an_error(
+def test_master_reconfiguration_failure_fails_removal(
     job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     error, _ = left(job, ansible.answers(answer(), NO_ANSWER))
     assert error == snapshot("frontend001", "Ask", "elasticluster setup slurm")
 
 
-def test_submit_host_that_cannot_be_set_up_keeps_nobody(
+def test_submit_host_failure_does_not_block_removal(
     job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     told: list[Event] = []
@@ -325,12 +327,12 @@ def test_submit_host_that_cannot_be_set_up_keeps_nobody(
     assert warning == snapshot("submit001", "Ask", "elasticluster setup slurm")
 
 
-def test_check_that_finds_fault_with_the_master_keeps_nobody(job: SetupJob, ansible: Ansible) -> None:
+def test_failed_master_check_does_not_block_removal(job: SetupJob, ansible: Ansible) -> None:
     found = end(checks={"slurm_master": {"frontend001": "/home/debian cannot be written to"}})
     assert left(job, ansible.answers(answer(), [PLAY, found])) == ("", [])
 
 
-def test_notice_of_many_nodes_names_some(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
+def test_drain_notice_truncates_long_node_list(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
     working = answer(*(f"busy compute00{number} {number}" for number in range(1, 9)))
     _, (told,) = left(job, ansible.answers(working, answer(), answer()))
     assert told == snapshot("5", "compute005", "3")
@@ -345,7 +347,7 @@ def said_by_both(*lines: str) -> list[dict[str, Any]]:
     return [PLAY, end() | {"busy": {"glusterfs": lines, "slurm": ()}}]
 
 
-def test_node_whose_data_would_be_lost_is_refused_before_any_system_lets_it_go(
+def test_removal_that_would_lose_data_is_rejected_before_draining(
     job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     settings = replace(ansible.answers(said_by_both("refused compute001 it has files")), groups=SHARED)
@@ -359,7 +361,7 @@ def test_node_whose_data_would_be_lost_is_refused_before_any_system_lets_it_go(
     assert ansible.playbooks() == [str(REFUSE)]
 
 
-def test_node_with_data_stays_where_its_system_cannot_be_asked(job: SetupJob, ansible: Ansible) -> None:
+def test_storage_node_is_kept_if_its_service_is_unreachable(job: SetupJob, ansible: Ansible) -> None:
     settings = replace(ansible.answers(NO_ANSWER), groups=SHARED)
     leaving = replace(job, leaving=("compute001",), wait_for_jobs=False)
     result = leave_services(settings, leaving, ignore, FakeClock())
@@ -368,13 +370,13 @@ def test_node_with_data_stays_where_its_system_cannot_be_asked(job: SetupJob, an
 
 
 @pytest.mark.parametrize("reply", [said_by_both("refused compute001 it has files"), NO_ANSWER])
-def test_refusals_are_queried_without_draining(job: SetupJob, ansible: Ansible, reply: Any) -> None:
+def test_removal_blockers_are_queried_without_draining(job: SetupJob, ansible: Ansible, reply: Any) -> None:
     settings = replace(ansible.answers(reply), groups=SHARED)
     assert list(query_refusals(settings, replace(job, leaving=("compute001",)))) == ["compute001"]
     assert ansible.playbooks() == [str(REFUSE)]
 
 
-def test_each_system_of_a_node_takes_its_part_when_it_leaves(
+def test_removal_drains_every_service_on_the_node(
     job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     moving = said_by_both("busy compute001 moving-files")

@@ -58,7 +58,7 @@ def test_facts_from_another_node_are_never_evaluated(tmp_path):
     assert not (tmp_path / "evaluated").exists()
 
 
-def test_worker_on_its_own_detects_a_wrong_user_id(tmp_path, settings, job):
+def test_pull_worker_detects_uid_mismatch(tmp_path, settings, job):
     payloads = Payloads(settings, job, {"frontend001": {"common_system": {"login_uid": 1000}}})
     done = play(
         tmp_path,
@@ -85,7 +85,7 @@ def test_large_batch_costs_two_connections_per_worker(tmp_path):
 
 @pytest.mark.full
 @pytest.mark.parametrize("mode", ["push", "pull"])
-def test_wrong_clock_fails_only_that_worker(tmp_path, monkeypatch, mode):
+def test_clock_skew_fails_only_the_affected_worker(tmp_path, monkeypatch, mode):
     monkeypatch.setenv("SIMULATED_WRONG_CLOCK", "compute003")
     cluster = start_simulated(tmp_path, 3, ignore, containers=False, setup_mode=mode)
     assert [node.name for node in cluster.nodes if node.state is not NodeState.READY] == ["compute003"]
@@ -107,7 +107,7 @@ def test_workers_are_not_started_after_their_controller_has_failed(tmp_path, mon
 
 
 @pytest.mark.full
-def test_workers_are_pushed_if_the_first_one_is_lost_before_it_is_measured(tmp_path, monkeypatch):
+def test_setup_falls_back_to_push_if_first_worker_is_lost(tmp_path, monkeypatch):
     monkeypatch.setattr("elasticluster.setup.pull.choice.MIN_BATCH", 2)
     monkeypatch.setenv("SIMULATED_LOST", "compute001")
     cluster = start_simulated(tmp_path, 2, ignore, containers=False)

@@ -130,25 +130,23 @@ def test_run_has_one_outcome_for_each_node(finished: Finished) -> None:
     assert finished.result.error == ""
 
 
-def test_run_tells_tasks_as_they_begin_and_end(finished: Finished) -> None:
+def test_run_reports_task_start_and_end(finished: Finished) -> None:
     assert finished.told[0] == TaskStarted("mine", "Look")
     failed = TaskDone("compute002", "Break", TaskStatus.FAILED, "compute002 is not to be")
     assert failed in finished.told
 
 
-def test_run_leaves_nothing_behind(finished: Finished) -> None:
+def test_run_leaves_no_temporary_files(finished: Finished) -> None:
     assert list((finished.folder / "tmp").iterdir()) == []
 
 
-def test_inventory_is_kept_where_asked_for_and_only_its_owner_reads_it(
-    finished: Finished, job: SetupJob
-) -> None:
+def test_saved_inventory_is_private_and_has_no_secrets(finished: Finished, job: SetupJob) -> None:
     kept = finished.folder / "kept/slurm.inventory.json"
     assert stat.S_IMODE(kept.stat().st_mode) == 0o600
     assert job.cluster.secrets["munge_key"] not in kept.read_text()
 
 
-def test_playbook_that_cannot_be_read_is_an_error_of_its_own(job: SetupJob, tmp_path: Path) -> None:
+def test_playbook_syntax_error_is_reported_with_location(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text("- hosts: mine\n  tasks: [\n")
     settings = own(tmp_path / "mine.yml")
     with pytest.raises(AnsibleError) as caught:
@@ -157,9 +155,7 @@ def test_playbook_that_cannot_be_read_is_an_error_of_its_own(job: SetupJob, tmp_
     assert caught.value.message.endswith(f" ({settings.playbook}:3:1)")
 
 
-def test_playbook_that_cannot_be_read_keeps_those_before_it_from_running(
-    job: SetupJob, tmp_path: Path
-) -> None:
+def test_invalid_playbook_prevents_earlier_playbooks_from_running(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK)
     (tmp_path / "after.yml").write_text("- hosts: mine\n  task: []\n")
     told: list[Event] = []
@@ -168,7 +164,7 @@ def test_playbook_that_cannot_be_read_keeps_those_before_it_from_running(
     assert told == []
 
 
-def test_playbook_behind_a_failed_node_runs_with_what_is_beside_it(job: SetupJob, tmp_path: Path) -> None:
+def test_after_playbook_runs_with_adjacent_files_despite_node_failure(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(FAILS_FOR_ONE)
     folder = tmp_path / "my own"
     for path, text in {
@@ -187,7 +183,7 @@ def test_playbook_behind_a_failed_node_runs_with_what_is_beside_it(job: SetupJob
     assert result.unverified == ()
 
 
-def test_play_that_loses_all_its_nodes_ends_the_run(job: SetupJob, tmp_path: Path) -> None:
+def test_run_ends_when_all_nodes_in_a_play_fail(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(FAILS_FOR_ONE.replace("hosts: all", "hosts: compute002"))
     (tmp_path / "after.yml").write_text(PLAYBOOK)
     result = configure_nodes(own(tmp_path / "mine.yml", after=str(tmp_path / "after.yml")), job, ignore)
@@ -195,7 +191,7 @@ def test_play_that_loses_all_its_nodes_ends_the_run(job: SetupJob, tmp_path: Pat
     assert result.failures.keys() == {"frontend001", "compute001", "compute002"}
 
 
-def test_ansible_that_dies_after_a_playbook_has_not_ended_well(job: SetupJob, tmp_path: Path) -> None:
+def test_ansible_crash_after_first_playbook_is_an_error(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK.replace("compute002", "nobody"))
     (tmp_path / "after.yml").write_text(DIES)
     result = configure_nodes(own(tmp_path / "mine.yml", after=str(tmp_path / "after.yml")), job, ignore)
@@ -203,7 +199,7 @@ def test_ansible_that_dies_after_a_playbook_has_not_ended_well(job: SetupJob, tm
     assert not result.checked
 
 
-def test_run_that_is_limited_to_some_nodes_verifies_no_group(job: SetupJob, tmp_path: Path) -> None:
+def test_limited_run_leaves_groups_unverified(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK.replace(', compute001: "wrong colour"', ""))
     limited = replace(job, extra_args=("--limit", "frontend001"))
     result = configure_nodes(own(tmp_path / "mine.yml"), limited, ignore)
@@ -212,7 +208,7 @@ def test_run_that_is_limited_to_some_nodes_verifies_no_group(job: SetupJob, tmp_
     assert result.unverified == ("mine",)
 
 
-def test_task_that_hangs_on_a_node_is_its_failure_only(job: SetupJob, tmp_path: Path) -> None:
+def test_hanging_task_fails_only_the_affected_node(job: SetupJob, tmp_path: Path) -> None:
     hangs = FAILS_FOR_ONE.replace("ansible.builtin.fail: {msg: lost}", "ansible.builtin.raw: sleep 600")
     (tmp_path / "mine.yml").write_text(hangs.replace("hosts: all", "hosts: all\n  timeout: 2"))
     (tmp_path / "after.yml").write_text(CHECKS_THE_REST.replace("[beside]", "[]").replace("[found]", "['']"))
@@ -223,21 +219,21 @@ def test_task_that_hangs_on_a_node_is_its_failure_only(job: SetupJob, tmp_path: 
     assert result.checked == {"frontend001", "compute001"}
 
 
-def test_own_main_playbook_runs_on_all_nodes_where_some_join(job: SetupJob, tmp_path: Path) -> None:
+def test_custom_playbook_runs_on_all_nodes_during_join(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK.replace("compute002", "nobody"))
     result = configure_nodes(own(tmp_path / "mine.yml"), replace(job, joining=("compute002",)), ignore)
     assert result.changed.keys() == {"frontend001", "compute001", "compute002"}
     assert result.unverified == ("mine",)
 
 
-def test_run_that_is_asked_for_a_list_sets_nothing_up(job: SetupJob, tmp_path: Path) -> None:
+def test_list_tasks_option_is_an_error(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK)
     with pytest.raises(AnsibleError, match=r"mine\.yml: .*options"):
         configure_nodes(own(tmp_path / "mine.yml"), replace(job, extra_args=("--list-tasks",)), ignore)
 
 
 @pytest.mark.parametrize("args", [("-DC",), ("--che",), ("--start-at-task", "No such")])
-def test_run_that_sets_nothing_up_is_a_dry_run(job: SetupJob, tmp_path: Path, args: tuple[str, ...]) -> None:
+def test_dry_run_options_return_dry_run_result(job: SetupJob, tmp_path: Path, args: tuple[str, ...]) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK)
     result = configure_nodes(own(tmp_path / "mine.yml"), replace(job, extra_args=args), ignore)
     assert isinstance(result, DryRunResult)
@@ -249,13 +245,15 @@ def test_bundled_playbook_rejects_a_dry_run(job: SetupJob) -> None:
         configure_nodes(settings, job, ignore)
 
 
-def test_argument_that_ansible_does_not_know_is_named(job: SetupJob, tmp_path: Path) -> None:
+def test_unknown_ansible_argument_is_reported(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK)
     with pytest.raises(AnsibleError, match=r"mine\.yml: unrecognized arguments: --frob$"):
         configure_nodes(own(tmp_path / "mine.yml"), replace(job, extra_args=("--frob",)), ignore)
 
 
-def test_missing_file_is_named(job: SetupJob, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_variables_file_is_reported(
+    job: SetupJob, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """Also where the folder is gone in which the user is."""
     (tmp_path / "mine.yml").write_text(PLAYBOOK)
     (tmp_path / "gone").mkdir()
@@ -269,7 +267,7 @@ def test_missing_file_is_named(job: SetupJob, tmp_path: Path, monkeypatch: pytes
     )
 
 
-def test_settings_for_another_ansible_do_no_harm(
+def test_unrelated_ansible_configuration_does_not_affect_run(
     job: SetupJob, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Neither variables, nor a file that they name, nor what is where the user is; paths begin there."""
@@ -295,7 +293,7 @@ def test_settings_for_another_ansible_do_no_harm(
     assert "PLAY RECAP" in Path("ansible.log").read_text()
 
 
-def test_secret_is_not_shown_where_variables_are_refused(
+def test_secret_is_not_shown_when_variable_validation_fails(
     job: SetupJob, tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
     variables = "{slurm_maxjobcount: many, slurm_munge_key: '{{ elasticluster_secrets.munge_key }}'}"
@@ -329,7 +327,7 @@ def test_cluster_without_usable_nodes_is_not_set_up(settings: Settings, job: Set
     assert "SSH" in configure_nodes(settings, job, ignore).error
 
 
-def test_environment_prefers_the_section_to_the_user_to_the_defaults(
+def test_setup_section_overrides_environment_and_defaults(
     job: SetupJob, settings: Settings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("ANSIBLE_FORKS", "3")
@@ -347,7 +345,7 @@ def test_environment_prefers_the_section_to_the_user_to_the_defaults(
 @pytest.mark.parametrize(
     "name", ["HOST_KEY_CHECKING", "SSH_ARGS", "SSH_COMMON_ARGS", "SSH_EXTRA_ARGS", "SSH_HOST_KEY_CHECKING"]
 )
-def test_environment_of_the_user_cannot_switch_off_the_checking_of_host_keys(
+def test_environment_cannot_disable_host_key_checking(
     job: SetupJob, settings: Settings, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
     without = environment(Path("/run"), settings, job)
@@ -355,7 +353,7 @@ def test_environment_of_the_user_cannot_switch_off_the_checking_of_host_keys(
     assert environment(Path("/run"), settings, job) == without
 
 
-def test_section_has_the_last_word_on_the_arguments_of_ssh(job: SetupJob, settings: Settings) -> None:
+def test_setup_section_overrides_ssh_arguments(job: SetupJob, settings: Settings) -> None:
     settings = replace(settings, ansible={"ansible_ssh_args": "-o Ciphers=aes128-ctr"})
     assert environment(Path("/run"), settings, job)["ANSIBLE_SSH_ARGS"] == "-o Ciphers=aes128-ctr"
 

@@ -1,4 +1,4 @@
-test_journal_and_key_of_another_user_are_refused[json]:
+test_journal_and_key_owned_by_another_user_are_rejected[json]:
 - '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
 
   If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
@@ -8,7 +8,7 @@ test_journal_and_key_of_another_user_are_refused[json]:
 - '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
 
   If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
-test_journal_and_key_of_another_user_are_refused[multi]:
+test_journal_and_key_owned_by_another_user_are_rejected[multi]:
 - '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
 
   If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
@@ -18,7 +18,7 @@ test_journal_and_key_of_another_user_are_refused[multi]:
 - '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
 
   If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
-test_journal_and_key_of_another_user_are_refused[pickle]:
+test_journal_and_key_owned_by_another_user_are_rejected[pickle]:
 - '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
 
   If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
@@ -28,7 +28,7 @@ test_journal_and_key_of_another_user_are_refused[pickle]:
 - '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
 
   If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'
-test_journal_and_key_of_another_user_are_refused[yaml]:
+test_journal_and_key_owned_by_another_user_are_rejected[yaml]:
 - '… is owned by user …, not user …. It was not loaded because it could run commands with your privileges.
 
   If you trust the file, run `chown …`. Otherwise move it elsewhere, or run the command as its owner.'

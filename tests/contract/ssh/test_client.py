@@ -33,37 +33,35 @@ def run(command: list[str], text: str = "") -> subprocess.CompletedProcess[str]:
     return subprocess.run(quiet, input=text, capture_output=True, check=False, text=True, timeout=30)
 
 
-def test_ssh_runs_a_command_and_passes_its_status_on(server: Any, known_hosts: Path) -> None:
+def test_ssh_runs_command_and_returns_exit_status(server: Any, known_hosts: Path) -> None:
     done = run(ssh_command(server.target(), str(known_hosts), ["echo", "a b;", "exit", "3"]))
     assert (done.stdout, done.returncode) == ("a b\n", 3)
 
 
-def test_ssh_takes_commands_from_standard_input(server: Any, known_hosts: Path) -> None:
+def test_ssh_reads_commands_from_standard_input(server: Any, known_hosts: Path) -> None:
     done = run(ssh_command(server.target(), str(known_hosts), ["-T"]), "echo one\necho two\n")
     assert done.stdout == "one\ntwo\n"
 
 
-def test_ssh_refuses_another_host_key(server: Any, known_hosts: Path) -> None:
+def test_ssh_rejects_changed_host_key(server: Any, known_hosts: Path) -> None:
     known_hosts.write_text(f"compute001 {OTHER_KEY}\n")
     done = run(ssh_command(server.target(), str(known_hosts), ["true"]))
     assert done.returncode == 255
     assert "HOST IDENTIFICATION HAS CHANGED" in done.stderr
 
 
-def test_user_has_the_last_word(server: Any, known_hosts: Path) -> None:
+def test_user_ssh_options_take_precedence(server: Any, known_hosts: Path) -> None:
     known_hosts.write_text("")
     options = ["-oStrictHostKeyChecking=no", "-oUserKnownHostsFile=/dev/null", "true"]
     assert run(ssh_command(server.target(), str(known_hosts), options)).returncode == 0
 
 
-def test_file_that_the_user_names_is_read(server: Any, known_hosts: Path, user_configuration: Path) -> None:
+def test_custom_ssh_config_file_is_read(server: Any, known_hosts: Path, user_configuration: Path) -> None:
     done = run(ssh_command(server.target(), str(known_hosts), ["-F", str(user_configuration), "true"]))
     assert done.stderr.startswith(f"{user_configuration}: line 1: Bad configuration option: nosuchsetting\n")
 
 
-def test_proxy_command_of_elasticluster_ssh_needs_no_login_shell(
-    server: Any, relay: str, tmp_path: Path
-) -> None:
+def test_proxy_command_needs_no_login_shell(server: Any, relay: str, tmp_path: Path) -> None:
     spec = NodeSpec(kind="compute", image_id="debian-13", image_user=server.user, flavor="small")
     node = NodeRecord(
         name="compute001",
@@ -94,7 +92,7 @@ def test_proxy_command_of_elasticluster_ssh_needs_no_login_shell(
 
 
 @pytest.mark.parametrize("name", ["with blank", "100%h", 'quo"te', "back\\slash", "UPPER"])
-def test_odd_paths_and_names_survive(server: Any, tmp_path: Path, name: str) -> None:
+def test_unusual_paths_and_names_are_supported(server: Any, tmp_path: Path, name: str) -> None:
     directory = tmp_path / name
     directory.mkdir()
     (directory / "key").write_bytes(server.key.read_bytes())
@@ -129,7 +127,7 @@ def test_paramiko_client_runs_commands(server: Any) -> None:
         assert out.read() == b"hello\n"
 
 
-def test_paramiko_client_takes_keys_from_a_file(server: Any, known_hosts: Path) -> None:
+def test_paramiko_client_reads_known_hosts_file(server: Any, known_hosts: Path) -> None:
     client = paramiko_client(server.target(host_keys=(OTHER_KEY,)), str(known_hosts))
     assert client
     client.close()
@@ -143,11 +141,11 @@ def test_paramiko_client_is_none_on_failure(server: Any, changes: dict[str, obje
     assert paramiko_client(server.target(**changes)) is None
 
 
-def test_paramiko_client_is_none_where_nobody_listens(server: Any, closed_port: int) -> None:
+def test_paramiko_client_is_none_if_port_is_closed(server: Any, closed_port: int) -> None:
     assert paramiko_client(server.target(port=closed_port)) is None
 
 
-def test_output_of_a_command_is_what_it_prints_and_nothing_is_read(server: Any) -> None:
+def test_output_returns_stdout_and_sends_no_input(server: Any) -> None:
     command = "cat; printf 'a b\\n'; echo noise >&2"
     target = server.target(host_keys=(server.host_key,))
     assert ParamikoProber().output(target, command, 30) == "a b\n"
@@ -163,7 +161,7 @@ def test_output_of_a_command_is_what_it_prints_and_nothing_is_read(server: Any) 
     ],
     ids=["words", "status", "time", "login"],
 )
-def test_command_without_output_says_why(
+def test_output_reports_why_command_failed(
     server: Any, command: str, seconds: float, changes: dict[str, str], said: list[str], snapshot: Snapshot
 ) -> None:
     with pytest.raises(ReadinessError) as caught:

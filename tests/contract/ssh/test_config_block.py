@@ -67,7 +67,7 @@ def effective_settings(*argv: str) -> dict[str, list[str]]:
 )
 @pytest.mark.parametrize("known_hosts", ["/h", '/with "quotes"/and blanks/100%n'])
 @pytest.mark.parametrize("alias", ["slurm", "Slurm_13.04+x-compute001"])
-def test_block_means_what_the_command_line_of_ssh_means(
+def test_config_block_is_equivalent_to_ssh_command_line(
     target: SshTarget, known_hosts: str, alias: str, tmp_path: Path
 ) -> None:
     (tmp_path / "config").write_text(config_block(target, known_hosts, [alias, "other"]))
@@ -96,12 +96,12 @@ def run(*argv: str) -> subprocess.CompletedProcess[str]:
 
 
 @pytest.mark.parametrize("alias", ["slurm-compute001", "compute001"])
-def test_ssh_logs_in_by_each_alias(config: Path, alias: str) -> None:
+def test_ssh_logs_in_with_each_alias(config: Path, alias: str) -> None:
     done = run("ssh", "-o", "BatchMode=yes", "-F", str(config), alias, "echo hello; exit 3")
     assert (done.stdout, done.returncode) == ("hello\n", 3)
 
 
-def test_settings_for_all_hosts_behind_the_included_file_have_no_effect(config: Path, tmp_path: Path) -> None:
+def test_wildcard_host_settings_after_include_have_no_effect(config: Path, tmp_path: Path) -> None:
     outer = tmp_path / "config"
     outer.write_text(f'Include "{config}"\n\n{FOR_ALL_HOSTS}')
     assert "proxyjump" not in effective_settings("-F", str(outer), "slurm-compute001")  # else do not even try
@@ -122,14 +122,14 @@ def test_scp_copies_both_ways(config: Path, tmp_path: Path) -> None:
     assert (tmp_path / "back").read_text() == "data"
 
 
-def test_another_host_key_is_refused(config: Path) -> None:
+def test_changed_host_key_is_rejected(config: Path) -> None:
     config.with_name("hosts").write_text(f"compute001 {OTHER_KEY}\n")
     done = run("ssh", "-o", "BatchMode=yes", "-F", str(config), "compute001", "true")
     assert done.returncode == 255
     assert "HOST IDENTIFICATION HAS CHANGED" in done.stderr
 
 
-def test_value_of_several_lines_is_refused(snapshot: Snapshot) -> None:
+def test_multiline_value_is_rejected(snapshot: Snapshot) -> None:
     target = SshTarget(name="a", host="h", port=22, user="me", key_path="", proxy_command="x\nHost *")
     with pytest.raises(UsageError) as caught:
         config_block(target, "/h", ["a"])

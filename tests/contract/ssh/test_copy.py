@@ -73,7 +73,7 @@ def list_files(root):
 
 
 @every_way
-def test_copy_creates_parents_and_reports_what_it_leaves_out(copy):
+def test_copy_creates_parents_and_reports_skipped_files(copy):
     create(f"data/sub/{ODD_NAME}", "data/run", "data/a.log", "data/keep.log", "data/.git/x", "far/x", "b/c")
     Path("data/run").chmod(0o755)
     Path("data/empty").mkdir()
@@ -157,7 +157,7 @@ def test_sources_that_cannot_be_copied_are_rejected(copy, paths, offender):
 
 
 @both_directions
-def test_link_that_a_directory_replaces_is_reported(copy):
+def test_replacing_symlink_with_directory_causes_a_warning(copy):
     create("project/data/new", "elsewhere/old", "out/project/other")
     Path("out/project/data").symlink_to("../../elsewhere")
     copy("project", "out")
@@ -209,7 +209,7 @@ def test_node_cannot_write_outside_the_destination(copy, monkeypatch, path):
 
 
 @over("download rsync")
-def test_link_cannot_redirect_the_partial_files_of_rsync(copy):
+def test_symlink_cannot_redirect_rsync_partial_files(copy):
     create("data/a", "data/b", "outside/a")
     Path("data/.elasticluster-partial").symlink_to("../../outside")  # it dangles only in the source
     with pytest.raises(ClusterError, match="invalid path"):
@@ -226,7 +226,7 @@ def test_invalid_pattern_is_rejected(copy, pattern):
 @over("download rsync")
 @pytest.mark.parametrize("from_terminal", [False, True])
 @pytest.mark.full
-def test_interrupted_rsync_keeps_the_received_part(copy, monkeypatch, from_terminal):
+def test_interrupted_rsync_keeps_partial_file(copy, monkeypatch, from_terminal):
     def interrupt(event):
         if isinstance(event, Transferred) and event.done > CHUNK // 4:
             if from_terminal:  # Ctrl-C reaches rsync too
@@ -251,7 +251,7 @@ def test_interrupted_rsync_keeps_the_received_part(copy, monkeypatch, from_termi
     assert Path("out/large").read_bytes() == Path("large").read_bytes()
 
 
-def test_unreadable_lost_and_found_is_left_out(copy, monkeypatch):
+def test_unreadable_lost_and_found_is_excluded(copy, monkeypatch):
     create("volume/a", "volume/lost+found/b")
     monkeypatch.setattr(os, "access", lambda path, _: "/lost+found" not in str(path))  # root can read it
     copy("volume/", "out")

@@ -55,7 +55,7 @@ def test_result_has_the_exit_code_and_both_streams_as_text(cluster):
     )
 
 
-def test_input_is_empty_by_default_and_may_exceed_a_pipe(cluster):
+def test_input_is_empty_by_default_and_can_exceed_pipe_buffer(cluster):
     assert cluster.exec(["cat"]).stdout == ""
     assert cluster.exec("cat", input=b"x" * 2_000_000).stdout == "x" * 2_000_000
     assert cluster.exec("true", input=b"x" * 2_000_000).returncode == 0
@@ -139,7 +139,7 @@ def test_changes_by_other_commands_are_picked_up(server, tmp_path):
         cluster.exec("true")
 
 
-def test_files_make_the_round_trip(cluster, tmp_path, monkeypatch):
+def test_upload_and_download_round_trip(cluster, tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     (tmp_path / "data").mkdir()
     for name in ("a.txt", "b.log", "c.csv"):

@@ -39,7 +39,7 @@ def test_change_is_reported(start_watch, tmp_path):
     wait_for(lambda: watch.changed)
 
 
-def test_watch_is_not_activity_and_ends_with_its_connection(start_watch, tmp_path, monkeypatch):
+def test_watch_does_not_count_as_activity_and_ends_on_disconnect(start_watch, tmp_path, monkeypatch):
     monkeypatch.setattr("elasticluster.cluster._queue_watch._LEASE", 300)
     watch = start_watch()
     watchers = wait_for(lambda: find_watchers(tmp_path))

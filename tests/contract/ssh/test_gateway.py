@@ -65,7 +65,7 @@ def failure_of(target: SshTarget) -> tuple[Layer, str]:
 # -- the prober --------------------------------------------------------------------------------------
 
 
-def test_node_is_let_in_to_through_its_gateway(inner: SshTarget, server: Any) -> None:
+def test_node_is_reachable_through_gateway(inner: SshTarget, server: Any) -> None:
     found = ParamikoProber().probe([inner, replace(inner, name="compute002", host_keys=())])
     assert found == dict.fromkeys(["compute001", "compute002"], ProbeResult(host_keys=(server.host_key,)))
     assert presents_pinned_key(inner)
@@ -95,13 +95,13 @@ def test_many_nodes_share_one_connection_to_the_gateway(inner: SshTarget, gatewa
 
 
 @pytest.mark.full
-def test_hundreds_of_nodes_are_logged_in_to_through_one_gateway(inner: SshTarget) -> None:
+def test_hundreds_of_nodes_are_probed_through_one_gateway(inner: SshTarget) -> None:
     targets = [replace(inner, name=f"compute{number:03d}", timeout=60) for number in range(250)]
     found = ParamikoProber().probe(targets)
     assert [result.failure for result in found.values()] == [None] * 250
 
 
-def test_gateway_and_those_behind_it_are_tried_in_one_round(inner: SshTarget, gateway: SshTarget) -> None:
+def test_gateway_and_inner_nodes_are_probed_together(inner: SshTarget, gateway: SshTarget) -> None:
     found = ParamikoProber().probe([inner, gateway])
     assert {name: result.failure for name, result in found.items()} == {
         "compute001": None,
@@ -109,7 +109,7 @@ def test_gateway_and_those_behind_it_are_tried_in_one_round(inner: SshTarget, ga
     }
 
 
-def test_gateway_that_refuses_bars_all_behind_it(
+def test_unreachable_gateway_fails_all_nodes_behind_it(
     inner: SshTarget, gateway: SshTarget, closed_port: int, snapshot: Snapshot
 ) -> None:
     closed = replace(gateway, port=closed_port)
@@ -120,7 +120,7 @@ def test_gateway_that_refuses_bars_all_behind_it(
     assert not presents_pinned_key(targets[0])
 
 
-def test_gateway_is_never_believed_on_first_contact(
+def test_gateway_is_not_trusted_on_first_use(
     inner: SshTarget, gateway: SshTarget, snapshot: Snapshot
 ) -> None:
     assert failure_of(replace(inner, via=replace(gateway, host_keys=()))) == (
@@ -129,7 +129,7 @@ def test_gateway_is_never_believed_on_first_contact(
     )
 
 
-def test_another_machine_in_place_of_the_gateway_is_told(
+def test_gateway_host_key_mismatch_is_reported(
     inner: SshTarget, gateway: SshTarget, gateway_server: Any, snapshot: Snapshot
 ) -> None:
     assert failure_of(replace(inner, via=replace(gateway, host_keys=(OTHER_KEY,)))) == (
@@ -143,15 +143,13 @@ def test_another_machine_in_place_of_the_gateway_is_told(
     )
 
 
-def test_gateway_that_knows_no_such_user_is_told(
-    inner: SshTarget, gateway: SshTarget, snapshot: Snapshot
-) -> None:
+def test_unknown_gateway_user_is_reported(inner: SshTarget, gateway: SshTarget, snapshot: Snapshot) -> None:
     layer, message = failure_of(replace(inner, via=replace(gateway, user="nobody-here")))
     assert layer is Layer.GATEWAY
     assert message == snapshot("frontend001", f"127.0.0.1:{gateway.port}", "nobody-here", gateway.key_path)
 
 
-def test_gateway_that_does_not_forward_is_told(
+def test_disabled_gateway_forwarding_is_reported(
     start_server: Any, inner: SshTarget, snapshot: Snapshot
 ) -> None:
     strict = start_server("AllowTcpForwarding no")
@@ -162,7 +160,7 @@ def test_gateway_that_does_not_forward_is_told(
     )
 
 
-def test_node_that_the_gateway_does_not_reach_is_told(
+def test_node_unreachable_from_gateway_is_reported(
     inner: SshTarget, closed_port: int, snapshot: Snapshot
 ) -> None:
     assert failure_of(replace(inner, port=closed_port)) == (
@@ -171,15 +169,13 @@ def test_node_that_the_gateway_does_not_reach_is_told(
     )
 
 
-def test_node_that_does_not_speak_is_timed_out(inner: SshTarget, silent: int, snapshot: Snapshot) -> None:
+def test_unresponsive_node_times_out(inner: SshTarget, silent: int, snapshot: Snapshot) -> None:
     layer, message = failure_of(replace(inner, port=silent, timeout=1))
     assert layer is Layer.TIMED_OUT
     assert message == snapshot("frontend001", f"127.0.0.1:{silent}", "1")
 
 
-def test_another_machine_in_place_of_a_node_is_told(
-    inner: SshTarget, server: Any, snapshot: Snapshot
-) -> None:
+def test_node_host_key_mismatch_is_reported(inner: SshTarget, server: Any, snapshot: Snapshot) -> None:
     assert failure_of(replace(inner, host_keys=(OTHER_KEY,))) == (
         Layer.HOST_KEY,
         snapshot(
@@ -196,7 +192,7 @@ def test_another_machine_in_place_of_a_node_is_told(
 # -- programs ----------------------------------------------------------------------------------------
 
 
-def test_client_runs_commands_through_the_gateway_and_hangs_up_there(inner: SshTarget) -> None:
+def test_client_runs_commands_through_gateway(inner: SshTarget) -> None:
     client = paramiko_client(inner)
     assert client
     with client:
@@ -204,7 +200,7 @@ def test_client_runs_commands_through_the_gateway_and_hangs_up_there(inner: SshT
         assert out.read() == b"hello\n"
 
 
-def test_client_takes_the_gateways_key_from_a_file(inner: SshTarget, known_hosts: str) -> None:
+def test_client_reads_gateway_key_from_known_hosts(inner: SshTarget, known_hosts: str) -> None:
     assert inner.via
     unknown = replace(inner, host_keys=(), via=replace(inner.via, host_keys=()))
     assert paramiko_client(unknown) is None
@@ -222,7 +218,7 @@ def test_ssh_goes_through_the_gateway(inner: SshTarget, known_hosts: str) -> Non
     assert (done.stdout, done.returncode) == ("hello\n", 3)
 
 
-def test_ssh_asks_the_gateway_for_its_host_key(inner: SshTarget, server: Any, tmp_path: Path) -> None:
+def test_ssh_verifies_gateway_host_key(inner: SshTarget, server: Any, tmp_path: Path) -> None:
     hosts = tmp_path / "hosts"
     hosts.write_text(f"frontend001 {OTHER_KEY}\ncompute001 {server.host_key}\n")
     done = run(ssh_command(inner, str(hosts), ["-o", "BatchMode=yes", "true"]))
@@ -238,7 +234,7 @@ def test_sftp_goes_through_the_gateway(inner: SshTarget, known_hosts: str, tmp_p
     assert (tmp_path / "there").read_text() == "data"
 
 
-def test_configuration_of_openssh_goes_through_the_gateway(
+def test_ssh_config_block_connects_through_gateway(
     inner: SshTarget, known_hosts: str, tmp_path: Path
 ) -> None:
     config = tmp_path / "ssh.conf"
@@ -251,11 +247,11 @@ def test_configuration_of_openssh_goes_through_the_gateway(
     assert (tmp_path / "copy").read_text() == "data"
 
 
-def test_output_of_a_command_comes_through_the_gateway(inner: SshTarget) -> None:
+def test_command_output_is_returned_through_gateway(inner: SshTarget) -> None:
     assert ParamikoProber().output(inner, "echo hello", 20) == "hello\n"
 
 
-def test_agent_opens_the_gateway_too(
+def test_agent_also_authenticates_to_gateway(
     inner: SshTarget, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert inner.via

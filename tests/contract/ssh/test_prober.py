@@ -52,14 +52,14 @@ def test_pinned_host_key_is_accepted(server: Any) -> None:
 
 
 @pytest.mark.parametrize("kind", ["rsa", "ecdsa"])
-def test_key_of_a_pinned_type_is_asked_for(start_server: Any, tmp_path: Path, kind: str) -> None:
+def test_pinned_host_key_type_is_preferred(start_server: Any, tmp_path: Path, kind: str) -> None:
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(tmp_path / "ed")], check=True)
     server = start_server(f"HostKey {tmp_path / 'ed'}", kind=kind)
     assert probe(server.target(host_keys=(server.host_key,))).host_keys == (server.host_key,)
     assert probe(server.target()).host_keys[0].startswith("ssh-ed25519 ")
 
 
-def test_name_is_resolved(server: Any) -> None:
+def test_hostname_is_resolved(server: Any) -> None:
     assert probe(server.target(host="localhost")).failure is None
 
 
@@ -70,7 +70,7 @@ def test_proxy_command_is_used(server: Any, relay: str) -> None:
 
 
 @pytest.mark.full
-def test_hundred_targets_are_logged_in_to_in_one_round(server: Any) -> None:
+def test_hundred_targets_are_probed_in_one_call(server: Any) -> None:
     targets = [server.target(f"compute{number:03d}", timeout=30) for number in range(100)]
     results = ParamikoProber().probe(targets)
     assert list(results) == [target.name for target in targets]
@@ -100,7 +100,7 @@ def test_silent_targets_do_not_fail_the_others(server: Any, silent: int) -> None
 # -- what fails --------------------------------------------------------------------------------------
 
 
-def test_wrong_host_key_names_both_fingerprints(server: Any, snapshot: Snapshot) -> None:
+def test_host_key_mismatch_reports_both_fingerprints(server: Any, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(host_keys=(OTHER_KEY,)))
     assert layer is Layer.HOST_KEY
     assert message == snapshot(
@@ -108,7 +108,7 @@ def test_wrong_host_key_names_both_fingerprints(server: Any, snapshot: Snapshot)
     )
 
 
-def test_wrong_key_names_user_and_key(server: Any, tmp_path: Path, snapshot: Snapshot) -> None:
+def test_rejected_key_reports_user_and_key(server: Any, tmp_path: Path, snapshot: Snapshot) -> None:
     key = tmp_path / "other"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
     layer, message = failure_of(server.target(key_path=str(key)))
@@ -116,13 +116,13 @@ def test_wrong_key_names_user_and_key(server: Any, tmp_path: Path, snapshot: Sna
     assert message == snapshot(f"127.0.0.1:{server.port}", server.user, key)
 
 
-def test_missing_user_names_user_and_key(server: Any, snapshot: Snapshot) -> None:
+def test_unknown_user_reports_user_and_key(server: Any, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(user="nobody-here"))
     assert layer is Layer.LOGIN
     assert message == snapshot(f"127.0.0.1:{server.port}", "nobody-here", server.key)
 
 
-def test_connection_that_ends_during_the_login_is_told(
+def test_disconnect_during_login_is_reported(
     start_server: Any, tmp_path: Path, agent: None, snapshot: Snapshot
 ) -> None:
     server = start_server("MaxAuthTries 2")
@@ -131,34 +131,34 @@ def test_connection_that_ends_during_the_login_is_told(
     assert message == snapshot(f"127.0.0.1:{server.port}", server.user)
 
 
-def test_user_who_may_run_nothing_is_told(start_server: Any, snapshot: Snapshot) -> None:
+def test_account_that_cannot_run_commands_is_reported(start_server: Any, snapshot: Snapshot) -> None:
     server = start_server("ForceCommand echo 'This account is closed.' >&2; exit 3")
     layer, message = failure_of(server.target())
     assert layer is Layer.LOGIN
     assert message == snapshot(f"127.0.0.1:{server.port}", server.user, "true", "3")
 
 
-def test_command_that_hangs_is_timed_out(start_server: Any, snapshot: Snapshot) -> None:
+def test_hanging_command_times_out(start_server: Any, snapshot: Snapshot) -> None:
     server = start_server("ForceCommand sleep 3")
     layer, message = failure_of(server.target(timeout=1))
     assert layer is Layer.TIMED_OUT
     assert message == snapshot(f"127.0.0.1:{server.port}", server.user, "1")
 
 
-def test_server_without_keys_is_told(start_server: Any, snapshot: Snapshot) -> None:
+def test_disabled_public_key_authentication_is_reported(start_server: Any, snapshot: Snapshot) -> None:
     server = start_server("PubkeyAuthentication no\nKbdInteractiveAuthentication yes")
     layer, message = failure_of(server.target())
     assert layer is Layer.LOGIN
     assert message == snapshot(f"127.0.0.1:{server.port}", server.user, "keyboard-interactive")
 
 
-def test_missing_key_file_is_told(server: Any, snapshot: Snapshot) -> None:
+def test_missing_key_file_is_reported(server: Any, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(key_path="/nowhere/key"))
     assert layer is Layer.LOGIN
     assert message == snapshot("No such file or directory", "/nowhere/key")
 
 
-def test_damaged_key_file_is_told(server: Any, tmp_path: Path, snapshot: Snapshot) -> None:
+def test_corrupt_key_file_is_reported(server: Any, tmp_path: Path, snapshot: Snapshot) -> None:
     (tmp_path / "bad").write_text("nonsense")
     layer, message = failure_of(server.target(key_path=str(tmp_path / "bad")))
     assert layer is Layer.LOGIN
@@ -196,17 +196,17 @@ def protected(server: Any, tmp_path: Path) -> Path:
     return path
 
 
-def test_protected_key_is_used_through_the_agent(server: Any, protected: Path, agent: None) -> None:
+def test_encrypted_key_is_used_through_agent(server: Any, protected: Path, agent: None) -> None:
     assert probe(server.target(key_path=str(protected))).failure is None
 
 
-def test_public_half_of_a_protected_key_may_be_anywhere(server: Any, protected: Path, agent: None) -> None:
+def test_encrypted_key_accepts_custom_public_key_path(server: Any, protected: Path, agent: None) -> None:
     public = protected.with_name("protected.pub").rename(protected.with_name("elsewhere"))
     target = server.target(key_path=str(protected), public_key_path=str(public))
     assert probe(target).failure is None
 
 
-def test_protected_key_whose_public_half_is_missing_tries_no_key(
+def test_encrypted_key_without_public_key_is_reported(
     server: Any, protected: Path, agent: None, snapshot: Snapshot
 ) -> None:
     protected.with_name("protected.pub").unlink()
@@ -215,7 +215,7 @@ def test_protected_key_whose_public_half_is_missing_tries_no_key(
     assert message == snapshot(f"127.0.0.1:{server.port}", protected)
 
 
-def test_client_logs_in_with_the_key_of_the_agent_that_is_meant(server: Any, agent: None) -> None:
+def test_client_logs_in_with_matching_agent_key(server: Any, agent: None) -> None:
     public = server.key.with_name("user.pub")
     client = paramiko_client(server.target(key_path=str(public)))
     assert client
@@ -227,7 +227,7 @@ def test_client_logs_in_with_the_key_of_the_agent_that_is_meant(server: Any, age
     transport.join(5)
 
 
-def test_client_tries_no_other_key_of_the_agent(server: Any, tmp_path: Path, agent: None) -> None:
+def test_client_tries_no_other_agent_keys(server: Any, tmp_path: Path, agent: None) -> None:
     accepted = server.key.with_name("authorized_keys")
     before = accepted.read_text()
     accepted.write_text(before + (tmp_path / "other1.pub").read_text())
@@ -238,25 +238,27 @@ def test_client_tries_no_other_key_of_the_agent(server: Any, tmp_path: Path, age
         accepted.write_text(before)
 
 
-def test_public_key_names_the_one_that_the_agent_is_to_use(server: Any, agent: None) -> None:
+def test_public_key_path_selects_agent_key(server: Any, agent: None) -> None:
     public = server.key.with_name("user.pub")
     assert probe(server.target(key_path=str(public))).failure is None
 
 
-def test_agent_without_the_key_is_told(server: Any, tmp_path: Path, agent: None, snapshot: Snapshot) -> None:
+def test_key_missing_from_agent_is_reported(
+    server: Any, tmp_path: Path, agent: None, snapshot: Snapshot
+) -> None:
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(tmp_path / "new")], check=True)
     layer, message = failure_of(server.target(key_path=str(tmp_path / "new.pub")))
     assert layer is Layer.LOGIN
     assert message == snapshot(f"127.0.0.1:{server.port}", tmp_path / "new.pub", "ssh-add PRIVATE_KEY")
 
 
-def test_protected_key_without_agent_is_told(server: Any, protected: Path, snapshot: Snapshot) -> None:
+def test_encrypted_key_without_agent_is_reported(server: Any, protected: Path, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(key_path=str(protected)))
     assert layer is Layer.LOGIN
     assert message == snapshot(f"127.0.0.1:{server.port}", protected, f"ssh-add {protected}")
 
 
-def test_no_key_and_no_agent_is_told(server: Any, snapshot: Snapshot) -> None:
+def test_missing_key_and_agent_are_reported(server: Any, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(key_path=""))
     assert layer is Layer.LOGIN
     assert message == snapshot(f"127.0.0.1:{server.port}")
@@ -265,13 +267,15 @@ def test_no_key_and_no_agent_is_told(server: Any, snapshot: Snapshot) -> None:
 # -- answers -----------------------------------------------------------------------------------------
 
 
-def test_pinned_host_answers_without_login(server: Any) -> None:
+def test_pinned_key_is_verified_without_login(server: Any) -> None:
     assert presents_pinned_key(
         server.target(host_keys=(server.host_key,), user="nobody-here", key_path="/nowhere")
     )
 
 
-def test_stranger_silence_and_refusal_are_no_answers(server: Any, silent: int, closed_port: int) -> None:
+def test_pinned_key_check_fails_for_wrong_key_or_unreachable_host(
+    server: Any, silent: int, closed_port: int
+) -> None:
     target = server.target(host_keys=(server.host_key,), timeout=0.3)
     assert not presents_pinned_key(replace(target, host_keys=(OTHER_KEY,)))
     assert not presents_pinned_key(replace(target, host_keys=()))

@@ -44,12 +44,12 @@ def test_writes_need_the_lock(target, tmp_path):
     assert DiskStore(tmp_path).load("a") == RECORD
 
 
-def test_another_host_key_is_rejected(target, start_server):
+def test_changed_host_key_is_rejected(target, start_server):
     with pytest.raises(DisconnectedError, match="Host key verification failed"):
         Session(replace(target, host_keys=(start_server().host_key,)))
 
 
-def test_broken_installation_is_not_mistaken_for_none(target, tmp_path, monkeypatch):
+def test_broken_installation_is_not_treated_as_missing(target, tmp_path, monkeypatch):
     monkeypatch.setattr(layout, "PYTHON", str(tmp_path / "python"))
     with contextlib.closing(Session(target)) as session:
         assert session.version == 0

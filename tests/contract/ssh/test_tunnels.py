@@ -86,20 +86,18 @@ def test_one_connection_serves_many_nodes_and_ends_with_the_run(job: SetupJob, t
     assert not Path(socket).exists()
 
 
-def test_gateway_that_cannot_be_had_is_left_to_ansible_to_tell(
-    job: SetupJob, tmp_path: Path, closed_port: int
-) -> None:
+def test_unreachable_gateway_opens_no_tunnels(job: SetupJob, tmp_path: Path, closed_port: int) -> None:
     gone = replace(job.cluster.nodes[0], ssh_port=closed_port)
     with tunnels(tmp_path, replace(job, cluster=job.cluster.with_nodes(gone)), ()) as sockets:
         assert sockets == {}
 
 
-def test_nodes_that_take_no_part_need_no_connection(job: SetupJob, tmp_path: Path) -> None:
+def test_excluded_nodes_get_no_tunnel(job: SetupJob, tmp_path: Path) -> None:
     with tunnels(tmp_path, job, ["frontend001"]) as sockets:
         assert sockets == {}
 
 
-def test_inventory_that_is_kept_is_of_use_without_a_connection(job: SetupJob, tmp_path: Path) -> None:
+def test_saved_inventory_works_without_tunnel(job: SetupJob, tmp_path: Path) -> None:
     path = tmp_path / "inventory.json"
     path.write_text(json.dumps(inventory(job, Settings(groups={}))))
     command = ["ansible", "-i", str(path), "compute001", "-m", "ansible.builtin.raw", "-a", "echo hello"]

@@ -1,40 +1,40 @@
-test_another_account_is_refused_before_anything_is_asked_or_made_there[destroy]:
+test_wrong_account_is_rejected_before_any_cloud_call[destroy]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[launch]:
+test_wrong_account_is_rejected_before_any_cloud_call[launch]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[pause]:
+test_wrong_account_is_rejected_before_any_cloud_call[pause]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[remove --force]:
+test_wrong_account_is_rejected_before_any_cloud_call[remove --force]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[remove]:
+test_wrong_account_is_rejected_before_any_cloud_call[remove]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[resize]:
+test_wrong_account_is_rejected_before_any_cloud_call[resize]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[setup]:
+test_wrong_account_is_rejected_before_any_cloud_call[setup]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[start]:
+test_wrong_account_is_rejected_before_any_cloud_call[start]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[stop --dry-run]:
+test_wrong_account_is_rejected_before_any_cloud_call[stop --dry-run]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[stop]:
+test_wrong_account_is_rejected_before_any_cloud_call[stop]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[update]:
+test_wrong_account_is_rejected_before_any_cloud_call[update]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_another_account_is_refused_before_anything_is_asked_or_made_there[where]:
+test_wrong_account_is_rejected_before_any_cloud_call[where]:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_nothing_is_believed_gone_where_the_cloud_no_longer_tells_the_account[pause]:
+test_commands_fail_if_account_cannot_be_verified[pause]:
 - Found no instances of cluster 'slurm', and could not verify that the credentials belong to its account ….
-test_nothing_is_believed_gone_where_the_cloud_no_longer_tells_the_account[resize]:
+test_commands_fail_if_account_cannot_be_verified[resize]:
 - Found no instances of cluster 'slurm', and could not verify that the credentials belong to its account ….
-test_nothing_is_believed_gone_where_the_cloud_no_longer_tells_the_account[start]:
+test_commands_fail_if_account_cannot_be_verified[start]:
 - Found no instances of cluster 'slurm', and could not verify that the credentials belong to its account ….
-test_nothing_is_believed_gone_where_the_cloud_no_longer_tells_the_account[stop]:
+test_commands_fail_if_account_cannot_be_verified[stop]:
 - Found no instances of cluster 'slurm', and could not verify that the credentials belong to its account ….
-test_nothing_is_believed_gone_where_the_cloud_no_longer_tells_the_account[update]:
+test_commands_fail_if_account_cannot_be_verified[update]:
 - Found no instances of cluster 'slurm', and could not verify that the credentials belong to its account ….
-test_status_says_that_another_account_knows_nothing_of_the_cluster:
+test_status_reports_wrong_account:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_stop_by_force_destroys_nothing_in_another_account_and_says_what_is_left:
+test_forced_stop_in_wrong_account_only_deletes_the_record:
 - Cluster 'slurm' is in account …, but the current credentials are for account ….
-test_the_error_says_which_credentials_are_wanted:
+test_wrong_account_hint_points_to_credential_settings:
 - 'Use the credentials that the cluster was started with: check [cloud/lab] and your profile or environment. FAKE_PROFILE selects the profile.'

@@ -1,25 +1,25 @@
-test_archive_that_may_run_programs_is_imported_only_after_a_yes:
+test_importing_archive_with_custom_commands_requires_confirmation:
 - "These settings in the archive can run local programs or access local files:\n  setup.args.ansible_command=run ?[31mme\nThey let the archive's author act with your privileges. Do you trust it? [y/N] \nError: Confirmation required, but standard input ended without an answer.\nAdd `--yes` if you are sure.\n"
-test_cluster_is_exported_and_imported_without_its_configuration:
+test_export_and_import_work_without_configuration:
 - 'Cluster `slurm` was exported to …/slurm.zip
 
   '
 - '…Cluster `slurm` was imported.
 
   '
-test_frontend_that_does_not_answer_is_named_by_gc3pie_config:
+test_gc3pie_config_reports_unreachable_frontend:
 - 'Error: Cannot log in to compute001 of cluster `slurm`.
 
   Run `elasticluster -c … -s … ssh slurm` to see the SSH error.
 
   '
-test_keys_are_exported_only_after_a_yes:
+test_exporting_keys_requires_confirmation:
 - …Add `--yes` if you are sure.…
 - 'Anyone with this archive will be able to log in to every node of cluster `slurm` and read its secrets. Do you want to include keys and passwords? [y/N] Error: Nothing was changed.
 
   '
 - 'Anyone with this archive will be able to log in to every node of cluster `slurm` and read its secrets. Do you want to include keys and passwords? [y/N] '
-test_what_is_left_out_is_said_at_both_ends:
+test_export_and_import_both_report_omitted_secrets:
 - 'Cluster `slurm` was exported to …/moved.zip
 
   '

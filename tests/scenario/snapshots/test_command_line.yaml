@@ -1,18 +1,18 @@
-test_arguments_that_ansible_cannot_work_with_are_refused_before_machines_are_made[given0-problem0]:
+test_invalid_ansible_arguments_are_rejected_early[given0-problem0]:
 - 'Deploying default configuration file to …
 
   Error: Invalid arguments after `--`: file ''own.yml'' not found.
 
   '
-test_arguments_that_ansible_cannot_work_with_are_refused_before_machines_are_made[given1-problem1]:
+test_invalid_ansible_arguments_are_rejected_early[given1-problem1]:
 - 'Deploying default configuration file to …
 
   Error: Invalid arguments after `--`: Ansible cannot prompt for a password here (--ask-vault-pass): use a password file.
 
   '
-test_cloud_that_cannot_pause_says_so:
+test_pause_reports_unsupported_cloud:
 - '…Some instances of cluster ''slurm'' could not be paused: m-frontend001: …'
-test_clouds_that_cannot_be_asked_are_named:
+test_gc_and_adopt_report_unreachable_clouds:
 - 'No orphaned resources found on the clouds that responded.
 
   '
@@ -30,7 +30,7 @@ test_clouds_that_cannot_be_asked_are_named:
   Start it, or unset DOCKER_HOST to use the default engine.
 
   '
-test_cluster_of_another_template_is_not_touched:
+test_start_rejects_name_used_by_another_template:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''mine'' already exists and uses template ''other''.
@@ -38,7 +38,7 @@ test_cluster_of_another_template_is_not_touched:
   Choose another name: elasticluster start slurm --name NAME
 
   '
-test_cluster_without_machines_cannot_be_paused:
+test_cluster_without_instances_cannot_be_paused:
 - 'Deploying default configuration file to …
 
   All nodes of cluster `slurm` will be shut down; their disks are kept.
@@ -50,16 +50,16 @@ test_cluster_without_machines_cannot_be_paused:
   To start it again: elasticluster resume slurm
 
   '
-test_commands_that_are_named_as_the_next_step_work_on_the_same_storage:
+test_suggested_commands_use_the_same_storage:
 - '…Nothing is left of the cluster.
 
   '
 - "Cluster `slurm` differs from template `slurm`.\nTo be applied if this command succeeds:\n  ssh_to: nothing -> frontend\n  flavor of frontend nodes: 1cpu-1ram -> 1cpu-2ram\n  security_group of frontend nodes: default -> nothing\n  flavor of compute nodes: 1cpu-1ram -> 1cpu-2ram\n  security_group of compute nodes: default -> nothing\n  frontend_groups: nothing -> slurm_master\n  compute_groups: nothing -> slurm_worker\n  image_sudo: nothing -> yes\n  image_user_sudo: nothing -> root\nError: No container engine found at unix:///nonexistent/docker.sock.\nStart it, or unset DOCKER_HOST to use the default engine.\nExisting resources were kept.\nTo continue: elasticluster start slurm\nTo destroy the cluster and its data: elasticluster stop slurm\n"
-test_first_command_writes_the_configuration_and_says_so:
+test_first_command_creates_and_reports_default_configuration:
 - 'Deploying default configuration file to …/.elasticluster/config
 
   '
-test_node_that_is_not_there_cannot_be_removed:
+test_remove_node_rejects_unknown_node:
 - 'Deploying default configuration file to …
 
   Error: Node ''compute009'' not found in cluster ''slurm''.
@@ -67,7 +67,7 @@ test_node_that_is_not_there_cannot_be_removed:
   Available nodes: frontend001, compute001, compute002.
 
   '
-test_nodes_to_be_removed_are_chosen_and_named_by_what_they_are_at_work_on:
+test_resize_prefers_idle_nodes_and_lists_affected_jobs:
 - "Cluster `slurm` on third_party:Cloud:\n  - compute001 (instance m-compute001)\n  - compute002 (instance m-compute002, running job 17)\nNothing was changed.\n"
 - "Cluster `slurm` on third_party:Cloud:\n  - compute002 (instance m-compute002, running job 17)\nNothing was changed.\n"
 - 'Checking for running jobs …
@@ -77,7 +77,7 @@ test_nodes_to_be_removed_are_chosen_and_named_by_what_they_are_at_work_on:
   Current nodes: 1 frontend, 2 compute.
 
   '
-test_other_node_counts_of_an_existing_cluster_are_refused:
+test_start_rejects_different_node_counts_for_existing_cluster:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''slurm'' has 2 compute nodes; `start` cannot resize it.
@@ -85,11 +85,11 @@ test_other_node_counts_of_an_existing_cluster_are_refused:
   Omit `--nodes`, and use `elasticluster resize` to add or remove nodes.
 
   '
-test_page_at_a_port_that_no_computer_has_is_refused[-1]:
+test_open_rejects_out_of_range_port[-1]:
 - …`--port` is …; expected a number from 1 to 65535.…
-test_page_at_a_port_that_no_computer_has_is_refused[65536]:
+test_open_rejects_out_of_range_port[65536]:
 - …`--port` is …; expected a number from 1 to 65535.…
-test_page_of_a_node_that_does_not_exist_is_refused:
+test_open_rejects_unknown_node:
 - 'Deploying default configuration file to …
 
   Error: Node ''compte001'' not found in cluster ''slurm''.
@@ -100,7 +100,7 @@ test_page_of_a_node_that_does_not_exist_is_refused:
 - 'This node has no web pages.
 
   '
-test_page_of_a_paused_cluster_says_how_to_resume_it:
+test_open_suggests_resuming_a_paused_cluster:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''slurm'' is paused.
@@ -108,17 +108,17 @@ test_page_of_a_paused_cluster_says_how_to_resume_it:
   To resume it: elasticluster resume slurm
 
   '
-test_removing_or_pausing_without_an_answer_is_refused[command0]:
+test_remove_and_pause_require_confirmation[command0]:
 - …Add `--yes` if you are sure.…
-test_removing_or_pausing_without_an_answer_is_refused[command1]:
+test_remove_and_pause_require_confirmation[command1]:
 - …Add `--yes` if you are sure.…
-test_removing_or_pausing_without_an_answer_is_refused[command2]:
+test_remove_and_pause_require_confirmation[command2]:
 - …Add `--yes` if you are sure.…
-test_resize_by_nothing_changes_nothing:
+test_resize_by_zero_changes_nothing:
 - '…There is nothing to add or remove.
 
   '
-test_resize_by_wrong_numbers_or_kinds_is_refused:
+test_resize_rejects_invalid_counts_and_kinds:
 - 'Deploying default configuration file to …
 
   Error: --remove: unknown node kind ''cmopute''; did you mean ''compute''?
@@ -129,23 +129,23 @@ test_resize_by_wrong_numbers_or_kinds_is_refused:
 
   '
 - "Cluster `slurm` differs from template `slurm`.\nTo be applied if this command succeeds:\n  ssh_to: nothing -> frontend\nNot applied:\n  flavor of frontend nodes: 1cpu-1ram -> 1cpu-2ram\n  security_group of frontend nodes: default -> nothing\n    To apply, destroying the cluster and all data that is not on a volume: elasticluster stop slurm && elasticluster start slurm -n slurm\n  flavor of compute nodes: 1cpu-1ram -> 1cpu-2ram\n  security_group of compute nodes: default -> nothing\n    To apply, replacing these nodes and deleting their local files: elasticluster resize -t slurm --add 2:compute --remove 2:compute slurm\n  frontend_groups: nothing -> slurm_master\n  compute_groups: nothing -> slurm_worker\n  image_sudo: nothing -> yes\n  image_user_sudo: nothing -> root\n    To apply to all nodes: elasticluster setup slurm\nError: Cluster 'slurm' has no node of kind 'gpu' to copy, and its template 'slurm' does not define that kind.\nUse `--template` to select a template that defines the new nodes.\n"
-test_resize_needs_something_to_do:
+test_resize_requires_add_or_remove:
 - 'Error: `resize` needs `--add` or `--remove`, or both.
 
   Example: --add 2:compute
 
   '
-test_state_of_a_newer_version_is_said_to_be_so:
+test_state_from_newer_version_is_reported:
 - …newer version…
-test_stop_without_an_answer_is_refused:
+test_stop_requires_confirmation:
 - …Add `--yes` if you are sure.…
-test_unknown_cloud_is_refused:
+test_unknown_cloud_is_rejected:
 - 'Deploying default configuration file to …
 
   Error: Section [cloud/loacl] not found in …; did you mean ''local''?
 
   '
-test_unknown_cluster_is_an_error_everywhere[command0]:
+test_all_commands_reject_unknown_cluster[command0]:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''x'' not found.
@@ -153,7 +153,7 @@ test_unknown_cluster_is_an_error_everywhere[command0]:
   Clusters: slurm.
 
   '
-test_unknown_cluster_is_an_error_everywhere[command1]:
+test_all_commands_reject_unknown_cluster[command1]:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''x'' not found.
@@ -161,7 +161,7 @@ test_unknown_cluster_is_an_error_everywhere[command1]:
   Clusters: slurm.
 
   '
-test_unknown_cluster_is_an_error_everywhere[command2]:
+test_all_commands_reject_unknown_cluster[command2]:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''x'' not found.
@@ -169,7 +169,7 @@ test_unknown_cluster_is_an_error_everywhere[command2]:
   Clusters: slurm.
 
   '
-test_unknown_cluster_is_an_error_everywhere[command3]:
+test_all_commands_reject_unknown_cluster[command3]:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''x'' not found.
@@ -177,7 +177,7 @@ test_unknown_cluster_is_an_error_everywhere[command3]:
   Clusters: slurm.
 
   '
-test_unknown_cluster_is_an_error_everywhere[command4]:
+test_all_commands_reject_unknown_cluster[command4]:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''x'' not found.
@@ -185,7 +185,7 @@ test_unknown_cluster_is_an_error_everywhere[command4]:
   Clusters: slurm.
 
   '
-test_unknown_cluster_is_an_error_everywhere[command5]:
+test_all_commands_reject_unknown_cluster[command5]:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''x'' not found.
@@ -193,7 +193,7 @@ test_unknown_cluster_is_an_error_everywhere[command5]:
   Clusters: slurm.
 
   '
-test_unknown_cluster_is_an_error_everywhere[command6]:
+test_all_commands_reject_unknown_cluster[command6]:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''x'' not found.
@@ -201,7 +201,7 @@ test_unknown_cluster_is_an_error_everywhere[command6]:
   Clusters: slurm.
 
   '
-test_unknown_cluster_is_an_error_everywhere[command7]:
+test_all_commands_reject_unknown_cluster[command7]:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''x'' not found.
@@ -209,7 +209,7 @@ test_unknown_cluster_is_an_error_everywhere[command7]:
   Clusters: slurm.
 
   '
-test_unknown_cluster_is_an_error_everywhere[command8]:
+test_all_commands_reject_unknown_cluster[command8]:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''x'' not found.
@@ -217,7 +217,7 @@ test_unknown_cluster_is_an_error_everywhere[command8]:
   Clusters: slurm.
 
   '
-test_unknown_cluster_is_an_error_everywhere[command9]:
+test_all_commands_reject_unknown_cluster[command9]:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''x'' not found.
@@ -225,7 +225,7 @@ test_unknown_cluster_is_an_error_everywhere[command9]:
   Clusters: slurm.
 
   '
-test_unknown_template_is_an_error_with_a_guess:
+test_unknown_template_error_suggests_closest_match:
 - 'Deploying default configuration file to …
 
   Error: Template ''slrum'' not found in …; did you mean ''slurm''?
@@ -233,7 +233,7 @@ test_unknown_template_is_an_error_with_a_guess:
   Templates: …
 
   '
-test_words_after_two_hyphens_are_refused_where_they_mean_nothing:
+test_stop_rejects_arguments_after_double_dash:
 - 'usage: …
 
   elasticluster: error: `stop` takes no arguments after `--`, but got: --yes

@@ -1,2 +1,2 @@
-test_shell_has_to_be_named:
+test_shell_argument_is_required:
 - 'Error: `completion` needs the name of a shell: bash, zsh, fish.'

@@ -1,20 +1,20 @@
-test_commands_are_not_troubled_by_what_they_do_not_need:
+test_commands_ignore_errors_in_unrelated_sections:
 - 'Error: No container engine found at unix:///nonexistent/docker.sock.
 
   Start it, or unset DOCKER_HOST to use the default engine.
 
   '
-test_flavor_that_is_none_is_found_with_its_line:
+test_invalid_flavor_is_reported_with_line_number:
 - '…:15: [cluster/slurm] flavor: Unknown flavor ''1cpu2ram''. Docker flavors specify CPUs and GiB of memory, as in ''2cpu-4ram'' or ''0.5cpu-0.75ram''.
 
   '
-test_gc_passes_over_clouds_that_this_version_does_not_have:
+test_gc_skips_unsupported_clouds:
 - 'No orphaned resources found.
 
   '
-test_gc_says_which_cloud_section_is_wrong:
+test_gc_reports_invalid_cloud_section:
 - '…:3: [cloud/here] docker_hots: unknown key; did you mean ''docker_host''?…'
-test_group_that_is_not_shipped_loads_with_one_warning_and_is_refused_before_anything:
+test_unsupported_group_warns_on_load_and_is_rejected_on_start:
 - 'WARNING: …:9: [setup/slurm] compute_groups: group ''kubernetes_worker'' is not supported in this version: install its packages with common_packages, or use a custom playbook
 
   Error: …:7: [setup/slurm] group ''kubernetes_worker'' is not supported in this version: install its packages with common_packages, or use a custom playbook
@@ -25,20 +25,20 @@ test_group_that_is_not_shipped_loads_with_one_warning_and_is_refused_before_anyt
   Error: …:7: [setup/slurm] group ''kubernetes_worker'' is not supported in this version: install its packages with common_packages, or use a custom playbook
 
   '
-test_keys_of_somebody_elses_cloud_are_checked:
+test_third_party_cloud_keys_are_validated:
 - 'Error: …:2: [cloud/local] place: missing required key (where the machines are)
 
   …:4: [cloud/local] plaec: unknown key; did you mean ''place''?
 
   '
-test_misspelt_storage_is_told_by_commands_that_look_there:
+test_list_warns_about_misspelled_storage_section:
 - 'WARNING: …:18: [storag] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]; did you mean ''storage''?
 
   '
 - '…; did you mean ''storage''?
 
   '
-test_mistake_in_settings_of_ansible_is_found_with_its_line:
+test_invalid_ansible_settings_are_reported_with_line_numbers:
 - '…:7: [setup/slurm] ansible_command: command ''/no/ansible'' not found
 
   …:9: [setup/slurm] ansible_extra_args: file ''…'' not found
@@ -47,25 +47,25 @@ test_mistake_in_settings_of_ansible_is_found_with_its_line:
 - 'WARNING: …:8: [setup/slurm] ansible_fork: is not a known Ansible setting; did you mean ''ansible_forks''?
 
   '
-test_playbook_of_older_files_is_ours[main.yml]:
+test_legacy_playbook_path_is_treated_as_bundled_playbook[main.yml]:
 - '…:9: [setup/slurm] compute_groups: unknown group ''slurm_wroking''; available groups: …
 
   '
-test_playbook_of_older_files_is_ours[site.yml]:
+test_legacy_playbook_path_is_treated_as_bundled_playbook[site.yml]:
 - '…:9: [setup/slurm] compute_groups: unknown group ''slurm_wroking''; available groups: …
 
   '
-test_templates_are_listed_beside_broken_ones:
+test_valid_templates_are_listed_despite_broken_ones:
 - 'WARNING: …:29: expected a section such as [cluster/NAME]
 
   WARNING: …:28: [cluster/other] compute_nodes: expected an integer, not ''many''
 
   '
-test_variable_whose_name_ends_like_a_number_of_nodes_is_a_variable:
+test_variable_ending_in_nodes_is_not_parsed_as_node_count:
 - '1 template is valid: slurm.
 
   '
-test_variables_and_groups_of_roles_that_come_later_load:
+test_variable_for_unsupported_role_only_warns:
 - 'WARNING: …:7: [setup/slurm] global_var_kubernetes_version: has no effect: its role is not included in this version
 
   '

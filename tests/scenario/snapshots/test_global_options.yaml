@@ -1,4 +1,4 @@
-test_node_that_is_not_there_is_an_error[sftp]:
+test_unknown_node_is_an_error[sftp]:
 - 'Deploying default configuration file to …
 
   Error: Node ''compute009'' not found in cluster ''slurm''.
@@ -6,7 +6,7 @@ test_node_that_is_not_there_is_an_error[sftp]:
   Available nodes: frontend001, compute001, compute002.
 
   '
-test_node_that_is_not_there_is_an_error[ssh]:
+test_unknown_node_is_an_error[ssh]:
 - 'Deploying default configuration file to …
 
   Error: Node ''compute009'' not found in cluster ''slurm''.

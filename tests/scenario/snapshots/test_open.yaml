@@ -1,10 +1,10 @@
-test_ctrl_c_ends_it:
+test_ctrl_c_exits_with_130:
 - '
 
   Tunnel closed.
 
   '
-test_page_that_does_not_answer_is_not_opened:
+test_unresponsive_page_is_not_opened:
 - 'Page ''first'' is not responding on node page001.
 
   To restart the service: elasticluster setup pages

@@ -1,20 +1,20 @@
-test_failed_start_of_a_new_cluster_leaves_nothing_if_so_asked:
+test_stop_on_failure_destroys_new_cluster:
 - console of i-0003
-test_grow_of_a_paused_cluster_is_refused:
+test_growing_a_paused_cluster_is_rejected:
 - 'Cannot add nodes while cluster ''slurm'' is paused (frontend001, compute001, compute002).
 
   Resume it first: elasticluster resume slurm'
-test_machine_that_cannot_be_destroyed_is_destroyed_by_the_next_start:
+test_next_start_retries_failed_instance_deletion:
 - '…compute001 could not be destroyed: It is locked…'
-test_more_nodes_than_there_are_cannot_go:
+test_removing_more_nodes_than_exist_is_rejected:
 - 'Cannot remove 3 compute nodes: cluster ''slurm'' has only 2.
 
   Current nodes: 1 frontend, 2 compute.'
-test_node_that_cannot_be_taken_out_is_kept:
+test_node_that_cannot_be_drained_is_kept:
 - "Could not remove some nodes from cluster 'slurm':\n  compute001 could not be drained: setup: the controller does not answer"
-test_node_that_is_not_there_cannot_be_removed:
+test_shrink_rejects_unknown_node:
 - …has no node compute007…
-test_node_that_the_cluster_cannot_do_without_is_kept:
+test_essential_node_cannot_be_removed:
 - 'Cluster ''slurm'' cannot run without frontend001. The master is missing.
 
   To destroy the cluster and its data: elasticluster stop slurm'

@@ -6,7 +6,7 @@ test_cluster_without_addresses_is_an_error:
   Bring it up with: elasticluster start slurm
 
   '
-test_file_of_somebody_else_is_replaced_only_if_told_to:
+test_replacing_unrelated_file_requires_overwrite:
 - 'Deploying default configuration file to …
 
   WARNING: Cluster ''slurm'': no known address for compute002.
@@ -16,7 +16,7 @@ test_file_of_somebody_else_is_replaced_only_if_told_to:
   Choose another file with `--output`, or replace this one with `--overwrite`.
 
   '
-test_file_that_cannot_be_written_is_named:
+test_unwritable_output_file_is_reported:
 - '…Error: Cannot write …/file/x: …'
 - 'Deploying default configuration file to …
 
@@ -27,21 +27,21 @@ test_file_that_cannot_be_written_is_named:
   Choose another file with `--output`.
 
   '
-test_frontend_is_called_like_the_cluster_and_each_node_by_both_names:
+test_host_aliases_combine_cluster_and_node_names:
 - 'Deploying default configuration file to …
 
   WARNING: Cluster ''slurm'': no known address for compute002.
 
   '
-test_it_has_to_be_clear_which_clusters_are_meant[args0]:
+test_either_cluster_names_or_all_option_is_required[args0]:
 - '…Error: `ssh-config` needs the name of a cluster, or `--all`.
 
   '
-test_it_has_to_be_clear_which_clusters_are_meant[args1]:
+test_either_cluster_names_or_all_option_is_required[args1]:
 - '…Error: `ssh-config` needs the name of a cluster, or `--all`.
 
   '
-test_name_that_would_mean_several_nodes_is_left_out:
+test_ambiguous_alias_is_omitted:
 - 'Deploying default configuration file to …
 
   WARNING: Cluster ''one'': no known address for compute002.
@@ -51,7 +51,7 @@ test_name_that_would_mean_several_nodes_is_left_out:
   WARNING: Omitting aliases that match more than one node: compute001, frontend001, one-frontend001.
 
   '
-test_path_in_which_openssh_would_put_a_variable_is_refused:
+test_path_with_openssh_variable_syntax_is_rejected:
 - '…Error: OpenSSH cannot use the file …/slurm.known_hosts: …'
 test_unknown_cluster_and_missing_key_are_errors:
 - 'Error: The private key … is missing. It is needed to log in to cluster `slurm`.
@@ -59,7 +59,7 @@ test_unknown_cluster_and_missing_key_are_errors:
   Restore it from a backup. You can still list and stop the cluster without it.
 
   '
-test_way_to_bring_a_cluster_up_is_for_its_storage_and_its_state:
+test_hint_matches_storage_path_and_cluster_state:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''slurm'' is paused.

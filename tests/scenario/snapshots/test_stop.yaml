@@ -1,6 +1,6 @@
-test_stop_by_force_goes_on_by_record_when_the_cloud_lists_nothing:
+test_forced_stop_uses_recorded_ids_if_listing_fails:
 - unrecorded instances
-test_stop_keeps_the_cluster_while_shared_resources_are_left:
+test_stop_keeps_record_while_shared_resources_remain:
 - shared resources
-test_stop_that_waits_in_vain_keeps_the_cluster:
+test_stop_keeps_record_if_wait_times_out:
 - still listed after 600 s

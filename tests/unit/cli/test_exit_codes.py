@@ -18,7 +18,7 @@ SIGNALS = (signal.SIGHUP, signal.SIGINT, signal.SIGTERM)
 PAGE = Path(__file__).parents[3] / "docs" / "commands.md"
 
 
-def test_every_code_is_in_the_table_and_no_other() -> None:
+def test_exit_code_table_matches_the_codes_in_use() -> None:
     kinds = [kind for kind in vars(exceptions).values() if isinstance(kind, type)]
     codes = {kind.exit_code for kind in kinds if issubclass(kind, exceptions.ElastiClusterError)}
     codes |= {*start.EXIT_CODES.values(), start.EXIT_NOT_VERIFIED, os.EX_SOFTWARE}
@@ -26,20 +26,20 @@ def test_every_code_is_in_the_table_and_no_other() -> None:
     assert codes == EXIT_CODES.keys()
 
 
-def test_every_verdict_has_a_code_and_none_that_is_bad_is_0() -> None:
+def test_every_verdict_has_an_exit_code_and_errors_are_nonzero() -> None:
     assert start.EXIT_CODES.keys() == {*Verdict}
     assert start.EXIT_CODES[Verdict.NOT_READY] == exceptions.ReadinessError.exit_code
     assert {code for code in EXIT_CODES if not code} == {0}
     assert [kind for kind in vars(exceptions).values() if getattr(kind, "exit_code", 1) == 0] == []
 
 
-def test_help_shows_each_code_in_a_line_of_its_own() -> None:
+def test_help_lists_each_exit_code_on_a_separate_line() -> None:
     text = build_parser(Namespace(), ["list"])[0].format_help()
     for code, meaning in EXIT_CODES.items():
         assert f"\n  {code:3}  {meaning}\n" in text
 
 
-def test_manual_has_the_same_table() -> None:
+def test_manual_matches_the_exit_code_table() -> None:
     text = PAGE.read_text(encoding="utf-8").partition("## Exit codes")[2]
     rows = re.findall(r"^\| ([\d, ]+) \| (.*) \|$", text, flags=re.MULTILINE)
     assert {int(code) for codes, _ in rows for code in codes.split(",")} == EXIT_CODES.keys()

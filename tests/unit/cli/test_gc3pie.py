@@ -39,7 +39,7 @@ ACCESS = SshTarget(
 )
 
 
-def test_workers_of_slurm_are_read_each_with_its_longest_limit() -> None:
+def test_slurm_workers_are_parsed_with_their_longest_time_limit() -> None:
     assert read_facts(SLURM) == Facts(
         scheduler="slurm",
         architecture="x86_64",
@@ -50,7 +50,7 @@ def test_workers_of_slurm_are_read_each_with_its_longest_limit() -> None:
     )
 
 
-def test_workers_of_grid_engine_are_read_and_its_parallel_environment() -> None:
+def test_grid_engine_workers_and_parallel_environment_are_parsed() -> None:
     assert read_facts(SGE) == Facts(
         scheduler="sge",
         architecture="x86_64",
@@ -76,17 +76,17 @@ def test_workers_of_grid_engine_are_read_and_its_parallel_environment() -> None:
         ("1-00:00:00", 24),
     ],
 )
-def test_limit_of_slurm_is_told_in_hours(limit: str, hours: int) -> None:
+def test_slurm_time_limit_is_converted_to_hours(limit: str, hours: int) -> None:
     (worker,) = read_facts(f"slurm c 1 100 {limit}\n").workers.values()
     assert worker.hours == hours
 
 
 @pytest.mark.parametrize("output", ["", "machine\n", "slurm\n", "sge a b c d e\n", "hello world\n"])
-def test_output_without_workers_has_none(output: str) -> None:
+def test_output_without_workers_yields_no_workers(output: str) -> None:
     assert read_facts(output).workers == {}
 
 
-def test_sections_are_what_gc3pie_documents() -> None:
+def test_sections_match_the_documented_gc3pie_format() -> None:
     text = format_ini(build_sections("my-slurm.2", read_facts(SLURM), ACCESS))
     parsed = configparser.ConfigParser()
     parsed.read_string(text)
@@ -112,14 +112,14 @@ def test_sections_are_what_gc3pie_documents() -> None:
     }
 
 
-def test_sections_for_grid_engine_name_its_parallel_environment_and_an_agent_needs_no_key() -> None:
+def test_grid_engine_sections_set_default_pe_and_omit_empty_keyfile() -> None:
     access = SshTarget(name="frontend001", user="debian", host="192.0.2.1", port=22, key_path="")
     auth, resource = build_sections("c", read_facts(SGE), access).values()
     assert "keyfile" not in auth
     assert (resource["type"], resource["default_pe"], resource["max_cores_per_job"]) == ("sge", "make", "4")
 
 
-def test_question_to_the_frontend_is_a_shell_script_that_ends_well_without_a_scheduler() -> None:
+def test_facts_script_succeeds_without_a_scheduler() -> None:
     done = subprocess.run(["sh", "-eu", "-c", FACTS_SCRIPT], capture_output=True, text=True, check=True)
     assert read_facts(done.stdout).architecture
 
@@ -140,7 +140,7 @@ def test_sections_are_appended_once(tmp_path: Path, snapshot: Snapshot) -> None:
 
 
 @pytest.mark.parametrize("before", ["[auth/a] ; old\n", "[resource/a]\n"])
-def test_section_that_would_be_there_twice_is_not_appended(tmp_path: Path, before: str) -> None:
+def test_duplicate_section_is_not_appended(tmp_path: Path, before: str) -> None:
     path = tmp_path / "gc3pie.conf"
     path.write_text(before)
     with pytest.raises(UsageError, match=r"\[(auth|resource)/a\]"):
@@ -148,12 +148,12 @@ def test_section_that_would_be_there_twice_is_not_appended(tmp_path: Path, befor
     assert path.read_text() == before
 
 
-def test_folder_of_the_file_is_made(tmp_path: Path) -> None:
+def test_append_creates_the_parent_directory(tmp_path: Path) -> None:
     append(tmp_path / ".gc3" / "gc3pie.conf", "[auth/a]\n")
     assert (tmp_path / ".gc3" / "gc3pie.conf").read_text() == "[auth/a]\n"
 
 
-def test_clusters_whose_names_differ_have_sections_that_differ() -> None:
+def test_similar_cluster_names_get_distinct_sections() -> None:
     access = SshTarget(name="frontend001", user="debian", host="192.0.2.1", port=22, key_path="")
     found = [
         set(build_sections(name, read_facts(SGE), access)) for name in ("my-slurm", "my.slurm", "my_slurm")
@@ -161,6 +161,6 @@ def test_clusters_whose_names_differ_have_sections_that_differ() -> None:
     assert len(set.union(*found)) == 6
 
 
-def test_documented_module_has_it_too() -> None:
+def test_documented_gc3pie_api_is_available() -> None:
     assert callable(import_module("elasticluster.gc3_config").create_gc3pie_config_snippet)
     assert isinstance(GC3PieConfig(argparse.Namespace()), AbstractCommand)

@@ -47,7 +47,7 @@ def test_example_can_be_parsed(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", parsers())
-def test_every_argument_is_explained(name: str) -> None:
+def test_every_argument_has_help_text(name: str) -> None:
     silent = [action.dest for action in parsers()[name]._actions if not action.help]
     assert silent == []
     assert parsers()[name].description
@@ -68,7 +68,9 @@ def test_help_lists_each_command_once_under_its_group(capsys: pytest.CaptureFixt
 
 
 @pytest.mark.parametrize("topic", [(), ("start",), ("ssh",), ("help",)])
-def test_help_command_equals_the_option(capsys: pytest.CaptureFixture[str], topic: tuple[str, ...]) -> None:
+def test_help_command_matches_the_help_option(
+    capsys: pytest.CaptureFixture[str], topic: tuple[str, ...]
+) -> None:
     assert run(capsys, "help", *topic) == (0, run(capsys, *topic, "--help")[1])
 
 
@@ -81,7 +83,7 @@ def test_help_command_equals_the_option(capsys: pytest.CaptureFixture[str], topi
         ("qqq", ["qqq"]),
     ],
 )
-def test_unknown_command_suggests_the_nearest(
+def test_unknown_command_suggests_the_closest_match(
     capsys: pytest.CaptureFixture[str], line: str, quoted: list[str]
 ) -> None:
     code, text = run(capsys, *line.split())

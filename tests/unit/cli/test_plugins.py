@@ -57,7 +57,7 @@ def install(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Install:
     return installed
 
 
-def test_command_of_a_package_runs_with_global_options_before_and_after_it(
+def test_plugin_command_accepts_global_options_in_any_position(
     install: Install, capsys: pytest.CaptureFixture[str]
 ) -> None:
     install(GOOD, good="odd_commands:Good")
@@ -66,7 +66,7 @@ def test_command_of_a_package_runs_with_global_options_before_and_after_it(
     assert capsys.readouterr() == ("good 3 /after\ngood 0 /before\n", "")
 
 
-def test_check_before_the_run_stops_a_command_of_a_package(
+def test_failed_pre_run_check_aborts_plugin_command(
     install: Install, capsys: pytest.CaptureFixture[str]
 ) -> None:
     install(GOOD, good="odd_commands:Good")
@@ -74,7 +74,7 @@ def test_check_before_the_run_stops_a_command_of_a_package(
     assert capsys.readouterr().err.endswith("Error: Too few.\n")
 
 
-def test_help_lists_commands_of_packages(install: Install, capsys: pytest.CaptureFixture[str]) -> None:
+def test_help_lists_plugin_commands(install: Install, capsys: pytest.CaptureFixture[str]) -> None:
     install(GOOD, good="odd_commands:Good")
     with pytest.raises(SystemExit):
         main(["--help"])
@@ -89,7 +89,7 @@ def test_command_without_func_is_executed(install: Install, capsys: pytest.Captu
     assert capsys.readouterr().out == "good 0 None\n"
 
 
-def test_option_that_is_named_like_a_global_one_belongs_to_the_command(
+def test_plugin_option_shadows_global_option_with_the_same_name(
     install: Install, capsys: pytest.CaptureFixture[str]
 ) -> None:
     source = GOOD.replace('"number", type=int', '"-v", "--value", dest="number", type=int')
@@ -137,7 +137,7 @@ BROKEN = {
 
 
 @pytest.mark.parametrize("name", sorted(BROKEN))
-def test_broken_command_is_left_out_with_a_warning_that_names_its_package(
+def test_broken_plugin_is_skipped_with_a_warning_naming_its_package(
     name: str, install: Install, capsys: pytest.CaptureFixture[str], snapshot: Snapshot
 ) -> None:
     source, value, problem = BROKEN[name]
@@ -153,7 +153,7 @@ def test_broken_command_is_left_out_with_a_warning_that_names_its_package(
     assert parser.format_help().count(f"\n  {name} ") == 0
 
 
-def test_our_own_commands_do_not_look_at_packages(
+def test_built_in_commands_do_not_load_plugins(
     install: Install, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     install("1 / 0", broken="odd_commands:Any")
@@ -162,7 +162,7 @@ def test_our_own_commands_do_not_look_at_packages(
     assert capsys.readouterr() == ("No clusters found.\n", "")
 
 
-def test_storage_called_like_a_command_is_no_command(
+def test_storage_path_is_not_mistaken_for_a_command(
     install: Install, capsys: pytest.CaptureFixture[str]
 ) -> None:
     install(GOOD, good="odd_commands:Good")
@@ -170,7 +170,7 @@ def test_storage_called_like_a_command_is_no_command(
     assert capsys.readouterr().out == "good 0 list\n"
 
 
-def test_help_finds_out_about_packages_without_loading_what_knows_them_all() -> None:
+def test_help_does_not_import_importlib_metadata() -> None:
     program = (
         "import contextlib, sys\nfrom elasticluster.main import main\nsys.argv[1:] = ['--help']\n"
         "with contextlib.suppress(SystemExit): main()\nprint('importlib.metadata' in sys.modules)"
@@ -179,7 +179,7 @@ def test_help_finds_out_about_packages_without_loading_what_knows_them_all() -> 
     assert done.stdout.splitlines()[-1] == "False"
 
 
-def test_program_of_somebody_else_uses_commands_by_the_documented_contract(
+def test_third_party_program_can_use_the_documented_command_api(
     capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
     class Greet(AbstractCommand):

@@ -49,11 +49,11 @@ def lines(capsys, events, verbosity=0):
     return printed.err.splitlines()
 
 
-def test_piped_progress_is_a_line_for_each_phase_and_each_lost_node(capsys):
+def test_piped_progress_prints_one_line_per_phase_and_lost_node(capsys):
     assert lines(capsys, LOST) == ["Creating 2 nodes …", "  compute002: create: no quota"]
 
 
-def test_piped_progress_tells_failures_warnings_and_notices(capsys):
+def test_piped_progress_reports_failures_warnings_and_notices(capsys):
     assert lines(capsys, SETUP) == [
         "Configuring 1 node …",
         "  compute001: Start: no such unit",
@@ -62,7 +62,7 @@ def test_piped_progress_tells_failures_warnings_and_notices(capsys):
     ]
 
 
-def test_verbose_progress_names_tasks_and_times(capsys):
+def test_verbose_progress_shows_tasks_and_durations(capsys):
     output = lines(capsys, SETUP, verbosity=1)
     assert "  Install [packages]" in output
     assert output[-1] == "  (setup: 2.0 s)"
@@ -73,7 +73,7 @@ def test_phase_without_nodes_is_not_mentioned(capsys):
 
 
 @pytest.mark.parametrize("events", [LOST, SETUP])
-def test_live_display_marks_phases_that_lost_nodes(capsys, events):
+def test_live_display_marks_phase_with_lost_nodes_as_failed(capsys, events):
     live = Live()
     with live.progress:
         for event in events:
@@ -84,7 +84,7 @@ def test_live_display_marks_phases_that_lost_nodes(capsys, events):
     assert "✓" not in printed.err
 
 
-def test_live_display_marks_phases_that_lost_none(capsys):
+def test_live_display_marks_phase_without_lost_nodes_as_successful(capsys):
     live = Live()
     with live.progress:
         for event in (LOST[0], LOST[1], NodeDone(Phase.CREATE, "compute002"), LOST[3]):
@@ -105,7 +105,7 @@ def estimate(*tasks):
     return events
 
 
-def test_estimate_grows_with_every_task_and_stays_below_one():
+def test_progress_estimate_increases_but_never_reaches_100_percent():
     stages = [("mine", False), ("common", False), ("slurm", False), ("slurm", True), ("common", False)]
     values = [
         event.progress for event in estimate(*((*stage, "Work") for stage in stages for _ in range(99)))[1:]
@@ -115,12 +115,12 @@ def test_estimate_grows_with_every_task_and_stays_below_one():
     assert 0.9 < values[-1] < 1
 
 
-def test_piped_progress_names_each_system_once(capsys):
+def test_piped_progress_announces_each_setup_stage_once(capsys):
     events = estimate(("slurm", False, "a"), ("", False, "b"), ("slurm", False, "c"), ("slurm", True, "d"))
     assert ["slurm" in line for line in lines(capsys, events)] == [False, True, True]
 
 
-def test_live_bar_advances_and_keeps_its_width_beside_any_task_name():
+def test_live_bar_advances_and_keeps_its_width_with_long_task_names():
     live, console, frames = Live(), Console(width=80), []
     for event in estimate(("common", False, "a"), ("slurm", False, "common : Install [/x] " + "y" * 200)):
         live.show(event)

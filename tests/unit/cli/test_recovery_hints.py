@@ -31,13 +31,13 @@ def cluster(storage):
     return made
 
 
-def test_password_of_a_database_is_not_in_a_proposed_command_line():
+def test_suggested_command_masks_the_database_password():
     url = "postgresql://me:s3cret@db/x?password=s3cret"
     line = Stop(Namespace(config=None, storage=url)).line("stop", "mine")
     assert line == "elasticluster -s 'postgresql://me:********@db/x?password=********' stop mine"
 
 
-def test_command_without_an_option_yes_asks(monkeypatch):
+def test_command_without_yes_option_requires_confirmation(monkeypatch):
     monkeypatch.setattr("sys.stdin", io.StringIO())
     with pytest.raises(ConfirmationRefused):
         Stop(Namespace()).confirm("Really?")
@@ -54,7 +54,7 @@ def recovery_hint(storage):
     return recovery_hint
 
 
-def test_start(recovery_hint, cluster, snapshot: Snapshot):
+def test_start_hint_suggests_rerunning_or_stopping(recovery_hint, cluster, snapshot: Snapshot):
     assert recovery_hint(Start) == snapshot(
         "elasticluster start slurm --name mine", "elasticluster stop mine"
     )
@@ -62,7 +62,7 @@ def test_start(recovery_hint, cluster, snapshot: Snapshot):
     assert recovery_hint(Start) == snapshot()
 
 
-def test_stop(recovery_hint, cluster, snapshot: Snapshot):
+def test_stop_hint_suggests_rerunning_once_stop_has_begun(recovery_hint, cluster, snapshot: Snapshot):
     assert recovery_hint(Stop) == snapshot()
     assert recovery_hint(Stop, _started=True).endswith("elasticluster stop mine")
     cluster.repository.delete(cluster)
@@ -73,13 +73,13 @@ def test_stop(recovery_hint, cluster, snapshot: Snapshot):
     ("given", "options"),
     [((), ""), (("force",), " --force"), (("list", "json"), " --list --json"), (("remove",), " --remove")],
 )
-def test_bake(storage, given, options, snapshot: Snapshot):
+def test_bake_hint_repeats_the_given_options(storage, given, options, snapshot: Snapshot):
     chosen = {name: name in given for name in ("force", "list", "remove", "json")}
     command = Bake(Namespace(cluster="slurm", config=None, storage=storage, **chosen))
     assert command.how_to_go_on() == snapshot(f"elasticluster -s '{storage}' bake slurm{options}")
 
 
-def test_removal(recovery_hint, cluster, snapshot: Snapshot):
+def test_remove_node_hint_lists_the_pending_nodes(recovery_hint, cluster, snapshot: Snapshot):
     leaving = {"compute001": "", "compute002": ""}
     assert recovery_hint(RemoveNode) == snapshot()
     assert recovery_hint(RemoveNode, _leaving=leaving) == snapshot(
@@ -94,7 +94,7 @@ def test_removal(recovery_hint, cluster, snapshot: Snapshot):
     assert recovery_hint(RemoveNode, _leaving={"compute009": ""}) == "Removed: compute009."
 
 
-def test_resize(recovery_hint, cluster, snapshot: Snapshot):
+def test_resize_hint_covers_added_and_removed_nodes(recovery_hint, cluster, snapshot: Snapshot):
     assert recovery_hint(Resize) == snapshot()
     assert recovery_hint(Resize, _new_nodes=["compute002"]) == snapshot("elasticluster start slurm")
     assert recovery_hint(Resize, _new_nodes=["compute003"]) == snapshot()
@@ -105,7 +105,7 @@ def test_resize(recovery_hint, cluster, snapshot: Snapshot):
     assert recovery_hint(Resize, _new_nodes=["compute002"]) == snapshot()
 
 
-def test_pause_and_resume(recovery_hint, cluster, snapshot: Snapshot):
+def test_pause_and_resume_hints_suggest_the_next_command(recovery_hint, cluster, snapshot: Snapshot):
     assert recovery_hint(Pause) == snapshot()
     assert recovery_hint(Pause, _started=True) == snapshot(
         "elasticluster pause mine", "elasticluster resume mine"

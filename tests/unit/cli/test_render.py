@@ -46,7 +46,7 @@ CLUSTER = ClusterRecord(
 )
 
 
-def test_list():
+def test_cluster_list_layout():
     assert render.format_cluster_list([CLUSTER]) == (
         "\n"
         "The following clusters have been started.\n"
@@ -62,7 +62,7 @@ def test_list():
     )
 
 
-def test_summary():
+def test_cluster_summary_layout():
     assert render.format_summary(CLUSTER, "frontend001") == (
         "\n"
         "Cluster name:     slurm\n"
@@ -81,7 +81,7 @@ def test_summary():
     )
 
 
-def test_list_nodes():
+def test_node_list_layout():
     assert render.format_node_list(CLUSTER) == (
         "frontend nodes:\n"
         "\n"
@@ -107,22 +107,22 @@ def test_list_nodes():
     )
 
 
-def test_list_nodes_marks_nodes_that_are_not_in_use():
+def test_node_list_marks_paused_and_leaving_nodes():
     for state in (NodeState.PAUSED, NodeState.LEAVING):
         cluster = CLUSTER.with_nodes(replace(CLUSTER.nodes[0], state=state))
         assert f"    instance flavor: m1.small\n    state: {state}\n\n" in render.format_node_list(cluster)
 
 
-def test_list_nodes_is_read_by_the_manuals_shell_idiom():
+def test_node_list_works_with_the_documented_shell_idiom():
     lines = [line for line in render.format_node_list(CLUSTER).splitlines() if "  -" in line]
     assert [line.split("-")[1].strip() for line in lines] == ["frontend001", "compute001", "compute002"]
 
 
-def test_list_nodes_leaves_kinds_without_nodes_out():
+def test_node_list_omits_empty_node_kinds():
     assert "gpu" not in render.format_node_list(replace(CLUSTER, kinds=(*CLUSTER.kinds, "gpu")))
 
 
-def test_list_templates():
+def test_template_list_layout():
     found = [TemplateSummary(name="slurm", cloud="local", counts={"frontend": 1, "compute": 2})]
     assert render.format_template_list(found, []) == (
         "1 cluster templates found.\n\n"
@@ -136,7 +136,7 @@ def report(verdict, **fields):
     return Report(cluster=CLUSTER, verdict=verdict, **fields)
 
 
-def test_last_lines():
+def test_verdict_message_layout():
     lost = {"compute002": Failure(layer=Layer.REFUSED, message="10.0.0.2:22 refused")}
     assert render.format_verdict(report(Verdict.READY)) == "Your cluster `slurm` is ready!"
     assert render.format_verdict(report(Verdict.PARTLY_READY, lost=lost)) == (
@@ -151,7 +151,7 @@ def test_last_lines():
     )
 
 
-def test_evidence_is_shown_for_nodes_that_have_some():
+def test_evidence_is_shown_only_when_available():
     lost = {
         "compute001": Failure(layer=Layer.BOOT, message="died", evidence="kernel panic\nbye\n"),
         "compute002": Failure(layer=Layer.LOGIN, message="no"),
@@ -161,7 +161,7 @@ def test_evidence_is_shown_for_nodes_that_have_some():
     )
 
 
-def test_dry_run_of_start(snapshot: Snapshot):
+def test_start_dry_run_layout(snapshot: Snapshot):
     machine = Instance(
         id="i-1",
         state=InstanceState.RUNNING,
@@ -173,13 +173,13 @@ def test_dry_run_of_start(snapshot: Snapshot):
     )
 
 
-def test_dry_run_of_stop(snapshot: Snapshot):
+def test_stop_dry_run_layout(snapshot: Snapshot):
     assert render.format_stop_plan(CLUSTER, StopPlan(instances=("i-0000299f", "i-7"))) == snapshot(
         "slurm", "local", "frontend001", "i-0000299f", "i-7"
     )
 
 
-def test_dry_run_of_resize(snapshot: Snapshot):
+def test_resize_dry_run_layout(snapshot: Snapshot):
     plan = render.format_resize_plan(
         CLUSTER, {"compute": COMPUTE}, {"compute": 1}, {"frontend001": "job 17", "compute002": ""}
     )
@@ -198,7 +198,7 @@ def test_dry_run_of_resize(snapshot: Snapshot):
     )
 
 
-def test_nodes_about_to_be_removed_are_named_with_their_work(snapshot: Snapshot):
+def test_removal_summary_lists_nodes_and_their_jobs(snapshot: Snapshot):
     assert render.format_removal(
         CLUSTER, {"compute002": "", "compute001": "job 17"}, waited_for=True
     ) == snapshot("slurm", "compute002", "compute001", "17", "compute")
@@ -207,7 +207,7 @@ def test_nodes_about_to_be_removed_are_named_with_their_work(snapshot: Snapshot)
     )
 
 
-def test_what_is_left_after_a_failure(snapshot: Snapshot):
+def test_failure_summary_lists_kept_and_destroyed_nodes(snapshot: Snapshot):
     kept = report(Verdict.NOT_READY)
     assert render.format_leftovers(kept, "To carry on: …") == snapshot()
     undone = report(Verdict.NOT_READY, undone=("compute001",))
@@ -217,7 +217,7 @@ def test_what_is_left_after_a_failure(snapshot: Snapshot):
     )
 
 
-def test_json_of_a_cluster_holds_no_secret():
+def test_cluster_json_contains_no_secrets():
     data = cluster_data(replace(CLUSTER, secrets={"munge_key": "hidden"}), "running")
     assert data["nodes"] == {"frontend": 1, "compute": 2}
     assert "hidden" not in str(data)

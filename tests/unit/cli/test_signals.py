@@ -37,7 +37,7 @@ def default_sigint():
 
 
 @pytest.mark.parametrize(("number", "status"), [*zip(ALL, (130, 143, 129), strict=True)])
-def test_first_signal_is_a_keyboard_interrupt_and_gives_the_exit_status(
+def test_first_signal_raises_keyboard_interrupt_and_sets_exit_status(
     number, status, capfd, snapshot: Snapshot
 ):
     before = handlers()
@@ -48,7 +48,7 @@ def test_first_signal_is_a_keyboard_interrupt_and_gives_the_exit_status(
     assert capfd.readouterr().err == snapshot("Ctrl-C")
 
 
-def test_signal_that_comes_while_a_destructor_runs_interrupts_all_the_same():
+def test_signal_during_a_destructor_still_interrupts():
     class Closing:
         def __del__(self):
             os.kill(os.getpid(), signal.SIGINT)
@@ -63,14 +63,14 @@ def test_signal_that_comes_while_a_destructor_runs_interrupts_all_the_same():
     assert (sys.unraisablehook, signal.getsignal(signal.SIGALRM)) == before
 
 
-def test_later_hangups_do_not_end_the_program():
+def test_repeated_sighup_does_not_terminate_the_process():
     with Interruptions():
         with pytest.raises(KeyboardInterrupt):
             os.kill(os.getpid(), signal.SIGHUP)
         os.kill(os.getpid(), signal.SIGHUP)
 
 
-def test_second_signal_ends_the_program_at_once():
+def test_second_signal_exits_immediately():
     child = os.fork()
     if not child:
         with Interruptions():
@@ -83,13 +83,13 @@ def test_second_signal_ends_the_program_at_once():
     assert os.waitstatus_to_exitcode(status) == 143
 
 
-def test_signals_that_are_to_be_ignored_stay_so(ignoring_hangups):
+def test_ignored_signals_stay_ignored(ignoring_hangups):
     with Interruptions():
         assert signal.getsignal(signal.SIGHUP) == signal.SIG_IGN
         os.kill(os.getpid(), signal.SIGHUP)
 
 
-def test_nothing_is_taken_over_outside_of_the_main_thread():
+def test_handlers_are_not_installed_outside_the_main_thread():
     seen = []
 
     def work():
@@ -102,13 +102,13 @@ def test_nothing_is_taken_over_outside_of_the_main_thread():
     assert seen == [handlers()]
 
 
-def test_command_line_that_is_called_from_python_gives_signals_back(tmp_path, capsys):
+def test_main_restores_signal_handlers(tmp_path, capsys):
     before = handlers()
     assert main(["-s", str(tmp_path), "list"]) == 0
     assert handlers() == before
 
 
-def test_live_display_shows_the_notice_as_its_last_line(capfd, monkeypatch):
+def test_live_display_ends_with_the_interruption_notice(capfd, monkeypatch):
     monkeypatch.setenv("FORCE_COLOR", "1")
     monkeypatch.setenv("TERM", "xterm")
     monkeypatch.setenv("COLUMNS", "80")

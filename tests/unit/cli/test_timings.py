@@ -55,7 +55,7 @@ def format_lines(trace, width=80):
     return timings.text(trace, width).splitlines()
 
 
-def test_text(small):
+def test_text_report_layout(small):
     when = datetime.fromtimestamp(1700000000).astimezone().isoformat(" ")
     assert timings.text(small, 80) == "\n".join(
         [
@@ -105,11 +105,11 @@ def test_killed_run_shows_its_unfinished_task(small, snapshot: Snapshot):
     assert lines[-1] == snapshot("38.0", "3", "2")
 
 
-def test_failed_run_names_its_error(small, snapshot: Snapshot):
+def test_failed_run_reports_its_error(small, snapshot: Snapshot):
     assert format_lines(replace(small, error="ImageError"))[0] == snapshot("40.0", "ImageError")
 
 
-def test_node_that_failed_in_a_phase_says_so(small):
+def test_failed_node_is_marked_in_the_phase_table(small):
     small.arrivals[1] = replace(small.arrivals[1], failed=True)
     small.arrivals[3:] = []
     assert format_lines(small)[2:5] == [
@@ -119,12 +119,12 @@ def test_node_that_failed_in_a_phase_says_so(small):
     ]
 
 
-def test_run_without_nodes_and_calls_has_no_tables_of_them(small):
+def test_empty_node_and_call_tables_are_omitted(small):
     bare = replace(small, arrivals=[], calls=[], steps=[], phases=small.phases[:1])
     assert len(format_lines(bare)) == 6
 
 
-def test_names_of_others_cannot_confuse_a_terminal(small):
+def test_escape_sequences_in_task_names_are_sanitized(small):
     small.steps[1].task = "\x1b[2J"
     assert "\x1b" not in timings.text(small, 80)
 
@@ -141,7 +141,7 @@ def large(small):
     return replace(small, arrivals=arrivals, steps=steps, calls=1000 * small.calls)
 
 
-def test_large_cluster_gets_a_page_with_its_failed_and_slowest_nodes(large, snapshot):
+def test_large_cluster_report_shows_only_failed_and_slowest_nodes(large, snapshot):
     lines = format_lines(large)
     assert len(lines) < 70
     shown = [line.split()[0] for line in lines if line.startswith("compute")]
@@ -150,7 +150,7 @@ def test_large_cluster_gets_a_page_with_its_failed_and_slowest_nodes(large, snap
     assert "create container   2000    1000  14000.0" in lines
 
 
-def test_only_the_slowest_tasks_and_the_unfinished_one_get_a_bar(small):
+def test_only_slowest_and_unfinished_tasks_get_a_bar(small):
     steps = [Step("Slurm", f"Step {n}", 20.0, [HostTask(NODES[0], 20.0, 21.0 + n, "ok")]) for n in range(19)]
     killed = replace(small, steps=[*steps, Step("Slurm", "Step last", 39.9, [])])
     killed.phases[-1] = replace(killed.phases[-1], end=None)
@@ -174,7 +174,7 @@ def test_calls_have_readable_labels_but_keep_their_json_names(small, name, label
     assert list(timings.data(trace)["calls_by_verb"]) == [name]
 
 
-def test_data_has_everything_and_the_sums(large):
+def test_json_report_includes_all_details_and_totals(large):
     data = json.loads(json.dumps(timings.data(large)))
     assert len(data["nodes"]) == 1000
     assert data["nodes"]["compute0007"] == {"create": None}

@@ -109,7 +109,7 @@ def reason(cluster: Cluster) -> str:
 # Not stored, and had again
 
 
-def test_secret_of_a_section_is_in_no_file_and_is_had_again(config: Path) -> None:
+def test_config_secret_is_reloaded_instead_of_stored(config: Path) -> None:
     cluster = save_cluster(config)
     assert login(cluster) == {"account": "me", "password": "hunter22"}
     files = [path for path in config.with_name("storage").rglob("*") if path.is_file()]
@@ -119,7 +119,7 @@ def test_secret_of_a_section_is_in_no_file_and_is_had_again(config: Path) -> Non
     assert login(creator_of(config).load_cluster("slurm")) == {"account": "me", "password": "hunter22"}
 
 
-def test_secret_of_the_environment_is_in_no_file_and_is_had_again(
+def test_environment_secret_is_reloaded_instead_of_stored(
     config: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     config.write_text(SECTION.replace("password=hunter22\n", "") + REST)
@@ -130,7 +130,7 @@ def test_secret_of_the_environment_is_in_no_file_and_is_had_again(
     assert password(creator_of(config).load_cluster("slurm")) == "a newer one"
 
 
-def test_place_of_the_environment_is_stored(
+def test_endpoint_from_the_environment_is_stored(
     config: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     config.write_text(SECTION.replace(f"url={URL}\n", "") + REST)
@@ -142,7 +142,7 @@ def test_place_of_the_environment_is_stored(
     assert reason(loaded) == snapshot("password")
 
 
-def test_new_password_comes_with_its_account(config: Path) -> None:
+def test_changed_password_is_reloaded_with_its_account(config: Path) -> None:
     save_cluster(config)
     config.write_text(SECTION.replace("account=me", "account=you").replace("hunter22", "changed1") + REST)
     assert login(creator_of(config).load_cluster("slurm")) == {"account": "you", "password": "changed1"}
@@ -151,7 +151,7 @@ def test_new_password_comes_with_its_account(config: Path) -> None:
 @pytest.mark.parametrize(
     "section", ["", SECTION.replace("honest", "another"), "[cloud/mine]\nprovider=docker\n"]
 )
-def test_secret_that_is_nowhere_is_named_with_its_section_and_variables(
+def test_missing_secret_error_reports_section_and_variables(
     config: Path, section: str, snapshot: Snapshot
 ) -> None:
     save_cluster(config)
@@ -163,13 +163,13 @@ def test_secret_that_is_nowhere_is_named_with_its_section_and_variables(
     )
 
 
-def test_secret_that_the_section_has_no_more_is_missing(config: Path, snapshot: Snapshot) -> None:
+def test_secret_removed_from_config_is_reported_as_missing(config: Path, snapshot: Snapshot) -> None:
     save_cluster(config)
     config.write_text(SECTION.replace("password=hunter22\n", "") + REST)
     assert reason(creator_of(config).load_cluster("slurm")) == snapshot("$SECRETIVE_PASSWORD")
 
 
-def test_environment_supplies_a_secret_without_configuration_for_the_very_same_place_only(
+def test_environment_secret_is_used_only_for_the_same_endpoint(
     config: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     save_cluster(config)
@@ -198,7 +198,7 @@ def test_every_repository_stores_a_cluster_without_secrets(
     assert "hunter22" in with_secrets(stored, creator_of(config).configuration).args.values()
 
 
-def test_secret_given_in_python_is_stored(tmp_path: Path) -> None:
+def test_secret_passed_through_the_api_is_stored(tmp_path: Path) -> None:
     given = {"url": URL, "account": "me", "password": "hunter22"}
     provider = make_cloud_provider(ComponentRef(type="secretive:Cloud", args=given))
     repository = JsonRepository(str(tmp_path / "storage"))
@@ -210,7 +210,7 @@ def test_secret_given_in_python_is_stored(tmp_path: Path) -> None:
     }
 
 
-def test_secret_that_python_had_from_the_environment_is_had_from_there_again(
+def test_api_provider_reloads_its_secret_from_the_environment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.setenv("SECRETIVE_PASSWORD", "hunter22")
@@ -226,7 +226,7 @@ def test_secret_that_python_had_from_the_environment_is_had_from_there_again(
     )
 
 
-def test_archive_cannot_ask_for_secrets_of_the_environment(
+def test_imported_archive_cannot_access_environment_secrets(
     tmp_path: Path, config: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SECRETIVE_PASSWORD", "hunter22")
@@ -238,7 +238,7 @@ def test_archive_cannot_ask_for_secrets_of_the_environment(
     assert login(imported) == {"account": None, "password": None}
 
 
-def test_change_of_a_secret_is_no_difference_between_cluster_and_template(config: Path) -> None:
+def test_changed_secret_is_not_a_template_difference(config: Path) -> None:
     save_cluster(config)
     config.write_text(SECTION.replace("hunter22", "changed1") + REST)
     creator = creator_of(config)
@@ -248,7 +248,7 @@ def test_change_of_a_secret_is_no_difference_between_cluster_and_template(config
     assert password(cluster) == "changed1"
 
 
-def test_record_of_an_older_version_keeps_its_secret_until_its_template_is_applied(config: Path) -> None:
+def test_legacy_record_keeps_its_secret_until_template_is_applied(config: Path) -> None:
     cluster = save_cluster(config)
     old = replace(cluster.record.cloud, args={"url": URL, "account": "old", "password": "oldsecret"})
     cluster.repository.store.save(replace(cluster.record, cloud=old))
@@ -260,9 +260,7 @@ def test_record_of_an_older_version_keeps_its_secret_until_its_template_is_appli
     assert cluster.record.cloud.args["password"] is None
 
 
-def test_archive_holds_secrets_of_the_section_only_if_they_are_asked_for(
-    config: Path, tmp_path: Path
-) -> None:
+def test_archive_includes_config_secrets_only_on_request(config: Path, tmp_path: Path) -> None:
     save_cluster(config)
     creator = creator_of(config)
     _, plain = export_cluster(creator, "slurm", str(tmp_path / "plain"))
@@ -275,7 +273,7 @@ def test_archive_holds_secrets_of_the_section_only_if_they_are_asked_for(
     assert login(import_cluster(there, str(file)).cluster) == {"account": "me", "password": "hunter22"}
 
 
-def test_archive_without_secrets_says_what_is_missing_when_it_is_needed(
+def test_secret_omitted_from_archive_is_reported_on_first_use(
     config: Path, tmp_path: Path, snapshot: Snapshot
 ) -> None:
     save_cluster(config)
@@ -292,7 +290,7 @@ def test_archive_without_secrets_says_what_is_missing_when_it_is_needed(
 # Whether two clouds are the same
 
 
-def test_same_account_is_told_by_place_and_login(config: Path) -> None:
+def test_account_is_identified_by_endpoint_and_credentials(config: Path) -> None:
     here = creator_of(config).configuration.cloud("mine")
     assert cloud_account(replace(here, section="other")) == cloud_account(here)
     for name in ("url", "account", "password"):
@@ -300,13 +298,13 @@ def test_same_account_is_told_by_place_and_login(config: Path) -> None:
     assert cloud_account(replace(here, args={**here.args, "tries": 7})) == cloud_account(here)
 
 
-def test_profiles_are_different_accounts() -> None:
+def test_different_profiles_are_treated_as_different_accounts() -> None:
     here = ComponentRef(type="ec2_boto", section="a", args={"ec2_region": "us-east-1", "ec2_profile": "work"})
     there = replace(here, section="b", args={**here.args, "ec2_profile": "home"})
     assert cloud_account(here) != cloud_account(there)
 
 
-def test_stored_form_keeps_what_was_given_in_python() -> None:
+def test_stripping_keeps_secrets_passed_through_the_api() -> None:
     cloud = ComponentRef(type="secretive:Cloud", args={"password": "hunter22"})
     assert strip_cloud_secrets(cloud) == cloud
     assert strip_cloud_secrets(replace(cloud, section="mine")).args == {"password": None}
@@ -322,7 +320,7 @@ def test_stored_form_keeps_what_was_given_in_python() -> None:
         ("ec2_access_key=AKIA1\nec2_secret_key=hunter22", "ec2_profile=work"),
     ],
 )
-def test_stored_cluster_takes_over_another_way_to_log_in(config: Path, before: str, after: str) -> None:
+def test_stored_cluster_adopts_a_new_authentication_method(config: Path, before: str, after: str) -> None:
     amazon = "[cloud/mine]\nprovider=ec2_boto\nec2_region=us-east-1\n"
     config.write_text(f"{amazon}{before}\n{REST.replace('image_id=i', 'image_id=ami-1')}")
     save_cluster(config)

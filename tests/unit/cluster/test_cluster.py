@@ -72,13 +72,13 @@ def cluster():
     return made
 
 
-def test_bake_lets_the_setup_provider_clean_up_however_it_ends(cluster):
+def test_failed_bake_cleans_up_the_setup_provider(cluster):
     with pytest.raises(UnsupportedError):
         cluster.bake({})
     assert cluster.setup_provider.cleaned == 1
 
 
-def test_both_documented_orders_of_arguments_make_the_same_cluster(tmp_path):
+def test_both_documented_argument_orders_create_the_same_cluster(tmp_path):
     cloud, setup, repository = Cloud(), Setup(), MemRepository()
     new = Cluster("c", "key", "/k.pub", "/k", cloud, setup, repository=repository)
     old = Cluster("c", cloud, setup, "key", "/k.pub", "/k", repository)
@@ -90,7 +90,7 @@ def test_both_documented_orders_of_arguments_make_the_same_cluster(tmp_path):
         assert made.repository is repository
 
 
-def test_cluster_without_the_default_key_files_gets_a_pair_of_its_own(tmp_path, monkeypatch):
+def test_default_key_files_are_used_only_if_they_exist(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     assert Cluster("c").record.login.user_key_private == ""
     (tmp_path / ".ssh").mkdir()
@@ -98,7 +98,7 @@ def test_cluster_without_the_default_key_files_gets_a_pair_of_its_own(tmp_path, 
     assert Cluster("c").record.login.user_key_private == str(tmp_path / ".ssh/id_rsa")
 
 
-def test_names_that_no_cluster_can_have_are_refused(snapshot: Snapshot):
+def test_invalid_cluster_name_is_rejected(snapshot: Snapshot):
     with snapshot.raises(ConfigurationError, "../etc"):
         Cluster("../etc")
 
@@ -108,19 +108,19 @@ def test_nodes_are_named_by_kind_and_number(cluster):
     assert list(cluster.nodes) == ["frontend", "compute"]
 
 
-def test_add_node_refuses_bad_kinds_and_names_in_use(cluster, snapshot: Snapshot):
+def test_add_node_rejects_invalid_kinds_and_duplicate_names(cluster, snapshot: Snapshot):
     with snapshot.raises(ValueError, "pvfs2"):
         cluster.add_node("pvfs2", *KIND)
     with snapshot.raises(ValueError, "compute001"):
         cluster.add_node("compute", *KIND, name="Compute001")
 
 
-def test_removed_names_are_given_again(cluster):
+def test_removed_node_names_are_reused(cluster):
     cluster.remove_node(cluster.get_node_by_name("compute001"))
     assert cluster.add_node("compute", *KIND).name == "compute001"
 
 
-def test_unknown_node_is_an_error_that_lists_the_others(cluster, snapshot: Snapshot):
+def test_unknown_node_error_lists_existing_nodes(cluster, snapshot: Snapshot):
     with snapshot.raises(NodeNotFound, "frontend001", "compute001", "compute002"):
         cluster.get_node_by_name("compute003")
 
@@ -135,7 +135,7 @@ def test_unknown_node_is_an_error_that_lists_the_others(cluster, snapshot: Snaps
         (["frontend", "compute"], "compute001", "compute001"),
     ],
 )
-def test_frontend_is_found_by_the_documented_rule(kinds, wanted, expected):
+def test_frontend_selection_follows_the_documented_order(kinds, wanted, expected):
     cluster = Cluster("c")
     for kind in kinds:
         cluster.add_node(kind, *KIND)
@@ -148,7 +148,7 @@ def test_cluster_without_nodes_has_no_frontend():
         Cluster("c").get_ssh_to_node()
 
 
-def test_dictionary_of_a_cluster_holds_nodes_and_no_secret(cluster):
+def test_cluster_dict_includes_nodes_but_no_secrets(cluster):
     assert set(cluster.keys()) == set(cluster.to_dict())
     assert cluster.to_dict(omit=("nodes",))["name"] == cluster["name"] == "slurm"
     assert cluster.to_dict()["nodes"]["compute"][0]["flavor"] == "1cpu-1ram"
@@ -157,7 +157,7 @@ def test_dictionary_of_a_cluster_holds_nodes_and_no_secret(cluster):
     assert set(cluster.to_vars_dict()["nodes"]) == {"frontend001", "compute001", "compute002"}
 
 
-def test_dictionaries_of_clusters_and_nodes_are_without_what_is_secret_by_its_name():
+def test_cluster_and_node_dicts_omit_keys_with_secret_names():
     cluster = Cluster("c", db_password="LEAK", options={"api_token": "LEAK", "size": 1})  # noqa: S106
     node = cluster.add_node("compute", *KIND, image_user_password="LEAK", boot_disk_size=20)  # noqa: S106
     shown = [cluster.to_dict(), dict(cluster), cluster.to_vars_dict(), node.to_dict(), dict(node)]
@@ -171,7 +171,7 @@ def test_dictionaries_of_clusters_and_nodes_are_without_what_is_secret_by_its_na
     )
 
 
-def test_copies_of_further_values_cannot_be_changed_in_vain(cluster):
+def test_extra_attributes_are_read_only(cluster):
     with pytest.raises(TypeError, match="does not support item assignment"):
         cluster.extra["k"] = 1
     with pytest.raises(AttributeError, match="update"):
@@ -186,7 +186,7 @@ def test_copies_of_further_values_cannot_be_changed_in_vain(cluster):
         ({"zz": 1}, ["min_nodes", "zz"]),
     ],
 )
-def test_numbers_of_nodes_that_there_cannot_be_are_refused_before_anything_is_made(
+def test_invalid_min_nodes_is_rejected_before_creating_instances(
     cluster, min_nodes, problem, snapshot: Snapshot
 ):
     with snapshot.raises(ConfigurationError, *problem):
@@ -194,13 +194,13 @@ def test_numbers_of_nodes_that_there_cannot_be_are_refused_before_anything_is_ma
     assert (cluster.cloud_provider.running, cluster.record.min_nodes) == ({}, {})
 
 
-def test_no_more_nodes_are_needed_than_are_left(cluster):
+def test_min_nodes_is_capped_at_the_remaining_node_count(cluster):
     cluster.update_config({"min_nodes": {"compute": 2}})
     cluster.remove_node(cluster.get_node_by_name("compute002"))
     assert cluster.record.min_nodes == {"compute": 1}
 
 
-def test_node_that_is_none_of_the_clusters_cannot_be_removed(cluster, snapshot: Snapshot):
+def test_removing_a_node_not_in_the_cluster_fails(cluster, snapshot: Snapshot):
     node = cluster.get_node_by_name("compute002")
     cluster.remove_node(node)
     other = Cluster("c").add_node("other", *KIND)
@@ -209,12 +209,12 @@ def test_node_that_is_none_of_the_clusters_cannot_be_removed(cluster, snapshot: 
             cluster.remove_node(gone)
 
 
-def test_negative_number_of_nodes_cannot_be_added(cluster, snapshot: Snapshot):
+def test_add_nodes_rejects_a_negative_count(cluster, snapshot: Snapshot):
     with snapshot.raises(ValueError, "-1"):
         cluster.add_nodes("compute", -1, *KIND)
 
 
-def test_update_config_takes_texts_for_numbers_and_nothing_for_none(cluster):
+def test_update_config_converts_numeric_strings_and_ignores_none(cluster):
     cluster.update_config({"start_timeout": "900", "ssh_probe_timeout": "7.5", "ssh_to": None})
     assert (cluster.start_timeout, cluster.ssh_probe_timeout, cluster.ssh_to) == (900.0, 7.5, "")
     assert Cluster("c", start_timeout="900").start_timeout == 900.0
@@ -228,26 +228,26 @@ def test_update_config_takes_texts_for_numbers_and_nothing_for_none(cluster):
         ({"start_failure": "explode"}, ["start_failure", "explode", "keep", "stop"]),
     ],
 )
-def test_update_config_refuses_what_cannot_be(cluster, values, problem, snapshot: Snapshot):
+def test_update_config_rejects_invalid_values(cluster, values, problem, snapshot: Snapshot):
     with pytest.raises(ConfigurationError) as caught:
         cluster.update_config({"ssh_to": "compute", **values})
     assert (caught.value.message, cluster.ssh_to) == (snapshot(*problem), "")
 
 
-def test_update_config_takes_over_only_what_is_safe(cluster):
+def test_update_config_applies_only_safe_changes(cluster):
     cluster.update_config({"ssh_to": "compute", "start_timeout": 5, "template": "other", "name": "other"})
     assert (cluster.ssh_to, cluster.start_timeout) == ("compute", 5)
     assert (cluster.template, cluster.name) == ("slurm", "slurm")
 
 
-def test_node_reads_like_a_dictionary_and_prints(cluster, snapshot: Snapshot):
+def test_node_supports_dict_access_and_pprint(cluster, snapshot: Snapshot):
     node = cluster.get_node_by_name("compute002")
     assert node["name"] == "compute002"
     assert dict(node)["kind"] == "compute"
     assert node.pprint() == snapshot("1cpu-1ram")
 
 
-def test_single_nodes_start_and_stop_with_the_documented_verbs_only(cluster):
+def test_node_starts_and_stops_using_only_documented_provider_methods(cluster):
     node = cluster.get_node_by_name("compute001")
     assert not node.is_alive()
     node.start()
@@ -261,7 +261,7 @@ def test_single_nodes_start_and_stop_with_the_documented_verbs_only(cluster):
     assert not node.is_alive()
 
 
-def test_node_made_by_itself_works_too():
+def test_standalone_node_can_start_and_stop():
     cloud = Cloud()
     node = Node("n001", "c", "n", cloud, "", "", "key", "debian", "default", image="debian-13", flavor="f")
     node.start()
@@ -269,21 +269,21 @@ def test_node_made_by_itself_works_too():
     node.stop()
 
 
-def test_cluster_without_providers_says_what_is_missing(snapshot: Snapshot):
+def test_missing_providers_are_reported(snapshot: Snapshot):
     with snapshot.raises(ConfigurationError, "c"):
         Cluster("c").start()
     with snapshot.raises(ConfigurationError, "c"):
         assert Cluster("c").setup_provider
 
 
-def test_node_without_an_address_says_so(cluster, snapshot: Snapshot):
+def test_missing_node_address_is_reported(cluster, snapshot: Snapshot):
     node = cluster.get_node_by_name("compute001")
     with snapshot.raises(ClusterError, "compute001"):
         node.connection_ip()
     assert node.connect() is None
 
 
-def test_stop_cleans_up_the_setup_provider_and_forgets_the_cluster(cluster):
+def test_stop_cleans_up_the_setup_provider_and_deletes_the_record(cluster):
     cluster.get_node_by_name("compute001").start()
     assert cluster.repository.get_all()
     cluster.stop()
@@ -303,7 +303,7 @@ def stored(path, name="slurm"):
     return repository
 
 
-def test_cluster_is_loaded_in_another_process_as_it_was_stored(tmp_path):
+def test_stored_cluster_is_loaded_by_a_new_repository(tmp_path):
     stored(tmp_path)
     cluster = JsonRepository(str(tmp_path)).get("slurm")
     assert [node.name for node in cluster.get_all_nodes()] == ["compute001"]
@@ -315,14 +315,14 @@ def test_unknown_cluster_is_an_error(tmp_path):
         JsonRepository(str(tmp_path)).get("slurm")
 
 
-def test_get_all_goes_on_after_a_corrupt_file_and_logs_it(tmp_path, caplog):
+def test_get_all_logs_and_skips_corrupt_files(tmp_path, caplog):
     stored(tmp_path)
     (tmp_path / "bad.json").write_text("{")
     assert [cluster.name for cluster in JsonRepository(str(tmp_path)).get_all()] == ["slurm"]
     assert "bad.json" in caplog.text
 
 
-def test_another_cluster_of_the_same_name_is_never_touched(tmp_path, snapshot: Snapshot):
+def test_cluster_name_conflict_prevents_node_start(tmp_path, snapshot: Snapshot):
     repository = stored(tmp_path)
     other = Cluster("slurm", cloud_provider=Cloud(), setup_provider=Setup(), repository=repository)
     other.add_node("compute", *KIND)
@@ -331,7 +331,7 @@ def test_another_cluster_of_the_same_name_is_never_touched(tmp_path, snapshot: S
     assert other.cloud_provider.running == {}
 
 
-def test_object_that_is_out_of_date_changes_nothing(tmp_path, snapshot: Snapshot):
+def test_stale_cluster_object_cannot_launch_nodes(tmp_path, snapshot: Snapshot):
     repository = stored(tmp_path)
     first, second = repository.get("slurm"), repository.get("slurm")
     first.update_config({"ssh_to": "compute"})
@@ -340,7 +340,7 @@ def test_object_that_is_out_of_date_changes_nothing(tmp_path, snapshot: Snapshot
         second.launch(["compute001"])
 
 
-def test_object_is_true_to_what_was_done_before_an_error():
+def test_cluster_keeps_instance_ids_after_a_failed_start():
     class Dying(Cloud):
         def is_instance_running(self, instance_id):
             raise CredentialsError("expired")
@@ -355,7 +355,7 @@ def test_object_is_true_to_what_was_done_before_an_error():
     assert [node.instance_id for node in cluster.repository.get("c").get_all_nodes()] == made
 
 
-def test_removed_node_is_stopped_and_the_cluster_can_be_worked_on(cluster):
+def test_cluster_remains_usable_after_removing_and_stopping_a_node(cluster):
     cluster.launch([node.name for node in cluster.get_all_nodes()])
     cluster.remove_node(cluster.get_node_by_name("compute002"), stop=True)
     assert len(cluster.cloud_provider.running) == 2
@@ -369,7 +369,7 @@ def test_removed_node_is_stopped_and_the_cluster_can_be_worked_on(cluster):
     assert cluster.cloud_provider.running == {}
 
 
-def test_node_removed_by_an_object_that_is_out_of_date_loses_no_machine(tmp_path, snapshot: Snapshot):
+def test_stale_cluster_object_cannot_remove_nodes(tmp_path, snapshot: Snapshot):
     repository = stored(tmp_path)
     first, second = repository.get("slurm"), repository.get("slurm")
     first.add_node("compute", *KIND)
@@ -379,7 +379,7 @@ def test_node_removed_by_an_object_that_is_out_of_date_loses_no_machine(tmp_path
     assert len(repository.get("slurm").get_all_nodes()) == 2
 
 
-def test_cluster_whose_setup_provider_is_gone_or_broken_can_be_stopped(cluster, caplog, snapshot: Snapshot):
+def test_cluster_with_missing_setup_provider_can_be_stopped(cluster, caplog, snapshot: Snapshot):
     cluster.get_node_by_name("compute001").start()
     record = replace(cluster.record, setup=ComponentRef(type="uninstalled.module:Setup"))
     cluster.repository.store.save(record)
@@ -390,37 +390,37 @@ def test_cluster_whose_setup_provider_is_gone_or_broken_can_be_stopped(cluster, 
     assert caplog.text == snapshot("slurm", "uninstalled.module:Setup")
 
 
-def test_paused_nodes_ask_the_cloud_for_what_it_can(cluster, snapshot: Snapshot):
+def test_node_pause_fails_without_provider_support(cluster, snapshot: Snapshot):
     node = cluster.get_node_by_name("compute001")
     node.start()
     with snapshot.raises(CloudProviderError, "slurm", "m-0"):
         node.pause()
 
 
-def test_add_node_refuses_names_that_no_host_can_have(cluster, snapshot: Snapshot):
+def test_add_node_rejects_invalid_hostnames(cluster, snapshot: Snapshot):
     with snapshot.raises(ValueError, "../x y"):
         cluster.add_node("compute", *KIND, name="../x y")
 
 
-def test_automatic_names_avoid_those_given_to_nodes_of_other_kinds(cluster):
+def test_generated_names_skip_names_used_by_other_kinds(cluster):
     cluster.add_node("frontend", *KIND, name="compute003")
     cluster.add_nodes("compute", 2, *KIND)
     assert [node.name for node in cluster.nodes["compute"]][-2:] == ["compute004", "compute005"]
 
 
-def test_polling_interval_that_was_set_wins(cluster):
+def test_explicit_polling_interval_takes_precedence(cluster):
     cluster.cloud_provider.polling_interval = 0.5
     assert cluster.seconds_between_looks == 0.5
     cluster.polling_interval = 10
     assert cluster.seconds_between_looks == 10
 
 
-def test_older_order_without_keys_uses_the_default_names():
+def test_legacy_argument_order_uses_the_default_key_name():
     cluster = Cluster("c", Cloud(), Setup())
     assert cluster.record.login.user_key_name == "elasticluster-key"
 
 
-def test_clusters_in_memory_warn_when_they_are_forgotten(caplog, snapshot: Snapshot):
+def test_in_memory_store_warns_about_running_instances(caplog, snapshot: Snapshot):
     cluster = Cluster("c", cloud_provider=Cloud(), setup_provider=Setup())
     cluster.add_node("compute", *KIND)
     cluster.launch(["compute001"])
@@ -429,12 +429,12 @@ def test_clusters_in_memory_warn_when_they_are_forgotten(caplog, snapshot: Snaps
     assert caplog.text == snapshot("c", "1")
 
 
-def test_ssh_to_a_kind_without_nodes_falls_back_to_the_rule(cluster):
+def test_ssh_to_empty_kind_falls_back_to_the_default_node(cluster):
     cluster.nodes["gpu"] = []
     assert cluster.get_ssh_to_node("gpu").name == "frontend001"
 
 
-def test_third_partys_repository_needs_four_methods_only():
+def test_third_party_repository_needs_only_four_methods():
     class Dictionary(AbstractClusterRepository):
         def __init__(self):
             self.clusters = {}
@@ -462,11 +462,11 @@ def test_third_partys_repository_needs_four_methods_only():
     assert repository.get_all() == []
 
 
-def test_naming_policy_is_where_the_documents_say():
+def test_naming_policy_is_available_at_its_documented_location():
     assert NodeNamingPolicy().new("foo") == "foo001"
 
 
-def test_names_of_added_nodes_are_those_that_the_nodes_have():
+def test_add_specified_returns_the_actual_node_names():
     cluster = Cluster("c", cloud_provider=Cloud(), setup_provider=Setup())
     spec = NodeSpec(kind="Big-Mem", image_id="i", image_user="u", flavor="f")
     names = cluster.add_specified(spec, 2)
@@ -485,7 +485,7 @@ class CloudWithAccount(Cloud):
         return self.owner
 
 
-def test_stopped_cluster_may_begin_anew_in_another_account(snapshot: Snapshot):
+def test_stopped_cluster_can_restart_in_another_account(snapshot: Snapshot):
     cluster = Cluster("slurm", cloud_provider=CloudWithAccount(), setup_provider=Setup())
     cluster.add_node("compute", *KIND)
     cluster.launch(["compute001"])

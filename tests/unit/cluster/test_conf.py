@@ -28,7 +28,7 @@ def creator(config, tmp_path):
     return make_creator(str(config), str(tmp_path / "storage"))
 
 
-def test_default_configuration_makes_the_local_slurm_cluster(creator):
+def test_default_configuration_creates_a_local_slurm_cluster(creator):
     cluster = creator.create_cluster("slurm")
     assert [node.name for node in cluster.get_all_nodes()] == ["frontend001", "compute001", "compute002"]
     assert cluster.record.cloud.type == "docker"
@@ -36,7 +36,7 @@ def test_default_configuration_makes_the_local_slurm_cluster(creator):
     assert cluster.get_ssh_to_node().name == "frontend001"
 
 
-def test_cluster_may_have_another_name_and_other_numbers_of_nodes(creator):
+def test_cluster_name_and_node_counts_can_be_overridden(creator):
     cluster = creator.create_cluster("slurm", "mine", counts={"compute": 0})
     assert (cluster.name, cluster.template) == ("mine", "slurm")
     assert cluster.record.kinds == ("frontend", "compute")
@@ -49,17 +49,17 @@ def test_storage_path_may_be_a_path_object(config, tmp_path):
     assert not creator.create_repository().get_all()
 
 
-def test_unknown_kind_is_refused(creator, snapshot: Snapshot):
+def test_unknown_node_kind_is_rejected(creator, snapshot: Snapshot):
     with snapshot.raises(UsageError, "cmopute"):
         creator.create_cluster("slurm", counts={"cmopute": 1})
 
 
-def test_unknown_template_is_refused(creator, snapshot: Snapshot):
+def test_unknown_template_is_rejected(creator, snapshot: Snapshot):
     with snapshot.raises(TemplateNotFound, "slurn"):
         creator.create_cluster("slurn")
 
 
-def test_provider_that_is_not_there_yet_is_refused(creator, config, snapshot: Snapshot):
+def test_unimplemented_provider_is_rejected(creator, config, snapshot: Snapshot):
     config.write_text(
         config.read_text() + "\n[cloud/aws]\nprovider=azure\n[cluster/aws]\ncloud=aws\nlogin=local\n"
         "setup=slurm\nimage_id=ami-1\nflavor=t3.small\nfrontend_nodes=1\n"
@@ -68,12 +68,12 @@ def test_provider_that_is_not_there_yet_is_refused(creator, config, snapshot: Sn
         creator.create_cluster("aws")
 
 
-def test_providers_are_made_of_templates(creator):
+def test_providers_are_created_from_a_template(creator):
     assert type(creator.create_cloud_provider("slurm")).__name__ == "DockerProvider"
     assert list(creator.create_setup_provider("slurm").groups["compute"]) == ["slurm_worker"]
 
 
-def test_unknown_cluster_is_an_error_that_lists_the_others(creator, snapshot: Snapshot):
+def test_unknown_cluster_error_lists_existing_clusters(creator, snapshot: Snapshot):
     with snapshot.raises(ClusterNotFound, "slurm"):
         creator.load_cluster("slurm")
     cluster = creator.create_cluster("slurm")
@@ -82,7 +82,7 @@ def test_unknown_cluster_is_an_error_that_lists_the_others(creator, snapshot: Sn
         creator.load_cluster("other")
 
 
-def test_stored_cluster_learns_what_is_safe_to_change(creator, config):
+def test_update_applies_safe_changes_to_a_stored_cluster(creator, config):
     cluster = creator.create_cluster("slurm")
     cluster.repository.save_or_update(cluster)
     config.write_text(config.read_text().replace("ssh_to=frontend", "ssh_to=compute\nstart_timeout=7"))
@@ -93,7 +93,7 @@ def test_stored_cluster_learns_what_is_safe_to_change(creator, config):
     assert [node.name for node in loaded.get_all_nodes()] == ["frontend001", "compute001", "compute002"]
 
 
-def test_what_differs_from_the_template_is_told_once_and_then_taken_over(creator, config):
+def test_template_differences_are_applied_and_reported_once(creator, config):
     cluster = creator.create_cluster("slurm")
     cluster.repository.save_or_update(cluster)
     config.write_text(config.read_text().replace("ssh_to=frontend", "ssh_to=compute\ncompute_nodes_min=1"))
@@ -104,13 +104,13 @@ def test_what_differs_from_the_template_is_told_once_and_then_taken_over(creator
     assert loaded.record.min_nodes == {"compute": 1}
 
 
-def test_cluster_whose_template_is_gone_differs_from_nothing(creator, config):
+def test_deleted_template_produces_no_differences(creator, config):
     cluster = creator.create_cluster("slurm")
     config.write_text(config.read_text().replace("[cluster/slurm]", "[cluster/other]"))
     assert make_creator(str(config), creator.storage_path).update(cluster) == ()
 
 
-def test_start_failure_of_the_template_is_remembered_and_may_change(creator, config):
+def test_start_failure_setting_is_stored_and_can_be_updated(creator, config):
     cluster = creator.create_cluster("slurm")
     assert cluster.record.start_failure == "keep"
     cluster.repository.save_or_update(cluster)
@@ -137,20 +137,20 @@ def growing(creator, config):
     return again, again.load_cluster("slurm")
 
 
-def test_new_nodes_are_like_the_newest_of_their_kind(growing):
+def test_new_nodes_copy_the_newest_node_of_the_same_kind(growing):
     creator, cluster = growing
     for flavor in ("1cpu-1ram", "3cpu-3ram"):
         cluster.add_node("compute", "debian-13", "debian", flavor, "default")
     assert creator.specs_to_grow(cluster, ["compute"])["compute"].flavor == "3cpu-3ram"
 
 
-def test_new_nodes_of_an_empty_kind_are_as_the_template_says(growing):
+def test_new_nodes_of_an_empty_kind_use_the_template(growing):
     creator, cluster = growing
     template = creator.node_specs("slurm")
     assert creator.specs_to_grow(cluster, ["compute"]) == {"compute": template["compute"]}
 
 
-def test_new_nodes_are_as_another_template_says_if_that_is_named(growing, snapshot: Snapshot):
+def test_new_nodes_can_use_another_template(growing, snapshot: Snapshot):
     creator, cluster = growing
     assert creator.specs_to_grow(cluster, ["gpu"], "gpu")["gpu"].flavor == "8cpu-8ram"
     with snapshot.raises(UsageError, "gpu", "compute"):
@@ -159,7 +159,7 @@ def test_new_nodes_are_as_another_template_says_if_that_is_named(growing, snapsh
         creator.specs_to_grow(cluster, ["gpu"], "gup")
 
 
-def test_new_nodes_of_which_nothing_is_known_are_refused(growing, snapshot: Snapshot):
+def test_adding_nodes_of_an_unknown_kind_is_rejected(growing, snapshot: Snapshot):
     creator, cluster = growing
     with pytest.raises(UsageError) as caught:
         creator.specs_to_grow(cluster, ["gpu"])
@@ -169,13 +169,13 @@ def test_new_nodes_of_which_nothing_is_known_are_refused(growing, snapshot: Snap
         creator.specs_to_grow(cluster, ["gpu"])
 
 
-def test_new_nodes_of_another_cloud_are_refused(growing, snapshot: Snapshot):
+def test_adding_nodes_from_another_cloud_is_rejected(growing, snapshot: Snapshot):
     creator, cluster = growing
     with snapshot.raises(ClusterConflict, "local", "far"):
         creator.specs_to_grow(cluster, ["gpu"], "far")
 
 
-def test_template_may_not_move_a_running_cluster_to_another_cloud(creator, config, snapshot: Snapshot):
+def test_template_cannot_move_a_running_cluster_to_another_cloud(creator, config, snapshot: Snapshot):
     cluster = creator.create_cluster("slurm")
     cluster.nodes["frontend"][0].record = replace(cluster.nodes["frontend"][0].record, instance_id="c-1")
     cluster.repository.save_or_update(cluster)
@@ -188,7 +188,7 @@ def test_template_may_not_move_a_running_cluster_to_another_cloud(creator, confi
     assert caught.value.message == snapshot("slurm", "local", "docker_host=", "docker_host=tcp://127.0.0.1:1")
 
 
-def test_section_of_a_running_clusters_cloud_may_get_another_name(creator, config):
+def test_cloud_section_can_be_renamed_while_cluster_is_running(creator, config):
     cluster = creator.create_cluster("slurm")
     cluster.nodes["frontend"][0].record = replace(cluster.nodes["frontend"][0].record, instance_id="c-1")
     cluster.repository.save_or_update(cluster)
@@ -201,13 +201,13 @@ def test_section_of_a_running_clusters_cloud_may_get_another_name(creator, confi
     assert loaded.record.cloud.section == "docker"
 
 
-def test_storage_section_says_where_clusters_are_remembered(config, tmp_path):
+def test_storage_section_sets_the_default_storage_path(config, tmp_path):
     config.write_text(config.read_text() + f"\n[storage]\nstorage_path={tmp_path}/elsewhere\n")
     assert make_creator(str(config)).storage_path == f"{tmp_path}/elsewhere"
     assert make_creator(str(config), "/given").storage_path == "/given"
 
 
-def test_configuration_is_read_only_when_it_is_needed():
+def test_configuration_is_loaded_lazily():
     def read():
         raise AssertionError("read")
 

@@ -22,19 +22,19 @@ def cluster() -> Cluster:
     return cluster
 
 
-def test_node_without_public_address_names_its_gateway(cluster: Cluster) -> None:
+def test_node_without_public_address_uses_the_frontend_as_gateway(cluster: Cluster) -> None:
     via = cluster.get_node_by_name("compute001").ssh_target().via
     assert via
     assert (via.name, via.host, via.timeout) == ("frontend001", "192.0.2.1", 5)
 
 
-def test_timeout_holds_for_the_gateway_too(cluster: Cluster) -> None:
+def test_ssh_timeout_also_applies_to_the_gateway(cluster: Cluster) -> None:
     target = cluster.get_node_by_name("compute001").ssh_target(timeout=2.5)
     assert target.via
     assert (target.timeout, target.via.timeout) == (2.5, 2.5)
 
 
-def test_gc3pie_is_not_told_of_a_gateway_and_users_are(cluster: Cluster, snapshot: Snapshot) -> None:
+def test_gc3pie_export_warns_about_a_gateway(cluster: Cluster, snapshot: Snapshot) -> None:
     assert format_proxy_warning(cluster, "elasticluster ssh-config slurm") == ""
     cluster.ssh_to = "compute001"
     assert format_proxy_warning(cluster, "elasticluster ssh-config slurm") == snapshot(
@@ -42,7 +42,7 @@ def test_gc3pie_is_not_told_of_a_gateway_and_users_are(cluster: Cluster, snapsho
     )
 
 
-def test_gc3pie_is_not_told_of_a_proxy_command_and_users_are(cluster: Cluster, snapshot: Snapshot) -> None:
+def test_gc3pie_export_warns_about_a_proxy_command(cluster: Cluster, snapshot: Snapshot) -> None:
     cluster.ssh_proxy_command = "gate %h"
     assert format_proxy_warning(cluster, "elasticluster ssh-config slurm") == snapshot(
         "GC3Pie", "frontend", "ssh_config", "[auth/", "ProxyCommand"

@@ -119,13 +119,13 @@ def by_hand():
     return copy.deepcopy(BY_HAND)
 
 
-def test_reader_returns_each_template_with_the_sections_it_refers_to(config):
+def test_reader_returns_templates_with_their_referenced_sections(config):
     assert ConfigReader(config).read_config() == READ
     assert load_config_files([config]) == READ
     assert make_creator(config).cluster_conf == READ
 
 
-def test_dictionary_of_a_file_with_defaults_makes_the_same_cluster(tmp_path):
+def test_dict_from_file_with_defaults_creates_the_same_cluster(tmp_path):
     """What the defaults say for one sort of section does not get into those of another."""
     as_it_was, path = tmp_path / "as it was", tmp_path / "config"
     as_it_was.write_text(FILE)
@@ -150,21 +150,21 @@ def test_paths_may_be_path_objects(config):
     assert get_configurator(path).cluster_conf == make_creator(path).cluster_conf == READ
 
 
-def test_user_that_is_changed_in_the_login_is_that_of_the_nodes(config):
+def test_changed_login_user_applies_to_all_nodes(config):
     conf = ConfigReader(config).read_config()
     conf["slurm"]["login"] |= {"image_user": "bob", "image_userdata": "reboot"}
     cluster = Configurator(conf).create_cluster("slurm")
     assert {(node.image_user, node.image_userdata) for node in cluster.get_all_nodes()} == {("bob", "reboot")}
 
 
-def test_user_of_one_kind_of_nodes_is_among_its_values(tmp_path):
+def test_per_kind_image_user_appears_in_node_settings(tmp_path):
     path = tmp_path / "config"
     path.write_text(f"{FILE}image_user=eve\n")
     nodes = ConfigReader(str(path)).read_config()["slurm"]["nodes"]
     assert ("image_user" in nodes["frontend"], nodes["compute"]["image_user"]) == (False, "eve")
 
 
-def test_reader_names_everything_that_is_wrong_with_file_and_line(config, tmp_path, snapshot: Snapshot):
+def test_reader_reports_all_errors_with_file_and_line(config, tmp_path, snapshot: Snapshot):
     path = tmp_path / "config"
     path.write_text(FILE.replace("login=debian\nsetup", "login=deban\nsetup").replace("=yes", "=maybe"))
     with pytest.raises(voluptuous.MultipleInvalid) as caught:
@@ -179,7 +179,7 @@ def test_reader_names_everything_that_is_wrong_with_file_and_line(config, tmp_pa
     )
 
 
-def test_reader_refuses_a_file_without_templates(tmp_path, snapshot: Snapshot):
+def test_reader_rejects_a_file_without_templates(tmp_path, snapshot: Snapshot):
     path = tmp_path / "empty"
     path.write_text("[cloud/here]\nprovider=docker\n")
     with pytest.raises(voluptuous.Invalid) as caught:
@@ -187,7 +187,7 @@ def test_reader_refuses_a_file_without_templates(tmp_path, snapshot: Snapshot):
     assert str(caught.value) == snapshot(path, "[cluster/NAME]")
 
 
-def test_validator_turns_texts_into_values_and_may_be_called_again(by_hand):
+def test_validator_converts_strings_and_is_idempotent(by_hand):
     validator = ConfigValidator(by_hand)
     for _ in range(2):
         validator.validate()
@@ -198,7 +198,7 @@ def test_validator_turns_texts_into_values_and_may_be_called_again(by_hand):
     assert validator.config is by_hand
 
 
-def test_values_of_a_dictionary_stand_for_nothing_else(by_hand):
+def test_dict_values_are_not_interpolated(by_hand):
     ConfigValidator(by_hand).validate()
     assert by_hand["mini"]["login"]["image_user_sudo"] == "$HOME 100%% %(x)s"
 
@@ -223,13 +223,13 @@ def test_values_of_a_dictionary_stand_for_nothing_else(by_hand):
         ),
     ],
 )
-def test_validator_names_what_is_wrong(config, message, snapshot: Snapshot):
+def test_validator_reports_invalid_settings(config, message, snapshot: Snapshot):
     with pytest.raises(voluptuous.MultipleInvalid) as caught:
         ConfigValidator(copy.deepcopy(config)).validate()
     assert str(caught.value) == snapshot("cluster_conf", *message)
 
 
-def test_configurator_makes_clusters_and_providers_of_a_dictionary(by_hand, tmp_path):
+def test_configurator_creates_clusters_and_providers_from_a_dict(by_hand, tmp_path):
     configurator = Configurator(by_hand, storage_path=str(tmp_path))
     cluster = configurator.create_cluster("mini", name="mine")
     assert (cluster.name, cluster.template) == ("mine", "mini")
@@ -241,7 +241,7 @@ def test_configurator_makes_clusters_and_providers_of_a_dictionary(by_hand, tmp_
     assert configurator.cluster_conf is by_hand
 
 
-def test_configurator_loads_what_it_has_stored(by_hand, tmp_path):
+def test_configurator_loads_stored_clusters(by_hand, tmp_path):
     configurator = Configurator(by_hand, str(tmp_path))
     cluster = configurator.create_cluster("mini")
     cluster.repository.save_or_update(cluster)
@@ -250,7 +250,7 @@ def test_configurator_loads_what_it_has_stored(by_hand, tmp_path):
         configurator.load_cluster("other")
 
 
-def test_configurator_refuses_unknown_templates_and_what_is_wrong(
+def test_configurator_rejects_unknown_templates_and_invalid_values(
     by_hand, config, tmp_path, snapshot: Snapshot
 ):
     with snapshot.raises(ConfigurationError, "mni", "cluster_conf") as caught:
@@ -270,7 +270,7 @@ def test_configurator_refuses_unknown_templates_and_what_is_wrong(
         load_config_files,
     ],
 )
-def test_wrong_template_is_left_out_with_a_warning(config, caplog, read, snapshot: Snapshot):
+def test_invalid_template_is_skipped_with_a_warning(config, caplog, read, snapshot: Snapshot):
     good = Path(config).read_text()
     Path(config).write_text(f"{good}[cluster/half]\ncloud=here\n[clutser/x]\n")
     line = len(good.splitlines()) + 1
@@ -287,7 +287,7 @@ def test_wrong_template_is_left_out_with_a_warning(config, caplog, read, snapsho
         read(config)
 
 
-def test_templates_of_a_dictionary_may_share_a_cloud_or_have_another_of_that_name(by_hand):
+def test_dict_templates_share_a_cloud_section_only_if_identical(by_hand):
     by_hand["mini"]["cluster"]["cloud"] = "here"
     by_hand["same"] = copy.deepcopy(by_hand["mini"])
     by_hand["other"] = copy.deepcopy(by_hand["mini"])
@@ -298,7 +298,9 @@ def test_templates_of_a_dictionary_may_share_a_cloud_or_have_another_of_that_nam
     assert configurator.create_cluster("other").record.cloud.args["docker_host"] == "unix:///far"
 
 
-def test_configurator_of_the_root_reads_file_and_storage(config, tmp_path, monkeypatch, snapshot: Snapshot):
+def test_get_configurator_uses_the_given_config_and_storage(
+    config, tmp_path, monkeypatch, snapshot: Snapshot
+):
     configurator = elasticluster.get_configurator(config, storage=str(tmp_path / "storage"))
     cluster = configurator.create_cluster("slurm")
     assert len(cluster.get_all_nodes()) == 4
@@ -309,14 +311,14 @@ def test_configurator_of_the_root_reads_file_and_storage(config, tmp_path, monke
         elasticluster.get_configurator()
 
 
-def test_creator_takes_a_dictionary_and_a_format(by_hand, tmp_path):
+def test_creator_accepts_a_dict_and_a_storage_format(by_hand, tmp_path):
     creator = Creator(by_hand, str(tmp_path), "yaml")
     cluster = creator.create_cluster("mini")
     cluster.repository.save_or_update(cluster)
     assert cluster.storage_file == str(tmp_path / "mini.yaml")
 
 
-def test_creator_uses_the_providers_that_it_is_given(by_hand, tmp_path):
+def test_creator_uses_the_given_providers(by_hand, tmp_path):
     cloud, setup = DockerProvider(docker_host="unix:///far"), AnsibleSetupProvider({})
     cluster = Creator(by_hand, str(tmp_path)).create_cluster("mini", "mine", cloud, setup)
     assert cluster.cloud_provider is cloud

@@ -86,7 +86,7 @@ def new_cluster(cloud, count=2, **more):
         ((), {"cloud_provider": "cloud", "user_key_name": "key", "user_key_public": "/k.pub"}),
     ],
 )
-def test_older_order_may_be_mixed_with_keywords(args, named):
+def test_legacy_argument_order_can_be_mixed_with_keywords(args, named):
     parts = {"cloud": Cloud(), "setup": Setup(), "repository": MemRepository()}
     given = [parts.get(one, one) for one in args]
     made = Cluster("c", *given, **{name: parts.get(one, one) for name, one in named.items()})
@@ -99,21 +99,21 @@ def test_older_order_may_be_mixed_with_keywords(args, named):
         assert made.repository is parts["repository"]
 
 
-def test_older_order_refuses_an_argument_given_twice_or_too_many(snapshot: Snapshot):
+def test_legacy_argument_order_rejects_duplicate_and_extra_arguments(snapshot: Snapshot):
     with snapshot.raises(TypeError, "setup_provider"):
         Cluster("c", Cloud(), Setup(), setup_provider=Setup())
     with snapshot.raises(TypeError, "7", "8"):
         Cluster("c", Cloud(), Setup(), "key", "/k.pub", "/k", MemRepository(), 600)
 
 
-def test_startup_timeout_is_the_start_timeout_of_a_cluster():
+def test_startup_timeout_is_an_alias_for_start_timeout():
     cluster = Cluster("c", start_timeout=30)
     assert cluster.startup_timeout == 30
     cluster.startup_timeout = 7
     assert (cluster.start_timeout, cluster.record.start_timeout) == (7, 7)
 
 
-def test_startup_timeout_of_a_subclass_counts_unless_the_argument_says_otherwise():
+def test_subclass_startup_timeout_applies_unless_overridden():
     class Patient(Cluster):
         startup_timeout = 3600
 
@@ -121,7 +121,7 @@ def test_startup_timeout_of_a_subclass_counts_unless_the_argument_says_otherwise
     assert Patient("c", start_timeout=30).record.start_timeout == 30
 
 
-def test_values_that_are_safe_to_change_can_be_assigned():
+def test_only_safe_attributes_are_assignable():
     cluster = Cluster("c")
     cluster.ssh_to, cluster.ssh_probe_timeout, cluster.ssh_proxy_command = "compute", 2, "ssh gate -W %h:%p"
     record = cluster.record
@@ -131,14 +131,14 @@ def test_values_that_are_safe_to_change_can_be_assigned():
         cluster.name = "other"
 
 
-def test_provider_that_is_assigned_is_remembered_with_the_cluster():
+def test_assigned_providers_are_stored_in_the_record():
     cluster = Cluster("c")
     cluster.cloud_provider, cluster.setup_provider = Cloud("192.0.2.9"), Setup()
     assert cluster.record.cloud.args == {"address": "192.0.2.9"}
     assert cluster.record.setup.type.endswith(":Setup")
 
 
-def test_connection_timeout_counts_unless_connect_is_told_otherwise():
+def test_connection_timeout_is_the_default_for_connect():
     class Watched(Node):
         asked = ()
 
@@ -154,13 +154,13 @@ def test_connection_timeout_counts_unless_connect_is_told_otherwise():
     assert node.asked == (0.5, 2)
 
 
-def test_node_takes_its_image_under_both_names():
+def test_node_accepts_image_as_keyword_or_positional_argument():
     names = ("n001", "c", "n", Cloud(), "", "", "key", "debian", "default")
     assert Node(*names, image="debian-13", flavor="f").image_id == "debian-13"
     assert Node(*names, "debian-13", "f").image_id == "debian-13"
 
 
-def test_paused_nodes_tell_what_it_takes_to_start_them_again():
+def test_paused_nodes_contains_the_data_needed_to_resume():
     cluster = new_cluster(Cloud())
     assert cluster.paused_nodes == {}
     cluster.launch(["compute001", "compute002"])
@@ -172,7 +172,7 @@ def test_paused_nodes_tell_what_it_takes_to_start_them_again():
     assert node.record.state is NodeState.PAUSED
 
 
-def test_storage_file_is_where_the_cluster_is_remembered(tmp_path):
+def test_storage_file_is_set_only_while_the_cluster_is_stored(tmp_path):
     assert new_cluster(Cloud()).storage_file is None
     cluster = new_cluster(Cloud(), repository=JsonRepository(str(tmp_path)))
     assert cluster.storage_file is None
@@ -182,11 +182,11 @@ def test_storage_file_is_where_the_cluster_is_remembered(tmp_path):
     assert cluster.storage_file is None
 
 
-def test_repository_of_a_third_party_has_no_storage_file():
+def test_third_party_repository_has_no_storage_file():
     assert AbstractClusterRepository.storage_file(MemRepository(), "c") is None
 
 
-def test_cluster_and_node_are_read_like_dictionaries():
+def test_cluster_and_node_support_dict_access():
     cluster = Cluster("c", project="physics")
     node = cluster.add_node("compute", *KIND, boot_disk_size=20)
     assert ("name" in cluster, "nmae" in cluster) == (True, False)
@@ -205,14 +205,14 @@ def test_cluster_and_node_are_read_like_dictionaries():
         _ = node["nmae"]
 
 
-def test_nodes_that_read_the_same_are_not_the_same():
+def test_nodes_with_equal_attributes_are_distinct():
     first, second = (Cluster("c").add_node("compute", *KIND) for _ in range(2))
     assert dict(first) == dict(second)
     assert first != second
     assert len({first, second}) == 2
 
 
-def test_polling_all_nodes_in_a_tight_loop_costs_the_cloud_two_listings():
+def test_tight_polling_loop_makes_only_two_list_calls():
     """As in the documented sample: one listing finds them running, one reads their addresses."""
     cloud = Cloud()
     cluster = new_cluster(cloud, count=20)
@@ -230,7 +230,7 @@ def test_polling_all_nodes_in_a_tight_loop_costs_the_cloud_two_listings():
     assert {node.connection_ip() for node in nodes} == {"192.0.2.1"}
 
 
-def test_node_is_looked_at_again_after_it_was_stopped_or_the_interval_is_over():
+def test_node_state_is_refreshed_after_stop_or_polling_interval():
     cloud = Cloud()
     cluster = new_cluster(cloud)
     cluster.polling_interval = 3600
@@ -246,7 +246,7 @@ def test_node_is_looked_at_again_after_it_was_stopped_or_the_interval_is_over():
     assert not second.is_alive()
 
 
-def test_machine_that_cannot_be_looked_at_is_named_in_the_log(caplog, snapshot: Snapshot):
+def test_failed_instance_check_is_logged(caplog, snapshot: Snapshot):
     class Ill(Cloud):
         def is_instance_running(self, instance_id):
             raise RuntimeError("no route")
@@ -257,7 +257,7 @@ def test_machine_that_cannot_be_looked_at_is_named_in_the_log(caplog, snapshot: 
     assert caplog.text == snapshot("m-0", "is_instance_running", "RuntimeError", "route")
 
 
-def test_machine_without_tags_is_asked_for_by_its_id():
+def test_untagged_instance_is_queried_by_id():
     """A listing does not show it: another program has made it."""
 
     class Tagging(Cloud):
@@ -279,7 +279,7 @@ def test_machine_without_tags_is_asked_for_by_its_id():
 
 
 @pytest.mark.parametrize(("start_failure", "left"), [("keep", 2), ("stop", 0)])
-def test_start_that_fails_keeps_or_destroys_what_it_made(start_failure, left, snapshot: Snapshot):
+def test_failed_start_keeps_or_destroys_instances_as_configured(start_failure, left, snapshot: Snapshot):
     cloud = Cloud(NOBODY)
     cluster = new_cluster(cloud, start_timeout=0.1, start_failure=start_failure)
     with snapshot.raises(ClusterSizeError, "slurm"):
@@ -287,7 +287,7 @@ def test_start_that_fails_keeps_or_destroys_what_it_made(start_failure, left, sn
     assert len(cloud.list_instances()) == left
 
 
-def test_start_failure_is_keep_or_stop(snapshot: Snapshot):
+def test_start_failure_must_be_keep_or_stop(snapshot: Snapshot):
     assert Cluster("c").start_failure == "keep"
     with pytest.raises(ConfigurationError) as caught:
         Cluster("c", start_failure="destroy")
@@ -295,7 +295,7 @@ def test_start_failure_is_keep_or_stop(snapshot: Snapshot):
 
 
 @pytest.mark.parametrize(("requests", "most"), [(-1, 1), (1, 1), (2, 2), (0, 3)])
-def test_start_makes_at_most_so_many_requests_at_the_same_time(requests, most):
+def test_start_respects_max_concurrent_requests(requests, most):
     """0 is four for each processor; the machines of this cluster are fewer."""
 
     class Counting(Cloud):
@@ -321,7 +321,7 @@ def test_start_makes_at_most_so_many_requests_at_the_same_time(requests, most):
     assert cloud.peak == most
 
 
-def test_setup_provider_takes_the_seventh_argument_of_two_releases():
+def test_setup_provider_accepts_both_legacy_seventh_arguments():
     groups = {"compute": ["slurm_worker"]}
     first_six = (groups, None, None, None, True, "root")
     assert AnsibleSetupProvider(*first_six, "/modules")._settings.library == "/modules"
@@ -329,7 +329,7 @@ def test_setup_provider_takes_the_seventh_argument_of_two_releases():
     assert AnsibleSetupProvider(groups, slow_but_safer=True)._settings.ansible == {}
 
 
-def test_resumed_cluster_is_configured_as_any_other():
+def test_resume_cluster_delegates_to_setup_cluster():
     class Noting(AnsibleSetupProvider):
         configured = ()
 
@@ -342,7 +342,7 @@ def test_resumed_cluster_is_configured_as_any_other():
     assert provider.configured == ("cluster", ["-e", "a=1"])
 
 
-def test_log_is_the_packages_logger():
+def test_log_attribute_is_the_package_logger():
     assert elasticluster.log is logging.getLogger("elasticluster")
 
 
@@ -355,7 +355,7 @@ with JsonRepository(sys.argv[1]).store.lock("slurm"):
 """
 
 
-def test_nodes_are_seen_alive_while_another_command_works_on_the_cluster(tmp_path):
+def test_is_alive_works_while_another_process_holds_the_lock(tmp_path):
     cluster = new_cluster(Cloud(), count=1, repository=JsonRepository(str(tmp_path)))
     (node,) = cluster.get_all_nodes()
     node.start()

@@ -105,7 +105,7 @@ WAYS = (_pop, _delete, _slice, _reassign, _reassign_all, _remove)
 
 
 @pytest.mark.parametrize("take_out", WAYS)
-def test_node_that_was_taken_out_can_be_stopped(cluster, cloud, take_out):
+def test_removed_node_can_be_stopped(cluster, cloud, take_out):
     node = cluster.get_node_by_name("compute003")
     take_out(cluster)
     assert (node.is_alive(), cloud.running[-2:]) == (True, ["c-compute003", "c-frontend001"])
@@ -117,7 +117,7 @@ def test_node_that_was_taken_out_can_be_stopped(cluster, cloud, take_out):
 
 
 @pytest.mark.parametrize("take_out", WAYS)
-def test_machine_of_a_node_that_was_taken_out_goes_with_the_cluster(cluster, cloud, take_out):
+def test_stopping_the_cluster_destroys_instances_of_removed_nodes(cluster, cloud, take_out):
     take_out(cluster)
     cluster.repository.save_or_update(cluster)
     again = reload_cluster(cluster)
@@ -127,28 +127,28 @@ def test_machine_of_a_node_that_was_taken_out_goes_with_the_cluster(cluster, clo
     assert cloud.running == []
 
 
-def test_all_nodes_of_a_kind_can_be_taken_out_and_stopped(cluster, cloud):
+def test_entire_node_kind_can_be_removed_and_stopped(cluster, cloud):
     nodes = cluster.nodes.pop("compute")
     for node in nodes:
         node.stop()
     assert (cloud.running, list(cluster.nodes)) == (["c-frontend001"], ["frontend"])
 
 
-def test_list_that_a_program_holds_is_that_of_the_cluster(cluster, cloud):
+def test_node_list_reference_stays_valid_after_update(cluster, cloud):
     compute = cluster.nodes["compute"]
     cluster.update()
     compute.pop().stop()
     assert [node.name for node in cluster.nodes["compute"]] == ["compute001", "compute002"]
 
 
-def test_nodes_can_be_removed_in_a_loop_over_them(cluster, cloud):
+def test_nodes_can_be_removed_while_iterating(cluster, cloud):
     for node in cluster.nodes["compute"]:
         cluster.remove_node(node)
         node.stop()
     assert cloud.running == ["c-frontend001"]
 
 
-def test_cluster_goes_on_without_the_node_whose_machine_runs_on(cluster, cloud):
+def test_removed_node_keeps_its_name_reserved_until_stopped(cluster, cloud):
     frontend = cluster.nodes["frontend"].pop()
     cluster.launch([node.name for node in cluster.get_all_nodes()])
     assert len(cloud.running) == 4
@@ -158,7 +158,7 @@ def test_cluster_goes_on_without_the_node_whose_machine_runs_on(cluster, cloud):
     assert cluster.add_node("frontend", *KIND).name == "frontend001"
 
 
-def test_node_that_could_not_be_stopped_is_told_and_can_be_stopped_later(cluster, cloud, snapshot: Snapshot):
+def test_failed_node_stop_is_reported_and_can_be_retried(cluster, cloud, snapshot: Snapshot):
     node = cluster.nodes["compute"].pop()
     cloud.stuck = True
     with snapshot.raises(CloudProviderError, "c-compute003"):
@@ -169,7 +169,7 @@ def test_node_that_could_not_be_stopped_is_told_and_can_be_stopped_later(cluster
     assert len(cloud.running) == 3
 
 
-def test_node_can_be_put_back(cluster, cloud):
+def test_removed_node_can_be_added_back(cluster, cloud):
     node = cluster.nodes["compute"].pop()
     before = node.record
     cluster.update()
@@ -178,14 +178,14 @@ def test_node_can_be_put_back(cluster, cloud):
 
 
 @pytest.mark.parametrize("verb", ["start", "pause"])
-def test_node_that_was_removed_can_only_be_stopped(cluster, verb, snapshot: Snapshot):
+def test_removed_node_can_only_be_stopped(cluster, verb, snapshot: Snapshot):
     node = cluster.nodes["compute"].pop()
     with pytest.raises(NodeNotFound) as caught:
         getattr(node, verb)()
     assert str(caught.value) == snapshot("compute003", "c", "cluster.nodes")
 
 
-def test_node_that_was_stopped_does_not_stop_the_next_one_of_its_name(cluster, cloud):
+def test_stopping_a_node_again_does_not_affect_its_replacement(cluster, cloud):
     old = cluster.nodes["compute"].pop()
     old.stop()
     cluster.add_node("compute", *KIND).start()
@@ -193,12 +193,12 @@ def test_node_that_was_stopped_does_not_stop_the_next_one_of_its_name(cluster, c
     assert "c-compute003" in cloud.running
 
 
-def test_copy_of_a_node_does_not_claim_to_have_stopped_it(cluster, snapshot: Snapshot):
+def test_stopping_a_copied_node_raises_node_not_found(cluster, snapshot: Snapshot):
     with snapshot.raises(NodeNotFound, "compute001", "c"):
         copy.copy(cluster.nodes["compute"][0]).stop()
 
 
-def test_fewer_nodes_are_needed_when_some_were_taken_out_before_the_start(cloud):
+def test_removing_nodes_before_start_lowers_min_nodes(cloud):
     cluster = Cluster("c", cloud_provider=cloud, setup_provider=Setup())
     cluster.add_nodes("compute", 2, *KIND)
     cluster.update_config({"min_nodes": {"compute": 2}})

@@ -36,7 +36,7 @@ def upload(directory=".", *, exclude=(), results="results/a-run-000000"):
     return files, "\n".join(event.text for event in events)
 
 
-def test_only_the_results_of_earlier_runs_are_left_out():
+def test_only_earlier_run_results_are_excluded():
     earlier = f"results/{generate_name('slurm')}"
     create("results/step1.txt", f"{earlier}/model")
     files, messages = upload()
@@ -47,7 +47,7 @@ def test_only_the_results_of_earlier_runs_are_left_out():
 
 
 @pytest.mark.parametrize("results", [".", "data", "data/raw", ".."])
-def test_results_directory_hides_no_input(results):
+def test_results_directory_does_not_hide_input_files(results):
     create("data/raw/x")
     files, messages = upload(results=results)
     assert files == {"data/raw/x"}
@@ -87,20 +87,20 @@ def test_option_and_deeper_ignore_files_take_precedence(encoding):
     assert upload(exclude=["!a.tmp"])[0] == {"a.tmp", "sub/c.tmp", f"sub/{IGNORE_FILE}"}
 
 
-def test_current_directorys_ignore_file_applies_unless_it_ignores_the_upload():
+def test_ignore_file_in_cwd_applies_unless_it_excludes_the_upload():
     create("src/a.pyc", "src/a.py", "data/b.pyc")
     Path(IGNORE_FILE).write_text("*.pyc\ndata/\n")
     assert (upload("src")[0], upload("data")[0]) == ({"a.py"}, {"b.pyc"})
 
 
-def test_invalid_line_is_located():
+def test_invalid_ignore_pattern_reports_its_line():
     Path(IGNORE_FILE).write_text("a\nbuild\\\n")
     with pytest.raises(UsageError, match=f"{IGNORE_FILE}, line 2"):
         upload()
 
 
 @pytest.mark.skipif(not shutil.which("git"), reason="compares with Git")
-def test_patterns_mean_the_same_as_in_git():
+def test_ignore_patterns_match_git_behavior():
     create("a.py", "a/build/x", "a/b/c.py", "a/b/d", "build/y.py", "b/build", "b/a/z", "#c", "d e", "f1")
     subprocess.run(["git", "init", "-q", "--bare", "../git"], check=True)
     command = ["git", "--git-dir=../git", "--work-tree=.", "ls-files", "-oz", "-X", IGNORE_FILE]

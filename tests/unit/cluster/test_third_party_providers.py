@@ -55,7 +55,7 @@ class Noting(AbstractSetupProvider):
         self.noted.append(cluster)
 
 
-def test_machines_are_started_and_stopped_by_several_threads_at_the_same_time():
+def test_instances_are_started_and_stopped_concurrently():
     cloud = Pair()
     cluster = Cluster("pair", cloud_provider=cloud)
     cluster.add_nodes("compute", 2, *KIND)
@@ -65,7 +65,7 @@ def test_machines_are_started_and_stopped_by_several_threads_at_the_same_time():
     assert cloud.machines == set()
 
 
-def test_cleanup_with_an_argument_is_given_the_cluster():
+def test_cleanup_receives_the_cluster_if_it_accepts_an_argument():
     setup = Noting()
     cluster = Cluster("noted", cloud_provider=Pair(), setup_provider=setup)
     cluster.stop()
@@ -79,7 +79,7 @@ class Positional(Pair):
         super().__init__()
 
 
-def test_cluster_that_nobody_could_stop_is_not_started(tmp_path, snapshot: Snapshot):
+def test_provider_that_cannot_be_stored_prevents_start(tmp_path, snapshot: Snapshot):
     class Local(Pair):
         pass
 
@@ -96,7 +96,7 @@ def test_cluster_that_nobody_could_stop_is_not_started(tmp_path, snapshot: Snaps
         assert cloud.machines == set()
 
 
-def test_provider_of_the_program_itself_is_warned_of(caplog, monkeypatch, snapshot: Snapshot):
+def test_provider_defined_in_main_module_triggers_a_warning(caplog, monkeypatch, snapshot: Snapshot):
     monkeypatch.setattr(Pair, "__module__", "__main__")
     check_storable(Pair())
     assert caplog.text == snapshot("__main__:Pair")
@@ -113,7 +113,7 @@ class Raising(Noting):
         raise RuntimeError(f"boom with {self.api_token}")
 
 
-def test_exception_of_a_setup_provider_is_the_reason_of_the_failure_without_secrets(snapshot: Snapshot):
+def test_setup_provider_exception_is_reported_with_secrets_masked(snapshot: Snapshot):
     cluster = Cluster("c", cloud_provider=Pair(), setup_provider=Raising("T0KEN"))
     job = SetupJob(
         cluster=cluster.record, key=KeyPair(name="", public_path="", private_path=""), known_hosts_path=""

@@ -28,7 +28,7 @@ def test_only_the_autoscaling_template_is_managed(load):
     assert [name for name in names if creator.load_template(name).to_record().autoscaler] == ["autoscaling"]
 
 
-def test_keys_reach_the_record(load):
+def test_autoscaler_keys_are_stored_in_the_record(load):
     creator = load("[cluster/autoscaling]\nautoscaler_identity=scaler\nautoscaler_consent=yes")
     expected = ManagedAutoscaler(given_identity="scaler", consent=True)
     assert creator.load_template("autoscaling").to_record().autoscaler == expected
@@ -62,7 +62,7 @@ def test_invalid_setting_is_reported_with_its_line(load, template, line, mention
     ("provider", "key"),
     [("google\ngce_project_id=p", "autoscaler_identity"), ("openstack", "autoscaler_consent")],
 )
-def test_check_names_the_key_that_a_cloud_requires(load, provider, key):
+def test_check_reports_the_key_required_by_the_cloud(load, provider, key):
     problems = load(f"[cloud/local]\nprovider={provider}").problems("autoscaling")
     assert [problem.key for problem in problems if key in problem.message] == ["autoscaler"]
 
@@ -72,7 +72,7 @@ def test_identity_without_a_managed_autoscaler_is_a_warning(load):
     assert [warning.key for warning in configuration.warnings("elastic")] == ["autoscaler_identity"]
 
 
-def test_opting_out_and_in_keeps_the_state_of_the_service(load):
+def test_opting_out_and_back_in_preserves_autoscaler_state(load):
     managed = load("").load_template("autoscaling")
     manual = load("[cluster/autoscaling]\nautoscaler=manual").load_template("autoscaling")
     installed = ManagedAutoscaler(node="frontend001", identity=Identity(name="role", owned=True))

@@ -120,13 +120,13 @@ def check_anything(path: Path, content: bytes) -> None:
 
 @any_folder
 @given(content=st.binary(max_size=300) | st.text(max_size=300).map(str.encode))
-def test_any_bytes_give_templates_or_located_problems(path: Path, content: bytes) -> None:
+def test_arbitrary_bytes_yield_templates_or_errors_with_locations(path: Path, content: bytes) -> None:
     check_anything(path, content)
 
 
 @any_folder
 @given(lines=st.lists(LINES, max_size=30))
-def test_any_lines_give_templates_or_located_problems(path: Path, lines: list[str]) -> None:
+def test_arbitrary_lines_yield_templates_or_errors_with_locations(path: Path, lines: list[str]) -> None:
     check_anything(path, "\n".join(lines).encode("utf-8", "surrogateescape"))
 
 
@@ -134,7 +134,7 @@ def test_any_lines_give_templates_or_located_problems(path: Path, lines: list[st
 @given(
     lines=st.lists(LINES, max_size=30), encoding=st.sampled_from(["latin-1", "utf-16", "cp1252", "utf-8-sig"])
 )
-def test_any_encoding_gives_templates_or_located_problems(
+def test_any_encoding_yields_templates_or_errors_with_locations(
     path: Path, lines: list[str], encoding: str
 ) -> None:
     check_anything(path, "\r\n".join(lines).encode(encoding, "replace"))
@@ -144,7 +144,7 @@ def test_any_encoding_gives_templates_or_located_problems(
 
 
 @pytest.mark.parametrize("content", ["é".encode("latin-1"), b"\xff", b"a\x80"])
-def test_line_that_is_no_utf8_is_a_problem_of_its_section_alone(
+def test_invalid_utf8_line_affects_only_its_section(
     files: SimpleNamespace, content: bytes, snapshot: Snapshot
 ) -> None:
     text = files.good.encode() + b"[login/other]\nimage_user=" + content + b"\n"
@@ -160,37 +160,37 @@ def test_comment_may_be_in_any_encoding(files: SimpleNamespace) -> None:
     assert files.read("# für Köln\n".encode("latin-1") + files.good.encode()).problems() == []
 
 
-def test_header_that_is_no_utf8_keeps_its_keys_from_the_section_before(
+def test_invalid_utf8_header_does_not_leak_keys_into_previous_section(
     files: SimpleNamespace, snapshot: Snapshot
 ) -> None:
     text = files.good.encode() + b"[cluster/k\xf6ln]\nflavor=huge\n"
     assert files.lines(lambda: files.read(text).template("slurm")) == [snapshot("config:17", "UTF-8")]
 
 
-def test_nul_byte_is_a_problem_of_its_line(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_nul_byte_is_reported_with_its_line(files: SimpleNamespace, snapshot: Snapshot) -> None:
     assert files.problems(files.good.replace("flavor=small", "flavor=small\x00\nflavor=small")) == [
         snapshot("config:14: [cluster/slurm]", "NUL")
     ]
 
 
-def test_names_are_shown_without_what_confuses_a_terminal(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_control_characters_in_key_names_are_sanitized(files: SimpleNamespace, snapshot: Snapshot) -> None:
     [warning] = files.read(files.good + "\x1b[31mred=1\n").warnings()
     assert str(warning) == snapshot("config:17: [cluster/slurm]", "[31mred")
 
 
-def test_tabs_are_blanks(files: SimpleNamespace) -> None:
+def test_tabs_are_treated_as_whitespace(files: SimpleNamespace) -> None:
     text = files.good.replace("=", "\t=\t").replace("flavor\t=\t", "flavor =\n\t")
     spec = files.read(text).template("slurm").kinds["compute"].spec
     assert (spec.image_id, spec.flavor.strip()) == ("debian-13", "small")
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
-def test_windows_file_is_read(files: SimpleNamespace, encoding: str) -> None:
+def test_windows_line_endings_and_encodings_are_accepted(files: SimpleNamespace, encoding: str) -> None:
     configuration = files.read(files.good.replace("\n", "\r\n").encode(encoding))
     assert (configuration.problems(), configuration.template_names()) == ([], ["slurm"])
 
 
-def test_second_value_of_a_key_in_one_file_wins_with_a_warning(
+def test_duplicate_key_in_one_file_overrides_with_a_warning(
     files: SimpleNamespace, snapshot: Snapshot
 ) -> None:
     configuration = files.read(
@@ -211,7 +211,7 @@ def message(call: Callable[[], object]) -> str:
     return caught.value.message
 
 
-def test_link_to_itself_is_told_even_beside_a_folder_of_files(path: Path, snapshot: Snapshot) -> None:
+def test_config_symlink_loop_is_reported_even_with_drop_ins(path: Path, snapshot: Snapshot) -> None:
     path.symlink_to(path)
     folder = path.with_name("config.d")
     folder.mkdir()
@@ -219,7 +219,7 @@ def test_link_to_itself_is_told_even_beside_a_folder_of_files(path: Path, snapsh
     assert message(lambda: Configuration.read(path)) == snapshot("Too many levels of symbolic links", path)
 
 
-def test_folder_of_files_that_cannot_be_read_is_told(path: Path, snapshot: Snapshot) -> None:
+def test_unreadable_drop_in_directory_is_reported(path: Path, snapshot: Snapshot) -> None:
     path.touch()
     folder = path.with_name("config.d")
     folder.symlink_to(folder)
@@ -227,23 +227,23 @@ def test_folder_of_files_that_cannot_be_read_is_told(path: Path, snapshot: Snaps
 
 
 @pytest.mark.requires("linux")
-def test_file_that_cannot_be_read_is_told(path: Path, snapshot: Snapshot) -> None:
+def test_unreadable_file_is_reported(path: Path, snapshot: Snapshot) -> None:
     path.symlink_to("/proc/self/mem")  # nobody can read it from its beginning, not even root
     assert message(lambda: Configuration.read(path)) == snapshot("Input/output error", path)
 
 
-def test_file_without_an_end_is_told(path: Path, snapshot: Snapshot) -> None:
+def test_endless_file_is_rejected(path: Path, snapshot: Snapshot) -> None:
     path.symlink_to("/dev/zero")
     assert message(lambda: Configuration.read(path)) == snapshot(path, "100", "MB")
 
 
-def test_folder_in_place_of_a_file_of_the_folder_is_told(path: Path, snapshot: Snapshot) -> None:
+def test_directory_in_place_of_a_drop_in_file_is_reported(path: Path, snapshot: Snapshot) -> None:
     inner = path.with_name("config.d") / "a.conf"
     inner.mkdir(parents=True)
     assert message(lambda: Configuration.read(path)) == snapshot("Is a directory", inner)
 
 
-def test_configuration_may_come_through_a_pipe(files: SimpleNamespace) -> None:
+def test_configuration_can_be_read_from_a_pipe(files: SimpleNamespace) -> None:
     reader, writer = os.pipe()
     with os.fdopen(writer, "wb") as stream:
         stream.write(files.good.encode())
@@ -302,7 +302,7 @@ def kinds(number: int) -> list[str]:
 
 
 @pytest.mark.parametrize("what", GROWING)
-def test_work_grows_with_the_size_and_not_faster(path: Path, what: str) -> None:
+def test_parsing_cost_grows_linearly_with_input_size(path: Path, what: str) -> None:
     exercise(path, GROWING[what](10))  # what is loaded once
     small, large = (count_calls(lambda n=n: exercise(path, GROWING[what](n))) for n in (200, 400))  # type: ignore[misc]
     assert large < 2.3 * small
@@ -318,25 +318,25 @@ def test_work_grows_with_the_size_and_not_faster(path: Path, what: str) -> None:
     ],
     ids=["value", "key", "blanks", "names"],
 )
-def test_ten_megabytes_are_read(path: Path, text: str) -> None:
+def test_ten_megabyte_file_is_read(path: Path, text: str) -> None:
     configuration = read(path, text)
     assert configuration.template_names() == ["a"]
     assert max(len(str(problem)) for problem in configuration.problems()) < 500
 
 
-def test_names_within_names_do_not_explode(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_exponential_interpolation_is_rejected(files: SimpleNamespace, snapshot: Snapshot) -> None:
     laughs = "".join(f"k{i}={f'%(k{i + 1})s' * 1000}\n" for i in range(9))
     text = files.good.replace("flavor=small", "flavor=%(k0)s") + f"[DEFAULT]\n{laughs}k9=ha\n"
     assert snapshot("config:14: [cluster/slurm] flavor", 1000000) in files.problems(text)
 
 
-def test_many_problems_are_told_without_a_guess_for_each(files: SimpleNamespace) -> None:
+def test_reported_problems_are_capped_at_100(files: SimpleNamespace) -> None:
     lines = files.problems(files.good + "".join(f"flavour{i}=1\n" for i in range(150)))
     assert len(lines) == 100
     assert all(contains_value(line, "flavor") for line in lines)
 
 
-def test_file_that_is_something_else_is_told_in_few_lines(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_non_config_file_produces_a_truncated_error_list(files: SimpleNamespace, snapshot: Snapshot) -> None:
     lines = files.problems(files.good + "Dear Sir or Madam\n" * 5000)
     assert len(lines) == 101
     assert lines[-1] == snapshot("config:117: [cluster/slurm]")

@@ -22,7 +22,7 @@ NAMES = sorted(path.stem for path in BROKEN.glob("*.conf"))
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_start_says_everything_that_is_wrong_and_makes_nothing(
+def test_start_reports_all_errors_and_creates_nothing(
     name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     shutil.copy(BROKEN / f"{name}.conf", tmp_path)
@@ -39,6 +39,6 @@ def test_start_says_everything_that_is_wrong_and_makes_nothing(
     assert not list(tmp_path.glob("storage/*"))
 
 
-def test_every_broken_file_has_its_words() -> None:
+def test_every_broken_config_has_an_expected_output_file() -> None:
     assert len(NAMES) >= 12
     assert sorted(path.stem for path in BROKEN.glob("*.txt")) == NAMES

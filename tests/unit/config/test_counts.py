@@ -15,7 +15,7 @@ def message(text: str, kinds: tuple[str, ...] | None = KINDS) -> str:
     return caught.value.message
 
 
-def test_counts_are_read_in_order() -> None:
+def test_node_counts_keep_their_order() -> None:
     counts = parse_node_counts(" 10:hadoop-data , 0:compute,1:frontend ")
     assert list(counts.items()) == [("hadoop-data", 10), ("compute", 0), ("frontend", 1)]
 
@@ -38,16 +38,16 @@ def test_counts_are_read_in_order() -> None:
         ("x,-1:compute", ["--nodes", "NUMBER:KIND", "x", "-1:compute", "0", "-1"]),
     ],
 )
-def test_wrong_counts_are_told_exactly(text: str, expected: list[str], snapshot: Snapshot) -> None:
+def test_invalid_counts_produce_precise_errors(text: str, expected: list[str], snapshot: Snapshot) -> None:
     assert message(text) == snapshot(*expected)
 
 
-def test_without_known_kinds_a_kind_must_only_be_legal(snapshot: Snapshot) -> None:
+def test_any_valid_kind_name_is_accepted_without_a_kind_list(snapshot: Snapshot) -> None:
     assert parse_node_counts("1:gpu") == {"gpu": 1}
     assert message("1:gpu2", None) == snapshot("--nodes", "gpu2")
 
 
-def test_hint_names_the_option_and_the_kinds(snapshot: Snapshot) -> None:
+def test_error_hint_lists_the_option_and_node_kinds(snapshot: Snapshot) -> None:
     with pytest.raises(UsageError) as caught:
         parse_node_counts("x", KINDS, option="--add")
     assert caught.value.message == snapshot("--add", "NUMBER:KIND", "x")
@@ -55,7 +55,7 @@ def test_hint_names_the_option_and_the_kinds(snapshot: Snapshot) -> None:
 
 
 @given(text=st.text() | st.from_regex(r"(-?[0-9]{1,30}:[a-z0-9-]*,?){0,4}", fullmatch=True))
-def test_any_text_gives_counts_or_a_usage_error(text: str) -> None:
+def test_arbitrary_input_yields_counts_or_a_usage_error(text: str) -> None:
     try:
         counts = parse_node_counts(text)
     except UsageError:

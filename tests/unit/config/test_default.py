@@ -16,27 +16,29 @@ def path(tmp_path: Path) -> Path:
     return tmp_path / ".elasticluster" / "config"
 
 
-def test_default_is_private_and_alone_in_a_private_folder(path: Path) -> None:
+def test_default_config_and_its_directory_are_private(path: Path) -> None:
     assert deploy_default(path)
     assert path.stat().st_mode & 0o777 == 0o600
     assert path.parent.stat().st_mode & 0o777 == 0o700
     assert list(path.parent.iterdir()) == [path]
 
 
-def test_default_goes_below_the_home_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_default_config_is_written_under_the_home_directory(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("HOME", str(tmp_path))
     assert deploy_default()
     assert (tmp_path / ".elasticluster" / "config").is_file()
 
 
-def test_default_never_takes_the_place_of_a_file(path: Path) -> None:
+def test_default_config_never_overwrites_an_existing_file(path: Path) -> None:
     path.parent.mkdir()
     path.write_text("mine")
     assert not deploy_default(path)
     assert path.read_text() == "mine"
 
 
-def test_default_is_not_written_beside_a_folder_of_files(path: Path) -> None:
+def test_default_config_is_not_written_if_drop_ins_exist(path: Path) -> None:
     folder = path.with_name("config.d")
     folder.mkdir(parents=True)
     (folder / "mine.conf").touch()
@@ -44,7 +46,7 @@ def test_default_is_not_written_beside_a_folder_of_files(path: Path) -> None:
     assert not path.exists()
 
 
-def test_default_that_cannot_be_written_is_told(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_default_config_write_failure_is_reported(tmp_path: Path, snapshot: Snapshot) -> None:
     (tmp_path / "file").touch()
     path = tmp_path / "file" / "config"
     with pytest.raises(ConfigurationError) as caught:
@@ -53,7 +55,7 @@ def test_default_that_cannot_be_written_is_told(tmp_path: Path, snapshot: Snapsh
     assert caught.value.message == snapshot(path, reason)
 
 
-def test_default_has_a_slurm_template_that_needs_no_edit(path: Path) -> None:
+def test_default_config_has_a_ready_to_use_slurm_template(path: Path) -> None:
     deploy_default(path)
     configuration = Configuration.read(path)
     template = configuration.template("slurm")
@@ -78,7 +80,7 @@ def test_default_has_a_slurm_template_that_needs_no_edit(path: Path) -> None:
     assert (template.cloud.type, template.login.user_key_private) == ("docker", "")
 
 
-def test_default_examples_load_when_they_are_uncommented(path: Path) -> None:
+def test_default_examples_load_when_uncommented(path: Path) -> None:
     deploy_default(path)
     text = path.read_text()
     examples = text[text.index("# --- Examples") - 1 :]
@@ -119,7 +121,7 @@ def test_default_examples_load_when_they_are_uncommented(path: Path) -> None:
     }
 
 
-def test_example_of_the_documentation_loads(path: Path) -> None:
+def test_documentation_example_loads(path: Path) -> None:
     page = Path(__file__).parents[3] / "docs" / "configuration.md"
     example = re.findall(r"```ini\n(.*?)```", page.read_text(), re.DOTALL)[0]
     path.parent.mkdir()
@@ -129,7 +131,7 @@ def test_example_of_the_documentation_loads(path: Path) -> None:
     assert list(configuration.template("slurm").kinds) == ["frontend", "compute"]
 
 
-def test_reading_and_listing_loads_no_heavy_library(path: Path) -> None:
+def test_listing_templates_imports_no_heavy_libraries(path: Path) -> None:
     deploy_default(path)
     program = (
         "import sys; from elasticluster.config.configuration import Configuration\n"

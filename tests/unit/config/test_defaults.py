@@ -11,7 +11,7 @@ def warnings(files: SimpleNamespace, text: str, name: str | None = None) -> list
     return [str(warning).replace(f"{files.folder}/", "") for warning in found]
 
 
-def test_defaults_are_not_handed_to_providers_without_a_table(files: SimpleNamespace) -> None:
+def test_defaults_are_not_passed_to_providers_without_a_schema(files: SimpleNamespace) -> None:
     text = files.good.replace("provider=toy\nregion", "provider=free\nplace")
     text = text.replace("[setup/slurm]", "[setup/slurm]\nprovider=free\nscript=x")
     template = files.read(f"[DEFAULT]\nforeign=x\nstart_timeout=9\n{text}").template("slurm")
@@ -21,7 +21,7 @@ def test_defaults_are_not_handed_to_providers_without_a_table(files: SimpleNames
     assert template.start_timeout == 9
 
 
-def test_variable_of_the_setup_wins_over_a_default_and_the_clusters_over_both(files: SimpleNamespace) -> None:
+def test_variable_precedence_is_cluster_then_setup_then_default(files: SimpleNamespace) -> None:
     text = "[DEFAULT]\nglobal_var_a=0\nglobal_var_b=0\nglobal_var_c=0\n" + files.good
     text = text.replace("[setup/slurm]", "[setup/slurm]\nglobal_var_b=1\nglobal_var_c=1")
     configuration = files.read(text + "global_var_c=2\n")
@@ -33,7 +33,7 @@ def test_variable_of_the_setup_wins_over_a_default_and_the_clusters_over_both(fi
 
 @pytest.mark.parametrize("default", ["image=old", "image_id=old", "image_id=old\nimage=old"])
 @pytest.mark.parametrize("own", ["image=new", "image_id=new"])
-def test_default_loses_in_whatever_words_it_is_written(
+def test_section_key_overrides_default_under_any_alias(
     files: SimpleNamespace, default: str, own: str
 ) -> None:
     text = files.good.replace("image_id=debian-13", own)
@@ -41,7 +41,7 @@ def test_default_loses_in_whatever_words_it_is_written(
     assert template.kinds["compute"].spec.image_id == "new"
 
 
-def test_login_wins_over_a_default_user_and_script(files: SimpleNamespace) -> None:
+def test_login_section_overrides_default_user_and_userdata(files: SimpleNamespace) -> None:
     text = files.good.replace("image_user=debian", "image_user=ubuntu\nimage_userdata=echo own")
     configuration = files.read(f"[DEFAULT]\nimage_user=debian\nimage_userdata=echo default\n{text}")
     spec = configuration.template("slurm").kinds["compute"].spec
@@ -55,12 +55,12 @@ def test_login_wins_over_a_default_user_and_script(files: SimpleNamespace) -> No
     assert set(shown) == {"ubuntu"}
 
 
-def test_default_number_of_nodes_loses_in_whatever_words_it_is_written(files: SimpleNamespace) -> None:
+def test_node_count_overrides_default_under_any_alias(files: SimpleNamespace) -> None:
     template = files.read(f"[DEFAULT]\ncompute_nodes=5\ncompute=5\n{files.good}").template("slurm")
     assert template.kinds["compute"].count == 2
 
 
-def test_default_that_no_section_can_use_is_a_warning(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_unused_default_key_triggers_a_warning(files: SimpleNamespace, snapshot: Snapshot) -> None:
     text = """\
 [DEFAULT]
 flavuor=x
@@ -93,7 +93,7 @@ region=%(base)s
         ("[storag]", ["storage"]),
     ],
 )
-def test_section_that_nobody_looks_at_is_a_warning_of_each_template(
+def test_unrecognized_section_triggers_a_template_warning(
     files: SimpleNamespace, header: str, expected: list[str], snapshot: Snapshot
 ) -> None:
     text = f"{files.good}{header}\nflavor=big\n"
@@ -104,9 +104,7 @@ def test_section_that_nobody_looks_at_is_a_warning_of_each_template(
     assert [str(one).replace(f"{files.folder}/", "") for one in template.warnings] == [warning]
 
 
-def test_section_like_that_of_the_storage_is_a_warning_of_the_storage(
-    files: SimpleNamespace, snapshot: Snapshot
-) -> None:
+def test_misspelled_storage_section_triggers_a_warning(files: SimpleNamespace, snapshot: Snapshot) -> None:
     [warning] = files.read("[storag]\nstorage_path=/shared\n[cloud]\n").storage().warnings
     assert (warning.section, warning.message.rpartition("; ")[2]) == ("storag", snapshot("storage"))
 
@@ -123,7 +121,7 @@ def test_section_like_that_of_the_storage_is_a_warning_of_the_storage(
         ("$NO_SUCH/x", ["NO_SUCH"]),
     ],
 )
-def test_value_that_is_likely_not_meant_is_a_warning(
+def test_suspicious_value_triggers_a_warning(
     files: SimpleNamespace,
     monkeypatch: pytest.MonkeyPatch,
     value: str,
@@ -152,7 +150,7 @@ def test_value_that_is_likely_not_meant_is_a_warning(
         ('image_userdata=""', "image_userdata="),
     ],
 )
-def test_comment_and_quotes_are_left_out(
+def test_inline_comments_and_quotes_are_stripped(
     files: SimpleNamespace, written: str, meant: str, snapshot: Snapshot
 ) -> None:
     key = written.partition("=")[0]
@@ -177,7 +175,7 @@ def test_comment_and_quotes_are_left_out(
         "image_userdata=reboot ; exit",
     ],
 )
-def test_what_may_well_be_part_of_a_value_stays(files: SimpleNamespace, line: str) -> None:
+def test_ambiguous_comments_and_quotes_are_preserved(files: SimpleNamespace, line: str) -> None:
     section = files.read(f"[setup/a]\n{line}\n").section("setup/a")
     assert [f"{key}={text}" for key, text in section.items()] == [line]
 
@@ -189,7 +187,7 @@ def test_what_may_well_be_part_of_a_value_stays(files: SimpleNamespace, line: st
         ("login=me", "login=$NO_SUCH", ["11: [cluster/slurm] login", "[login/$NO_SUCH]", "me", "NO_SUCH"]),
     ],
 )
-def test_error_tells_the_warning_that_may_be_its_cause(
+def test_error_includes_the_related_warning(
     files: SimpleNamespace,
     monkeypatch: pytest.MonkeyPatch,
     old: str,
@@ -217,6 +215,6 @@ def test_error_tells_the_warning_that_may_be_its_cause(
         "global_var_slurm_account=say 'no'",
     ],
 )
-def test_value_that_may_well_be_meant_is_none(files: SimpleNamespace, line: str) -> None:
+def test_plausible_value_triggers_no_warning(files: SimpleNamespace, line: str) -> None:
     text = files.good.replace("flavor=small", line if line.startswith("flavor=") else f"flavor=small\n{line}")
     assert warnings(files, text, "slurm") == []

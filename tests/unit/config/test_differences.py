@@ -75,12 +75,12 @@ def setup_change(subject, stored, wanted):
     return Difference(subject=subject, stored=stored, wanted=wanted, fate=Disposition.SET_UP)
 
 
-def test_cluster_that_is_as_its_template_says_has_no_differences():
+def test_cluster_matching_its_template_has_no_differences():
     assert differences(cluster(), TEMPLATE) == ()
     assert differences(cluster(instances=False), TEMPLATE) == ()
 
 
-def test_numbers_that_only_look_different_are_none():
+def test_equivalent_values_produce_no_differences():
     setup = replace(
         SETUP, args={**SETUP.args, "groups": {"frontend": ("slurm_master",), "compute": ["slurm_worker"]}}
     )
@@ -105,11 +105,11 @@ def test_numbers_that_only_look_different_are_none():
     ],
     ids=lambda value: getattr(value, "subject", ""),
 )
-def test_what_is_safe_to_change_is_taken_over(template, difference):
+def test_safe_changes_are_applied(template, difference):
     assert differences(cluster(), template) == (difference,)
 
 
-def test_least_number_of_nodes_is_taken_over_as_far_as_there_are_nodes():
+def test_min_nodes_change_is_capped_at_the_node_count():
     wanted = with_kind(count=2, min_count=1, spec=COMPUTE)
     assert differences(cluster(), wanted) == (applied("compute_nodes_min", "nothing", "1"),)
     assert cap_min_nodes(cluster(), with_kind(count=9, min_count=5, spec=COMPUTE)) == {"compute": 2}
@@ -136,11 +136,11 @@ def test_least_number_of_nodes_is_taken_over_as_far_as_there_are_nodes():
     ],
     ids=lambda value: getattr(value, "subject", ""),
 )
-def test_what_concerns_the_setup_is_taken_over_when_the_cluster_is_set_up(args, difference):
+def test_setup_changes_are_applied_at_the_next_setup(args, difference):
     assert differences(cluster(), with_setup(**args)) == (difference,)
 
 
-def test_keys_to_log_in_with_stay_as_they_are():
+def test_login_key_changes_are_not_applied():
     wanted = replace(TEMPLATE, login=Login(user_key_public="/k.pub", user_key_private="/k"))
     assert differences(cluster(), wanted) == (
         kept("user_key_public", "nothing", "/k.pub"),
@@ -149,24 +149,24 @@ def test_keys_to_log_in_with_stay_as_they_are():
 
 
 @pytest.mark.parametrize(("count", "option", "number"), [(4, "--add", 2), (0, "--remove", 2)])
-def test_number_of_nodes_stays_and_the_command_that_changes_it_is_named(count, option, number):
+def test_node_count_change_suggests_a_resize(count, option, number):
     wanted = with_kind(count=count, spec=COMPUTE)
     expected = kept("compute nodes", "2", str(count), "resize", option, f"{number}:compute")
     assert differences(cluster(), wanted) == (expected,)
 
 
-def test_nodes_that_are_being_removed_do_not_count():
+def test_leaving_nodes_are_not_counted():
     nodes = cluster().nodes
     leaving = cluster(nodes=(*nodes[:2], replace(nodes[2], state=NodeState.LEAVING)))
     assert differences(leaving, with_kind(count=1, spec=COMPUTE)) == ()
 
 
-def test_kind_that_the_template_has_newly_got():
+def test_added_node_kind_suggests_resize_add():
     wanted = with_kind("login", count=1, spec=replace(COMPUTE, kind="login"))
     assert differences(cluster(), wanted) == (kept("login nodes", "0", "1", "resize", "--add", "1:login"),)
 
 
-def test_kind_that_the_template_has_no_more():
+def test_removed_node_kind_suggests_resize_remove():
     wanted = replace(TEMPLATE, kinds={"frontend": TEMPLATE.kinds["frontend"]})
     assert differences(cluster(), wanted) == (
         kept("compute nodes", "2", "0", "resize", "--remove", "2:compute"),
@@ -188,14 +188,14 @@ def test_kind_that_the_template_has_no_more():
     ],
     ids=lambda value: next(iter(value)) if isinstance(value, dict) else "",
 )
-def test_what_nodes_are_made_of_stays_where_there_are_machines(spec, texts):
+def test_node_spec_changes_apply_only_without_instances(spec, texts):
     assert differences(cluster(), with_spec(**spec)) == (spec_change(*texts),)
     assert differences(cluster(instances=False), with_spec(**spec)) == (
         spec_change(*texts, Disposition.APPLIED),
     )
 
 
-def test_what_the_cloud_has_decides_what_becomes_of_nodes_and_of_nothing_else():
+def test_live_instances_affect_only_node_spec_differences():
     wanted = replace(with_spec(flavor="2cpu-4ram"), ssh_to="compute")
     found = differences(cluster(), wanted)
     assert [change.fate for change in refine_differences(found, {"compute"})] == [
@@ -210,7 +210,7 @@ def test_what_the_cloud_has_decides_what_becomes_of_nodes_and_of_nothing_else():
     assert [change.fate for change in refine_differences(lost, {"compute"})] == [Disposition.KEPT]
 
 
-def test_nodes_of_one_kind_that_are_not_the_same_are_named():
+def test_mixed_specs_within_a_kind_are_reported():
     nodes = cluster().nodes
     big = replace(nodes[2], spec=replace(COMPUTE, flavor="4cpu-8ram"))
     mixed = cluster(nodes=(*nodes[:2], big))
@@ -219,14 +219,14 @@ def test_nodes_of_one_kind_that_are_not_the_same_are_named():
     assert differences(mixed, with_spec(flavor="2cpu-2ram")) == (both,)
 
 
-def test_zone_that_the_clusters_volumes_have_brought_nodes_to_is_no_difference():
+def test_zone_pinned_by_volumes_is_not_a_difference():
     nodes = tuple(
         replace(node, spec=replace(node.spec, volume_zone="us-east-1a")) for node in cluster().nodes
     )
     assert differences(cluster(nodes=nodes), TEMPLATE) == ()
 
 
-def test_nodes_of_which_nobody_knows_what_they_are_made_of_are_not_compared():
+def test_nodes_with_unknown_specs_are_not_compared():
     nodes = tuple(replace(node, spec=replace(node.spec, image_id="", flavor="")) for node in cluster().nodes)
     assert differences(cluster(nodes=nodes), TEMPLATE) == ()
 
@@ -242,7 +242,7 @@ def test_secrets_are_not_shown():
 
 
 @pytest.mark.parametrize("side", ["stored", "wanted"])
-def test_secret_that_was_put_into_another_value_is_not_shown(side):
+def test_secret_embedded_in_another_value_is_masked(side):
     variables = {"frontend": {"db_password": "hunter22", "greeting": "welcome hunter22"}, "compute": {}}
     with_secret = replace(SETUP, args={**SETUP.args, "environment_vars": variables})
     setups = {"stored": SETUP, "wanted": SETUP, side: with_secret}

@@ -62,7 +62,7 @@ def configuration(good: str, provider: str) -> str:
 
 
 @pytest.mark.parametrize("provider", SECTIONS)
-def test_every_documented_key_of_a_cloud_is_understood(files: SimpleNamespace, provider: str) -> None:
+def test_all_documented_cloud_keys_are_accepted(files: SimpleNamespace, provider: str) -> None:
     configured = files.read(configuration(files.good, provider))
     template = configured.template("slurm")
     assert configured.problems() == []
@@ -71,7 +71,7 @@ def test_every_documented_key_of_a_cloud_is_understood(files: SimpleNamespace, p
 
 
 @pytest.mark.parametrize("provider", sorted(SECTIONS.keys() - PASSTHROUGH_PROVIDERS))
-def test_unknown_key_of_a_documented_cloud_is_a_problem(
+def test_unknown_key_for_a_documented_cloud_is_an_error(
     files: SimpleNamespace, provider: str, snapshot: Snapshot
 ) -> None:
     text = configuration(files.good, provider).replace("[login", "providr=1\n[login", 1) + "flavr=1\n"
@@ -81,7 +81,9 @@ def test_unknown_key_of_a_documented_cloud_is_a_problem(
     ]
 
 
-def test_libcloud_needs_its_driver_and_hands_on_the_rest(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_libcloud_requires_a_driver_and_passes_other_keys_through(
+    files: SimpleNamespace, snapshot: Snapshot
+) -> None:
     text = configuration(files.good, "libcloud")
     assert files.read(text).template("slurm").cloud.args == {
         "driver_name": "exoscale",
@@ -94,12 +96,12 @@ def test_libcloud_needs_its_driver_and_hands_on_the_rest(files: SimpleNamespace,
 
 
 @pytest.mark.parametrize("provider", sorted(SECTIONS.keys() - {"libcloud"}))
-def test_what_the_environment_can_supply_may_be_left_out(files: SimpleNamespace, provider: str) -> None:
+def test_keys_with_environment_fallbacks_are_optional(files: SimpleNamespace, provider: str) -> None:
     text = files.good.replace("provider=toy\nregion=north", f"provider={provider}")
     assert files.read(text).problems() == []
 
 
-def test_key_of_azure_that_does_nothing_any_more_is_let_pass(files: SimpleNamespace) -> None:
+def test_obsolete_azure_key_is_accepted_with_a_warning(files: SimpleNamespace) -> None:
     text = configuration(files.good, "azure").replace("location", "certificate=x\nlocation", 1)
     assert [warning.key for warning in files.read(text).template("slurm").warnings] == [
         "provider",
@@ -107,7 +109,7 @@ def test_key_of_azure_that_does_nothing_any_more_is_let_pass(files: SimpleNamesp
     ]
 
 
-def test_all_secrets_of_clouds_are_marked() -> None:
+def test_all_cloud_secret_keys_are_marked_secret() -> None:
     tables = [table for table in TABLES.values() if table]
     keys = [key for cloud, node in tables for key in (*cloud, *node)]
     words = ("secret", "password", "token")
@@ -115,6 +117,6 @@ def test_all_secrets_of_clouds_are_marked() -> None:
     assert {key.name for key in keys if key.secret} == looks
 
 
-def test_no_table_has_a_key_twice() -> None:
+def test_key_tables_have_no_duplicates() -> None:
     names = [[key.name for key in keys] for tables in TABLES.values() for keys in tables or ()]
     assert [one for one in names if len(one) != len(set(one))] == []

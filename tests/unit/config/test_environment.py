@@ -99,7 +99,7 @@ SHOWN = (
     ],
     ids=["file wins", "credential", "clouds.yaml", "first way", "secret only", "profile"],
 )
-def test_environment_supplies_what_the_file_leaves_out_and_nothing_that_it_stands_for(
+def test_environment_fills_in_only_missing_settings(
     files: SimpleNamespace,
     monkeypatch: pytest.MonkeyPatch,
     provider: str,
@@ -112,7 +112,7 @@ def test_environment_supplies_what_the_file_leaves_out_and_nothing_that_it_stand
     assert args(files, configuration(files.good, provider, cloud)) == expected
 
 
-def test_value_of_the_environment_is_shown_with_its_variable_and_a_secret_masked(
+def test_environment_values_show_their_source_and_mask_secrets(
     files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("OS_USERNAME", "somebody")
@@ -124,7 +124,7 @@ def test_value_of_the_environment_is_shown_with_its_variable_and_a_secret_masked
     assert shown["auth_url"] == (AUTH_URL, "config:3")
 
 
-def test_variable_that_is_overruled_by_the_file_is_a_warning_of_the_check(
+def test_check_warns_when_file_overrides_an_environment_variable(
     files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.setenv("OS_USERNAME", "another")
@@ -138,7 +138,7 @@ def test_variable_that_is_overruled_by_the_file_is_a_warning_of_the_check(
     assert read.template("slurm").warnings == ()
 
 
-def test_wrong_value_of_a_variable_is_a_problem_that_names_it(
+def test_invalid_environment_value_reports_the_variable_name(
     files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.setenv("OS_IDENTITY_API_VERSION", "5")
@@ -147,7 +147,7 @@ def test_wrong_value_of_a_variable_is_a_problem_that_names_it(
     ]
 
 
-def test_relative_path_of_a_variable_begins_at_the_present_folder(
+def test_relative_path_from_environment_resolves_against_cwd(
     files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (files.folder / "here").mkdir()
@@ -158,7 +158,7 @@ def test_relative_path_of_a_variable_begins_at_the_present_folder(
     assert found["cacert"] == str(files.folder / "here" / "ca.pem")
 
 
-def test_nothing_is_found_while_the_environment_is_closed(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_hide_variables_affects_only_the_current_thread(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("EC2_SECRET_KEY", "s")
     keys = cloud_keys("ec2_boto")[0]
     elsewhere: list[dict[str, str]] = []
@@ -231,7 +231,7 @@ def test_nothing_is_found_while_the_environment_is_closed(monkeypatch: pytest.Mo
         ("openstack", "token=t password=p", "", ["config:3: [cloud/here] token", "token"]),
     ],
 )
-def test_keys_that_make_no_sense_together_are_one_located_line(
+def test_conflicting_keys_produce_one_error_with_a_location(
     files: SimpleNamespace, provider: str, cloud: str, node: str, expected: list[str], snapshot: Snapshot
 ) -> None:
     text = configuration(files.good, provider, cloud, node)
@@ -253,13 +253,11 @@ def test_keys_that_make_no_sense_together_are_one_located_line(
         ("ec2_access_key=a", ""),  # the other half may be in the environment tomorrow
     ],
 )
-def test_keys_of_ec2_that_make_sense_together_are_let_through(
-    files: SimpleNamespace, cloud: str, node: str
-) -> None:
+def test_compatible_ec2_keys_are_accepted(files: SimpleNamespace, cloud: str, node: str) -> None:
     assert files.read(configuration(files.good, "ec2_boto", cloud, node)).problems() == []
 
 
-def test_kind_may_have_what_another_lacks(files: SimpleNamespace) -> None:
+def test_key_combinations_are_checked_per_node_kind(files: SimpleNamespace) -> None:
     text = configuration(files.good, "ec2_boto", "vpc=mine")
     own = "[cluster/slurm/compute]\nnetwork_ids=a\n"
     assert len(files.problems(text + own)) == 1

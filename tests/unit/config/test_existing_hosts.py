@@ -49,7 +49,7 @@ def test_template_needs_no_image_or_flavor(load):
     assert load().problems() == []
 
 
-def test_kinds_can_share_one_list(load):
+def test_node_kinds_can_share_one_host_list(load):
     text = CONFIG.replace("hosts=head\n", "").replace("hosts=node[1-3]\n", "")
     assert load(f"{text}hosts=a,b,c").problems() == []
     assert [problem.key for problem in load(f"{text}hosts=a,b").problems()] == ["hosts"]
@@ -70,7 +70,7 @@ def test_kinds_can_share_one_list(load):
         ("nodes=2", "nodes=2\ncompute_nodes_max=3", "config:19: [cluster/lab] compute_nodes_max", "resize"),
     ],
 )
-def test_invalid_setting_is_one_located_error(load, old, new, location, named):
+def test_invalid_setting_produces_one_error_with_a_location(load, old, new, location, named):
     (problem,) = map(str, load(CONFIG.replace(old, new)).problems())
     assert location in problem
     assert named in problem
@@ -95,7 +95,7 @@ def test_bake_is_rejected(load):
         images.bake(load(), "lab")
 
 
-def test_edited_list_applies_to_new_nodes_and_reports_dropped_hosts(load):
+def test_edited_host_list_applies_to_new_nodes_and_reports_removals(load):
     cluster = load().create_cluster("lab")
     for node, host in zip(cluster.get_all_nodes(), ("head", "node1", "node2"), strict=True):
         spec = replace(node.record.spec, host=host)

@@ -36,14 +36,18 @@ def section(path: Path, text: str, name: str = "cloud/a") -> Section:
         ("%(elasticluster_playbooks)s/${ansible_pb_dir}", f"{PLAYBOOKS}/{PLAYBOOKS}"),
     ],
 )
-def test_names_in_values(path: Path, monkeypatch: pytest.MonkeyPatch, written: str, meant: str) -> None:
+def test_references_in_values_are_expanded(
+    path: Path, monkeypatch: pytest.MonkeyPatch, written: str, meant: str
+) -> None:
     monkeypatch.setenv("TOKEN", "t0k")
     monkeypatch.delenv("UNSET", raising=False)
     text = f"[DEFAULT]\nhost=h-%(user)s\n[cloud/a]\nuser=me\nx={written}\n"
     assert section(path, text).text("x") == meant
 
 
-def test_variables_in_a_script_are_the_nodes(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_environment_variables_in_userdata_are_not_expanded(
+    path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("HOME", "/home/me")
     assert section(path, "[cloud/a]\nimage_userdata=ls $HOME\n").text("image_userdata") == "ls $HOME"
 
@@ -55,14 +59,14 @@ def test_variables_in_a_script_are_the_nodes(path: Path, monkeypatch: pytest.Mon
         ("x=%(x)s", []),
     ],
 )
-def test_names_that_stand_for_nothing_are_problems(
+def test_unresolvable_references_are_errors(
     path: Path, text: str, message: list[str], snapshot: Snapshot
 ) -> None:
     problems = section(path, f"[cloud/a]\nuser=me\n{text}\n").problems
     assert [str(problem) for problem in problems] == [snapshot(f"{path}:3: [cloud/a] x", *message)]
 
 
-def test_default_keys_count_for_sections_but_not_for_kinds(path: Path) -> None:
+def test_default_keys_apply_to_all_but_node_kind_sections(path: Path) -> None:
     text = "[DEFAULT]\nflavor=small\n[cluster/a]\n[cluster/b]\nflavor=big\n[cluster/b/compute]\n"
     assert section(path, text, "cluster/a").text("flavor") == "small"
     assert section(path, text, "cluster/b").text("flavor") == "big"
@@ -83,12 +87,12 @@ def test_default_keys_count_for_sections_but_not_for_kinds(path: Path) -> None:
         ("setup/a", "ansible_library", "ansible_module_dir"),
     ],
 )
-def test_old_names_of_keys_become_the_present_ones(path: Path, name: str, old: str, new: str) -> None:
+def test_legacy_key_names_map_to_current_names(path: Path, name: str, old: str, new: str) -> None:
     found = section(path, f"[{name}]\n{old}=x\n", name)
     assert {key: entry.key for key, entry in found.entries.items()} == {new: old}
 
 
-def test_old_and_new_name_of_a_key_with_two_values_are_a_problem(path: Path, snapshot: Snapshot) -> None:
+def test_conflicting_legacy_and_current_keys_are_an_error(path: Path, snapshot: Snapshot) -> None:
     text = "[cluster/a]\nsetup_provider=x\nsetup=y\nimage=z\nimage_id=z\n"
     assert [str(problem) for problem in section(path, text, "cluster/a").problems] == [
         snapshot(f"{path}:3: [cluster/a] setup", "setup_provider", f"{path}:2")
@@ -102,16 +106,16 @@ def test_old_and_new_name_of_a_key_with_two_values_are_a_problem(path: Path, sna
         ("[setup/a]\nssh_pipelining=no\nansible_ssh_pipelining=False\n", "setup/a"),
     ],
 )
-def test_two_names_of_a_key_that_say_the_same_are_fine(path: Path, text: str, name: str) -> None:
+def test_aliases_with_equal_values_are_accepted(path: Path, text: str, name: str) -> None:
     assert section(path, text, name).problems == []
 
 
-def test_names_of_opposites_that_both_say_yes_are_a_problem(path: Path, snapshot: Snapshot) -> None:
+def test_enabling_both_opposite_keys_is_an_error(path: Path, snapshot: Snapshot) -> None:
     [problem] = section(path, "[cloud/a]\nauto_ip_assignment=yes\nrequest_floating_ip=yes\n").problems
     assert problem.message == snapshot("auto_ip_assignment", f"{path}:2")
 
 
-def test_later_file_wins_in_whatever_words_it_is_written(path: Path) -> None:
+def test_later_file_takes_precedence_under_any_alias(path: Path) -> None:
     later = path.with_name("later")
     path.write_text("[cluster/a]\nsetup=x\nsetup_provider=x\nimage=x\n")
     later.write_text("[cluster/a]\nimage_id=y\nsetup=y\n")
@@ -120,7 +124,7 @@ def test_later_file_wins_in_whatever_words_it_is_written(path: Path) -> None:
     assert (found.text("setup"), found.text("image_id"), found.problems) == ("y", "y", [])
 
 
-def test_what_a_script_does_not_mean_as_a_name_is_left_alone(path: Path) -> None:
+def test_unknown_references_in_userdata_are_preserved(path: Path) -> None:
     text = "[cloud/a]\nh=x\nimage_userdata=\n  #cloud-config\n  date +%(H)s %(h)s\n"
     found = section(path, text)
     assert found.text("image_userdata") == "\n#cloud-config\ndate +%(H)s x"
@@ -132,14 +136,14 @@ def test_what_a_script_does_not_mean_as_a_name_is_left_alone(path: Path) -> None
     [("True", "no"), ("no", "yes"), ("perhaps", "perhaps")],
     ids=["yes", "no", "neither"],
 )
-def test_automatic_addresses_are_the_opposite_of_asking_for_some(
+def test_auto_ip_assignment_is_inverted_into_request_floating_ip(
     path: Path, written: str, meant: str
 ) -> None:
     found = section(path, f"[cloud/a]\nauto_ip_assignment={written}\n")
     assert found.text("request_floating_ip") == meant
 
 
-def test_names_may_be_used_many_times_but_not_too_deep(path: Path) -> None:
+def test_references_can_repeat_but_nesting_depth_is_limited(path: Path) -> None:
     chain = "".join(f"k{i}=%(k{i + 1})s%(k{i + 1})s\n" for i in range(9))
     assert section(path, f"[cloud/a]\n{chain}k9=x\n").text("k0") == "x" * 512
     deeper = section(path, f"[cloud/a]\n{chain}k9=%(k10)s\nk10=%(k11)s\nk11=x\n")

@@ -155,7 +155,7 @@ def template(directory: Path, name: str) -> Template:
 
 
 @pytest.mark.parametrize("name", EXAMPLES)
-def test_example_has_its_nodes_and_groups(tmp_path: Path, name: str) -> None:
+def test_example_has_the_expected_nodes_and_groups(tmp_path: Path, name: str) -> None:
     found = template(tmp_path, name)
     groups = found.setup.args["groups"]
     assert isinstance(groups, dict)
@@ -181,7 +181,7 @@ def test_example_is_valid_and_warns_about_unsupported_groups(tmp_path: Path, nam
     assert (catalog().notes["pbs_master"] in messages) is ("pbs_master" in groups)
 
 
-def test_unsupported_group_warning_names_file_line_and_key(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_unsupported_group_warning_includes_file_line_and_key(tmp_path: Path, snapshot: Snapshot) -> None:
     text = SHARED + EXAMPLES["matlab"].text.replace("=ganglia_monitor,", "=kubernetes_worker,")
     line = text.splitlines().index("work_groups=kubernetes_worker,mdce_worker") + 1
     warnings = configuration(tmp_path, text).template("lab").warnings

@@ -21,7 +21,7 @@ OVERRIDES = "[cluster/slurm/compute]\nhourly_cost=0.17\nscale_down_after=30s\n"
 
 
 @pytest.mark.parametrize("provider", ["toy", "free"])
-def test_keys_reach_the_record_but_not_the_provider(files, provider):
+def test_limit_keys_are_stored_but_not_passed_to_the_provider(files, provider):
     configuration = files.read(files.good.replace("toy", provider) + KEYS + OVERRIDES)
     template = configuration.template("slurm")
     record = template.to_record()
@@ -40,7 +40,7 @@ def test_keys_reach_the_record_but_not_the_provider(files, provider):
     )
 
 
-def test_defaults_are_reported_instead_of_inherited(files):
+def test_limit_keys_in_default_section_are_ignored_with_a_warning(files):
     configuration = files.read(f"[DEFAULT]\n{KEYS}{files.good}")
     template = configuration.template("slurm")
     assert (template.limits, template.elastic) == (Limits(), {})
@@ -65,7 +65,7 @@ def test_invalid_value_gives_one_error(files, line):
 
 
 @pytest.mark.parametrize("value", [-1, 0])
-def test_maximum_below_one_names_the_valid_range(files, value):
+def test_maximum_below_one_reports_the_valid_range(files, value):
     (problem,) = files.problems(f"{files.good}compute_nodes_max={value}")
     assert "1 or more" in problem
 
@@ -93,7 +93,7 @@ def test_duration_round_trip(text, seconds):
     assert parse_duration(text) == parse_duration(format_duration(seconds)) == seconds
 
 
-def test_floor_override_lasts_until_the_floor_is_edited(files):
+def test_minimum_node_override_persists_until_the_template_changes(files):
     template = files.read(files.good + KEYS).template("slurm")
     record = template.with_counts({"compute": 4}).to_record()
     assert template.merge_elastic(record)["compute"].floor == 4
@@ -105,13 +105,13 @@ def test_floor_override_lasts_until_the_floor_is_edited(files):
 
 
 @pytest.mark.parametrize("line", KEYS.split())
-def test_edit_is_reported(files, line):
+def test_edited_limit_is_reported_as_a_difference(files, line):
     record = files.read(files.good + KEYS).template("slurm").to_record()
     edited = files.read(files.good + KEYS.replace(line, line.replace("=", "=1"))).template("slurm")
     assert {edit.subject.split()[0] for edit in differences(record, edited)} == {line.partition("=")[0]}
 
 
-def test_export_redacts_a_kind_without_nodes(files):
+def test_export_redacts_userdata_of_an_empty_node_kind(files):
     text = f"{files.good}{KEYS}{OVERRIDES}image_userdata=export TOKEN=s3cret"
     record = files.read(text).template("slurm").with_counts({"compute": 0}).to_record()
     assert "s3cret" not in json.dumps(encode(redact_record(record, (), {})[0]))

@@ -44,7 +44,7 @@ from elasticluster.config.masking import (
         "ONE_AUTH",
     ],
 )
-def test_names_of_secrets_are_known(name):
+def test_secret_key_names_are_detected(name):
     assert is_secret(name)
 
 
@@ -63,11 +63,11 @@ def test_names_of_secrets_are_known(name):
         "munge_key_file",
     ],
 )
-def test_other_names_are_none(name):
+def test_ordinary_key_names_are_not_secret(name):
     assert not is_secret(name)
 
 
-def test_table_says_what_is_secret_and_a_path_never_is():
+def test_key_flag_and_type_affect_secret_detection():
     assert is_secret("ticket", Key("ticket", "str", secret=True))
     assert is_secret("api_token", Key("api_token", "str"))
     assert not is_secret("token", Key("token", "path"))
@@ -107,23 +107,23 @@ def test_secrets_within_other_values_are_masked(text, shown):
     assert redact_value("ansible_extra_args", text) == shown
 
 
-def test_known_secrets_are_masked_wherever_they_are():
+def test_known_secrets_are_masked_in_any_value():
     assert redact_value("banner", "welcome hunter22", {"hunter22", ""}) == f"welcome {MASK}"
 
 
-def test_too_short_a_secret_is_not_looked_for_in_other_values():
+def test_very_short_secrets_are_not_masked_in_other_values():
     assert redact_value("image_id", "debian-13", {"13"}) == "debian-13"
 
 
 @pytest.mark.parametrize(
     "part", ["a", "a-", "a:", "://x:", "password=", '"a', "--password ", "password:'", "password=[ ", "-u "]
 )
-def test_long_values_are_searched_in_one_go(part):
+def test_masking_long_values_takes_linear_time(part):
     text = f"token {part * (500_000 // len(part))}"  # if the time grew with the square, this would not end
     assert redact_value("blob", text)
 
 
-def test_secret_texts_of_tables_are_found_by_name_at_any_depth():
+def test_secrets_are_collected_from_nested_dicts():
     table = {
         "region": "north",
         "vars": {"db_password": "one", "size": 1},
@@ -138,11 +138,11 @@ def test_secret_texts_of_tables_are_found_by_name_at_any_depth():
     }
 
 
-def test_public_table_is_without_secrets_at_any_depth():
+def test_secrets_are_dropped_from_nested_dicts():
     assert drop_secrets({"password": "x", "vars": {"token": "y", "size": 1}}) == {"vars": {"size": 1}}
 
 
-def test_of_a_script_only_the_length_is_told(snapshot: Snapshot):
+def test_userdata_is_shown_only_as_a_line_count(snapshot: Snapshot):
     assert redact_value("image_userdata", "\n#!/bin/sh\necho secret") == snapshot("2")
     assert redact_value("image_userdata", "reboot") == snapshot("1")
 
@@ -151,5 +151,5 @@ def test_of_a_script_only_the_length_is_told(snapshot: Snapshot):
     ("value", "text"),
     [(True, "yes"), (False, "no"), (600.0, "600"), (0.5, "0.5"), (3, "3"), (["a", "b"], "a, b"), ("x", "x")],
 )
-def test_values_are_written_as_in_a_file(value, text):
+def test_values_are_formatted_in_config_file_syntax(value, text):
     assert format_config_value(value) == text

@@ -33,7 +33,7 @@ def key_file(files):
 
 
 @pytest.mark.parametrize("provider", ["toy", "free"])
-def test_keys_reach_the_record_but_not_the_provider(files, provider):
+def test_storage_keys_are_stored_but_not_passed_to_the_provider(files, provider):
     configuration = files.read(files.good.replace("toy", provider) + KEYS)
     template = configuration.template("slurm")
     record = decode(json.loads(json.dumps(encode(template.to_record()))), "record")
@@ -52,7 +52,7 @@ def test_keys_reach_the_record_but_not_the_provider(files, provider):
     assert rebuilt.node_storage == record.node_storage
 
 
-def test_kind_opts_out_with_an_empty_value(files):
+def test_empty_value_disables_scratch_for_a_node_kind(files):
     text = f"{files.good}scratch=/scratch\n[cluster/slurm/frontend]\nscratch=\n"
     assert [*files.read(text).template("slurm").node_storage] == ["compute"]
 
@@ -68,7 +68,7 @@ def test_node_kind_may_be_called_scratch(files):
     assert (template.kinds["scratch"].count, template.node_storage) == (2, {})
 
 
-def test_key_goes_only_to_kinds_whose_buckets_need_it(files, key_file):
+def test_bucket_key_is_given_only_to_kinds_that_need_it(files, key_file):
     key_file.write_text(json.dumps(ACCOUNT))
     storage = files.read(f"{files.good}{KEYS}buckets=gs:open:/open:public\n").template("slurm").node_storage
     assert storage["frontend"].key == BucketKey(service="gs", id="data@lab.example", secret=PRIVATE_KEY)
@@ -123,7 +123,7 @@ def test_bad_key_file_is_rejected_without_quoting_it(files, key_file, text, reas
     assert (reason in message, "bucket.key" in message, SECRET in message) == (True, True, False)
 
 
-def test_key_of_the_cloud_section_is_rejected(files):
+def test_cloud_credentials_are_rejected_as_a_bucket_key(files):
     text = files.good.replace("region=north", f"region=north\npassword={SECRET}") + KEYS
     assert "credentials of [cloud/here]" in "\n".join(files.problems(text))
 
@@ -134,7 +134,7 @@ def test_custom_main_playbook_is_rejected(files):
     assert "requires the bundled playbook" in "\n".join(files.problems(text))
 
 
-def test_edits_are_reported_without_the_key(files, key_file):
+def test_storage_changes_are_reported_without_revealing_the_key(files, key_file):
     record = files.read(files.good + KEYS).template("slurm").to_record()
     key_file.write_text(S3_KEY.replace(SECRET, SECRET * 2))
     changes = differences(
@@ -147,7 +147,7 @@ def test_edits_are_reported_without_the_key(files, key_file):
     }
 
 
-def test_kind_that_loses_its_settings_keeps_an_empty_entry(files):
+def test_removed_storage_settings_leave_an_empty_entry(files):
     record = files.read(files.good + KEYS).template("slurm").to_record()
     template = files.read(files.good).template("slurm")
     merged = merge_template(record, template)
@@ -155,7 +155,7 @@ def test_kind_that_loses_its_settings_keeps_an_empty_entry(files):
     assert differences(merged, template) == ()
 
 
-def test_redacted_record_and_its_representation_have_no_key(files):
+def test_bucket_key_is_absent_from_redacted_record_and_repr(files):
     record = files.read(files.good + KEYS).template("slurm").to_record()
     redacted, removed = redact_record(record, (), {})
     assert "compute.bucket_key_file" in removed

@@ -39,7 +39,7 @@ def build(frontend="", *, cloud=CLOUD, groups="", setup="", cluster=""):
     return TEMPLATE.format(cloud=cloud, groups=groups, setup=setup, cluster=cluster, frontend=frontend)
 
 
-def test_ports_of_each_kind_reach_the_record(files):
+def test_ports_are_stored_per_node_kind(files):
     configuration = files.read(build("open_ports=8000-8010, 80, 53/udp, 80/tcp", cluster="open_ports=9100"))
     record = configuration.template("slurm").to_record()
     assert record.open_ports == OpenPorts(
@@ -52,7 +52,7 @@ def test_ports_of_each_kind_reach_the_record(files):
     assert rebuilt.open_ports == record.open_ports
 
 
-def test_empty_value_overrides_the_ports_of_the_cluster(files):
+def test_empty_value_overrides_cluster_wide_ports(files):
     template = files.read(build("open_ports=", cluster="open_ports=9100")).template("slurm")
     assert template.open_ports.kinds == {"compute": ("9100/tcp",)}
 
@@ -92,6 +92,6 @@ def test_invalid_value_is_reported_once_with_its_line(files, text, reason):
         ({"cluster": "open_ports=80", "setup": "global_var_common_firewall=no"}, ""),
     ],
 )
-def test_roles_decide_which_ports_may_be_opened(files, settings, reason):
+def test_allowed_ports_depend_on_the_roles(files, settings, reason):
     problems = [problem.message for problem in find_problems(files.read(build(**settings)), "slurm")]
     assert [reason in problem for problem in problems if "open_ports" in problem] == [True] * bool(reason)

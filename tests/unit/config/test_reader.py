@@ -21,38 +21,38 @@ def path(tmp_path: Path) -> Path:
     return tmp_path / "config"
 
 
-def test_reader_keeps_file_and_line_of_sections_and_keys(path: Path) -> None:
+def test_reader_records_file_and_line_for_sections_and_keys(path: Path) -> None:
     section = read(path, "# hello\n\n[cloud/a]\nx=1\n; no\ny = 2\n").sections["cloud/a"]
     assert str(section.at) == f"{path}:3"
     assert [str(entry.at) for entry in section.entries.values()] == [f"{path}:4", f"{path}:6"]
 
 
-def test_reader_takes_equals_sign_and_colon(path: Path) -> None:
+def test_reader_accepts_equals_and_colon_delimiters(path: Path) -> None:
     document = read(path, "[a]\nurl: http://h:1/?q=2\nb=c:d=e\nempty=\nspaced key = v  \n")
     assert values(document, "a") == {"url": "http://h:1/?q=2", "b": "c:d=e", "empty": "", "spaced key": "v"}
 
 
-def test_reader_distinguishes_case_of_keys(path: Path) -> None:
+def test_keys_are_case_sensitive(path: Path) -> None:
     assert values(read(path, "[a]\nKey=1\nkey=2\n"), "a") == {"Key": "1", "key": "2"}
 
 
-def test_reader_lets_later_keys_and_sections_win_in_the_first_place(path: Path) -> None:
+def test_later_duplicates_override_but_keep_the_original_order(path: Path) -> None:
     document = read(path, "[a]\nx=1\ny=1\nx=2\n[b]\n[a]\ny=3\n")
     assert list(document.sections) == ["a", "b"]
     assert list(values(document, "a").items()) == [("x", "2"), ("y", "3")]
     assert document.sections["a"].entries["x"].at.line == 4
 
 
-def test_reader_joins_indented_lines_and_drops_comments_between_them(path: Path) -> None:
+def test_reader_joins_continuation_lines_and_drops_comments(path: Path) -> None:
     text = "[a]\nscript=\n  #! /bin/sh\n  # why\n\n    echo 1\n\n\n  ; no\nnext=2\n\n"
     assert values(read(path, text), "a") == {"script": "\n#! /bin/sh\n\necho 1", "next": "2"}
 
 
-def test_reader_takes_an_indented_line_after_a_header_as_a_key(path: Path) -> None:
+def test_indented_line_after_a_header_is_a_key(path: Path) -> None:
     assert values(read(path, "[a]\n  x=1\n  y=2\n    more\n"), "a") == {"x": "1", "y": "2\nmore"}
 
 
-def test_reader_takes_byte_order_mark_and_windows_line_ends(path: Path) -> None:
+def test_reader_accepts_bom_and_crlf(path: Path) -> None:
     document = read(path, b"\xef\xbb\xbf[a]\r\nx=1\r\n  2\r\n")
     assert values(document, "a") == {"x": "1\n2"}
 
@@ -61,7 +61,7 @@ def test_reader_allows_a_comment_after_a_header(path: Path) -> None:
     assert list(read(path, "[a] # mine\n[b];too\n").sections) == ["a", "b"]
 
 
-def test_reader_gives_a_broken_line_to_its_section_and_goes_on(path: Path, snapshot: Snapshot) -> None:
+def test_reader_reports_a_malformed_line_and_continues(path: Path, snapshot: Snapshot) -> None:
     document = read(path, "[a]\nx=1\n...\ny=2\n")
     assert values(document, "a") == {"x": "1", "y": "2"}
     assert [str(problem) for problem in document.sections["a"].problems] == [
@@ -69,7 +69,7 @@ def test_reader_gives_a_broken_line_to_its_section_and_goes_on(path: Path, snaps
     ]
 
 
-def test_reader_gives_keys_after_a_broken_header_to_no_section(path: Path, snapshot: Snapshot) -> None:
+def test_keys_after_a_malformed_header_are_discarded(path: Path, snapshot: Snapshot) -> None:
     document = read(path, "x=1\n[a]\ny=1\n[b\ny=2\n[]\ny=3\n[c] d\n")
     assert values(document, "a") == {"y": "1"}
     assert [str(problem) for problem in document.problems] == [
@@ -80,7 +80,7 @@ def test_reader_gives_keys_after_a_broken_header_to_no_section(path: Path, snaps
     ]
 
 
-def test_config_files_are_the_main_file_and_its_sorted_folder(path: Path) -> None:
+def test_config_files_lists_main_file_then_sorted_drop_ins(path: Path) -> None:
     folder = path.with_name("config.d")
     folder.mkdir()
     for name in ("b.conf", "a.conf", "c.txt"):
@@ -96,11 +96,11 @@ def test_config_files_expands_the_home_directory(tmp_path: Path, monkeypatch: py
 
 
 @pytest.mark.parametrize("path", ["/", ".", ""])
-def test_config_files_takes_a_path_without_a_name(path: str) -> None:
+def test_config_files_accepts_a_path_without_a_file_name(path: str) -> None:
     assert config_files(path) == [Path(path)]
 
 
-def test_later_files_win(path: Path) -> None:
+def test_later_files_take_precedence(path: Path) -> None:
     folder = path.with_name("config.d")
     folder.mkdir()
     path.write_text("[a]\nx=1\n")
@@ -119,7 +119,7 @@ def test_later_files_win(path: Path) -> None:
         (b"\xff\xfe[", [":1:", "UTF-8", "UTF-16"]),
     ],
 )
-def test_read_files_names_a_file_that_cannot_be_read(
+def test_read_files_reports_an_unreadable_file(
     path: Path, content: object, message: list[str], snapshot: Snapshot
 ) -> None:
     if content == "folder":

@@ -23,7 +23,7 @@ def explain_settings(files):
     return explain_settings
 
 
-def test_every_value_of_a_template_is_shown_with_its_line_or_as_a_default(explain_settings, files):
+def test_every_setting_is_shown_with_its_origin(explain_settings, files):
     assert explain_settings(files.good) == {
         "cloud/here": {
             "provider": ("toy", "config:2"),
@@ -64,19 +64,19 @@ def test_every_value_of_a_template_is_shown_with_its_line_or_as_a_default(explai
     }
 
 
-def test_value_of_a_kind_comes_from_its_own_section(explain_settings, files):
+def test_per_kind_value_is_attributed_to_the_kind_section(explain_settings, files):
     text = f"{files.good}[cluster/slurm/compute]\nflavor=big\nboot_disk_size=20\n"
     compute = explain_settings(text)["cluster/slurm/compute"]
     assert compute["flavor"] == ("big", "config:18")
     assert compute["boot_disk_size"] == (20, "config:19")
 
 
-def test_value_of_a_later_file_names_that_file(explain_settings, files):
+def test_drop_in_value_is_attributed_to_its_file(explain_settings, files):
     found = explain_settings(files.good, later="[cluster/slurm]\nflavor=big\n")
     assert found["cluster/slurm/frontend"]["flavor"] == ("big", "config.d/later.conf:2 [cluster/slurm]")
 
 
-def test_value_of_the_default_section_says_so_and_mere_names_are_not_shown(explain_settings, files):
+def test_default_section_values_are_labeled_and_helper_keys_hidden(explain_settings, files):
     text = f"[DEFAULT]\nregion=south\nname=abc\n{files.good.replace('region=north', 'project_name=%(name)s')}"
     assert explain_settings(text)["cloud/here"] == {
         "provider": ("toy", "config:5"),
@@ -86,7 +86,7 @@ def test_value_of_the_default_section_says_so_and_mere_names_are_not_shown(expla
     }
 
 
-def test_environment_variables_in_a_value_are_named(explain_settings, files, monkeypatch):
+def test_origin_lists_referenced_environment_variables(explain_settings, files, monkeypatch):
     monkeypatch.setenv("MY_REGION", "west")
     monkeypatch.delenv("MY_ZONE", raising=False)
     lines = "region=%(where)s\nwhere=${MY_REGION}$MY_ZONE\nproject_name=none"
@@ -97,7 +97,7 @@ def test_environment_variables_in_a_value_are_named(explain_settings, files, mon
     assert cloud["project_name"] == ("none", "config:5")
 
 
-def test_key_of_an_older_name_is_shown_with_both(explain_settings, files):
+def test_legacy_key_is_shown_with_both_names(explain_settings, files):
     text = files.good.replace("setup=slurm\n", "setup_provider=slurm\n").replace(
         "compute_nodes=2", "compute=2"
     )
@@ -109,7 +109,7 @@ def test_key_of_an_older_name_is_shown_with_both(explain_settings, files):
     assert found["cloud/here"]["request_floating_ip"] == ("yes", "config:5 auto_ip_assignment")
 
 
-def test_variables_of_a_kind_are_those_that_count_for_it(explain_settings, files):
+def test_effective_variables_are_shown_per_kind(explain_settings, files):
     text = files.good.replace(
         "[cluster/slurm]\n", "global_var_size=1\ncompute_var_size=2\n[cluster/slurm]\nglobal_var_size=3\n"
     )
@@ -122,7 +122,7 @@ def test_variables_of_a_kind_are_those_that_count_for_it(explain_settings, files
     assert set(found["setup/slurm"]) == {"provider"}
 
 
-def test_secrets_are_masked_also_where_they_were_put_into_other_values(explain_settings, files, monkeypatch):
+def test_interpolated_secrets_are_masked(explain_settings, files, monkeypatch):
     monkeypatch.setenv("MY_TOKEN", "token12345")
     text = "[DEFAULT]\ndb_password=hunter22\n" + files.good.replace(
         "region=north", "region=x-%(db_password)s\npassword=abcdef\nproject_name=$MY_TOKEN"
@@ -138,9 +138,7 @@ def test_secrets_are_masked_also_where_they_were_put_into_other_values(explain_s
     assert not any(secret in str(found) for secret in ("hunter22", "abcdef", "token12345", "xyz"))
 
 
-def test_short_secret_is_masked_where_it_was_put_and_not_where_the_same_word_is(
-    explain_settings, files, monkeypatch
-):
+def test_short_secret_is_masked_only_where_interpolated(explain_settings, files, monkeypatch):
     monkeypatch.setenv("MY_PASS", "debian")
     text = files.good.replace(
         "[cluster/slurm]\n",
@@ -153,7 +151,7 @@ def test_short_secret_is_masked_where_it_was_put_and_not_where_the_same_word_is(
     assert (compute["image_user"][0], compute["image_id"][0]) == ("debian", "debian-13")
 
 
-def test_keys_of_libcloud_that_no_table_knows_are_masked(explain_settings, files):
+def test_unknown_libcloud_keys_are_masked(explain_settings, files):
     text = files.good.replace("provider=toy", "provider=libcloud\ndriver_name=exoscale\nkey=abc\nticket=def")
     cloud = explain_settings(text.replace("region=north\n", ""))["cloud/here"]
     assert {name: value for name, (value, _) in cloud.items()} == {
@@ -164,7 +162,7 @@ def test_keys_of_libcloud_that_no_table_knows_are_masked(explain_settings, files
     }
 
 
-def test_names_of_keys_with_secrets_in_their_values_are_told(files):
+def test_secret_names_include_keys_that_reference_secrets(files):
     text = files.good.replace(
         "[cluster/slurm]\n",
         "global_var_db_password=abc\nglobal_var_q=a%(global_var_db_password)s\n[cluster/slurm]\n",
@@ -174,24 +172,24 @@ def test_names_of_keys_with_secrets_in_their_values_are_told(files):
     assert "image_id" not in names
 
 
-def test_template_with_mistakes_is_not_shown(files, snapshot: Snapshot):
+def test_explain_rejects_an_invalid_template(files, snapshot: Snapshot):
     configuration = files.read(files.good.replace("flavor=small", "flavour=small"))
     with snapshot.raises(ConfigurationError, "[cluster/slurm]", "flavour"):
         configuration.explain("slurm")
 
 
-def test_unknown_template_is_not_shown(files, snapshot: Snapshot):
+def test_explain_rejects_an_unknown_template(files, snapshot: Snapshot):
     with snapshot.raises(TemplateNotFound, "slurn"):
         files.read(files.good).explain("slurn")
 
 
-def test_long_chain_of_references_that_passes_the_check_can_be_shown(explain_settings, files):
+def test_long_valid_reference_chain_can_be_shown(explain_settings, files):
     chain = "".join(f"a{n}=%(a{n + 1})s\n" for n in range(11, 0, -1))
     text = files.good.replace("region=north", f"a12=x\n{chain}region=%(a1)s")
     assert explain_settings(text)["cloud/here"]["region"][0] == "x"
 
 
-def test_default_that_references_a_sections_secret_is_shown_masked(explain_settings, files):
+def test_default_referencing_a_section_secret_is_masked(explain_settings, files):
     text = files.good.replace("region=north", "region=north\npassword=hunter22")
     for section in ("[login/me]", "[setup/slurm]", "[cluster/slurm]"):
         text = text.replace(section, f"{section}\nproject_name=")

@@ -159,7 +159,7 @@ pytestmark = pytest.mark.lowest_versions
         ("compute_nodes=2", "compute_nodes=2\n[cluster/slurm/compute\nflavor=big", "17:", ["[cluster/NAME]"]),
     ],
 )
-def test_one_mistake_gives_one_located_line(
+def test_each_mistake_produces_one_error_with_a_location(
     files: SimpleNamespace, old: str, new: str, where: str, message: list[str], snapshot: Snapshot
 ) -> None:
     assert files.problems(files.good.replace(old, new, 1)) == [snapshot(f"config:{where}", *message)]
@@ -189,7 +189,7 @@ def test_one_mistake_gives_one_located_line(
         ),
     ],
 )
-def test_key_that_does_nothing_is_a_warning(
+def test_ineffective_key_triggers_a_warning(
     files: SimpleNamespace, old: str, new: str, where: str, message: list[str], snapshot: Snapshot
 ) -> None:
     [warning] = files.read(files.good.replace(old, new, 1)).template("slurm").warnings
@@ -208,22 +208,20 @@ def test_key_that_does_nothing_is_a_warning(
         ("[setup/slurm]\ngpu_2_groups=slurm_worker", "18: [setup/slurm] gpu_2_groups:", ["gpu_2"]),
     ],
 )
-def test_what_is_for_a_kind_without_nodes_is_a_warning(
+def test_setting_for_a_kind_without_nodes_triggers_a_warning(
     files: SimpleNamespace, more: str, where: str, message: list[str], snapshot: Snapshot
 ) -> None:
     [warning] = files.read(f"{files.good}{more}\n").template("slurm").warnings
     assert str(warning) == snapshot(f"config:{where}", *message)
 
 
-def test_key_that_another_one_is_made_of_is_not_unknown(files: SimpleNamespace) -> None:
+def test_key_used_for_interpolation_is_not_reported_as_unknown(files: SimpleNamespace) -> None:
     text = files.good.replace("flavor=small", "size=small\nflavor=%(size)s")
     template = files.read(text).template("slurm")
     assert (template.kinds["compute"].spec.flavor, template.warnings) == ("small", ())
 
 
-def test_all_mistakes_are_told_at_once_in_the_order_of_lines(
-    files: SimpleNamespace, snapshot: Snapshot
-) -> None:
+def test_all_errors_are_reported_in_line_order(files: SimpleNamespace, snapshot: Snapshot) -> None:
     text = files.good.replace("region=north\n", "").replace("compute_nodes=2", "compute_nodes=x\nflavour=1")
     assert files.problems(text) == [
         snapshot("config:1: [cloud/here] region"),
@@ -232,7 +230,7 @@ def test_all_mistakes_are_told_at_once_in_the_order_of_lines(
     ]
 
 
-def test_private_key_needs_no_public_half(files: SimpleNamespace) -> None:
+def test_private_key_does_not_require_a_public_key(files: SimpleNamespace) -> None:
     (files.folder / "key").touch()
     text = files.good.replace("image_user=debian", "image_user=debian\nuser_key_private=key")
     login = files.read(text).template("slurm").login
@@ -249,7 +247,7 @@ def test_private_key_needs_no_public_half(files: SimpleNamespace) -> None:
         "A=1 B= no-such-program",
     ],
 )
-def test_proxy_command_that_does_not_exist_is_a_problem(
+def test_nonexistent_proxy_command_is_an_error(
     files: SimpleNamespace, command: str, snapshot: Snapshot
 ) -> None:
     [problem] = files.problems(f"{files.good}\nssh_proxy_command={command}\n")
@@ -267,17 +265,17 @@ def test_proxy_command_that_does_not_exist_is_a_problem(
         "cd /; ssh -W %h:%p gate",
     ],
 )
-def test_proxy_command_that_may_exist_is_let_through(files: SimpleNamespace, command: str) -> None:
+def test_plausible_proxy_command_is_accepted(files: SimpleNamespace, command: str) -> None:
     template = files.read(f"{files.good}\nssh_proxy_command={command}\n").template("slurm")
     assert template.login.proxy_command == command
 
 
-def test_proxy_command_none_is_no_proxy(files: SimpleNamespace) -> None:
+def test_proxy_command_none_disables_the_proxy(files: SimpleNamespace) -> None:
     template = files.read(f"{files.good}\nssh_proxy_command=none\n").template("slurm")
     assert template.login.proxy_command == ""
 
 
-def test_key_file_that_does_not_exist_is_named(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_missing_key_file_is_reported(files: SimpleNamespace, snapshot: Snapshot) -> None:
     (files.folder / "key").touch()
     text = files.good.replace("[setup", "user_key_private=key\nuser_key_public=/no/key.pub\n[setup", 1)
     [problem] = files.problems(text)
@@ -285,7 +283,7 @@ def test_key_file_that_does_not_exist_is_named(files: SimpleNamespace, snapshot:
 
 
 @pytest.mark.parametrize("kind", ["gpu2", "big_mem", "very_big_mem", "big_nodes", "my_groups", "-x", "a.b"])
-def test_kind_that_is_no_host_name_is_told_where_it_stands_and_nothing_else_is(
+def test_invalid_kind_name_is_reported_without_cascading_errors(
     files: SimpleNamespace, kind: str, snapshot: Snapshot
 ) -> None:
     text = f"{files.good}{kind}_var_slurm_features=1\n[cluster/slurm/compute]\nflavor=big\n".replace(
@@ -300,7 +298,7 @@ def test_kind_that_is_no_host_name_is_told_where_it_stands_and_nothing_else_is(
 @pytest.mark.parametrize(
     "kind", ["groups", "nodes", "min", "var", "my-nodes", "x-groups", "nodes-min", "a--b"]
 )
-def test_kind_may_be_called_as_parts_of_keys_are(files: SimpleNamespace, kind: str) -> None:
+def test_kind_name_can_contain_key_fragments(files: SimpleNamespace, kind: str) -> None:
     text = f"{files.good}{kind}_nodes_min=1\n{kind}_var_slurm_features=1\n".replace("compute", kind)
     template = files.read(text).template("slurm")
     assert (template.kinds[kind].count, template.kinds[kind].min_count) == (2, 1)
@@ -308,35 +306,35 @@ def test_kind_may_be_called_as_parts_of_keys_are(files: SimpleNamespace, kind: s
     assert template.warnings == ()
 
 
-def test_kinds_that_differ_only_in_case_are_a_problem(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_kind_names_differing_only_in_case_are_rejected(files: SimpleNamespace, snapshot: Snapshot) -> None:
     text = files.good.replace("[cluster", "Compute_groups=slurm_worker\n[cluster", 1) + "Compute_nodes=1\n"
     assert files.problems(text) == [
         snapshot("config:18: [cluster/slurm] Compute_nodes", "Compute", "compute")
     ]
 
 
-def test_key_that_one_kind_has_is_missing_only_for_the_others(
+def test_missing_key_is_reported_only_for_kinds_that_lack_it(
     files: SimpleNamespace, snapshot: Snapshot
 ) -> None:
     text = files.good.replace("flavor=small\n", "") + "[cluster/slurm/frontend]\nflavor=small\n"
     assert files.problems(text) == [snapshot("config:9: [cluster/slurm] flavor", "compute")]
 
 
-def test_template_is_not_troubled_by_what_it_does_not_need(files: SimpleNamespace) -> None:
+def test_template_ignores_errors_in_unused_sections(files: SimpleNamespace) -> None:
     unused = "[cloud/x]\n...\n[login/x]\nfoo=1\n[setup/x]\nfoo=1\n[clowd/y]\n"
     other = "[cluster/other]\ncloud=none\na_nodes=x\n"
     template = files.read(files.good + unused + other).template("slurm")
     assert list(template.kinds) == ["frontend", "compute"]
 
 
-def test_unknown_template_is_told_with_the_nearest(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_unknown_template_suggests_the_closest_match(files: SimpleNamespace, snapshot: Snapshot) -> None:
     with pytest.raises(TemplateNotFound) as caught:
         files.read(files.good).template("slrum")
     assert caught.value.message == snapshot("slrum", f"{files.folder}/config", "slurm")
     assert caught.value.hint == "Templates: slurm."
 
 
-def test_template_whose_header_is_broken_is_told_with_the_line(
+def test_malformed_template_header_is_reported_with_its_line(
     files: SimpleNamespace, snapshot: Snapshot
 ) -> None:
     with pytest.raises(TemplateNotFound) as caught:
@@ -346,7 +344,7 @@ def test_template_whose_header_is_broken_is_told_with_the_line(
     assert caught.value.hint == snapshot("[cluster/NAME]")
 
 
-def test_problems_are_voluptuous_errors_too(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_configuration_errors_are_also_voluptuous_errors(files: SimpleNamespace, snapshot: Snapshot) -> None:
     with pytest.raises(voluptuous.MultipleInvalid) as caught:
         files.read(files.good.replace("compute_nodes=2", "compute_nodes=x")).template("slurm")
     assert isinstance(caught.value, ConfigurationError)

@@ -13,7 +13,7 @@ def counts(template: Template) -> dict[str, int]:
     return {kind: nodes.count for kind, nodes in template.kinds.items()}
 
 
-def test_template_carries_everything_that_its_sections_say(files: SimpleNamespace) -> None:
+def test_template_includes_settings_from_all_its_sections(files: SimpleNamespace) -> None:
     template = files.read(files.good).template("slurm")
     spec = NodeSpec(
         kind="compute",
@@ -47,7 +47,7 @@ def test_template_keeps_the_order_of_its_kinds(files: SimpleNamespace) -> None:
     assert list(files.read(text).template("slurm").kinds) == ["compute", "frontend"]
 
 
-def test_template_turns_cluster_and_login_keys_into_values(files: SimpleNamespace) -> None:
+def test_template_parses_cluster_and_login_keys(files: SimpleNamespace) -> None:
     cluster = (
         "ssh_to=compute002\nstart_timeout=90\nssh_probe_timeout=2.5\nssh_proxy_command=ssh -W %h:%%p x\n"
         "thread_pool_max_size=3\ncompute_nodes_min=1\nstart_failure=stop\n"
@@ -64,7 +64,7 @@ def test_template_turns_cluster_and_login_keys_into_values(files: SimpleNamespac
     assert (template.setup.args["sudo"], template.setup.args["sudo_user"]) == (False, "admin")
 
 
-def test_template_takes_key_files_with_home_expanded(
+def test_key_file_paths_expand_the_home_directory(
     files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("HOME", str(files.folder))
@@ -102,7 +102,7 @@ def test_kind_section_overrides_the_cluster_section(files: SimpleNamespace) -> N
     )
 
 
-def test_userdata_of_the_login_counts_unless_the_cluster_says_otherwise(files: SimpleNamespace) -> None:
+def test_login_userdata_applies_unless_the_cluster_overrides_it(files: SimpleNamespace) -> None:
     text = files.good.replace("image_user=debian", "image_user=debian\nimage_userdata=touch /a")
     userdata = [
         files.read(t).template("slurm").kinds["compute"].spec.image_userdata
@@ -111,7 +111,7 @@ def test_userdata_of_the_login_counts_unless_the_cluster_says_otherwise(files: S
     assert userdata == ["touch /a", ""]
 
 
-def test_variables_of_a_kind_win_over_global_ones_and_the_clusters_over_the_setups(
+def test_kind_variables_override_global_and_cluster_overrides_setup(
     files: SimpleNamespace,
 ) -> None:
     setup = "[setup/slurm]\nglobal_var_a=1\nglobal_var_b=1\ncompute_var_b=2\ncompute_var_c_var_d=2\n"
@@ -123,7 +123,7 @@ def test_variables_of_a_kind_win_over_global_ones_and_the_clusters_over_the_setu
     }
 
 
-def test_setup_keys_are_handed_on(files: SimpleNamespace) -> None:
+def test_setup_keys_are_passed_to_the_provider(files: SimpleNamespace) -> None:
     (files.folder / "site.yml").write_text("- hosts: all\n")
     more = "[setup/slurm]\nplaybook_path=site.yml\nansible_forks=20\nssh_pipelining=no\n"
     args = files.read(files.good.replace("[setup/slurm]\n", more)).template("slurm").setup.args
@@ -134,14 +134,14 @@ def test_setup_keys_are_handed_on(files: SimpleNamespace) -> None:
     }
 
 
-def test_setup_provider_without_a_table_gets_its_keys_as_text(files: SimpleNamespace) -> None:
+def test_setup_provider_without_a_schema_receives_strings(files: SimpleNamespace) -> None:
     more = "[setup/slurm]\nprovider=free\nspeed=9\nglobal_var_x=1\n"
     setup = files.read(files.good.replace("[setup/slurm]\n", more)).template("slurm").setup
     assert (setup.type, setup.args["speed"]) == ("free", "9")
     assert setup.args.keys() == {"groups", "environment_vars", "sudo", "sudo_user", "speed"}
 
 
-def test_old_names_and_bare_counts_mean_the_same(files: SimpleNamespace) -> None:
+def test_legacy_key_names_and_bare_counts_are_supported(files: SimpleNamespace) -> None:
     text = files.good.replace("setup=slurm", "setup_provider=slurm\nfrontend_class=frontend")
     text = (
         text.replace("image_id", "image")
@@ -153,21 +153,21 @@ def test_old_names_and_bare_counts_mean_the_same(files: SimpleNamespace) -> None
     assert (template.kinds["compute"].min_count, template.ssh_to) == (1, "frontend")
 
 
-def test_no_nodes_of_a_kind_and_no_groups_for_a_kind_are_fine(files: SimpleNamespace) -> None:
+def test_kind_can_have_zero_nodes_and_no_groups(files: SimpleNamespace) -> None:
     text = files.good.replace("compute_nodes=2", "compute_nodes=0").replace("slurm_worker", "")
     template = files.read(text).template("slurm")
     assert counts(template) == {"frontend": 1, "compute": 0}
     assert template.setup.args["groups"]["compute"] == []
 
 
-def test_default_section_counts_for_all_without_being_unknown(files: SimpleNamespace) -> None:
+def test_default_section_applies_without_unknown_key_errors(files: SimpleNamespace) -> None:
     text = files.good.replace("flavor=small\n", "").replace("image_user=debian\n", "")
     text = f"[DEFAULT]\nflavor=small\nimage_user=me\n{text}"
     spec = files.read(text).template("slurm").kinds["compute"].spec
     assert (spec.flavor, spec.image_user) == ("small", "me")
 
 
-def test_folder_of_files_overrides_the_main_file(files: SimpleNamespace) -> None:
+def test_drop_in_files_override_the_main_file(files: SimpleNamespace) -> None:
     configuration = files.read(
         files.good, b="[cluster/slurm]\ncompute_nodes=5\n", a="[cluster/slurm]\ncompute_nodes=4\nflavor=big\n"
     )
@@ -176,7 +176,7 @@ def test_folder_of_files_overrides_the_main_file(files: SimpleNamespace) -> None
     assert template.kinds["compute"].spec.flavor == "big"
 
 
-def test_provider_without_tables_gets_its_keys_as_text(files: SimpleNamespace) -> None:
+def test_cloud_provider_without_a_schema_receives_strings(files: SimpleNamespace) -> None:
     text = files.good.replace("provider=toy", "provider=free") + "disk=9\n[cluster/slurm/compute]\nnet=1\n"
     template = files.read(text).template("slurm")
     assert template.cloud_available
@@ -187,7 +187,7 @@ def test_provider_without_tables_gets_its_keys_as_text(files: SimpleNamespace) -
     ]
 
 
-def test_documented_provider_that_is_not_there_loads_with_a_warning(
+def test_unimplemented_documented_provider_loads_with_a_warning(
     files: SimpleNamespace, snapshot: Snapshot
 ) -> None:
     text = files.good.replace("provider=toy\nregion=north", "provider=azure\nlocation=westus")
@@ -203,14 +203,14 @@ def test_documented_provider_that_is_not_there_loads_with_a_warning(
     ]
 
 
-def test_older_name_of_a_provider_is_understood(files: SimpleNamespace) -> None:
+def test_legacy_provider_name_is_accepted(files: SimpleNamespace) -> None:
     text = files.good.replace("provider=toy\nregion=north", "provider=boto\nec2_region=eu-west-1")
     template = files.read(text).template("slurm")
     assert (template.cloud.type, template.cloud_available, template.warnings) == ("ec2_boto", True, ())
     assert template.cloud.args["ec2_region"] == "eu-west-1"
 
 
-def test_other_counts_take_the_place_of_the_templates(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_with_counts_overrides_template_node_counts(files: SimpleNamespace, snapshot: Snapshot) -> None:
     template = files.read(files.good + "compute_nodes_min=2\n").template("slurm").with_counts({"compute": 1})
     assert counts(template) == {"frontend": 1, "compute": 1}
     assert template.kinds["compute"].min_count == 1
@@ -219,21 +219,19 @@ def test_other_counts_take_the_place_of_the_templates(files: SimpleNamespace, sn
 
 
 @pytest.mark.parametrize("kind", ["login", "cloud", "setup", "flavor"])
-def test_kind_may_have_the_name_of_a_key(files: SimpleNamespace, kind: str) -> None:
+def test_kind_can_share_its_name_with_a_key(files: SimpleNamespace, kind: str) -> None:
     text = files.good.replace("[setup/slurm]", f"[setup/slurm]\n{kind}_groups=slurm_submit")
     template = files.read(f"{text}{kind}_nodes=1\nssh_to={kind}\n").template("slurm")
     assert counts(template) == {"frontend": 1, "compute": 2, kind: 1}
     assert (template.ssh_to, template.cloud.section) == (kind, "here")
 
 
-def test_node_of_a_kind_in_capitals_is_found_by_its_host_name(files: SimpleNamespace) -> None:
+def test_ssh_to_matches_lowercase_hostname_of_a_capitalized_kind(files: SimpleNamespace) -> None:
     text = files.good.replace("compute_", "Compute_") + "ssh_to=compute002\n"
     assert files.read(text).template("slurm").ssh_to == "compute002"
 
 
-def test_keys_that_once_did_something_are_let_pass_with_a_warning(
-    files: SimpleNamespace, snapshot: Snapshot
-) -> None:
+def test_obsolete_keys_are_accepted_with_a_warning(files: SimpleNamespace, snapshot: Snapshot) -> None:
     text = files.good.replace("[setup/slurm]", "[setup/slurm]\nsafe_but_slower=no") + "node_name=n\n"
     lines = [str(warning).replace(f"{files.folder}/", "") for warning in files.read(text).warnings("slurm")]
     assert lines == [
@@ -255,9 +253,7 @@ def test_summaries_need_no_provider_and_survive_broken_templates(files: SimpleNa
     assert [[problem.at.line for problem in s.problems] for s in summaries] == [[19, 20], []]
 
 
-def test_problems_of_the_whole_are_found_wherever_they_are(
-    files: SimpleNamespace, snapshot: Snapshot
-) -> None:
+def test_full_check_finds_problems_in_every_section(files: SimpleNamespace, snapshot: Snapshot) -> None:
     text = (
         "[login/unused]\nfoo=1\n[clowd/x]\n[cloud]\n[cluster/a/b/c]\n[cluster/gone/compute]\n[storage]\nstorage_type=xml\n"
         "[DEFAULT]\n...\n"
@@ -301,13 +297,11 @@ def test_problems_of_the_whole_are_found_wherever_they_are(
     ]
 
 
-def test_a_good_configuration_has_no_problems(files: SimpleNamespace) -> None:
+def test_valid_configuration_has_no_problems(files: SimpleNamespace) -> None:
     assert files.read(files.good).problems() == []
 
 
-def test_setup_section_that_no_template_uses_is_checked_too(
-    files: SimpleNamespace, snapshot: Snapshot
-) -> None:
+def test_unused_setup_section_is_checked(files: SimpleNamespace, snapshot: Snapshot) -> None:
     text = files.good + "[setup/other]\nfrontend_groups=a\nfronted_var_slurm_mpi=1\nplaybok_path=x\n"
     assert [str(problem).replace(f"{files.folder}/", "") for problem in files.read(text).problems()] == [
         snapshot("config:19: [setup/other] fronted_var_slurm_mpi", "fronted", "[setup/other]", "frontend"),
@@ -338,7 +332,7 @@ def test_storage_section_is_read(
     ]
 
 
-def test_section_gives_texts_under_present_names(files: SimpleNamespace) -> None:
+def test_section_returns_strings_under_current_key_names(files: SimpleNamespace) -> None:
     configuration = files.read("[cloud/a]\ntenant_name=x-%(user)s\nuser=me\n")
     assert configuration.section("cloud/a") == {"project_name": "x-me", "user": "me"}
     assert configuration.section("cloud/b") == {}

@@ -41,7 +41,7 @@ def test_drop_in_finds_roles_in_both_directories(files, locations):
     assert find_problems(files, cache=SETUP) == []
 
 
-def test_unknown_group_names_the_role_directories(files):
+def test_unknown_group_error_lists_the_role_directories(files):
     (files.folder / "roles").mkdir()
     assert str(files.folder / "roles") in find_problems(files, cache=SETUP)[0].message
 
@@ -114,7 +114,7 @@ def test_volume_size_may_have_a_unit(text):
 @pytest.mark.parametrize(
     ("text", "field"), [("my_data:1:/a", "my_data"), ("Data:1:/a", "Data"), ("a:1T:/a", "1T"), ("a:1:b", "b")]
 )
-def test_volume_error_names_the_invalid_field(files, text, field):
+def test_volume_error_identifies_the_invalid_field(files, text, field):
     [message] = files.problems(f"{files.good}volumes={text}\n")
     assert f"'{field}'" in message
 

@@ -29,7 +29,7 @@ def parse_value(
         *(("bool", text, False) for text in ("no", "False", "OFF", "0")),
     ],
 )
-def test_text_becomes_what_the_type_says(kind: KeyType, text: str, value: object) -> None:
+def test_values_are_parsed_by_type(kind: KeyType, text: str, value: object) -> None:
     assert parse_value(kind, text) == value
 
 
@@ -51,7 +51,7 @@ def test_text_becomes_what_the_type_says(kind: KeyType, text: str, value: object
         ("path", "/etc", ["/etc"]),
     ],
 )
-def test_wrong_text_is_told_with_what_was_expected(
+def test_invalid_value_error_states_the_expected_format(
     kind: KeyType, text: str, message: list[str], snapshot: Snapshot
 ) -> None:
     with pytest.raises(ValueError) as caught:  # noqa: PT011 - the whole message is compared
@@ -59,13 +59,13 @@ def test_wrong_text_is_told_with_what_was_expected(
     assert str(caught.value) == snapshot(*message)
 
 
-def test_choices_are_the_only_texts_allowed(snapshot: Snapshot) -> None:
+def test_value_outside_choices_is_rejected(snapshot: Snapshot) -> None:
     assert parse_value("str", "fast", choices=("fast", "cheap")) == "fast"
     with snapshot.raises(ValueError, "fast", "cheap", "chaep"):
         parse_value("str", "chaep", choices=("fast", "cheap"))
 
 
-def test_path_starts_from_the_home_or_the_configurations_folder(
+def test_path_resolves_against_home_or_config_directory(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "key").touch()
@@ -74,7 +74,7 @@ def test_path_starts_from_the_home_or_the_configurations_folder(
     assert parse_value("path", "key", tmp_path / "config") == str(tmp_path / "key")
 
 
-def test_folder_starts_where_a_path_does_and_need_not_be_there(
+def test_directory_resolves_like_a_path_but_need_not_exist(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("HOME", "/home/me")
@@ -83,7 +83,7 @@ def test_folder_starts_where_a_path_does_and_need_not_be_there(
 
 
 @pytest.mark.parametrize(("kind", "text"), [("int", "-1"), ("float", "-0.01")])
-def test_number_below_the_minimum_is_refused(kind: KeyType, text: str, snapshot: Snapshot) -> None:
+def test_number_below_the_minimum_is_rejected(kind: KeyType, text: str, snapshot: Snapshot) -> None:
     entry = Entry("s", "k", text, Position("/etc/config", 1))
     assert convert(Key("k", kind, minimum=0), Entry("s", "k", "0", entry.at)) == 0
     with snapshot.raises(ValueError, "0", text):

@@ -24,12 +24,12 @@ def test_image_is_usable_only_if_all_its_packages_are_wanted(present, wanted):
 
 @pytest.mark.parametrize("change", [{"software": "x"}, {"base": "x"}, {"user": "x"}, {"cached": True}])
 @pytest.mark.parametrize("packages", ["", "ab"])
-def test_everything_but_packages_must_match(change, packages):
+def test_all_fields_except_packages_must_match(change, packages):
     wanted = with_packages(packages)
     assert wanted.count_missing(replace(wanted, **change).key) is None
 
 
-def test_long_package_list_fits_a_tag_and_is_still_compared_exactly():
+def test_long_package_list_fits_in_a_tag_and_is_compared_exactly():
     names = [f"package{number}" for number in range(2000)]  # enough to set every bit of the filter
     key = replace(with_packages(names), cached=True).key
     assert len(key) <= 255
@@ -37,11 +37,11 @@ def test_long_package_list_fits_a_tag_and_is_still_compared_exactly():
     assert replace(with_packages(names[1:]), cached=True).count_missing(key) is None
 
 
-def test_image_with_dozens_of_packages_is_topped_up():
+def test_image_with_dozens_of_packages_reports_the_missing_count():
     names = [f"package{number}" for number in range(70)]
     assert with_packages(names).count_missing(with_packages(names[:50]).key) == 20
 
 
 @pytest.mark.parametrize("key", ["", "0" * 64, "f" * 64, "a.b.-1", "not a key"])
-def test_keys_of_earlier_releases_and_invalid_keys_match_nothing(key):
+def test_legacy_and_invalid_keys_never_match(key):
     assert with_packages("ab").count_missing(key) is None

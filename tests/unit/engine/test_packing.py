@@ -34,7 +34,7 @@ def pack(*jobs, bins=(), pools=(GPU, LARGE, SMALL), **fixed):
         ([{"memory_mb": 99000}, {"memory_mb": 9000}], {"large": 1}, 1),
     ],
 )
-def test_smallest_fitting_kind_grows(jobs, added, waiting):
+def test_smallest_node_kind_that_fits_is_scaled_up(jobs, added, waiting):
     packer = pack(*jobs)
     assert packer.added == added
     assert sum(jobs.count for jobs in packer.waiting) == waiting
@@ -47,14 +47,14 @@ def test_free_capacity_is_used_first(exclusive, reserved):
     assert (packer.reserved, packer.added) == (reserved, {})
 
 
-def test_blocked_kind_is_used_last_and_never_grows():
+def test_blocked_node_kind_is_used_last_and_never_scaled_up():
     packer = pack({"count": 18}, pools=[replace(SMALL, blocked="sold out"), LARGE])
     assert packer.added == {"large": 2}
     assert [(jobs.count, jobs.reason) for jobs in packer.waiting] == [(2, "sold out")]
 
 
 @pytest.mark.parametrize(("width", "reserved"), [(3, {"idle"}), (4, set())])
-def test_wide_job_keeps_idle_nodes_unless_it_can_never_run(width, reserved):
+def test_multi_node_job_reserves_idle_nodes_unless_it_can_never_run(width, reserved):
     packer = pack(
         {"nodes": width},
         bins=[Bin("small", SMALL.size, "idle")],
@@ -63,5 +63,5 @@ def test_wide_job_keeps_idle_nodes_unless_it_can_never_run(width, reserved):
     assert (packer.reserved, packer.added) == (reserved, {})
 
 
-def test_wide_job_may_need_busy_fixed_workers():
+def test_multi_node_job_can_count_on_busy_static_workers():
     assert pack({"nodes": 4}, pools=[SMALL], static=1).added == {"small": 3}

@@ -37,26 +37,26 @@ def names(plan):
     return [batch.names for batch in plan.create]
 
 
-def test_plan_creates_one_batch_for_each_kind_of_new_cluster():
+def test_plan_creates_one_batch_per_kind_for_a_new_cluster():
     plan = plan_start(cluster(planned("f1", FRONTEND), planned("c1"), planned("c2")), [])
     assert names(plan) == [("f1",), ("c1", "c2")]
 
 
-def test_plan_keeps_what_runs_and_creates_what_is_gone():
+def test_plan_keeps_running_instances_and_recreates_missing_ones():
     nodes = planned("c1", instance_id="i-1"), planned("c2", instance_id="i-2")
     plan = plan_start(cluster(*nodes), [make_instance(1)])
     assert list(plan.present) == ["c1"]
     assert names(plan) == [("c2",)]
 
 
-def test_plan_finds_machines_of_lost_replies_by_their_names():
+def test_plan_finds_instances_by_name_after_a_lost_response():
     node = planned("c2", state=NodeState.CREATING, batch="b")
     plan = plan_start(cluster(planned("c1"), node), [make_instance(7, node="c2", batch="b")])
     assert plan.present["c2"].id == "i-7"
     assert names(plan) == [("c1",)]
 
 
-def test_plan_takes_no_machine_for_a_node_that_another_call_has_made():
+def test_plan_does_not_adopt_instances_from_another_batch():
     node = planned("c1", state=NodeState.CREATING, batch="b")
     stranger = make_instance(7, node="c1", batch="forged")
     plan = plan_start(cluster(node), [stranger])
@@ -64,7 +64,7 @@ def test_plan_takes_no_machine_for_a_node_that_another_call_has_made():
     assert names(plan) == [("c1",)]
 
 
-def test_plan_gives_unnamed_machines_of_a_batch_out_in_launch_order():
+def test_plan_assigns_unnamed_instances_in_launch_order():
     nodes = [planned(f"c{n}", state=NodeState.CREATING, batch="b") for n in (1, 2)]
     plan = plan_start(
         cluster(*nodes), [make_instance(8, batch="b", index=1), make_instance(9, batch="b", index=0)]
@@ -73,19 +73,19 @@ def test_plan_gives_unnamed_machines_of_a_batch_out_in_launch_order():
     assert plan.create == ()
 
 
-def test_plan_replaces_broken_machines_of_its_nodes():
+def test_plan_replaces_instances_in_error_state():
     plan = plan_start(cluster(planned("c1", instance_id="i-1")), [make_instance(1, InstanceState.ERROR)])
     assert plan.discard == ("i-1",)
     assert names(plan) == [("c1",)]
 
 
-def test_plan_resumes_stopped_machines():
+def test_plan_resumes_stopped_instances():
     plan = plan_start(cluster(planned("c1", instance_id="i-1")), [make_instance(1, InstanceState.STOPPED)])
     assert plan.resume == ("c1",)
     assert plan.create == ()
 
 
-def test_plan_ignores_terminated_machines():
+def test_plan_ignores_terminated_instances():
     plan = plan_start(
         cluster(planned("c1", instance_id="i-1")),
         [make_instance(1, InstanceState.TERMINATED), make_instance(2, node="c1")],
@@ -95,21 +95,21 @@ def test_plan_ignores_terminated_machines():
     assert plan.unmatched == ()
 
 
-def test_plan_makes_nodes_of_a_kind_without_machines_of_what_is_wanted_now():
+def test_plan_uses_the_new_spec_for_kinds_without_instances():
     wanted = {"compute": replace(COMPUTE, flavor="2cpu-2ram")}
     nodes = planned("f1", FRONTEND, instance_id="i-1"), planned("c1"), planned("c2", batch="b")
     plan = plan_start(cluster(*nodes), [make_instance(1)], wanted)
     assert [(batch.names, batch.spec.flavor) for batch in plan.create] == [(("c1", "c2"), "2cpu-2ram")]
 
 
-def test_plan_makes_nodes_like_those_of_their_kind_that_are_there():
+def test_plan_keeps_the_old_spec_for_kinds_with_instances():
     wanted = {"compute": replace(COMPUTE, flavor="2cpu-2ram")}
     found = planned("c1", batch="b")  # known by its tags only
     plan = plan_start(cluster(found, planned("c2")), [make_instance(1, node="c1", batch="b")], wanted)
     assert [batch.spec for batch in plan.create] == [COMPUTE]
 
 
-def test_plan_names_machines_that_belong_to_no_node_and_touches_none_of_them():
+def test_plan_lists_unmatched_instances_without_discarding_them():
     plan = plan_start(
         cluster(planned("c1", instance_id="i-1")), [make_instance(1), make_instance(5, node="c9")]
     )
@@ -117,7 +117,7 @@ def test_plan_names_machines_that_belong_to_no_node_and_touches_none_of_them():
     assert plan.discard == ()
 
 
-def test_stop_plan_has_every_machine_once_recorded_or_found():
+def test_stop_plan_lists_recorded_and_discovered_instances_once():
     nodes = planned("c1", instance_id="i-1"), planned("c2", instance_id="i-2"), planned("c3")
     found = [make_instance(1), make_instance(5), make_instance(6, InstanceState.TERMINATED)]
     assert plan_stop(cluster(*nodes), found).instances == ("i-1", "i-2", "i-5")

@@ -45,7 +45,7 @@ def gateway_name(record: ClusterRecord) -> str:
     return found.name if found else ""
 
 
-def test_nobody_is_gone_through_where_all_have_public_addresses_or_none_has() -> None:
+def test_no_gateway_is_used_if_all_or_no_nodes_are_public() -> None:
     public = cluster(node("frontend001", "192.0.2.1"), node("compute001", "192.0.2.2"))
     private = cluster(node("frontend001"), node("compute001"))
     for record in (public, private):
@@ -60,7 +60,7 @@ def test_node_without_public_address_is_reached_through_the_frontend() -> None:
     assert (entrance.host, entrance.user, entrance.via) == ("192.0.2.1", "user-of-frontend", None)
 
 
-def test_proxy_command_of_the_user_wins() -> None:
+def test_custom_proxy_command_takes_precedence_over_the_gateway() -> None:
     record = cluster(node("frontend001", "192.0.2.1"), node("compute001"), proxy_command="gate %h")
     assert gateway(record) is None
     assert build_ssh_target(record, record.nodes[1], KEY).via is None
@@ -77,22 +77,20 @@ def test_proxy_command_of_the_user_wins() -> None:
         ([], "", ""),
     ],
 )
-def test_node_that_users_log_in_to_is_the_gateway_if_it_can_be(
-    public: list[str], ssh_to: str, expected: str
-) -> None:
+def test_login_node_is_the_preferred_gateway(public: list[str], ssh_to: str, expected: str) -> None:
     names = ["compute001", "frontend001", "store001"]
     nodes = [node(name, "192.0.2.1" if name in public else None) for name in names]
     assert gateway_name(cluster(*nodes, ssh_to=ssh_to)) == expected
 
 
 @pytest.mark.parametrize("state", [NodeState.DOWN, NodeState.PAUSED, NodeState.LEAVING])
-def test_node_out_of_use_is_a_gateway_only_where_there_is_no_other(state: NodeState) -> None:
+def test_inactive_node_is_the_gateway_only_as_a_last_resort(state: NodeState) -> None:
     out = node("frontend001", "192.0.2.1", state)
     assert gateway_name(cluster(out, node("compute001"))) == "frontend001"
     assert gateway_name(cluster(out, node("compute001"), node("login001", "192.0.2.2"))) == "login001"
 
 
-def test_gateway_moves_with_its_address() -> None:
+def test_gateway_address_change_is_picked_up() -> None:
     record = cluster(node("frontend001", "192.0.2.1"), node("compute001"))
     moved = record.with_nodes(replace(record.nodes[0], public_ip="192.0.2.7", ssh_port=2222))
     via = build_ssh_target(moved, moved.nodes[1], KEY).via
@@ -110,7 +108,9 @@ def test_gateway_moves_with_its_address() -> None:
         ("nobody", "", None),
     ],
 )
-def test_node_to_log_in_to_is_found_by_rule(wanted: str, ssh_to: str, expected: str | None) -> None:
+def test_login_node_selection_follows_the_precedence_rules(
+    wanted: str, ssh_to: str, expected: str | None
+) -> None:
     record = cluster(*map(node, ("compute001", "compute002", "frontend001", "login001")), ssh_to=ssh_to)
     found = login_node(record, wanted)
     assert (found.name if found else None) == expected

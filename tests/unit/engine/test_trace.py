@@ -55,7 +55,7 @@ def begin(tell, phase=Phase.CREATE, nodes=1):
 # -- what is recorded ------------------------------------------------------------------------------
 
 
-def test_phases_are_recorded_in_their_order_and_nodes_with_their_moments(path, clock, record):
+def test_phases_and_node_completion_times_are_recorded_in_order(path, clock, record):
     with record():
         tell = trace.wrap_listener(ignore)
         clock.sleep(1)
@@ -79,7 +79,7 @@ def test_phases_are_recorded_in_their_order_and_nodes_with_their_moments(path, c
     assert "secret" not in path.read_text()
 
 
-def test_listener_hears_what_is_recorded(record):
+def test_wrapped_listener_receives_all_events(record):
     output = []
     with record():
         tell = trace.wrap_listener(output.append)
@@ -89,7 +89,7 @@ def test_listener_hears_what_is_recorded(record):
     assert trace.wrap_listener(ignore) is ignore
 
 
-def test_calls_are_recorded_with_what_became_of_them(path, clock, record):
+def test_calls_are_recorded_with_duration_and_outcome(path, clock, record):
     with record():
         begin(trace.wrap_listener(ignore))
         with trace.call("make container"):
@@ -102,12 +102,12 @@ def test_calls_are_recorded_with_what_became_of_them(path, clock, record):
     ]
 
 
-def test_call_outside_of_a_recording_just_happens():
+def test_call_outside_a_recording_runs_normally():
     with pytest.raises(ValueError, match="no"), trace.call("make container"):
         fail("no")
 
 
-def test_calls_in_threads_of_threads_are_recorded(path, record):
+def test_calls_in_nested_thread_pools_are_recorded(path, record):
     def call(_):
         with trace.call("look"):
             return threading.current_thread()
@@ -119,7 +119,7 @@ def test_calls_in_threads_of_threads_are_recorded(path, record):
     assert [one.verb for one in timeline.read(str(path)).calls] == ["look"] * 20
 
 
-def test_two_recordings_in_two_threads_are_kept_apart(tmp_path):
+def test_concurrent_recordings_are_isolated(tmp_path):
     barrier = threading.Barrier(2, timeout=10)
 
     def work(name):
@@ -136,7 +136,7 @@ def test_two_recordings_in_two_threads_are_kept_apart(tmp_path):
     ]
 
 
-def test_task_steps_have_the_times_that_their_events_carry(path, clock, record):
+def test_task_steps_use_event_timestamps(path, clock, record):
     with record():
         tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
@@ -158,7 +158,7 @@ def test_task_steps_have_the_times_that_their_events_carry(path, clock, record):
     assert "secret" not in path.read_text()
 
 
-def test_task_steps_without_times_of_their_own_are_taken_as_they_come(path, clock, record):
+def test_task_steps_without_timestamps_use_arrival_time(path, clock, record):
     with record():
         tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
@@ -171,7 +171,7 @@ def test_task_steps_without_times_of_their_own_are_taken_as_they_come(path, cloc
     ]
 
 
-def test_step_that_begins_on_each_host_by_itself_is_one_step(path, record):
+def test_task_started_separately_per_host_is_one_step(path, record):
     with record():
         tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
@@ -185,7 +185,7 @@ def test_step_that_begins_on_each_host_by_itself_is_one_step(path, record):
     ]
 
 
-def test_error_that_ends_a_run_is_named_by_its_class_only(path, record):
+def test_fatal_error_is_recorded_by_class_name_only(path, record):
     def run():
         with record():
             begin(trace.wrap_listener(ignore))
@@ -199,7 +199,7 @@ def test_error_that_ends_a_run_is_named_by_its_class_only(path, record):
     assert "secret" not in path.read_text()
 
 
-def test_recording_within_another_is_a_part_of_it(path, tmp_path, record):
+def test_nested_recording_is_merged_into_the_outer_trace(path, tmp_path, record):
     with record("remove"):
         begin(trace.wrap_listener(ignore))
         with trace.recording(str(tmp_path / "other"), "pause"):
@@ -211,7 +211,7 @@ def test_recording_within_another_is_a_part_of_it(path, tmp_path, record):
 # -- the file --------------------------------------------------------------------------------------
 
 
-def test_file_is_for_its_owner_only_and_takes_the_place_of_the_one_before(path, record):
+def test_trace_file_is_private_and_replaces_the_previous_trace(path, record):
     path.write_text("of another run")
     path.chmod(0o644)
     with record():
@@ -220,7 +220,7 @@ def test_file_is_for_its_owner_only_and_takes_the_place_of_the_one_before(path, 
     assert timeline.read(str(path)).action == "start"
 
 
-def test_link_in_the_place_of_the_file_is_replaced_and_not_followed(path, tmp_path, record):
+def test_symlink_at_trace_path_is_replaced_not_followed(path, tmp_path, record):
     (tmp_path / "precious").write_text("mine")
     path.symlink_to(tmp_path / "precious")
     with record():
@@ -229,7 +229,7 @@ def test_link_in_the_place_of_the_file_is_replaced_and_not_followed(path, tmp_pa
     assert timeline.read(str(path)).complete
 
 
-def test_run_that_comes_to_no_phase_leaves_the_trace_before(path, record):
+def test_run_without_phases_keeps_the_previous_trace(path, record):
     with record("start"):
         begin(trace.wrap_listener(ignore))
     with pytest.raises(ValueError, match="no"), record("resize"), trace.call("look"):
@@ -237,7 +237,7 @@ def test_run_that_comes_to_no_phase_leaves_the_trace_before(path, record):
     assert timeline.read(str(path)).action == "start"
 
 
-def test_cluster_forgotten_meanwhile_leaves_no_trace(path, record):
+def test_trace_deleted_during_a_run_is_not_recreated(path, record):
     with record():
         tell = trace.wrap_listener(ignore)
         begin(tell)
@@ -247,7 +247,7 @@ def test_cluster_forgotten_meanwhile_leaves_no_trace(path, record):
     assert not path.exists()
 
 
-def test_folder_that_cannot_be_written_to_keeps_nothing_from_being_done(tmp_path):
+def test_unwritable_trace_directory_does_not_abort_the_run(tmp_path):
     (tmp_path / "file").write_text("")
     done = []
     for path in (tmp_path / "file" / "trace", tmp_path / "missing" / "trace"):
@@ -260,7 +260,7 @@ def test_folder_that_cannot_be_written_to_keeps_nothing_from_being_done(tmp_path
     assert len(done) == 4
 
 
-def test_disk_that_is_full_keeps_nothing_from_being_done(path, record):
+def test_full_disk_does_not_abort_the_run(path, record):
     limits = resource.getrlimit(resource.RLIMIT_FSIZE)
     output = []
     try:
@@ -277,7 +277,7 @@ def test_disk_that_is_full_keeps_nothing_from_being_done(path, record):
     assert timeline.read(str(path)).phases == [PhaseSpan("create", 1, 0.0, None)]
 
 
-def test_run_killed_while_nodes_come_is_known_up_to_the_last_one(path, clock, record):
+def test_unfinished_trace_includes_all_completed_nodes(path, clock, record):
     with record():
         tell = trace.wrap_listener(ignore)
         begin(tell, Phase.CONNECT, 3)
@@ -291,7 +291,7 @@ def test_run_killed_while_nodes_come_is_known_up_to_the_last_one(path, clock, re
     assert (read.seconds, read.complete) == (2.0, False)
 
 
-def test_killed_run_can_be_read_up_to_its_end(path, clock, record):
+def test_killed_run_leaves_a_readable_trace(path, clock, record):
     with record():
         tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
@@ -322,16 +322,16 @@ def test_killed_run_can_be_read_up_to_its_end(path, clock, record):
         b'{"cluster": {}}\n',
     ],
 )
-def test_file_that_is_no_trace_of_this_version_is_none(path, content):
+def test_invalid_or_incompatible_trace_reads_as_none(path, content):
     path.write_bytes(content)
     assert timeline.read(str(path)) is None
 
 
-def test_trace_that_is_not_there_is_none(tmp_path):
+def test_missing_trace_reads_as_none(tmp_path):
     assert timeline.read(str(tmp_path / "none")) is None
 
 
-def test_thousand_hosts_make_a_file_of_moderate_size(path, record):
+def test_trace_for_1000_hosts_stays_under_one_megabyte(path, record):
     with record():
         tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP, 1000)

@@ -47,7 +47,7 @@ def test_cifs_password_moves_to_a_private_file(options: str, password: str) -> N
         ("common_mounts", '["mon:/ /data ceph name=me,secretfile=/etc/key"]', False),
     ],
 )
-def test_insecure_value_gets_a_warning_that_does_not_quote_it(name: str, value: str, *, warns: bool) -> None:
+def test_insecure_value_warning_omits_the_value(name: str, value: str, *, warns: bool) -> None:
     warning = SetupSchema(Settings(groups={})).variable_warning(name, value)
     assert bool(warning) is warns
     assert "hush" not in warning

@@ -52,7 +52,7 @@ def test_check_initializes_cuda(node, status):
     assert bool(result.returncode) == bool(status) == (f"CUDA error {status}" in result.stderr)
 
 
-def test_fabric_manager_of_the_driver_version_is_installed_once(node):
+def test_fabric_manager_matching_driver_version_is_installed_once(node):
     results = [start_fabric_manager(node) for _ in range(2)]
     assert [(result.returncode, result.stdout) for result in results] == [(0, "changed\n"), (0, "")]
     assert told(node) == ["nvidia-fabricmanager-580=580.65.06-0ubuntu1", "enable"]
@@ -68,14 +68,14 @@ def test_fabric_manager_is_installed_with_dnf(node, name):
     assert told(node) == ["enable"]
 
 
-def test_fabric_manager_in_the_image_is_only_started(node):
+def test_preinstalled_fabric_manager_is_only_started(node):
     (node / "unit").touch()
     assert start_fabric_manager(node).returncode == 0
     assert told(node) == ["enable"]
 
 
 @pytest.mark.parametrize("status", [0, 100])
-def test_fabric_manager_is_skipped_unless_cuda_waits_for_it(node, status):
+def test_fabric_manager_is_skipped_unless_cuda_needs_it(node, status):
     (node / "status").write_text(str(status))
     assert start_fabric_manager(node).returncode == 0
     assert not told(node)

@@ -15,7 +15,7 @@ def load(path: str) -> dict:
     return runpy.run_path(str(PLAYBOOKS / "roles" / path))
 
 
-def test_slurm_measurements_outlive_nodes_but_not_the_flavor() -> None:
+def test_slurm_measurements_are_cached_until_flavor_changes() -> None:
     kind_facts = load("slurm/filter_plugins/slurm_nodes.py")["kind_facts"]
     small, large = {"kind": "compute", "cpus": 2}, {"kind": "compute", "cpus": 64}
     table, nodes = {"compute001": {"found": {"tmp_mb": 100}}}, {"compute001": small}
@@ -28,7 +28,7 @@ def test_slurm_measurements_outlive_nodes_but_not_the_flavor() -> None:
     ("limits", "variables", "threads"),
     [("cgroup", {}, 2), ("cgroup", {"slurm_cpus": 2}, None), ("none", {}, None)],
 )
-def test_slurm_placeholder_has_the_threads_that_its_worker_will_have(limits, variables, threads) -> None:
+def test_slurm_placeholder_thread_count_matches_future_worker(limits, variables, threads) -> None:
     kind = {"kind": "compute", "cpus": 2, "memory_mb": 2000, "threads_per_core": 2, "absent": ["compute001"]}
     build_table = load("slurm/filter_plugins/slurm_nodes.py")["placeholder_table"]
     table = build_table([kind | {"vars": variables}], {"compute": {}}, limits)
@@ -44,7 +44,7 @@ def test_slurm_tasks_spread_unless_nodes_are_requested(requested: int, expected:
 
 
 @pytest.mark.parametrize(("name", "value"), [("num_proc", "8"), ("virtual_free", "4G"), ("mem_total", "4g")])
-def test_grid_engine_requests_select_a_kind(name: str, value: str) -> None:
+def test_grid_engine_resource_requests_select_node_kind(name: str, value: str) -> None:
     job = ET.Element("job_list")
     ET.SubElement(job, "hard_request", name=name).text = value
     fits = load("gridengine/files/demand.py")["has_requested_size"]

@@ -78,7 +78,7 @@ def test_archive_without_any_checksum_is_rejected(dest: Path, server: Server) ->
     assert not dest.exists()
 
 
-def test_wrong_archive_is_rejected(dest: Path, server: Server) -> None:
+def test_checksum_mismatch_is_rejected(dest: Path, server: Server) -> None:
     result = download(dest, server.url, checksum="sha512:" + 128 * "0", optional=True)
     assert result["failed"]
     assert SHA512 in result["msg"]
@@ -99,7 +99,7 @@ def test_cached_file_is_verified(dest: Path, server: Server) -> None:
 
 
 @pytest.mark.parametrize("content", [CONTENT, b"another release"])
-def test_file_of_an_older_cache_is_reused_only_if_it_matches(
+def test_legacy_cache_file_is_reused_only_if_checksum_matches(
     dest: Path, server: Server, content: bytes
 ) -> None:
     older = dest.with_name("a.tgz")

@@ -36,7 +36,7 @@ def test_mode_is_corrected_once_without_rewriting_the_file(tmp_path, mode):
 
 
 @pytest.mark.parametrize("option", ["owner", "group", "mode", "validate"])
-def test_invalid_option_names_the_file_and_leaves_nothing(tmp_path, option):
+def test_invalid_option_reports_path_and_creates_no_file(tmp_path, option):
     message = write(tmp_path, **{option: "nonsense"})["msg"]
     assert "a/file" in message
     assert "nonsense" in message

@@ -47,12 +47,12 @@ def test_origin_is_certain_only_for_descendants(jobs, origin):
         ([{"after": ["3"]}, {"after": ["2"]}], "3"),
     ],
 )
-def test_dependent_job_has_the_prospects_of_those_that_it_waits_for(jobs, expected):
+def test_dependent_job_is_judged_by_its_prerequisites(jobs, expected):
     tree = build_tree(*jobs)
     assert tree.find_most_promising([[*tree.jobs.values()][-1]])["id"] == expected
 
 
-def test_failed_task_is_remembered_until_its_array_ends():
+def test_task_failure_is_retained_until_array_ends():
     tree = build_tree({"parents": ["1"], "state": "running", "error": "exit code 3"})
     tree.update([{"id": "2", "state": "finished"}])
     assert [job["error"] for job in tree.summarize()["failed"]] == ["exit code 3"]

@@ -49,7 +49,7 @@ def patch(folder: Path) -> list[str]:
         ("$clustername = $source['NAME'];", "$clustername = $user['clustername'] = $source['NAME'];"),
     ],
 )
-def test_line_that_php_8_refuses_is_changed_once(tmp_path: Path, old: str, new: str) -> None:
+def test_php_8_incompatible_line_is_patched_once(tmp_path: Path, old: str, new: str) -> None:
     page = tmp_path / "lib" / "page.php"
     page.parent.mkdir()
     page.write_text(f"<?php\n{old}\n}}\n")
@@ -67,13 +67,13 @@ def test_line_that_php_8_refuses_is_changed_once(tmp_path: Path, old: str, new: 
         "foreach ($trees as $tree) {",
     ],
 )
-def test_line_that_is_right_stays(tmp_path: Path, text: str) -> None:
+def test_compatible_line_is_unchanged(tmp_path: Path, text: str) -> None:
     (tmp_path / "page.php").write_text(text)
     assert patch(tmp_path) == []
     assert (tmp_path / "page.php").read_text() == text
 
 
-def test_rest_of_a_file_and_its_mode_stay(tmp_path: Path) -> None:
+def test_patch_preserves_other_content_and_file_mode(tmp_path: Path) -> None:
     page, other = tmp_path / "page.php", tmp_path / "page.txt"
     page.write_bytes(f"// b\xfccher \r\n{ONE_VALUE[0]}".encode("latin-1"))
     page.chmod(0o640)

@@ -66,13 +66,13 @@ def members(node: Path, *arguments: str) -> str:
     return done.stdout + done.stderr
 
 
-def test_nothing_is_done_where_all_servers_take_part(tmp_path: Path) -> None:
+def test_join_does_nothing_if_all_servers_are_members(tmp_path: Path) -> None:
     fake_volume(tmp_path, "a", "b", "c", replicas=3)
     assert members(tmp_path, "join", "replica 3", "a", "b", "c") == ""
     assert told(tmp_path) == []
 
 
-def test_too_few_servers_for_a_volume_do_not_learn_of_each_other(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_peers_are_not_probed_with_too_few_servers(tmp_path: Path, snapshot: Snapshot) -> None:
     """Otherwise the first server could not add them to its pool later."""
     fake_volume(tmp_path, "b")
     (tmp_path / "volume").write_text(ANSWER.format(""))
@@ -80,7 +80,7 @@ def test_too_few_servers_for_a_volume_do_not_learn_of_each_other(tmp_path: Path,
     assert told(tmp_path) == []
 
 
-def test_new_servers_wait_until_they_make_a_whole_set(tmp_path: Path) -> None:
+def test_new_servers_wait_for_a_complete_replica_set(tmp_path: Path) -> None:
     fake_volume(tmp_path, "a", "b", replicas=2)
     assert members(tmp_path, "join", "replica 2", "a", "b", "c") == "changed\n"
     assert told(tmp_path) == ["peer probe c"]
@@ -94,7 +94,7 @@ def test_new_servers_wait_until_they_make_a_whole_set(tmp_path: Path) -> None:
         "Another transaction is in progress.",
     ],
 )
-def test_command_is_repeated_until_the_other_servers_are_ready(tmp_path: Path, error: str) -> None:
+def test_command_is_retried_until_peers_are_ready(tmp_path: Path, error: str) -> None:
     fake_volume(tmp_path, "a", "b")
     (tmp_path / "error").write_text(f"<cliOutput><opRet>-1</opRet><opErrstr>{error}</opErrstr></cliOutput>")
     fail_once = 'case "$*" in *add-brick*) cat error 2>/dev/null && rm error && exit ;; esac'
@@ -104,21 +104,21 @@ def test_command_is_repeated_until_the_other_servers_are_ready(tmp_path: Path, e
     assert sum("add-brick" in command for command in told(tmp_path)) == 1
 
 
-def test_volume_of_another_kind_is_left_as_it_is(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_volume_with_different_layout_is_unchanged(tmp_path: Path, snapshot: Snapshot) -> None:
     fake_volume(tmp_path, "a", "b", "c")
     said = members(tmp_path, "join", "replica 3", "a", "b", "c")
     assert said == snapshot("'replica 1'", "'replica 3'")
     assert told(tmp_path) == []
 
 
-def test_part_of_a_set_is_refused(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_removing_partial_replica_set_is_rejected(tmp_path: Path, snapshot: Snapshot) -> None:
     fake_volume(tmp_path, "a", "b", "c", "d", replicas=2)
     assert members(tmp_path, "refuse", "c", "d", "other") == ""
     assert members(tmp_path, "refuse", "b", "c", "d") == snapshot("refused b ", " a:")
 
 
 @pytest.mark.parametrize(("how", "said"), [("wait", "busy b moving-files\n"), ("end", "")])
-def test_server_leaves_when_its_files_are_moved(tmp_path: Path, how: str, said: str) -> None:
+def test_server_leaves_only_after_migration_completes(tmp_path: Path, how: str, said: str) -> None:
     fake_volume(tmp_path, "a", "b")
     fake_migration(tmp_path, "b", "in progress" if how == "wait" else "completed")
     assert members(tmp_path, "leave", how, "0", "b") == said
@@ -126,7 +126,7 @@ def test_server_leaves_when_its_files_are_moved(tmp_path: Path, how: str, said: 
 
 
 @pytest.mark.parametrize(("status", "failures"), [("completed", 7), ("failed", 0), ("stopped", 0)])
-def test_server_stays_whose_files_were_not_all_moved(
+def test_server_is_kept_if_migration_is_incomplete(
     tmp_path: Path, status: str, failures: int, snapshot: Snapshot
 ) -> None:
     fake_volume(tmp_path, "a", "b")
@@ -136,7 +136,7 @@ def test_server_stays_whose_files_were_not_all_moved(
 
 
 @pytest.mark.parametrize(("members_now", "verb"), [(("a",), "commit"), (("a", "b"), "stop")])
-def test_server_is_forgotten_or_taken_back_after_its_files_were_moved(
+def test_migrated_server_is_removed_or_restored_on_join(
     tmp_path: Path, members_now: tuple[str, ...], verb: str
 ) -> None:
     fake_volume(tmp_path, "a", "b")
@@ -145,7 +145,7 @@ def test_server_is_forgotten_or_taken_back_after_its_files_were_moved(
     assert f"volume remove-brick glusterfs b:/srv/glusterfs/1 {verb}" in told(tmp_path)
 
 
-def test_lost_files_are_not_given_up_silently(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_lost_brick_requires_manual_removal(tmp_path: Path, snapshot: Snapshot) -> None:
     fake_volume(tmp_path, "a", "b")
     assert members(tmp_path, "renew", "b") == snapshot(
         "gluster volume remove-brick glusterfs b:/srv/glusterfs/1 force"
@@ -156,7 +156,7 @@ def test_lost_files_are_not_given_up_silently(tmp_path: Path, snapshot: Snapshot
     ("lost", "state"),
     [(("b",), "available"), (("b", "c"), "cannot")],
 )
-def test_status_names_lost_servers(
+def test_status_reports_lost_servers(
     tmp_path: Path, lost: tuple[str, ...], state: str, snapshot: Snapshot
 ) -> None:
     fake_volume(tmp_path, "a", "b", "c", replicas=3, lost=lost)
@@ -166,9 +166,7 @@ def test_status_names_lost_servers(
     assert said["notes"] == [snapshot("2.0 of 3.0 GB")]
 
 
-def test_room_for_files_is_not_that_of_a_server_that_keeps_only_names(
-    tmp_path: Path, snapshot: Snapshot
-) -> None:
+def test_reported_capacity_ignores_arbiter_bricks(tmp_path: Path, snapshot: Snapshot) -> None:
     fake_volume(tmp_path, "a", "b", "c", replicas=3)
     for name, old, new in (
         ("volume", "</hostUuid></brick></bricks>", "</hostUuid><isArbiter>1</isArbiter></brick></bricks>"),

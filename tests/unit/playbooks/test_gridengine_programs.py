@@ -73,14 +73,14 @@ def test_status_describes_a_worker(tmp_path: Path, state: str, jobs: int, word: 
     assert (worker["state"], worker["usable"]) == (word, usable)
 
 
-def test_status_counts_each_task_of_an_array_and_a_job_on_two_nodes_once(tmp_path: Path) -> None:
+def test_status_counts_array_tasks_separately_and_multinode_jobs_once(tmp_path: Path) -> None:
     tasks = "".join(WAITING.format(tasks=text) for text in ("", "<tasks>1-9:2,20</tasks>"))
     fake_qstat(tmp_path, queue("compute001", jobs=2), queue("compute002", jobs=1), waiting=tasks)
     found = json.loads(on(tmp_path, sys.executable, str(FILES / "status.py")).stdout)
     assert found["partitions"] == [{"name": "all.q", "state": "up", "running": 2, "pending": 7}]
 
 
-def test_jobs_of_a_silent_worker_do_not_hold_up_its_removal(tmp_path: Path) -> None:
+def test_jobs_on_unresponsive_worker_do_not_block_removal(tmp_path: Path) -> None:
     fake_qstat(tmp_path, queue("compute001", jobs=1), queue("compute002", "au", 1))
     said = on(tmp_path, sys.executable, str(FILES / "members.py"), "busy")
     assert said.stdout == "busy compute001 7.0\n"
@@ -96,7 +96,7 @@ def configure(node: Path, **changes: object) -> list[str]:
     return told(node)
 
 
-def test_queue_has_slots_and_memory_of_each_worker_and_settings_of_the_user(tmp_path: Path) -> None:
+def test_queue_has_per_worker_resources_and_custom_settings(tmp_path: Path) -> None:
     settings = dict(line.split(" ", 1) for line in configure(tmp_path))
     assert settings["slots"] == "2,[big001=16]"
     assert (
@@ -106,7 +106,7 @@ def test_queue_has_slots_and_memory_of_each_worker_and_settings_of_the_user(tmp_
     assert (settings["h_rt"], settings["rerun"]) == ("24:00:00", "FALSE")
 
 
-def test_queue_of_a_former_name_has_no_workers(tmp_path: Path) -> None:
+def test_renaming_queue_removes_workers_from_old_queue(tmp_path: Path) -> None:
     configure(tmp_path)
     settings = configure(tmp_path, queue="main.q")
     assert settings[0] == "qname main.q"
@@ -157,7 +157,9 @@ def test_check_reports_a_master_failure_once(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("state", "removed"), [("", False), ("o", False), ("ou", True)])
-def test_only_a_dead_host_without_queues_loses_its_jobs(tmp_path: Path, state: str, *, removed: bool) -> None:
+def test_jobs_are_rescheduled_only_from_dead_removed_hosts(
+    tmp_path: Path, state: str, *, removed: bool
+) -> None:
     (tmp_path / "hosts").write_text("127.0.0.1\n")
     fake_qstat(tmp_path, queue("127.0.0.1", state, jobs=1))
     install(tmp_path, "qmod", 'echo "$*" >>done')
@@ -175,7 +177,7 @@ def test_status_shows_a_worker_without_slots_as_unusable(tmp_path: Path) -> None
     ("command", "expected"),
     [(["members.py", "busy"], "busy compute001 7.0"), (["job.py", "state", "7"], '{"state": "running"}')],
 )
-def test_default_filters_of_qstat_hide_no_job(tmp_path: Path, command: list[str], expected: str) -> None:
+def test_default_qstat_filters_do_not_hide_jobs(tmp_path: Path, command: list[str], expected: str) -> None:
     fake_qstat(tmp_path, queue("compute001", jobs=1))
     install(tmp_path, "qstat", 'test "$AS_NOBODY" && cat said || echo "<job_info/>"')
     install(tmp_path, "sudo", 'shift 3; AS_NOBODY=1 exec "$@"')

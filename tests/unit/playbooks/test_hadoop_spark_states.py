@@ -201,7 +201,7 @@ def test_busy_spark_worker_is_not_restarted(run_script):
         "spark status.py",
     ],
 )
-def test_daemons_are_queried_without_the_proxy_of_the_image(run_script, command):
+def test_daemon_queries_bypass_the_proxy(run_script, command):
     def exit_with_route():
         sys.exit("direct" if urllib.request.proxy_bypass_environment("a") else "proxied")
 
@@ -209,6 +209,6 @@ def test_daemons_are_queried_without_the_proxy_of_the_image(run_script, command)
         run_script({"http://": exit_with_route}, *command.split())
 
 
-def test_spark_check_ignores_the_python_packages_of_the_user(run_script, tmp_path):
+def test_spark_check_ignores_user_site_packages(run_script, tmp_path):
     install(tmp_path, "spark-submit", '[ -n "$PYTHONNOUSERSITE" ] && echo ran on a')
     assert list_errors(run_script(spark("ALIVE"), "spark", "check.py", "0", "a")) == {}

@@ -29,7 +29,7 @@ def run_check(node: Path, state: str, submit: str = ":", seconds: int = 0) -> di
 @pytest.mark.parametrize(
     "state", ["Owner", "Unclaimed", "Matched", "Claimed", "Preempting", "Backfill", "Drained"]
 )
-def test_only_a_free_node_must_run_the_job(tmp_path: Path, state: str) -> None:
+def test_check_requires_test_job_only_on_free_nodes(tmp_path: Path, state: str) -> None:
     result = run_check(tmp_path, state)
     assert bool(result["errors"]["compute001"]) is (state in ("Unclaimed", "Backfill"))
     assert bool(result["warnings"]) is (state in ("Owner", "Drained"))
@@ -46,13 +46,13 @@ def test_failed_submission_is_reported_on_the_master(tmp_path: Path) -> None:
     assert "refused" in errors["master"]
 
 
-def test_job_is_listed_before_the_collector_knows_it(tmp_path: Path) -> None:
+def test_job_is_listed_before_collector_reports_it(tmp_path: Path) -> None:
     install(tmp_path, "condor_status", ":")
     install(tmp_path, "condor_q", f"echo 7.0 slot1_1@{MACHINE} 100")
     assert on(tmp_path, sys.executable, str(FILES / "members.py"), "busy").stdout == "busy compute001 7.0\n"
 
 
-def test_member_that_does_not_answer_keeps_its_jobs(tmp_path: Path) -> None:
+def test_unresponsive_member_keeps_its_jobs(tmp_path: Path) -> None:
     install(tmp_path, "condor_status", ":")
     install(tmp_path, "condor_q", f"echo 7.0 slot1_1@{MACHINE} 100")
     arguments = ("update", "elasticluster.internal", "master", "master,compute001")
@@ -72,7 +72,7 @@ def run_demand(node: Path, slot: dict) -> dict:
 @pytest.mark.parametrize(
     ("state", "expected"), [("Unclaimed", "up"), ("Owner", "drained"), ("Drained", "drained")]
 )
-def test_autoscaler_counts_only_on_usable_nodes(tmp_path: Path, state: str, expected: str) -> None:
+def test_only_usable_nodes_count_as_capacity(tmp_path: Path, state: str, expected: str) -> None:
     assert run_demand(tmp_path, {"State": state})["state"] == expected
 
 
@@ -81,7 +81,7 @@ def test_removed_job_does_not_keep_a_node_busy(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("answer", "lost"), [({}, ["7.0"]), ({"JobId": "7.0"}, []), (None, [])])
-def test_job_is_lost_only_if_its_restarted_node_denies_it(
+def test_job_is_lost_only_if_missing_from_restarted_node(
     tmp_path: Path, answer: dict | None, lost: list
 ) -> None:
     slot = {
@@ -104,7 +104,7 @@ def test_job_is_lost_only_if_its_restarted_node_denies_it(
 @pytest.mark.parametrize(
     ("later", "requeued"), [({}, "7.0\n"), ({"JobId": "7.0"}, "")], ids=["lost", "starting"]
 )
-def test_setup_requeues_a_job_only_if_its_node_denies_it_twice(tmp_path, later, requeued):
+def test_setup_requeues_job_only_if_missing_from_node_twice(tmp_path, later, requeued):
     slot = {
         "Machine": MACHINE,
         "State": "Unclaimed",

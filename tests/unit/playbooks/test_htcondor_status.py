@@ -38,7 +38,7 @@ def run_status(node: Path, slots: list[dict[str, Any]]) -> Any:
         ([REST | {"State": "Owner"}], "owner", "START"),
     ],
 )
-def test_node_is_described(
+def test_status_reports_node_state_and_reason(
     tmp_path: Path, slots: list[dict[str, Any]], state: str, reason: str, snapshot: Snapshot
 ) -> None:
     worker = json.loads(run_status(tmp_path, slots).stdout)["workers"]["compute001"]
@@ -46,7 +46,7 @@ def test_node_is_described(
     assert worker["usable"] is (state in ("idle", "busy"))
 
 
-def test_jobs_of_all_users_are_counted(tmp_path: Path) -> None:
+def test_jobs_from_all_users_are_counted(tmp_path: Path) -> None:
     found = json.loads(run_status(tmp_path, []).stdout)
     assert found == {
         "workers": {},

@@ -9,7 +9,7 @@ from tests.support.playbooks.programs import install, on
 from elasticluster.setup.settings import PLAYBOOKS
 
 
-def test_broken_environment_is_kept_and_signatures_are_masked(tmp_path: Path) -> None:
+def test_broken_environment_is_backed_up_and_url_signatures_are_masked(tmp_path: Path) -> None:
     (tmp_path / "env").mkdir()
     (tmp_path / "env/mine.py").touch()
     (tmp_path / "pip.sh").write_text("export PIP_INDEX_URL='https://example.org/?sig=hush'")

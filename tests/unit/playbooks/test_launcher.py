@@ -55,7 +55,7 @@ def test_signal_reaches_the_script_once(send):
     assert (job.returncode, Path("log").read_text()) == (0, "once\n")
 
 
-def test_signal_at_the_start_reaches_the_script_once(root):
+def test_signal_during_startup_reaches_the_script_once(root):
     wrapper, _ = install(COUNT_SIGNALS)
     source = (root / "launcher.py").read_text()
     slow = source.replace(
@@ -105,26 +105,26 @@ def test_script_inherits_the_process_state(ignored):
     assert logs[0] == logs[1]
 
 
-def test_copy_of_the_job_does_not_replace_its_exit_code(root):
+def test_resubmitted_copy_does_not_overwrite_exit_code(root):
     wrapper, _ = install('exit "$ROUND"')
     for number in "12":
         assert start(wrapper, env={"ELASTICLUSTER_JOB": number, "ROUND": number}).wait() == int(number)
     assert read_exit_code(root) == 1
 
 
-def test_copy_of_the_job_gets_its_own_arguments(root):
+def test_resubmitted_copy_uses_new_arguments(root):
     wrapper, _ = install('echo "$@"')
     (root / "command").write_text(json.dumps([*json.loads((root / "command").read_text()), "first"]))
     assert subprocess.check_output([wrapper], env={"ELASTICLUSTER_JOB": "1"}) == b"first\n"
     assert subprocess.check_output([wrapper, "second"], env={"ELASTICLUSTER_JOB": "2"}) == b"second\n"
 
 
-def test_requeued_job_runs_the_script_that_was_submitted():
+def test_requeued_job_runs_the_originally_submitted_script():
     wrapper, _ = install("rm -f job.sh; exit 3")
     assert [start(wrapper).wait(), start(wrapper).wait()] == [3, 3]
 
 
-def test_submitted_path_leads_to_the_script_once_the_job_starts():
+def test_submitted_path_resolves_to_script_once_job_starts():
     wrapper, _ = install('cmp "$SUBMITTED" "$0"', "work/jobs/1 a.sh")
     with present_as_script(str(wrapper)) as path:
         assert (Path(path).name, Path(path).resolve()) == ("1 a.sh", wrapper)
@@ -144,7 +144,7 @@ def test_submitted_path_leads_to_the_script_once_the_job_starts():
         ("# @author someone\n#$HOME is shared", []),
     ],
 )
-def test_directives_of_other_schedulers_are_reported(line, ignored):
+def test_directives_for_other_schedulers_are_reported(line, ignored):
     assert install(f"{line}\ntrue")[1] == ignored
 
 
@@ -165,13 +165,13 @@ def test_log_directories_are_created_only_inside_the_working_directory(root, pat
     assert not (root / "outside").exists()
 
 
-def test_file_in_place_of_a_log_directory_is_named():
+def test_file_blocking_log_directory_is_reported():
     Path("logs").touch()
     with pytest.raises(SystemExit, match="logs: File exists"):
         prepare_log("logs/out")
 
 
-def test_output_stays_blocking_after_a_program_such_as_ssh_changes_it():
+def test_stdout_is_restored_to_blocking_mode():
     script = """#!/usr/bin/python3
 import os, time
 os.set_blocking(1, False)

@@ -48,7 +48,7 @@ def test_activity_on_any_node_postpones_the_pause(master):
 
 
 @pytest.mark.parametrize(("reported", "due"), [(150, True), (100, False)])
-def test_recent_report_of_finished_work_shortens_the_idle_limit(tmp_path, reported, due):
+def test_recently_finished_work_shortens_the_idle_limit(tmp_path, reported, due):
     node = Node(tmp_path / "master", idle=1800)
     (node.directory / monitor.FINISHED).touch()
     os.utime(node.directory / monitor.FINISHED, (reported, reported))
@@ -65,7 +65,7 @@ def test_only_a_command_cancels_a_pause(master):
 
 
 @pytest.mark.parametrize(("command_time", "due"), [(50, True), (70, False)])
-def test_worker_ignores_a_verdict_from_before_the_last_command(master, command_time, due):
+def test_worker_ignores_pause_decision_older_than_last_command(master, command_time, due):
     worker = add_worker(master)
     (worker.directory / "awake-until").write_text("1900")
     os.utime(worker.directory / "awake-until", (command_time, command_time))
@@ -73,20 +73,20 @@ def test_worker_ignores_a_verdict_from_before_the_last_command(master, command_t
     assert worker.sample(71) == due
 
 
-def test_failed_growth_does_not_restart_the_idle_time(master):
+def test_failed_growth_does_not_reset_idle_timer(master):
     for now, awake_until in ((20, "15"), (30, "1830"), (74, "0")):
         (master.directory / "awake-until").write_text(awake_until)
         assert not master.sample(now)
     assert master.sample(75)
 
 
-def test_no_verdict_during_the_boot_grace(master):
+def test_no_pause_during_boot_grace_period(master):
     (master.directory / "booted").write_text("1")
     (master.directory / "delays").write_text("15 900")
     assert [master.sample(now) for now in (900, 901)] == [False, True]
 
 
-def test_worker_without_its_coordinator_finishes_its_job(master):
+def test_worker_without_coordinator_finishes_job_before_pausing(master):
     worker = add_worker(master, cluster="another cluster")
     assert not worker.sample(5000, "jobs")
     assert not worker.sample(4999 + LEASE_SECONDS)
@@ -119,7 +119,7 @@ def test_worker_keeps_the_most_recently_issued_deadline(master, serial, expected
         ({"name": "sshd", "command": "sshd: me@internal-sftp"}, True),
     ],
 )
-def test_process_activity(fields, busy):
+def test_busy_processes_are_detected(fields, busy):
     before = {1: SSHD, 2: PROGRAM._replace(parent=1, command=encode_command(["squeue"])), 3: PROGRAM}
     after = before | {3: PROGRAM._replace(**fields)}
     assert bool(monitor.find_busy_process(before, after, 10, ("sge_shepherd", "slurmstepd: ["))) == busy
@@ -136,7 +136,9 @@ def test_process_activity(fields, busy):
         ("not a status", 0, False),
     ],
 )
-def test_queued_jobs_count_only_with_a_controller(tmp_path, monkeypatch, output, heartbeat_age, busy):
+def test_queued_jobs_count_as_activity_only_with_an_autoscaler(
+    tmp_path, monkeypatch, output, heartbeat_age, busy
+):
     monkeypatch.setattr(monitor, "HEARTBEAT", tmp_path)
     os.utime(tmp_path, (0, 0))
     probe = {"argv": ["echo", json.dumps(output)], "demand": "jobs" in output}

@@ -23,7 +23,7 @@ PROGRAM = PLAYBOOKS / "roles/matlab/files/find.sh"
         (["mjs", "resize"], ""),
     ],
 )
-def test_image_without_what_is_needed_is_refused(
+def test_image_without_parallel_server_is_rejected(
     tmp_path: Path, commands: list[str] | None, why: str, snapshot: Snapshot
 ) -> None:
     folder = tmp_path / "toolbox/parallel/bin"
@@ -36,6 +36,6 @@ def test_image_without_what_is_needed_is_refused(
     assert done.stdout.strip() == ("" if why else str(folder))
 
 
-def test_setting_that_needs_a_password_is_refused(snapshot: Snapshot) -> None:
+def test_setting_that_needs_a_password_is_rejected(snapshot: Snapshot) -> None:
     problem = SetupSchema(Settings(groups={})).variable_problem("matlab_conf", "{SECURITY_LEVEL: 2}")
     assert problem == snapshot("SECURITY_LEVEL")

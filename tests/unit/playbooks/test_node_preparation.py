@@ -22,7 +22,7 @@ def create(root, contents):
 
 
 @pytest.mark.parametrize(("before", "after"), [(0o000, 0o400), (0o640, 0o640)])
-def test_container_image_has_a_shadow_file_that_root_can_read(tmp_path, before, after):
+def test_container_shadow_file_is_readable_by_root(tmp_path, before, after):
     create(tmp_path, dict.fromkeys(["etc/shadow", "etc/systemd/system/unit", "var/file"], ""))
     (tmp_path / "etc/shadow").chmod(before)
     install(tmp_path, "apt-get", "")
@@ -47,7 +47,7 @@ def test_bootstrap_requires_python_3_9(tmp_path, minor, accepted):
     assert (result.returncode == 0, "Python 3.9" in result.stderr) == (accepted, not accepted)
 
 
-def test_bootstrap_explains_a_host_name_that_cannot_be_set(tmp_path):
+def test_bootstrap_explains_failure_to_set_hostname(tmp_path):
     mounts = "/dev/sda /etc/hostname ext4".replace("/etc", f"{tmp_path}/etc")
     create(tmp_path, {"proc/uptime": "1.0", "proc/self/mounts": mounts})
     create(tmp_path, {"etc/os-release": "ID=debian", "proc/sys/kernel/hostname": "other"})

@@ -27,7 +27,7 @@ server: tcp://a:3334
 """
 
 
-def test_server_that_accepts_no_connection_is_lost() -> None:
+def test_server_refusing_connections_is_reported_unreachable() -> None:
     with socket.create_server(("127.0.0.1", 0)) as there, socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         ports = {"a": there.getsockname()[1], "b": silent.getsockname()[1]}
@@ -43,7 +43,7 @@ def test_server_that_accepts_no_connection_is_lost() -> None:
         ("exit 124", {"problems": ["file system"]}),
     ],
 )
-def test_room_for_files_is_told(
+def test_disk_usage_is_reported(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     script: str,

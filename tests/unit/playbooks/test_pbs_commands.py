@@ -60,7 +60,7 @@ def sbatch_options(node: Path, lines: str, *options: str) -> list[str]:
         ("walltime=1:00:00:00", "--nodes=1 --ntasks=1 --time=1440"),
     ],
 )
-def test_resources_are_those_that_the_script_asks_for(node: Path, resources: str, options: str) -> None:
+def test_resource_requests_map_to_sbatch_options(node: Path, resources: str, options: str) -> None:
     assert sbatch_options(node, f"#!/bin/sh\n#PBS -l {resources}\n") == options.split()
 
 
@@ -84,7 +84,7 @@ def test_resources_are_those_that_the_script_asks_for(node: Path, resources: str
         ("-c n  # a comment", ""),
     ],
 )
-def test_options_have_the_same_meaning(node: Path, line: str, options: str) -> None:
+def test_pbs_options_map_to_sbatch_options(node: Path, line: str, options: str) -> None:
     assert sbatch_options(node, f"#!/bin/sh\n# First\n\n#PBS {line}\ntrue\n#PBS -Z\n") == [
         "--nodes=1",
         "--ntasks=1",
@@ -114,13 +114,13 @@ def test_options_have_the_same_meaning(node: Path, line: str, options: str) -> N
         ("-N sum -k o", "--output={node}/home/sum.o%j --error=sum.e%j"),
     ],
 )
-def test_output_goes_where_pbs_writes_it(node: Path, line: str, options: str) -> None:
+def test_output_paths_follow_pbs_conventions(node: Path, line: str, options: str) -> None:
     qsub(node, f"#!/bin/sh\n#PBS {line}\n")
     found = [word for word in told(node) if word.startswith(("--output", "--error"))]
     assert found == options.format(node=node).split()
 
 
-def test_output_into_a_folder_that_is_missing_is_refused(node: Path, snapshot: Snapshot) -> None:
+def test_missing_output_directory_is_rejected(node: Path, snapshot: Snapshot) -> None:
     done = qsub(node, "#PBS -o logs/$PBS_JOBID.out\n")
     assert (done.returncode, told(node)) == (1, [])
     assert done.stderr == snapshot("-o logs/%j.out", f"{node}/logs")
@@ -136,20 +136,20 @@ def test_output_into_a_folder_that_is_missing_is_refused(node: Path, snapshot: S
         "#PBS -N run\\#7",
     ],
 )
-def test_line_of_the_script_is_read_as_pbs_does(node: Path, line: str) -> None:
+def test_directives_are_parsed_like_pbs(node: Path, line: str) -> None:
     assert "--job-name=run#7" in sbatch_options(
         node, f"#!/bin/sh\n{line}\n#PBS # -N y\n#PBSX -N z\n", "-j", "oe", "-o", "x"
     )
 
 
-def test_command_line_counts_more_than_lines_of_the_script(node: Path) -> None:
+def test_command_line_takes_precedence_over_directives(node: Path) -> None:
     lines = "#!/bin/sh\n#PBS -l nodes=2:ppn=2 -l walltime=60 -N one\n#PBS -l mem=4gb\n"
     options = sbatch_options(node, lines, "-l", "select=1:ncpus=2", "-N", "two", "-j", "oe")
     assert options[:4] == ["--output=two.o%j", "--job-name=two", "--nodes=1", "--ntasks=1"]
     assert options[4:] == ["--cpus-per-task=2", "--mem=4096M", "--time=1"]
 
 
-def test_part_of_a_layout_does_not_replace_that_of_the_script(node: Path, snapshot: Snapshot) -> None:
+def test_partial_layout_does_not_silently_replace_script_layout(node: Path, snapshot: Snapshot) -> None:
     assert qsub(node, "#PBS -l nodes=2:ppn=8\n", "-l", "ngpus=1").stderr == snapshot(
         "-l ngpus=1", "-l nodes=2:ppn=8", "job.pbs, line 1"
     )
@@ -184,7 +184,7 @@ def test_part_of_a_layout_does_not_replace_that_of_the_script(node: Path, snapsh
         ("job", "'job'"),
     ],
 )
-def test_what_slurm_cannot_do_is_refused_with_its_line(
+def test_unsupported_directive_is_rejected_with_line_number(
     node: Path, line: str, value: str, snapshot: Snapshot
 ) -> None:
     done = qsub(node, f"#!/bin/sh\n#PBS {line}\n")
@@ -200,7 +200,7 @@ def test_what_slurm_cannot_do_is_refused_with_its_line(
         ("--input", "x", "--input"),
     ],
 )
-def test_wrong_option_of_the_command_line_is_told_as_such(
+def test_invalid_option_error_points_to_command_line(
     node: Path, option: str, value: str, why: str, snapshot: Snapshot
 ) -> None:
     assert qsub(node, "", option, value).stderr == snapshot("command line", why)
@@ -215,7 +215,7 @@ def test_wrong_option_of_the_command_line_is_told_as_such(
         ([], "true\n", os.environ.get("SHELL", "/bin/sh"), 2),
     ],
 )
-def test_script_is_run_by_its_own_program(
+def test_script_runs_with_its_specified_interpreter(
     node: Path, options: list[str], script: str, first: str, lines: int
 ) -> None:
     qsub(node, script, *options)
@@ -223,7 +223,7 @@ def test_script_is_run_by_its_own_program(
     assert (sent[0], len(sent)) == (f"#!/usr/local/libexec/pbs-job {first}", lines)
 
 
-def test_job_gets_the_variables_that_it_is_given(node: Path) -> None:
+def test_job_receives_only_requested_variables(node: Path) -> None:
     os.environ["OWN"] = "mine"
     try:
         qsub(node, "#!/bin/sh\n#PBS -l select=1:ncpus=4\n", "-v", r"A=1,B=x\,y,OWN")
@@ -248,7 +248,7 @@ def test_job_gets_the_variables_that_it_is_given(node: Path) -> None:
         ("""a={"b":1},c=it's,d=x=y""", ['a={"b":1}', "c=it's", "d=x=y"]),
     ],
 )
-def test_variables_are_listed_as_the_manual_of_pbs_has_it(
+def test_variable_list_follows_pbs_syntax(
     node: Path, monkeypatch: pytest.MonkeyPatch, listed: str, found: list[str]
 ) -> None:
     monkeypatch.setenv("OWN", "mine")
@@ -257,11 +257,11 @@ def test_variables_are_listed_as_the_manual_of_pbs_has_it(
     assert {*found} <= {*(node / "env").read_text().splitlines()}
 
 
-def test_value_with_a_comma_and_no_quotes_is_refused(node: Path, snapshot: Snapshot) -> None:
+def test_unquoted_value_with_comma_is_rejected(node: Path, snapshot: Snapshot) -> None:
     assert qsub(node, "true\n", "-v", "FILES=a.txt,b.txt").stderr == (snapshot("-v b.txt"))
 
 
-def test_job_works_in_the_folder_that_qsub_was_run_in(node: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_pbs_o_workdir_is_the_submission_directory(node: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (node / "link").symlink_to(node)
     for named, folder in ((node / "link", node / "link"), (Path("/tmp"), node), (Path("gone"), node)):  # noqa: S108
         monkeypatch.setenv("PWD", str(named))
@@ -269,7 +269,7 @@ def test_job_works_in_the_folder_that_qsub_was_run_in(node: Path, monkeypatch: p
         assert f"PBS_O_WORKDIR={folder}" in (node / "env").read_text().splitlines()
 
 
-def test_number_of_an_array_has_brackets(node: Path) -> None:
+def test_array_job_id_has_brackets(node: Path) -> None:
     assert [qsub(node, "", *options).stdout for options in ([], ["-t", "1-2"], ["-z"])] == [
         "7\n",
         "7[]\n",
@@ -277,7 +277,7 @@ def test_number_of_an_array_has_brackets(node: Path) -> None:
     ]
 
 
-def test_options_may_follow_the_script_and_its_own_come_after_two_dashes(node: Path) -> None:
+def test_options_may_follow_script_and_double_dash_passes_arguments(node: Path) -> None:
     (node / "job.pbs").write_text("true\n")
     install(node, "sbatch", 'echo "$@" >>done')
     qsub = [*install_command(node, "qsub"), "job.pbs"]
@@ -289,7 +289,7 @@ def test_options_may_follow_the_script_and_its_own_come_after_two_dashes(node: P
     assert said.endswith(" word -n 5")
 
 
-def test_dash_stands_for_a_script_on_standard_input(node: Path) -> None:
+def test_dash_reads_script_from_stdin(node: Path) -> None:
     on(node, "sh", "-c", "echo '#PBS -N read' | $0 $@ -", *install_command(node, "qsub"))
     assert "--job-name=read" in told(node)
 
@@ -319,7 +319,7 @@ def run(node: Path, script: str, **variables: str) -> subprocess.CompletedProces
     return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
 
 
-def test_job_has_the_file_and_variables_of_pbs(node: Path) -> None:
+def test_job_has_pbs_nodefile_and_variables(node: Path) -> None:
     script = (
         "cat $PBS_NODEFILE; echo $PBS_JOBID $PBS_NP $PBS_NUM_NODES $PBS_NUM_PPN $PBS_QUEUE $1; pwd; exit 3"
     )
@@ -329,7 +329,7 @@ def test_job_has_the_file_and_variables_of_pbs(node: Path) -> None:
     assert list(node.glob("pbs-job.*")) == []
 
 
-def test_part_of_an_array_knows_its_number(node: Path) -> None:
+def test_array_task_has_index_variables(node: Path) -> None:
     script = "echo $PBS_JOBID $PBS_ARRAYID $PBS_ARRAY_INDEX $PBS_ARRAY_ID"
     done = run(node, script, SLURM_ARRAY_JOB_ID="7", SLURM_ARRAY_TASK_ID="2")
     assert done.stdout == "7[2] 2 2 7[]\n"
@@ -342,7 +342,7 @@ def test_job_has_walltime_and_private_tmpdir(node: Path) -> None:
     assert not Path(tmpdir).exists()
 
 
-def test_job_deletes_only_the_scratch_directories_of_finished_jobs(node: Path) -> None:
+def test_job_cleans_up_scratch_directories_only_for_finished_jobs(node: Path) -> None:
     kept = {"pbs-job.6.0123abcd", "pbs-job.5.results"}
     for name in ("pbs-job.5.0123abcd", *kept):
         (node / name).mkdir()
@@ -354,7 +354,7 @@ def test_job_deletes_only_the_scratch_directories_of_finished_jobs(node: Path) -
     ("layout", "ncpus"),
     [("select=2:ncpus=4:mpiprocs=2", 4), ("select=1:ncpus=4:ompthreads=3", 3), ("nodes=2:ppn=2", 2)],
 )
-def test_job_has_ncpus(node: Path, layout: str, ncpus: int) -> None:
+def test_ncpus_variable_matches_layout(node: Path, layout: str, ncpus: int) -> None:
     qsub(node, "", "-l", layout)
     assert f"NCPUS={ncpus}" in (node / "env").read_text().splitlines()
 

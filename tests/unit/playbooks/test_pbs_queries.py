@@ -82,7 +82,7 @@ def test_exit_status_is_zero_only_for_completed_jobs(run, state, code, torque, o
 
 
 @pytest.mark.parametrize("state", ["STOPPED", "REQUEUE_HOLD", "RESIZING", "SIGNALING", "NEW_STATE"])
-def test_uncommon_state_is_not_finished(run, state):
+def test_uncommon_job_states_have_no_exit_status(run, state):
     assert "exit_status" not in run("qstat -f 5", make_job(5, f"{state} Reason=None ExitCode=0:0")).stdout
 
 
@@ -90,7 +90,7 @@ def test_uncommon_state_is_not_finished(run, state):
     ("indices", "state", "status"),
     [("1-2", "COMPLETED", 0), ("1-2", "TIMEOUT", 1), ("1-3", "COMPLETED", None)],
 )
-def test_array_succeeds_only_if_all_subjobs_are_known_to(run, indices, state, status):
+def test_array_succeeds_only_if_all_subjobs_succeeded(run, indices, state, status):
     more = f"ExitCode=0:0\n   Comment=array_indices_submitted={indices}"
     jobs = make_job("6 ArrayJobId=5 ArrayTaskId=1", state, more)
     jobs += make_job("5 ArrayJobId=5 ArrayTaskId=2", "COMPLETED", more)
@@ -216,7 +216,7 @@ def test_invalid_request_changes_nothing(run, tmp_path, command, status, value):
 @pytest.mark.parametrize(
     ("error", "status"), [("Unable to contact slurm controller", 1), ("Invalid job id specified", 153)]
 )
-def test_job_is_unknown_only_if_slurm_says_so(run, tmp_path, error, status):
+def test_job_is_unknown_only_if_slurm_reports_invalid_id(run, tmp_path, error, status):
     install(tmp_path, "scontrol", f"echo '{error}' >&2; exit 1")
     run("qdel 5", status=status)
 

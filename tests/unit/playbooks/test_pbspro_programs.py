@@ -88,9 +88,7 @@ def test_status_describes_workers_and_queues(tmp_path: Path, snapshot: Snapshot)
     assert found["problems"] == []
 
 
-def test_status_tells_of_a_scheduler_that_does_not_run_and_of_no_workers(
-    tmp_path: Path, snapshot: Snapshot
-) -> None:
+def test_status_reports_stopped_scheduler_with_no_workers(tmp_path: Path, snapshot: Snapshot) -> None:
     fake_pbs(tmp_path, {})
     install(tmp_path, "qmgr", 'echo "    state = down"')
     found = status(tmp_path)
@@ -98,7 +96,7 @@ def test_status_tells_of_a_scheduler_that_does_not_run_and_of_no_workers(
     assert found["problems"] == [snapshot("systemctl reload pbs")]
 
 
-def test_server_learns_of_settings_and_workers(tmp_path: Path) -> None:
+def test_configure_syncs_server_settings_and_workers(tmp_path: Path) -> None:
     """Unchanged settings are skipped, removed nodes are deleted and drained nodes are resumed."""
     returned = NODE | {"state": "offline", "comment": "leaves the cluster"}
     gone = NODE | {"state": "down", "jobs": ["7.frontend001"]}
@@ -122,7 +120,7 @@ def test_server_learns_of_settings_and_workers(tmp_path: Path) -> None:
     ]
 
 
-def test_server_looks_up_workers_that_are_down_once_more(tmp_path: Path) -> None:
+def test_server_is_reloaded_if_workers_are_down(tmp_path: Path) -> None:
     fake_pbs(tmp_path, {"compute001": NODE | {"state": "down"}})
     install(tmp_path, "systemctl", 'echo "systemctl $*" >>done')
     cluster = {"workers": {"compute001": {"ncpus": 1, "memory_mb": 1024}}, "conf": {"flatuid": True}}
@@ -131,7 +129,7 @@ def test_server_looks_up_workers_that_are_down_once_more(tmp_path: Path) -> None
     assert told(tmp_path) == ['set server flatuid = "True"', "systemctl reload pbs"]
 
 
-def test_jobs_of_a_worker_that_is_down_do_not_hold_up_its_removal(tmp_path: Path) -> None:
+def test_jobs_on_down_worker_do_not_block_removal(tmp_path: Path) -> None:
     jobs = {"jobs": ["4[0].frontend001"]}
     fake_pbs(tmp_path, {"compute001": NODE | jobs, "compute002": NODE | jobs | {"state": "down"}})
     output = on(tmp_path, sys.executable, str(FILES / "members.py"), "busy")
@@ -153,7 +151,7 @@ def test_jobs_of_a_worker_that_is_down_do_not_hold_up_its_removal(tmp_path: Path
         ("Stale", "exit 1", "Stale"),
     ],
 )
-def test_worker_is_proved_by_a_job(
+def test_worker_is_verified_with_a_test_job(
     tmp_path: Path, state: str, qsub: str, problem: str, snapshot: Snapshot
 ) -> None:
     fake_pbs(tmp_path, {"compute001": NODE | {"state": state}})
@@ -174,15 +172,13 @@ def test_worker_is_proved_by_a_job(
         ("pbspro_conf", "{node_fail_requeue: 60}", ""),
     ],
 )
-def test_settings_that_would_not_work_are_refused(
-    name: str, value: str, problem: str, snapshot: Snapshot
-) -> None:
+def test_invalid_settings_are_rejected(name: str, value: str, problem: str, snapshot: Snapshot) -> None:
     assert SetupSchema(Settings(groups={})).variable_problem(name, value) == (
         snapshot(problem) if problem else ""
     )
 
 
-def test_member_that_only_ssh_cannot_reach_keeps_its_jobs(tmp_path: Path) -> None:
+def test_member_unreachable_only_by_ssh_keeps_its_jobs(tmp_path: Path) -> None:
     fake_pbs(tmp_path, {"compute001": NODE | {"state": "job-busy", "jobs": ["7.frontend001"]}})
     (tmp_path / "cluster.json").write_text(json.dumps({"workers": {}, "members": ["compute001"], "conf": {}}))
     done = on(tmp_path, sys.executable, str(FILES / "configure.py"), "cluster.json")
@@ -199,7 +195,7 @@ def test_busy_member_gets_time_to_reconnect_to_a_restarted_server(tmp_path):
     assert [line for line in told(tmp_path) if "001" in line] == []
 
 
-def test_job_that_is_not_rerunnable_is_not_forced_to_rerun_when_its_node_is_removed(tmp_path):
+def test_non_rerunnable_job_is_deleted_when_its_node_is_removed(tmp_path):
     fake_pbs(tmp_path, {"compute001": NODE | {"state": "down", "jobs": ["7.frontend001/0"]}})
     (tmp_path / "job").write_text("Job Id: 7.frontend001\n    Rerunable = False\n")
     (tmp_path / "cluster.json").write_text(json.dumps({"workers": {}, "conf": {}}))
@@ -238,7 +234,7 @@ def test_workers_pass_while_scheduling_is_off(tmp_path: Path) -> None:
         ({"state": "down,offline"}, "True", ""),  # reported as an error instead
     ],
 )
-def test_withheld_worker_is_a_warning(
+def test_unavailable_worker_skips_test_job_with_a_warning(
     tmp_path: Path, node: dict[str, str], scheduling: str, warning: str
 ) -> None:
     fake_pbs(tmp_path, {"compute001": NODE | node})

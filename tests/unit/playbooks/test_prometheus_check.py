@@ -38,14 +38,14 @@ def check(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -
     return check
 
 
-def test_prometheus_that_still_reads_its_log_is_waited_for(check: Any) -> None:
+def test_check_waits_for_prometheus_to_replay_its_log(check: Any) -> None:
     assert check("60", 1) == {
         "prometheus_server": {os.uname().nodename: ""},
         "prometheus_node": {"compute001": ""},
     }
 
 
-def test_prometheus_that_never_answers_is_named(check: Any, snapshot: Snapshot) -> None:
+def test_unresponsive_prometheus_is_reported(check: Any, snapshot: Snapshot) -> None:
     assert check("0", 9) == {
         "prometheus_server": {os.uname().nodename: snapshot("9090")},
     }

@@ -24,7 +24,7 @@ report(**{
 """
 
 
-def test_status_script_becomes_samples(tmp_path: Path) -> None:
+def test_status_output_is_converted_to_metrics(tmp_path: Path) -> None:
     (tmp_path / "status.py").write_text(STATUS)
     command = FILTER["build_command"](str(tmp_path / "status.py"))
     assert "".join(PROGRAM["collect"]("slurm", command)).splitlines() == [
@@ -46,7 +46,7 @@ def test_drain_reason_uses_only_prometheus_escapes() -> None:
     assert sample == 'system_worker_unusable{system="slurm",worker="n1",reason="a\tb\\nc\\\\"} 1\n'
 
 
-def test_deadline_is_the_earliest_or_zero(tmp_path: Path) -> None:
+def test_deadline_metric_is_earliest_deadline_or_zero(tmp_path: Path) -> None:
     path = tmp_path / "deadlines"
     assert PROGRAM["collect_deadline"](path) == 'cluster_deadline_seconds{limit=""} 0\n'
     path.write_text("serial 5\n1000 lifetime\n900 budget\n")

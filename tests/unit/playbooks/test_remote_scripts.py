@@ -30,7 +30,7 @@ def test_script_ignores_the_login_environment(tmp_path, shell):
     assert json.loads(extract_output(stdout)) == {"args": ARGUMENTS, "format": None}
 
 
-def test_script_of_a_custom_role_keeps_the_login_environment(tmp_path):
+def test_custom_role_script_keeps_the_login_environment(tmp_path):
     def run_remote(_node, command):
         environment = os.environ | {"SQUEUE_FORMAT": "%i"}
         return subprocess.check_output(["sh", "-c", f"echo Hi; {command}"], env=environment, text=True)

@@ -23,7 +23,7 @@ def role(request: pytest.FixtureRequest) -> Path:
     return request.param
 
 
-def test_modules_are_the_builtin_ones(role: Path) -> None:
+def test_roles_use_only_builtin_modules(role: Path) -> None:
     modules = {
         key
         for path in [*role.glob("tasks/*.yml"), *role.glob("handlers/*.yml")]
@@ -36,7 +36,7 @@ def test_modules_are_the_builtin_ones(role: Path) -> None:
 
 
 @pytest.mark.parametrize("playbook", sorted(PLAYBOOKS.glob("*.yml")), ids=lambda path: path.name)
-def test_task_that_hangs_does_not_hold_up_a_play_for_ever(playbook: Path) -> None:
+def test_every_play_has_a_task_timeout(playbook: Path) -> None:
     plays = [play for play in load(playbook) if "ansible.builtin.import_playbook" not in play]
     assert all(0 < play["timeout"] <= 1800 for play in plays)
 
@@ -45,7 +45,7 @@ ON_ALL_FAMILIES = [system for system in catalog().systems if system.releases.key
 
 
 @pytest.mark.parametrize("system", ON_ALL_FAMILIES, ids=lambda system: system.name)
-def test_packages_are_known_for_each_group_and_family(system: System) -> None:
+def test_packages_are_defined_for_each_group_and_os_family(system: System) -> None:
     path = system.folder / "vars/main.yml"
     families = path.exists() and load(path).get(f"{system.name}_by_family")
     if families:

@@ -47,7 +47,7 @@ def start(node: Path, ready: str | None = None) -> Any:
     return run_module(module, node, name="slurmd", files=[str(node / "conf")], ready=ready)
 
 
-def test_service_that_runs_with_its_files_is_left_alone(node: Path) -> None:
+def test_up_to_date_service_is_not_restarted(node: Path) -> None:
     assert start(node)["changed"] is False
     assert told(node) == []
 
@@ -58,7 +58,7 @@ def test_service_that_is_still_starting_is_not_restarted(node: Path) -> None:
     assert told(node) == []
 
 
-def test_service_older_than_a_file_is_restarted(node: Path) -> None:
+def test_service_is_restarted_after_file_change(node: Path) -> None:
     os.utime(node / "conf", (STARTED + 0.1, STARTED + 0.1))
     assert start(node)["changed"] is True
     assert told(node) == ["daemon-reload", "restart slurmd"]
@@ -71,7 +71,7 @@ def test_service_older_than_a_file_is_restarted(node: Path) -> None:
         ("enabled", ["enable --quiet --no-reload slurmd", "daemon-reload"]),
     ],
 )
-def test_service_is_made_to_run_now_and_after_a_boot(node: Path, missing: str, done: list[str]) -> None:
+def test_service_is_started_and_enabled(node: Path, missing: str, done: list[str]) -> None:
     (node / missing).unlink()
     assert start(node)["changed"] is True
     assert told(node) == done
@@ -88,7 +88,7 @@ def test_service_is_made_to_run_now_and_after_a_boot(node: Path, missing: str, d
         ),
     ],
 )
-def test_service_that_does_not_start_says_why(node: Path, logged: str, why: str) -> None:
+def test_start_failure_reports_the_cause(node: Path, logged: str, why: str) -> None:
     (node / "active").unlink()
     (node / "broken").touch()
     (node / "logged").write_text(logged)
@@ -97,17 +97,17 @@ def test_service_that_does_not_start_says_why(node: Path, logged: str, why: str)
     assert separator + detail == why
 
 
-def test_service_is_waited_for_until_it_answers(node: Path) -> None:
+def test_readiness_check_is_retried_until_service_responds(node: Path) -> None:
     assert start(node, "sh -c 'test -e asked || { touch asked; exit 1; }'")["changed"] is False
 
 
-def test_service_that_ends_instead_of_answering_says_why(node: Path, snapshot) -> None:
+def test_service_exit_during_readiness_check_reports_the_cause(node: Path, snapshot) -> None:
     (node / "logged").write_text("fatal: CLUSTER ID MISMATCH.")
     result = start(node, "sh -c 'rm active; exit 1'")
     assert result["msg"] == snapshot("slurmd", "fatal: CLUSTER ID MISMATCH.")
 
 
-def test_command_that_cannot_read_its_configuration_is_not_tried_again(node: Path, snapshot) -> None:
+def test_readiness_check_is_not_retried_on_configuration_error(node: Path, snapshot) -> None:
     result = start(node, "sh -c 'echo error: key Foo; echo fatal: unable to read; exit 1'")
     assert result["msg"] == snapshot("slurmd", "error: key Foo; fatal: unable to read")
 
@@ -135,14 +135,14 @@ def test_required_service_is_restarted_first(node, files, restarted):
 @pytest.mark.parametrize(
     ("written", "calls"), [(5, []), (15, ["daemon-reload", "reload-or-restart pbs"])], ids=["before", "after"]
 )
-def test_service_is_reloaded_only_for_files_written_since_its_last_reload(node, written, calls):
+def test_service_is_reloaded_only_if_files_changed_since_last_reload(node, written, calls):
     os.utime(node / "conf", (STARTED + written, STARTED + written))
     module = PLAYBOOKS / "library/elasticluster_service.py"
     assert run_module(module, node, name="pbs", files=["conf"], on_change="reload")["changed"] == bool(calls)
     assert told(node) == calls
 
 
-def test_outdated_service_is_only_reported_on_request_but_a_stopped_one_is_started(node):
+def test_report_mode_flags_outdated_service_but_starts_stopped_service(node):
     module = PLAYBOOKS / "library/elasticluster_service.py"
     options = {"name": "slurmctld", "files": ["conf"], "on_change": "report"}
     assert run_module(module, node, **options) == {"changed": False}

@@ -73,12 +73,12 @@ Components: main
 @pytest.mark.parametrize(
     ("text", "expected"), [(ONE_LINE, ONE_LINE_FROM_MIRROR), (DEB822, DEB822_FROM_MIRROR)]
 )
-def test_release_comes_from_the_mirror_and_nothing_else_does(text: str, expected: str) -> None:
+def test_only_distribution_sources_use_the_mirror(text: str, expected: str) -> None:
     assert run("apt_sources", text, MIRROR, "") == expected
     assert run("apt_sources", expected, MIRROR, "") == expected
 
 
-def test_mirror_that_is_named_later_replaces_the_first() -> None:
+def test_new_mirror_replaces_previous_mirror() -> None:
     moved = run("apt_sources", DEB822_FROM_MIRROR, "http://n.example.org", "http://s.example.org/x")
     assert [line for line in moved.splitlines() if line.startswith("URIs:")] == [
         "URIs: http://n.example.org",
@@ -86,7 +86,7 @@ def test_mirror_that_is_named_later_replaces_the_first() -> None:
     ]
 
 
-def test_ubuntu_has_its_security_updates_in_the_same_archive() -> None:
+def test_ubuntu_security_updates_use_the_main_mirror() -> None:
     text = "URIs: http://security.ubuntu.com/ubuntu/\nSuites: noble-security\n"
     found = run("apt_sources", text, "http://m/ubuntu", "http://ignored", system=UBUNTU)
     assert found == "URIs: http://m/ubuntu\nSuites: noble-security\n"
@@ -108,12 +108,12 @@ enabled=1
 """
 
 
-def test_enterprise_linux_comes_from_the_mirror() -> None:
+def test_enterprise_linux_repositories_use_the_mirror() -> None:
     assert run("dnf_repo", REPO, "http://m/almalinux") == REPO_FROM_MIRROR
     assert run("dnf_repo", REPO_FROM_MIRROR, "http://m/almalinux") == REPO_FROM_MIRROR
 
 
-def test_dnf_gets_a_proxy_and_loses_it_again() -> None:
+def test_dnf_proxy_is_added_updated_and_removed() -> None:
     bare = "[main]\ngpgcheck=1\n"
     once = run("dnf_conf", bare, "http://one:3128")
     assert once.splitlines()[2:] == ["proxy=http://one:3128", "gpgcheck=1"]
@@ -122,6 +122,6 @@ def test_dnf_gets_a_proxy_and_loses_it_again() -> None:
     assert run("dnf_conf", once, "") == bare
 
 
-def test_proxy_of_the_image_stays_where_none_was_set() -> None:
+def test_existing_proxy_is_kept_if_none_is_configured() -> None:
     bare = "[main]\nproxy=http://images.own:3128\n"
     assert run("dnf_conf", bare, "") == bare

@@ -55,7 +55,7 @@ def submit(node: Path, seconds: int = 5) -> str:
 @pytest.mark.parametrize(
     "state", ["allocated", "allocated+", "mixed-", "mixed", "planned", "idle-", "blocked", "perfctrs"]
 )
-def test_busy_worker_has_nothing_to_prove(node: Path, state: str) -> None:
+def test_busy_worker_passes_without_test_job(node: Path, state: str) -> None:
     install(node, "srun", SRUN_FAILS)
     set_states(node, state)
     assert check(node) == {"here": "", "compute001": ""}
@@ -73,7 +73,7 @@ def test_worker_in_transition_is_tested_afterwards(node: Path, state: str) -> No
     "state",
     ["drained", "draining", "down", "fail", "maint", "reserved", "future", "idle~", "idle$", "completing"],
 )
-def test_withheld_worker_is_a_warning(node: Path, state: str) -> None:
+def test_unavailable_worker_passes_with_a_warning(node: Path, state: str) -> None:
     set_states(node, state, reason="root|new disk")
     result = check(node, seconds=0)
     assert result["compute001"] == ""
@@ -99,7 +99,9 @@ def test_broken_worker_fails(node: Path, state: str, reason: str) -> None:
     ("later", "queue", "fails"),
     [("allocated", "", False), ("idle", "Resources|big", False), ("idle", "JobHeldUser|big", True)],
 )
-def test_job_may_only_lose_its_worker_to_users(node: Path, later: str, queue: str, *, fails: bool) -> None:
+def test_check_tolerates_unstarted_job_only_if_users_need_the_worker(
+    node: Path, later: str, queue: str, *, fails: bool
+) -> None:
     set_states(node, "idle", later)
     install(node, "srun", "exit $SLURM_EXIT_IMMEDIATE")
     install(node, "squeue", f"printf '{queue}'")
@@ -113,7 +115,7 @@ def test_controller_failure_is_reported_once(node: Path) -> None:
     assert "refused" in result["here"]
 
 
-def test_idle_worker_has_to_run_a_job(node: Path) -> None:
+def test_idle_worker_must_run_a_test_job(node: Path) -> None:
     set_states(node, "idle")
     assert check(node) == {"here": "", "compute001": ""}
     install(node, "srun", SRUN_FAILS)
@@ -128,7 +130,7 @@ def test_idle_worker_has_to_run_a_job(node: Path) -> None:
         ("main* down|last up", "last"),
     ],
 )
-def test_job_goes_to_a_partition_that_the_worker_is_in(node: Path, partitions: str, chosen: str) -> None:
+def test_test_job_uses_a_partition_containing_the_worker(node: Path, partitions: str, chosen: str) -> None:
     lines = [
         f"echo 'compute001|idle|{up}|{name}||none'" for name, up in map(str.split, partitions.split("|"))
     ]
@@ -140,15 +142,13 @@ def test_job_goes_to_a_partition_that_the_worker_is_in(node: Path, partitions: s
 
 
 @pytest.mark.parametrize("group", ["slurm_master", "slurm_submit"])
-def test_home_that_cannot_be_written_to_is_the_fault_of_the_node(
-    node: Path, group: str, snapshot: Snapshot
-) -> None:
+def test_unwritable_home_fails_the_node_check(node: Path, group: str, snapshot: Snapshot) -> None:
     set_states(node, "idle")
     assert check(node, group, "volume")["here"] == snapshot("No such file or directory", HOME)
     assert check(node, group, "none")["here"] == ""
 
 
-def test_submit_host_has_to_have_a_job_run(node: Path) -> None:
+def test_submit_host_must_run_a_test_job(node: Path) -> None:
     set_states(node, "idle")
     install(node, "srun", "echo compute001")
     assert submit(node) == ""
@@ -156,14 +156,14 @@ def test_submit_host_has_to_have_a_job_run(node: Path) -> None:
     assert submit(node) == "srun: no"
 
 
-def test_submit_host_waits_for_room_that_only_a_check_takes(node: Path) -> None:
+def test_submit_host_must_run_job_if_only_checks_occupy_workers(node: Path) -> None:
     set_states(node, "allocated")
     install(node, "squeue", "echo compute001")
     install(node, "srun", SRUN_FAILS)
     assert submit(node) == "srun: no"
 
 
-def test_submit_host_has_a_job_queued_where_all_workers_are_busy(node: Path) -> None:
+def test_submit_host_only_queues_a_job_if_all_workers_are_busy(node: Path) -> None:
     set_states(node, "allocated")
     install(node, "srun", SRUN_FAILS)
     assert submit(node) == ""
@@ -172,14 +172,14 @@ def test_submit_host_has_a_job_queued_where_all_workers_are_busy(node: Path) -> 
     assert submit(node) == "sbatch: error: refused"
 
 
-def test_submit_host_of_a_cluster_without_workers_has_to_reach_the_controller(node: Path) -> None:
+def test_submit_host_must_reach_controller_even_without_workers(node: Path) -> None:
     install(node, "sinfo", ":")
     assert submit(node, seconds=0) == ""
     install(node, "sinfo", "echo 'no controller' >&2; exit 1")
     assert "no controller" in submit(node, seconds=0)
 
 
-def test_node_that_is_both_reports_both(node: Path) -> None:
+def test_combined_master_and_submit_host_reports_both_checks(node: Path) -> None:
     set_states(node, "idle")
     arguments = ("here", "slurm_master,slurm_submit", "none", "5", "compute001")
     done = on(node, sys.executable, CHECK, *arguments)
@@ -190,7 +190,7 @@ def test_node_that_is_both_reports_both(node: Path) -> None:
 CONFIG_WITH_ACCOUNTING = "AccountingStorageType = accounting_storage/slurmdbd\nClusterName   = mine\n"
 
 
-def test_controller_that_slurmdbd_does_not_know_is_not_ready(node: Path, snapshot: Snapshot) -> None:
+def test_controller_unregistered_with_slurmdbd_is_not_ready(node: Path, snapshot: Snapshot) -> None:
     (node / "config").write_text(CONFIG_WITH_ACCOUNTING)
     set_states(node, "idle")
     install(node, "scontrol", "test $1 != show || cat config")
@@ -205,7 +205,7 @@ def test_controller_that_slurmdbd_does_not_know_is_not_ready(node: Path, snapsho
     assert check(node, seconds=0)["here"] == ""
 
 
-def test_controller_is_waited_for_until_slurmdbd_knows_it(node: Path) -> None:
+def test_check_waits_for_controller_to_register_with_slurmdbd(node: Path) -> None:
     (node / "config").write_text(CONFIG_WITH_ACCOUNTING)
     set_states(node, "idle")
     install(node, "scontrol", "test $1 != show || cat config")

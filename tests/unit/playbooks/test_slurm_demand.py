@@ -44,7 +44,7 @@ def count_new_workers(slurm):
 
 
 @pytest.mark.parametrize("version", VERSIONS)
-def test_only_exclusive_jobs_get_a_worker_each(slurm, version):
+def test_only_exclusive_jobs_get_dedicated_workers(slurm, version):
     ordinary, exclusive = VERSIONS[version]
     slurm.set_config(SLURM_VERSION=version)
     slurm.set_jobs(pending(2, **exclusive), pending(12, **ordinary))

@@ -39,7 +39,7 @@ def read_conf(slurm):
     return path.read_text(), "needs no restart" if path.stat().st_mtime == 1000 else "needs a restart"
 
 
-def test_new_worker_gets_its_address_before_it_is_revealed(slurm):
+def test_new_worker_gets_its_address_before_being_resumed(slurm):
     assert update(slurm, *ADDRESSES) == {"changed": True, "current": True}
     assert told(slurm.path) == [
         "update NodeName=compute001,compute002 NodeAddr=10.0.0.1,10.0.0.2",
@@ -73,7 +73,7 @@ def test_repeated_run_changes_nothing(slurm):
     assert update(slurm, "compute001") == {"changed": False, "current": True}
 
 
-def test_other_changes_are_left_to_a_restart(slurm):
+def test_other_changes_are_deferred_to_a_restart(slurm):
     assert update(slurm, *ADDRESSES, cpus=4) == {"changed": False, "current": False}
     assert told(slurm.path) == []
     assert read_conf(slurm)[0] == build_conf("compute001")
@@ -91,6 +91,6 @@ def test_controller_with_a_stopped_service_is_not_current(slurm, service):
     assert not update(slurm, *ADDRESSES)["current"]
 
 
-def test_interrupted_reconfiguration_is_not_forgotten(slurm):
+def test_interrupted_reconfiguration_stays_pending(slurm):
     os.utime(slurm.path / "elasticluster-told", (0, 0))
     assert not update(slurm, *ADDRESSES)["current"]

@@ -22,7 +22,7 @@ def facts(node: Path) -> Any:
     ("program", "said", "version"),
     [("slurmctld", "slurm-wlm 22.05.8", [22, 5]), ("slurmd", "slurm 24.11.5", [24, 11])],
 )
-def test_release_is_that_of_the_daemon_which_is_there(
+def test_version_is_read_from_installed_daemon(
     tmp_path: Path, program: str, said: str, version: list[int]
 ) -> None:
     install(tmp_path, program, f"echo {said}")
@@ -38,7 +38,7 @@ def test_node_without_slurm_is_an_error(tmp_path: Path, snapshot: Snapshot) -> N
     assert facts(tmp_path)["msg"] == snapshot()
 
 
-def test_library_that_slurm_itself_looks_for_comes_first(tmp_path: Path) -> None:
+def test_library_path_preferred_by_slurm_comes_first(tmp_path: Path) -> None:
     """Debian 12 has two paths for the library, and Slurm uses the one that sorts last."""
     for folder in ("a", "b"):
         (tmp_path / folder).mkdir()
@@ -47,7 +47,7 @@ def test_library_that_slurm_itself_looks_for_comes_first(tmp_path: Path) -> None
     assert found(f"{tmp_path}/b/*", f"{tmp_path}/a/*") == [f"{tmp_path}/b/library", f"{tmp_path}/a/library"]
 
 
-def test_cluster_of_an_older_role_stays_without_limits(tmp_path: Path) -> None:
+def test_cluster_from_legacy_role_keeps_limits_disabled(tmp_path: Path) -> None:
     install(tmp_path, "slurmctld", "echo slurm 24.11.5")
     assert facts(tmp_path)["memory"] == {}
     (tmp_path / "clustername").write_text("mine|129")

@@ -34,11 +34,11 @@ def resolve_nodes(nodes: Any) -> Any:
         (None, None),
     ],
 )
-def test_partition_has_what_there_is(nodes: Any, found: list[str] | None) -> None:
+def test_partition_resolves_to_existing_nodes(nodes: Any, found: list[str] | None) -> None:
     assert resolve_nodes(nodes) == found
 
 
-def test_first_partition_is_the_default_unless_another_is() -> None:
+def test_explicit_default_partition_overrides_first_partition() -> None:
     given = {"short": {"default": True}, "big": None}
     table = FILTERS["slurm_partition_table"](given, "main", ["big", "small"], list(WORKERS), WORKERS)
     assert {name: options["Default"] for name, options in table.items()} == {
@@ -65,7 +65,7 @@ HARDWARE = {
 }
 
 
-def test_machine_is_as_large_as_slurm_finds_it() -> None:
+def test_worker_size_comes_from_detected_hardware() -> None:
     found = worker({}, SIZE, hardware=HARDWARE)
     line = FILTERS["slurm_line"](found["options"])
     assert line == (
@@ -83,7 +83,7 @@ def test_machine_is_as_large_as_slurm_finds_it() -> None:
         ({"slurm_memory_mb": 2048}, "cgroup", (8, 1843)),
     ],
 )
-def test_container_and_one_whose_size_the_user_sets_are_as_large_as_they_are_said_to_be(
+def test_containers_and_custom_sizes_ignore_detected_hardware(
     own: dict[str, Any], limits: str, size: tuple[int, int]
 ) -> None:
     found = worker(own, SIZE, limits, hardware=HARDWARE)
@@ -126,13 +126,13 @@ GPUS = ["/dev/nvidia0", "/dev/nvidia1"]
         ({}, {}, {"gpus": GPUS}, None),
     ],
 )
-def test_gpus_are_those_of_the_user_else_of_the_provider_as_far_as_there_are_devices(
+def test_gpu_count_uses_custom_value_or_falls_back_to_provider(
     own: dict[str, Any], said: dict[str, Any], found: dict[str, Any], gres: str | None
 ) -> None:
     assert worker(own, SIZE | said, **found)["options"]["Gres"] == gres
 
 
-def test_worker_whose_image_has_no_driver_for_its_gpus_is_named() -> None:
+def test_worker_without_gpu_driver_is_reported() -> None:
     nodes = {"with": {"gpus": 2}, "without": {"gpus": 2}, "plain": {}}
     table = {"with": {"gpus": {"gres": "gpu:2"}}, "without": {"gpus": {}}, "plain": {"gpus": {}}}
     assert list(FILTERS["slurm_warnings"](table, nodes)) == ["without"]

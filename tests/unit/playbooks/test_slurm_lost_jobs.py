@@ -30,14 +30,14 @@ def test_status_reports_the_job_and_changes_nothing(slurm):
     assert told(slurm.path) == []
 
 
-def test_setup_requeues_the_job_and_says_so(slurm):
+def test_setup_requeues_and_reports_the_job(slurm):
     result = slurm.query(*TELL)
     assert result["changed"]
     assert "requeued job 5" in result["warnings"]["compute001"]
     assert told(slurm.path) == ["requeue 5"]
 
 
-def test_autoscaler_requeues_the_job_and_says_so(slurm):
+def test_autoscaler_requeues_and_reports_the_job(slurm):
     (message,) = slurm.query("demand.py", "requeue")["messages"]
     assert "requeued job 5" in message
     assert told(slurm.path) == ["requeue 5"]
@@ -62,7 +62,7 @@ def test_job_that_cannot_be_requeued_is_reported_but_not_cancelled(slurm, job, a
     [{"age": -60}, {"BatchFlag": 0}, {"HetJobOffset": 1}, {"State": "CONFIGURING"}, {"State": "COMPLETING"}],
     ids=str,
 )
-def test_job_that_needs_no_process_now_is_not_lost(slurm, fields):
+def test_job_not_expected_to_have_processes_is_not_lost(slurm, fields):
     slurm.set_jobs(running("5", "compute001", **fields))
     assert_nothing_is_lost(slurm)
 
@@ -84,7 +84,7 @@ def test_job_is_not_lost_unless_both_observations_agree(slurm, change):
     assert told(slurm.path) == []
 
 
-def test_only_the_lost_task_of_an_array_is_requeued(slurm):
+def test_only_the_lost_array_task_is_requeued(slurm):
     """The last task has the number of the array itself."""
     slurm.set_jobs(
         running("5", "compute001", JobArrayID="5_2"), running("15", "compute001", JobArrayID="5_1")
@@ -93,7 +93,7 @@ def test_only_the_lost_task_of_an_array_is_requeued(slurm):
     assert told(slurm.path) == ["requeue 5_2"]
 
 
-def test_worker_that_cannot_be_asked_keeps_its_jobs(slurm):
+def test_unreachable_worker_keeps_its_jobs(slurm):
     (slurm.path / "slurmd-compute001").unlink()
     assert_nothing_is_lost(slurm)
 

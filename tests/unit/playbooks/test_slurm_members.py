@@ -38,7 +38,7 @@ def leave(slurm, *args):
     return slurm.run("members.py", "leave", *args).splitlines()
 
 
-def test_busy_lists_each_node_of_each_job(slurm):
+def test_busy_command_lists_every_node_and_job_pair(slurm):
     pairs = ["compute001 1", "compute001 2", "compute003 2", "compute003 3"]
     assert slurm.run("members.py", "busy").splitlines() == [f"busy {pair}" for pair in pairs]
     assert told(slurm.path) == []
@@ -72,7 +72,7 @@ def test_forced_removal_requeues_or_cancels_jobs(slurm):
     ]
 
 
-def test_lost_worker_gets_its_own_reason(slurm):
+def test_lost_worker_gets_a_distinct_drain_reason(slurm):
     slurm.run("members.py", "leave", "wait", "0", "compute001", "compute005", stdin="compute005")
     assert told(slurm.path) == [
         DRAIN.format("compute001"),
@@ -87,7 +87,7 @@ def test_withdrawn_worker_that_registers_again_is_not_resumed(slurm):
     assert not slurm.query(*TELL)["changed"]
 
 
-def test_only_workers_that_we_drained_are_resumed(slurm):
+def test_only_workers_drained_by_elasticluster_are_resumed(slurm):
     reasons = ("like compute001 now", "elasticluster-leaving", "not elasticluster-leaving at all")
     slurm.set_workers(*(f"compute00{number} drained {reason}" for number, reason in enumerate(reasons, 3)))
     assert slurm.query(*TELL)["changed"]
@@ -111,7 +111,7 @@ def test_worker_that_might_return_by_itself_is_drained(slurm, found):
     assert told(slurm.path) == [DRAIN.format("compute002")]
 
 
-def test_joining_worker_is_resumed_whatever_its_reason(slurm):
+def test_joining_worker_is_resumed_regardless_of_drain_reason(slurm):
     assert slurm.query(*TELL, "compute001", "compute002", "compute005")["changed"]
     assert told(slurm.path) == [RESUME.format(f"compute00{n}") for n in (2, 4, 5)]
 
@@ -183,7 +183,7 @@ def test_partitions_reopen_after_a_failed_reconfiguration(outdated):
     assert told(outdated.path) == [PAUSE, "reconfigure", REOPEN]
 
 
-def test_partitions_that_were_closed_or_are_now_configured_as_closed_stay_closed(outdated):
+def test_previously_or_newly_closed_partitions_stay_closed(outdated):
     (outdated.path / "partitions").write_text("main|up\nold|down\nlast|drain\ngone|up\n")
     lines = ["main State=DOWN", "old State=UP", "last State=UP"]
     (outdated.path / "slurm.conf").write_text("".join(f"PartitionName={line}\n" for line in lines))
@@ -199,7 +199,7 @@ def test_controller_that_cannot_be_paused_is_restarted_with_a_warning(outdated, 
 
 
 @pytest.mark.parametrize(("args", "action"), [(["restart", "."], "restart"), (TELL[1:], "reconfigure")])
-def test_pause_keeps_status_queries_out_until_the_partitions_have_reopened(outdated, args, action):
+def test_pause_blocks_status_queries_until_partitions_reopen(outdated, args, action):
     scontrol = outdated.path / "scontrol"
     probe = 'test "$1" != update || flock --shared --nonblock . true || echo locked >>done'
     scontrol.write_text(scontrol.read_text().replace("\n", f"\n{probe}\n", 1))
@@ -217,7 +217,7 @@ def paused(outdated, monkeypatch):
     os.close(descriptor)
 
 
-def test_status_query_waits_for_a_pause_and_then_delays_the_next(paused, monkeypatch):
+def test_status_query_and_dispatch_pause_are_mutually_exclusive(paused, monkeypatch):
     monkeypatch.setattr("time.sleep", lambda _: fcntl.flock(paused, fcntl.LOCK_UN))
     with dispatch.lock_pauses(fcntl.LOCK_SH), pytest.raises(BlockingIOError):
         fcntl.flock(paused, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -226,7 +226,7 @@ def test_status_query_waits_for_a_pause_and_then_delays_the_next(paused, monkeyp
 
 @pytest.mark.usefixtures("paused")
 @pytest.mark.parametrize(("name", "value"), [("LOCK_TIMEOUT", 0), ("LOCKED_DIRECTORY", "/nonexistent")])
-def test_lock_that_cannot_be_taken_does_not_hide_the_outcome_of_the_query(monkeypatch, name, value):
+def test_lock_failure_does_not_mask_query_error(monkeypatch, name, value):
     monkeypatch.setattr(dispatch, name, value)
     with pytest.raises(OSError, match="from the query"), dispatch.lock_pauses(fcntl.LOCK_SH):
         raise OSError("from the query")

@@ -44,7 +44,7 @@ def guard(node: Path, cluster: str, *partitions: str) -> str:
     return done.stdout.strip()
 
 
-def test_configuration_that_keeps_the_name_and_the_partitions_of_jobs_is_let_through(
+def test_guard_accepts_unchanged_cluster_name_and_partitions(
     controller: Path,
 ) -> None:
     assert guard(controller, "mine", "short", "main", "new") == ""
@@ -53,7 +53,7 @@ def test_configuration_that_keeps_the_name_and_the_partitions_of_jobs_is_let_thr
     assert guard(controller, "mine", "short", "main") == ""
 
 
-def test_name_of_a_cluster_stays_as_it_was_at_its_first_start(controller: Path, snapshot: Snapshot) -> None:
+def test_cluster_name_cannot_change_after_first_start(controller: Path, snapshot: Snapshot) -> None:
     assert guard(controller, "other", "short", "main") == snapshot("mine", "slurm_cluster_name", "other")
     (controller / "clustername").unlink()
     assert guard(controller, "other", "other") == ""
@@ -66,24 +66,24 @@ def test_name_of_a_cluster_stays_as_it_was_at_its_first_start(controller: Path, 
         (["short", "mainly"], ["main", "3", "4_[1-3]"]),
     ],
 )
-def test_partition_that_has_jobs_stays(
+def test_partition_with_jobs_cannot_be_removed(
     controller: Path, partitions: list[str], lost: list[str], snapshot: Snapshot
 ) -> None:
     assert guard(controller, "mine", *partitions) == snapshot(*lost)
 
 
-def test_only_some_of_many_jobs_are_named(controller: Path, snapshot: Snapshot) -> None:
+def test_guard_truncates_long_job_list(controller: Path, snapshot: Snapshot) -> None:
     (controller / "jobs").write_text("".join(f"main {number} PENDING\n" for number in range(1, 9)))
     assert guard(controller, "mine", "new") == snapshot("main", "1", "2", "3", "4", "5")
 
 
-def test_job_that_has_ended_does_not_keep_its_partition(controller: Path) -> None:
+def test_finished_job_does_not_block_partition_removal(controller: Path) -> None:
     (controller / "jobs").write_text("short 4 COMPLETING\nmain 5 SUSPENDED\n")
     assert guard(controller, "mine", "main") == ""
     assert "job 5." in guard(controller, "mine", "short")
 
 
-def test_controller_that_is_down_can_be_set_up_again(controller: Path) -> None:
+def test_guard_passes_if_controller_is_down(controller: Path) -> None:
     install(controller, "squeue", "exit 1")
     assert guard(controller, "mine", "new") == ""
     install(controller, "squeue", "cat jobs")
@@ -125,7 +125,7 @@ def accounting(node: Path, *arguments: str) -> list[str]:
     return done.stdout.splitlines()
 
 
-def test_database_is_made_once_and_has_no_password(records: Path) -> None:
+def test_database_is_created_once_without_password(records: Path) -> None:
     assert accounting(records, "database", "slurm_acct_db") == ["changed"]
     statements = (records / "database").read_text()
     assert "CREATE DATABASE IF NOT EXISTS `slurm_acct_db`;" in statements
@@ -142,7 +142,7 @@ def test_cluster_account_and_users_are_registered(records: Path) -> None:
 
 
 @pytest.mark.parametrize("count", range(5))
-def test_registration_carries_on_where_it_was_broken_off(records: Path, count: int) -> None:
+def test_interrupted_registration_is_resumed(records: Path, count: int) -> None:
     """The names are in lower case once they are registered."""
     known = ["root|\nroot|root\n", "users|\n", "users|debian\n", "users|alice\n"]
     (records / "known").write_text("".join(known[:count]))
@@ -152,14 +152,14 @@ def test_registration_carries_on_where_it_was_broken_off(records: Path, count: i
     assert told(records) == ADDED[count:]
 
 
-def test_user_whose_name_is_part_of_another_is_registered(records: Path) -> None:
+def test_user_is_registered_despite_similar_existing_name(records: Path) -> None:
     (records / "known").write_text("root|\nusers|\nusers|debianx\nother|debian\n")
     assert accounting(records, "register", "kept", "slurm_acct_db", "Mine", "users", "debian") == ["changed"]
     assert told(records) == ADDED[2:3]
 
 
 @pytest.mark.parametrize("number", ["2748\n", ""])
-def test_controller_gets_the_number_that_slurmdbd_has(records: Path, number: str) -> None:
+def test_controller_adopts_cluster_id_from_slurmdbd(records: Path, number: str) -> None:
     (records / "known").write_text("root|\nusers|\n")
     (records / "number").write_text(number)
     (records / "kept").write_text("mine|129")
@@ -169,7 +169,7 @@ def test_controller_gets_the_number_that_slurmdbd_has(records: Path, number: str
     assert accounting(records, *REGISTER) == []
 
 
-def test_controller_that_keeps_no_number_is_left_alone(records: Path) -> None:
+def test_controller_without_cluster_id_is_unchanged(records: Path) -> None:
     (records / "known").write_text("root|\nusers|\n")
     (records / "kept").write_text("mine")
     assert accounting(records, *REGISTER) == []

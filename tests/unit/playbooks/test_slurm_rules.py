@@ -50,7 +50,7 @@ MACHINES = {
 
 
 @pytest.mark.parametrize(("facts", "track", "task", "cgroup", "mpi"), MACHINES.values(), ids=MACHINES)
-def test_settings_follow_from_what_the_nodes_can_do(
+def test_settings_are_derived_from_node_capabilities(
     facts: dict[str, Any], track: str, task: str, cgroup: str, mpi: str
 ) -> None:
     found = RULES([facts], {})
@@ -60,19 +60,19 @@ def test_settings_follow_from_what_the_nodes_can_do(
     assert found["JobAcctGatherParams"] == ("OverMemoryKill" if task == "task/affinity" else "")
 
 
-def test_cluster_keeps_the_limits_that_it_was_set_up_with() -> None:
+def test_cluster_keeps_its_original_limits() -> None:
     """Clusters set up by an older role have no limits and may have running jobs."""
     found = RULES([node((24, 11), V2, V2)], {}, {"limits": "none"})
     assert (found["ProctrackType"], found["CgroupPlugin"]) == (LINUXPROC, "disabled")
 
 
-def test_one_node_that_cannot_do_something_decides_for_all() -> None:
+def test_least_capable_node_determines_settings() -> None:
     able, unable = node((24, 11), V2, V2, "mpi_pmix"), node((24, 11), V2, V1)
     found = RULES([able, unable], {})
     assert (found["limits"], found["MpiDefault"]) == ("polling", "")
 
 
-def test_devices_are_watched_where_there_are_gpus() -> None:
+def test_devices_are_constrained_only_with_gpus() -> None:
     able = node((24, 11), V2, V2)
     assert RULES([able], {})["ConstrainDevices"] == ""
     assert RULES([able, node((24, 11), V2, V2, gpus=1)], {})["ConstrainDevices"] == "yes"
@@ -84,13 +84,13 @@ def test_devices_stay_constrained_in_a_run_without_the_gpu_workers(key) -> None:
     assert RULES([node((24, 11), V2, V2)], {}, saved)["ConstrainDevices"] == "yes"
 
 
-def test_only_one_of_slurm_s_ways_watches_over_memory() -> None:
+def test_only_one_memory_enforcement_method_is_enabled() -> None:
     able = node((24, 11), V2, V2)
     assert RULES([able], {})["constrains_memory"] is True
     assert RULES([able], {"jobacctgatherparams": ["OverMemoryKill"]})["constrains_memory"] is False
 
 
-def test_cgroups_that_the_user_asks_for_are_left_to_slurm() -> None:
+def test_custom_cgroup_setting_leaves_cgroup_plugin_unset() -> None:
     found = RULES([node((24, 11), "", V2)], {"TaskPlugin": "task/cgroup"})
     assert found["CgroupPlugin"] == ""
 
@@ -107,7 +107,7 @@ def test_cgroups_that_the_user_asks_for_are_left_to_slurm() -> None:
         ([20, 11], [20, 11], "20.11 21.08"),
     ],
 )
-def test_release_has_to_fit_that_of_the_controller(
+def test_node_version_must_be_compatible_with_controller(
     own: list[int], controller: list[int] | None, why: str, snapshot: Snapshot
 ) -> None:
     assert VERSION_PROBLEM(own, controller) == (snapshot(*why.split()) if why else "")

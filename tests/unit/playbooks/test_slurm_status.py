@@ -12,7 +12,7 @@ def slurm(tmp_path):
     return FakeSlurm(tmp_path)
 
 
-def test_workers_are_described(slurm, snapshot):
+def test_status_reports_worker_states_and_reasons(slurm, snapshot):
     slurm.set_workers(
         "compute001 idle none",
         "compute001 idle none",

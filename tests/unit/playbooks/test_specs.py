@@ -67,7 +67,7 @@ def paragraphs(option: Mapping[str, Any]) -> list[str]:
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_defaults_are_those_of_the_argument_specs(role: str) -> None:
+def test_defaults_match_argument_specs(role: str) -> None:
     """A secret has its default where Ansible does not show it; an option may have none at all."""
     known, defaults = options(role), load(role, "defaults/main.yml")
     secret = {name for name, option in known.items() if option.get("no_log")}
@@ -80,7 +80,7 @@ def test_defaults_are_those_of_the_argument_specs(role: str) -> None:
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_every_option_has_the_prefix_of_its_role_a_type_and_a_meaning(role: str) -> None:
+def test_every_option_has_role_prefix_type_and_description(role: str) -> None:
     assert [
         name
         for name, option in options(role).items()
@@ -89,7 +89,7 @@ def test_every_option_has_the_prefix_of_its_role_a_type_and_a_meaning(role: str)
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_default_that_is_an_expression_or_not_there_is_told_in_words(role: str) -> None:
+def test_computed_or_missing_default_is_described_in_prose(role: str) -> None:
     """Nobody should have to read Jinja in a table."""
     told = {
         name
@@ -123,11 +123,11 @@ def role_readmes(checkout: Path, *args: str) -> tuple[int, str]:
     return done.returncode, done.stdout
 
 
-def test_readmes_have_the_present_options() -> None:
+def test_readme_option_tables_are_up_to_date() -> None:
     assert role_readmes(ROOT, "--check") == (0, "")
 
 
-def test_stale_table_is_found_and_left_alone_by_a_check(checkout: Path) -> None:
+def test_check_reports_stale_table_without_rewriting_it(checkout: Path) -> None:
     readme = checkout / "src/elasticluster/playbooks/roles/web/README.md"
     before = readme.read_text(encoding="utf-8")
     said = "src/elasticluster/playbooks/roles/web/README.md: out of date; run scripts/role-readmes\n"
@@ -135,7 +135,7 @@ def test_stale_table_is_found_and_left_alone_by_a_check(checkout: Path) -> None:
     assert readme.read_text(encoding="utf-8") == before
 
 
-def test_table_is_written_and_the_prose_around_it_stays(checkout: Path) -> None:
+def test_table_is_regenerated_and_surrounding_text_is_kept(checkout: Path) -> None:
     assert role_readmes(checkout)[0] == 0
     assert role_readmes(checkout, "--check") == (0, "")
     readme = checkout / "src/elasticluster/playbooks/roles/web/README.md"

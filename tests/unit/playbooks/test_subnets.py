@@ -34,14 +34,12 @@ def test_only_networks_on_the_clusters_interface_are_trusted() -> None:
         ("10.0.0.7", "172.31.1.1", "10.0.0.7"),
     ],
 )
-def test_subnet_of_a_32_bit_interface_follows_from_its_gateway(
-    address: str, gateway: str, subnet: str
-) -> None:
+def test_subnet_for_32_bit_netmask_is_derived_from_gateway(address: str, gateway: str, subnet: str) -> None:
     routes = [{"dst": "default", "gateway": gateway, "dev": "ens4"}, {"dst": gateway, "dev": "ens4"}]
     assert find_networks(address, routes) == (subnet, [])
 
 
-def test_stored_subnets_are_kept_but_addresses_of_former_members_are_not() -> None:
+def test_stored_subnets_are_kept_and_former_member_addresses_dropped() -> None:
     reports = [{"subnet": "10.0.1.0/24", "firewall": {"subnets": ["10.0.2.0/24", "10.9.9.9"]}}]
     subnets = FILTERS["common_select_subnets"](reports, ["10.0.1.5", "10.0.2.5", "10.0.3.5"])
     assert subnets == ["10.0.1.0/24", "10.0.2.0/24", "10.0.3.5"]

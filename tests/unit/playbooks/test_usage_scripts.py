@@ -13,7 +13,7 @@ RECORD = (
 )
 
 
-def test_slurm_without_accounting_reports_its_queue_and_what_is_missing(monkeypatch, capsys):
+def test_slurm_without_accounting_reports_queue_and_missing_history(monkeypatch, capsys):
     row = ["7_1", "bob", "FAILED", "3:0", "100", "110", "170", "1:00", "2", "compute001", "a|b\nc", "\n"]
     disabled = Result(1, "", "", "Slurm accounting storage is disabled", timed_out=False)
     queue = Result(0, slurm.SEPARATOR.join(row), "", "", timed_out=False)
@@ -32,5 +32,5 @@ def test_gridengine_adds_parallel_tasks_to_their_job_and_skips_damaged_lines():
     assert (job["cpus"], job["elapsed"], job["cpu_time"], job["nodes"], damaged) == (2, 7, 5, "a,b", 1)
 
 
-def test_htcondor_output_that_was_cut_short_keeps_its_complete_jobs():
+def test_truncated_htcondor_output_keeps_complete_jobs():
     assert [*htcondor.parse_ads('[{"Cmd": "}{"},\n{"Cmd": "b')] == [{"Cmd": "}{"}]

@@ -35,10 +35,10 @@ def wait(tmp_path, monkeypatch):
     [((), False, 60), ((50,), True, 5.8), (range(10, 51, 5), True, 5.8), (range(10, 9999), True, 9)],
     ids=["nothing", "one job", "burst", "endless stream"],
 )
-def test_watch_ends_after_a_burst(wait, writes, changed, seconds):
+def test_watch_ends_after_a_burst_of_writes(wait, writes, changed, seconds):
     assert wait(writes) == (changed, pytest.approx(seconds, abs=0.15))
 
 
-def test_file_from_the_future_neither_ends_the_watch_nor_hides_changes(wait, tmp_path):
+def test_future_mtime_neither_ends_the_watch_nor_hides_changes(wait, tmp_path):
     (tmp_path / "log.0").touch()
     assert wait([50]) == (True, pytest.approx(5.8, abs=0.15))

@@ -79,7 +79,7 @@ class LegacyProvider(DictProvider):
         return f"id-{node_name}"
 
 
-def test_create_asks_for_each_instance_and_keeps_failures_apart(snapshot: Snapshot) -> None:
+def test_create_starts_each_instance_and_isolates_failures(snapshot: Snapshot) -> None:
     provider = DictProvider(["10.0.0.1"])
     made = provider.create_instances(request("w1", "bad", "w2", "poor"))
     assert {one.tags.node: one.id for one in made.instances} == {"w1": "id-w1", "w2": "id-w2"}
@@ -90,7 +90,7 @@ def test_create_asks_for_each_instance_and_keeps_failures_apart(snapshot: Snapsh
     assert isinstance(made.failures["bad"].__cause__, ZeroDivisionError)
 
 
-def test_create_hands_over_all_that_is_documented() -> None:
+def test_create_passes_all_documented_arguments() -> None:
     provider = DictProvider([])
     provider.create_instances(request("w1"))
     assert provider.machines["id-w1"] == {
@@ -108,13 +108,13 @@ def test_create_hands_over_all_that_is_documented() -> None:
     }
 
 
-def test_create_gives_no_argument_that_a_method_does_not_name() -> None:
+def test_create_passes_only_arguments_in_the_method_signature() -> None:
     provider = LegacyProvider([])
     assert not provider.create_instances(request("w1")).failures
     assert provider.machines == {"id-mine-w1": {"flavor": "big", "username": "joe"}}
 
 
-def test_create_refuses_an_answer_without_an_id(snapshot: Snapshot) -> None:
+def test_create_rejects_a_result_without_an_id(snapshot: Snapshot) -> None:
     class Silent(DictProvider):
         def start_instance(self, *args: Any, **kwargs: Any) -> Any:
             return None
@@ -125,9 +125,7 @@ def test_create_refuses_an_answer_without_an_id(snapshot: Snapshot) -> None:
 
 
 @pytest.mark.parametrize("answer", [3, {"instance_id": 3}])
-def test_machine_whose_id_is_no_text_does_not_run_on_unknown_to_anybody(
-    answer: Any, snapshot: Snapshot
-) -> None:
+def test_instance_with_a_non_string_id_is_not_leaked(answer: Any, snapshot: Snapshot) -> None:
     class Numbers(DictProvider):
         def start_instance(self, *args: Any, **kwargs: Any) -> Any:
             self.machines[3] = {}  # type: ignore[index]
@@ -156,7 +154,9 @@ def test_machine_whose_id_is_no_text_does_not_run_on_unknown_to_anybody(
         (["10.0.0.5:2222", "198.51.100.7"], "198.51.100.7", "10.0.0.5", 22),
     ],
 )
-def test_list_sorts_addresses(addresses: list[str], public: str, private: str, port: int) -> None:
+def test_list_classifies_public_and_private_addresses(
+    addresses: list[str], public: str, private: str, port: int
+) -> None:
     provider = DictProvider(addresses)
     provider.create_instances(request("w1"))
     [instance] = provider.list_instances("u-1")
@@ -164,20 +164,20 @@ def test_list_sorts_addresses(addresses: list[str], public: str, private: str, p
     assert instance.state is InstanceState.RUNNING
 
 
-def test_list_knows_only_the_cluster_asked_for() -> None:
+def test_list_filters_by_cluster() -> None:
     provider = DictProvider(["10.0.0.1"])
     provider.create_instances(request("w1"))
     assert not provider.list_instances("u-2")
     assert [one.id for one in provider.list_instances()] == ["id-w1"]
 
 
-def test_list_shows_an_instance_that_does_not_run_yet() -> None:
+def test_list_includes_pending_instances() -> None:
     provider = DictProvider([])
     provider.create_instances(request("w1"))
     assert [one.state for one in provider.list_instances()] == [InstanceState.PENDING]
 
 
-def test_list_answers_for_adopted_instances_that_still_exist() -> None:
+def test_list_includes_adopted_instances_that_still_exist() -> None:
     nodes = tuple(NodeRecord(name=name, spec=SPEC, instance_id=f"id-{name}") for name in ("w1", "w2"))
     none = ComponentRef(type="none")
     record = ClusterRecord(uuid="u-1", name="mine", template="t", cloud=none, setup=none, nodes=nodes)
@@ -214,7 +214,7 @@ def flaky(trouble: Exception) -> Flaky:
         (QuotaError("Slow down."), []),
     ],
 )
-def test_list_keeps_an_instance_that_cannot_be_looked_at(
+def test_list_keeps_an_instance_whose_status_check_fails(
     trouble: Exception, reason: list[str], snapshot: Snapshot
 ) -> None:
     found = {one.id: (one.state, one.reason) for one in flaky(trouble).list_instances()}
@@ -226,7 +226,7 @@ def test_list_keeps_an_instance_that_cannot_be_looked_at(
 
 
 @pytest.mark.parametrize("answer", [b"10.0.0.1", "10.0.0.1", 7, [7]])
-def test_machine_with_addresses_that_are_none_is_listed_with_the_reason_and_can_be_stopped(
+def test_instance_with_invalid_addresses_is_listed_and_can_be_stopped(
     answer: Any,
 ) -> None:
     provider = DictProvider(["10.0.0.1"])
@@ -239,7 +239,7 @@ def test_machine_with_addresses_that_are_none_is_listed_with_the_reason_and_can_
     assert not provider.machines
 
 
-def test_machine_without_any_answer_about_its_addresses_has_none() -> None:
+def test_get_ips_returning_none_means_no_addresses() -> None:
     class Mute(DictProvider):
         def get_ips(self, instance_id: str) -> Any:
             return None
@@ -250,7 +250,7 @@ def test_machine_without_any_answer_about_its_addresses_has_none() -> None:
     assert (instance.state, instance.public_ip, instance.reason) == (InstanceState.RUNNING, None, "")
 
 
-def test_what_a_provider_says_is_told_without_the_secrets_that_it_was_made_with(snapshot: Snapshot) -> None:
+def test_provider_errors_are_reported_with_secrets_masked(snapshot: Snapshot) -> None:
     class Chatty(DictProvider):
         def is_instance_running(self, instance_id: str) -> bool:
             raise OSError(f"no login for {self.init_arguments['config_password']}")
@@ -261,30 +261,30 @@ def test_what_a_provider_says_is_told_without_the_secrets_that_it_was_made_with(
     assert instance.reason == snapshot("is_instance_running", "OSError")
 
 
-def test_list_leaves_out_an_instance_that_is_gone() -> None:
+def test_list_omits_deleted_instances() -> None:
     provider = flaky(InstanceNotFoundError("gone"))
     assert [one.id for one in provider.list_instances()] == ["id-w1", "id-w3"]
 
 
-def test_list_is_refused_as_a_whole_without_credentials() -> None:
+def test_credentials_error_fails_the_whole_listing() -> None:
     with pytest.raises(CredentialsError, match=r"^Who are you\?$"):
         flaky(CredentialsError("Who are you?")).list_instances()
 
 
-def test_instance_that_cannot_be_looked_at_can_be_stopped() -> None:
+def test_instance_can_be_stopped_even_if_its_status_check_fails() -> None:
     provider = flaky(OSError("network is down"))
     assert not provider.stop_instances(["id-w1", "id-w2", "id-w3"])
     assert not provider.machines
 
 
-def test_stop_counts_a_missing_instance_as_stopped() -> None:
+def test_stop_treats_a_missing_instance_as_stopped() -> None:
     provider = DictProvider(["10.0.0.1"])
     provider.create_instances(request("w1"))
     assert not provider.stop_instances(["id-w1", "id-never"])
     assert not provider.list_instances()
 
 
-def test_pause_and_resume_are_not_among_the_four_verbs(snapshot: Snapshot) -> None:
+def test_pause_and_resume_are_unsupported_by_default(snapshot: Snapshot) -> None:
     provider = DictProvider([])
     assert {id_: str(error) for id_, error in provider.pause_instances(["x", "y"]).items()} == dict.fromkeys(
         ("x", "y"), snapshot("DictProvider", "pause_instance")
@@ -309,7 +309,7 @@ def states(provider: AbstractCloudProvider) -> dict[str, InstanceState]:
     return {one.id: one.state for one in provider.list_instances()}
 
 
-def test_optional_verbs_pause_and_resume_each_instance_by_itself() -> None:
+def test_optional_pause_and_resume_methods_are_called_per_instance() -> None:
     provider = Pausable(["10.0.0.1"])
     provider.create_instances(request("w1", "w2"))
     errors = provider.pause_instances(["id-never", "id-w1"])
@@ -321,7 +321,7 @@ def test_optional_verbs_pause_and_resume_each_instance_by_itself() -> None:
     assert states(provider) == {"id-w1": InstanceState.RUNNING, "id-w2": InstanceState.RUNNING}
 
 
-def test_instance_that_another_process_paused_is_stopped_and_not_on_its_way() -> None:
+def test_instance_paused_by_another_process_is_listed_as_stopped() -> None:
     nodes = (NodeRecord(name="w1", spec=SPEC, instance_id="id-w1", state=NodeState.PAUSED),)
     none = ComponentRef(type="none")
     provider = Pausable(["10.0.0.1"])
@@ -330,11 +330,11 @@ def test_instance_that_another_process_paused_is_stopped_and_not_on_its_way() ->
     assert states(provider) == {"id-w1": InstanceState.STOPPED}
 
 
-def test_arguments_of_a_provider_are_remembered_by_name() -> None:
+def test_provider_init_arguments_are_stored_by_name() -> None:
     assert DictProvider(["10.0.0.1"], zone="z").init_arguments == {"addresses": ["10.0.0.1"], "zone": "z"}
 
 
-def test_setup_provider_needs_both_documented_verbs() -> None:
+def test_setup_provider_must_implement_both_documented_methods() -> None:
     class Half(AbstractSetupProvider):
         def setup_cluster(self, cluster: Any, extra_args: Any = ()) -> bool:
             return True

@@ -52,7 +52,7 @@ def test_on_demand_price_must_be_positive_and_unambiguous():
         assert provider.get_price(build_spec()) is None
 
 
-def test_spot_price_is_that_of_the_most_expensive_eligible_zone():
+def test_spot_price_uses_the_most_expensive_eligible_zone():
     provider = BotoCloudProvider(**ACCOUNT)
     offers = [
         {"AvailabilityZone": zone, "SpotPrice": price} for zone, price in zip("abc", "123", strict=True)

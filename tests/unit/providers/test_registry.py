@@ -60,7 +60,7 @@ def refused(ref: ComponentRef) -> ConfigurationError:
     return caught.value
 
 
-def test_registry_makes_a_shipped_provider_with_its_arguments() -> None:
+def test_registry_creates_a_bundled_provider_with_its_arguments() -> None:
     provider = registry.make_cloud_provider(ComponentRef(type="docker", args={"flavors": ["s=1cpu-1ram"]}))
     assert isinstance(provider, DockerProvider)
     assert provider.node_vars("s")["memory_mb"] == 1024
@@ -72,7 +72,7 @@ def test_registry_finds_an_entry_point(third_party: str) -> None:
     assert [key.name for key in registry.cloud_keys("attic")[0]] == ["zone"]
 
 
-def test_registry_makes_again_what_it_described(third_party: str) -> None:
+def test_registry_recreates_a_provider_from_its_reference(third_party: str) -> None:
     made = registry.cloud_class(f"{third_party}:Positional")("http://x", zone="b")
     ref = registry.build_provider_ref(made)
     assert ref == ComponentRef(type=f"{third_party}:Positional", args={"url": "http://x", "zone": "b"})
@@ -80,18 +80,18 @@ def test_registry_makes_again_what_it_described(third_party: str) -> None:
     assert vars(again)["url"] == "http://x"
 
 
-def test_registry_describes_a_shipped_provider_by_its_name() -> None:
+def test_bundled_provider_is_referenced_by_name() -> None:
     ref = registry.build_provider_ref(DockerProvider(docker_host="unix:///x"))
     assert ref == ComponentRef(type="docker", args={"docker_host": "unix:///x"})
 
 
-def test_registry_suggests_the_name_that_was_meant(snapshot: Snapshot) -> None:
+def test_unknown_provider_suggests_the_closest_match(snapshot: Snapshot) -> None:
     error = refused(ComponentRef(type="dcoker"))
     assert error.message == snapshot("dcoker")
     assert error.hint == snapshot("docker", "ec2_boto", "google", "openstack", "package.module:Class")
 
 
-def test_registry_names_what_is_missing_of_an_incomplete_class(third_party: str, snapshot: Snapshot) -> None:
+def test_incomplete_provider_class_reports_missing_methods(third_party: str, snapshot: Snapshot) -> None:
     error = refused(ComponentRef(type=f"{third_party}:Half"))
     assert error.message == snapshot(
         "third_party_clouds:Half", "get_ips", "is_instance_running", "stop_instance"
@@ -107,18 +107,18 @@ def test_registry_names_what_is_missing_of_an_incomplete_class(third_party: str,
         ("subprocess:Popen", ["elasticluster.providers.AbstractCloudProvider"]),
     ],
 )
-def test_registry_tells_why_an_import_path_does_not_work(
+def test_invalid_import_path_is_reported_with_the_cause(
     third_party: str, path: str, why: list[str], snapshot: Snapshot
 ) -> None:
     assert refused(ComponentRef(type=path)).message == snapshot(path, *why)
 
 
-def test_registry_tells_of_arguments_that_do_not_fit(third_party: str, snapshot: Snapshot) -> None:
+def test_mismatched_provider_arguments_are_reported(third_party: str, snapshot: Snapshot) -> None:
     error = refused(ComponentRef(type=f"{third_party}:Positional", args={"uri": "x"}))
     assert error.message == snapshot("third_party_clouds:Positional", "url")
 
 
-def test_registry_has_the_keys_of_docker() -> None:
+def test_registry_returns_the_docker_keys() -> None:
     assert registry.cloud_keys("docker") == (CLOUD_KEYS, NODE_KEYS)
 
 
@@ -164,7 +164,7 @@ def third_party_setups(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
     return "third_party_setups"
 
 
-def test_setup_provider_is_given_what_it_takes_of_every_section(third_party_setups: str) -> None:
+def test_setup_provider_receives_only_the_common_arguments_it_accepts(third_party_setups: str) -> None:
     args = {**OF_SECTION, "script": "x.sh"}
     script = registry.make_setup_provider(ComponentRef(type=f"{third_party_setups}:Script", args=args))
     assert vars(script)["groups"] == {"a": ["b"]}
@@ -172,16 +172,14 @@ def test_setup_provider_is_given_what_it_takes_of_every_section(third_party_setu
     assert vars(whatever)["options"] == args
 
 
-def test_setup_provider_is_not_spared_keys_that_it_does_not_know(
-    third_party_setups: str, snapshot: Snapshot
-) -> None:
+def test_unknown_setup_provider_key_is_rejected(third_party_setups: str, snapshot: Snapshot) -> None:
     args = {**OF_SECTION, "script": "x.sh", "scirpt": "y.sh"}
     with pytest.raises(ConfigurationError) as caught:
         registry.make_setup_provider(ComponentRef(type=f"{third_party_setups}:Script", args=args))
     assert caught.value.message == snapshot("third_party_setups:Script", "scirpt")
 
 
-def test_registry_tells_what_a_constructor_raised(third_party_setups: str, snapshot: Snapshot) -> None:
+def test_constructor_exception_is_reported(third_party_setups: str, snapshot: Snapshot) -> None:
     with pytest.raises(ConfigurationError) as caught:
         registry.make_setup_provider(
             ComponentRef(type=f"{third_party_setups}:Picky", args={"script": "x.sh"})
@@ -189,27 +187,25 @@ def test_registry_tells_what_a_constructor_raised(third_party_setups: str, snaps
     assert caught.value.message == snapshot("third_party_setups:Picky", "LookupError", "x.sh")
 
 
-def test_registry_does_not_tell_a_secret_that_a_constructor_raised(
-    third_party_setups: str, snapshot: Snapshot
-) -> None:
+def test_constructor_exception_does_not_leak_secrets(third_party_setups: str, snapshot: Snapshot) -> None:
     with pytest.raises(ConfigurationError) as caught:
         registry.make_setup_provider(ComponentRef(type=f"{third_party_setups}:Shy", args={"password": "pw1"}))
     assert caught.value.message == snapshot("third_party_setups:Shy", "LookupError")
 
 
-def test_registry_tells_what_an_import_raised(third_party_setups: str, snapshot: Snapshot) -> None:
+def test_import_exception_is_reported(third_party_setups: str, snapshot: Snapshot) -> None:
     assert refused(ComponentRef(type="third_party_broken:Any")).message == snapshot(
         "third_party_broken:Any", "ZeroDivisionError"
     )
 
 
-def test_provider_without_tables_has_no_keys_to_check(third_party: str, third_party_setups: str) -> None:
+def test_provider_without_a_schema_has_no_keys_to_check(third_party: str, third_party_setups: str) -> None:
     assert registry.load_key_tables(f"{third_party}:Mine") is not None
     assert registry.load_key_tables(f"{third_party_setups}:Keyless") is None
     assert registry.setup_keys(f"{third_party_setups}:Script") is None
 
 
-def test_record_with_two_places_is_refused_as_in_a_file(snapshot: Snapshot) -> None:
+def test_record_with_conflicting_endpoints_is_rejected(snapshot: Snapshot) -> None:
     """The password of one would be sent to the other."""
     args = {"os_cloud": "mine", "auth_url": "https://elsewhere.example/v3"}
     assert refused(ComponentRef(type="openstack", args=args)).message == snapshot(
@@ -217,7 +213,7 @@ def test_record_with_two_places_is_refused_as_in_a_file(snapshot: Snapshot) -> N
     )
 
 
-def test_provider_made_of_a_record_takes_nothing_from_the_environment(
+def test_provider_created_from_a_record_ignores_the_environment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     source = "from elasticluster.config import environment\n" + THIRD_PARTY.replace(
@@ -231,7 +227,7 @@ def test_provider_made_of_a_record_takes_nothing_from_the_environment(
     assert vars(registry.cloud_class(ref.type)("http://x"))["url"] == "http://mine"
 
 
-def test_description_of_a_provider_says_where_its_cloud_is_also_if_the_environment_does(
+def test_provider_reference_includes_the_region_from_the_environment(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     for name in ("EC2_URL", "EC2_ACCESS_KEY", "AWS_REGION", "AWS_DEFAULT_REGION"):
@@ -248,7 +244,7 @@ def test_description_of_a_provider_says_where_its_cloud_is_also_if_the_environme
     assert registry.build_provider_ref(made) == ComponentRef(type="ec2_boto", args=expected)
 
 
-def test_class_of_a_shipped_cloud_is_where_older_programs_look_for_it() -> None:
+def test_bundled_providers_keep_their_legacy_import_paths() -> None:
     for name, path in registry.CLOUDS.items():
         module, _, found = path.partition(":")
         assert registry.cloud_class(name).__name__ == found

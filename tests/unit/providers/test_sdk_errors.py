@@ -83,7 +83,7 @@ def fail(tmp_path, monkeypatch):
         ("clouds.yaml", {}, "clouds: {c: {api_timeout: soon, auth: {auth_url: 'URL', token: t}}}"),
     ],
 )
-def test_unusable_credentials(fail, cloud, variables, content):
+def test_unusable_credentials_raise_an_error_with_a_hint(fail, cloud, variables, content):
     error = fail(cloud, variables, content)
     assert isinstance(error, CredentialsError)
     assert error.hint
@@ -91,13 +91,13 @@ def test_unusable_credentials(fail, cloud, variables, content):
 
 @pytest.mark.parametrize("body", [b"<html><body>Sign in</body></html>", b"[]", b"\xff"])
 @pytest.mark.parametrize("cloud", ["aws", "google", "keystone", "docker"])
-def test_response_from_another_kind_of_server(fail, cloud, body):
+def test_response_from_the_wrong_server_raises_a_provider_error(fail, cloud, body):
     login = {"type": "authorized_user", "client_id": "c", "client_secret": PRIVATE, "refresh_token": "r"}
     error = fail(cloud, KEYS, json.dumps(login) if cloud == "google" else "", body)
     assert error.exit_code in {os.EX_UNAVAILABLE, os.EX_NOPERM}
 
 
-def test_bug_in_our_code_is_not_disguised(closed_port):
+def test_internal_bug_is_not_wrapped_as_a_provider_error(closed_port):
     provider = BotoCloudProvider(f"http://127.0.0.1:{closed_port}", "us-east-1", "key", PRIVATE)
     with pytest.raises(KeyError):
         provider._cloud.call("list instances", lambda _: {}["typo"])

@@ -15,7 +15,7 @@ from elasticluster.providers.ssh import accounts, checks
         (["10.0.2.15/24"], ["10.0.2.15/24"], "", None),
     ],
 )
-def test_address_is_one_that_the_other_hosts_can_reach(first, second, network, chosen):
+def test_chosen_address_is_reachable_from_other_hosts(first, second, network, chosen):
     addresses = {"a": dict.fromkeys(first, "eth0"), "b": dict.fromkeys(second, "eth0")}
     assert checks.choose_addresses(addresses, {"a": "10.2.0.1", "b": "b"}, network).get("a") == chosen
 
@@ -37,7 +37,7 @@ def test_ids_must_agree_on_all_hosts(table, ids, conflicts):
     assert [host for host, _ in accounts.find_id_conflicts(facts)] == ["b"] * conflicts
 
 
-def test_host_is_compared_with_hosts_that_have_conflicts_themselves():
+def test_id_conflicts_are_checked_against_all_hosts():
     users = {"a": {"ann": 1001}, "b": {"ann": 1002, "bob": 1003}, "c": {"eve": 1003}}
     facts = {host: {"users": ids, "groups": {}} for host, ids in users.items()}
     assert "belongs to bob on b" in dict(accounts.find_id_conflicts(facts))["c"]
@@ -48,12 +48,12 @@ def test_new_user_needs_a_free_gid():
     assert "project" in next(checks.find_conflicts(facts, Footprint(users={"ann": 2000})))
 
 
-def test_hosts_that_share_home_need_the_same_login_user():
+def test_shared_home_requires_the_same_login_user_on_all_hosts():
     assert [host for host, _ in checks.find_login_conflicts({"a": "me", "b": "root", "c": "me"})] == ["b"]
     assert not [*checks.find_login_conflicts({})]
 
 
-def test_setup_may_not_change_the_uid_of_an_existing_user():
+def test_setup_cannot_change_an_existing_uid():
     facts = {"path_conflicts": {}, "users": {"ann": 1001}, "groups": {}}
     assert not [*checks.find_conflicts(facts, Footprint(users={"ann": 1001, "bob": 2000}))]
     assert "ann" in next(checks.find_conflicts(facts, Footprint(users={"ann": 2000})))
@@ -67,6 +67,6 @@ def test_two_names_for_one_host_are_detected():
 @pytest.mark.parametrize(
     ("groups", "conflicts"), [({"lab": 3000}, 0), ({"lab": 3001}, 1), ({"new": 3000}, 1)]
 )
-def test_group_must_match_the_groups_of_the_host(groups, conflicts):
+def test_requested_group_must_match_existing_host_groups(groups, conflicts):
     facts = {"path_conflicts": {}, "users": {}, "groups": {"lab": 3000}}
     assert len([*checks.find_conflicts(facts, Footprint(groups=groups))]) == conflicts

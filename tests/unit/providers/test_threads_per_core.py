@@ -27,12 +27,12 @@ def get_threads(provider_class, flavor):
         ("c9a-standard-4", 4, "ARM64", None),
     ],
 )
-def test_google_series(name, cpus, architecture, threads):
+def test_google_threads_per_core_depend_on_the_machine_series(name, cpus, architecture, threads):
     flavor = {"name": name, "guestCpus": cpus, "memoryMb": 2048, "architecture": architecture}
     assert get_threads(GoogleCloudProvider, flavor) == threads
 
 
 @pytest.mark.parametrize(("value", "threads"), [("2", 2), ("1", None), ("two", None), (None, None)])
-def test_openstack_extra_specs(value, threads):
+def test_openstack_threads_per_core_come_from_extra_specs(value, threads):
     flavor = Flavor(vcpus=4, ram=2048, extra_specs={"hw:cpu_threads": value} if value else {})
     assert get_threads(OpenStackCloudProvider, flavor) == threads

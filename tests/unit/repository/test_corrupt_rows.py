@@ -11,7 +11,7 @@ from elasticluster.repository import SqlRepository
 
 
 @pytest.mark.parametrize("damage", ["document = '{'", "document = '{}'", "version = 0"])
-def test_hint_deletes_only_the_corrupt_cluster(tmp_path, damage):
+def test_suggested_sql_deletes_only_the_corrupt_cluster(tmp_path, damage):
     repository = SqlRepository(f"sqlite:///{tmp_path}/db", str(tmp_path))
     for name in ("bad", "good"):
         repository.save_or_update(Cluster(name, repository=repository))

@@ -27,13 +27,13 @@ def store(where, name="slurm"):
 
 
 @pytest.mark.parametrize("name", [name for name in repository.__all__ if name.endswith("Repository")])
-def test_repository_is_a_name_of_the_package_itself(name):
+def test_repository_classes_are_exported_by_the_package(name):
     found = getattr(elasticluster, name)
     assert found is getattr(repository, name)
     assert issubclass(found, AbstractClusterRepository)
 
 
-def test_name_of_2016_is_the_repository_of_pickles():
+def test_cluster_repository_is_an_alias_for_pickle_repository():
     assert repository.ClusterRepository is PickleRepository
 
 
@@ -57,7 +57,7 @@ def test_each_repository_writes_its_format(tmp_path, kind, file):
     assert list(tmp_path.iterdir()) == []
 
 
-def test_one_repository_reads_all_formats(tmp_path):
+def test_multi_disk_repository_reads_all_formats(tmp_path):
     for kind in (JsonRepository, YamlRepository, PickleRepository):
         store(kind(str(tmp_path)), kind.__name__)
     every = MultiDiskRepository(str(tmp_path), default_store="pickle")
@@ -69,13 +69,13 @@ def test_one_repository_reads_all_formats(tmp_path):
         YamlRepository(str(tmp_path)).get("new")
 
 
-def test_unknown_format_is_refused_at_once(tmp_path, snapshot: Snapshot):
+def test_unknown_format_is_rejected_immediately(tmp_path, snapshot: Snapshot):
     with pytest.raises(ConfigurationError) as caught:
         MultiDiskRepository(str(tmp_path), "xml")
     assert caught.value.message == snapshot("xml")
 
 
-def test_cluster_is_converted_by_object_or_by_name(tmp_path, snapshot: Snapshot):
+def test_migrate_cluster_accepts_an_object_or_a_name(tmp_path, snapshot: Snapshot):
     every = MultiDiskRepository(str(tmp_path))
     cluster = store(every)
     assert every.migrate_cluster(cluster, "json", dry_run=True).needed
@@ -88,6 +88,6 @@ def test_cluster_is_converted_by_object_or_by_name(tmp_path, snapshot: Snapshot)
         YamlRepository(str(tmp_path)).migrate_cluster("slurm", "json")
 
 
-def test_clusters_have_one_owner_whatever_their_format(tmp_path):
+def test_owner_id_is_independent_of_the_storage_format(tmp_path):
     kinds = (JsonRepository, YamlRepository, PickleRepository, MultiDiskRepository)
     assert len({kind(str(tmp_path)).owner for kind in kinds}) == 1

@@ -30,7 +30,7 @@ def store(where, name="slurm"):
     return cluster
 
 
-def test_cluster_in_a_database_is_stored_found_and_forgotten(clusters, tmp_path):
+def test_cluster_can_be_stored_loaded_and_deleted(clusters, tmp_path):
     made = store(clusters)
     store(clusters, "another")
     again = SqlRepository(f"sqlite:///{tmp_path}/clusters.db")
@@ -41,12 +41,12 @@ def test_cluster_in_a_database_is_stored_found_and_forgotten(clusters, tmp_path)
         clusters.get("slurm")
 
 
-def test_two_ways_to_the_same_database_have_one_owner(clusters, tmp_path):
+def test_owner_id_is_determined_by_the_database(clusters, tmp_path):
     assert SqlRepository(f"sqlite:///{tmp_path}/clusters.db").owner == clusters.owner
     assert SqlRepository(f"sqlite:///{tmp_path}/others.db").owner != clusters.owner
 
 
-def test_another_computer_learns_the_host_keys(clusters, tmp_path):
+def test_host_keys_are_synced_to_other_clients(clusters, tmp_path):
     cluster = store(clusters)
     node = cluster.get_node_by_name("compute001")
     node.record = replace(node.record, host_keys=("ssh-ed25519 AAAA",), private_ip="10.0.0.7")
@@ -58,7 +58,7 @@ def test_another_computer_learns_the_host_keys(clusters, tmp_path):
     assert "ssh-ed25519 AAAA" in known.read_text()
 
 
-def test_another_computer_learns_what_has_changed(clusters, tmp_path):
+def test_host_key_and_address_changes_are_synced_to_other_clients(clusters, tmp_path):
     cluster = store(clusters)
     elsewhere = SqlRepository(f"sqlite:///{tmp_path}/clusters.db", str(tmp_path / "elsewhere"))
     node = cluster.get_node_by_name("compute001")
@@ -69,7 +69,7 @@ def test_another_computer_learns_what_has_changed(clusters, tmp_path):
         assert known.read_text() == f"compute001,{address} ssh-ed25519 {key}\n"
 
 
-def test_known_hosts_are_left_to_the_command_that_works_on_the_cluster(clusters, tmp_path):
+def test_known_hosts_is_not_rewritten_while_the_cluster_is_locked(clusters, tmp_path):
     cluster = store(clusters)
     node = cluster.get_node_by_name("compute001")
     node.record = replace(node.record, host_keys=("ssh-ed25519 AAAA",), private_ip="10.0.0.7")
@@ -92,14 +92,14 @@ def test_known_hosts_are_left_to_the_command_that_works_on_the_cluster(clusters,
         os.waitpid(child, 0)
 
 
-def test_there_are_no_files_to_convert(clusters, snapshot: Snapshot):
+def test_migrate_cluster_is_rejected_for_a_database(clusters, snapshot: Snapshot):
     with pytest.raises(UsageError) as caught:
         clusters.migrate_cluster(store(clusters))
     assert caught.value.message == snapshot(clusters.place)
 
 
 @pytest.mark.parametrize("configured", [True, False])
-def test_storage_path_may_be_a_database(tmp_path, configured):
+def test_storage_path_can_be_a_database_url(tmp_path, configured):
     url = f"sqlite:///{tmp_path}/clusters.db"
     (tmp_path / "config").write_text(f"[storage]\nstorage_path={url}\n" if configured else "")
     creator = make_creator(str(tmp_path / "config"), None if configured else url)
@@ -108,20 +108,20 @@ def test_storage_path_may_be_a_database(tmp_path, configured):
     assert repository.place == url
 
 
-def test_storage_path_is_a_folder_else(tmp_path):
+def test_directory_storage_path_uses_a_disk_repository(tmp_path):
     (tmp_path / "config").write_text("")
     repository = make_creator(str(tmp_path / "config"), str(tmp_path)).create_repository()
     assert isinstance(repository, MultiDiskRepository)
 
 
-def test_command_line_lists_a_database(clusters, tmp_path):
+def test_list_command_reads_from_a_database(clusters, tmp_path):
     store(clusters)
     done = command_line(tmp_path, "", "-s", f"sqlite:///{tmp_path}/clusters.db", "list")
     assert (done.returncode, done.stderr) == (0, "")
     assert "slurm\n-----\n" in done.stdout
 
 
-def test_missing_extra_is_one_clear_line(tmp_path, snapshot: Snapshot):
+def test_missing_sqlalchemy_produces_an_install_hint(tmp_path, snapshot: Snapshot):
     lacking = "sys.modules['sqlalchemy'] = None;"
     done = command_line(tmp_path, lacking, "-s", f"sqlite:///{tmp_path}/clusters.db", "list")
     assert done.returncode == 78

@@ -34,7 +34,7 @@ def store(where, name="slurm"):
     return cluster
 
 
-def test_cluster_of_a_third_partys_repository_comes_back_whole(table):
+def test_cluster_round_trips_through_a_third_party_repository(table):
     made = store(table)
     store(table, "another")
     assert reopen(table).get("slurm").record == made.record
@@ -44,13 +44,13 @@ def test_cluster_of_a_third_partys_repository_comes_back_whole(table):
         table.get("slurm")
 
 
-def test_database_of_the_example_is_for_its_owner_only_in_any_folder(table, tmp_path):
+def test_example_database_is_private_even_in_a_public_directory(table, tmp_path):
     (tmp_path / "table").mkdir(mode=0o755)
     store(table)
     assert (tmp_path / "table" / "clusters.db").stat().st_mode & 0o077 == 0
 
 
-def test_engine_stores_and_forgets_by_the_four_methods(table):
+def test_engine_stores_and_deletes_through_the_four_required_methods(table):
     record = store(table).record
     changed = record.with_nodes(replace(record.nodes[0], instance_id="i-1"))
     table.store.journal(changed, ["compute001"])
@@ -62,7 +62,7 @@ def test_engine_stores_and_forgets_by_the_four_methods(table):
     assert reopen(table).store.names() == []
 
 
-def test_files_are_kept_where_the_repository_says(table, tmp_path):
+def test_key_files_are_stored_in_the_repository_directory(table, tmp_path):
     record = store(table).record
     key = table.store.key_pair(record)
     assert Path(key.private_path).parent == tmp_path / "table"
@@ -71,7 +71,7 @@ def test_files_are_kept_where_the_repository_says(table, tmp_path):
     assert [path.name for path in (tmp_path / "table").iterdir()] == ["clusters.db"]
 
 
-def test_files_of_a_repository_without_a_folder_go_with_the_process():
+def test_repository_without_a_directory_uses_temporary_files():
     class Nowhere(AbstractClusterRepository):
         def save_or_update(self, cluster): ...
 
@@ -99,7 +99,7 @@ def test_files_of_a_repository_without_a_folder_go_with_the_process():
         ({"version": 1, "cluster": 7}, []),
     ],
 )
-def test_document_that_is_no_cluster_is_refused(table, document, problem, snapshot: Snapshot):
+def test_invalid_cluster_document_is_rejected(table, document, problem, snapshot: Snapshot):
     with pytest.raises(StateError) as caught:
         table.from_document(document, "row 5")
     assert caught.value.message == snapshot("row", "5", *problem)

@@ -53,17 +53,17 @@ def test_conflict_is_reported_once(name, value, problem):
     assert problem in message
 
 
-def test_group_has_one_gid_on_all_kinds():
+def test_group_gid_must_match_across_node_kinds():
     [message] = check({"common_groups": "{lab: {gid: 3001}}"}, common_groups="{lab: {gid: 3000}}")
     assert "3000 and 3001" in message
 
 
-def test_login_user_templates_and_returning_users_are_accepted():
+def test_login_user_templated_names_and_re_added_users_are_accepted():
     groups = "{lab: {gid: '{{ n }}', members: [debian, gone, '{{ x }}']}, b: '{{ b }}', c: {gid: 1}}"
     assert check(common_users="{gone: 2003, x: null}", common_groups=groups, common_admins="x") == []
 
 
-def test_removed_users_are_remembered_until_they_return():
+def test_removed_users_are_tracked_until_added_back():
     cluster, history = CLUSTER, []
     for users in ("{alice: 2001, x: null}", "", "{bob: 2002}"):
         setup = build_setup(users)

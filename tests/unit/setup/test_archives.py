@@ -28,14 +28,12 @@ from elasticluster.setup.systems import catalog
         ("hadoop_replication", "0", "0"),
     ],
 )
-def test_archive_and_checksum_are_checked_before_machines_are_made(
-    name: str, value: Json, problem: str
-) -> None:
+def test_archive_and_checksum_variables_are_validated(name: str, value: Json, problem: str) -> None:
     error = SetupSchema(Settings(groups={})).variable_problem(name, value)
     assert problem in error if problem else not error
 
 
-def test_file_that_does_not_match_its_checksum_is_refused(tmp_path: Path) -> None:
+def test_archive_with_a_checksum_mismatch_is_rejected(tmp_path: Path) -> None:
     archive = tmp_path / "hadoop.tar.gz"
     archive.write_bytes(b"something")
     checksum = f"sha256:{hashlib.sha256(b'something').hexdigest()}"
@@ -49,7 +47,7 @@ def test_file_that_does_not_match_its_checksum_is_refused(tmp_path: Path) -> Non
     assert all(value in error for value in (str(archive), "hadoop_checksum", checksum))
 
 
-def test_more_replicas_than_workers_are_refused() -> None:
+def test_more_replicas_than_workers_are_rejected() -> None:
     system = catalog().groups["hadoop_namenode"]
     error = system.cluster_problem({"hadoop_datanode": 2}, {"hadoop_replication": 3})
     assert all(value in error for value in ("hadoop_replication=3", "2", "hadoop_datanode"))
@@ -61,7 +59,7 @@ def test_more_replicas_than_workers_are_refused() -> None:
     ("group", "role", "known"),
     [("pbspro_master", "pbspro", "23.06.06"), ("pvfs2_meta", "orangefs", "2.10.1")],
 )
-def test_release_that_cannot_be_checked_is_refused(group: str, role: str, known: str) -> None:
+def test_unknown_version_without_a_checksum_is_rejected(group: str, role: str, known: str) -> None:
     system = catalog().groups[group]
     other = {f"{role}_version": "2.9.8"}
     assert system.cluster_problem({}, {}) == ""

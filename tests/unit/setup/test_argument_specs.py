@@ -25,6 +25,6 @@ def test_list_accepts_numeric_choices(monkeypatch):
 
 
 @pytest.mark.parametrize("users", [{"alice": 0}, {"root": 2001}])
-def test_uid_0_belongs_to_root(users):
+def test_uid_0_is_reserved_for_root(users):
     with pytest.raises(ValueError, match="root"):
         validate_contents("common_users", users, {})

@@ -9,17 +9,17 @@ import pytest
 from elasticluster.setup.arguments import check_arguments, drop_filters, resolve_paths, split
 
 
-def test_playbooks_are_told_from_options_wherever_they_stand() -> None:
+def test_playbooks_are_separated_from_options_in_any_order() -> None:
     given = ["a.yml", "-bl", "node 1", "--tags", "x", "b.yml", "--diff", "-e@v.yml", "--become"]
     options = ["--become", "--limit=node 1", "--tags=x", "--diff", "--extra-vars=@v.yml", "--become"]
     assert split(given) == (options, ["a.yml", "b.yml"])
 
 
-def test_arguments_that_ansible_does_not_know_are_left_to_it() -> None:
+def test_unknown_arguments_are_passed_through_to_ansible() -> None:
     assert split(["--frob", "a.yml"]) == (["--frob", "a.yml"], [])
 
 
-def test_arguments_that_leave_something_out_are_found() -> None:
+def test_drop_filters_removes_options_that_limit_the_run() -> None:
     given = [
         "-C",
         "-l",
@@ -52,7 +52,7 @@ def test_arguments_that_leave_something_out_are_found() -> None:
         (("-e", "x=@no", "-i", "host,", "--tags", "no", "-M", "/:~", "/"), ""),
     ],
 )
-def test_arguments_that_ansible_cannot_work_with(given: tuple[str, ...], problem: str) -> None:
+def test_unusable_ansible_arguments_are_rejected(given: tuple[str, ...], problem: str) -> None:
     error = check_arguments(given)
     assert problem in error if problem else not error
 
@@ -77,5 +77,5 @@ def test_arguments_that_ansible_cannot_work_with(given: tuple[str, ...], problem
         ("ansible_remote_user", "me", "me"),
     ],
 )
-def test_path_in_the_configuration_begins_at_its_file(key: str, text: str, there: str) -> None:
+def test_paths_resolve_relative_to_the_config_file(key: str, text: str, there: str) -> None:
     assert resolve_paths(key, text, Path("/conf")) == there

@@ -43,7 +43,7 @@ def of_compute(settings: Settings, **variables: Any) -> str:
     return image_digest(replace(settings, kind_vars=kind_vars), "compute")
 
 
-def test_key_is_the_same_again(settings: Settings) -> None:
+def test_image_key_is_deterministic(settings: Settings) -> None:
     key = image_digest(settings, "compute")
     assert key
     assert image_digest(settings, "compute") == key
@@ -53,18 +53,18 @@ def test_kinds_in_different_groups_have_different_keys(settings: Settings) -> No
     assert image_digest(settings, "frontend") != image_digest(settings, "compute")
 
 
-def test_kinds_that_differ_in_name_only_have_the_same_key() -> None:
+def test_kinds_differing_only_in_name_share_a_key() -> None:
     settings = Settings(groups={"big": ("slurm_worker",), "small": ("slurm_workers", "slurm_worker")})
     assert image_digest(settings, "big") == image_digest(settings, "small")
 
 
-def test_order_and_spelling_of_variables_make_no_difference(with_variables: Settings) -> None:
+def test_key_ignores_variable_order_and_formatting(with_variables: Settings) -> None:
     given = {"slurm_conf": "{MinJobAge: 7, KillWait: 60}", "common_packages": "[vim, tmux]"}
     other = replace(with_variables, kind_vars={"compute": given})
     assert image_digest(other, "compute") == image_digest(with_variables, "compute")
 
 
-def test_value_of_a_variable_of_the_roles_makes_a_difference(with_variables: Settings) -> None:
+def test_key_depends_on_role_variable_values(with_variables: Settings) -> None:
     assert of_compute(with_variables, slurm_mpi="no") != of_compute(with_variables)
 
 
@@ -93,7 +93,7 @@ def test_key_covers_the_contents_of_local_files(tmp_path):
     assert len(keys) == 2
 
 
-def test_package_lists_include_the_defaults_of_an_empty_list():
+def test_empty_package_list_falls_back_to_the_defaults():
     settings = Settings(groups={"a": ("conda",), "b": ("conda",)})
     variables = {"a": {"common_packages": "vim,bc"}, "b": {"conda_packages": "r-base"}}
     settings = replace(settings, kind_vars=variables)
@@ -104,11 +104,11 @@ def test_package_lists_include_the_defaults_of_an_empty_list():
 
 
 @pytest.mark.parametrize("variables", [{"common_users": "{alice: 2001}"}, {"common_packages": "vim"}])
-def test_role_that_declares_nothing_depends_on_every_variable(own, variables):
+def test_role_without_a_declaration_depends_on_every_variable(own, variables):
     assert of_compute(own, **variables) != of_compute(own)
 
 
-def test_custom_role_depends_only_on_what_it_declares(own, tmp_path):
+def test_custom_role_depends_only_on_its_declared_inputs(own, tmp_path):
     (tmp_path / "own/meta/image.yml").write_text("{variables: [own_version], files: []}")
     before = of_compute(own)
     (tmp_path / "own/tasks/main.yml").write_text("[] #")
@@ -133,7 +133,7 @@ def test_cache_omits_common_packages(with_variables):
     "change",
     [{"before": "/a.yml"}, {"playbook": "/a.yml"}, {"extra_args": ("-e", "a=b")}, {"command": ("a",)}],
 )
-def test_nothing_is_cached_if_something_else_can_change_the_installation(settings, change):
+def test_settings_that_can_alter_the_installation_disable_caching(settings, change):
     assert restrict_to_cacheable(replace(settings, **change)) is None
 
 
@@ -147,7 +147,7 @@ def test_nothing_is_cached_if_something_else_can_change_the_installation(setting
         ({"common_ca_certificate": __file__}, None),
     ],
 )
-def test_cache_stops_at_custom_packages_user_files_and_urls(variables, cached):
+def test_cache_excludes_custom_packages_user_files_and_urls(variables, cached):
     settings = Settings(groups={"compute": ("conda", "slurm_worker")}, kind_vars={"compute": variables})
     assert restrict_to_cacheable(settings).groups.get("compute") == cached
 
@@ -162,24 +162,22 @@ def test_custom_role_is_cached_only_if_it_opts_in(own, tmp_path, declaration, ca
 
 
 @pytest.mark.parametrize("name", ["my_own", "ansible_python_interpreter", "slurm_munge_key"])
-def test_variable_makes_no_difference_that_the_roles_do_not_know_or_that_is_secret(
-    with_variables: Settings, name: str
-) -> None:
+def test_key_ignores_unknown_and_secret_variables(with_variables: Settings, name: str) -> None:
     assert of_compute(with_variables, **{name: "0" * 64}) == of_compute(with_variables)
 
 
-def test_older_name_of_a_variable_is_as_good_as_the_present_one(with_variables: Settings) -> None:
+def test_legacy_and_current_variable_names_produce_the_same_key(with_variables: Settings) -> None:
     older = of_compute(with_variables, disable_selinux="yes")
     assert older == of_compute(with_variables, common_disable_selinux="yes")
     assert older != of_compute(with_variables)
 
 
-def test_variable_of_another_kind_makes_no_difference(with_variables: Settings) -> None:
+def test_key_ignores_variables_for_other_kinds(with_variables: Settings) -> None:
     other = replace(with_variables, kind_vars={**VARIABLES, "frontend": {"common_packages": "nano"}})
     assert image_digest(other, "compute") == image_digest(with_variables, "compute")
 
 
-def test_files_of_a_role_make_a_difference_to_the_kinds_that_have_it(own: Settings, tmp_path: Path) -> None:
+def test_role_files_affect_only_kinds_that_use_the_role(own: Settings, tmp_path: Path) -> None:
     before = {kind: image_digest(own, kind) for kind in own.groups}
     (tmp_path / "own/tasks/main.yml").write_text("[] #")
     changed = image_digest(own, "compute")
@@ -189,14 +187,14 @@ def test_files_of_a_role_make_a_difference_to_the_kinds_that_have_it(own: Settin
 
 
 @pytest.mark.parametrize("file", ["README.md", "tasks/__pycache__/one.pyc", "../other/tasks/main.yml"])
-def test_file_that_takes_no_part_makes_no_difference(own: Settings, tmp_path: Path, file: str) -> None:
+def test_key_ignores_unrelated_role_files(own: Settings, tmp_path: Path, file: str) -> None:
     before = image_digest(own, "compute")
     (tmp_path / "own" / file).parent.mkdir(parents=True, exist_ok=True)
     (tmp_path / "own" / file).write_text("#")
     assert image_digest(own, "compute") == before
 
 
-def test_nothing_can_be_prepared_where_a_playbook_of_ones_own_runs_instead(settings: Settings) -> None:
+def test_custom_main_playbook_disables_baking(settings: Settings) -> None:
     assert image_digest(replace(settings, playbook="/mine.yml"), "compute") == ""
     assert image_digest(replace(settings, before="/mine.yml", after="/mine.yml"), "compute") == image_digest(
         settings, "compute"

@@ -7,7 +7,7 @@ from elasticluster.model import Failure, Layer, SetupResult
 from elasticluster.providers import ansible_provider
 
 
-def test_only_later_failures_of_dependent_nodes_are_attributed_to_the_controller(monkeypatch):
+def test_only_later_dependent_failures_are_blamed_on_the_controller(monkeypatch):
     tasks = {
         "engine001": "disk",
         "head001": "pip",

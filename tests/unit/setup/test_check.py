@@ -33,46 +33,44 @@ def with_variables(settings: Settings, **variables: Any) -> Settings:
     return replace(settings, kind_vars={"frontend": variables, "compute": variables})
 
 
-def test_check_passes_what_is_right(settings: Settings, cluster: ClusterRecord) -> None:
+def test_valid_setup_passes_the_check(settings: Settings, cluster: ClusterRecord) -> None:
     check_setup(with_variables(settings, slurm_partition="jobs", ansible_port="2222"), cluster)
 
 
 @pytest.mark.parametrize("alias", ["slurm_clients", "slurm_workers"])
-def test_older_group_names_are_right_too(cluster: ClusterRecord, alias: str) -> None:
+def test_legacy_group_names_are_accepted(cluster: ClusterRecord, alias: str) -> None:
     check_setup(with_groups(frontend=["slurm_master"], compute=[alias]), cluster)
 
 
-def test_group_of_the_manuals_that_is_not_shipped_is_refused(
-    cluster: ClusterRecord, snapshot: Snapshot
-) -> None:
+def test_documented_but_unbundled_group_is_rejected(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["slurm_master", "kubernetes_master"], compute=["slurm_worker"])
     assert problem(settings, cluster) == snapshot("[setup/slurm]", "kubernetes_master", "common_packages")
 
 
-def test_unknown_group_is_refused_with_the_nearest(cluster: ClusterRecord, snapshot: Snapshot) -> None:
+def test_unknown_group_is_rejected_with_a_suggestion(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["slurm_master"], compute=["slurm_client_s"])
     assert problem(settings, cluster) == snapshot("[setup/slurm]", "slurm_client_s", "slurm_clients")
 
 
-def test_every_problem_is_named(cluster: ClusterRecord, snapshot: Snapshot) -> None:
+def test_all_problems_are_reported(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_variables(with_groups(frontend=["abc"]), slurm_mip="1")
     assert problem(settings, cluster) == snapshot(
         "[setup/slurm]", "3", "compute", "abc", SHIPPED, "slurm_mip", "frontend", "slurm_mpi"
     )
 
 
-def test_workers_without_a_master_are_refused(cluster: ClusterRecord, snapshot: Snapshot) -> None:
+def test_workers_without_a_master_are_rejected(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["slurm_worker"], compute=["slurm_worker"])
     assert problem(settings, cluster) == snapshot("[setup/slurm]", "slurm_master", "slurm")
 
 
-def test_two_masters_are_refused(cluster: ClusterRecord, snapshot: Snapshot) -> None:
+def test_two_masters_are_rejected(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["slurm_worker"], compute=["slurm_master"])
     assert problem(settings, cluster) == snapshot("[setup/slurm]", "slurm_master", "2", "compute")
 
 
 @pytest.mark.parametrize("others", [("compute001", "compute002"), ()])
-def test_cluster_cannot_do_without_its_master(
+def test_cluster_requires_a_master_node(
     settings: Settings, cluster: ClusterRecord, others: tuple[str, ...], snapshot: Snapshot
 ) -> None:
     assert problem(settings, cluster.without({"frontend001", *others})) == snapshot(
@@ -80,12 +78,12 @@ def test_cluster_cannot_do_without_its_master(
     )
 
 
-def test_master_that_is_about_to_leave_does_not_count(settings: Settings, cluster: ClusterRecord) -> None:
+def test_leaving_master_is_not_counted(settings: Settings, cluster: ClusterRecord) -> None:
     leaving = replace(cluster.nodes[0], state=NodeState.LEAVING)
     assert "not 0" in problem(settings, cluster.with_nodes(leaving))
 
 
-def test_cluster_can_do_without_workers(settings: Settings, cluster: ClusterRecord) -> None:
+def test_cluster_without_workers_is_accepted(settings: Settings, cluster: ClusterRecord) -> None:
     check_setup(settings, cluster.without({"compute001", "compute002"}))
 
 
@@ -97,7 +95,7 @@ def test_kind_without_nodes_needs_no_groups(
     assert problem(settings, cluster.without({"compute001"})) == snapshot("compute")
 
 
-def test_cluster_without_any_nodes_is_checked_by_its_kinds(
+def test_empty_cluster_is_checked_using_its_node_kinds(
     settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     settings = replace(settings, groups={"frontend": ("slurm_master",)})
@@ -105,7 +103,7 @@ def test_cluster_without_any_nodes_is_checked_by_its_kinds(
     assert problem(settings, empty) == snapshot("compute")
 
 
-def test_misspelt_variable_is_refused_with_the_nearest(
+def test_misspelled_variable_is_rejected_with_a_suggestion(
     settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     assert problem(with_variables(settings, slurm_partitoin="x"), cluster) == snapshot(
@@ -113,15 +111,15 @@ def test_misspelt_variable_is_refused_with_the_nearest(
     )
 
 
-def test_wrong_value_is_refused(settings: Settings, cluster: ClusterRecord, snapshot: Snapshot) -> None:
+def test_invalid_variable_value_is_rejected(
+    settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
+) -> None:
     assert problem(with_variables(settings, slurm_maxjobcount="many"), cluster) == snapshot(
         "[setup/slurm]", "slurm_maxjobcount", "frontend", "compute", "many"
     )
 
 
-def test_groups_and_variables_of_own_playbooks_are_let_through(
-    cluster: ClusterRecord, tmp_path: Path
-) -> None:
+def test_custom_playbook_groups_and_variables_are_accepted(cluster: ClusterRecord, tmp_path: Path) -> None:
     playbook = tmp_path / "mine.yml"
     playbook.write_text(PLAYBOOK)
     groups = {"frontend": ("my_group", "kubernetes_master"), "compute": ("other",)}
@@ -129,9 +127,7 @@ def test_groups_and_variables_of_own_playbooks_are_let_through(
     check_setup(settings, cluster)
 
 
-def test_own_playbook_beside_ours_does_not_make_up_for_a_master(
-    cluster: ClusterRecord, tmp_path: Path
-) -> None:
+def test_master_is_still_required_with_an_extra_playbook(cluster: ClusterRecord, tmp_path: Path) -> None:
     (tmp_path / "after.yml").write_text(PLAYBOOK)
     settings = replace(
         with_groups(frontend=["mine"], compute=["slurm_worker"]), after=str(tmp_path / "after.yml")
@@ -139,7 +135,7 @@ def test_own_playbook_beside_ours_does_not_make_up_for_a_master(
     assert "'slurm_master'" in problem(settings, cluster)
 
 
-def test_misspelt_variable_is_refused_beside_own_playbooks_too(
+def test_misspelled_variable_is_still_rejected_with_an_extra_playbook(
     settings: Settings, cluster: ClusterRecord, tmp_path: Path, snapshot: Snapshot
 ) -> None:
     (tmp_path / "after.yml").write_text(PLAYBOOK)
@@ -147,7 +143,7 @@ def test_misspelt_variable_is_refused_beside_own_playbooks_too(
     assert problem(settings, cluster) == snapshot("slurm_partition")
 
 
-def test_missing_playbook_is_refused(settings: Settings, cluster: ClusterRecord, snapshot: Snapshot) -> None:
+def test_missing_playbook_is_rejected(settings: Settings, cluster: ClusterRecord, snapshot: Snapshot) -> None:
     assert problem(replace(settings, before="/no/such.yml"), cluster) == snapshot(
         "[setup/slurm]", "/no/such.yml"
     )
@@ -164,7 +160,7 @@ def test_missing_playbook_is_refused(settings: Settings, cluster: ClusterRecord,
         ("- hosts: \0\n", ["#x0000"]),
     ],
 )
-def test_playbook_that_ansible_would_refuse_is_refused(
+def test_invalid_playbook_is_rejected(
     settings: Settings,
     cluster: ClusterRecord,
     tmp_path: Path,
@@ -179,9 +175,7 @@ def test_playbook_that_ansible_would_refuse_is_refused(
     assert message == snapshot("[setup/slurm]", path, *wrong)
 
 
-def test_playbook_that_is_no_text_is_refused(
-    settings: Settings, cluster: ClusterRecord, tmp_path: Path
-) -> None:
+def test_non_utf8_playbook_is_rejected(settings: Settings, cluster: ClusterRecord, tmp_path: Path) -> None:
     path = tmp_path / "mine.yml"
     path.write_bytes(b"- hosts: \xff\n")
     assert "'utf-8' codec" in problem(replace(settings, after=str(path)), cluster)
@@ -195,7 +189,7 @@ def test_playbook_that_is_no_text_is_refused(
         "$ANSIBLE_VAULT;1.1;AES256\n6162\n",
     ],
 )
-def test_playbook_that_only_ansible_understands_is_let_through(
+def test_playbook_with_ansible_specific_syntax_is_accepted(
     settings: Settings, cluster: ClusterRecord, tmp_path: Path, text: str
 ) -> None:
     path = tmp_path / "mine.yml"
@@ -203,7 +197,7 @@ def test_playbook_that_only_ansible_understands_is_let_through(
     check_setup(replace(settings, after=str(path)), cluster)
 
 
-def test_setup_made_in_python_has_no_section(
+def test_error_omits_the_section_for_a_setup_created_in_python(
     settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     cluster = replace(cluster, setup=replace(cluster.setup, section=""))
@@ -211,15 +205,13 @@ def test_setup_made_in_python_has_no_section(
     assert message == snapshot("ansible_module_dir", "/no/such")
 
 
-def test_more_replicas_than_workers_are_refused(cluster: ClusterRecord, snapshot: Snapshot) -> None:
+def test_more_replicas_than_workers_are_rejected(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["hadoop_master"], compute=["hadoop_worker"])
     said = problem(with_variables(settings, hadoop_replication="5"), cluster)
     assert said == snapshot("hadoop_replication=5", "2", "hadoop_datanode")
 
 
-def test_archive_that_is_missing_is_told_though_it_has_a_checksum(
-    cluster: ClusterRecord, snapshot: Snapshot
-) -> None:
+def test_missing_archive_is_reported_even_with_a_checksum(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["hadoop_master"], compute=["hadoop_worker"])
     wrong = with_variables(settings, hadoop_archive="/nowhere", hadoop_checksum=f"sha256:{0:064}")
     assert problem(wrong, cluster) == snapshot("/nowhere")
@@ -231,20 +223,20 @@ ORANGEFS = {
 }
 
 
-def test_orangefs_goes_with_slurm(cluster: ClusterRecord) -> None:
+def test_orangefs_can_be_combined_with_slurm(cluster: ClusterRecord) -> None:
     check_setup(with_groups(**ORANGEFS), cluster)
     check_setup(with_groups(frontend=["slurm_master", "pvfs2"], compute=["slurm_worker"]), cluster)
 
 
 @pytest.mark.parametrize("missing", ["pvfs2_meta", "pvfs2_data"])
-def test_orangefs_needs_both_kinds_of_servers(
+def test_orangefs_requires_both_server_types(
     cluster: ClusterRecord, missing: str, snapshot: Snapshot
 ) -> None:
     groups = {kind: [name for name in names if name != missing] for kind, names in ORANGEFS.items()}
     assert problem(with_groups(**groups), cluster) == snapshot("[setup/slurm]", missing)
 
 
-def test_server_that_orangefs_cannot_get_later_is_refused_before_it_is_made(
+def test_adding_an_orangefs_server_after_setup_is_rejected(
     cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     ready = [replace(node, state=NodeState.READY) for node in cluster.nodes]
@@ -256,11 +248,11 @@ def test_server_that_orangefs_cannot_get_later_is_refused_before_it_is_made(
 GLUSTERFS = {"frontend": ["slurm_master", "gluster_client"], "compute": ["slurm_worker", "gluster_data"]}
 
 
-def test_glusterfs_needs_no_variable(cluster: ClusterRecord) -> None:
+def test_glusterfs_requires_no_variables(cluster: ClusterRecord) -> None:
     check_setup(with_groups(**GLUSTERFS), cluster)
 
 
-def test_glusterfs_clients_without_a_server_are_refused(cluster: ClusterRecord, snapshot: Snapshot) -> None:
+def test_glusterfs_clients_without_a_server_are_rejected(cluster: ClusterRecord, snapshot: Snapshot) -> None:
     settings = with_groups(frontend=["glusterfs_client"], compute=["glusterfs_client"])
     assert problem(settings, cluster) == snapshot("[setup/slurm]", "glusterfs_server", "glusterfs")
 
@@ -283,7 +275,7 @@ def test_glusterfs_clients_without_a_server_are_refused(cluster: ClusterRecord, 
         ({"glusterfs_replicas": "0"}, ["glusterfs_replicas", "frontend", "compute", "1", "0"]),
     ],
 )
-def test_servers_that_do_not_fit_the_replicas_are_refused(
+def test_server_count_incompatible_with_replicas_is_rejected(
     cluster: ClusterRecord, variables: dict[str, str], wrong: list[str], snapshot: Snapshot
 ) -> None:
     settings = with_variables(with_groups(**GLUSTERFS), **variables)

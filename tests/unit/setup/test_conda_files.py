@@ -23,7 +23,7 @@ def check(tmp_path):
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
-def test_windows_file_is_read(check, tmp_path, encoding):
+def test_environment_file_exported_on_windows_is_read(check, tmp_path, encoding):
     text = "# café\r\ndependencies:\t\r\n\xa0 - numpy\r\nprefix: C:\\envs\\a\r\n\x1b[0m"
     assert not check((text.replace("\xa0", " ") if encoding == "cp1252" else text).encode(encoding))
     assert read_environment(str(tmp_path / "environment.yml"))["dependencies"] == ["numpy"]
@@ -104,7 +104,7 @@ def test_missing_package_suggests_a_portable_export(spec):
     assert "--from-history" in conda_environment.summarize_error(f"└─ {spec} does not exist")
 
 
-def test_deleted_checkout_of_an_earlier_release_is_noticed(tmp_path):
+def test_deleted_checkout_from_an_earlier_release_is_detected(tmp_path):
     record = tmp_path / "env/lib/python3.12/site-packages/mylib-1.dist-info/direct_url.json"
     record.parent.mkdir(parents=True)
     for directory, is_lost in ((".conda-abc", True), ("env", False)):
@@ -112,5 +112,5 @@ def test_deleted_checkout_of_an_earlier_release_is_noticed(tmp_path):
         assert conda_environment.lacks_checkouts(tmp_path / "env") == is_lost
 
 
-def test_mac_builds_are_recognized_with_spaces(check):
+def test_space_separated_macos_build_specs_are_recognized(check):
     assert check(dependencies=[entry.replace("=", " ") for entry in MAC_BUILDS])

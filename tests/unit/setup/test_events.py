@@ -48,14 +48,14 @@ def read(*events: Any, emit: Listener = ignore) -> PlaybookEvents:
     return run
 
 
-def test_events_are_told_as_they_come() -> None:
+def test_task_events_are_emitted_in_order() -> None:
     emitted: list[Event] = []
     task = {"event": "task", "play": "Slurm", "task": "Work"}
     read(PLAY, task, done("compute001", "changed"), emit=emitted.append)
     assert emitted == [TaskStarted("Slurm", "Work"), TaskDone("compute001", "Work", TaskStatus.CHANGED)]
 
 
-def test_warnings_name_their_nodes() -> None:
+def test_warnings_include_the_node_name() -> None:
     emitted: list[Event] = []
     read(PLAY, end(GOOD) | {"warnings": {"compute001": "its disk is slow"}}, emit=emitted.append)
     assert emitted == [Warned("compute001: its disk is slow")]
@@ -69,7 +69,7 @@ def test_summary_is_emitted_once_for_all_nodes() -> None:
     assert emitted == [Notice("Locked {x} on a, b."), Warned("Hm?")]
 
 
-def test_nodes_whose_checks_passed_are_checked() -> None:
+def test_nodes_passing_their_checks_are_marked_checked() -> None:
     result = read(PLAY, end(GOOD, compute001={"changed": 3})).result(GROUPS, SETTINGS)
     assert result.checked == {"frontend001", "compute001", "compute002"}
     assert result.failures == {}
@@ -77,7 +77,7 @@ def test_nodes_whose_checks_passed_are_checked() -> None:
     assert result.changed == {"frontend001": 0, "compute001": 3, "compute002": 0}
 
 
-def test_failed_check_is_the_failure_of_its_node_only(snapshot: Snapshot) -> None:
+def test_failed_check_fails_only_its_node(snapshot: Snapshot) -> None:
     checks = GOOD | {"slurm_worker": {"compute001": "no answer in 60 seconds", "compute002": ""}}
     result = read(PLAY, end(checks)).result(GROUPS, SETTINGS)
     assert result.failures == {
@@ -92,14 +92,14 @@ def test_group_without_a_check_is_not_verified() -> None:
     assert result.failures == {}
 
 
-def test_group_of_which_a_node_was_not_checked_is_not_verified() -> None:
+def test_group_with_an_unchecked_node_is_not_verified() -> None:
     result = read(PLAY, end(GOOD | {"slurm_worker": {"compute001": ""}})).result(GROUPS, SETTINGS)
     assert result.unverified == ("slurm_clients",)
     assert result.checked == {"frontend001", "compute001"}
     assert result.failures == {}
 
 
-def test_group_of_which_only_a_failed_node_was_not_checked_is_verified() -> None:
+def test_group_is_verified_if_only_failed_nodes_are_unchecked() -> None:
     checks = GOOD | {"slurm_worker": {"compute001": ""}}
     run = read(PLAY, done("compute002", "failed", msg="broken"), end(checks, compute002={"failures": 1}))
     result = run.result(GROUPS, SETTINGS)
@@ -107,14 +107,14 @@ def test_group_of_which_only_a_failed_node_was_not_checked_is_verified() -> None
     assert result.checked == {"frontend001", "compute001"}
 
 
-def test_failed_node_drags_down_no_group_that_has_no_check() -> None:
+def test_node_failure_does_not_spread_to_groups_without_checks() -> None:
     run = read(PLAY, done("compute002", "failed", msg="broken"), end({}, compute002={"failures": 1}))
     result = run.result({"front": ["frontend001"], "work": ["compute001", "compute002"]}, SETTINGS)
     assert result.failures.keys() == {"compute002"}
     assert result.unverified == ("front", "work")
 
 
-def test_node_that_took_no_part_is_not_dragged_down() -> None:
+def test_node_failure_does_not_spread_to_nodes_outside_the_run() -> None:
     failed = {"changed": 0, "failures": 1, "unreachable": 0}
     limited = {"event": "end", "nodes": {"compute001": failed}, "checks": {}, "left": []}
     run = read(PLAY, done("compute001", "failed", msg="broken"), limited)
@@ -134,20 +134,18 @@ def test_node_that_took_no_part_is_not_dragged_down() -> None:
         (["my_group"], ["elasticluster_checks", "{group", "{node", '["my_group"]']),
     ],
 )
-def test_check_that_makes_no_sense_is_an_error_that_names_it(
-    checks: Json, error: list[str], snapshot: Snapshot
-) -> None:
+def test_malformed_check_result_is_reported(checks: Json, error: list[str], snapshot: Snapshot) -> None:
     result = read(PLAY, end(checks)).result(GROUPS, SETTINGS)
     assert result.error == snapshot(*error)
     assert not result.checked
 
 
-def test_check_that_says_nothing_of_a_node_passes_it() -> None:
+def test_empty_check_result_counts_as_a_pass() -> None:
     checks = {"slurm_clients": {"compute001": None}, "slurm_worker": {"compute002": ""}}
     assert read(PLAY, end(checks)).result(GROUPS, SETTINGS).checked == {"compute001", "compute002"}
 
 
-def test_failed_task_is_the_failure_of_its_node_with_evidence(snapshot: Snapshot) -> None:
+def test_failed_task_fails_its_node_with_evidence(snapshot: Snapshot) -> None:
     said: dict[str, Any] = {"msg": "non-zero return code", "stderr": "first\nE: no space left\n", "rc": 1}
     checks = GOOD | {"slurm_worker": {"compute002": ""}}
     run = read(PLAY, done("compute001", "failed", **said), end(checks, compute001={"failures": 1}))
@@ -162,12 +160,12 @@ def test_failed_task_is_the_failure_of_its_node_with_evidence(snapshot: Snapshot
     assert result.checked == {"frontend001", "compute002"}
 
 
-def test_failure_that_a_playbook_rescued_does_not_count() -> None:
+def test_rescued_failure_is_ignored() -> None:
     run = read(PLAY, done("compute001", "failed", msg="not at first"), end(GOOD))
     assert run.result(GROUPS, SETTINGS).failures == {}
 
 
-def test_nodes_left_unchecked_by_the_failure_of_another_say_so(snapshot: Snapshot) -> None:
+def test_unchecked_nodes_report_the_failed_node_as_the_cause(snapshot: Snapshot) -> None:
     run = read(PLAY, done("frontend001", "failed", msg="broken"), end({}, frontend001={"failures": 1}))
     result = run.result(GROUPS, SETTINGS)
     assert result.failures["frontend001"].message == "task 'Work': broken"
@@ -175,21 +173,21 @@ def test_nodes_left_unchecked_by_the_failure_of_another_say_so(snapshot: Snapsho
     assert result.unverified == ()
 
 
-def test_plays_that_were_left_out_leave_no_node_configured(snapshot: Snapshot) -> None:
+def test_skipped_plays_fail_all_nodes(snapshot: Snapshot) -> None:
     cut = end({}, compute001={"failures": 1}) | {"left": ["Set up Slurm", "Check Slurm"]}
     result = read(PLAY, done("compute001", "failed", msg="broken"), cut).result(GROUPS, SETTINGS)
     assert result.error == snapshot("Slurm", "Check")
     assert result.failures.keys() == {"frontend001", "compute001", "compute002"}
 
 
-def test_plays_that_were_left_out_for_want_of_nodes_are_no_further_error() -> None:
+def test_skipped_plays_add_no_error_if_all_nodes_failed() -> None:
     failed = {node: {"failures": 1} for node in sums()}
     events = [done(node, "failed", msg="broken") for node in failed]
     result = read(PLAY, *events, end({}, **failed) | {"left": ["Check Slurm"]}).result(GROUPS, SETTINGS)
     assert result.error == ""
 
 
-def test_run_that_ended_early_leaves_no_node_in_doubt() -> None:
+def test_aborted_run_fails_all_nodes() -> None:
     result = read(PLAY).result(GROUPS, SETTINGS, error="Ansible ended early: killed")
     assert result.error == "Ansible ended early: killed"
     assert result.failures.keys() == {"frontend001", "compute001", "compute002"}
@@ -210,13 +208,13 @@ def test_run_that_ended_early_leaves_no_node_in_doubt() -> None:
         ({"rc": 3}, "exit status 3"),
     ],
 )
-def test_message_is_the_line_that_says_why(said: dict[str, Any], message: str) -> None:
+def test_failure_message_is_the_most_relevant_output_line(said: dict[str, Any], message: str) -> None:
     emitted: list[Event] = []
     read(PLAY, done("compute001", "failed", **said), emit=emitted.append)
     assert emitted == [TaskDone("compute001", "Work", TaskStatus.FAILED, message)]
 
 
-def test_failed_task_whose_result_is_hidden_says_so_until_a_rescue_says_more(snapshot: Snapshot) -> None:
+def test_no_log_failure_message_is_replaced_by_the_rescue_message(snapshot: Snapshot) -> None:
     emitted: list[Event] = []
     hidden = done("compute001", "failed", "Write", censored="the output has been hidden due to ...", rc=1)
     run = read(PLAY, hidden, emit=emitted.append)

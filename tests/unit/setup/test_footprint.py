@@ -25,7 +25,7 @@ def get_footprints(groups=(), **variables):
 
 
 @pytest.mark.parametrize("system", SYSTEMS, ids=lambda system: system.name)
-def test_footprint_covers_the_settings_and_services_of_a_role(system):
+def test_footprint_covers_all_role_files_and_services(system):
     footprints = get_footprints(tuple(system.groups)).values()
     files, services = (
         [item for f in footprints for item in getattr(f, key)] for key in ("files", "services")
@@ -47,7 +47,7 @@ def test_footprint_covers_the_settings_and_services_of_a_role(system):
 
 
 @pytest.mark.parametrize(("variables", "accounting"), [({}, True), ({"slurm_accounting": "no"}, False)])
-def test_confirmation_names_only_the_services_that_will_run(variables, accounting):
+def test_confirmation_lists_only_services_that_will_run(variables, accounting):
     footprint = get_footprints(("slurm_master",), **variables)["frontend"]
     (line,) = (change for change in footprint.changes if change.startswith("slurm:"))
     assert ("slurmdbd" in line, "mariadb" in line, "mariadb.service" in footprint.services) == (

@@ -16,7 +16,7 @@ from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.setup.installed import ansible_playbook
 
 
-def test_ansible_that_comes_along_is_found_whatever_else_there_is(
+def test_bundled_ansible_is_used_regardless_of_the_environment(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     for name in ("ansible", "jinja2"):
@@ -32,7 +32,7 @@ def test_ansible_that_comes_along_is_found_whatever_else_there_is(
     assert done.stdout.startswith("ansible-playbook [core ")
 
 
-def test_missing_ansible_is_said_before_any_machine_is_made(
+def test_missing_ansible_is_reported_before_creating_instances(
     monkeypatch: pytest.MonkeyPatch, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     monkeypatch.setattr(sys, "path", [path for path in sys.path if "site-packages" not in path])

@@ -23,14 +23,14 @@ def options(host: dict[str, Any]) -> dict[str, str]:
     return dict(word.split("=", 1) for word in words if word != "-o")
 
 
-def test_host_tells_where_and_as_whom_to_log_in(job: SetupJob, settings: Settings) -> None:
+def test_host_entry_has_address_port_and_user(job: SetupJob, settings: Settings) -> None:
     host = inventory(job, settings)["all"]["hosts"]["frontend001"]
     assert host["ansible_host"] == "127.0.0.1"
     assert host["ansible_port"] == 32768
     assert host["ansible_user"] == "debian"
 
 
-def test_host_key_is_checked_under_the_name_of_the_node(job: SetupJob, settings: Settings) -> None:
+def test_host_key_is_verified_by_node_name(job: SetupJob, settings: Settings) -> None:
     found = options(inventory(job, settings)["all"]["hosts"]["compute001"])
     assert found["HostKeyAlias"] == "compute001"
     assert found["StrictHostKeyChecking"] == "yes"
@@ -38,46 +38,46 @@ def test_host_key_is_checked_under_the_name_of_the_node(job: SetupJob, settings:
     assert found["GlobalKnownHostsFile"] == "/dev/null"
 
 
-def test_nobody_is_asked_for_a_passphrase(job: SetupJob, settings: Settings) -> None:
+def test_ssh_runs_in_batch_mode(job: SetupJob, settings: Settings) -> None:
     assert options(inventory(job, settings)["all"]["hosts"]["compute001"])["BatchMode"] == "yes"
 
 
-def test_token_of_openssh_in_a_path_is_none(job: SetupJob, settings: Settings) -> None:
+def test_openssh_tokens_in_paths_are_escaped(job: SetupJob, settings: Settings) -> None:
     job = replace(job, known_hosts_path='/50%h "off"/hosts', key=replace(job.key, private_path="/50%h/id"))
     found = inventory(job, settings)["all"]
     assert options(found["hosts"]["compute001"])["UserKnownHostsFile"] == r'"/50%%h \"off\"/hosts"'
     assert found["vars"]["ansible_ssh_private_key_file"] == "/50%%h/id"
 
 
-def test_proxy_command_is_passed_as_openssh_takes_it(job: SetupJob, settings: Settings) -> None:
+def test_proxy_command_is_converted_to_openssh_syntax(job: SetupJob, settings: Settings) -> None:
     login = Login(proxy_command="gate %h:%p %r %n 9%% %s")
     job = replace(job, cluster=replace(job.cluster, login=login))
     found = options(inventory(job, settings)["all"]["hosts"]["compute001"])
     assert found["ProxyCommand"] == "gate %h:%p %r compute001 9%% %%s"
 
 
-def test_only_the_key_meant_is_taken_from_the_agent(job: SetupJob, settings: Settings) -> None:
+def test_only_the_configured_agent_key_is_used(job: SetupJob, settings: Settings) -> None:
     job = replace(job, key=replace(job.key, private_path=""))
     found = inventory(job, settings)["all"]
     assert found["vars"]["ansible_ssh_private_key_file"] == "/keys/id.pub"
     assert options(found["hosts"]["compute001"])["IdentitiesOnly"] == "yes"
 
 
-def test_nodes_that_are_not_usable_are_left_out(job: SetupJob, settings: Settings) -> None:
+def test_unusable_nodes_are_omitted(job: SetupJob, settings: Settings) -> None:
     found = inventory(with_node(job, "compute002", state=NodeState.DOWN), settings)["all"]
     assert list(found["hosts"]) == ["frontend001", "compute001"]
     assert list(found["children"]["slurm_worker"]["hosts"]) == ["compute001"]
     assert list(found["vars"]["elasticluster"]["nodes"]) == ["frontend001", "compute001"]
 
 
-def test_roles_that_remember_nodes_learn_which_are_only_down(job: SetupJob, settings: Settings) -> None:
+def test_members_include_down_nodes_but_not_leaving_nodes(job: SetupJob, settings: Settings) -> None:
     job = replace(with_node(job, "compute002", state=NodeState.DOWN), leaving=("compute001",))
     told = inventory(job, settings)["all"]["vars"]["elasticluster"]
     assert told["groups"]["slurm_worker"] == []
     assert told["members"]["slurm_worker"] == ["compute002"]
 
 
-def test_group_is_there_under_its_older_and_newer_names(job: SetupJob) -> None:
+def test_group_is_available_under_legacy_and_current_names(job: SetupJob) -> None:
     settings = Settings(groups={"frontend": ("slurm_master",), "compute": ("slurm_clients",)})
     groups = inventory(job, settings)["all"]["children"]
     assert list(groups["slurm_worker"]["hosts"]) == ["compute001", "compute002"]
@@ -85,14 +85,12 @@ def test_group_is_there_under_its_older_and_newer_names(job: SetupJob) -> None:
     assert groups["slurm_workers"] == {"children": {"slurm_worker": {}}}
 
 
-def test_shipped_groups_are_there_though_empty(job: SetupJob) -> None:
+def test_bundled_groups_exist_even_when_empty(job: SetupJob) -> None:
     groups = inventory(job, Settings(groups={}))["all"]["children"]
     assert groups["slurm_master"] == {"hosts": {}}
 
 
-def test_variables_of_a_kind_reach_its_nodes_as_their_role_expects_them(
-    job: SetupJob, settings: Settings
-) -> None:
+def test_kind_variables_become_typed_host_variables(job: SetupJob, settings: Settings) -> None:
     variables = {"slurm_maxjobcount": "7", "mine": "[1, a]", "version": "1.10"}
     settings = replace(settings, kind_vars={"compute": variables})
     hosts = inventory(job, settings)["all"]["hosts"]
@@ -102,20 +100,18 @@ def test_variables_of_a_kind_reach_its_nodes_as_their_role_expects_them(
     assert "mine" not in hosts["frontend001"]
 
 
-def test_ansible_keys_are_variables_too_and_win(job: SetupJob, settings: Settings) -> None:
+def test_ansible_settings_override_inventory_variables(job: SetupJob, settings: Settings) -> None:
     settings = replace(settings, ansible={"ansible_python_interpreter": "/opt/python"})
     assert inventory(job, settings)["all"]["vars"]["ansible_python_interpreter"] == "/opt/python"
 
 
-def test_no_configuration_of_openssh_is_read_but_one_that_the_section_names(
-    job: SetupJob, settings: Settings
-) -> None:
+def test_ssh_config_is_ignored_unless_explicitly_configured(job: SetupJob, settings: Settings) -> None:
     assert inventory(job, settings)["all"]["vars"]["ansible_ssh_args"].startswith("-F none -o ")
     settings = replace(settings, ansible={"ansible_ssh_args": "-F /mine"})
     assert inventory(job, settings)["all"]["vars"]["ansible_ssh_args"] == "-F none -F /mine"
 
 
-def test_roles_learn_of_the_cluster_as_a_whole(job: SetupJob, settings: Settings) -> None:
+def test_inventory_includes_cluster_wide_facts(job: SetupJob, settings: Settings) -> None:
     told = inventory(job, settings)["all"]["vars"]["elasticluster"]
     assert told["name"] == "slurm"
     assert {name: nodes for name, nodes in told["groups"].items() if "slurm" in name} == {
@@ -132,7 +128,7 @@ def test_roles_learn_of_the_cluster_as_a_whole(job: SetupJob, settings: Settings
     assert told["nodes"]["compute001"]["private_ip"] == "10.0.0.9"
 
 
-def test_roles_learn_of_kinds_without_nodes(job: SetupJob) -> None:
+def test_inventory_includes_kinds_without_nodes(job: SetupJob) -> None:
     kinds = ("compute", "big", "other")
     job = replace(job, cluster=replace(job.cluster, kinds=kinds))
     groups = {"compute": ("slurm_clients", "slurm_worker"), "big": ("slurm_workers",), "elsewhere": ("mine",)}
@@ -140,18 +136,18 @@ def test_roles_learn_of_kinds_without_nodes(job: SetupJob) -> None:
     assert told["kinds"] == {"compute": ["slurm_worker"], "big": ["slurm_worker"], "other": []}
 
 
-def test_home_goes_by_nfs_where_the_provider_says_nothing(job: SetupJob, settings: Settings) -> None:
+def test_shared_home_defaults_to_nfs(job: SetupJob, settings: Settings) -> None:
     told = inventory(replace(job, node_vars={}), settings)["all"]["vars"]["elasticluster"]
     assert told["shared_home"] == "nfs"
 
 
-def test_node_in_the_group_of_the_server_serves_the_home_directories(job: SetupJob) -> None:
+def test_nfs_server_group_determines_the_home_server(job: SetupJob) -> None:
     settings = Settings(groups={"frontend": ("slurm_master",), "compute": ("slurm_worker", "nfs-server")})
     fresh = replace(job, cluster=replace(job.cluster, extra={}, secrets={}))
     assert inventory(fresh, settings)["all"]["vars"]["elasticluster"]["home_server"] == "compute001"
 
 
-def test_no_credential_or_secret_is_in_the_inventory(job: SetupJob, settings: Settings) -> None:
+def test_inventory_contains_no_credentials_or_secrets(job: SetupJob, settings: Settings) -> None:
     text = json.dumps(inventory(job, settings))
     assert "do not tell" not in text
     assert job.cluster.secrets["munge_key"] not in text
@@ -163,18 +159,18 @@ def settled(job: SetupJob) -> list[str]:
     return list(build_run_inventory(job)["all"]["children"]["elasticluster_set_up"]["hosts"])
 
 
-def test_nobody_counts_as_set_up_where_all_are_to_be(job: SetupJob) -> None:
+def test_full_setup_treats_no_node_as_configured(job: SetupJob) -> None:
     assert settled(job) == []
     assert build_run_inventory(job)["all"]["vars"]["elasticluster_joining"] == []
 
 
-def test_all_but_those_that_join_are_set_up(job: SetupJob) -> None:
+def test_only_joining_nodes_are_treated_as_unconfigured(job: SetupJob) -> None:
     job = replace(with_node(job, "compute001", state=NodeState.DOWN), joining=("compute002",))
     assert settled(job) == ["frontend001"]
     assert build_run_inventory(job)["all"]["vars"]["elasticluster_joining"] == ["compute002"]
 
 
-def test_nodes_that_leave_are_no_members_any_more(job: SetupJob, settings: Settings) -> None:
+def test_leaving_nodes_are_omitted_from_hosts_and_groups(job: SetupJob, settings: Settings) -> None:
     job = replace(job, leaving=("compute001",))
     assert settled(job) == ["frontend001", "compute002"]
     found = inventory(job, settings)["all"]
@@ -182,20 +178,18 @@ def test_nodes_that_leave_are_no_members_any_more(job: SetupJob, settings: Setti
     assert found["vars"]["elasticluster"]["groups"]["slurm_worker"] == ["compute002"]
 
 
-def test_masters_are_those_of_shipped_services_that_can_be_logged_in_to(
-    job: SetupJob, settings: Settings
-) -> None:
+def test_only_reachable_masters_of_bundled_services_are_notified(job: SetupJob, settings: Settings) -> None:
     assert get_nodes_to_notify(job, settings) == ["frontend001"]
     assert get_nodes_to_notify(with_node(job, "frontend001", state=NodeState.DOWN), settings) == []
     assert get_nodes_to_notify(job, replace(settings, playbook="mine.yml")) == []
 
 
-def test_one_server_of_many_learns_of_new_nodes(job: SetupJob) -> None:
+def test_only_one_of_several_servers_is_notified_of_new_nodes(job: SetupJob) -> None:
     settings = Settings(groups={"frontend": ("glusterfs_client",), "compute": ("glusterfs_server",)})
     assert get_nodes_to_notify(job, settings) == ["compute001"]
 
 
-def test_server_that_knows_the_others_learns_of_new_ones_that_stand_before_it(job: SetupJob) -> None:
+def test_existing_server_is_notified_in_preference_to_a_joining_one(job: SetupJob) -> None:
     settings = Settings(groups={"frontend": ("glusterfs_server",), "compute": ("glusterfs_server",)})
     assert get_nodes_to_notify(replace(job, joining=("frontend001",)), settings) == ["compute001"]
     assert get_nodes_to_notify(
@@ -203,7 +197,7 @@ def test_server_that_knows_the_others_learns_of_new_ones_that_stand_before_it(jo
     ) == ["frontend001"]
 
 
-def test_nodes_that_have_to_know_the_members_learn_of_them_as_masters_do(job: SetupJob) -> None:
+def test_clients_needing_the_member_list_are_also_notified(job: SetupJob) -> None:
     both = Settings(groups={"frontend": ("slurm_master", "slurm_client"), "compute": ("slurm_client",)})
     assert get_nodes_to_notify(job, both) == ["frontend001", "compute001", "compute002"]
     assert get_nodes_to_notify(with_node(job, "compute001", state=NodeState.DOWN), both) == [

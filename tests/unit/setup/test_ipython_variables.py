@@ -22,14 +22,12 @@ from elasticluster.setup.systems import catalog
         ("ipython_index_url", "mirror.example.org", "'mirror.example.org'"),
     ],
 )
-def test_what_would_not_work_is_refused_before_machines_are_made(
-    name: str, value: Json, problem: str
-) -> None:
+def test_ipython_variables_are_validated(name: str, value: Json, problem: str) -> None:
     error = SetupSchema(Settings(groups={})).variable_problem(name, value)
     assert problem in error if problem else not error
 
 
-def test_home_directories_have_to_be_shared(snapshot: Snapshot) -> None:
+def test_ipython_requires_shared_home_directories(snapshot: Snapshot) -> None:
     system = catalog().groups["ipython_controller"]
     assert system.cluster_problem({}, {"common_shared_home": "nfs"}) == ""
     assert system.cluster_problem({}, {"common_shared_home": "none"}) == snapshot("IPython")

@@ -40,11 +40,11 @@ def with_variables(settings: Settings, **variables: Json) -> Settings:
 
 
 @pytest.mark.parametrize("name", [*COMMON.split(), *SLURM.split()])
-def test_variable_of_the_manuals_is_accounted_for_once(name: str) -> None:
+def test_each_documented_variable_is_current_renamed_or_obsolete(name: str) -> None:
     assert [name in known_variables(), name in OLD, name in CHANGED].count(True) == 1
 
 
-def test_present_names_are_options_of_roles() -> None:
+def test_legacy_names_map_to_existing_role_variables() -> None:
     assert [name for name in OLD.values() if name not in known_variables()] == []
 
 
@@ -55,29 +55,29 @@ def rows(heading: str) -> Iterator[list[str]]:
         yield [cell.strip() for cell in line.strip("|").split("|")]
 
 
-def test_documented_names_are_those_that_are_understood() -> None:
+def test_documented_renames_match_the_code() -> None:
     assert {old.strip("`"): new.strip("`") for old, new in rows("| Legacy name | Current name |")} == OLD
 
 
-def test_documented_reasons_are_those_that_are_told() -> None:
+def test_documented_obsolescence_reasons_match_the_code() -> None:
     told = {name: why for names, why in rows("| Variable | Why |") for name in re.findall(r"`(\w+)`", names)}
     assert told == CHANGED
 
 
-def test_older_name_is_set_beside_the_present_one(job: SetupJob, settings: Settings) -> None:
+def test_inventory_sets_both_legacy_and_current_names(job: SetupJob, settings: Settings) -> None:
     settings = with_variables(settings, upgrade_packages="yes", ssh_password_auth="no")  # noqa: S106 - none
     host = inventory(job, settings)["all"]["hosts"]["compute001"]
     assert [host["upgrade_packages"], host["common_upgrade_packages"]] == [True, True]
     assert [host["ssh_password_auth"], host["common_ssh_password_auth"]] == [False, False]
 
 
-def test_present_name_wins_over_the_older_one(job: SetupJob, settings: Settings) -> None:
+def test_current_name_takes_precedence_over_the_legacy_name(job: SetupJob, settings: Settings) -> None:
     settings = with_variables(settings, common_reboot="no", allow_reboot="yes")
     host = inventory(job, settings)["all"]["hosts"]["compute001"]
     assert [host["common_reboot"], host["allow_reboot"]] == [False, True]
 
 
-def test_value_of_an_older_name_is_checked(
+def test_legacy_variable_value_is_validated(
     settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     with snapshot.raises(ConfigurationError, "upgrade_packages", "maybe"):
@@ -87,7 +87,7 @@ def test_value_of_an_older_name_is_checked(
 @pytest.mark.parametrize(
     "url", ["proxy:3128", "http://me:secret@proxy:3128", 'http://proxy"; x', "ftp://proxy"]
 )
-def test_url_that_nodes_could_not_use_or_must_not_show_is_refused(
+def test_unusable_or_sensitive_proxy_url_is_rejected(
     settings: Settings, cluster: ClusterRecord, url: str, snapshot: Snapshot
 ) -> None:
     with pytest.raises(ConfigurationError) as caught:
@@ -100,11 +100,11 @@ def test_url_that_nodes_could_not_use_or_must_not_show_is_refused(
 @pytest.mark.parametrize(
     "url", ["", "http://proxy:3128", "https://[2001:db8::1]:80/", "http://a.b/debian-x/~y"]
 )
-def test_url_that_nodes_can_use_is_accepted(settings: Settings, cluster: ClusterRecord, url: str) -> None:
+def test_valid_proxy_url_is_accepted(settings: Settings, cluster: ClusterRecord, url: str) -> None:
     check_setup(with_variables(settings, proxy_url=url), cluster)
 
 
-def test_variable_without_effect_is_accepted_and_told_once(
+def test_obsolete_variable_is_accepted_with_one_warning(
     settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     settings = with_variables(settings, slurm_version="18.08", upgrade_packages="no", slurm_maxjobcount="7")
@@ -113,12 +113,12 @@ def test_variable_without_effect_is_accepted_and_told_once(
     assert told == snapshot("slurm_version")
 
 
-def test_variable_that_only_an_own_playbook_can_know_is_not_told(settings: Settings) -> None:
+def test_obsolete_variable_warning_is_skipped_for_a_custom_playbook(settings: Settings) -> None:
     settings = with_variables(replace(settings, playbook="mine.yml"), slurm_version="18.08")
     assert list(iter_variable_warnings(settings)) == []
 
 
-def test_older_name_may_mean_something_else_to_a_playbook_that_runs_instead(
+def test_custom_main_playbook_can_repurpose_legacy_names(
     job: SetupJob, settings: Settings, cluster: ClusterRecord, tmp_path: Path
 ) -> None:
     playbook = tmp_path / "mine.yml"
@@ -135,22 +135,20 @@ def test_older_name_may_mean_something_else_to_a_playbook_that_runs_instead(
     assert not {"common_proxy_url", "common_reboot"} & host.keys()
 
 
-def test_older_name_is_understood_by_our_roles_in_a_playbook_that_runs_instead(
-    job: SetupJob, settings: Settings
-) -> None:
+def test_legacy_name_is_still_mapped_with_a_custom_main_playbook(job: SetupJob, settings: Settings) -> None:
     settings = with_variables(replace(settings, playbook="mine.yml"), proxy_url="http://squid:3128")
     host = inventory(job, settings)["all"]["hosts"]["compute001"]
     assert host["common_proxy_url"] == host["proxy_url"] == "http://squid:3128"
 
 
-def test_misspelt_older_name_is_refused_with_the_nearest(
+def test_misspelled_legacy_name_is_rejected_with_a_suggestion(
     settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     with snapshot.raises(ConfigurationError, "upgrade_packages"):
         check_setup(with_variables(settings, upgrade_package="yes"), cluster)
 
 
-def test_value_that_has_died_is_replaced_with_a_warning(settings: Settings, snapshot: Snapshot) -> None:
+def test_obsolete_value_is_replaced_with_a_warning(settings: Settings, snapshot: Snapshot) -> None:
     older = with_variables(settings, slurm_selecttype="select/cons_res")
     [warning] = iter_variable_warnings(older)
     assert warning == snapshot("slurm_selecttype", "select/cons_res", "select/cons_tres")

@@ -9,7 +9,7 @@ from elasticluster.setup.settings import Settings
 
 
 @pytest.mark.parametrize("value", ["36h", "15d", "1y", "1d12h", "15", "15 days", "", "12h1d"])
-def test_time_that_prometheus_remembers_is_one_that_it_understands(value: str) -> None:
+def test_prometheus_retention_time_is_validated(value: str) -> None:
     problem = SetupSchema(Settings(groups={})).variable_problem("prometheus_keep", value)
     is_understood = value in ("36h", "15d", "1y", "1d12h")
     assert not problem if is_understood else f"'{value}'" in problem

@@ -42,7 +42,7 @@ def settings(tmp_path):
         FEDORA | {"VERSION_ID": "41"},
     ],
 )
-def test_image_with_packages_is_fine(settings, image):
+def test_image_with_available_packages_is_accepted(settings, image):
     check_releases(settings(), {"compute": image})
 
 
@@ -58,7 +58,7 @@ def test_image_with_packages_is_fine(settings, image):
         ({"ID": "alpine", "VERSION_ID": "3.20"}, "alpine 3.20"),
     ],
 )
-def test_image_without_packages_is_refused(settings, image, name, snapshot: Snapshot):
+def test_image_without_available_packages_is_rejected(settings, image, name, snapshot: Snapshot):
     with pytest.raises(ConfigurationError) as error:
         check_releases(settings(), {"compute": image})
     assert str(error.value) == snapshot(
@@ -79,11 +79,11 @@ def test_image_without_packages_is_refused(settings, image, name, snapshot: Snap
     )
 
 
-def test_packages_of_the_user_s_own_are_enough(settings):
+def test_custom_package_list_bypasses_the_release_check(settings):
     check_releases(settings(cache_packages="cached"), {"compute": DEBIAN | {"VERSION_ID": "11"}})
 
 
-def test_image_without_ganglia_is_refused_with_what_to_take_instead(snapshot: Snapshot):
+def test_image_without_ganglia_is_rejected_with_alternatives(snapshot: Snapshot):
     ganglia = Settings(groups={"compute": ("ganglia_monitor",)})
     with pytest.raises(ConfigurationError) as error:
         check_releases(ganglia, {"compute": DEBIAN | {"VERSION_ID": "13"}})

@@ -42,7 +42,7 @@ def named(playbook: Path, text: str) -> set[str]:
         ("localhost", set()),
     ],
 )
-def test_groups_are_found_in_hosts(playbook: Path, hosts: str, groups: set[str]) -> None:
+def test_groups_are_found_in_host_patterns(playbook: Path, hosts: str, groups: set[str]) -> None:
     assert named(playbook, f"- hosts: {hosts}\n") == groups
 
 
@@ -69,7 +69,7 @@ def test_groups_are_found_in_expressions_and_imported_playbooks(playbook: Path) 
         "- hosts: [\n",
     ],
 )
-def test_any_group_may_be_meant_where_only_ansible_can_tell(playbook: Path, text: str) -> None:
+def test_dynamic_playbook_is_assumed_to_reference_any_group(playbook: Path, text: str) -> None:
     playbook.write_text(text)
     assert "anything" in find_referenced_groups([playbook])
 
@@ -77,7 +77,7 @@ def test_any_group_may_be_meant_where_only_ansible_can_tell(playbook: Path, text
 # Groups
 
 
-def test_groups_are_shipped_or_known_or_unknown(snapshot) -> None:
+def test_groups_are_classified_as_bundled_unsupported_or_unknown(snapshot) -> None:
     schema = SetupSchema(Settings(groups={}))
     assert (schema.group_problem("slurm_clients"), schema.group_warning("slurm_clients")) == ("", "")
     assert schema.group_problem("kubernetes_master") == ""
@@ -87,7 +87,7 @@ def test_groups_are_shipped_or_known_or_unknown(snapshot) -> None:
     assert schema.group_warning("zzz") == ""
 
 
-def test_every_known_group_is_shipped_or_warned_of() -> None:
+def test_every_known_group_is_bundled_or_triggers_a_warning() -> None:
     schema = SetupSchema(Settings(groups={}))
     for group in GROUP_ALTERNATIVES:
         assert not schema.group_problem(group)
@@ -96,7 +96,7 @@ def test_every_known_group_is_shipped_or_warned_of() -> None:
         )
 
 
-def test_playbook_beside_ours_makes_the_groups_known_that_it_names(playbook: Path, snapshot) -> None:
+def test_groups_referenced_by_an_extra_playbook_are_accepted(playbook: Path, snapshot) -> None:
     playbook.write_text("- hosts: gpu_nodes:kubernetes_master\n")
     schema = SetupSchema(Settings(groups={}, after=str(playbook)))
     assert (schema.group_problem("gpu_nodes"), schema.group_warning("kubernetes_master")) == ("", "")
@@ -104,7 +104,7 @@ def test_playbook_beside_ours_makes_the_groups_known_that_it_names(playbook: Pat
     assert all(value in schema.group_problem("other") for value in ("'other'", SHIPPED))
 
 
-def test_playbook_instead_of_ours_may_know_groups_that_it_does_not_name(playbook: Path) -> None:
+def test_custom_main_playbook_allows_unreferenced_groups(playbook: Path) -> None:
     playbook.write_text("- hosts: gpu_nodes\n")
     schema = SetupSchema(Settings(groups={}, playbook=str(playbook)))
     assert not any(map(schema.group_problem, ("gpu_nodes", "other", "kubernetes_master")))
@@ -115,7 +115,7 @@ def test_playbook_instead_of_ours_may_know_groups_that_it_does_not_name(playbook
 # Variables
 
 
-def test_unknown_variable_is_a_warning_unless_it_is_a_slip_or_a_playbook_may_know_it(playbook: Path) -> None:
+def test_unknown_variable_is_a_warning_but_a_typo_is_an_error(playbook: Path) -> None:
     playbook.write_text("- hosts: all\n")
     alone, beside = SetupSchema(Settings(groups={})), SetupSchema(Settings(groups={}, after=str(playbook)))
     assert [schema.variable_problem("colour", "blue") for schema in (alone, beside)] == ["", ""]
@@ -126,7 +126,7 @@ def test_unknown_variable_is_a_warning_unless_it_is_a_slip_or_a_playbook_may_kno
         assert schema.variable_problem("ansible_port", "22") == ""
 
 
-def test_variable_that_a_playbook_of_ones_own_has_in_its_text_is_its_own(playbook: Path) -> None:
+def test_variables_referenced_by_a_custom_playbook_are_accepted(playbook: Path) -> None:
     task = playbook.parent / "roles/mine/tasks/main.yml"
     task.parent.mkdir(parents=True)
     task.write_text("- ansible.builtin.debug: {var: slurm_users_list}\n")
@@ -139,7 +139,7 @@ def test_variable_that_a_playbook_of_ones_own_has_in_its_text_is_its_own(playboo
 
 
 @pytest.mark.parametrize("name", ["kubernetes_version", "lmod_version"])
-def test_variable_of_a_role_that_is_not_shipped_is_a_warning(playbook: Path, name: str) -> None:
+def test_variable_for_an_unbundled_role_triggers_a_warning(playbook: Path, name: str) -> None:
     schema = SetupSchema(Settings(groups={}))
     assert schema.variable_problem(name, "1.19") == ""
     assert schema.variable_warning(name, "1") not in ("", schema.variable_warning("colour", "1"))
@@ -159,7 +159,7 @@ def test_variable_of_a_role_that_is_not_shipped_is_a_warning(playbook: Path, nam
         ("ansible_pyton_interpreter", "ansible_python_interpreter"),
     ],
 )
-def test_key_that_is_nearly_one_of_ansible_is_a_warning(key: str, meant: str) -> None:
+def test_misspelled_ansible_key_triggers_a_warning(key: str, meant: str) -> None:
     schema = SetupSchema(Settings(groups={}))
     assert f"'{meant}'" in schema.key_warning(key)
     assert schema.variable_warning(key, "1") == schema.key_warning(key)
@@ -177,7 +177,7 @@ def test_key_that_is_nearly_one_of_ansible_is_a_warning(key: str, meant: str) ->
         "before",
     ],
 )
-def test_key_that_ansible_has_or_that_is_like_none_is_fine(key: str) -> None:
+def test_known_or_unrelated_ansible_key_triggers_no_warning(key: str) -> None:
     assert SetupSchema(Settings(groups={})).key_warning(key) == ""
 
 
@@ -195,12 +195,12 @@ def test_key_that_ansible_has_or_that_is_like_none_is_fine(key: str) -> None:
         ("storage_path", "/no/such", ""),
     ],
 )
-def test_value_that_ansible_could_not_use_is_a_problem(key: str, value: str, problem: str) -> None:
+def test_ansible_setting_values_are_validated(key: str, value: str, problem: str) -> None:
     error = SetupSchema(Settings(groups={})).key_problem(key, value)
     assert problem in error if problem else not error
 
 
-def test_playbook_that_ansible_would_refuse_is_a_problem_of_its_key(playbook: Path) -> None:
+def test_invalid_playbook_is_reported_for_each_playbook_key(playbook: Path) -> None:
     playbook.write_text("- include: other.yml\n")
     schema = SetupSchema(Settings(groups={}))
     for key in ("playbook_path", "before", "after"):
@@ -209,13 +209,13 @@ def test_playbook_that_ansible_would_refuse_is_a_problem_of_its_key(playbook: Pa
 
 
 @pytest.mark.parametrize("name", ["site.yml", "main.yml"])
-def test_playbook_that_comes_along_is_nobodys_own(name: str, playbook: Path) -> None:
+def test_bundled_playbook_is_not_treated_as_custom(name: str, playbook: Path) -> None:
     assert custom_playbook(str(PLAYBOOKS / name)) == ""
     assert (PLAYBOOKS / name).is_file()
     assert (custom_playbook(str(playbook)), custom_playbook("")) == (str(playbook), "")
 
 
-def test_older_variable_without_effect_is_a_warning(playbook: Path) -> None:
+def test_obsolete_variable_triggers_a_warning(playbook: Path) -> None:
     schema = SetupSchema(Settings(groups={}))
     assert schema.variable_problem("slurm_version", "18") == ""
     assert "Slurm" in schema.variable_warning("slurm_version", "18")

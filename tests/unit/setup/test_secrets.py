@@ -52,12 +52,12 @@ def test_secrets_differ_each_time() -> None:
     assert not {*first.values()} & {*second.values()}
 
 
-def test_secret_of_a_service_is_of_hexadecimal_digits() -> None:
+def test_service_secret_is_128_hex_digits() -> None:
     made = make(["munge_key"])["munge_key"]
     assert (len(made), {*made} - {*"0123456789abcdef"}) == (128, set())
 
 
-def test_keys_are_such_as_openssh_reads(tmp_path: Path) -> None:
+def test_generated_keys_are_readable_by_openssh(tmp_path: Path) -> None:
     key = tmp_path / "key"
     key.write_text(make(REQUIRED_SECRETS)[AUTHORITY_KEY])
     key.chmod(0o600)
@@ -65,12 +65,12 @@ def test_keys_are_such_as_openssh_reads(tmp_path: Path) -> None:
     assert keygen("-l", "-f", str(key)).endswith("(ED25519)\n")
 
 
-def test_nodes_may_not_know_the_key_that_signs() -> None:
+def test_ca_key_is_excluded_from_node_secrets() -> None:
     made = make(["munge_key", *REQUIRED_SECRETS])
     assert made.keys() - exclude_ca_key(made).keys() == {AUTHORITY_KEY}
 
 
-def test_certificate_is_for_the_name_and_the_address_of_a_node_and_for_ever(job: SetupJob) -> None:
+def test_certificate_covers_node_name_and_address_and_never_expires(job: SetupJob) -> None:
     (line,) = signed(job, ED25519)
     said = keygen("-L", "-f", "-", text=line)
     assert "Type: ssh-ed25519-cert-v01@openssh.com host certificate" in said
@@ -82,7 +82,7 @@ def test_certificate_is_for_the_name_and_the_address_of_a_node_and_for_ever(job:
     assert f"Signing CA: ED25519 {authority}" in said
 
 
-def test_node_without_an_address_inside_is_certified_by_its_name(job: SetupJob) -> None:
+def test_certificate_covers_only_names_without_a_private_ip(job: SetupJob) -> None:
     (line,) = signed(job, ED25519, private_ip=None)
     said = keygen("-L", "-f", "-", text=line)
     principals = said.partition("Principals:")[2].partition("Critical")[0]
@@ -90,39 +90,39 @@ def test_node_without_an_address_inside_is_certified_by_its_name(job: SetupJob) 
 
 
 @pytest.mark.parametrize("kind", ["ed25519", "ecdsa", "rsa"])
-def test_every_kind_of_host_key_is_signed(job: SetupJob, tmp_path: Path, kind: str) -> None:
+def test_every_host_key_type_is_signed(job: SetupJob, tmp_path: Path, kind: str) -> None:
     key = host_key(tmp_path, kind)
     (line,) = signed(job, key)
     fingerprint = keygen("-l", "-f", "-", text=key).split()[1]
     assert f"-CERT {fingerprint}\n" in keygen("-L", "-f", "-", text=line)
 
 
-def test_keys_that_cannot_be_signed_are_left_out(job: SetupJob) -> None:
+def test_unsupported_host_keys_are_skipped(job: SetupJob) -> None:
     unknown = "ssh-future " + base64.b64encode(b"?").decode()
     assert len(signed(job, unknown, ED25519, "nonsense")) == 1
 
 
-def test_run_knows_certificates_of_those_who_are_to_be_set_up(job: SetupJob) -> None:
+def test_run_inventory_has_certificates_only_for_nodes_being_set_up(job: SetupJob) -> None:
     everybody = build_run_inventory(trusting(job))["all"]["hosts"]
     assert list(everybody) == ["frontend001", "compute001", "compute002"]
     joining = build_run_inventory(replace(trusting(job), joining=("compute002",)))["all"]["hosts"]
     assert list(joining) == ["compute002"]
 
 
-def test_key_that_signs_is_in_no_inventory(job: SetupJob, settings: Settings) -> None:
+def test_ca_key_is_absent_from_all_inventories(job: SetupJob, settings: Settings) -> None:
     job = trusting(job)
     key = job.cluster.secrets[AUTHORITY_KEY]
     for content in (inventory(job, settings), build_run_inventory(job)):
         assert json.dumps(key)[1:-1] not in json.dumps(content)
 
 
-def test_kept_inventory_has_no_secret(job: SetupJob, settings: Settings) -> None:
+def test_saved_inventory_contains_no_secrets(job: SetupJob, settings: Settings) -> None:
     job = trusting(job)
     text = json.dumps(inventory(job, settings))
     assert [name for name, value in job.cluster.secrets.items() if json.dumps(value)[1:-1] in text] == []
 
 
-def test_cluster_that_has_no_keys_yet_can_be_asked_who_is_at_work(job: SetupJob) -> None:
+def test_run_inventory_can_be_built_before_keys_exist(job: SetupJob) -> None:
     assert build_run_inventory(job)["all"]["hosts"] == {}
 
 
@@ -130,7 +130,7 @@ def test_cluster_that_has_no_keys_yet_can_be_asked_who_is_at_work(job: SetupJob)
     ("told", "expected"),
     [(["provider"] * 3, "provider"), (["provider", "frontend", "provider"], "frontend"), ([], "frontend")],
 )
-def test_names_are_told_by_whom_the_provider_says(
+def test_name_resolver_is_chosen_by_the_provider(
     job: SetupJob, settings: Settings, told: list[str], expected: str
 ) -> None:
     node_vars = {n.name: {"resolver": who} for n, who in zip(job.cluster.nodes, told, strict=False)}

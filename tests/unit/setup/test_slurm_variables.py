@@ -35,7 +35,7 @@ def with_variable(settings: Settings, name: str, value: str) -> Settings:
         ("slurm_selecttypeparameters", "CR_CPU,CR_LLN"),
     ],
 )
-def test_what_slurm_understands_is_let_through(
+def test_valid_slurm_values_are_accepted(
     settings: Settings, cluster: ClusterRecord, name: str, value: str
 ) -> None:
     check_setup(with_variable(settings, name, value), cluster)
@@ -62,7 +62,7 @@ def test_what_slurm_understands_is_let_through(
         ("slurm_dbd_conf", "{StorageHost: db.example.org}", "'db.example.org'"),
     ],
 )
-def test_what_slurm_would_not_start_with_is_refused(
+def test_invalid_slurm_values_are_rejected(
     settings: Settings, cluster: ClusterRecord, name: str, value: str, offender: str, snapshot: Snapshot
 ) -> None:
     output = problem(with_variable(settings, name, value), cluster)
@@ -70,7 +70,7 @@ def test_what_slurm_would_not_start_with_is_refused(
 
 
 @pytest.mark.parametrize("kind", ["default", "All"])
-def test_kind_of_workers_cannot_have_a_name_that_slurm_uses(
+def test_worker_kind_cannot_use_a_reserved_slurm_name(
     cluster: ClusterRecord, kind: str, snapshot: Snapshot
 ) -> None:
     settings = Settings(groups={"frontend": ("slurm_master",), kind: ("slurm_workers",)})
@@ -78,7 +78,7 @@ def test_kind_of_workers_cannot_have_a_name_that_slurm_uses(
     assert problem(settings, empty) == snapshot(kind)
 
 
-def test_playbook_instead_of_ours_may_mean_something_else(
+def test_custom_main_playbook_skips_slurm_validation(
     settings: Settings, cluster: ClusterRecord, tmp_path_factory: pytest.TempPathFactory
 ) -> None:
     own = tmp_path_factory.mktemp("own") / "mine.yml"

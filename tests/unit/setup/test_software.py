@@ -27,7 +27,7 @@ SCHEMA = SetupSchema(Settings(groups={}))
         ("common_ca_certificate", "/no/such.pem", "/no/such.pem"),
     ],
 )
-def test_invalid_value_is_located(name, value, named):
+def test_invalid_value_is_identified_in_the_error(name, value, named):
     assert named in SCHEMA.variable_problem(name, value)
 
 
@@ -58,7 +58,7 @@ def test_invalid_file_is_rejected(tmp_path, name, content, named):
     ("name", "replacement"),
     [("anaconda_mirror", "conda_mirror"), ("cuda_version", "conda_packages"), ("r_cluster_support", "Rmpi")],
 )
-def test_obsolete_variable_names_its_replacement(name, replacement):
+def test_obsolete_variable_suggests_its_replacement(name, replacement):
     assert not SCHEMA.variable_problem(name, "1")
     assert replacement in SCHEMA.variable_warning(name, "1")
 

@@ -20,7 +20,7 @@ IDLE = {"state": "idle", "usable": True}
 STATUS = {"workers": {"compute001": IDLE}, "partitions": [{"name": "main", "state": "up", "running": 2}]}
 
 
-def test_node_that_answers_is_asked_once_for_all_workers(job: SetupJob) -> None:
+def test_controller_is_queried_once_for_all_workers(job: SetupJob) -> None:
     asked: list[tuple[str, str]] = []
 
     def ask(node: str, command: str) -> str:
@@ -38,7 +38,7 @@ def test_node_that_answers_is_asked_once_for_all_workers(job: SetupJob) -> None:
     assert asked == [("frontend001", ANY)] * 2  # the status and the disks
 
 
-def test_system_that_does_not_answer_is_said_to_be_so(job: SetupJob) -> None:
+def test_unreachable_system_is_reported(job: SetupJob) -> None:
     def ask(node: str, command: str) -> str:
         raise ReadinessError(f"node {node}: no route")
 
@@ -47,7 +47,7 @@ def test_system_that_does_not_answer_is_said_to_be_so(job: SetupJob) -> None:
     )
 
 
-def test_another_server_is_asked_where_the_first_is_lost(job: SetupJob) -> None:
+def test_status_query_falls_back_to_the_next_server(job: SetupJob) -> None:
     def ask(node: str, command: str) -> str:
         if node == "compute001":
             raise ReadinessError("no route")
@@ -58,21 +58,19 @@ def test_another_server_is_asked_where_the_first_is_lost(job: SetupJob) -> None:
     assert (found.problems, found.error) == (("asked compute002",), "")
 
 
-def test_answer_that_makes_no_sense_is_an_error_that_names_the_program(
-    job: SetupJob, snapshot: Snapshot
-) -> None:
+def test_malformed_status_error_identifies_the_script(job: SetupJob, snapshot: Snapshot) -> None:
     for said in ("", "[]", '{"workers": {"compute001": "idle"}}'):
         (found,) = query_statuses(SETTINGS, job.cluster, lambda _node, _command, said=said: said)
         assert found.error == snapshot("roles/slurm/files/status.py", "JSON")
 
 
-def test_node_that_leaves_is_not_missed(job: SetupJob) -> None:
+def test_leaving_node_is_not_reported_as_missing(job: SetupJob) -> None:
     leaving = replace(job.cluster.nodes[2], state=NodeState.LEAVING)
     (found,) = query_statuses(SETTINGS, job.cluster.with_nodes(leaving), lambda _node, _command: "{}")
     assert list(found.workers) == ["compute001"]
 
 
-def test_cluster_without_a_system_of_ours_has_none(job: SetupJob) -> None:
+def test_cluster_without_bundled_systems_has_no_status(job: SetupJob) -> None:
     def ask(node: str, command: str) -> str:
         raise AssertionError
 

@@ -38,7 +38,7 @@ def test_patch_release_with_unrelated_changes_keeps_the_strategy(release, caplog
     assert not caplog.text
 
 
-def test_changed_internals_turn_the_strategy_off_with_one_warning(release, caplog):
+def test_changed_ansible_internals_disable_the_strategy_with_one_warning(release, caplog):
     add_line(release / STRATEGY, "_queue_task", "pass")
     assert [strategy.select_strategy() for _ in range(2)] == ["linear"] * 2
     assert caplog.text.count("ansible-core<=") == 1

@@ -63,7 +63,7 @@ def test_python_and_java_are_supported(release):
     assert (int(java) if java.isdigit() else javas[0]) in {17, 21}.intersection(javas)
 
 
-def test_future_releases_do_not_get_their_default_java():
+def test_future_os_releases_use_a_pinned_java_version():
     assert evaluate("common", "common_software.java", "debian 14") == "openjdk-21-jre-headless"
 
 
@@ -89,12 +89,12 @@ def test_hadoop_uses_the_arm_archive_on_arm():
         ("prometheus_server", "rhel 10", "x86_64", True),
     ],
 )
-def test_exceptions_depend_on_minor_version_architecture_and_group(group, release, architecture, accepted):
+def test_support_depends_on_minor_version_architecture_and_group(group, release, architecture, accepted):
     assert is_accepted((group,), release, architecture) == accepted
 
 
 @pytest.mark.parametrize("system", SYSTEMS)
-def test_manual_matches_the_check(system):
+def test_documented_support_matrix_matches_the_code(system):
     lines = (Path(__file__).parents[3] / "docs/support.md").read_text().splitlines()
     (row,) = [line for line in lines if line.startswith("|") and f"`{system}`" in line]
     for release, cell in zip(DISTRIBUTIONS, row.strip("| ").split(" | ")[1:], strict=True):

@@ -29,7 +29,7 @@ def role(tmp_path: Path) -> Path:
         ("pages: {web: {group: mine_wrker, port: 80}}", "pages.web.group"),
     ],
 )
-def test_group_that_no_role_has_is_named_with_file_and_key(role: Path, text: str, key: str) -> None:
+def test_unknown_group_is_reported_with_file_and_key(role: Path, text: str, key: str) -> None:
     (role / "meta/service.yml").write_text(SERVICE + text)
     with pytest.raises(ConfigurationError) as caught:
         catalog((str(role.parent),))
@@ -37,12 +37,12 @@ def test_group_that_no_role_has_is_named_with_file_and_key(role: Path, text: str
     assert "'mine_wrker'" in caught.value.message
 
 
-def test_groups_of_other_roles_may_be_named(role: Path) -> None:
+def test_role_can_reference_groups_from_other_roles(role: Path) -> None:
     (role / "meta/service.yml").write_text(SERVICE + "group_sets: {all_of_mine: [mine_master, slurm_worker]}")
     assert catalog((str(role.parent),)).expand_aliases(["all_of_mine"]) == ("mine_master", "slurm_worker")
 
 
-def test_checks_that_cannot_be_run_are_named_with_their_file(role: Path, cluster: ClusterRecord) -> None:
+def test_broken_checks_module_is_reported_with_its_path(role: Path, cluster: ClusterRecord) -> None:
     (role / "meta/checks.py").write_text("def kind_problem(kind):\n    return kind +\n")
     groups = {"frontend": ("mine_master",), "compute": ("mine_worker",)}
     settings = Settings(groups=groups, ansible={"ansible_roles_path": str(role.parent)})

@@ -26,7 +26,7 @@ from elasticluster.setup.variables import convert_value, known_variables
         ("[not closed", "[not closed"),
     ],
 )
-def test_unknown_variable_becomes_what_it_looks_like(text: str, value: Json) -> None:
+def test_unknown_variable_type_is_inferred(text: str, value: Json) -> None:
     assert convert_value("mine", text) == value
 
 
@@ -52,7 +52,7 @@ def test_unknown_variable_becomes_what_it_looks_like(text: str, value: Json) -> 
         ("slurm_returntoservice", "1", 1),
     ],
 )
-def test_known_variable_becomes_what_its_role_expects(name: str, text: str, value: Json) -> None:
+def test_known_variable_is_converted_to_its_declared_type(name: str, text: str, value: Json) -> None:
     assert convert_value(name, text) == value
 
 
@@ -65,17 +65,17 @@ def test_known_variable_becomes_what_its_role_expects(name: str, text: str, valu
         ("common_shared_home", "nsf", "expected volume, nfs, none, not 'nsf'"),
     ],
 )
-def test_value_that_the_role_would_refuse_is_refused(name: str, text: str, message: str) -> None:
+def test_value_violating_the_role_spec_is_rejected(name: str, text: str, message: str) -> None:
     with pytest.raises(ValueError) as caught:  # noqa: PT011 - the message is compared below
         convert_value(name, text)
     assert message in str(caught.value)
 
 
-def test_value_that_is_no_text_stays_as_it_is() -> None:
+def test_non_string_value_is_unchanged() -> None:
     assert convert_value("slurm_maxjobcount", 5) == 5
 
 
-def test_truth_values_are_read_as_the_configuration_has_them(tmp_path: Path) -> None:
+def test_boolean_option_is_loaded_from_a_custom_role_spec(tmp_path: Path) -> None:
     folder = tmp_path / "a/meta"
     folder.mkdir(parents=True)
     spec = "argument_specs: {main: {options: {a_switch: {type: bool}}}}"

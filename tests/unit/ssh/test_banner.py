@@ -65,7 +65,7 @@ def check_for_leaks() -> Iterator[None]:
         yield
 
 
-def test_closed_port_refuses(closed_port: int, snapshot: Snapshot) -> None:
+def test_closed_port_is_reported_as_refused(closed_port: int, snapshot: Snapshot) -> None:
     assert failure_of(port=closed_port) == (Layer.REFUSED, snapshot(f"127.0.0.1:{closed_port}"))
 
 
@@ -73,22 +73,22 @@ def test_ipv6_address_is_written_with_brackets(snapshot: Snapshot) -> None:
     assert failure_of(host="::1", proxy_command="true") == (Layer.PROXY, snapshot("[::1]:22", "true", "0"))
 
 
-def test_port_that_accepts_and_closes_refuses(fake_server: Speak, snapshot: Snapshot) -> None:
+def test_immediately_closed_connection_is_reported_as_refused(fake_server: Speak, snapshot: Snapshot) -> None:
     port = fake_server(b"")
     assert failure_of(port=port) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
 
 
-def test_port_that_accepts_and_says_nothing_is_timed_out(fake_server: Speak, snapshot: Snapshot) -> None:
+def test_silent_server_is_reported_as_timed_out(fake_server: Speak, snapshot: Snapshot) -> None:
     port = fake_server(None)
     assert failure_of(port=port, timeout=0.3) == (Layer.TIMED_OUT, snapshot(f"127.0.0.1:{port}", "0.3"))
 
 
-def test_server_that_breaks_off_after_its_banner_is_told(fake_server: Speak, snapshot: Snapshot) -> None:
+def test_disconnect_after_the_banner_is_reported_as_refused(fake_server: Speak, snapshot: Snapshot) -> None:
     port = fake_server(b"SSH-2.0-Odd\r\n")
     assert failure_of(port=port) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
 
 
-def test_server_that_is_none_of_ssh_is_told(fake_server: Speak, snapshot: Snapshot) -> None:
+def test_non_ssh_server_is_reported_as_refused(fake_server: Speak, snapshot: Snapshot) -> None:
     port = fake_server(b"Exceeded MaxStartups\r\n")
     assert failure_of(port=port, timeout=1) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
 
@@ -97,11 +97,11 @@ def test_server_that_is_none_of_ssh_is_told(fake_server: Speak, snapshot: Snapsh
     ("host", "reason"),
     [("fe80::1%nowhere", []), ("no..name", [])],
 )
-def test_name_without_address_is_told(host: str, reason: list[str], snapshot: Snapshot) -> None:
+def test_unresolvable_hostname_is_reported(host: str, reason: list[str], snapshot: Snapshot) -> None:
     assert failure_of(host=host) == (Layer.NO_ADDRESS, snapshot(host, *reason))
 
 
-def test_failing_proxy_command_is_quoted(snapshot: Snapshot) -> None:
+def test_failed_proxy_command_is_reported_with_its_output(snapshot: Snapshot) -> None:
     assert failure(proxy_command="sh -c 'echo one; echo no route to %h; exit 1' >&2") == Failure(
         layer=Layer.PROXY,
         message=snapshot(
@@ -111,12 +111,12 @@ def test_failing_proxy_command_is_quoted(snapshot: Snapshot) -> None:
     )
 
 
-def test_proxy_command_that_lives_on_without_output_is_told(snapshot: Snapshot) -> None:
+def test_proxy_command_that_closes_stdout_is_reported(snapshot: Snapshot) -> None:
     command = "sh -c 'echo no route >&2; exec >&- <&-; exec sleep 60'"
     assert failure_of(proxy_command=command) == (Layer.PROXY, snapshot("127.0.0.1:22", command))
 
 
-def test_silent_proxy_command_is_told(snapshot: Snapshot) -> None:
+def test_silent_proxy_command_times_out(snapshot: Snapshot) -> None:
     assert failure_of(proxy_command="sleep 5", timeout=0.3) == (Layer.PROXY, snapshot("127.0.0.1:22", "0.3"))
 
 

@@ -48,7 +48,7 @@ def test_ssh_options_come_first_and_the_command_last(given: str, expected: str) 
         ("'/my data'", f"sftp -F none {OURS} 'debian@127.0.0.1:/my data'"),
     ],
 )
-def test_sftp_options_come_first_and_a_path_joins_the_destination(given: str, expected: str) -> None:
+def test_sftp_options_come_first_and_path_is_appended_to_destination(given: str, expected: str) -> None:
     assert sftp_command(TARGET, "/h", shlex.split(given)) == shlex.split(expected)
 
 
@@ -58,12 +58,12 @@ def test_ipv6_address_is_bracketed_for_sftp_only() -> None:
     assert sftp_command(target, "/h", ["x"])[-1] == "me@[2001:db8::1]:x"
 
 
-def test_without_key_the_choice_is_left_to_openssh() -> None:
+def test_identity_options_are_omitted_without_a_key() -> None:
     target = SshTarget(name="a", host="10.0.0.1", port=22, user="me", key_path="")
     assert not [word for word in ssh_command(target, "/h") if word.startswith("Identit")]
 
 
-def test_proxy_command_is_passed_on() -> None:
+def test_proxy_command_is_passed_to_openssh() -> None:
     target = SshTarget(
         name="a", host="10.0.0.1", port=22, user="me", key_path="", proxy_command="gate %h:%p %r %n 9%% %s"
     )
@@ -79,7 +79,7 @@ def test_proxy_command_is_passed_on() -> None:
         (sftp_command, ["a", "b"], ["2", "b"]),
     ],
 )
-def test_what_openssh_would_not_take_is_refused(
+def test_invalid_openssh_arguments_are_rejected(
     command: Command, given: list[str], message: list[str], snapshot: Snapshot
 ) -> None:
     with pytest.raises(UsageError) as caught:

@@ -31,7 +31,7 @@ def node(name: str, **more: object) -> NodeRecord:
     return NodeRecord(name=name, spec=SPEC, **more)  # type: ignore[arg-type]
 
 
-def test_keys_are_written_under_name_and_present_address(tmp_path: Path) -> None:
+def test_host_keys_are_written_under_name_and_current_address(tmp_path: Path) -> None:
     path = tmp_path / "known_hosts"
     write_known_hosts(
         cluster(
@@ -58,7 +58,7 @@ def test_keys_are_written_under_name_and_present_address(tmp_path: Path) -> None
     assert list(tmp_path.iterdir()) == [path]
 
 
-def test_what_was_written_is_read_back(tmp_path: Path) -> None:
+def test_known_hosts_round_trip(tmp_path: Path) -> None:
     path = str(tmp_path / "known_hosts")
     write_known_hosts(cluster(node("a", private_ip="10.0.0.7", host_keys=(ED, EC))), path)
     assert read_known_hosts(path) == {"a": (ED, EC), "10.0.0.7": (ED, EC)}
@@ -72,13 +72,13 @@ def test_changed_address_replaces_the_old_one(tmp_path: Path) -> None:
     assert read_known_hosts(path).keys() == {"a", "10.0.0.8"}
 
 
-def test_other_lines_are_passed_over(tmp_path: Path) -> None:
+def test_comments_and_unsupported_lines_are_skipped(tmp_path: Path) -> None:
     path = tmp_path / "known_hosts"
     path.write_text(f"# note\n\n@cert-authority * {ED}\n|1|x|y {ED}\nshort\na,b {ED} comment\n")
     assert read_known_hosts(str(path)) == {"a": (ED,), "b": (ED,)}
 
 
-def test_fingerprint_is_that_of_openssh(tmp_path: Path) -> None:
+def test_fingerprint_matches_ssh_keygen(tmp_path: Path) -> None:
     (tmp_path / "key.pub").write_text(ED)
     shown = subprocess.run(
         ["ssh-keygen", "-l", "-f", str(tmp_path / "key.pub")], capture_output=True, check=True, text=True
@@ -87,11 +87,11 @@ def test_fingerprint_is_that_of_openssh(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("key", ["", "ssh-ed25519", "ssh-ed25519 !"])
-def test_fingerprint_of_nonsense_says_so(key: str, snapshot: Snapshot) -> None:
+def test_invalid_key_yields_a_placeholder_fingerprint(key: str, snapshot: Snapshot) -> None:
     assert fingerprint(key) == snapshot(key)
 
 
-def test_file_that_cannot_be_written_is_named(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_unwritable_known_hosts_file_is_reported(tmp_path: Path, snapshot: Snapshot) -> None:
     (tmp_path / "file").write_text("")
     path = tmp_path / "file" / "known_hosts"
     with pytest.raises(StateError) as caught:

@@ -103,12 +103,12 @@ def with_document(change: Callable[[dict[str, Any]], object], name: str = "slurm
 # -- what goes in comes out ------------------------------------------------------------------------
 
 
-def test_archive_comes_out_as_it_went_in(file: Path) -> None:
+def test_archive_round_trip(file: Path) -> None:
     file.write_bytes(WHOLE)
     assert read(file) == FULL
 
 
-def test_archive_has_the_members_of_the_originals_and_no_time(file: Path) -> None:
+def test_archive_has_the_legacy_layout_and_is_reproducible(file: Path) -> None:
     with zipfile.ZipFile(io.BytesIO(WHOLE)) as archive:
         found = {info.filename: (info.comment, info.external_attr >> 16) for info in archive.infolist()}
     private = stat.S_IFREG | 0o600
@@ -126,7 +126,7 @@ def test_archive_without_keys_is_read(file: Path) -> None:
     assert read(file) == Archive(cluster=CLUSTER, left_out=("key",))
 
 
-def test_archive_that_was_unpacked_and_packed_again_is_read(file: Path) -> None:
+def test_repacked_archive_is_read(file: Path) -> None:
     with zipfile.ZipFile(io.BytesIO(WHOLE)) as archive:
         members = [(name, archive.read(name)) for name in archive.namelist()]
     file.write_bytes(packed(("notes/", b""), ("notes/today.txt", b"hello"), *members))
@@ -146,7 +146,7 @@ def original(*more: tuple[str, bytes], keys: bool = True) -> bytes:
     return packed((info, state), ("slurm.known_hosts", known_hosts), *pair, *more)
 
 
-def test_original_archive_is_read_with_host_keys_and_key_files(file: Path) -> None:
+def test_legacy_archive_is_read_with_host_keys_and_key_files(file: Path) -> None:
     file.write_bytes(original())
     found = read(file)
     assert (found.cluster.name, found.private_key, found.public_key, found.left_out) == (
@@ -158,18 +158,18 @@ def test_original_archive_is_read_with_host_keys_and_key_files(file: Path) -> No
     assert [len(node.host_keys) for node in found.cluster.nodes if node.name == "compute001"] == [1]
 
 
-def test_original_archive_without_keys_says_so(file: Path) -> None:
+def test_legacy_archive_without_keys_reports_them_as_omitted(file: Path) -> None:
     file.write_bytes(original(keys=False))
     assert (read(file).private_key, read(file).left_out) == (b"", ("key",))
 
 
-def test_original_keys_of_single_nodes_are_named_and_passed_over(file: Path) -> None:
+def test_legacy_per_node_keys_are_skipped_and_reported(file: Path) -> None:
     file.write_bytes(original(("slurm/compute/compute002/other", PRIVATE)))
     assert read(file).passed_over == ("slurm/compute/compute002/other",)
     assert read(file).private_key == PRIVATE
 
 
-def test_original_key_of_the_first_node_is_taken_where_the_cluster_has_none(file: Path) -> None:
+def test_legacy_archive_falls_back_to_the_first_node_key(file: Path) -> None:
     node = {
         "name": "frontend001",
         "instance_id": "i-1",
@@ -210,29 +210,29 @@ def test_original_key_of_the_first_node_is_taken_where_the_cluster_has_none(file
         ("SLURM.key", ["slurm.key", "2"]),
     ],
 )
-def test_unsafe_member_is_named(file: Path, name: str, problem: list[str], snapshot: Snapshot) -> None:
+def test_unsafe_member_is_rejected(file: Path, name: str, problem: list[str], snapshot: Snapshot) -> None:
     assert rejection_message(file, with_member(name)) == snapshot(*problem)
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
-def test_rare_compression_is_refused(file: Path, method: int, snapshot: Snapshot) -> None:
+def test_unsupported_compression_is_rejected(file: Path, method: int, snapshot: Snapshot) -> None:
     data = packed(("slurm.json", b"{}"), compression=method)
     assert rejection_message(file, data) == snapshot("slurm.json")
 
 
-def test_encrypted_member_is_refused(file: Path, snapshot: Snapshot) -> None:
+def test_encrypted_member_is_rejected(file: Path, snapshot: Snapshot) -> None:
     data = bytearray(packed(("slurm.json", b"{}"), compression=zipfile.ZIP_STORED))
     data[data.index(b"PK\x01\x02") + 8] |= 1
     assert rejection_message(file, bytes(data)) == snapshot("slurm.json")
 
 
-def test_bomb_is_refused_before_it_goes_off(file: Path, snapshot: Snapshot) -> None:
+def test_zip_bomb_is_rejected_before_extraction(file: Path, snapshot: Snapshot) -> None:
     data = packed(("slurm.json", b"0" * (unzip.MAX_BYTES + 1)))
     assert len(data) < 100_000
     assert rejection_message(file, data) == snapshot("67108865", "67108864")
 
 
-def test_bomb_that_lies_about_its_size_is_refused(file: Path, snapshot: Snapshot) -> None:
+def test_zip_bomb_with_a_forged_size_is_rejected(file: Path, snapshot: Snapshot) -> None:
     data = bytearray(packed(("slurm.json", b"0" * unzip.MAX_BYTES)))
     place = data.index(b"PK\x01\x02") + 24
     data[place : place + 4] = (100).to_bytes(4, "little")
@@ -240,12 +240,12 @@ def test_bomb_that_lies_about_its_size_is_refused(file: Path, snapshot: Snapshot
     assert problem == snapshot("ZIP", "CRC-32", "slurm.json")
 
 
-def test_archive_of_too_many_files_is_refused(file: Path, snapshot: Snapshot) -> None:
+def test_archive_with_too_many_files_is_rejected(file: Path, snapshot: Snapshot) -> None:
     data = packed(*((f"{number}", b"") for number in range(unzip.MAX_MEMBERS + 1)))
     assert rejection_message(file, data) == snapshot("1001", "1000")
 
 
-def test_huge_file_is_refused_unread(file: Path, snapshot: Snapshot) -> None:
+def test_oversized_file_is_rejected_before_reading(file: Path, snapshot: Snapshot) -> None:
     with file.open("wb") as opened:
         opened.truncate(1 << 40)
     with snapshot.raises(StateError, "1099511627776", "16777216"):
@@ -262,26 +262,26 @@ def test_huge_file_is_refused_unread(file: Path, snapshot: Snapshot) -> None:
         (packed(("a.json", b""), ("b.yaml", b"")), ["a.json", "b.yaml"]),
     ],
 )
-def test_file_without_a_cluster_is_refused(
+def test_file_without_a_cluster_is_rejected(
     file: Path, data: bytes, problem: list[str], snapshot: Snapshot
 ) -> None:
     assert rejection_message(file, data) == snapshot(*problem)
 
 
-def test_two_marked_clusters_are_refused(file: Path, snapshot: Snapshot) -> None:
+def test_archive_with_two_cluster_files_is_rejected(file: Path, snapshot: Snapshot) -> None:
     other = zipfile.ZipInfo("other.json")
     other.comment = b"cluster-file"
     problem = rejection_message(file, with_member(other))
     assert problem == snapshot("other.json", "slurm.json")
 
 
-def test_marked_member_in_a_folder_is_refused(file: Path, snapshot: Snapshot) -> None:
+def test_cluster_file_in_a_subdirectory_is_rejected(file: Path, snapshot: Snapshot) -> None:
     info = zipfile.ZipInfo("a/slurm.json")
     info.comment = b"cluster-file"
     assert rejection_message(file, packed((info, b"{}"))) == snapshot("a/slurm.json")
 
 
-def test_pipe_folder_or_missing_file_is_refused_at_once(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_fifo_directory_or_missing_file_is_rejected(tmp_path: Path, snapshot: Snapshot) -> None:
     os.mkfifo(tmp_path / "pipe")
     for name in ("pipe", "."):
         with snapshot.raises(StateError):
@@ -302,7 +302,7 @@ def test_pipe_folder_or_missing_file_is_refused_at_once(tmp_path: Path, snapshot
         (lambda d: d["cluster"].pop("uuid"), ["uuid"]),
     ],
 )
-def test_document_that_cannot_be_read_is_named(
+def test_unreadable_cluster_document_is_reported(
     file: Path, change: Callable[[dict[str, Any]], object], problem: list[str], snapshot: Snapshot
 ) -> None:
     file.write_bytes(with_document(change))
@@ -332,13 +332,13 @@ def node(**values: object) -> Callable[[dict[str, Any]], object]:
         (lambda d: d["cluster"].update(template="a\n\x1b[31mRED"), ["a??[31mRED"]),
     ],
 )
-def test_record_that_no_cluster_has_is_refused(
+def test_invalid_cluster_record_is_rejected(
     file: Path, change: Callable[[dict[str, Any]], object], problem: list[str], snapshot: Snapshot
 ) -> None:
     assert rejection_message(file, with_document(change)) == snapshot(*problem)
 
 
-def test_name_that_no_cluster_can_have_is_refused(file: Path, snapshot: Snapshot) -> None:
+def test_invalid_cluster_name_is_rejected(file: Path, snapshot: Snapshot) -> None:
     data = with_document(lambda d: d["cluster"].update(name="-x"), name="-x.json")
     assert rejection_message(file, data) == snapshot("-x")
 
@@ -350,13 +350,13 @@ def test_name_that_no_cluster_can_have_is_refused(file: Path, snapshot: Snapshot
         (replace(FULL, public_key=b"ssh-rsa AAAA\nssh-rsa BBBB\n"), []),
     ],
 )
-def test_key_that_is_none_is_refused(
+def test_invalid_key_is_rejected(
     file: Path, archive: Archive, problem: list[str], snapshot: Snapshot
 ) -> None:
     assert rejection_message(file, write(archive, b"")) == snapshot(*problem)
 
 
-def test_record_that_is_nested_too_deeply_is_refused(file: Path, snapshot: Snapshot) -> None:
+def test_excessively_nested_record_is_rejected(file: Path, snapshot: Snapshot) -> None:
     deep: list[Any] = []
     for _ in range(700 if sys.version_info < (3, 12) else 1200):  # 3.12 inlines comprehensions
         deep = [deep]
@@ -393,19 +393,19 @@ ANYTHING = settings(
 
 @ANYTHING
 @given(data=st.binary(max_size=300))
-def test_arbitrary_bytes_are_refused_with_the_name_of_the_file(file: Path, data: bytes) -> None:
+def test_arbitrary_bytes_are_rejected_with_the_file_name(file: Path, data: bytes) -> None:
     assert_loaded_or_rejected(file, data)
 
 
 @ANYTHING
 @given(data=damaged(WHOLE) | damaged(original()))
-def test_damaged_archive_is_read_or_refused(file: Path, data: bytes) -> None:
+def test_corrupt_archive_is_loaded_or_cleanly_rejected(file: Path, data: bytes) -> None:
     assert_loaded_or_rejected(file, data)
 
 
 @ANYTHING
 @given(data=st.data())
-def test_archive_with_a_damaged_member_is_read_or_refused(file: Path, data: st.DataObject) -> None:
+def test_archive_with_a_corrupt_member_is_loaded_or_cleanly_rejected(file: Path, data: st.DataObject) -> None:
     with zipfile.ZipFile(io.BytesIO(data.draw(st.sampled_from([WHOLE, original()])))) as archive:
         members = {name: archive.read(name) for name in archive.namelist()}
     name = data.draw(st.sampled_from(sorted(members)))
@@ -419,11 +419,11 @@ THEIRS = yaml.safe_load((ORIGINAL / "slurm.yaml").read_text())
 
 @ANYTHING
 @given(document=altered(OURS) | altered(THEIRS) | JSON)
-def test_archive_with_any_document_is_read_or_refused(file: Path, document: Any) -> None:
+def test_arbitrary_document_is_loaded_or_cleanly_rejected(file: Path, document: Any) -> None:
     assert_loaded_or_rejected(file, packed(("slurm.json", json.dumps(document).encode())))
 
 
-def test_reading_writes_nothing(tmp_path: Path) -> None:
+def test_reading_an_archive_writes_no_files(tmp_path: Path) -> None:
     folder = tmp_path / "here"
     folder.mkdir()
     (folder / "slurm.zip").write_bytes(WHOLE)

@@ -79,7 +79,7 @@ def with_value(way: str, value: Json) -> Json:
     return changed
 
 
-def test_every_attribute_survives() -> None:
+def test_every_attribute_survives_a_round_trip() -> None:
     assert decode(document(), "x.json") == CLUSTER
 
 
@@ -90,7 +90,7 @@ def test_every_attribute_is_written() -> None:
 
 
 @pytest.mark.parametrize("version", range(1, CURRENT_VERSION + 1))
-def test_every_version_can_be_read_for_ever(version: int) -> None:
+def test_every_format_version_is_readable(version: int) -> None:
     stored = json.loads((STATE_SAMPLES / f"version{version}.json").read_text())
     assert stored["version"] == version
     assert decode(stored, "stored") == CLUSTER
@@ -113,7 +113,7 @@ def test_every_version_can_be_read_for_ever(version: int) -> None:
         ("colour", "red", ["colour"]),
     ],
 )  # fmt: skip
-def test_wrong_value_is_named_and_not_shown(
+def test_invalid_field_is_reported_without_its_value(
     way: str, value: Json, problem: list[str], snapshot: Snapshot
 ) -> None:
     with pytest.raises(StateError) as caught:
@@ -121,7 +121,7 @@ def test_wrong_value_is_named_and_not_shown(
     assert str(caught.value) == snapshot("/s/slurm.json", *problem)
 
 
-def test_missing_and_unknown_attributes_are_named(snapshot: Snapshot) -> None:
+def test_missing_and_unknown_attributes_are_reported(snapshot: Snapshot) -> None:
     changed = with_value("nodes.0.spec.ram", 4)
     del changed["cluster"]["nodes"][0]["spec"]["kind"]
     with pytest.raises(StateError) as caught:
@@ -129,7 +129,7 @@ def test_missing_and_unknown_attributes_are_named(snapshot: Snapshot) -> None:
     assert caught.value.message == snapshot("/s/slurm.json", "cluster.nodes[0].spec", "ram")
 
 
-def test_two_nodes_of_one_name_are_refused(snapshot: Snapshot) -> None:
+def test_duplicate_node_names_are_rejected(snapshot: Snapshot) -> None:
     changed = document()
     changed["cluster"]["nodes"] *= 2
     with pytest.raises(StateError) as caught:
@@ -137,31 +137,31 @@ def test_two_nodes_of_one_name_are_refused(snapshot: Snapshot) -> None:
     assert caught.value.message == snapshot("/s/slurm.json", "compute001")
 
 
-def test_whole_number_is_read_where_seconds_are_expected() -> None:
+def test_integer_is_accepted_for_a_float_field() -> None:
     assert decode(with_value("start_timeout", 60), "x").start_timeout == 60.0
 
 
 @pytest.mark.parametrize("stored", [[], None, {}, {"version": True}, {"version": 0}])
-def test_document_without_version_is_not_ours(stored: Json, snapshot: Snapshot) -> None:
+def test_document_without_a_version_is_rejected(stored: Json, snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         decode(stored, "/s/slurm.json")
     assert str(caught.value) == snapshot("/s/slurm.json")
 
 
 @pytest.mark.parametrize(("version", "found"), [("2", "string"), (2.0, "a number")])
-def test_version_that_was_written_otherwise_is_named(version: Json, found: str, snapshot: Snapshot) -> None:
+def test_malformed_version_is_reported(version: Json, found: str, snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         decode({"version": version}, "/s/slurm.json")
     assert caught.value.message == snapshot("/s/slurm.json", found)
 
 
-def test_document_without_cluster_is_damaged(snapshot: Snapshot) -> None:
+def test_document_without_a_cluster_is_rejected(snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         decode({"version": 1}, "/s/slurm.json")
     assert caught.value.message == snapshot("/s/slurm.json")
 
 
-def test_newer_version_says_so(snapshot: Snapshot) -> None:
+def test_newer_format_version_is_rejected(snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         decode(document() | {"version": 7}, "/s/slurm.json")
     assert str(caught.value) == snapshot("/s/slurm.json", "7", str(CURRENT_VERSION))
@@ -175,15 +175,13 @@ def test_newer_version_says_so(snapshot: Snapshot) -> None:
         ({"ratio": [1.5, float("nan")]}, ["cluster.extra.ratio[1]", "nan", "JSON"]),
     ],
 )
-def test_what_json_cannot_hold_is_refused(
-    extra: dict[str, Json], problem: list[str], snapshot: Snapshot
-) -> None:
+def test_non_json_values_are_rejected(extra: dict[str, Json], problem: list[str], snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
         encode(replace(CLUSTER, extra=extra))
     assert caught.value.message == snapshot("slurm", *problem)
 
 
-def test_node_with_what_json_cannot_hold_is_named() -> None:
+def test_non_json_value_error_identifies_the_node() -> None:
     node = CLUSTER.nodes[0]
     wrong = replace(node, spec=replace(node.spec, extra={"thing": object()}))
     with pytest.raises(StateError) as caught:
@@ -191,7 +189,7 @@ def test_node_with_what_json_cannot_hold_is_named() -> None:
     assert f"cluster.nodes[{node.name}].spec.extra.thing: " in caught.value.message
 
 
-def test_reading_imports_nothing_heavy() -> None:
+def test_store_imports_no_heavy_libraries() -> None:
     code = "import sys, elasticluster.state.store, elasticluster.ssh.client; print(*sys.modules)"
     found = subprocess.run([sys.executable, "-c", code], capture_output=True, check=True, text=True).stdout
     assert not {"paramiko", "cryptography", "yaml", "ansible", "asyncio"} & set(found.split())

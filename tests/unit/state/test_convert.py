@@ -18,7 +18,7 @@ from elasticluster.state.store import DiskStore
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_version_1_with_its_journal_is_read_and_written_in_the_same_format(tmp_path: Path, form: str) -> None:
+def test_version_1_state_is_upgraded_in_the_same_format(tmp_path: Path, form: str) -> None:
     store = store_version1(tmp_path, form)
     cluster = store.load("slurm")
     assert (node_of(cluster).ssh_port, cluster.start_failure) == (4711, "keep")
@@ -45,7 +45,7 @@ def test_every_format_is_converted_to_every_other(tmp_path: Path, old: str, new:
     assert not store.convert("slurm", new).needed
 
 
-def test_journal_that_the_present_version_writes_survives_a_conversion(tmp_path: Path) -> None:
+def test_journal_entries_survive_a_conversion(tmp_path: Path) -> None:
     store = store_version1(tmp_path, "json")
     store.save(store.load("slurm"))
     changed = store.load("slurm").with_nodes(replace(node_of(store.load("slurm")), ssh_port=9))
@@ -70,14 +70,14 @@ def test_new_cluster_gets_the_default_format_and_keeps_it(tmp_path: Path) -> Non
     assert files(tmp_path / "new") == ["slurm.pickle"]
 
 
-def test_conversion_of_what_is_not_stored_is_an_error(tmp_path: Path) -> None:
+def test_converting_an_unknown_cluster_fails(tmp_path: Path) -> None:
     for dry_run in (True, False):
         with pytest.raises(ClusterNotFound):
             DiskStore(tmp_path).convert("slurm", dry_run=dry_run)
     assert list(tmp_path.iterdir()) == []
 
 
-def test_conversion_waits_for_nobody_and_disturbs_nobody(tmp_path: Path) -> None:
+def test_converting_a_locked_cluster_fails_without_changes(tmp_path: Path) -> None:
     store = store_version1(tmp_path, "json")
     with (tmp_path / "slurm.lock").open("w") as held:
         subprocess.run(["flock", "--nonblock", str(held.fileno())], check=True, pass_fds=[held.fileno()])
@@ -91,7 +91,11 @@ def test_conversion_waits_for_nobody_and_disturbs_nobody(tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("same", [True, False])
-def test_two_files_of_one_name_are_both_named(tmp_path: Path, same: bool, snapshot: Snapshot) -> None:  # noqa: FBT001 - a parameter
+def test_cluster_stored_in_two_formats_reports_both_files(
+    tmp_path: Path,
+    same: bool,
+    snapshot: Snapshot,  # noqa: FBT001 - a parameter
+) -> None:
     store = store_version1(tmp_path, "json")
     cluster = store.load("slurm")
     other = DiskStore(tmp_path / "other", ["yaml"])
@@ -110,7 +114,7 @@ def test_two_files_of_one_name_are_both_named(tmp_path: Path, same: bool, snapsh
     assert files(tmp_path) == ["other"]
 
 
-def test_store_of_one_format_sees_no_other_and_does_no_harm_to_it(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_single_format_store_ignores_and_preserves_other_formats(tmp_path: Path, snapshot: Snapshot) -> None:
     store = store_version1(tmp_path, "yaml")
     cluster, before = store.load("slurm"), files(tmp_path)
     only = DiskStore(tmp_path, ["json"])

@@ -27,7 +27,7 @@ DOCUMENTS = st.recursive(
 
 @pytest.mark.parametrize("form", SUFFIXES)
 @given(document=DOCUMENTS)
-def test_document_survives(form: str, document: object) -> None:
+def test_document_round_trip(form: str, document: object) -> None:
     assert parse(dump({"x": document}, form), form, "x") == {"x": document}
 
 
@@ -47,11 +47,11 @@ def test_document_survives(form: str, document: object) -> None:
         "\ufeff",
     ],
 )
-def test_difficult_text_survives_as_value_and_key(form: str, text: str) -> None:
+def test_special_strings_round_trip_as_keys_and_values(form: str, text: str) -> None:
     assert parse(dump({text: [text]}, form), form, "x") == {text: [text]}
 
 
-def test_yaml_of_python_2_is_read() -> None:
+def test_python_2_yaml_is_read() -> None:
     data = b"{? !!python/unicode 'name' : !!python/str 'slurm'}"
     assert parse(data, "yaml", "x") == {"name": "slurm"}
 
@@ -81,7 +81,7 @@ NO_KEY = "Expecting property name enclosed in double quotes: line 1 column 2 (ch
         ("yaml", b"- " * 200_000 + b"x", []),
     ],
 )
-def test_file_that_is_no_such_thing_is_named(
+def test_malformed_file_is_reported_with_its_path(
     form: str, data: bytes, problem: list[str], snapshot: Snapshot
 ) -> None:
     with pytest.raises(StateError) as caught:
@@ -90,7 +90,7 @@ def test_file_that_is_no_such_thing_is_named(
 
 
 @pytest.mark.parametrize("form", SUFFIXES)
-def test_file_cut_anywhere_is_an_error_or_no_cluster(form: str, tmp_path: Path, snapshot: Snapshot) -> None:
+def test_truncated_file_is_rejected(form: str, tmp_path: Path, snapshot: Snapshot) -> None:
     stored = json.loads((STATE_SAMPLES / "version2.json").read_text())
     whole = dump(stored | {"generation": "g"}, form)
     path = tmp_path / f"slurm{SUFFIXES[form]}"
@@ -102,7 +102,7 @@ def test_file_cut_anywhere_is_an_error_or_no_cluster(form: str, tmp_path: Path, 
         assert "\n" not in caught.value.message
 
 
-def test_unknown_format_is_refused(snapshot: Snapshot) -> None:
+def test_unknown_format_is_rejected(snapshot: Snapshot) -> None:
     with pytest.raises(ConfigurationError) as caught:
         DiskStore("x", ["xml"])
     assert str(caught.value) == snapshot("xml", "json", "yaml", "pickle")
@@ -111,7 +111,7 @@ def test_unknown_format_is_refused(snapshot: Snapshot) -> None:
 
 
 @pytest.mark.parametrize(("form", "imported"), [("json", set()), ("yaml", {"yaml"}), ("pickle", {"pickle"})])
-def test_only_what_a_format_needs_is_imported(form: str, imported: set[str], tmp_path: Path) -> None:
+def test_only_the_required_parser_is_imported(form: str, imported: set[str], tmp_path: Path) -> None:
     stored = json.loads((STATE_SAMPLES / "version2.json").read_text())
     (tmp_path / f"slurm{SUFFIXES[form]}").write_bytes(dump(stored | {"generation": "g"}, form))
     code = (

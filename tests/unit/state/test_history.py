@@ -58,7 +58,7 @@ def test_history_is_private(history):
 
 
 @pytest.mark.parametrize("damage", [b'{"time":1,"ki', b"\0" * 50, b"\xff\xfe\n[]\n7\n", b"[" * 100_000])
-def test_damaged_lines_hide_no_other_event(history, damage):
+def test_corrupt_lines_do_not_hide_other_events(history, damage):
     log(history, "before")
     with (history.path / "events-1.jsonl").open("ab") as file:
         file.write(b'{"time":1e99,"kind":"a","level":"b","message":"c"}\n' + damage)
@@ -89,7 +89,7 @@ def test_follow_continues_across_rotation_and_ends_after_stop(repository, histor
     assert messages(history.events(follow=True)) == [*map(str, range(30)), "stopped"]
 
 
-def test_concurrent_writers_lose_no_event(repository, history):
+def test_concurrent_writers_lose_no_events(repository, history):
     program = """
 import sys
 from elasticluster.repository import JsonRepository
@@ -134,12 +134,12 @@ def test_oldest_evidence_is_deleted_first(history, monkeypatch):
     assert history.read("usage.json")
 
 
-def test_names_cannot_leave_the_directory(repository, history):
+def test_path_traversal_is_prevented(repository, history):
     assert not history.write("../other", b"")
     assert repository.histories.of(build_record("../..")).path.parent == history.path.parent
 
 
-def test_newer_history_is_neither_read_nor_changed(history):
+def test_history_from_a_newer_version_is_neither_read_nor_changed(history):
     log(history, "one")
     header = history.path / "cluster.json"
     header.write_text(json.dumps(json.loads(header.read_text()) | {"version": 2}))
@@ -148,7 +148,7 @@ def test_newer_history_is_neither_read_nor_changed(history):
         history.recent(1)
 
 
-def test_history_with_a_damaged_header_is_found_by_id(repository, history):
+def test_history_with_a_corrupt_header_is_found_by_id(repository, history):
     log(history, "one")
     repository.store.delete("mine")
     (history.path / "cluster.json").write_text('{"vers')
@@ -180,7 +180,7 @@ def test_prune_deletes_only_old_histories_of_stopped_clusters(repository, histor
     assert repository.histories.all() == [history, recent]
 
 
-def test_prune_deletes_the_oldest_histories_beyond_the_total_size(repository, history, monkeypatch):
+def test_prune_deletes_oldest_histories_over_the_size_limit(repository, history, monkeypatch):
     monkeypatch.setattr(module, "MAX_TOTAL_SIZE", 2500)
     stopped = [repository.histories.of(replace(build_record(), uuid=uuid)) for uuid in "bcd"]
     history.write("usage.json", b"x" * 5000)

@@ -95,7 +95,9 @@ def test_supported_pair_is_accepted(key: Maker, kind: str, more: list[str]) -> N
 
 
 @pytest.mark.parametrize("form", ["TraditionalOpenSSL", "PKCS8"])
-def test_older_formats_are_compared_too(tmp_path: Path, key: Maker, form: str, snapshot: Snapshot) -> None:
+def test_legacy_format_key_pairs_are_checked_for_a_match(
+    tmp_path: Path, key: Maker, form: str, snapshot: Snapshot
+) -> None:
     made = ec.generate_private_key(ec.SECP256R1())
     private = write(tmp_path / "old", pem(made, form))
     line = made.public_key().public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH)
@@ -114,11 +116,11 @@ def test_home_is_expanded(key: Maker, tmp_path: Path, monkeypatch: pytest.Monkey
     )
 
 
-def test_no_pair_named_is_none() -> None:
+def test_unconfigured_key_pair_loads_as_none() -> None:
     assert load_configured_key_pair(cluster(), NO_COPY) is None
 
 
-def test_pair_that_does_not_match_is_refused(key: Maker, snapshot: Snapshot) -> None:
+def test_mismatched_key_pair_is_rejected(key: Maker, snapshot: Snapshot) -> None:
     one, two = key("one"), key("two")
     with pytest.raises(KeypairError) as caught:
         check_pair(public(two), one)
@@ -126,7 +128,7 @@ def test_pair_that_does_not_match_is_refused(key: Maker, snapshot: Snapshot) -> 
 
 
 @pytest.mark.parametrize("half", ["private", "public"])
-def test_missing_file_is_named(key: Maker, half: str, snapshot: Snapshot) -> None:
+def test_missing_key_file_is_reported(key: Maker, half: str, snapshot: Snapshot) -> None:
     private = key()
     missing = private if half == "private" else public(private)
     missing.unlink()
@@ -137,7 +139,7 @@ def test_missing_file_is_named(key: Maker, half: str, snapshot: Snapshot) -> Non
     )
 
 
-def test_private_key_open_to_others_is_refused(key: Maker, snapshot: Snapshot) -> None:
+def test_world_readable_private_key_is_rejected(key: Maker, snapshot: Snapshot) -> None:
     private = key()
     private.chmod(0o644)
     with pytest.raises(KeypairError) as caught:
@@ -148,7 +150,7 @@ def test_private_key_open_to_others_is_refused(key: Maker, snapshot: Snapshot) -
 DSA_PUBLIC = b"ssh-dss AAAAB3NzaC1kc3MAAAABAQ== old\n"
 
 
-def test_dsa_public_key_is_refused_by_name(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_dsa_public_key_is_rejected(tmp_path: Path, snapshot: Snapshot) -> None:
     path = write(tmp_path / "id_dsa.pub", DSA_PUBLIC)
     with pytest.raises(KeypairError) as caught:
         check_pair(path, None)
@@ -168,7 +170,7 @@ FgIUUQNEF9prxABhEe/v+Bs3lkxtPpg=
 
 
 @pytest.mark.parametrize(("kind", "body"), [("DSA ", "MIIBuwIBAAKBgQCdJ4PJ"), ("", DSA_PKCS8)])
-def test_dsa_private_key_is_refused_by_name(
+def test_dsa_private_key_is_rejected(
     key: Maker, tmp_path: Path, kind: str, body: str, snapshot: Snapshot
 ) -> None:
     data = f"-----BEGIN {kind}PRIVATE KEY-----\n{body}\n-----END {kind}PRIVATE KEY-----\n"
@@ -180,7 +182,7 @@ def test_dsa_private_key_is_refused_by_name(
     )
 
 
-def test_other_type_is_refused_by_name(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_unsupported_key_type_is_rejected(tmp_path: Path, snapshot: Snapshot) -> None:
     line = b"sk-ssh-ed25519@openssh.com AAAAGnNrLXNzaC1lZDI1NTE5QG9wZW5zc2guY29t\n"
     path = write(tmp_path / "sk.pub", line)
     with pytest.raises(KeypairError) as caught:
@@ -200,7 +202,7 @@ def test_other_type_is_refused_by_name(tmp_path: Path, snapshot: Snapshot) -> No
         b"ssh-rsa AAAAC3NzaC1lZDI1NTE5",
     ],
 )
-def test_what_is_no_public_key_is_refused(tmp_path: Path, content: bytes, snapshot: Snapshot) -> None:
+def test_invalid_public_key_is_rejected(tmp_path: Path, content: bytes, snapshot: Snapshot) -> None:
     path = write(tmp_path / "key.pub", content)
     with pytest.raises(KeypairError) as caught:
         check_pair(path, None)
@@ -222,7 +224,7 @@ RSA = b"-----BEGIN RSA PRIVATE KEY-----\nAAAA\n-----END RSA PRIVATE KEY-----\n"
         RSA,
     ],
 )
-def test_what_is_no_private_key_is_refused(
+def test_invalid_private_key_is_rejected(
     key: Maker, tmp_path: Path, content: bytes, snapshot: Snapshot
 ) -> None:
     path = write(tmp_path / "bad", content)
@@ -231,7 +233,7 @@ def test_what_is_no_private_key_is_refused(
     assert str(caught.value) == snapshot(path, "-----BEGIN", "user_key_private", ".pub")
 
 
-def test_protected_key_without_agent_is_refused(key: Maker, snapshot: Snapshot) -> None:
+def test_encrypted_key_without_an_agent_is_rejected(key: Maker, snapshot: Snapshot) -> None:
     private = key("key", "ed25519", "secret")
     with pytest.raises(KeypairError) as caught:
         check_pair(public(private), private)
@@ -240,22 +242,20 @@ def test_protected_key_without_agent_is_refused(key: Maker, snapshot: Snapshot) 
     )
 
 
-def test_protected_key_that_the_agent_holds_is_accepted(key: Maker, agent: None) -> None:
+def test_encrypted_key_loaded_in_the_agent_is_accepted(key: Maker, agent: None) -> None:
     private = key()
     subprocess.run(["ssh-add", "-q", str(private)], check=True)
     subprocess.run(["ssh-keygen", "-q", "-p", "-N", "secret", "-f", str(private)], check=True)
     check_pair(public(private), private)
 
 
-def test_protected_key_is_compared_without_its_passphrase(key: Maker, snapshot: Snapshot) -> None:
+def test_encrypted_key_mismatch_is_detected_without_the_passphrase(key: Maker, snapshot: Snapshot) -> None:
     private, other = key("key", "ed25519", "secret"), key("other")
     with snapshot.raises(KeypairError, "user_key_public"):
         check_pair(public(other), private)
 
 
-def test_protected_key_in_an_older_format_is_taken_on_trust(
-    key: Maker, tmp_path: Path, snapshot: Snapshot
-) -> None:
+def test_encrypted_pkcs8_key_skips_the_match_check(key: Maker, tmp_path: Path, snapshot: Snapshot) -> None:
     private = write(tmp_path / "old", pem(ec.generate_private_key(ec.SECP256R1()), "PKCS8", b"secret"))
     with snapshot.raises(KeypairError, "SSH_AUTH_SOCK"):
         check_pair(public(key()), private)
@@ -270,7 +270,7 @@ def test_public_key_alone_needs_an_agent(key: Maker, snapshot: Snapshot) -> None
     )
 
 
-def test_agent_that_is_gone_is_named(
+def test_missing_agent_socket_is_reported(
     key: Maker, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.setenv("SSH_AUTH_SOCK", str(tmp_path / "gone"))
@@ -279,7 +279,7 @@ def test_agent_that_is_gone_is_named(
     assert caught.value.message == snapshot(f"SSH_AUTH_SOCK={tmp_path / 'gone'}")
 
 
-def test_agent_that_lacks_the_key_is_named(key: Maker, agent: None, snapshot: Snapshot) -> None:
+def test_key_missing_from_the_agent_is_reported(key: Maker, agent: None, snapshot: Snapshot) -> None:
     subprocess.run(["ssh-add", "-q", str(key("other"))], check=True)
     with pytest.raises(KeypairError) as caught:
         check_pair(public(key()), None)
@@ -295,7 +295,7 @@ def test_public_key_alone_is_enough_with_an_agent(key: Maker, agent: None) -> No
     )
 
 
-def test_interrupted_generation_is_done_again(tmp_path: Path) -> None:
+def test_interrupted_key_generation_is_redone(tmp_path: Path) -> None:
     path = tmp_path / "slurm.key"
     public(path).write_text("ssh-ed25519 AAAA left over\n")
     pair = ensure_generated_key_pair(cluster(), path)
@@ -303,7 +303,7 @@ def test_interrupted_generation_is_done_again(tmp_path: Path) -> None:
     assert ensure_generated_key_pair(cluster(), path) == pair
 
 
-def test_lost_public_half_is_made_again_from_the_private_one(tmp_path: Path) -> None:
+def test_missing_public_key_is_regenerated_from_the_private_key(tmp_path: Path) -> None:
     path = tmp_path / "slurm.key"
     pair = ensure_generated_key_pair(cluster(), path)
     line = public(path).read_bytes()
@@ -312,7 +312,7 @@ def test_lost_public_half_is_made_again_from_the_private_one(tmp_path: Path) -> 
     assert public(path).read_bytes() == line
 
 
-def test_own_pair_that_was_copied_as_text_is_mended(tmp_path: Path) -> None:
+def test_generated_key_pair_with_crlf_is_repaired(tmp_path: Path) -> None:
     path = tmp_path / "slurm.key"
     ensure_generated_key_pair(cluster(), path)
     good = path.read_bytes()
@@ -323,7 +323,7 @@ def test_own_pair_that_was_copied_as_text_is_mended(tmp_path: Path) -> None:
     assert b"\r" not in public(path).read_bytes()
 
 
-def test_lost_public_half_of_a_damaged_private_one_blames_the_private_one(
+def test_corrupt_private_key_is_reported_when_public_key_is_missing(
     tmp_path: Path, snapshot: Snapshot
 ) -> None:
     path = write(tmp_path / "slurm.key", b"hello")
@@ -332,7 +332,7 @@ def test_lost_public_half_of_a_damaged_private_one_blames_the_private_one(
     assert caught.value.message == snapshot(path, "-----BEGIN")
 
 
-def test_generated_key_is_private_whatever_the_umask(tmp_path: Path) -> None:
+def test_generated_key_is_private_regardless_of_umask(tmp_path: Path) -> None:
     old = os.umask(0)
     try:
         ensure_generated_key_pair(cluster(), tmp_path / "slurm.key")
@@ -355,7 +355,7 @@ def test_generated_key_is_private_whatever_the_umask(tmp_path: Path) -> None:
         *(("ed25519", "OpenSSH", saved) for saved in ("CRLF", "no end of line", "BOM", "UTF-16", "indented")),
     ],
 )
-def test_private_key_alone_is_enough_however_it_was_saved(
+def test_private_key_alone_is_accepted_in_any_format(
     tmp_path: Path, kind: str, form: str, saved: str
 ) -> None:
     made = MADE[kind]
@@ -371,7 +371,7 @@ def test_private_key_alone_is_enough_however_it_was_saved(
     assert {path.stat().st_mode & 0o777 for path in tmp_path.iterdir()} == {0o600}
 
 
-def test_files_that_openssh_takes_are_not_copied(tmp_path: Path, key: Maker) -> None:
+def test_openssh_compatible_key_files_are_not_copied(tmp_path: Path, key: Maker) -> None:
     private = key()
     pair = load_configured_key_pair(cluster(str(private)), NO_COPY)
     assert pair == KeyPair(name="mine", public_path=str(public(private)), private_path=str(private))
@@ -382,7 +382,7 @@ def test_files_that_openssh_takes_are_not_copied(tmp_path: Path, key: Maker) -> 
 
 
 @pytest.mark.parametrize("form", ["RFC4716", "PKCS8", "PEM"])
-def test_public_key_in_other_formats_is_understood(tmp_path: Path, form: str) -> None:
+def test_public_key_in_other_formats_is_converted(tmp_path: Path, form: str) -> None:
     made = MADE["rsa"]
     private = write(tmp_path / "key", pem(made, "PKCS8"))
     line = made.public_key().public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH)
@@ -393,7 +393,7 @@ def test_public_key_in_other_formats_is_understood(tmp_path: Path, form: str) ->
     assert Path(pair.public_path).read_text().split() == public(private).read_text().split()[:2]
 
 
-def test_protected_key_in_openssh_format_tells_its_public_half(
+def test_public_key_is_extracted_from_an_encrypted_openssh_key(
     key: Maker, agent: None, tmp_path: Path
 ) -> None:
     private = key()
@@ -406,9 +406,7 @@ def test_protected_key_in_openssh_format_tells_its_public_half(
     assert Path(pair.public_path).read_text().split() == line
 
 
-def test_protected_key_that_does_not_tell_needs_the_public_half_beside_it(
-    key: Maker, tmp_path: Path, snapshot: Snapshot
-) -> None:
+def test_encrypted_pem_key_requires_a_public_key_file(key: Maker, tmp_path: Path, snapshot: Snapshot) -> None:
     private = write(tmp_path / "my key.pem", pem(MADE["rsa"], "TraditionalOpenSSL", b"secret"))
     with pytest.raises(KeypairError) as caught:
         load_configured_key_pair(cluster(str(private)), NO_COPY)
@@ -440,7 +438,7 @@ CERTIFICATE = b"ssh-ed25519-cert-v01@openssh.com AAAAIHNzaC1lZDI1NTE5LWNlcnQtdjA
         (b"-----BEGIN CERTIFICATE-----\nMIIB\n", ["certificate"]),
     ],
 )
-def test_what_is_mistaken_for_a_key_is_called_what_it_is(
+def test_wrong_file_type_is_identified_in_the_error(
     key: Maker, tmp_path: Path, half: str, content: bytes, message: list[str], snapshot: Snapshot
 ) -> None:
     path, good = write(tmp_path / "my key.ppk", content), key()
@@ -449,7 +447,7 @@ def test_what_is_mistaken_for_a_key_is_called_what_it_is(
     assert str(caught.value) == snapshot(path, *(value.format(path.with_suffix("")) for value in message))
 
 
-def test_halves_in_each_others_place_are_named(key: Maker, snapshot: Snapshot) -> None:
+def test_swapped_public_and_private_keys_are_reported(key: Maker, snapshot: Snapshot) -> None:
     private = key()
     with pytest.raises(KeypairError) as caught:
         check_pair(private, public(private))

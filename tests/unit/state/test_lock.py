@@ -78,9 +78,7 @@ def orphan(store: DiskStore) -> Iterator[Orphan]:
     made.close()
 
 
-def test_lock_of_a_killed_command_lasts_until_its_last_child_is_dead(
-    store: DiskStore, orphan: Orphan
-) -> None:
+def test_killed_command_holds_the_lock_until_its_children_exit(store: DiskStore, orphan: Orphan) -> None:
     orphan.orphan()
     with (store.path / "slurm.lock").open() as file, pytest.raises(BlockingIOError):
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -90,13 +88,13 @@ def test_lock_of_a_killed_command_lasts_until_its_last_child_is_dead(
         assert orphan.killed
 
 
-def test_others_are_told_no_password_of_the_command_line(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lock_holder_description_omits_passwords(monkeypatch: pytest.MonkeyPatch) -> None:
     line = "elasticluster -s postgresql://me:s3cret@db/x setup slurm -- -e db_password=s3cret"
     monkeypatch.setattr(sys, "argv", line.split())
     assert describe_process()["command"] == "elasticluster -s … setup slurm"
 
 
-def test_lock_of_a_command_that_lives_is_not_waited_for(store: DiskStore, orphan: Orphan) -> None:
+def test_lock_held_by_a_live_command_fails_immediately(store: DiskStore, orphan: Orphan) -> None:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("elasticluster.state.lock.LOCK_HANDOVER_TIMEOUT", 3600)  # longer than the holder lives
         with pytest.raises(ClusterLocked), store.lock("slurm"):

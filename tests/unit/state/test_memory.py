@@ -6,7 +6,7 @@ from pathlib import Path
 from elasticluster.state.memory import MemoryStore
 
 
-def test_files_lie_in_a_private_folder_and_go_with_the_store() -> None:
+def test_temporary_directory_is_private_and_removed_with_the_store() -> None:
     store = MemoryStore()
     folder = Path(store.known_hosts_path("slurm")).parent
     assert folder.stat().st_mode & 0o777 == 0o700

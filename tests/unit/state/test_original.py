@@ -51,7 +51,7 @@ def test_every_sample_is_listed_and_can_be_read(store: DiskStore) -> None:
     assert [store.load(name).name for name in names] == names
 
 
-def test_running_cluster_is_read_with_everything_that_is_needed_to_use_it(store: DiskStore) -> None:
+def test_running_cluster_is_loaded_with_all_its_settings(store: DiskStore) -> None:
     cluster = store.load("slurm")
     assert (cluster.template, cluster.ssh_to, cluster.start_timeout) == (
         "slurm-on-openstack",
@@ -71,7 +71,7 @@ def test_running_cluster_is_read_with_everything_that_is_needed_to_use_it(store:
     assert "login" not in cluster.extra
 
 
-def test_nodes_have_machine_addresses_and_host_keys(store: DiskStore) -> None:
+def test_nodes_keep_their_addresses_and_host_keys(store: DiskStore) -> None:
     found = {
         node.name: (node.state, node.public_ip, node.private_ip, node.ssh_port, node.host_keys)
         for node in store.load("slurm").nodes
@@ -84,7 +84,7 @@ def test_nodes_have_machine_addresses_and_host_keys(store: DiskStore) -> None:
     }
 
 
-def test_what_a_node_is_made_of_is_kept(store: DiskStore) -> None:
+def test_node_specs_are_preserved(store: DiskStore) -> None:
     first, second = store.load("slurm").nodes[:2]
     assert first.instance_id == "6f1c1a52-5a8f-4c53-8a3f-6d6a6f6d0a01"
     assert (first.spec.image_user, first.spec.flavor) == ("ubuntu", "m1.small")
@@ -92,7 +92,7 @@ def test_what_a_node_is_made_of_is_kept(store: DiskStore) -> None:
     assert second.spec.extra == {"boot_disk_size": "20", "anti_affinity_group_id": "7d0f"}
 
 
-def test_paused_cluster_keeps_its_machines(store: DiskStore) -> None:
+def test_paused_cluster_keeps_its_instances(store: DiskStore) -> None:
     cluster = store.load("paused")
     assert Counter(node.state for node in cluster.nodes) == {PAUSED: 3, PLANNED: 1}
     first = cluster.nodes[0]
@@ -100,7 +100,7 @@ def test_paused_cluster_keeps_its_machines(store: DiskStore) -> None:
 
 
 @pytest.mark.parametrize("protocol", [0, 1, 2, 4])
-def test_pickled_objects_of_older_versions_are_read(store: DiskStore, protocol: int) -> None:
+def test_legacy_pickled_objects_are_read(store: DiskStore, protocol: int) -> None:
     cluster = store.load(f"old{protocol}")
     assert [(n.instance_id, n.public_ip, n.private_ip, n.spec.image_id) for n in cluster.nodes] == [
         ("i-0001", "198.51.100.1", "10.1.0.1", "ami-1"),
@@ -114,7 +114,7 @@ def test_pickled_objects_of_older_versions_are_read(store: DiskStore, protocol: 
     assert "SECRET" not in repr(cluster)
 
 
-def test_identity_is_the_same_at_each_load_and_another_for_other_machines(store: DiskStore) -> None:
+def test_uuid_is_stable_and_derived_from_instance_ids(store: DiskStore) -> None:
     uuid = store.load("slurm").uuid
     assert store.load("slurm").uuid == DiskStore(store.path, FORMS).load("slurm").uuid == uuid
     path = store.path / "slurm.yaml"
@@ -125,7 +125,7 @@ def test_identity_is_the_same_at_each_load_and_another_for_other_machines(store:
 @pytest.mark.parametrize(
     ("name", "file"), [("slurm", "slurm.yaml"), ("paused", "paused.json"), ("old2", "old2.pickle")]
 )
-def test_first_write_keeps_the_format_and_a_copy_of_the_old_file(
+def test_first_write_keeps_the_format_and_backs_up_the_old_file(
     store: DiskStore, name: str, file: str, caplog: pytest.LogCaptureFixture, snapshot: Snapshot
 ) -> None:
     caplog.set_level(logging.INFO, "elasticluster")
@@ -144,13 +144,13 @@ def test_first_write_keeps_the_format_and_a_copy_of_the_old_file(
     assert kept.read_bytes() == old
 
 
-def test_deleted_cluster_takes_the_copy_with_it(store: DiskStore) -> None:
+def test_deleting_a_cluster_removes_its_backup(store: DiskStore) -> None:
     store.save(store.load("slurm"))
     store.delete("slurm")
     assert [path.name for path in store.path.iterdir() if path.name.startswith("slurm")] == []
 
 
-def test_other_cluster_does_not_write_over_one_of_the_original(store: DiskStore) -> None:
+def test_different_cluster_cannot_overwrite_legacy_state(store: DiskStore) -> None:
     other = replace(store.load("slurm"), uuid="11111111-2222-3333-4444-555555555555")
     with pytest.raises(ClusterConflict):
         store.save(other)
@@ -166,7 +166,7 @@ def test_other_cluster_does_not_write_over_one_of_the_original(store: DiskStore)
         ({"compute": [{"name": "a"}, {"name": "a"}]}, []),
     ],
 )
-def test_file_that_makes_no_sense_is_named(
+def test_malformed_legacy_file_is_reported(
     tmp_path: Path, nodes: object, problem: list[str], snapshot: Snapshot
 ) -> None:
     path = tmp_path / "x.json"
@@ -195,12 +195,14 @@ def one_node(**attributes: object) -> ClusterRecord:
         ({"ips": None}, (None, None, 22)),
     ],
 )  # fmt: skip
-def test_addresses_are_told_apart(attributes: dict[str, object], expected: tuple[object, ...]) -> None:
+def test_addresses_are_classified_as_public_or_private(
+    attributes: dict[str, object], expected: tuple[object, ...]
+) -> None:
     (node,) = one_node(**attributes).nodes
     assert (node.public_ip, node.private_ip, node.ssh_port) == expected
 
 
-def test_machine_with_a_name_of_two_parts_keeps_both() -> None:
+def test_two_part_instance_id_is_joined_with_a_slash() -> None:
     assert one_node(instance_id=["group", "vm"]).nodes[0].instance_id == "group/vm"
 
 
@@ -210,7 +212,7 @@ class _Exploit:
 
 
 @pytest.mark.parametrize("protocol", range(pickle.HIGHEST_PROTOCOL + 1))
-def test_pickle_that_runs_a_program_is_refused_by_name(
+def test_pickle_that_executes_code_is_rejected(
     tmp_path: Path, protocol: int, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -234,7 +236,7 @@ def test_pickle_that_runs_a_program_is_refused_by_name(
         (b"c_codecs\nencode\n(Vx\nVzip\ntR.", []),
     ],
 )  # fmt: skip
-def test_pickle_gets_nothing_that_is_not_harmless(
+def test_pickle_with_unsafe_globals_is_rejected(
     tmp_path: Path, code: bytes, name: list[str], snapshot: Snapshot
 ) -> None:
     (tmp_path / "slurm.pickle").write_bytes(code)
@@ -243,7 +245,7 @@ def test_pickle_gets_nothing_that_is_not_harmless(
     assert caught.value.message == snapshot("slurm.pickle", *name)
 
 
-def test_pickled_stand_in_imports_nothing(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_pickled_elasticluster_names_are_stubbed_not_imported(tmp_path: Path, snapshot: Snapshot) -> None:
     """What has the name of our own package is made up, never looked up."""
     (tmp_path / "slurm.pickle").write_bytes(b"celasticluster.main\nmain\n(V--version\ntR.")
     with snapshot.raises(StateError):

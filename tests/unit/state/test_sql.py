@@ -46,7 +46,7 @@ def change(file: Path, statement: str, *values: object) -> None:
     database.close()
 
 
-def test_database_and_files_are_for_their_owner_only(store: SqlStore, file: Path) -> None:
+def test_database_and_directories_are_private(store: SqlStore, file: Path) -> None:
     store.save(CLUSTER)
     assert [stat.S_IMODE(path.stat().st_mode) for path in (file, file.parent, store.path)] == [
         0o600,
@@ -55,13 +55,13 @@ def test_database_and_files_are_for_their_owner_only(store: SqlStore, file: Path
     ]
 
 
-def test_looking_makes_no_database(store: SqlStore, file: Path) -> None:
+def test_reading_does_not_create_a_database(store: SqlStore, file: Path) -> None:
     assert store.names() == []
     store.delete("slurm")
     assert not file.parent.exists()
 
 
-def test_looking_makes_no_tables_in_a_database_of_somebody_else(store: SqlStore, file: Path) -> None:
+def test_reading_does_not_create_tables_in_a_foreign_database(store: SqlStore, file: Path) -> None:
     file.parent.mkdir()
     change(file, "CREATE TABLE bookmarks (url TEXT)")
     before = file.read_bytes()
@@ -71,9 +71,7 @@ def test_looking_makes_no_tables_in_a_database_of_somebody_else(store: SqlStore,
     assert file.read_bytes() == before
 
 
-def test_link_to_a_database_is_locked_as_the_database_itself(
-    store: SqlStore, file: Path, tmp_path: Path
-) -> None:
+def test_symlinked_database_uses_the_same_lock_file(store: SqlStore, file: Path, tmp_path: Path) -> None:
     store.save(CLUSTER)
     (tmp_path / "link.db").symlink_to(file)
     linked = SqlStore(f"sqlite:///{tmp_path}/link.db", str(tmp_path))
@@ -81,7 +79,7 @@ def test_link_to_a_database_is_locked_as_the_database_itself(
         assert [path.name for path in file.parent.glob("*.lock")] == ["clusters.db.slurm.lock"]
 
 
-def test_files_are_in_the_same_folder_however_the_url_is_written() -> None:
+def test_equivalent_urls_share_a_local_directory() -> None:
     urls = ("me@localhost/c", "me:pw@localhost:5432/c", "127.0.0.1/c", "LOCALHOST/c?sslmode=prefer", "/c")
     folders = {SqlStore(f"postgresql://{url}").path.name for url in urls}
     assert len(folders) == 1
@@ -96,7 +94,7 @@ def test_generated_private_key_is_not_in_the_database(store: SqlStore, file: Pat
     assert private.read_bytes().splitlines()[1] not in file.read_bytes()
 
 
-def test_files_of_each_database_are_in_a_folder_of_its_own(
+def test_each_database_has_a_separate_local_directory(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("HOME", str(tmp_path))
@@ -118,14 +116,14 @@ def test_journal_writes_only_the_changed_node(store: SqlStore, file: Path) -> No
     assert json.loads(stored["compute001"])["ssh_port"] == 7
 
 
-def test_node_that_only_the_journal_knows_comes_last(store: SqlStore) -> None:
+def test_journal_only_node_is_loaded_last(store: SqlStore) -> None:
     store.save(CLUSTER)
     added = replace(NODES[0], name="another001")
     store.journal(replace(CLUSTER, nodes=(added, *NODES)), ["another001"])
     assert [node.name for node in store.load("slurm").nodes] == ["compute001", "compute002", "another001"]
 
 
-def test_cluster_of_an_older_version_is_brought_up_to_date(store: SqlStore, file: Path) -> None:
+def test_legacy_record_is_upgraded(store: SqlStore, file: Path) -> None:
     store.save(CLUSTER)
     old = json.loads(json.dumps(_row(file)))
     del old["start_failure"]
@@ -143,7 +141,7 @@ def _row(file: Path) -> dict[str, object]:
     return found
 
 
-def test_cluster_of_a_newer_version_is_neither_read_nor_written_over(
+def test_newer_record_is_neither_read_nor_overwritten(
     store: SqlStore, file: Path, snapshot: Snapshot
 ) -> None:
     store.save(CLUSTER)
@@ -165,7 +163,7 @@ def test_cluster_of_a_newer_version_is_neither_read_nor_written_over(
         ("[]", []),
     ],
 )
-def test_damaged_cluster_is_named(
+def test_corrupt_record_is_reported(
     store: SqlStore, file: Path, document: str, problem: list[str], snapshot: Snapshot
 ) -> None:
     store.save(CLUSTER)
@@ -176,7 +174,7 @@ def test_damaged_cluster_is_named(
     assert store.names() == ["slurm"]
 
 
-def test_tables_of_a_newer_version_are_refused(store: SqlStore, file: Path, snapshot: Snapshot) -> None:
+def test_newer_schema_version_is_rejected(store: SqlStore, file: Path, snapshot: Snapshot) -> None:
     store.save(CLUSTER)
     change(file, "UPDATE elasticluster_schema SET version = ?", 2)
     with pytest.raises(StateError) as caught:
@@ -185,7 +183,7 @@ def test_tables_of_a_newer_version_are_refused(store: SqlStore, file: Path, snap
 
 
 @pytest.mark.requires("root")
-def test_database_of_another_user_is_refused(store: SqlStore, file: Path, snapshot: Snapshot) -> None:
+def test_database_owned_by_another_user_is_rejected(store: SqlStore, file: Path, snapshot: Snapshot) -> None:
     store.save(CLUSTER)
     os.chown(file, 65534, -1)
     for use in (store.names, lambda: SqlStore(f"sqlite:///{file}").save(CLUSTER)):
@@ -193,7 +191,7 @@ def test_database_of_another_user_is_refused(store: SqlStore, file: Path, snapsh
             use()
 
 
-def test_file_that_is_no_database_is_named(file: Path, snapshot: Snapshot) -> None:
+def test_non_database_file_is_reported(file: Path, snapshot: Snapshot) -> None:
     file.parent.mkdir()
     file.write_text("something else")
     with pytest.raises(StateError) as caught:
@@ -201,7 +199,7 @@ def test_file_that_is_no_database_is_named(file: Path, snapshot: Snapshot) -> No
     assert caught.value.message == snapshot(f"sqlite:///{file}")
 
 
-def test_password_is_in_no_error(tmp_path: Path, closed_port: int) -> None:
+def test_errors_do_not_contain_the_password(tmp_path: Path, closed_port: int) -> None:
     url = f"postgresql://user:s3cret@127.0.0.1:{closed_port}/clusters?password=s3cret&connect_timeout=1"
     store = SqlStore(url, str(tmp_path))
     for use in (store.names, lambda: store.save(CLUSTER), lambda: store.lock("slurm").__enter__()):
@@ -225,7 +223,7 @@ def test_password_is_in_no_error(tmp_path: Path, closed_port: int) -> None:
         ("://", ["URL"]),
     ],
 )
-def test_url_that_cannot_be_used_is_refused_at_once(url: str, message: list[str], snapshot: Snapshot) -> None:
+def test_invalid_url_is_rejected_immediately(url: str, message: list[str], snapshot: Snapshot) -> None:
     with pytest.raises(ConfigurationError) as caught:
         SqlStore(url)
     assert caught.value.message == snapshot(*message)

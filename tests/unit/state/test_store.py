@@ -72,26 +72,26 @@ def test_path_is_absolute_and_home_is_expanded(tmp_path: Path, monkeypatch: pyte
     assert DiskStore("~/storage").path == DiskStore("storage").path == tmp_path / "storage"
 
 
-def test_listing_makes_no_directory(tmp_path: Path) -> None:
+def test_listing_does_not_create_the_directory(tmp_path: Path) -> None:
     store = DiskStore(tmp_path / "storage")
     assert store.names() == []
     store.delete("slurm")
     assert not store.path.exists()
 
 
-def test_listing_reads_no_file_and_passes_over_others(store: DiskStore) -> None:
+def test_listing_parses_no_files_and_skips_unrelated_names(store: DiskStore) -> None:
     for name in ("broken.json", "-x.json", ".slurm.json.new", "slurm.journal", "notes.txt"):
         (store.path / name).write_text("{")
     assert store.names() == ["broken", "slurm"]
 
 
-def test_locking_what_is_not_stored_leaves_no_file(store: DiskStore) -> None:
+def test_locking_an_unknown_cluster_leaves_no_lock_file(store: DiskStore) -> None:
     with store.lock("other"):
         assert (store.path / "other.lock").exists()
     assert not (store.path / "other.lock").exists()
 
 
-def test_snapshot_is_a_document_that_names_its_version(store: DiskStore) -> None:
+def test_snapshot_includes_its_format_version(store: DiskStore) -> None:
     document = json.loads((store.path / "slurm.json").read_text())
     assert document.keys() == {"version", "generation", "cluster"}
     assert document["version"] == CURRENT_VERSION
@@ -100,7 +100,7 @@ def test_snapshot_is_a_document_that_names_its_version(store: DiskStore) -> None
 # -- crashes ---------------------------------------------------------------------------------------
 
 
-def test_journal_cut_at_any_byte_can_be_loaded_and_continued(store: DiskStore) -> None:
+def test_journal_truncated_at_any_byte_can_be_loaded_and_appended_to(store: DiskStore) -> None:
     path = store.path / "slurm.journal"
     ends = {0: [22, 22, 22]}
     for numbers in ((1, 22, 22), (1, 2, 22), (1, 2, 3)):
@@ -119,7 +119,7 @@ def test_journal_cut_at_any_byte_can_be_loaded_and_continued(store: DiskStore) -
 
 
 @pytest.mark.parametrize("tail", [b"\0" * 100, b"\r\r\n", b"0000", b'00000000 {"generation": 1}\n', b"\n"])
-def test_journal_with_a_torn_tail_can_be_loaded_and_continued(store: DiskStore, tail: bytes) -> None:
+def test_journal_with_a_torn_write_can_be_loaded_and_appended_to(store: DiskStore, tail: bytes) -> None:
     store.journal(with_ports(1, 22, 22), ["compute001"])
     with (store.path / "slurm.journal").open("ab") as file:
         file.write(tail)
@@ -162,7 +162,7 @@ def test_journal_changed_under_the_same_lock_is_validated_again(store: DiskStore
     assert ports(DiskStore(store.path)) == [1, 2, 22]
 
 
-def test_journal_damaged_in_the_middle_is_an_error(store: DiskStore, snapshot: Snapshot) -> None:
+def test_corruption_in_the_middle_of_the_journal_is_an_error(store: DiskStore, snapshot: Snapshot) -> None:
     path = store.path / "slurm.journal"
     for number in (1, 2):
         store.journal(with_ports(number, 22, 22), ["compute001"])
@@ -183,7 +183,7 @@ def test_journal_damaged_in_the_middle_is_an_error(store: DiskStore, snapshot: S
         bytes.strip,
     ],
 )
-def test_journal_that_was_copied_as_text_can_be_loaded_and_continued(
+def test_journal_copied_in_text_mode_can_be_loaded_and_appended_to(
     store: DiskStore, saved: Callable[[bytes], bytes]
 ) -> None:
     for numbers, name in (((1, 22, 22), "compute001"), ((1, 2, 22), "compute002")):
@@ -195,7 +195,7 @@ def test_journal_that_was_copied_as_text_can_be_loaded_and_continued(
     assert ports(DiskStore(store.path)) == [1, 2, 3]
 
 
-def test_journal_of_an_older_snapshot_changes_nothing(store: DiskStore) -> None:
+def test_journal_from_an_older_snapshot_is_ignored(store: DiskStore) -> None:
     """As after a crash between the writing of the newer snapshot and the removal of the journal."""
     path = store.path / "slurm.journal"
     store.journal(with_ports(1, 22, 22), ["compute001"])
@@ -240,7 +240,7 @@ CRASH = """
 
 
 @pytest.mark.parametrize("verb", ["save", "journal", "delete"])
-def test_crash_before_any_change_of_a_file_leaves_the_old_or_the_new(tmp_path: Path, verb: str) -> None:
+def test_crash_at_any_step_leaves_the_old_or_new_state(tmp_path: Path, verb: str) -> None:
     stores = [DiskStore(tmp_path / f"storage{step}") for step in range(1, 21)]
     for store in stores:
         store.save(CLUSTER)
@@ -267,7 +267,7 @@ def run_python(code: str, *args: str) -> str:
     ).stdout
 
 
-def test_left_over_temporary_file_is_no_obstacle(store: DiskStore) -> None:
+def test_leftover_temporary_file_does_not_block_saving(store: DiskStore) -> None:
     (store.path / ".slurm.json.new").write_text("half a clus")
     store.save(with_ports(1, 2, 3))
     assert ports(store) == [1, 2, 3]
@@ -291,7 +291,7 @@ def test_left_over_temporary_file_is_no_obstacle(store: DiskStore) -> None:
         (b'{"name": "slurm"}', []),
     ],
 )  # fmt: skip
-def test_damaged_snapshot_is_named_and_not_written_over(
+def test_corrupt_snapshot_is_reported_and_not_overwritten(
     store: DiskStore, content: bytes, problem: list[str], snapshot: Snapshot
 ) -> None:
     path = store.path / "slurm.json"
@@ -305,7 +305,7 @@ def test_damaged_snapshot_is_named_and_not_written_over(
     assert store.names() == ["slurm"]
 
 
-def test_newer_version_is_neither_read_nor_written_over(store: DiskStore, snapshot: Snapshot) -> None:
+def test_newer_version_is_neither_read_nor_overwritten(store: DiskStore, snapshot: Snapshot) -> None:
     path = store.path / "slurm.json"
     path.write_text(path.read_text().replace('"version": 5', '"version": 6'))
     for use in (
@@ -318,14 +318,14 @@ def test_newer_version_is_neither_read_nor_written_over(store: DiskStore, snapsh
         assert caught.value.message == snapshot(path, "6", "5")
 
 
-def test_file_of_another_cluster_is_refused(store: DiskStore, snapshot: Snapshot) -> None:
+def test_file_with_a_mismatched_cluster_name_is_rejected(store: DiskStore, snapshot: Snapshot) -> None:
     (store.path / "copy.json").write_bytes((store.path / "slurm.json").read_bytes())
     with pytest.raises(StateError) as caught:
         store.load("copy")
     assert str(caught.value) == snapshot(store.path / "copy.json", "slurm", "copy")
 
 
-def test_older_version_is_read_with_its_journal_and_stored_in_the_current_one(store: DiskStore) -> None:
+def test_legacy_snapshot_and_journal_are_upgraded_on_write(store: DiskStore) -> None:
     store.journal(with_ports(1, 22, 22), ["compute001"])
     path = store.path / "slurm.json"
     older = json.loads(path.read_text()) | {"version": 1}
@@ -337,13 +337,13 @@ def test_older_version_is_read_with_its_journal_and_stored_in_the_current_one(st
     assert ports(store) == [1, 2, 22]
 
 
-def test_node_that_only_the_journal_knows_is_not_lost(store: DiskStore) -> None:
+def test_journal_only_node_is_loaded(store: DiskStore) -> None:
     new = NodeRecord(name="compute004", spec=SPEC, state=NodeState.CREATING)
     store.journal(replace(CLUSTER, nodes=(*NODES, new)), ["compute004"])
     assert store.load("slurm").nodes == (*NODES, new)
 
 
-def test_second_store_on_the_same_directory_is_noticed(store: DiskStore) -> None:
+def test_changes_by_a_second_store_are_detected(store: DiskStore) -> None:
     second = DiskStore(store.path)
     store.journal(with_ports(1, 22, 22), ["compute001"])
     second.save(with_ports(1, 2, 22))
@@ -354,7 +354,7 @@ def test_second_store_on_the_same_directory_is_noticed(store: DiskStore) -> None
 # -- disks -----------------------------------------------------------------------------------------
 
 
-def test_full_disk_is_named_and_nothing_is_lost(store: DiskStore, snapshot: Snapshot) -> None:
+def test_full_disk_is_reported_without_data_loss(store: DiskStore, snapshot: Snapshot) -> None:
     """A limit on the size of files ends a write half-way, as a full disk does."""
     code = f"""
         import resource, signal
@@ -380,7 +380,7 @@ def test_full_disk_is_named_and_nothing_is_lost(store: DiskStore, snapshot: Snap
     assert ports(store) == [1, 22, 22]
 
 
-def test_unusable_directory_is_named(tmp_path: Path) -> None:
+def test_unusable_directory_is_reported(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     store = DiskStore(tmp_path / "file")
     expected: list[tuple[Callable[[], object], str]] = [
@@ -394,7 +394,7 @@ def test_unusable_directory_is_named(tmp_path: Path) -> None:
         assert caught.value.message == message
 
 
-def test_file_that_cannot_be_read_is_named(store: DiskStore, snapshot: Snapshot) -> None:
+def test_unreadable_file_is_reported(store: DiskStore, snapshot: Snapshot) -> None:
     path = store.path / "slurm.json"
     path.unlink()
     path.mkdir()
@@ -426,7 +426,7 @@ def test_forked_child_does_not_keep_the_lock(store: DiskStore) -> None:
 
 
 @pytest.mark.requires("linux")
-def test_lock_ends_while_somebody_has_a_copy_of_its_descriptor(store: DiskStore) -> None:
+def test_lock_is_released_despite_a_duplicated_descriptor(store: DiskStore) -> None:
     """As a forked child has at first, before it comes to close it."""
     path = store.path / "slurm.lock"
     with store.lock("slurm"):
@@ -443,7 +443,7 @@ def _leads_to(link: Path, path: Path) -> bool:
 
 
 @pytest.mark.requires("linux")
-def test_started_program_does_not_keep_the_lock(store: DiskStore) -> None:
+def test_subprocess_does_not_inherit_the_lock(store: DiskStore) -> None:
     path = store.path / "slurm.lock"
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
     with store.lock("slurm"), subprocess.Popen(["cat"], bufsize=0, close_fds=False, **pipes) as program:
@@ -454,7 +454,7 @@ def test_started_program_does_not_keep_the_lock(store: DiskStore) -> None:
         program.communicate(b"")
 
 
-def test_lock_on_a_removed_file_is_not_taken_for_the_lock(store: DiskStore) -> None:
+def test_lock_on_a_deleted_file_does_not_block_locking(store: DiskStore) -> None:
     """The holder deletes the cluster while another process has the lock's file open already."""
     path = store.path / "slurm.lock"
     with path.open("w") as removed:
@@ -466,7 +466,7 @@ def test_lock_on_a_removed_file_is_not_taken_for_the_lock(store: DiskStore) -> N
             assert path.exists()
 
 
-def test_holder_that_tells_nothing_is_reported_all_the_same(store: DiskStore, snapshot: Snapshot) -> None:
+def test_lock_without_holder_details_is_still_reported(store: DiskStore, snapshot: Snapshot) -> None:
     path = store.path / "slurm.lock"
     with path.open("w") as file:
         subprocess.run(["flock", "--nonblock", str(file.fileno())], check=True, pass_fds=[file.fileno()])
@@ -475,7 +475,7 @@ def test_holder_that_tells_nothing_is_reported_all_the_same(store: DiskStore, sn
     assert caught.value.message == snapshot("slurm")
 
 
-def test_load_after_deletion_finds_nothing(store: DiskStore) -> None:
+def test_loading_a_deleted_cluster_raises_not_found(store: DiskStore) -> None:
     DiskStore(store.path).delete("slurm")
     with pytest.raises(ClusterNotFound):
         store.load("slurm")

@@ -50,13 +50,13 @@ def pickled(name: str, marker: Path) -> bytes:
     return data
 
 
-def test_class_of_a_registered_provider_is_admitted_and_not_run(marker: Path) -> None:
+def test_registered_provider_class_is_loaded_without_running_code(marker: Path) -> None:
     data = pickled("Attic", marker)
     assert loads(data) == {"name": "slurm", "cloud_provider": {"url": "http://attic"}}
     assert not marker.exists()
 
 
-def test_class_of_the_same_module_that_is_no_provider_is_refused(marker: Path) -> None:
+def test_non_provider_class_from_a_provider_module_is_rejected(marker: Path) -> None:
     data = pickled("Cellar", marker)
     with pytest.raises(PermissionError, match=r"^third_party_attic\.Cellar$"):
         loads(data)

@@ -69,7 +69,7 @@ def line(record: object) -> bytes:
 @pytest.mark.parametrize("form", SUFFIXES)
 @MANY
 @given(data=st.data())
-def test_arbitrary_or_damaged_snapshot_is_read_or_refused(
+def test_arbitrary_or_corrupt_snapshot_is_loaded_or_cleanly_rejected(
     form: str, folder: Path, data: st.DataObject
 ) -> None:
     content = data.draw(st.binary(max_size=200) | damaged(dump(STORED, form)))
@@ -79,7 +79,9 @@ def test_arbitrary_or_damaged_snapshot_is_read_or_refused(
 @pytest.mark.parametrize("form", SUFFIXES)
 @MANY
 @given(data=st.data())
-def test_snapshot_with_a_wrong_value_is_read_or_refused(form: str, folder: Path, data: st.DataObject) -> None:
+def test_snapshot_with_an_invalid_value_is_loaded_or_cleanly_rejected(
+    form: str, folder: Path, data: st.DataObject
+) -> None:
     document = data.draw(altered(STORED) | JSON)
     assert_loaded_or_rejected(folder, **{form: dump(document, form)})
 
@@ -87,7 +89,7 @@ def test_snapshot_with_a_wrong_value_is_read_or_refused(form: str, folder: Path,
 @pytest.mark.parametrize("name", ORIGINALS)
 @MANY
 @given(data=st.data())
-def test_file_of_the_original_with_a_wrong_value_is_read_or_refused(
+def test_legacy_file_with_an_invalid_value_is_loaded_or_cleanly_rejected(
     name: str, folder: Path, data: st.DataObject
 ) -> None:
     document = data.draw(altered({**ORIGINALS[name], "name": "slurm"}))
@@ -97,7 +99,7 @@ def test_file_of_the_original_with_a_wrong_value_is_read_or_refused(
 
 @MANY
 @given(data=st.data())
-def test_damaged_pickle_of_the_original_is_read_or_refused(
+def test_corrupt_legacy_pickle_is_loaded_or_cleanly_rejected(
     folder: Path, pickles: dict[str, bytes], data: st.DataObject
 ) -> None:
     content = pickles[data.draw(st.sampled_from(sorted(pickles)))]
@@ -114,7 +116,9 @@ def pickles(tmp_path_factory: pytest.TempPathFactory) -> dict[str, bytes]:
 
 @MANY
 @given(data=st.data())
-def test_arbitrary_or_damaged_journal_is_read_or_refused(folder: Path, data: st.DataObject) -> None:
+def test_arbitrary_or_corrupt_journal_is_loaded_or_cleanly_rejected(
+    folder: Path, data: st.DataObject
+) -> None:
     node = STORED["cluster"]["nodes"][0]
     whole = line({"generation": "g", "nodes": [node]}) * 3
     records = st.lists(JSON | altered({"generation": "g", "nodes": [node]}), min_size=1, max_size=3)
@@ -135,7 +139,7 @@ def test_arbitrary_or_damaged_journal_is_read_or_refused(folder: Path, data: st.
     ],
 )
 @pytest.mark.parametrize("use", ["load", "journal"])
-def test_journal_line_with_a_right_checksum_and_no_nodes_is_named(
+def test_journal_entry_with_valid_checksum_but_no_nodes_is_reported(
     tmp_path: Path, payload: bytes, problem: list[str], use: str, snapshot: Snapshot
 ) -> None:
     (tmp_path / "slurm.json").write_bytes(dump(STORED, "json"))
@@ -162,12 +166,14 @@ def test_journal_line_with_a_right_checksum_and_no_nodes_is_named(
         },
     ],
 )
-def test_original_file_with_impossible_text_is_refused_or_read(tmp_path: Path, document: object) -> None:
+def test_legacy_file_with_invalid_strings_is_loaded_or_cleanly_rejected(
+    tmp_path: Path, document: object
+) -> None:
     salt = "|1|F1E1KeoE/eEWhi10WpGv4OdiO6Y=|3988QV0VE8wmZL7suNrYQLITLCg= ssh-rsa AAAA\n"
     assert_loaded_or_rejected(tmp_path, json=dump(document, "json"), known_hosts=salt.encode())
 
 
-def test_pickle_that_would_run_a_program_is_refused_by_name(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_pickle_that_executes_code_is_rejected(tmp_path: Path, snapshot: Snapshot) -> None:
     class Evil:
         def __reduce__(self) -> tuple[object, ...]:
             return (print, ("this must not be printed",))

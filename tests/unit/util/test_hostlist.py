@@ -46,7 +46,7 @@ def test_port_defaults_to_22():
         ("[fd00::g]:22", "fd00::g"),
     ],
 )
-def test_invalid_entry_is_named(text, named):
+def test_invalid_entry_is_reported(text, named):
     with pytest.raises(ValueError, match=r".") as caught:
         parse_hosts(text)
     assert named in str(caught.value)

@@ -40,11 +40,11 @@ def suggest(tmp_path, monkeypatch):
     return suggest
 
 
-def test_pip_adds_the_requirements_to_this_interpreter(suggest):
+def test_pip_hint_targets_the_current_interpreter(suggest):
     assert suggest({}, has_pip=True) == [sys.executable, "-m", "pip", "install", BOTO]
 
 
-def test_environment_without_pip_uses_an_outside_installer(suggest):
+def test_environment_without_pip_uses_an_external_installer(suggest):
     assert suggest({}) == ["pip", "--python", sys.executable, "install", BOTO]
     assert suggest(UV_ENVIRONMENT) == ["uv", "pip", "install", "--python", sys.executable, BOTO]
 
@@ -62,7 +62,7 @@ def test_pipx_injects_the_requirements(suggest, tmp_path):
         (GIT, [], "git+ssh://git@example.org/e.git@v2"),
     ],
 )
-def test_uv_tool_is_reinstalled_from_its_source_with_its_other_extras(suggest, origin, options, url):
+def test_uv_tool_is_reinstalled_from_source_keeping_its_extras(suggest, origin, options, url):
     command = suggest({"uv-receipt.toml": RECEIPT % ""}, origin)
     assert command == ["uv", "tool", "install", *options, f"elasticluster[aws,sql] @ {url}"]
 
@@ -71,5 +71,5 @@ def test_uv_tool_is_reinstalled_from_its_source_with_its_other_extras(suggest, o
     ("receipt", "origin"),
     [(RECEIPT % "", {"url": "file:///deleted/e.whl"}), (RECEIPT % ', {name = "plugin"}', GIT), ("[", GIT)],
 )
-def test_uv_tool_is_not_reinstalled_if_that_would_fail_or_drop_a_plugin(suggest, receipt, origin):
+def test_uv_pip_is_suggested_when_reinstalling_the_tool_is_unsafe(suggest, receipt, origin):
     assert suggest({"uv-receipt.toml": receipt, **UV_ENVIRONMENT}, origin)[:3] == ["uv", "pip", "install"]

@@ -7,11 +7,11 @@ import pytest
 from elasticluster._util.pool import run_all
 
 
-def test_run_all_keeps_the_order_of_the_items():
+def test_run_all_preserves_item_order():
     assert run_all(lambda n: n * n, range(20), 8) == [n * n for n in range(20)]
 
 
-def test_run_all_with_one_worker_does_one_after_another():
+def test_run_all_with_one_worker_runs_sequentially():
     under_way, most = [], []
 
     def work(number):
@@ -23,20 +23,20 @@ def test_run_all_with_one_worker_does_one_after_another():
     assert max(most) == 1
 
 
-def test_run_all_never_works_in_the_thread_that_interrupts_reach():
+def test_run_all_never_uses_the_main_thread():
     assert run_all(lambda _: threading.current_thread(), [1], 1) != [threading.main_thread()]
 
 
-def test_run_all_of_nothing_is_nothing():
+def test_run_all_with_no_items_returns_an_empty_list():
     assert run_all(len, [], 4) == []
 
 
-def test_run_all_runs_at_the_same_time():
+def test_run_all_runs_items_concurrently():
     barrier = threading.Barrier(3, timeout=5)
     run_all(lambda _: barrier.wait(), range(3), 3)
 
 
-def test_run_all_does_everything_before_it_raises():
+def test_run_all_finishes_all_items_before_raising():
     done = []
 
     def work(number):

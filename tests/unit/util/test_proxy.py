@@ -31,12 +31,12 @@ def target(command: str) -> SshTarget:
 
 
 @pytest.mark.parametrize(("command", "expected"), list(COMMANDS.items()))
-def test_tokens_are_filled_in(command: str, expected: str) -> None:
+def test_proxy_command_tokens_are_expanded(command: str, expected: str) -> None:
     assert expand_proxy_command(target(command)) == expected
 
 
 @pytest.mark.parametrize(("command", "expected"), list(COMMANDS.items()))
-def test_openssh_fills_in_the_same(command: str, expected: str) -> None:
+def test_token_expansion_matches_openssh(command: str, expected: str) -> None:
     """The proxy command prints its expanded arguments to stderr before the connection fails."""
     telling = translate_for_openssh(target(f"sh -c 'printf %%s \"$1\" >&2' output '{command}'"))
     options = ["-F", "none", "-o", f"ProxyCommand={telling}", "-p", "2222", "-l", "me"]

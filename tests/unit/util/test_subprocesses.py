@@ -30,12 +30,12 @@ def wait_until_dead(pid):
     pytest.fail(f"process {pid} is still alive")
 
 
-def test_child_gives_its_exit_status():
+def test_child_exit_status_is_returned():
     with child(["sh", "-c", "exit 7"]) as process:
         assert process.wait() == 7
 
 
-def test_child_is_ended_with_all_it_started_when_the_block_is_left():
+def test_child_and_descendants_are_terminated_on_context_exit():
     with child(["sh", "-c", "sleep 30 & echo $!; wait"], stdout=subprocess.PIPE, text=True) as process:
         grandchild = int(process.stdout.readline())
     wait_until_dead(grandchild)
@@ -43,7 +43,7 @@ def test_child_is_ended_with_all_it_started_when_the_block_is_left():
 
 
 @pytest.mark.parametrize("_attempt", range(5))  # repeat to vary the timing of the kill
-def test_child_and_grandchildren_die_when_we_are_killed(_attempt):
+def test_child_and_descendants_die_when_the_parent_is_killed(_attempt):
     with subprocess.Popen([sys.executable, "-c", PARENT], stdout=subprocess.PIPE, text=True) as parent:
         pids = [int(pid) for pid in parent.stdout.readline().split()]
         parent.kill()
@@ -51,6 +51,6 @@ def test_child_and_grandchildren_die_when_we_are_killed(_attempt):
             wait_until_dead(pid)
 
 
-def test_child_that_cannot_be_started_is_an_error():
+def test_missing_program_raises_file_not_found():
     with pytest.raises(FileNotFoundError), child(["/no/such/program"]):
         pass

@@ -60,7 +60,7 @@ def boot(*nodes: Node) -> None:
         assert (running.returncode, errors) == (0, "")
 
 
-def test_nodes_that_boot_at_the_same_time_share_one_home(folder: Path) -> None:
+def test_concurrently_booting_nodes_share_one_home(folder: Path) -> None:
     nodes = [Node(folder, f"i{number}") for number in range(4)]
     boot(*nodes)
     home = nodes[0].home
@@ -70,7 +70,7 @@ def test_nodes_that_boot_at_the_same_time_share_one_home(folder: Path) -> None:
     assert home.stat().st_mode & 0o777 == 0o750
 
 
-def test_boot_that_was_cut_short_is_done_again(folder: Path) -> None:
+def test_interrupted_first_boot_is_redone(folder: Path) -> None:
     node = Node(folder, "i1")
     half = node.home.with_name("debian.i1")
     half.mkdir()
@@ -80,7 +80,7 @@ def test_boot_that_was_cut_short_is_done_again(folder: Path) -> None:
     assert not half.exists()
 
 
-def test_home_that_exists_is_left_as_it_is(folder: Path) -> None:
+def test_existing_home_is_preserved(folder: Path) -> None:
     node = Node(folder, "i1")
     node.home.mkdir(mode=0o700)
     (node.home / "work").touch()

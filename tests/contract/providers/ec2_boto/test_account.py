@@ -21,7 +21,7 @@ def get_error(record, provider):
     return caught.value.message
 
 
-def test_account_is_the_one_that_sts_tells(new, ec2, monkeypatch):
+def test_account_id_comes_from_sts(new, ec2, monkeypatch):
     monkeypatch.setenv("AWS_ENDPOINT_URL_STS", ec2.url)
     cluster = new()
     record = with_account(cluster.record, cluster.provider)
@@ -31,7 +31,7 @@ def test_account_is_the_one_that_sts_tells(new, ec2, monkeypatch):
     assert_mentions(get_error(other, cluster.provider), "111122223333", MOTOS)
 
 
-def test_profile_with_another_region_is_refused(new, ec2, monkeypatch, tmp_path):
+def test_profile_with_different_region_is_rejected(new, ec2, monkeypatch, tmp_path):
     key = f"aws_access_key_id = {ec2.access_key}\naws_secret_access_key = {ec2.secret_key}\n"
     (tmp_path / "aws-credentials").write_text(f"[here]\n{key}[there]\n{key}")
     (tmp_path / "aws-config").write_text(
@@ -45,12 +45,12 @@ def test_profile_with_another_region_is_refused(new, ec2, monkeypatch, tmp_path)
     assert_mentions(get_error(record, cluster.new_provider()), MOTOS, "eu-west-1")
 
 
-def test_account_is_unknown_where_another_cloud_has_no_sts(new, monkeypatch):
+def test_account_is_unknown_on_cloud_without_sts(new, monkeypatch):
     monkeypatch.delenv("AWS_ENDPOINT_URL_STS", raising=False)
     assert new().provider.account() == ""
 
 
-def test_account_is_unknown_where_sts_does_not_answer(new, monkeypatch):
+def test_account_is_unknown_when_sts_is_unreachable(new, monkeypatch):
     monkeypatch.setenv("AWS_ENDPOINT_URL_STS", "http://127.0.0.1:9")
     assert new().provider.account() == ""
 

@@ -70,7 +70,7 @@ def list_warnings(cluster):
     return " ".join(event.text for event in events if isinstance(event, Warned))
 
 
-def test_spot_shortage_is_filled_on_demand_after_every_flavor(ec2, on_aws):
+def test_on_demand_fallback_follows_spot_attempts_for_every_flavor(ec2, on_aws):
     ec2.set(spot_capacity=1)
     cluster = on_aws(spot="prefer", flavor="t3.small, t3.medium", availability_zone=ZONE, price=0.5)
     created = cluster.create()
@@ -86,7 +86,7 @@ def test_spot_shortage_is_filled_on_demand_after_every_flavor(ec2, on_aws):
 
 
 @pytest.mark.parametrize("code", ["MaxSpotInstanceCountExceeded", "SpotMaxPriceTooLow"])
-def test_spot_quota_or_price_also_falls_back(ec2, on_aws, code):
+def test_spot_quota_or_price_error_falls_back_to_on_demand(ec2, on_aws, code):
     ec2.inject("RunInstances", code)
     cluster = on_aws(spot="prefer", availability_zone=ZONE)
     cluster.ids()
@@ -96,7 +96,7 @@ def test_spot_quota_or_price_also_falls_back(ec2, on_aws, code):
 @pytest.mark.parametrize(
     ("reservation", "market"), [(RESERVATION, None), (BLOCK, {"MarketType": "capacity-block"})]
 )
-def test_reservation_sets_the_zone_and_is_used_up(ec2, on_aws, reservation, market):
+def test_reservation_sets_the_zone_and_limits_capacity(ec2, on_aws, reservation, market):
     ec2.set(reservations={"cr-01": reservation})
     cluster = on_aws(reservation="cr-01", close_together=True)
     assert ("2030-01-02 11:30 UTC: AWS terminates" in list_warnings(cluster)) == bool(market)
@@ -110,7 +110,7 @@ def test_reservation_sets_the_zone_and_is_used_up(ec2, on_aws, reservation, mark
     assert {type(error) for error in cluster.create().failures.values()} == {CapacityError}
 
 
-def test_reservation_brings_its_placement_group(ec2, on_aws):
+def test_reservation_placement_group_is_used(ec2, on_aws):
     ec2.client().create_placement_group(GroupName="theirs", Strategy="cluster")
     arn = "arn:aws:ec2:us-east-1:123456789012:placement-group/theirs"
     ec2.set(reservations={"cr-01": {**RESERVATION, "placementGroupArn": arn}})
@@ -194,7 +194,7 @@ def test_unusable_fast_network_is_rejected_in_preflight(ec2, on_aws):
 
 
 @pytest.mark.full
-def test_start_warns_about_a_kind_that_has_no_workers_yet(ec2, tmp_path):
+def test_start_warns_about_kind_with_no_workers_yet(ec2, tmp_path):
     cluster = ManagedCluster(ManagedEc2(ec2, machines=None), tmp_path)
     cluster.configure(compute_nodes=0)
     with (tmp_path / ".elasticluster/config").open("a") as config:

@@ -47,17 +47,17 @@ def vpc_with_subnet(ec2: Ec2Server, name: str = "", cidr: str = "10.1.0.0/16") -
     return vpc, subnet
 
 
-def test_few_calls_are_enough_for_any_number_of_machines(new: New, ec2: Ec2Server) -> None:
+def test_preflight_needs_two_calls_for_1000_instances(new: New, ec2: Ec2Server) -> None:
     new(count=1000).check()
     assert ec2.calls() == ["DescribeInstanceTypes", "DescribeImages"]
 
 
-def test_nothing_is_asked_where_nothing_is_to_be_made(new: New, ec2: Ec2Server) -> None:
+def test_preflight_makes_no_calls_for_zero_instances(new: New, ec2: Ec2Server) -> None:
     new(count=0).check()
     assert not ec2.calls()
 
 
-def test_wrong_credentials_are_told_by_the_first_call(new: New, ec2: Ec2Server) -> None:
+def test_invalid_credentials_are_reported(new: New, ec2: Ec2Server) -> None:
     cluster = new(config={"ec2_access_key": "AKIANOBODY"})
     error = get_error(cluster)
     assert isinstance(error, CredentialsError)
@@ -65,7 +65,7 @@ def test_wrong_credentials_are_told_by_the_first_call(new: New, ec2: Ec2Server) 
     assert_mentions(error.hint, "ec2_access_key", "ec2_secret_key", "EC2_ACCESS_KEY", "EC2_SECRET_KEY")
 
 
-def test_missing_permission_is_told(new: New, ec2: Ec2Server) -> None:
+def test_missing_permission_is_reported(new: New, ec2: Ec2Server) -> None:
     ec2.inject(
         "DescribeKeyPairs",
         "UnauthorizedOperation",
@@ -84,43 +84,43 @@ def test_images_are_found_by_name(new: New, name: str) -> None:
     assert {one["ImageId"] for one in cluster.instances()} == {"ami-0debdebdebdeb0013"}
 
 
-def test_image_of_another_owner_than_the_one_named_is_not_taken(new: New) -> None:
+def test_image_from_different_owner_is_rejected(new: New) -> None:
     assert isinstance(get_error(new().with_spec(image_id="self/debian-13-amd64-*")), ImageError)
 
 
-def test_image_of_another_architecture_than_the_flavor_is_told(new: New) -> None:
+def test_image_and_flavor_architecture_mismatch_is_reported(new: New) -> None:
     error = get_error(new().with_spec(flavor="t4g.small", image_id="debian-13-amd64-*"))
     assert isinstance(error, FlavorError)
     assert_mentions(error.message, "'debian-13-amd64-*'", "x86_64", "'t4g.small'", "'compute'", "arm64")
 
 
-def test_of_several_images_of_a_name_the_one_for_the_flavor_is_taken(new: New) -> None:
+def test_image_matching_flavor_architecture_is_selected(new: New) -> None:
     cluster = new(count=1).with_spec(flavor="t4g.small", image_id="136693071363/debian-13-*")
     cluster.check()
     assert cluster.provider._catalog.image(cluster.spec).architecture == "arm64"
 
 
-def test_zone_in_which_a_flavor_is_not_offered_is_told_with_those_in_which_it_is(new: New) -> None:
+def test_flavor_unavailable_in_zone_suggests_other_zones(new: New) -> None:
     error = get_error(new().with_spec(availability_zone="us-east-1e"))
     assert isinstance(error, FlavorError)
     assert_mentions(error.message, "'t3.small'", "us-east-1e")
     assert_mentions(error.hint, "us-east-1a", "us-east-1b")
 
 
-def test_boot_disk_smaller_than_the_image_is_told(new: New) -> None:
+def test_boot_disk_smaller_than_image_is_rejected(new: New) -> None:
     error = get_error(new().with_spec(boot_disk_size=1))
     assert isinstance(error, ImageError)
     assert_mentions(error.message, "1", "boot_disk_size")
 
 
-def test_boot_disk_on_another_device_than_the_image_is_told(new: New) -> None:
+def test_boot_disk_device_mismatch_is_reported(new: New) -> None:
     error = get_error(new().with_spec(boot_disk_size=50, boot_disk_device="/dev/sda1"))
     assert isinstance(error, ImageError)
     assert_mentions(error.message, "/dev/xvda", "/dev/sda1", "boot_disk_device")
     assert_mentions(error.hint, "boot_disk_device")
 
 
-def test_subnet_by_name_is_taken(new: New, ec2: Ec2Server) -> None:
+def test_subnet_is_found_by_name(new: New, ec2: Ec2Server) -> None:
     vpc, subnet = vpc_with_subnet(ec2, "research")
     cluster = new(count=1, config={"vpc": "research"}).with_spec(network_ids="research")
     cluster.check()
@@ -128,7 +128,7 @@ def test_subnet_by_name_is_taken(new: New, ec2: Ec2Server) -> None:
     assert {(one["VpcId"], one["SubnetId"]) for one in cluster.instances()} == {(vpc, subnet)}
 
 
-def test_unknown_network_is_told_with_the_nearest(new: New, ec2: Ec2Server) -> None:
+def test_unknown_vpc_suggests_closest_match(new: New, ec2: Ec2Server) -> None:
     vpc_with_subnet(ec2, "research")
     error = get_error(new(config={"vpc": "reserch"}).with_spec(network_ids="research"))
     assert isinstance(error, VpcError)
@@ -136,7 +136,7 @@ def test_unknown_network_is_told_with_the_nearest(new: New, ec2: Ec2Server) -> N
     assert_mentions(error.hint, "'research'")
 
 
-def test_subnets_of_several_networks_are_told(new: New, ec2: Ec2Server) -> None:
+def test_subnets_in_different_vpcs_are_rejected(new: New, ec2: Ec2Server) -> None:
     (a, one), (b, two) = vpc_with_subnet(ec2), vpc_with_subnet(ec2, cidr="10.2.0.0/16")
     error = get_error(new().with_spec(network_ids=[one, two]))
     assert isinstance(error, VpcError)
@@ -144,9 +144,7 @@ def test_subnets_of_several_networks_are_told(new: New, ec2: Ec2Server) -> None:
     assert f"{two} in {b}" in error.message
 
 
-def test_subnet_outside_of_the_network_is_told_with_those_within(
-    new: New, ec2: Ec2Server, subnets: dict[str, str]
-) -> None:
+def test_subnet_outside_vpc_suggests_valid_subnets(new: New, ec2: Ec2Server, subnets: dict[str, str]) -> None:
     vpc, subnet = vpc_with_subnet(ec2)
     outside = subnets["us-east-1a"]
     error = get_error(new(config={"vpc": vpc}).with_spec(network_ids=[outside]))
@@ -155,7 +153,7 @@ def test_subnet_outside_of_the_network_is_told_with_those_within(
     assert_mentions(error.hint, vpc, subnet)
 
 
-def test_machines_that_nobody_could_reach_are_told(new: New, ec2: Ec2Server) -> None:
+def test_unreachable_instances_cause_a_warning(new: New, ec2: Ec2Server) -> None:
     """The instances would be billed but unreachable over SSH."""
     _, subnet = vpc_with_subnet(ec2)
     events: list[Event] = []
@@ -168,14 +166,14 @@ def test_machines_that_nobody_could_reach_are_told(new: New, ec2: Ec2Server) -> 
     assert_mentions(warning.text, "ssh_from", "request_floating_ip")
 
 
-def test_kind_without_a_subnet_in_a_network_is_told(new: New, ec2: Ec2Server) -> None:
+def test_kind_without_subnet_is_rejected_when_vpc_is_set(new: New, ec2: Ec2Server) -> None:
     vpc, subnet = vpc_with_subnet(ec2)
     error = get_error(new(config={"vpc": vpc}))
     assert_mentions(error.message, "vpc", "network_ids", "'compute'")
     assert_mentions(error.hint, vpc, subnet)
 
 
-def test_kind_without_a_subnet_beside_others_in_another_network_is_told(new: New, ec2: Ec2Server) -> None:
+def test_kind_without_subnet_is_rejected_if_others_use_custom_vpc(new: New, ec2: Ec2Server) -> None:
     vpc, subnet = vpc_with_subnet(ec2)
     cluster = new(count=1).with_spec(network_ids=[subnet])
     bare = replace(cluster.spec, kind="frontend", extra={})
@@ -186,37 +184,35 @@ def test_kind_without_a_subnet_beside_others_in_another_network_is_told(new: New
     assert_mentions(caught.value.hint, vpc, subnet)
 
 
-def test_kind_without_a_subnet_beside_others_in_the_default_network_is_well(
-    new: New, subnets: dict[str, str]
-) -> None:
+def test_kind_without_subnet_is_accepted_if_others_use_default_vpc(new: New, subnets: dict[str, str]) -> None:
     cluster = new(count=1).with_spec(network_ids=[subnets["us-east-1a"]])
     bare = replace(cluster.spec, kind="frontend", extra={})
     requests = [cluster.request, replace(cluster.request, spec=bare, names=("frontend001",))]
     cluster.provider.preflight(cluster.record, requests, ignore)
 
 
-def test_account_without_a_default_network_is_told_what_to_do(new: New, ec2: Ec2Server) -> None:
+def test_missing_default_vpc_suggests_network_ids(new: New, ec2: Ec2Server) -> None:
     ec2.inject("CreateSecurityGroup", "VPCIdNotSpecified", message="No default VPC for this user")
     with pytest.raises(VpcError) as caught:
         new().prepare()
     assert_mentions(caught.value.hint, "network_ids")
 
 
-def test_subnet_in_another_zone_is_told(new: New, subnets: dict[str, str]) -> None:
+def test_subnet_in_different_zone_is_rejected(new: New, subnets: dict[str, str]) -> None:
     there = subnets["us-east-1b"]
     error = get_error(new().with_spec(network_ids=[there], availability_zone="us-east-1a"))
     assert isinstance(error, SubnetError)
     assert_mentions(error.message, there, "network_ids", "'us-east-1b'", "'us-east-1a'", "availability_zone")
 
 
-def test_subnet_without_enough_addresses_is_told(new: New, ec2: Ec2Server) -> None:
+def test_subnet_with_too_few_addresses_is_rejected(new: New, ec2: Ec2Server) -> None:
     _, subnet = vpc_with_subnet(ec2)  # of sixteen addresses AWS keeps five
     error = get_error(new(count=12).with_spec(network_ids=[subnet]))
     assert isinstance(error, SubnetError)
     assert_mentions(error.message, subnet, "'compute'", "12", "11", "network_ids")
 
 
-def test_group_that_lets_ssh_in_is_taken(new: New, ec2: Ec2Server) -> None:
+def test_security_group_allowing_ssh_is_accepted(new: New, ec2: Ec2Server) -> None:
     api = ec2.client()
     group = api.create_security_group(GroupName="open", Description="theirs")["GroupId"]
     rule: Any = {"IpProtocol": "tcp", "FromPort": 0, "ToPort": 1023, "IpRanges": [{"CidrIp": "192.0.2.0/24"}]}
@@ -224,9 +220,7 @@ def test_group_that_lets_ssh_in_is_taken(new: New, ec2: Ec2Server) -> None:
     new().with_spec(security_group="default,open").check()
 
 
-def test_group_that_lets_ssh_in_from_a_bastion_or_a_list_of_networks_is_taken(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_group_allowing_ssh_from_bastion_or_prefix_list_is_accepted(new: New, ec2: Ec2Server) -> None:
     api = ec2.client()
     bastion = api.create_security_group(GroupName="bastion", Description="theirs")["GroupId"]
     networks = api.create_managed_prefix_list(
@@ -249,7 +243,7 @@ def test_group_that_lets_ssh_in_from_a_bastion_or_a_list_of_networks_is_taken(
     )
 
 
-def test_placement_group_for_near_machines_needs_one_zone(
+def test_cluster_placement_group_requires_a_single_zone(
     new: New, ec2: Ec2Server, subnets: dict[str, str]
 ) -> None:
     ec2.client().create_placement_group(GroupName="near", Strategy="cluster")
@@ -271,7 +265,7 @@ def test_placement_group_for_near_machines_needs_one_zone(
     )
 
 
-def test_flavor_that_a_placement_group_does_not_take_is_told(new: New, ec2: Ec2Server) -> None:
+def test_flavor_unsupported_by_placement_group_is_rejected(new: New, ec2: Ec2Server) -> None:
     ec2.client().create_placement_group(GroupName="near", Strategy="cluster")
     error = get_error(new().with_spec(placement_group="near", availability_zone="us-east-1a"))
     assert isinstance(error, FlavorError)
@@ -279,7 +273,7 @@ def test_flavor_that_a_placement_group_does_not_take_is_told(new: New, ec2: Ec2S
     assert_mentions(error.hint, "partition", "spread")
 
 
-def test_unknown_placement_group_is_told_with_the_nearest(new: New, ec2: Ec2Server) -> None:
+def test_unknown_or_full_placement_group_is_rejected(new: New, ec2: Ec2Server) -> None:
     ec2.client().create_placement_group(GroupName="near", Strategy="spread")
     new().with_spec(placement_group="near").check()
     assert_mentions(
@@ -303,7 +297,7 @@ def as_aws(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> Cluster:
     return cluster
 
 
-def test_unknown_instance_profile_is_told_with_the_nearest(
+def test_unknown_instance_profile_suggests_closest_match(
     new: New, ec2: Ec2Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ec2.client("iam").create_instance_profile(InstanceProfileName="slurm")
@@ -313,7 +307,7 @@ def test_unknown_instance_profile_is_told_with_the_nearest(
     assert_mentions(error.hint, "'slurm'")
 
 
-def test_machines_on_aws_get_public_addresses_as_they_are_made(
+def test_aws_instances_get_public_addresses_at_launch(
     new: New, ec2: Ec2Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cluster = new(count=1, config={"request_floating_ip": True})
@@ -326,9 +320,7 @@ def test_machines_on_aws_get_public_addresses_as_they_are_made(
 @pytest.mark.parametrize(
     "action", ["DescribeInstanceTypes", "DescribeInstanceTypeOfferings", "DescribePlacementGroups"]
 )
-def test_call_that_another_cloud_with_the_same_api_has_not_is_skipped(
-    new: New, ec2: Ec2Server, action: str
-) -> None:
+def test_calls_unsupported_by_compatible_cloud_are_skipped(new: New, ec2: Ec2Server, action: str) -> None:
     ec2.client().create_placement_group(GroupName="near", Strategy="spread")
     ec2.inject(action, "InvalidAction", message=f"The action {action} is not valid", every=True)
     cluster = new(count=1).with_spec(placement_group="near", availability_zone="us-east-1a")
@@ -336,28 +328,28 @@ def test_call_that_another_cloud_with_the_same_api_has_not_is_skipped(
     cluster.ids()
 
 
-def test_size_that_the_cloud_does_not_tell_is_left_out(new: New, ec2: Ec2Server) -> None:
+def test_flavor_size_is_omitted_when_unavailable(new: New, ec2: Ec2Server) -> None:
     ec2.inject("DescribeInstanceTypes", "InvalidAction", message="no", every=True)
     assert not new().provider.node_vars("m1.small")
 
 
-def test_gpus_of_a_flavor_are_told(new: New) -> None:
+def test_flavor_gpus_are_reported(new: New) -> None:
     told = new().provider.node_vars("g4dn.12xlarge")
     assert told == {"cpus": 48, "threads_per_core": 2, "memory_mb": 196608 * 95 // 100, "gpus": 4}
 
 
-def test_of_several_flavors_that_is_told_which_is_true_of_all(new: New) -> None:
+def test_multiple_flavors_report_minimum_resources(new: New) -> None:
     """Slurm rejects a node with fewer resources than configured."""
     told = new().provider.node_vars("g4dn.12xlarge, t3.small")
     assert told == {"cpus": 2, "threads_per_core": 2, "memory_mb": 2048 * 95 // 100}
 
 
 @pytest.mark.parametrize("flavor", ["t4g.small", "t2.medium", "t3.small, t2.medium"])
-def test_threads_per_core_is_omitted_unless_all_flavors_have_several(new: New, flavor: str) -> None:
+def test_threads_per_core_is_omitted_unless_all_flavors_use_smt(new: New, flavor: str) -> None:
     assert set(new().provider.node_vars(flavor)) == {"cpus", "memory_mb"}
 
 
-def test_documented_verb_names_what_is_wrong(new: New) -> None:
+def test_start_instance_reports_unknown_security_group(new: New) -> None:
     cluster = new()
     spec: NodeSpec = cluster.spec
     with pytest.raises(SecurityGroupError, match="wbe"):

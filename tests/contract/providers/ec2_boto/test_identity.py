@@ -56,7 +56,7 @@ def follow_hint(server, hint: str) -> str:
     return re.search(r"`autoscaler_identity=(.+?)`", hint)[1]
 
 
-def test_documented_policy_covers_the_whole_life_of_an_identity(ec2, managed):
+def test_documented_policy_covers_the_identity_lifecycle(ec2, managed):
     ec2.set(user_policy=read_documented_policy())
     cluster = managed(
         workers={"flavor": "c5n.18xlarge", "fast_network": True, "close_together": True}
@@ -87,7 +87,7 @@ def test_autoscaler_never_gets_or_uses_the_users_credentials(ec2, managed, monke
 
 
 @pytest.mark.full
-def test_autoscaler_names_the_default_subnet_in_dry_runs_and_launches(managed):
+def test_autoscaler_specifies_default_subnet_in_dry_runs_and_launches(managed):
     cluster, sent = managed().start(), []
     provider = cluster.on_frontend()
     provider._cloud.api.meta.events.register(
@@ -141,7 +141,7 @@ def test_role_cannot_touch_the_frontend_or_another_cluster(ec2, managed):
         api.stop_instances(InstanceIds=own)
 
 
-def test_every_statement_is_required(ec2, managed):
+def test_every_policy_statement_is_required(ec2, managed):
     create_profile(ec2, "workers")
     workers = {"spot": True, "boot_disk_encrypted": True, "boot_disk_kms_key": "alias/ours"}
     cluster = managed(config={"instance_profile": "workers"}, workers=workers)
@@ -182,13 +182,13 @@ def test_every_statement_is_required(ec2, managed):
     ],
 )
 @pytest.mark.full
-def test_role_covers_the_settings_of_its_workers(ec2, managed, workers):
+def test_role_permits_configured_worker_settings(ec2, managed, workers):
     ec2.set(reservations=RESERVATION)
     managed(workers=workers).start().work()
 
 
 @pytest.mark.full
-def test_role_covers_the_users_own_key_group_and_subnet(ec2, managed, subnets):
+def test_role_permits_custom_key_pair_security_group_and_subnet(ec2, managed, subnets):
     client = ec2.client()
     group = client.create_security_group(GroupName="ours", Description="d")["GroupId"]
     ssh = {"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "IpRanges": [{"CidrIp": "10.0.0.0/8"}]}
@@ -199,7 +199,7 @@ def test_role_covers_the_users_own_key_group_and_subnet(ec2, managed, subnets):
 
 
 @pytest.mark.full
-def test_policy_follows_a_template_edit(managed):
+def test_policy_is_updated_after_template_edit(managed):
     cluster = managed().start()
     cluster.edit_workers(flavor="c5.large", close_together=True)
     with pytest.raises(CredentialsError, match=r"ec2:RunInstances on resource: \S+:instance/"):
@@ -227,7 +227,7 @@ def test_autoscaler_keeps_its_image_when_a_newer_one_appears(ec2, managed):
 
 
 @pytest.mark.full
-def test_new_role_is_awaited(ec2, managed):
+def test_start_waits_for_new_role_to_propagate(ec2, managed):
     ec2.set(iam_seconds=20)
     cluster = managed(clock=CloudTime(ec2)).start()
     assert cluster.clock.seconds >= 15
@@ -235,7 +235,7 @@ def test_new_role_is_awaited(ec2, managed):
 
 
 @pytest.mark.full
-def test_running_frontend_opts_in_and_out(ec2, managed):
+def test_identity_can_be_attached_to_and_detached_from_running_frontend(ec2, managed):
     ec2.set(user_policy=read_documented_policy(), iam_seconds=20)
     cluster = managed(clock=CloudTime(ec2)).start(opted_in=False)
     assert cluster.describe_frontend() == ("", "required", 2)
@@ -253,7 +253,7 @@ def test_running_frontend_opts_in_and_out(ec2, managed):
 
 
 @pytest.mark.full
-def test_setup_attaches_the_replacement_of_a_deleted_role(ec2, managed):
+def test_setup_recreates_and_attaches_deleted_role(ec2, managed):
     cluster = managed().start()
     assert "ReplaceIamInstanceProfileAssociation" not in ec2.calls()
     cluster.provider._identities.roles.delete(cluster.record.uuid)
@@ -265,7 +265,7 @@ def test_setup_attaches_the_replacement_of_a_deleted_role(ec2, managed):
 
 @pytest.mark.parametrize("action", ["CreateRole", "CreateInstanceProfile", "AddRoleToInstanceProfile"])
 @pytest.mark.full
-def test_lost_response_creates_nothing_twice(ec2, managed, action):
+def test_lost_response_creates_no_duplicates(ec2, managed, action):
     ec2.inject(action, drop_reply=True)
     cluster = managed().start()
     name = cluster.access.identity.name
@@ -294,7 +294,7 @@ def test_untagged_role_with_our_name_is_not_deleted(ec2, managed):
 
 
 @pytest.mark.full
-def test_unreadable_identities_and_those_of_other_regions_are_not_listed(ec2, managed):
+def test_unreadable_and_other_region_identities_are_not_listed(ec2, managed):
     cluster = managed().start()
     ec2.inject("GetRole", "AccessDenied", status=403)
     assert cluster.provider.list_identities() == []
@@ -305,7 +305,7 @@ def test_unreadable_identities_and_those_of_other_regions_are_not_listed(ec2, ma
     "denied", ["iam:*", "iam:CreateRole", "iam:AddRoleToInstanceProfile", "iam:PassRole"]
 )
 @pytest.mark.full
-def test_missing_iam_rights_print_a_working_policy_before_any_instance_exists(ec2, managed, denied):
+def test_missing_iam_permissions_print_working_policy_before_launch(ec2, managed, denied):
     allow = {"Effect": "Allow", "Action": "*", "Resource": "*"}
     ec2.set(user_policy={"Statement": [allow, allow | {"Effect": "Deny", "Action": denied}]})
     cluster = managed()
@@ -326,7 +326,7 @@ def test_missing_iam_rights_print_a_working_policy_before_any_instance_exists(ec
 
 
 @pytest.mark.full
-def test_given_identity_replaces_the_instance_profile_on_the_frontend_only(ec2, managed):
+def test_custom_identity_replaces_instance_profile_on_frontend_only(ec2, managed):
     create_profile(ec2, "workers")
     cluster = managed(config={"instance_profile": "workers"}).start(opted_in=False)
     with pytest.raises(UnsupportedError, match=r"would replace 'workers' \(`instance_profile`\)") as caught:
@@ -363,7 +363,7 @@ def test_autoscaler_launches_workers_with_scratch_space_and_buckets(ec2, managed
 
 
 @pytest.mark.full
-def test_profile_that_was_attached_by_hand_is_not_replaced(ec2, managed):
+def test_manually_attached_profile_is_not_replaced(ec2, managed):
     cluster = managed().start(opted_in=False)
     create_profile(ec2, "backup")
     ec2.client().associate_iam_instance_profile(
@@ -374,7 +374,7 @@ def test_profile_that_was_attached_by_hand_is_not_replaced(ec2, managed):
 
 
 @pytest.mark.full
-def test_unusable_given_identity_is_rejected_in_preflight(ec2, managed):
+def test_unusable_custom_identity_is_rejected_in_preflight(ec2, managed):
     create_profile(ec2, "workers")
     ec2.client("iam").create_instance_profile(InstanceProfileName="empty")
     for name, problem in {"typo": "not found", "empty": "has no role", "workers": "every job"}.items():
@@ -388,7 +388,7 @@ def test_unusable_given_identity_is_rejected_in_preflight(ec2, managed):
 
 
 @pytest.mark.full
-def test_given_identity_that_cannot_launch_names_the_missing_right(ec2, managed):
+def test_custom_identity_reports_missing_launch_permission(ec2, managed):
     create_profile(ec2, "reader", "ec2:Describe*")
     cluster = managed().use_identity("reader").start()
     with pytest.raises(CredentialsError, match="ec2:RunInstances"):
@@ -408,7 +408,7 @@ def test_cloud_without_iam_is_rejected(ec2, managed, monkeypatch):
 
 
 @pytest.mark.full
-def test_start_without_iam_rights_leaves_nothing_and_prints_commands_that_work(ec2, tmp_path):
+def test_start_without_iam_access_leaves_nothing_and_prints_a_working_fix(ec2, tmp_path):
     cluster = ManagedCluster(ManagedEc2(ec2, machines=None), tmp_path)
     cluster.configure()
     ec2.set(user_policy=read_documented_policy(without="AutoscalerRoles"))

@@ -38,7 +38,7 @@ def test_profile_and_region_are_recorded(init, ec2, monkeypatch):
     assert {call for call in ec2.calls() if call and not call.startswith(("Describe", "Get"))} == set()
 
 
-def test_keys_stay_in_the_environment(init, ec2, monkeypatch):
+def test_environment_credentials_are_not_written_to_config(init, ec2, monkeypatch):
     assert "aws configure" in init.fail(77, "aws")
     monkeypatch.setenv("AWS_ACCESS_KEY_ID", ec2.access_key)
     monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", ec2.secret_key)
@@ -48,7 +48,7 @@ def test_keys_stay_in_the_environment(init, ec2, monkeypatch):
     assert not {ec2.access_key, ec2.secret_key} & {*settings.values()}
 
 
-def test_account_without_default_subnets_needs_a_choice(init, ec2, subnets):
+def test_subnet_option_is_required_without_default_subnets(init, ec2, subnets):
     log_in_to_aws(init.home, ec2)
     api = ec2.client()
     for subnet in subnets.values():
@@ -108,7 +108,7 @@ def test_free_plan_rejection_explains_how_to_list_eligible_flavors(ec2, new):
     assert_mentions(str(failures["compute001"]), "Free Tier", "free-tier-eligible")
 
 
-def test_max_workers_gives_a_managed_template_whose_frontend_fits(init, ec2):
+def test_max_workers_creates_managed_template_with_adequate_frontend(init, ec2):
     log_in_to_aws(init.home, ec2)
     settings = init.ok("aws", "--max-workers=3", "--flavor=t3.nano", "--system=htcondor", "--name=grid")
     expected = {"compute_nodes": "0", "compute_nodes_max": "3", "autoscaler": "managed"}

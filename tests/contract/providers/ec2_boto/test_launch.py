@@ -26,9 +26,7 @@ pytestmark = pytest.mark.integration
 New = Callable[..., Cluster]
 
 
-def test_machines_of_a_kind_are_made_by_one_call_in_the_order_of_their_names(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_one_call_launches_all_instances_of_a_kind_in_name_order(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=20)
     created = cluster.create()
     assert ec2.calls().count("RunInstances") == 1
@@ -48,7 +46,7 @@ def test_machines_of_a_kind_are_made_by_one_call_in_the_order_of_their_names(
         ),
     ],
 )
-def test_many_machines_cost_as_many_calls_as_batches_and_pages(
+def test_call_count_scales_with_batches_and_pages(
     new: New, ec2: Ec2Server, count: int, calls: dict[str, int]
 ) -> None:
     cluster = new(count=count)
@@ -62,14 +60,14 @@ def test_many_machines_cost_as_many_calls_as_batches_and_pages(
     assert Counter(ec2.calls()) == calls
 
 
-def test_machines_are_spread_over_the_subnets(new: New, subnets: dict[str, str]) -> None:
+def test_instances_are_spread_across_subnets(new: New, subnets: dict[str, str]) -> None:
     three = [subnets[f"us-east-1{letter}"] for letter in "abc"]
     cluster = new(count=10).with_spec(network_ids=three)
     cluster.ids()
     assert Counter(one["SubnetId"] for one in cluster.instances()) == dict(zip(three, [4, 3, 3], strict=True))
 
 
-def test_subnet_whose_zone_has_no_capacity_is_made_up_for_by_the_others(
+def test_launch_falls_back_to_other_subnets_when_zone_is_full(
     new: New, ec2: Ec2Server, subnets: dict[str, str]
 ) -> None:
     ec2.set(capacity={"us-east-1a": 1})
@@ -82,9 +80,7 @@ def test_subnet_whose_zone_has_no_capacity_is_made_up_for_by_the_others(
     }
 
 
-def test_token_that_was_used_for_something_else_is_an_error_and_makes_nothing(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_reused_token_with_different_request_fails_and_creates_nothing(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1)
     cluster.prepare()
     request = cluster.request
@@ -96,9 +92,7 @@ def test_token_that_was_used_for_something_else_is_an_error_and_makes_nothing(
     assert len(cluster.instances()) == 1
 
 
-def test_machine_of_a_lost_reply_that_has_ended_is_told_and_the_others_are_kept(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_repeated_launch_reports_terminated_instance_and_keeps_the_rest(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=3)
     cluster.prepare()
     request = cluster.request
@@ -111,7 +105,7 @@ def test_machine_of_a_lost_reply_that_has_ended_is_told_and_the_others_are_kept(
     assert len(cluster.instances()) == 3
 
 
-def test_machines_that_an_account_may_not_make_so_quickly_are_waited_for(new: New, ec2: Ec2Server) -> None:
+def test_throttled_launch_is_retried(new: New, ec2: Ec2Server) -> None:
     """EC2 allows a burst of 1000 launches, then two per second."""
     cluster = new(clock=Downtime(ec2, 100))  # longer than any other call is repeated
     cluster.prepare()
@@ -120,9 +114,7 @@ def test_machines_that_an_account_may_not_make_so_quickly_are_waited_for(new: Ne
     assert len(cluster.instances()) == 2
 
 
-def test_machines_that_an_account_may_not_start_again_so_quickly_are_waited_for(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_throttled_resume_is_retried(new: New, ec2: Ec2Server) -> None:
     cluster = new(clock=Downtime(ec2, 200))
     ids = cluster.ids()
     assert not cluster.provider.pause_instances(ids)
@@ -130,7 +122,7 @@ def test_machines_that_an_account_may_not_start_again_so_quickly_are_waited_for(
     assert not cluster.provider.resume_instances(ids)
 
 
-def test_placement_group_that_is_in_use_elsewhere_is_told_with_what_to_do(
+def test_placement_group_in_use_in_another_zone_is_reported_with_hint(
     new: New, ec2: Ec2Server, subnets: dict[str, str]
 ) -> None:
     ec2.client().create_placement_group(GroupName="near", Strategy="cluster")
@@ -149,13 +141,13 @@ def test_placement_group_that_is_in_use_elsewhere_is_told_with_what_to_do(
     assert {one["SubnetId"] for one in cluster.instances()} == {both[1]}
 
 
-def test_spot_machines_are_asked_for_by_the_same_call(new: New) -> None:
+def test_price_launches_spot_instances(new: New) -> None:
     cluster = new().with_spec(price=0.08)
     cluster.ids()
     assert {one["InstanceLifecycle"] for one in cluster.instances()} == {"spot"}
 
 
-def test_spot_machines_are_waited_for_until_the_time_is_over(new: New, ec2: Ec2Server) -> None:
+def test_spot_launch_is_retried_until_timeout(new: New, ec2: Ec2Server) -> None:
     said = "Your Spot request price of 0.01 is lower than the minimum required Spot request fulfillment price"
     ec2.inject("RunInstances", "SpotMaxPriceTooLow", message=said, times=3)
     patient = new(count=1, clock=FakeClock()).with_spec(price=0.01, timeout=30)
@@ -169,9 +161,7 @@ def test_spot_machines_are_waited_for_until_the_time_is_over(new: New, ec2: Ec2S
     assert_mentions(error.hint, "price", "timeout")
 
 
-def test_without_a_time_spot_machines_are_waited_for_as_long_as_a_start_may_take(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_spot_timeout_defaults_to_start_timeout(new: New, ec2: Ec2Server) -> None:
     ec2.inject("RunInstances", "InsufficientInstanceCapacity", status=500, every=True)
     clock = FakeClock()
     begun = clock.now()
@@ -179,7 +169,7 @@ def test_without_a_time_spot_machines_are_waited_for_as_long_as_a_start_may_take
     assert clock.now() - begun == pytest.approx(600, abs=20)
 
 
-def test_spot_machines_cannot_be_paused_and_the_others_are(new: New) -> None:
+def test_pause_rejects_spot_instances_and_stops_the_rest(new: New) -> None:
     spot, other = new(count=1).with_spec(price=0.08), new(count=1)
     (bid,), (kept,) = spot.ids(), other.ids()
     errors = other.new_provider().pause_instances([bid, kept])
@@ -189,7 +179,7 @@ def test_spot_machines_cannot_be_paused_and_the_others_are(new: New) -> None:
     assert [one["State"]["Name"] for one in other.instances()] == ["stopped"]
 
 
-def test_pausing_spot_machines_costs_no_call_for_each(new: New, ec2: Ec2Server) -> None:
+def test_pausing_spot_instances_needs_only_one_call(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=5).with_spec(price=0.08)
     ids = cluster.ids()
     ec2.forget_calls()
@@ -197,7 +187,7 @@ def test_pausing_spot_machines_costs_no_call_for_each(new: New, ec2: Ec2Server) 
     assert ec2.calls() == ["DescribeInstances"]
 
 
-def test_machine_that_stops_is_started_when_it_has(new: New, ec2: Ec2Server) -> None:
+def test_resume_waits_for_stopping_instance(new: New, ec2: Ec2Server) -> None:
     ec2.set(shutdown_seconds=2)
     cluster = new(count=1)
     ids = cluster.ids()
@@ -211,7 +201,7 @@ def test_machine_that_stops_is_started_when_it_has(new: New, ec2: Ec2Server) -> 
     assert not cluster.provider.resume_instances(ids)
 
 
-def test_machines_without_room_are_not_tried_one_by_one(new: New, ec2: Ec2Server) -> None:
+def test_resume_without_capacity_does_not_retry_each_instance(new: New, ec2: Ec2Server) -> None:
     cluster, other = (
         new(count=count).with_spec(availability_zone=zone)
         for count, zone in ((16, "us-east-1a"), (3, "us-east-1b"))
@@ -228,7 +218,7 @@ def test_machines_without_room_are_not_tried_one_by_one(new: New, ec2: Ec2Server
     assert ec2.calls().count("StartInstances") < 2 * 10  # the SDK makes each refused one twice
 
 
-def test_machine_that_listings_do_not_show_yet_can_be_destroyed(new: New, ec2: Ec2Server) -> None:
+def test_instance_not_yet_listed_can_be_terminated(new: New, ec2: Ec2Server) -> None:
     ec2.set(consistency_seconds=3600)
     cluster = new(count=1)
     ids = cluster.ids()
@@ -244,9 +234,7 @@ def test_machine_that_listings_do_not_show_yet_can_be_destroyed(new: New, ec2: E
     assert [one["State"]["Name"] for one in cluster.instances()] == ["terminated"]
 
 
-def test_machine_that_was_just_listed_is_destroyed_although_the_cloud_says_once_that_it_does_not_exist(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_listed_instance_is_terminated_despite_transient_not_found(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1)
     (machine,) = cluster.ids()
     later = cluster.new_provider()
@@ -260,7 +248,7 @@ def test_machine_that_was_just_listed_is_destroyed_although_the_cloud_says_once_
     assert [one["State"]["Name"] for one in cluster.instances()] == ["terminated"]
 
 
-def test_disk_that_the_image_would_keep_goes_with_its_machine(new: New, ec2: Ec2Server) -> None:
+def test_boot_disk_is_deleted_even_if_image_would_keep_it(new: New, ec2: Ec2Server) -> None:
     (image,) = ec2.client().describe_images(ImageIds=[new().spec.image_id])["Images"]
     assert [one["Ebs"]["DeleteOnTermination"] for one in image["BlockDeviceMappings"]] == [False]
     cluster = new(count=1)
@@ -271,7 +259,7 @@ def test_disk_that_the_image_would_keep_goes_with_its_machine(new: New, ec2: Ec2
     assert not ec2.client().describe_volumes()["Volumes"]
 
 
-def test_prepared_image_is_booted_and_goes_with_the_copies_of_its_disks(new: New, ec2: Ec2Server) -> None:
+def test_baked_image_boots_and_is_deleted_with_its_snapshots(new: New, ec2: Ec2Server) -> None:
     cluster, api = new(count=1, config={"tags": "CostCentre=4711"}), ec2.client()
     cluster.prepare()
     (machine,) = cluster.provider.create_instances(cluster.request).instances
@@ -290,7 +278,7 @@ def test_prepared_image_is_booted_and_goes_with_the_copies_of_its_disks(new: New
     assert not api.describe_snapshots(Filters=ours)["Snapshots"]  # type: ignore[arg-type]
 
 
-def test_machines_are_in_one_zone_and_in_another_only_if_that_is_full(
+def test_instances_share_one_zone_until_it_is_full(
     new: New, ec2: Ec2Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """EC2 would choose a zone for each call (API reference, Placement)."""
@@ -308,16 +296,14 @@ def test_machines_are_in_one_zone_and_in_another_only_if_that_is_full(
     assert zones == {"us-east-1a": 3, "us-east-1b": 2, "us-east-1c": 1}
 
 
-def test_room_is_waited_for_where_a_time_is_named(new: New, ec2: Ec2Server) -> None:
+def test_launch_waits_for_capacity_only_if_timeout_is_set(new: New, ec2: Ec2Server) -> None:
     ec2.inject("RunInstances", "UnfulfillableCapacity", times=2)
     assert not new(count=1, clock=FakeClock()).with_spec(timeout=30).create().failures
     ec2.inject("RunInstances", "InsufficientInstanceCapacity", status=500)
     assert new(count=1, clock=FakeClock()).create().failures, "and not where none is"
 
 
-def test_later_machines_have_the_image_of_the_others_though_a_newer_one_has_its_name(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_added_instances_keep_original_image_when_newer_one_exists(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1).with_spec(image_id="debian-13-amd64-*")
     (machine,) = cluster.ids()
     ec2.client().create_image(InstanceId=machine, Name="debian-13-amd64-new")
@@ -328,7 +314,7 @@ def test_later_machines_have_the_image_of_the_others_though_a_newer_one_has_its_
     assert {one["ImageId"] for one in cluster.instances()} == {DEBIAN}
 
 
-def test_later_machines_have_the_newer_image_where_that_of_the_others_is_gone(
+def test_added_instances_use_newer_image_if_original_is_deleted(
     new: New, ec2: Ec2Server, caplog: pytest.LogCaptureFixture
 ) -> None:
     api = ec2.client()
@@ -347,9 +333,7 @@ def test_later_machines_have_the_newer_image_where_that_of_the_others_is_gone(
     assert_mentions(told, older)
 
 
-def test_machine_of_a_killed_command_is_destroyed_although_listings_do_not_show_it_yet(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_unlisted_instance_from_killed_command_is_terminated(new: New, ec2: Ec2Server) -> None:
     ec2.set(consistency_seconds=3)
     cluster = new(count=1, begun=True)
     (machine,) = cluster.ids()
@@ -361,7 +345,7 @@ def test_machine_of_a_killed_command_is_destroyed_although_listings_do_not_show_
     assert [one["State"]["Name"] for one in cluster.instances()] == ["terminated"]
 
 
-def test_reason_of_a_machine_that_ended_by_itself_is_told(new: New, ec2: Ec2Server) -> None:
+def test_termination_reason_is_reported(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1)
     ids = cluster.ids()
     ec2.client().terminate_instances(InstanceIds=ids)
@@ -370,7 +354,7 @@ def test_reason_of_a_machine_that_ended_by_itself_is_told(new: New, ec2: Ec2Serv
     assert found.reason
 
 
-def test_machine_of_a_forged_cluster_without_uuid_is_not_ours(new: New, ec2: Ec2Server) -> None:
+def test_instance_with_empty_uuid_tag_is_ignored(new: New, ec2: Ec2Server) -> None:
     ec2.client().run_instances(
         ImageId=new().spec.image_id,
         InstanceType="t3.micro",
@@ -383,7 +367,7 @@ def test_machine_of_a_forged_cluster_without_uuid_is_not_ours(new: New, ec2: Ec2
     assert not new().provider.list_instances()
 
 
-def test_later_machines_of_another_architecture_have_the_image_for_that(new: New, ec2: Ec2Server) -> None:
+def test_added_instances_with_different_architecture_use_matching_image(new: New, ec2: Ec2Server) -> None:
     name = "136693071363/debian-13-*"
     cluster = new(count=1).with_spec(image_id=name)
     cluster.ids()

@@ -51,7 +51,7 @@ def by_id(found: Sequence[Instance]) -> dict[str, Instance]:
     return {one.id: one for one in found}
 
 
-def test_machine_that_is_gone_keeps_none_of_the_others_from_being_destroyed(new: New, ec2: Ec2Server) -> None:
+def test_missing_instance_does_not_block_terminating_others(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=3, clock=FakeClock())
     ids = cluster.ids()
     named = [ids[0], NOTHING, ids[2]]
@@ -62,7 +62,7 @@ def test_machine_that_is_gone_keeps_none_of_the_others_from_being_destroyed(new:
     assert sorted(states(cluster)) == ["running", "terminated", "terminated"]
 
 
-def test_machines_of_which_none_is_left_cost_one_call(new: New, ec2: Ec2Server) -> None:
+def test_terminating_only_missing_instances_takes_one_call(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=4, clock=FakeClock())
     gone = [f"i-0123456789abcde{number:02}" for number in range(4)]
     provider = later(cluster, gone)
@@ -70,7 +70,7 @@ def test_machines_of_which_none_is_left_cost_one_call(new: New, ec2: Ec2Server) 
     assert ec2.calls().count("TerminateInstances") == 1
 
 
-def test_only_the_machine_that_is_refused_fails(new: New, ec2: Ec2Server) -> None:
+def test_pause_fails_only_for_the_rejected_instance(new: New, ec2: Ec2Server) -> None:
     cluster = new()
     first, second = cluster.ids()
     ec2.inject(

@@ -32,7 +32,7 @@ def gone(cluster: Cluster) -> None:
     assert not everything(cluster.server)
 
 
-def test_cluster_is_made_found_and_removed(cluster: Cluster) -> None:
+def test_cluster_is_created_found_and_removed(cluster: Cluster) -> None:
     cluster.check()
     assert not cluster.provider.keeps_volumes
     ids = cluster.ids()
@@ -44,7 +44,7 @@ def test_cluster_is_made_found_and_removed(cluster: Cluster) -> None:
     gone(cluster)
 
 
-def test_what_was_made_before_its_tags_were_written_is_found(cluster: Cluster, ec2: Ec2Server) -> None:
+def test_resources_are_found_after_tagging_fails(cluster: Cluster, ec2: Ec2Server) -> None:
     ec2.inject("CreateTags", code="InternalError")  # as if the program had been killed
     with pytest.raises(SecurityGroupError):
         cluster.prepare()
@@ -54,7 +54,7 @@ def test_what_was_made_before_its_tags_were_written_is_found(cluster: Cluster, e
     gone(cluster)
 
 
-def test_machine_gets_an_address_of_its_own_and_gives_it_back(
+def test_floating_ip_is_allocated_per_instance_and_released(
     cluster: Cluster, ec2: Ec2Server, subnets: dict[str, str]
 ) -> None:
     for subnet in subnets.values():

@@ -29,21 +29,21 @@ def get_client_messages(caplog: pytest.LogCaptureFixture) -> list[str]:
     return [record.message for record in caplog.records if record.module == "connection"]
 
 
-def test_service_that_is_not_there_is_told_with_its_address(new: New) -> None:
+def test_unreachable_endpoint_is_reported_with_its_url(new: New) -> None:
     cluster = new(clock=FakeClock(), config={"ec2_url": "http://127.0.0.1:1"})
     with pytest.raises(CloudProviderError) as caught:
         cluster.provider.list_instances()
     assert_mentions(caught.value.message, "http://127.0.0.1:1", "Connection refused")
 
 
-def test_host_keys_are_read_from_the_consoles(new: New, ec2: Ec2Server) -> None:
+def test_host_keys_are_read_from_console_output(new: New, ec2: Ec2Server) -> None:
     cluster = new()
     first, second = cluster.ids()
     ec2.console(first, CONSOLE)
     assert cluster.provider.host_keys([first, second, "i-0123456789abcdef0"]) == {first: (KEY,)}
 
 
-def test_console_is_told_without_control_characters(new: New, ec2: Ec2Server) -> None:
+def test_console_output_is_stripped_of_control_characters(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1)
     (machine,) = cluster.ids()
     ec2.console(machine, CONSOLE)
@@ -51,7 +51,7 @@ def test_console_is_told_without_control_characters(new: New, ec2: Ec2Server) ->
     assert not cluster.provider.console_output("i-0123456789abcdef0")
 
 
-def test_console_of_a_type_that_has_no_latest_one_is_read_as_it_was_kept(new: New, ec2: Ec2Server) -> None:
+def test_console_falls_back_to_buffered_output_if_latest_is_unsupported(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1)
     (machine,) = cluster.ids()
     ec2.console(machine, CONSOLE)

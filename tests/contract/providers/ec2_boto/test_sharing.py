@@ -38,7 +38,7 @@ def addresses(ec2: Ec2Server) -> list[Any]:
     return list(ec2.client().describe_addresses()["Addresses"])
 
 
-def test_preparing_again_adds_what_is_missing_and_nothing_else(new: New, ec2: Ec2Server) -> None:
+def test_repeated_prepare_adds_only_missing_rules(new: New, ec2: Ec2Server) -> None:
     cluster = new()
     cluster.prepare()
     (before,) = groups(ec2, cluster)
@@ -55,7 +55,7 @@ def test_preparing_again_adds_what_is_missing_and_nothing_else(new: New, ec2: Ec
     assert not {"CreateSecurityGroup", "ImportKeyPair"} & {*ec2.calls()}
 
 
-def test_group_whose_reply_was_lost_is_found_again(new: New, ec2: Ec2Server) -> None:
+def test_security_group_is_found_after_lost_response(new: New, ec2: Ec2Server) -> None:
     for action in ("CreateSecurityGroup", "AuthorizeSecurityGroupIngress", "ImportKeyPair"):
         ec2.inject(action, drop_reply=True)
     cluster = new()
@@ -64,7 +64,7 @@ def test_group_whose_reply_was_lost_is_found_again(new: New, ec2: Ec2Server) -> 
     assert len(group["IpPermissions"]) == 2
 
 
-def test_own_group_is_in_the_network_of_the_subnets(new: New, ec2: Ec2Server) -> None:
+def test_cluster_security_group_is_created_in_the_subnet_vpc(new: New, ec2: Ec2Server) -> None:
     api = ec2.client()
     vpc = api.create_vpc(CidrBlock="10.1.0.0/16")["Vpc"]["VpcId"]
     subnet = api.create_subnet(VpcId=vpc, CidrBlock="10.1.1.0/24")["Subnet"]["SubnetId"]
@@ -73,7 +73,7 @@ def test_own_group_is_in_the_network_of_the_subnets(new: New, ec2: Ec2Server) ->
     assert {one["VpcId"] for one in (*groups(ec2, cluster), *cluster.instances())} == {vpc}
 
 
-def test_machines_that_are_to_be_close_share_a_placement_group_of_their_own(
+def test_close_together_creates_dedicated_placement_group(
     new: New, ec2: Ec2Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("AWS_ENDPOINT_URL", ec2.url)
@@ -102,7 +102,7 @@ def refusal_of(cluster: Cluster) -> str:
     return caught.value.message
 
 
-def test_group_that_somebody_else_uses_is_told_with_who_does(new: New, ec2: Ec2Server) -> None:
+def test_release_reports_foreign_instance_using_security_group(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1, clock=FakeClock())
     cluster.prepare()
     (group,) = groups(ec2, cluster)
@@ -119,9 +119,7 @@ def test_group_that_somebody_else_uses_is_told_with_who_does(new: New, ec2: Ec2S
     assert caught.value.hint
 
 
-def test_machine_that_was_unknown_as_it_was_to_be_destroyed_is_not_taken_for_ending(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_instance_not_found_on_termination_is_not_assumed_terminating(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1, clock=FakeClock())
     (machine,) = cluster.ids()
     (node,) = cluster.record.nodes
@@ -136,9 +134,7 @@ def test_machine_that_was_unknown_as_it_was_to_be_destroyed_is_not_taken_for_end
         later.release(cluster.uuid)
 
 
-def test_group_that_only_machines_use_which_are_ending_is_told_to_be_tried_again(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_group_held_by_terminating_instances_suggests_retry(new: New, ec2: Ec2Server) -> None:
     ec2.set(shutdown_seconds=3600)
     cluster = new(count=1, clock=FakeClock())
     (machine,) = cluster.ids()
@@ -152,7 +148,7 @@ def test_group_that_only_machines_use_which_are_ending_is_told_to_be_tried_again
     assert caught.value.hint
 
 
-def test_group_that_hundreds_of_machines_use_is_told_with_the_first_of_them(new: New, ec2: Ec2Server) -> None:
+def test_group_in_use_error_truncates_long_instance_list(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=201, clock=FakeClock())
     ids = sorted(cluster.ids())
     with pytest.raises(SecurityGroupError) as caught:
@@ -160,7 +156,7 @@ def test_group_that_hundreds_of_machines_use_is_told_with_the_first_of_them(new:
     assert_mentions(caught.value.message, ids[0], ids[1], ids[2], "198")
 
 
-def test_group_that_the_rules_of_another_one_name_is_told_with_that(new: New, ec2: Ec2Server) -> None:
+def test_release_reports_referencing_security_group(new: New, ec2: Ec2Server) -> None:
     cluster = new(clock=FakeClock())
     cluster.prepare()
     (group,) = groups(ec2, cluster)
@@ -173,7 +169,7 @@ def test_group_that_the_rules_of_another_one_name_is_told_with_that(new: New, ec
     assert_mentions(caught.value.message, group["GroupId"], other)
 
 
-def test_group_whose_machines_have_just_ended_is_tried_again(new: New, ec2: Ec2Server) -> None:
+def test_group_deletion_is_retried_after_dependency_violation(new: New, ec2: Ec2Server) -> None:
     cluster = new(clock=FakeClock())
     cluster.prepare()
     ec2.inject("DeleteSecurityGroup", "DependencyViolation", times=8)  # more than the first half minute
@@ -182,9 +178,7 @@ def test_group_whose_machines_have_just_ended_is_tried_again(new: New, ec2: Ec2S
     assert not groups(ec2, cluster)
 
 
-def test_network_that_another_run_lets_in_at_the_same_time_does_not_keep_the_others_out(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_duplicate_ingress_rule_does_not_block_other_rules(new: New, ec2: Ec2Server) -> None:
     cluster = new(config={"ssh_from": ["192.0.2.0/24", "198.51.100.0/24"]})
     ec2.inject("AuthorizeSecurityGroupIngress", "InvalidPermission.Duplicate", times=2)
     cluster.prepare()  # the call for all, and the one for the first network, are refused
@@ -192,7 +186,7 @@ def test_network_that_another_run_lets_in_at_the_same_time_does_not_keep_the_oth
     assert get_allowed_networks(group.rules) == ("198.51.100.0/24",)
 
 
-def test_computer_is_let_in_by_its_address_on_the_way_to_machines_without_a_public_one(
+def test_private_cluster_allows_ssh_from_the_vpn_address(
     new: New, ec2: Ec2Server, subnets: dict[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     vpn = ip_address("10.8.0.2")  # replaces the host's routing table
@@ -218,9 +212,7 @@ def test_computer_is_let_in_by_its_address_on_the_way_to_machines_without_a_publ
     assert ec2.calls().count("AuthorizeSecurityGroupIngress") == 2, "one for the way to the cloud"
 
 
-def test_instance_that_cannot_be_started_leaves_nothing_that_it_would_have_shared(
-    new: New, ec2: Ec2Server
-) -> None:
+def test_failed_start_instance_cleans_up_unused_shared_resources(new: New, ec2: Ec2Server) -> None:
     cluster = new()
     provider, spec = cluster.provider, cluster.spec
 
@@ -243,7 +235,7 @@ def test_instance_that_cannot_be_started_leaves_nothing_that_it_would_have_share
     assert not provider.list_resources()
 
 
-def test_named_groups_are_used_by_id_and_by_name_and_stay(new: New, ec2: Ec2Server) -> None:
+def test_existing_groups_are_found_by_id_or_name_and_kept(new: New, ec2: Ec2Server) -> None:
     api = ec2.client()
     made = {name: api.create_security_group(GroupName=name, Description="theirs")["GroupId"] for name in "ab"}
     cluster = new(count=1).with_spec(security_group=f"a,{made['b']}")
@@ -256,7 +248,7 @@ def test_named_groups_are_used_by_id_and_by_name_and_stay(new: New, ec2: Ec2Serv
     assert len(api.describe_security_groups(GroupIds=[*made.values()])["SecurityGroups"]) == 2
 
 
-def test_group_of_the_default_network_is_meant_where_several_have_its_name(new: New, ec2: Ec2Server) -> None:
+def test_ambiguous_group_name_resolves_to_default_vpc(new: New, ec2: Ec2Server) -> None:
     api = ec2.client()
     api.create_vpc(CidrBlock="10.1.0.0/16")  # it has a group called default, too
     cluster = new(count=1).with_spec(security_group="default")
@@ -265,7 +257,7 @@ def test_group_of_the_default_network_is_meant_where_several_have_its_name(new: 
     assert {one["VpcId"] for one in cluster.instances()} == {default}
 
 
-def test_key_of_a_type_that_the_cloud_does_not_take_is_told(new: New, tmp_path: Path) -> None:
+def test_unsupported_key_type_is_rejected(new: New, tmp_path: Path) -> None:
     cluster = new(public=public_key(tmp_path, "ecdsa"), named="theirs")
     with pytest.raises(KeypairError) as caught:
         cluster.check()
@@ -281,7 +273,7 @@ def private_cluster(new: New, ec2: Ec2Server, **options: Any) -> Cluster:
     return new(config=config, **options)
 
 
-def test_address_is_allocated_associated_and_released_with_its_machine(new: New, ec2: Ec2Server) -> None:
+def test_elastic_ip_is_allocated_and_released_with_its_instance(new: New, ec2: Ec2Server) -> None:
     cluster = private_cluster(new, ec2)
     ids = cluster.ids()
     listed = cluster.provider.list_instances(cluster.uuid)
@@ -299,7 +291,7 @@ def test_address_is_allocated_associated_and_released_with_its_machine(new: New,
     assert not addresses(ec2)
 
 
-def test_address_that_a_killed_run_allocated_is_used_first(new: New, ec2: Ec2Server) -> None:
+def test_elastic_ip_from_killed_run_is_reused(new: New, ec2: Ec2Server) -> None:
     cluster = private_cluster(new, ec2, count=1)
     cluster.ids()
     ec2.inject("AssociateAddress", "UnauthorizedOperation", status=403)
@@ -312,7 +304,7 @@ def test_address_that_a_killed_run_allocated_is_used_first(new: New, ec2: Ec2Ser
     assert [one["PublicIp"] for one in addresses(ec2)] == [found.public_ip]
 
 
-def test_free_address_of_the_users_is_never_taken(new: New, ec2: Ec2Server) -> None:
+def test_unassociated_user_elastic_ip_is_never_used(new: New, ec2: Ec2Server) -> None:
     free = ec2.client().allocate_address(Domain="vpc")["AllocationId"]
     cluster = private_cluster(new, ec2, count=1)
     ids = cluster.ids()
@@ -322,7 +314,7 @@ def test_free_address_of_the_users_is_never_taken(new: New, ec2: Ec2Server) -> N
     assert [one["AllocationId"] for one in addresses(ec2)] == [free]
 
 
-def test_public_address_is_there_only_where_it_was_asked_for(new: New, ec2: Ec2Server) -> None:
+def test_public_address_is_assigned_only_on_request(new: New, ec2: Ec2Server) -> None:
     api = ec2.client()
     vpc = api.create_vpc(CidrBlock="10.1.0.0/16")["Vpc"]["VpcId"]
     subnet = api.create_subnet(VpcId=vpc, CidrBlock="10.1.1.0/24")["Subnet"]["SubnetId"]
@@ -334,7 +326,7 @@ def test_public_address_is_there_only_where_it_was_asked_for(new: New, ec2: Ec2S
     assert not addresses(ec2)
 
 
-def test_node_can_decline_the_public_address_of_its_subnet(new: New, subnets: dict[str, str]) -> None:
+def test_node_can_opt_out_of_subnet_default_public_address(new: New, subnets: dict[str, str]) -> None:
     for wanted, public in ((None, True), (False, False)):
         cluster = new(count=1, config={"request_floating_ip": False})  # as every stored cluster has it
         cluster.with_spec(network_ids=[subnets["us-east-1a"]], request_floating_ip=wanted).ids()

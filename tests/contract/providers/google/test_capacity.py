@@ -112,7 +112,7 @@ def test_preflight_rejects_an_unusable_reservation(cloud, orders, reservation, k
     assert_mentions(str(caught.value), *words)
 
 
-def test_dense_reservation_binds_its_instances_and_brings_its_placement_policy(cloud, orders):
+def test_dense_reservation_sets_provisioning_model_and_placement_policy(cloud, orders):
     link = f"{cloud.server.url}projects/{PROJECT}/regions/us-central1/resourcePolicies/theirs"
     cloud.server.policies["theirs"] = {"name": "theirs", "selfLink": link}
     cloud.server.add_reservation("gpus", N2, 2, deploymentType="DENSE", resourcePolicies={"policy": link})
@@ -147,7 +147,7 @@ def test_stop_needs_no_permission_for_placement_policies(cloud, orders):
 @pytest.mark.parametrize(
     ("flavor", "zone", "error"), [("e2-small", A, FlavorError), (N2, f"{A},{B}", UnsupportedError)]
 )
-def test_preflight_rejects_close_together_where_it_cannot_work(cloud, orders, flavor, zone, error):
+def test_preflight_rejects_unsupported_close_together(cloud, orders, flavor, zone, error):
     with pytest.raises(error, match="close_together"):
         orders.new(flavor=flavor, close_together=True).place(cloud.provider(zone=zone))
     assert cloud.server.things() == {}

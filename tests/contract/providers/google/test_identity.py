@@ -154,13 +154,13 @@ def demanding(project):
     return project.hand_over(project.start(project.follow_hint(cluster)))
 
 
-def test_autoscaler_uses_every_permission_of_its_roles_and_needs_no_other(project, demanding):
+def test_autoscaler_roles_grant_exactly_the_required_permissions(project, demanding):
     scale_up_and_down(project, *demanding)
     assert project.server.denied == []
     assert project.server.granted == {*PROJECT_PERMISSIONS, *WORKER_PERMISSIONS, ACT_AS}
 
 
-def test_access_check_names_any_missing_permission_and_launches_nothing(project, demanding):
+def test_access_check_reports_missing_permission_without_launching(project, demanding):
     project.check_access(*demanding)
     roles = project.server.iam.roles
     complete = {**roles}
@@ -196,7 +196,7 @@ def test_autoscaler_launches_workers_with_scratch_space_and_buckets(project, key
     assert (bool(grown.lost), project.server.denied) == (False, [])
 
 
-def test_autoscaler_never_falls_back_to_the_credentials_of_the_user(project):
+def test_autoscaler_never_falls_back_to_user_credentials(project):
     project.config |= {"gce_client_id": "id", "gce_client_secret": "secret", "storage_path": "/nonexistent"}
     cluster, args = project.hand_over(project.start(project.follow_hint(new_cluster())))
     assert not project.config.keys() & args.keys()
@@ -205,7 +205,7 @@ def test_autoscaler_never_falls_back_to_the_credentials_of_the_user(project):
         project.connect(**args).provider.list_instances(cluster.uuid)
 
 
-def test_commands_cover_the_host_project_of_a_shared_vpc(project):
+def test_suggested_commands_cover_shared_vpc_host_project(project):
     project.config["network"] = f"projects/{HOST_PROJECT}/global/networks/shared"
     cluster = new_cluster(frontend={"subnetwork": "team"}, subnetwork="team")
     project.check_access(*project.hand_over(project.start(project.follow_hint(cluster))))
@@ -228,7 +228,7 @@ def test_running_cluster_opts_in_and_out_through_pause_and_resume(project):
     assert project.get_accounts(cluster.nodes[0]) == []
 
 
-def test_worker_from_before_the_opt_in_needs_a_grant_that_the_error_prints(project):
+def test_error_prints_grant_needed_for_preexisting_worker(project):
     autoscaler = project.follow_hint(new_cluster()).autoscaler
     cluster = replace(project.start(new_cluster()), autoscaler=autoscaler)
     cluster, args = project.hand_over(project.restart(cluster))
@@ -238,7 +238,7 @@ def test_worker_from_before_the_opt_in_needs_a_grant_that_the_error_prints(proje
     project.check_access(cluster, args)
 
 
-def test_template_service_account_of_the_frontend_can_be_the_identity(project):
+def test_frontend_service_account_can_be_the_autoscaler_identity(project):
     cluster = project.follow_hint(new_cluster(frontend={"service_account": JOBS}))
     assert cluster.autoscaler.given_identity == JOBS
     project.check_access(*project.hand_over(project.start(cluster)))
@@ -255,7 +255,7 @@ def test_template_service_account_of_the_frontend_can_be_the_identity(project):
         (JOBS, {"service_account": JOBS}, ["'compute' nodes", "every job"]),
     ],
 )
-def test_unusable_identity_is_rejected_before_anything_exists(project, account, keys, words):
+def test_unusable_identity_is_rejected_before_creating_resources(project, account, keys, words):
     project.server.iam.unusable.add(JOBS.replace("job-data", "theirs"))
     project.server.iam.accounts |= project.server.iam.unusable
     with pytest.raises(ElastiClusterError) as caught:

@@ -29,7 +29,7 @@ def server(init):
         assert not server.things()
 
 
-def test_template_follows_gcloud_and_keeps_the_local_templates(init):
+def test_template_uses_gcloud_defaults_and_keeps_local_templates(init):
     expected = {
         "gce_project_id": PROJECT,
         "zone": "us-central1-b",
@@ -91,7 +91,7 @@ def test_invalid_option_writes_nothing(init, option, code, mentioned):
     assert "slurm-on-google.conf" not in error
 
 
-def test_nothing_is_overwritten(init):
+def test_existing_templates_and_files_are_not_overwritten(init):
     init.ok("google")
     assert "slurm-on-google" in init.fail(78, "google")
     (init.directory / "notes.conf").write_text("# mine")
@@ -99,13 +99,13 @@ def test_nothing_is_overwritten(init):
     init.ok("google", "--name=second")
 
 
-def test_new_configuration_path_can_be_started(init):
+def test_template_in_new_config_path_can_be_started(init):
     config = ["-c", str(init.home / "new/lab")]
     assert main([*config, "init", "google"]) == 0
     assert main([*config, "start", "--dry-run", "slurm-on-google"]) == 0
 
 
-def test_question_is_asked_only_on_a_terminal(init, server):
+def test_prompt_appears_only_on_a_terminal(init, server):
     log_in_to_google(init.home, server, compute="")
     assert_mentions(init.fail(2, "google"), "--region", "europe-west6")
     controller, terminal = os.openpty()
@@ -115,17 +115,17 @@ def test_question_is_asked_only_on_a_terminal(init, server):
         assert b"zone=europe-west6-a" in subprocess.check_output(command, stdin=tty, stderr=tty, timeout=120)
 
 
-def test_missing_credentials_name_the_login_command(init):
+def test_missing_credentials_suggest_the_login_command(init):
     (init.home / ".config/gcloud/application_default_credentials.json").unlink()
     assert "gcloud auth application-default login" in init.fail(77, "google")
 
 
-def test_damaged_gcloud_configuration_is_named(init):
+def test_corrupt_gcloud_configuration_is_reported(init):
     (init.home / ".config/gcloud/configurations/config_work").write_text("[core")
     assert "config_work" in init.fail(78, "google")
 
 
-def test_attached_gpus_reach_the_setup(init):
+def test_attached_gpus_are_passed_to_setup(init):
     init.ok("google", "--name=gpu", "--set=accelerator_count=2", "--set=accelerator_type=nvidia-tesla-t4")
     cluster = make_creator(init.home / ".elasticluster/config").create_cluster("gpu")
     assert cluster.setup_job().node_vars["compute001"]["gpus"] == 2
@@ -137,7 +137,7 @@ def test_custom_packages_allow_an_unsupported_image(init):
     init.ok(*args, "--set=global_var_ganglia_packages=custom")
 
 
-def test_former_default_for_project_keys_is_not_an_edit(init):
+def test_changed_project_keys_default_is_not_treated_as_an_edit(init):
     init.ok("google", "--name=old", "--set=allow_project_ssh_keys=yes")
     config, path = init.home / ".elasticluster/config", init.directory / "old.conf"
     cluster, text = make_creator(config).create_cluster("old"), path.read_text()

@@ -40,7 +40,7 @@ SHARED_VPC = f"projects/{HOST_PROJECT}/global/networks/shared"
 SHARED_SUBNET = f"projects/{HOST_PROJECT}/regions/us-central1/subnetworks/team"
 
 
-def test_next_zone_is_taken_where_one_has_no_room(cloud: Google, orders: Orders) -> None:
+def test_next_zone_is_used_when_first_is_full(cloud: Google, orders: Orders) -> None:
     cloud.server.room["us-central1-a"] = 1
     order, provider = orders.new(names=("a", "b", "c")), cloud.provider(zone=ZONES)
     order.place(provider)
@@ -51,7 +51,7 @@ def test_next_zone_is_taken_where_one_has_no_room(cloud: Google, orders: Orders)
     assert cloud.server.things() == {}
 
 
-def test_zone_without_any_room_is_told(cloud: Google, orders: Orders) -> None:
+def test_full_zone_raises_capacity_error(cloud: Google, orders: Orders) -> None:
     cloud.server.room["us-central1-a"] = 0
     made = cloud.provider().create_instances(orders.new(names=("a",)).request)
     error = made.failures["a"]
@@ -60,7 +60,7 @@ def test_zone_without_any_room_is_told(cloud: Google, orders: Orders) -> None:
     assert "Requested minimum" not in error.message
 
 
-def test_quota_of_a_region_holds_in_its_other_zones(cloud: Google, orders: Orders) -> None:
+def test_regional_quota_error_is_not_retried_in_other_zones(cloud: Google, orders: Orders) -> None:
     cloud.limit(1)
     made = cloud.provider(zone=ZONES).create_instances(orders.new(names=("a", "b")).request)
     assert [one.tags.node for one in made.instances] == ["a"]
@@ -84,7 +84,7 @@ def test_quota_of_a_region_holds_in_its_other_zones(cloud: Google, orders: Order
         (400, "invalid", "Invalid value for field 'resource.instanceProperties.disks'", CloudProviderError),
     ],
 )
-def test_refusals_are_told_with_what_to_do(
+def test_api_errors_are_reported_with_hints(
     cloud: Google, orders: Orders, status: int, reason: str, message: str, kind: type[CloudProviderError]
 ) -> None:
     cloud.server.refuse("instances.bulkInsert", status, reason, message)
@@ -94,13 +94,13 @@ def test_refusals_are_told_with_what_to_do(
     assert error.hint or kind is CloudProviderError
 
 
-def test_throttled_call_is_repeated(cloud: Google, orders: Orders) -> None:
+def test_throttled_call_is_retried(cloud: Google, orders: Orders) -> None:
     cloud.server.refuse("instances.bulkInsert", 403, "rateLimitExceeded", "Quota exceeded for quota metric")
     assert not cloud.provider().create_instances(orders.new(names=("a",)).request).failures
     assert issubclass(ThrottledError, CloudProviderError)
 
 
-def test_machines_are_as_the_configuration_says(cloud: Google, orders: Orders) -> None:
+def test_instance_properties_match_configuration(cloud: Google, orders: Orders) -> None:
     keys: dict[str, Any] = {
         "boot_disk_size": 20,
         "boot_disk_type": "pd-ssd",
@@ -136,7 +136,7 @@ def test_machines_are_as_the_configuration_says(cloud: Google, orders: Orders) -
     assert metadata["block-project-ssh-keys"] == "FALSE"
 
 
-def test_ssh_is_let_in_from_where_it_should_and_nowhere_else(cloud: Google, orders: Orders) -> None:
+def test_firewall_allows_ssh_only_from_configured_networks(cloud: Google, orders: Orders) -> None:
     order = orders.new()
     cloud.provider(ssh_from="203.0.113.0/24").prepare(order.cluster, order.request.key)
     cloud.provider(ssh_from="198.51.100.7").prepare(order.cluster, order.request.key)
@@ -180,13 +180,13 @@ def test_preflight_rejects_invalid_settings(
     assert cloud.server.things() == {}
 
 
-def test_name_that_makes_that_of_the_machine_too_long_is_refused(cloud: Google, orders: Orders) -> None:
+def test_overlong_node_name_is_rejected(cloud: Google, orders: Orders) -> None:
     order = orders.new(names=(f"{'n' * 50}1",))
     with pytest.raises(UnsupportedError, match=r"'n{50}1'.*\b51\b"):
         cloud.provider().preflight(order.cluster, [order.request], ignore)
 
 
-def test_login_that_the_original_has_stored_goes_on_working(
+def test_legacy_oauth_credentials_still_work(
     server: GoogleServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("google.oauth2.credentials._GOOGLE_OAUTH2_TOKEN_ENDPOINT", f"{server.root}/token")
@@ -201,7 +201,7 @@ def test_login_that_the_original_has_stored_goes_on_working(
     assert quick(provider).list_instances() == []
 
 
-def test_later_machines_get_the_newer_image_only_where_that_of_the_others_cannot_be_used(
+def test_added_instances_use_newer_image_only_if_original_is_unusable(
     cloud: Google, orders: Orders, caplog: pytest.LogCaptureFixture
 ) -> None:
     def grow(order: Order) -> str:
@@ -228,7 +228,7 @@ def test_later_machines_get_the_newer_image_only_where_that_of_the_others_cannot
     assert_mentions(warning, "'ours'")
 
 
-def test_machines_are_paused_and_resumed_all_at_the_same_time(cloud: Google, orders: Orders) -> None:
+def test_instances_are_paused_and_resumed_concurrently(cloud: Google, orders: Orders) -> None:
     order, provider = orders.new(names=[f"n{number}" for number in range(WORKERS + 2)]), cloud.provider()
     ids = [one.id for one in order.bring_up(provider)]
     for change, method in ((provider.pause_instances, "stop"), (provider.resume_instances, "start")):
@@ -239,7 +239,7 @@ def test_machines_are_paused_and_resumed_all_at_the_same_time(cloud: Google, ord
         assert not change([failed])
 
 
-def test_missing_login_is_told_with_the_command_that_makes_one(
+def test_missing_credentials_suggest_the_login_command(
     server: GoogleServer, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     monkeypatch.delenv("GOOGLE_APPLICATION_CREDENTIALS")
@@ -250,7 +250,7 @@ def test_missing_login_is_told_with_the_command_that_makes_one(
     assert "gcloud auth application-default login" in caught.value.hint
 
 
-def test_documented_arguments_and_filter_of_the_original(cloud: Google, orders: Orders) -> None:
+def test_legacy_arguments_and_filter_still_work(cloud: Google, orders: Orders) -> None:
     public = orders.public_key("documented")
     provider = GoogleCloudProvider(None, None, PROJECT, "us-central1-b", "default", gce_url=cloud.server.url)
     machine = quick(provider).start_instance(
@@ -303,7 +303,7 @@ def test_spot_quota_applies_only_once_granted(cloud, orders):
         (SHARED_VPC, SHARED_SUBNET, SHARED_VPC),
     ],
 )
-def test_firewall_rules_are_on_the_network_of_the_subnet(cloud, orders, network, subnet, expected):
+def test_firewall_rules_are_created_in_the_subnet_network(cloud, orders, network, subnet, expected):
     order = orders.new(subnetwork=subnet)
     order.place(cloud.provider(network=network))
     assert {rule["network"] for rule in cloud.server.firewalls.values()} == {expected}

@@ -24,7 +24,7 @@ from elasticluster.providers.common.errors import NoAnswerError
 pytestmark = pytest.mark.integration
 
 
-def test_compute_service_that_does_not_tell_its_versions_is_not_taken_for_an_old_one(
+def test_failed_version_discovery_is_not_treated_as_old_api(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     """Servers created without tags would vanish from listings once version discovery recovers."""
@@ -41,7 +41,7 @@ def test_compute_service_that_does_not_tell_its_versions_is_not_taken_for_an_old
 
 
 @pytest.mark.full
-def test_machines_of_a_call_that_takes_longer_than_a_proxy_waits_are_not_made_twice(
+def test_gateway_timeout_does_not_create_duplicate_servers(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     provider = site.ready(site.provider())
@@ -53,7 +53,7 @@ def test_machines_of_a_call_that_takes_longer_than_a_proxy_waits_are_not_made_tw
 
 
 @pytest.mark.full
-def test_deleted_servers_that_the_cloud_keeps_do_not_hold_the_security_group(
+def test_soft_deleted_servers_do_not_block_security_group_deletion(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     """With `reclaim_instance_interval`, deleted servers are unlisted but keep their ports."""
@@ -76,7 +76,7 @@ def test_deleted_servers_that_the_cloud_keeps_do_not_hold_the_security_group(
     assert not site.project.things()
 
 
-def test_volumes_that_will_not_be_made_are_told_before_anything_is_made(
+def test_unavailable_boot_volumes_are_rejected_in_preflight(
     isolated_site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     wrong = isolated_site.of(2, extra={"boot_disk_size": 2, "boot_disk_type": "__DEFALT__"})
@@ -101,7 +101,7 @@ def test_volumes_that_will_not_be_made_are_told_before_anything_is_made(
     assert_mentions(none.value.hint, "boot_disk_size")
 
 
-def test_quota_of_security_groups_counts_only_where_one_is_to_be_made(isolated_site: Site) -> None:
+def test_security_group_quota_is_checked_only_for_new_group(isolated_site: Site) -> None:
     isolated_site.project.set_quota(security_group=1)  # the project's "default" is one
     with pytest.raises(QuotaError) as raised:
         isolated_site.provider().preflight(isolated_site.cluster, [isolated_site.request], ignore)
@@ -111,7 +111,7 @@ def test_quota_of_security_groups_counts_only_where_one_is_to_be_made(isolated_s
     provider.preflight(isolated_site.cluster, [isolated_site.request], ignore)
 
 
-def test_members_that_a_server_group_has_already_count(isolated_site: Site) -> None:
+def test_existing_server_group_members_count_toward_quota(isolated_site: Site) -> None:
     isolated_site.project.set_quota(server_group_members=3)
     four = isolated_site.of(4)
     there = tuple(replace(node, instance_id=node.name) for node in four.cluster.nodes[:2])
@@ -122,7 +122,7 @@ def test_members_that_a_server_group_has_already_count(isolated_site: Site) -> N
     assert_mentions(raised.value.message, "'compute'", "2", "3")
 
 
-def test_operators_who_see_every_project_mean_the_group_of_their_own(
+def test_admin_resolves_security_group_in_current_project(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     admin = openstack_cloud.admin
@@ -130,7 +130,7 @@ def test_operators_who_see_every_project_mean_the_group_of_their_own(
     assert admin.network.get_security_group(group.id).project_id == admin.current_project_id
 
 
-def test_network_that_no_public_address_can_reach_is_told_before_anything_is_made(
+def test_network_unreachable_by_floating_ips_is_rejected_in_preflight(
     isolated_site: Site,
 ) -> None:
     user = isolated_site.project.connect()
@@ -142,7 +142,7 @@ def test_network_that_no_public_address_can_reach_is_told_before_anything_is_mad
     assert_mentions(raised.value.message, "'no-way-out'")
 
 
-def test_networks_that_take_no_security_group_are_known_before_anything_is_made(isolated_site: Site) -> None:
+def test_network_without_port_security_is_detected_in_preflight(isolated_site: Site) -> None:
     """Nova reports the conflict only after creating the servers."""
     network = isolated_site.project.connect().network
     open_one = network.create_network(name="open", port_security_enabled=False)
@@ -173,7 +173,7 @@ def test_networks_that_take_no_security_group_are_known_before_anything_is_made(
     site.wait(provider, InstanceState.RUNNING)
 
 
-def test_external_network_as_one_of_the_machines_own_is_warned_of(site: Site) -> None:
+def test_attaching_directly_to_external_network_causes_a_warning(site: Site) -> None:
     site = site.of(1, extra={"network_ids": ["public"]})
     events: list[Event] = []
     provider = site.provider(request_floating_ip=True)
@@ -184,7 +184,7 @@ def test_external_network_as_one_of_the_machines_own_is_warned_of(site: Site) ->
     assert_mentions(warning.text, "'public'", "request_floating_ip")
 
 
-def test_one_of_several_regions_has_to_be_chosen(site: Site, openstack_cloud: OpenStackCloud) -> None:
+def test_region_is_required_when_there_are_several(site: Site, openstack_cloud: OpenStackCloud) -> None:
     """Otherwise each service would use the region of its first endpoint."""
 
     def second(content: Any) -> None:

@@ -161,7 +161,7 @@ def test_autoscaler_launches_and_deletes_a_worker_with_its_credential(site: Site
 
 
 @pytest.mark.full
-def test_credential_is_restricted_tagged_and_only_in_the_files(isolated_site: Site) -> None:
+def test_credential_is_restricted_and_tagged_and_secret_is_only_in_files(isolated_site: Site) -> None:
     site, admin = isolated_site, isolated_site.project.cloud.admin.identity
     admin.assign_project_role_to_user(
         site.project.id, admin.find_user(site.project.username), admin.find_role("admin")
@@ -209,7 +209,7 @@ def test_every_access_rule_is_needed(
 
 
 @pytest.mark.full
-def test_credential_changes_nothing_but_servers(isolated_site: Site, install: Install) -> None:
+def test_credential_can_modify_only_servers(isolated_site: Site, install: Install) -> None:
     site = isolated_site
     api = install(Managed.of(site, boot_disk_size=5).ensure())._cloud.api
     volume = site.project.connect().block_storage.create_volume(size=1, name="data")
@@ -283,7 +283,7 @@ def test_lost_response_leaves_one_working_credential(
     ("service", "name"),
     [("nova", "compute"), ("neutron", "network"), ("glance", "image"), ("cinder", "block-storage")],
 )
-def test_service_without_service_type_is_named_in_preflight(
+def test_missing_service_type_is_reported_in_preflight(
     site: Site, openstack_cloud: OpenStackCloud, service: str, name: str
 ) -> None:
     openstack_cloud.unset_service_type(service)
@@ -354,7 +354,7 @@ def test_user_with_a_restricted_login_supplies_a_second_credential(
 
 
 @pytest.mark.full
-def test_unsuitable_given_credential_is_rejected(
+def test_unsuitable_custom_credential_is_rejected(
     isolated_site: Site, project: Project, add_entry: Callable[..., None]
 ) -> None:
     site = isolated_site
@@ -382,7 +382,7 @@ def test_unsuitable_given_credential_is_rejected(
 
 
 @pytest.mark.full
-def test_credential_that_the_login_cannot_delete_is_reported(
+def test_undeletable_credential_is_reported(
     isolated_site: Site, project: Project, caplog: pytest.LogCaptureFixture
 ) -> None:
     site, managed = isolated_site, Managed.of(isolated_site)
@@ -413,7 +413,7 @@ def test_autoscaler_can_shelve_servers(isolated_site: Site, install: Install) ->
 
 
 @pytest.mark.full
-def test_refused_listing_is_empty_for_gc_but_fails_a_deletion(
+def test_forbidden_listing_is_empty_for_gc_but_fails_deletion(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     openstack_cloud.inject("GET", "/application_credentials", status=403, times=0)

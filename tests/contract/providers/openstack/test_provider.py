@@ -33,7 +33,7 @@ RUNNING, STOPPED = InstanceState.RUNNING, InstanceState.STOPPED
 NOBODY = "00000000-0000-4000-8000-000000000000"
 
 
-def test_cluster_comes_and_goes_with_all_that_is_its_own(site: Site) -> None:
+def test_all_cluster_resources_are_created_and_deleted(site: Site) -> None:
     """Covers floating IP addresses, the server group, the security group and the key pair."""
     site = site.of(3)
     own = site.provider(request_floating_ip=True, use_anti_affinity_groups=True)
@@ -65,7 +65,7 @@ def test_cluster_comes_and_goes_with_all_that_is_its_own(site: Site) -> None:
 
 
 @pytest.mark.full
-def test_machines_are_asked_for_again_where_nothing_came_of_the_call(
+def test_launch_is_retried_if_failed_call_created_nothing(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     provider = site.ready(site.provider())
@@ -76,7 +76,7 @@ def test_machines_are_asked_for_again_where_nothing_came_of_the_call(
 
 @pytest.mark.full
 @pytest.mark.parametrize("path", ["/security-groups$", "/os-keypairs$", "/security-group-rules$"])
-def test_what_machines_share_is_made_once_though_the_reply_was_lost(
+def test_lost_response_does_not_duplicate_shared_resources(
     site: Site, openstack_cloud: OpenStackCloud, path: str
 ) -> None:
     fault = openstack_cloud.inject("POST", path, drop_reply=True)
@@ -92,9 +92,7 @@ def test_what_machines_share_is_made_once_though_the_reply_was_lost(
 
 
 @pytest.mark.full
-def test_floating_ip_address_is_allocated_once_though_the_reply_was_lost(
-    site: Site, openstack_cloud: OpenStackCloud
-) -> None:
+def test_lost_response_does_not_duplicate_floating_ip(site: Site, openstack_cloud: OpenStackCloud) -> None:
     site = site.of(1)
     provider = site.ready(site.provider(request_floating_ip=True))
     provider.create_instances(site.request)
@@ -104,7 +102,7 @@ def test_floating_ip_address_is_allocated_once_though_the_reply_was_lost(
 
 
 @pytest.mark.full
-def test_free_address_and_named_key_of_the_user_stay(
+def test_user_floating_ip_and_key_pair_are_kept(
     isolated_site: Site, key_of_type: Callable[[str], Path]
 ) -> None:
     isolated_site = isolated_site.of(1).with_key("the-users", key_of_type("rsa"))
@@ -146,7 +144,7 @@ def test_pause_shelves_a_server_that_is_already_off(isolated_site: Site) -> None
     site.wait(provider, RUNNING)
 
 
-def test_quota_too_small_for_the_plan_is_told_before_anything_is_made(isolated_site: Site) -> None:
+def test_insufficient_quota_is_reported_in_preflight(isolated_site: Site) -> None:
     provider = isolated_site.provider(request_floating_ip=True)
     for name in ("instances", "cores", "floatingip"):
         isolated_site.project.set_quota(**{name: 1})
@@ -159,7 +157,7 @@ def test_quota_too_small_for_the_plan_is_told_before_anything_is_made(isolated_s
     assert not isolated_site.project.things()
 
 
-def test_name_of_a_key_pair_that_nova_refuses_is_told(site: Site, key_of_type: Callable[[str], Path]) -> None:
+def test_invalid_key_pair_name_is_rejected(site: Site, key_of_type: Callable[[str], Path]) -> None:
     site = site.with_key("ada@home", key_of_type("ed25519"))
     with pytest.raises(KeypairError) as raised:
         site.provider().preflight(site.cluster, [site.request], ignore)
@@ -167,7 +165,7 @@ def test_name_of_a_key_pair_that_nova_refuses_is_told(site: Site, key_of_type: C
 
 
 @pytest.mark.full
-def test_several_networks_want_one_to_be_named(isolated_site: Site) -> None:
+def test_network_must_be_specified_when_there_are_several(isolated_site: Site) -> None:
     user = isolated_site.project.connect()
     second = user.network.create_network(name="second")
     subnet = user.network.create_subnet(
@@ -184,7 +182,7 @@ def test_several_networks_want_one_to_be_named(isolated_site: Site) -> None:
     assert sorted(server.addresses) == ["private", "second"]
 
 
-def test_images_and_flavors_go_by_id_and_ambiguous_names_are_refused(
+def test_image_and_flavor_ids_work_and_ambiguous_names_are_rejected(
     isolated_site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     user = isolated_site.project.connect()
@@ -215,7 +213,7 @@ def large_flavor(openstack_cloud: OpenStackCloud) -> Iterator[str]:
     compute.delete_flavor(flavor)
 
 
-def test_room_for_some_is_used_and_the_others_take_the_next_flavor(
+def test_remaining_servers_use_next_flavor_when_capacity_runs_out(
     isolated_site: Site, large_flavor: str
 ) -> None:
     """Nova schedules all servers of a call or none. Added nodes must use the cluster's original image."""
@@ -247,7 +245,7 @@ def test_room_for_some_is_used_and_the_others_take_the_next_flavor(
     assert {one.id for one in images} == {newer.id}, "the old one is gone"
 
 
-def test_machines_in_groups_that_the_user_names_leave_these_alone(isolated_site: Site) -> None:
+def test_existing_security_group_is_used_and_kept(isolated_site: Site) -> None:
     user = isolated_site.project.connect()
     group = user.network.create_security_group(name="let-in")
     user.network.create_security_group_rule(
@@ -263,7 +261,7 @@ def test_machines_in_groups_that_the_user_names_leave_these_alone(isolated_site:
     assert isolated_site.project.things() == {"security group": ["let-in"]}
 
 
-def test_boot_volume_is_made_and_removed_with_its_machine(site: Site) -> None:
+def test_boot_volume_is_created_and_deleted_with_its_server(site: Site) -> None:
     disk = site.of(1, extra={"boot_disk_size": 3})
     provider = disk.ready(disk.provider())
     provider.create_instances(disk.request)
@@ -275,7 +273,7 @@ def test_boot_volume_is_made_and_removed_with_its_machine(site: Site) -> None:
     assert not site.project.things().get("volume")
 
 
-def test_user_data_reaches_the_machine_as_it_is(site: Site) -> None:
+def test_user_data_is_passed_unchanged(site: Site) -> None:
     script = "#!/bin/sh\necho grüezi\n"
     one = site.of(1, image_userdata=script, extra={"config_drive": True})
     provider = one.ready(one.provider())
@@ -288,7 +286,7 @@ def test_user_data_reaches_the_machine_as_it_is(site: Site) -> None:
     assert server.has_config_drive
 
 
-def test_group_in_use_is_told_when_it_does_not_become_free(site: Site) -> None:
+def test_security_group_still_in_use_is_reported(site: Site) -> None:
     provider = site.provider()
     provider.prepare(site.cluster, site.key)
     user = site.project.connect()
@@ -325,7 +323,7 @@ def test_login_by_token_and_by_application_credential(
     assert isolated_site.provider(password=None).list_instances() == []
 
 
-def test_entry_of_clouds_yaml_says_everything(
+def test_clouds_yaml_entry_is_sufficient_to_log_in(
     site: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     section = site.project.section
@@ -356,7 +354,7 @@ def test_entry_of_clouds_yaml_says_everything(
     assert_mentions(raised.value.hint, "ours")
 
 
-def test_wrong_credentials_and_regions_are_told(site: Site) -> None:
+def test_invalid_credentials_and_region_are_reported(site: Site) -> None:
     with pytest.raises(CredentialsError) as wrong:
         site.provider(password=NOBODY).list_instances()
     assert_mentions(wrong.value.message, "401")
@@ -365,7 +363,7 @@ def test_wrong_credentials_and_regions_are_told(site: Site) -> None:
     assert_mentions(elsewhere.value.message, "RegionTwo")
 
 
-def test_versions_that_are_gone_are_told(site: Site) -> None:
+def test_obsolete_api_version_causes_a_warning(site: Site) -> None:
     events: list[Event] = []
     site.provider(compute_api_version="1.1").preflight(site.cluster, [], events.append)
     (warning,) = events

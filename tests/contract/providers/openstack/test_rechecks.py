@@ -60,7 +60,7 @@ def eventually(condition: Callable[[], bool]) -> None:
 
 
 @pytest.mark.full
-def test_server_counts_as_deleted_only_when_it_is(site: Site, openstack_cloud: OpenStackCloud) -> None:
+def test_server_deletion_is_verified(site: Site, openstack_cloud: OpenStackCloud) -> None:
     site = site.of(1)
     provider = site.provider()
     (machine,) = start_instances(site, provider)
@@ -75,9 +75,7 @@ def test_server_counts_as_deleted_only_when_it_is(site: Site, openstack_cloud: O
 
 
 @pytest.mark.full
-def test_boot_volume_that_nova_did_not_wait_for_goes_with_its_server(
-    site: Site, openstack_cloud: OpenStackCloud
-) -> None:
+def test_orphaned_boot_volume_is_deleted_with_its_server(site: Site, openstack_cloud: OpenStackCloud) -> None:
     site = site.of(1)
     provider = site.provider()
     (machine,) = start_instances(site, provider)
@@ -95,9 +93,7 @@ def test_boot_volume_that_nova_did_not_wait_for_goes_with_its_server(
     storage.wait_for_delete(volume, interval=0.2)
 
 
-def test_machine_that_is_missing_from_a_list_is_gone_only_if_the_cloud_says_so(
-    site: Site, openstack_cloud: OpenStackCloud
-) -> None:
+def test_server_missing_from_listing_is_rechecked_by_id(site: Site, openstack_cloud: OpenStackCloud) -> None:
     """Nova omits servers whose cell database is down, and returns an error if one is requested by ID."""
     made = start_instances(site, site.provider())
     provider = adopted(site, made)
@@ -125,7 +121,7 @@ def test_machine_that_is_missing_from_a_list_is_gone_only_if_the_cloud_says_so(
 
 
 @pytest.mark.full
-def test_next_page_is_asked_for_where_the_first_one_was(site: Site, openstack_cloud: OpenStackCloud) -> None:
+def test_next_page_is_requested_from_original_endpoint(site: Site, openstack_cloud: OpenStackCloud) -> None:
     """Behind a proxy, Nova's next-page link is unreachable."""
     provider = site.provider()
     start_instances(site, provider)
@@ -140,9 +136,7 @@ def test_next_page_is_asked_for_where_the_first_one_was(site: Site, openstack_cl
 
 
 @pytest.mark.full
-def test_server_that_a_lost_call_makes_late_does_not_stay_beside_the_next(
-    site: Site, openstack_cloud: OpenStackCloud
-) -> None:
+def test_late_duplicate_server_is_deleted(site: Site, openstack_cloud: OpenStackCloud) -> None:
     site = site.of(1)
     provider = site.ready(site.provider())
     provider._cloud.clock = FakeClock()
@@ -154,9 +148,7 @@ def test_server_that_a_lost_call_makes_late_does_not_stay_beside_the_next(
 
 
 @pytest.mark.full
-def test_security_group_that_a_lost_call_makes_late_is_not_used(
-    site: Site, openstack_cloud: OpenStackCloud
-) -> None:
+def test_late_duplicate_security_group_is_not_used(site: Site, openstack_cloud: OpenStackCloud) -> None:
     openstack_cloud.inject("POST", "/security-groups$", status=504, late=3)
     provider = site.provider()
     provider.prepare(site.cluster, site.key)
@@ -182,7 +174,7 @@ def test_security_group_that_a_lost_call_makes_late_is_not_used(
 
 
 @pytest.mark.full
-def test_address_of_a_server_that_is_gone_is_free_for_the_next(
+def test_floating_ip_of_deleted_server_is_released(
     isolated_site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     site = isolated_site.of(1)

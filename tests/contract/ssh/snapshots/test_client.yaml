@@ -1,8 +1,8 @@
-test_command_without_output_says_why[login]:
+test_output_reports_why_command_failed[login]:
 - 'node compute001: cannot load the private key /nowhere: No such file or directory'
-test_command_without_output_says_why[status]:
+test_output_reports_why_command_failed[status]:
 - 'node compute001: exit status 3'
-test_command_without_output_says_why[time]:
+test_output_reports_why_command_failed[time]:
 - node compute001 did not respond within … s
-test_command_without_output_says_why[words]:
+test_output_reports_why_command_failed[words]:
 - 'node compute001: last words'

@@ -1,2 +1,2 @@
-test_value_of_several_lines_is_refused:
+test_multiline_value_is_rejected:
 - The ProxyCommand setting of node a contains a newline, which is not allowed in an OpenSSH configuration file.

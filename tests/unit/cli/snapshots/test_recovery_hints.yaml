@@ -1,24 +1,24 @@
-test_bake[given0-]:
+test_bake_hint_repeats_the_given_options[given0-]:
 - 'To try again: elasticluster -s ''…'' bake slurm…'
-test_bake[given1- --force]:
+test_bake_hint_repeats_the_given_options[given1- --force]:
 - 'To try again: elasticluster -s ''…'' bake slurm…'
-test_bake[given2- --list --json]:
+test_bake_hint_repeats_the_given_options[given2- --list --json]:
 - 'To try again: elasticluster -s ''…'' bake slurm…'
-test_bake[given3- --remove]:
+test_bake_hint_repeats_the_given_options[given3- --remove]:
 - 'To try again: elasticluster -s ''…'' bake slurm…'
-test_pause_and_resume:
+test_pause_and_resume_hints_suggest_the_next_command:
 - Nothing was changed.
 - 'To pause the rest: elasticluster pause mine
 
   To resume instead: elasticluster resume mine'
 - 'To continue: elasticluster resume mine'
-test_removal:
+test_remove_node_hint_lists_the_pending_nodes:
 - Nothing was changed.
 - 'To continue: elasticluster remove-node mine compute001 compute002
 
   To return the remaining nodes to service: elasticluster start slurm --name mine'
 - 'To continue: elasticluster remove-node mine compute001'
-test_resize:
+test_resize_hint_covers_added_and_removed_nodes:
 - Nothing was changed.
 - 'To continue: elasticluster start slurm --name mine
 
@@ -28,11 +28,11 @@ test_resize:
 
   …'
 - No node was added; run the same command again.
-test_start:
+test_start_hint_suggests_rerunning_or_stopping:
 - 'To continue: elasticluster start slurm --name mine
 
   To destroy the cluster and its data: elasticluster stop mine'
 - Nothing was created.
-test_stop:
+test_stop_hint_suggests_rerunning_once_stop_has_begun:
 - Nothing was changed.
 - Nothing is left of cluster `mine`.

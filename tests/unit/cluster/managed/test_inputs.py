@@ -42,7 +42,7 @@ def list_names(setup, directory):
     return {str(path.relative_to(directory)) for path in find_inputs(setup).files}
 
 
-def test_playbook_brings_what_it_uses_but_not_the_rest_of_its_directory(tmp_path):
+def test_only_files_used_by_the_playbook_are_copied(tmp_path):
     playbook = """
     # see config
     - import_playbook: ../shared/first.yml
@@ -71,7 +71,7 @@ def test_bundled_playbook_is_not_copied():
     assert not find_inputs(build_setup(playbook_path=str(SITE))).files
 
 
-def test_directory_that_links_to_itself_is_listed_once(tmp_path):
+def test_symlink_loop_is_listed_once(tmp_path):
     create(tmp_path, {"roles/a/tasks/main.yml": ""})
     (tmp_path / "roles/a/loop").symlink_to(tmp_path / "roles")
     assert list_names(build_setup(ansible_roles_path=f"{tmp_path}/roles"), tmp_path) == {
@@ -79,7 +79,7 @@ def test_directory_that_links_to_itself_is_listed_once(tmp_path):
     }
 
 
-def test_files_in_variables_are_copied_and_their_paths_replaced(tmp_path, monkeypatch):
+def test_files_referenced_by_variables_are_copied_and_paths_rewritten(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     create(tmp_path, dict.fromkeys(["a.deb", "a.deb.2", "ca.pem", "list", "vars.yml", "roles/x"], ""))
     on_nodes = {
@@ -115,7 +115,7 @@ def test_files_in_variables_are_copied_and_their_paths_replaced(tmp_path, monkey
 
 
 @pytest.mark.parametrize("content", ["a-secret-of-the-user", "the private key", "$ANSIBLE_VAULT;1.1;AES256"])
-def test_file_with_a_secret_is_rejected_by_name(tmp_path, content):
+def test_file_containing_a_secret_is_rejected_without_leaking_it(tmp_path, content):
     create(tmp_path, {"roles/a/vars/main.yml": f"x: {content}\n", "key": "the private key\n"})
     found = find_inputs(build_setup(ansible_roles_path=f"{tmp_path}/roles"))
     with pytest.raises(ConfigurationError, match=f"{tmp_path}/roles/a/vars/main.yml") as error:
@@ -123,7 +123,7 @@ def test_file_with_a_secret_is_rejected_by_name(tmp_path, content):
     assert content not in str(error.value)
 
 
-def test_too_much_data_is_rejected_with_the_largest_file(tmp_path, monkeypatch):
+def test_size_limit_error_reports_the_largest_file(tmp_path, monkeypatch):
     create(tmp_path, {"roles/small": "1", "roles/large": "123"})
     found = find_inputs(build_setup(ansible_roles_path=f"{tmp_path}/roles"))
     check_inputs(found, CLOUD, "")
@@ -146,7 +146,7 @@ def test_too_much_data_is_rejected_with_the_largest_file(tmp_path, monkeypatch):
         (build_record(build_setup(), login=Login(image_sudo=False)), "image_sudo"),
     ],
 )
-def test_setting_that_cannot_work_on_the_frontend_is_named(record, named):
+def test_setting_unusable_on_the_frontend_is_reported(record, named):
     [problem] = find_problems(record)
     assert named in problem
 
@@ -156,7 +156,7 @@ def test_ordinary_settings_are_accepted():
     assert find_problems(replace(record, login=Login(proxy_command="nc %h %p"))) == []
 
 
-def test_digest_follows_content_names_and_modes_but_not_times(tmp_path):
+def test_digest_depends_on_content_names_and_modes_but_not_mtimes(tmp_path):
     path = tmp_path / "script"
     path.write_text("a")
     first = Bundle({"x": path}).digest
@@ -166,7 +166,7 @@ def test_digest_follows_content_names_and_modes_but_not_times(tmp_path):
     assert len({first, *(Bundle(files).digest for files in ({"x": path}, {"y": b"a"}, {"x": b"b"}))}) == 4
 
 
-def test_software_is_the_running_package_with_its_metadata_and_one_lock_file():
+def test_software_bundle_contains_package_metadata_and_one_lock_file():
     packed = io.BytesIO()
     bundle_software("google").pack(packed)
     packed.seek(0)
@@ -180,7 +180,7 @@ def test_software_is_the_running_package_with_its_metadata_and_one_lock_file():
 
 
 @pytest.mark.parametrize("extra", [extra for _, extra in EXTRAS.values()])
-def test_lock_file_has_hashes_and_the_tested_version_of_every_dependency(extra):
+def test_lock_file_pins_tested_versions_with_hashes(extra):
     """If this fails, run scripts/lock."""
 
     def read_pins(text):

@@ -1,31 +1,31 @@
-test_archive_without_secrets_says_what_is_missing_when_it_is_needed:
+test_secret_omitted_from_archive_is_reported_on_first_use:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
-test_environment_supplies_a_secret_without_configuration_for_the_very_same_place_only:
+test_environment_secret_is_used_only_for_the_same_endpoint:
 - …password is not stored…
 - …password is not stored…
-test_place_of_the_environment_is_stored:
+test_endpoint_from_the_environment_is_stored:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
-test_secret_that_is_nowhere_is_named_with_its_section_and_variables[048c6475]:
+test_missing_secret_error_reports_section_and_variables[048c6475]:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
-test_secret_that_is_nowhere_is_named_with_its_section_and_variables[[cloud/mine]\nprovider=docker\n]:
+test_missing_secret_error_reports_section_and_variables[[cloud/mine]\nprovider=docker\n]:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
-test_secret_that_is_nowhere_is_named_with_its_section_and_variables[]:
+test_missing_secret_error_reports_section_and_variables[]:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
-test_secret_that_python_had_from_the_environment_is_had_from_there_again:
+test_api_provider_reloads_its_secret_from_the_environment:
 - 'Cannot initialize cloud provider ''secretive:Cloud'': password was read from $SECRETIVE_PASSWORD, which is no longer set.
 
   Set SECRETIVE_PASSWORD to the value it had when the cluster was created.'
-test_secret_that_the_section_has_no_more_is_missing:
+test_secret_removed_from_config_is_reported_as_missing:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'

@@ -1,25 +1,25 @@
-test_new_nodes_are_as_another_template_says_if_that_is_named:
+test_new_nodes_can_use_another_template:
 - …Template 'gpu' has no nodes of kind 'compute'…
-test_new_nodes_of_another_cloud_are_refused:
+test_adding_nodes_from_another_cloud_is_rejected:
 - 'Cluster ''slurm'' is on cloud ''local'', but template ''far'' uses a different cloud: ''far''.
 
   Choose a template for the same cloud.'
-test_new_nodes_of_which_nothing_is_known_are_refused:
+test_adding_nodes_of_an_unknown_kind_is_rejected:
 - Cluster 'slurm' has no node of kind 'gpu' to copy, and its template 'slurm' does not define that kind.
 - …its template 'lost' is not in the configuration…
-test_provider_that_is_not_there_yet_is_refused:
+test_unimplemented_provider_is_rejected:
 - 'Template ''aws'' uses cloud provider ''azure'', which is not supported yet.
 
   Set `provider` in the cloud section to one of: docker, ec2_boto, google, openstack, ssh.'
-test_template_may_not_move_a_running_cluster_to_another_cloud:
+test_template_cannot_move_a_running_cluster_to_another_cloud:
 - Cluster 'slurm' has instances on cloud 'local' (docker_host=), but its template 'slurm' now uses cloud 'local' (docker_host=tcp://127.0.0.1:1).
-test_unknown_cluster_is_an_error_that_lists_the_others:
+test_unknown_cluster_error_lists_existing_clusters:
 - 'Cluster ''slurm'' not found.
 
   No clusters have been started yet.'
-test_unknown_kind_is_refused:
+test_unknown_node_kind_is_rejected:
 - …has no nodes of kind 'cmopute'…
-test_unknown_template_is_refused:
+test_unknown_template_is_rejected:
 - 'Template ''slurn'' not found in …; did you mean ''slurm''?
 
   Templates: autoscaling, elastic, ganglia, glusterfs, gridengine, hadoop, htcondor, ipython, monitoring, openpbs, pbs, slurm, spark.'

@@ -1,13 +1,13 @@
-test_machine_that_cannot_be_looked_at_is_named_in_the_log:
+test_failed_instance_check_is_logged:
 - 'WARNING  elasticluster:… Could not query instance m-0: is_instance_running failed: RuntimeError: no route
 
   '
-test_older_order_refuses_an_argument_given_twice_or_too_many:
+test_legacy_argument_order_rejects_duplicate_and_extra_arguments:
 - …Cluster() got multiple values for argument 'setup_provider'…
 - Cluster() takes at most 7 arguments in the legacy order, not 8
-test_start_failure_is_keep_or_stop:
+test_start_failure_must_be_keep_or_stop:
 - Invalid `start_failure` 'destroy'; expected 'keep' or 'stop'.
-test_start_that_fails_keeps_or_destroys_what_it_made[keep-2]:
+test_failed_start_keeps_or_destroys_instances_as_configured[keep-2]:
 - …Cluster 'slurm' is not ready…
-test_start_that_fails_keeps_or_destroys_what_it_made[stop-0]:
+test_failed_start_keeps_or_destroys_instances_as_configured[stop-0]:
 - …Cluster 'slurm' is not ready…

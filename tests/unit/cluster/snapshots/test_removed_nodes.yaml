@@ -1,14 +1,14 @@
-test_copy_of_a_node_does_not_claim_to_have_stopped_it:
+test_stopping_a_copied_node_raises_node_not_found:
 - 'Node ''compute001'' is no longer in cluster ''c''.
 
   Add it back to `cluster.nodes`, or add a new node.'
-test_node_that_could_not_be_stopped_is_told_and_can_be_stopped_later:
+test_failed_node_stop_is_reported_and_can_be_retried:
 - '…could not be destroyed: c-compute003: try again later…'
-test_node_that_was_removed_can_only_be_stopped[pause]:
+test_removed_node_can_only_be_stopped[pause]:
 - 'Node ''compute003'' is no longer in cluster ''c''.
 
   Add it back to `cluster.nodes`, or add a new node.'
-test_node_that_was_removed_can_only_be_stopped[start]:
+test_removed_node_can_only_be_stopped[start]:
 - 'Node ''compute003'' is no longer in cluster ''c''.
 
   Add it back to `cluster.nodes`, or add a new node.'

@@ -1,31 +1,31 @@
-test_file_that_cannot_be_read_is_told:
+test_unreadable_file_is_reported:
 - '…: cannot read file: Input/output error'
-test_file_that_is_something_else_is_told_in_few_lines:
+test_non_config_file_produces_a_truncated_error_list:
 - 'config:117: [cluster/slurm] too many syntax errors: is this a configuration file?'
-test_file_without_an_end_is_told:
+test_endless_file_is_rejected:
 - '…: configuration file exceeds the 100 MB limit'
-test_folder_in_place_of_a_file_of_the_folder_is_told:
+test_directory_in_place_of_a_drop_in_file_is_reported:
 - '…: cannot read file: Is a directory'
-test_folder_of_files_that_cannot_be_read_is_told:
+test_unreadable_drop_in_directory_is_reported:
 - '…: cannot read directory: Too many levels of symbolic links'
-test_header_that_is_no_utf8_keeps_its_keys_from_the_section_before:
+test_invalid_utf8_header_does_not_leak_keys_into_previous_section:
 - 'config:17: line is not valid UTF-8'
-test_line_that_is_no_utf8_is_a_problem_of_its_section_alone[\xe9]:
+test_invalid_utf8_line_affects_only_its_section[\xe9]:
 - 'config:17: [login/other] image_user: missing required key (SSH login user)'
 - 'config:18: [login/other] line is not valid UTF-8'
-test_line_that_is_no_utf8_is_a_problem_of_its_section_alone[\xff]:
+test_invalid_utf8_line_affects_only_its_section[\xff]:
 - 'config:17: [login/other] image_user: missing required key (SSH login user)'
 - 'config:18: [login/other] line is not valid UTF-8'
-test_line_that_is_no_utf8_is_a_problem_of_its_section_alone[a\x80]:
+test_invalid_utf8_line_affects_only_its_section[a\x80]:
 - 'config:17: [login/other] image_user: missing required key (SSH login user)'
 - 'config:18: [login/other] line is not valid UTF-8'
-test_link_to_itself_is_told_even_beside_a_folder_of_files:
+test_config_symlink_loop_is_reported_even_with_drop_ins:
 - '…: cannot read file: Too many levels of symbolic links'
-test_names_are_shown_without_what_confuses_a_terminal:
+test_control_characters_in_key_names_are_sanitized:
 - '…:17: [cluster/slurm] ?[31mred: ignored: unknown key'
-test_names_within_names_do_not_explode:
+test_exponential_interpolation_is_rejected:
 - 'config:14: [cluster/slurm] flavor: value exceeds … characters after %(…)s expansion'
-test_nul_byte_is_a_problem_of_its_line:
+test_nul_byte_is_reported_with_its_line:
 - 'config:14: [cluster/slurm] line contains a NUL byte'
-test_second_value_of_a_key_in_one_file_wins_with_a_warning:
+test_duplicate_key_in_one_file_overrides_with_a_warning:
 - 'config:18: [cluster/slurm] flavor: duplicate key; overrides line 14'

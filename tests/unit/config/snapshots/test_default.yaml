@@ -1,2 +1,2 @@
-test_default_that_cannot_be_written_is_told:
+test_default_config_write_failure_is_reported:
 - '…: cannot write the default configuration: File exists: ''…'''

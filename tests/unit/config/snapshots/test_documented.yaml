@@ -1,17 +1,17 @@
-test_libcloud_needs_its_driver_and_hands_on_the_rest:
+test_libcloud_requires_a_driver_and_passes_other_keys_through:
 - 'config:1: [cloud/here] driver_name: missing required key (Libcloud driver, such as exoscale)'
-test_unknown_key_of_a_documented_cloud_is_a_problem[azure]:
+test_unknown_key_for_a_documented_cloud_is_an_error[azure]:
 - '[cloud/here] providr: unknown key; did you mean ''provider''?'
 - '[cluster/slurm] flavr: unknown key; did you mean ''flavor''?'
-test_unknown_key_of_a_documented_cloud_is_a_problem[ec2_boto]:
+test_unknown_key_for_a_documented_cloud_is_an_error[ec2_boto]:
 - '[cloud/here] providr: unknown key; did you mean ''provider''?'
 - '[cluster/slurm] flavr: unknown key; did you mean ''flavor''?'
-test_unknown_key_of_a_documented_cloud_is_a_problem[google]:
+test_unknown_key_for_a_documented_cloud_is_an_error[google]:
 - '[cloud/here] providr: unknown key; did you mean ''provider''?'
 - '[cluster/slurm] flavr: unknown key; did you mean ''flavor''?'
-test_unknown_key_of_a_documented_cloud_is_a_problem[opennebula]:
+test_unknown_key_for_a_documented_cloud_is_an_error[opennebula]:
 - '[cloud/here] providr: unknown key; did you mean ''provider''?'
 - '[cluster/slurm] flavr: unknown key; did you mean ''flavor''?'
-test_unknown_key_of_a_documented_cloud_is_a_problem[openstack]:
+test_unknown_key_for_a_documented_cloud_is_an_error[openstack]:
 - '[cloud/here] providr: unknown key; did you mean ''provider''?'
 - '[cluster/slurm] flavr: unknown key; did you mean ''flavor''?'

@@ -1,3 +1,3 @@
-test_of_a_script_only_the_length_is_told:
+test_userdata_is_shown_only_as_a_line_count:
 - (script of 2 lines)
 - (script of 1 line)

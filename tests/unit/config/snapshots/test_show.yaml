@@ -1,6 +1,6 @@
-test_template_with_mistakes_is_not_shown:
+test_explain_rejects_an_invalid_template:
 - '…[cluster/slurm] flavour: unknown key…'
-test_unknown_template_is_not_shown:
+test_explain_rejects_an_unknown_template:
 - 'Template ''slurn'' not found in …; did you mean ''slurm''?
 
   Templates: slurm.'

@@ -1,13 +1,13 @@
-test_documented_provider_that_is_not_there_loads_with_a_warning:
+test_unimplemented_documented_provider_loads_with_a_warning:
 - 'config:2: [cloud/here] provider: cloud provider ''azure'' is not supported yet'
-test_keys_that_once_did_something_are_let_pass_with_a_warning:
+test_obsolete_keys_are_accepted_with_a_warning:
 - 'config:7: [setup/slurm] safe_but_slower: ignored: setup never trades safety for speed'
 - 'config:18: [cluster/slurm] node_name: ignored: node names are generated from the kind and an index'
-test_other_counts_take_the_place_of_the_templates:
+test_with_counts_overrides_template_node_counts:
 - 'Template ''slurm'' has no nodes of kind ''gpu''
 
   Available node kinds: frontend, compute.'
-test_problems_of_the_whole_are_found_wherever_they_are:
+test_full_check_finds_problems_in_every_section:
 - 'config:1: [login/unused] image_user: missing required key (SSH login user)'
 - 'config:3: [clowd/x] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]; did you mean ''cloud''?'
 - 'config:8: [storage] storage_type: expected one of json, yaml, pickle, not ''xml'''
@@ -16,7 +16,7 @@ test_problems_of_the_whole_are_found_wherever_they_are:
 - 'config:4: [cloud] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]'
 - 'config:5: [cluster/a/b/c] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]'
 - 'config:6: [cluster/gone/compute] section [cluster/gone] not found'
-test_setup_section_that_no_template_uses_is_checked_too:
+test_unused_setup_section_is_checked:
 - 'config:19: [setup/other] fronted_var_slurm_mpi: node kind ''fronted'' is not defined in [setup/other]; did you mean ''frontend''?'
 - 'config:20: [setup/other] playbok_path: unknown key; did you mean ''playbook_path''?'
 test_storage_section_is_read:

@@ -1,37 +1,37 @@
-test_lost_files_are_not_given_up_silently:
+test_lost_brick_requires_manual_removal:
 - 'b was recreated and its data had no replica. To accept the loss: gluster volume remove-brick glusterfs b:/srv/glusterfs/1 force
 
   '
-test_part_of_a_set_is_refused:
+test_removing_partial_replica_set_is_rejected:
 - 'refused b it shares a subvolume with a: remove all or none
 
   '
-test_room_for_files_is_not_that_of_a_server_that_keeps_only_names:
+test_reported_capacity_ignores_arbiter_bricks:
 - GlusterFS has used 2.0 of 3.0 GB
-test_server_stays_whose_files_were_not_all_moved[completed-7]:
+test_server_is_kept_if_migration_is_incomplete[completed-7]:
 - 'refused b some files could not be migrated: check free space on the remaining servers
 
   '
-test_server_stays_whose_files_were_not_all_moved[failed-0]:
+test_server_is_kept_if_migration_is_incomplete[failed-0]:
 - 'refused b some files could not be migrated: check free space on the remaining servers
 
   '
-test_server_stays_whose_files_were_not_all_moved[stopped-0]:
+test_server_is_kept_if_migration_is_incomplete[stopped-0]:
 - 'refused b some files could not be migrated: check free space on the remaining servers
 
   '
-test_status_names_lost_servers[lost0-available]:
+test_status_reports_lost_servers[lost0-available]:
 - 'server b is down: its files remain available'
 - GlusterFS has used 2.0 of 3.0 GB
-test_status_names_lost_servers[lost1-cannot]:
+test_status_reports_lost_servers[lost1-cannot]:
 - 'server b is down: files cannot be read or written'
 - 'server c is down: files cannot be read or written'
 - GlusterFS has used 2.0 of 3.0 GB
-test_too_few_servers_for_a_volume_do_not_learn_of_each_other:
+test_peers_are_not_probed_with_too_few_servers:
 - 'the volume needs 3 servers; reachable servers: b, c
 
   '
-test_volume_of_another_kind_is_left_as_it_is:
+test_volume_with_different_layout_is_unchanged:
 - 'cannot change the volume layout from ''replica 1'' to ''replica 3''
 
   '

@@ -1,6 +1,6 @@
-test_node_is_described[slots2-drained-disk is full]:
+test_status_reports_node_state_and_reason[slots2-drained-disk is full]:
 - disk is full
-test_node_is_described[slots3-draining-disk is full]:
+test_status_reports_node_state_and_reason[slots3-draining-disk is full]:
 - disk is full
-test_node_is_described[slots4-owner-START]:
+test_status_reports_node_state_and_reason[slots4-owner-START]:
 - START expression rejects all jobs

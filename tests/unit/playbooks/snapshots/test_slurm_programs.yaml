@@ -1,8 +1,8 @@
-test_name_of_a_cluster_stays_as_it_was_at_its_first_start:
+test_cluster_name_cannot_change_after_first_start:
 - 'cannot rename the Slurm cluster from ''mine'' to ''other'': set slurm_cluster_name back to ''mine'''
-test_only_some_of_many_jobs_are_named:
+test_guard_truncates_long_job_list:
 - cannot remove partition main with jobs 1, 2, 3, 4, 5 and 3 more. Keep the partition, or wait for or cancel its jobs first
-test_partition_that_has_jobs_stays[partitions0-lost0]:
+test_partition_with_jobs_cannot_be_removed[partitions0-lost0]:
 - cannot remove partition short with job 4_[1-3]. Keep the partition, or wait for or cancel its jobs first
-test_partition_that_has_jobs_stays[partitions1-lost1]:
+test_partition_with_jobs_cannot_be_removed[partitions1-lost1]:
 - cannot remove partition main with jobs 3, 4_[1-3]. Keep the partition, or wait for or cancel its jobs first

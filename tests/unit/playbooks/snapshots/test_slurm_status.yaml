@@ -1,2 +1,2 @@
-test_workers_are_described:
+test_status_reports_worker_states_and_reasons:
 - not responding to the controller

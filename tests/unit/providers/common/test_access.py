@@ -55,7 +55,7 @@ def closed_url() -> str:
         return f"http://127.0.0.1:{server.server_port}"
 
 
-def test_configured_networks_are_taken_and_single_addresses_become_networks(closed_url: str) -> None:
+def test_configured_ssh_sources_are_normalized_to_networks(closed_url: str) -> None:
     entries = ["203.0.113.0/24", " 198.51.100.7", "198.51.100.7/32", "2001:db8::1", "0.0.0.0/0", "10.1.2.3/8"]
     assert ssh_sources(entries, LOOPBACK, closed_url) == (
         "203.0.113.0/24", "198.51.100.7/32", "2001:db8::1/128", "0.0.0.0/0", "10.0.0.0/8",
@@ -63,7 +63,7 @@ def test_configured_networks_are_taken_and_single_addresses_become_networks(clos
 
 
 @pytest.mark.parametrize("entry", ["everywhere", "10.0.0.0/33", "", "10.0.0.256"])
-def test_configured_nonsense_is_an_error_that_shows_it(entry: str) -> None:
+def test_invalid_ssh_source_is_quoted_in_the_error(entry: str) -> None:
     with pytest.raises(ConfigurationError) as caught:
         ssh_sources(["10.0.0.0/8", entry], LOOPBACK)
     assert f"'{entry}'" in caught.value.message
@@ -76,9 +76,7 @@ def test_configured_nonsense_is_an_error_that_shows_it(entry: str) -> None:
         ("https://127.0.0.1", "127.0.0.1/32"),
     ],
 )
-def test_without_configuration_it_is_this_computer_as_the_cloud_sees_it(
-    endpoint: str, source: str, closed_url: str
-) -> None:
+def test_ssh_source_defaults_to_the_local_host_address(endpoint: str, source: str, closed_url: str) -> None:
     assert ssh_sources([], endpoint, closed_url) == (source,)
 
 
@@ -100,7 +98,7 @@ def test_local_addresses_follow_the_routing_table(
 
 
 @pytest.mark.parametrize("answer", ["<html>Log in first</html>", ""])
-def test_answer_that_is_no_address_says_how_to_do_without(echo: Echo, answer: str) -> None:
+def test_invalid_address_lookup_response_suggests_ssh_from(echo: Echo, answer: str) -> None:
     echo.answer = answer
     with pytest.raises(CloudProviderError) as caught:
         fetch_public_address(echo.url)
@@ -108,7 +106,7 @@ def test_answer_that_is_no_address_says_how_to_do_without(echo: Echo, answer: st
     assert "ssh_from" in caught.value.hint
 
 
-def test_service_that_does_not_answer_says_how_to_do_without(closed_url: str) -> None:
+def test_unreachable_address_lookup_service_suggests_ssh_from(closed_url: str) -> None:
     with pytest.raises(CloudProviderError) as caught:
         fetch_public_address(closed_url)
     assert closed_url in caught.value.message

@@ -51,14 +51,14 @@ def in_zones(*zones: str) -> list[Choice]:
     return [Choice("small", zone) for zone in zones]
 
 
-def test_calls_are_no_larger_than_allowed() -> None:
+def test_launch_calls_respect_the_batch_size() -> None:
     cloud = Cloud()
     made = Batch(request=request(5), make=cloud.make, clock=FakeClock(), size=2).run()
     assert [places for _, places in cloud.calls] == [[0, 1], [2, 3], [4]]
     assert [one.tags.node for one in made.instances] == [*request(5).names]
 
 
-def test_what_does_not_fit_is_made_in_other_zones_and_no_place_twice() -> None:
+def test_overflow_goes_to_other_zones_without_duplicates() -> None:
     cloud = Cloud(a=1, b=2)
     made = Batch(
         request=request(9), make=cloud.make, clock=FakeClock(), choices=[in_zones("a", "b", "c")]
@@ -68,7 +68,7 @@ def test_what_does_not_fit_is_made_in_other_zones_and_no_place_twice() -> None:
     assert len({one.id for one in made.instances}) == 9
 
 
-def test_names_that_are_left_have_the_reason() -> None:
+def test_unplaced_nodes_fail_with_a_capacity_error() -> None:
     cloud = Cloud(a=1, b=1)
     made = Batch(request=request(4), make=cloud.make, clock=FakeClock(), choices=[in_zones("a", "b")]).run()
     assert len(made.instances) == 2
@@ -77,7 +77,7 @@ def test_names_that_are_left_have_the_reason() -> None:
     assert {one.tags.node for one in made.instances} | made.failures.keys() == {*request(4).names}
 
 
-def test_next_choice_is_taken_only_for_what_the_one_before_has_no_room_for() -> None:
+def test_next_choice_is_used_only_for_the_overflow() -> None:
     cloud = Cloud(a=3, b=1)
     choices = [in_zones("a"), in_zones("b"), in_zones("c")]
     made = Batch(request=request(5), make=cloud.make, clock=FakeClock(), choices=choices).run()
@@ -109,7 +109,7 @@ class AllOrNothing(Batch):
 @pytest.mark.parametrize(
     ("room", "sizes"), [(20, [20]), (19, [20, 10, 10, 5, 5, 2, 2, 1]), (0, [20, 10, 5, 2, 1])]
 )
-def test_fewer_are_asked_for_where_a_cloud_makes_all_or_none(room: int, sizes: list[int]) -> None:
+def test_all_or_nothing_launch_is_retried_with_smaller_batches(room: int, sizes: list[int]) -> None:
     """Capacity for 19 of 20 yields 19 instances, and a full cloud fails quickly."""
 
     def new(*choices: list[Choice]) -> AllOrNothing:
@@ -125,7 +125,7 @@ def test_fewer_are_asked_for_where_a_cloud_makes_all_or_none(room: int, sizes: l
     assert not new(in_zones("a"), in_zones("b")).run().failures
 
 
-def test_quota_is_the_same_in_every_zone() -> None:
+def test_quota_error_is_not_retried_in_other_zones() -> None:
     cloud = Cloud(QuotaError, a=0)
     made = Batch(request=request(4), make=cloud.make, clock=FakeClock(), choices=[in_zones("a", "b")]).run()
     assert {type(error) for error in made.failures.values()} == {QuotaError}
@@ -133,7 +133,7 @@ def test_quota_is_the_same_in_every_zone() -> None:
 
 
 @pytest.mark.parametrize(("patience", "calls"), [(0, 1), (30, 4)])
-def test_room_is_waited_for(patience: float, calls: int) -> None:
+def test_capacity_error_is_retried_until_the_timeout(patience: float, calls: int) -> None:
     cloud = Cloud(a=0)
     batch = Batch(
         request=request(1), make=cloud.make, clock=FakeClock(), choices=[in_zones("a")], patience=patience
@@ -142,7 +142,7 @@ def test_room_is_waited_for(patience: float, calls: int) -> None:
     assert len(cloud.calls) == calls
 
 
-def test_cloud_that_makes_nothing_and_says_nothing_is_given_up() -> None:
+def test_empty_launch_response_is_reported_as_a_failure() -> None:
     made = Batch(request=request(1), make=lambda places, zone: [], clock=FakeClock()).run()
     assert_mentions(made.failures["node0"].message, "fewer")
 
@@ -156,7 +156,7 @@ def test_cloud_that_makes_nothing_and_says_nothing_is_given_up() -> None:
         (CredentialsError, 0, False),
     ],
 )
-def test_next_market_is_used_only_after_a_definite_shortage(
+def test_market_fallback_requires_a_definite_capacity_error(
     error: type[CloudProviderError], seconds: float, *, falls_back: bool
 ) -> None:
     cloud, clock = Cloud(error, spot=1), FakeClock()

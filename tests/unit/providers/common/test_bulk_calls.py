@@ -27,20 +27,20 @@ class Cloud:
         self.done += ids
 
 
-def test_one_call_is_enough_where_nothing_is_refused() -> None:
+def test_bulk_call_without_failures_makes_one_request() -> None:
     cloud = Cloud(set(), says=True)
     assert not call_in_bulk(cloud.call, IDS, 1000, extract_instance_ids)
     assert (cloud.done, cloud.calls) == (IDS, 1)
 
 
-def test_calls_are_not_larger_than_allowed() -> None:
+def test_bulk_calls_respect_the_batch_size() -> None:
     cloud = Cloud(set(), says=True)
     call_in_bulk(cloud.call, IDS, 4, extract_instance_ids)
     assert (cloud.done, cloud.calls) == (IDS, 3)
 
 
 @pytest.mark.parametrize("says", [True, False])
-def test_bad_ids_do_not_keep_the_others(*, says: bool) -> None:
+def test_bad_ids_do_not_block_the_others(*, says: bool) -> None:
     bad = {IDS[2], IDS[7]}
     cloud = Cloud(bad, says=says)
     failures = call_in_bulk(cloud.call, IDS, 1000, extract_instance_ids)
@@ -48,13 +48,13 @@ def test_bad_ids_do_not_keep_the_others(*, says: bool) -> None:
     assert set(cloud.done) == set(IDS) - bad
 
 
-def test_ids_that_are_named_cost_one_more_call() -> None:
+def test_ids_named_in_the_error_cost_one_extra_call() -> None:
     cloud = Cloud({IDS[2], IDS[7]}, says=True)
     call_in_bulk(cloud.call, IDS, 1000, extract_instance_ids)
     assert cloud.calls == 2
 
 
-def test_many_refusals_that_name_one_id_each_are_all_found() -> None:
+def test_all_failures_are_found_when_each_error_names_one_id() -> None:
     ids = [f"i-{number:08x}" for number in range(1000)]
 
     def refuse(some: list[str]) -> None:
@@ -63,7 +63,7 @@ def test_many_refusals_that_name_one_id_each_are_all_found() -> None:
     assert set(call_in_bulk(refuse, ids, 1000, extract_instance_ids)) == set(ids)
 
 
-def test_refusal_of_whoever_asks_is_not_tried_for_each() -> None:
+def test_credentials_error_is_not_retried_per_instance() -> None:
     calls = []
 
     def refuse(ids: list[str]) -> None:
@@ -74,7 +74,7 @@ def test_refusal_of_whoever_asks_is_not_tried_for_each() -> None:
     assert len(calls) == 1
 
 
-def test_refusal_of_all_without_names_is_told_of_each() -> None:
+def test_error_without_ids_is_reported_for_every_instance() -> None:
     def refuse(ids: list[str]) -> None:
         raise InstanceError("No.")
 

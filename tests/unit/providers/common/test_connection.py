@@ -38,14 +38,14 @@ def failing(*errors: type[CloudProviderError]) -> Callable[[object], str]:
 
 
 @pytest.mark.parametrize("error", [NoAnswerError, NotReachedError, ThrottledError])
-def test_call_is_repeated_where_the_cloud_is_silent_or_throttles(
+def test_call_is_retried_on_no_response_or_throttling(
     client: Client, error: type[CloudProviderError]
 ) -> None:
     assert client.call("look", failing(error, error)) == "done"
 
 
 @pytest.mark.parametrize("error", [NotReachedError, ThrottledError])
-def test_call_that_must_not_be_made_twice_is_repeated_if_nothing_was_done(
+def test_non_idempotent_call_is_retried_only_if_it_had_no_effect(
     client: Client, error: type[CloudProviderError]
 ) -> None:
     assert client.call("make it", failing(error), repeat=False) == "done"
@@ -53,13 +53,13 @@ def test_call_that_must_not_be_made_twice_is_repeated_if_nothing_was_done(
         client.call("make it", failing(NoAnswerError), repeat=False)
 
 
-def test_wrong_answer_is_told_at_once(client: Client) -> None:
+def test_permanent_error_is_raised_immediately(client: Client) -> None:
     with pytest.raises(CloudProviderError, match=r"look.*No\."):
         client.call("look", failing(CloudProviderError))
     assert client.clock.now() == 0
 
 
-def test_service_that_has_never_answered_is_given_up_sooner(client: Client) -> None:
+def test_timeout_is_shorter_if_the_service_has_never_responded(client: Client) -> None:
     def seconds(errors: Iterable[type[CloudProviderError]]) -> float:
         began = client.clock.now()
         with pytest.raises(NoAnswerError):
@@ -71,7 +71,7 @@ def test_service_that_has_never_answered_is_given_up_sooner(client: Client) -> N
     assert 30 < first < 45 < seconds([NoAnswerError] * 100) < 80
 
 
-def test_waiting_is_told_once(client: Client, caplog: pytest.LogCaptureFixture) -> None:
+def test_retry_warning_is_logged_once(client: Client, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.WARNING):
         for name in ("a", "b"):
             client.call(Action("stop", f"stop the machine '{name}'"), failing(NoAnswerError, NoAnswerError))
@@ -80,7 +80,7 @@ def test_waiting_is_told_once(client: Client, caplog: pytest.LogCaptureFixture) 
 
 
 @pytest.mark.parametrize("error", [ExistsError, NoAnswerError])
-def test_thing_that_may_have_been_made_is_looked_for_before_it_is_made_again(
+def test_ambiguous_create_checks_for_the_resource_before_retrying(
     client: Client, error: type[CloudProviderError]
 ) -> None:
     there: list[str] = []
@@ -93,7 +93,7 @@ def test_thing_that_may_have_been_made_is_looked_for_before_it_is_made_again(
     assert there == ["late"]
 
 
-def test_what_passes_is_tried_again_after_pauses_that_double_until_the_time_is_over(client: Client) -> None:
+def test_transient_errors_are_retried_with_backoff_until_timeout(client: Client) -> None:
     looks: list[float] = []
 
     def look() -> None:
@@ -125,7 +125,7 @@ def lost(words: str, cause: BaseException | None) -> Exception:
         (None, NoAnswerError, []),
     ],
 )
-def test_lost_connection_says_where_and_why(
+def test_connection_error_reports_url_and_cause(
     client: Client,
     cause: BaseException | None,
     kind: type[CloudProviderError],
@@ -141,7 +141,7 @@ def test_lost_connection_says_where_and_why(
     assert other.message == snapshot("http://nova.example/v2", *values)
 
 
-def test_name_of_a_host_may_come_back_only_if_it_was_known(client: Client) -> None:
+def test_dns_failure_is_retried_only_after_a_successful_call(client: Client) -> None:
     unknown = lost("Unable to connect", socket.gaierror(-2, "Name or service not known"))
     assert not is_retryable(client.connection_error(unknown, "look", URL))
     client.call("look", failing())

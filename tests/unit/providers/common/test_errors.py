@@ -22,7 +22,7 @@ TABLE = (
     ],
     ids=["the first that fits", "anywhere", "none fits"],
 )
-def test_what_a_cloud_says_becomes_the_error_of_the_table(
+def test_cloud_messages_are_translated_using_the_error_table(
     message: str, kind: type[CloudProviderError], hint: str
 ) -> None:
     error = translate_message(TABLE, message, "make an instance for node 'a'", InstanceError)

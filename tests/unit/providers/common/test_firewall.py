@@ -22,10 +22,10 @@ from elasticluster.providers.common.firewall import Rule, admits_nodes, is_open_
         (Rule(group="other"), False, False),
     ],
 )
-def test_rule_is_classified(rule, exposes, admits):
+def test_firewall_rules_are_classified_by_source(rule, exposes, admits):
     assert (is_open_to_world(rule), admits_nodes(rule, {"nodes"})) == (exposes, admits)
 
 
-def test_other_hosts_keep_access_silently_without_ssh_from(caplog):
+def test_existing_ssh_sources_are_silently_kept_without_ssh_from(caplog):
     assert select_revoked(["192.0.2.7/32", "2001:db8::/64"], ["192.0.2.8/32"], configured=False) == []
     assert not caplog.records

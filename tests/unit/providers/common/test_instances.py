@@ -65,19 +65,19 @@ def ids(found: Sequence[Machine]) -> list[str]:
     return sorted(one.id for one in found)
 
 
-def test_listing_without_surprises_is_one_call() -> None:
+def test_complete_listing_takes_one_call() -> None:
     cloud = Cloud(machine("a"), machine("b"), machine("x", replace(OURS, uuid="theirs")))
     assert ids(command(cloud, "a", "b").list_all("ours")) == ["a", "b"]
     assert cloud.calls == [()]
 
 
-def test_recorded_machine_that_a_listing_leaves_out_is_there() -> None:
+def test_recorded_instance_missing_from_listing_is_still_found() -> None:
     cloud = Cloud(machine("a"), machine("b"))
     cloud.omitted = {"a": 3}
     assert ids(command(cloud, "a", "b").list_all("ours")) == ["a", "b"]
 
 
-def test_machine_that_was_listed_and_is_left_out_once_is_there() -> None:
+def test_previously_listed_instance_survives_one_omission() -> None:
     cloud = Cloud(machine("a"))
     machines = command(cloud)
     before = machines.list_all("ours")
@@ -85,7 +85,7 @@ def test_machine_that_was_listed_and_is_left_out_once_is_there() -> None:
     assert machines.list_all("ours") == before
 
 
-def test_recorded_machine_that_is_gone_is_looked_for_once() -> None:
+def test_deleted_instance_is_searched_for_only_once() -> None:
     cloud, clock = Cloud(machine("a")), FakeClock()
     machines = command(cloud, "a", "gone", clock=clock)
     assert ids(machines.list_all("ours")) == ["a"]
@@ -95,7 +95,7 @@ def test_recorded_machine_that_is_gone_is_looked_for_once() -> None:
     assert cloud.calls == [()]
 
 
-def test_machines_that_a_killed_command_has_asked_for_are_waited_for_once() -> None:
+def test_instances_requested_by_a_killed_command_are_awaited_once() -> None:
     clock, cloud = FakeClock(), Cloud(machine("a"))
     cloud.omitted = {"a": 2}
     none = ComponentRef(type="")
@@ -114,11 +114,11 @@ def test_machines_that_a_killed_command_has_asked_for_are_waited_for_once() -> N
         assert clock.now() == began + LAG
 
 
-def test_machine_of_another_cluster_that_a_record_names_is_not_listed() -> None:
+def test_instance_from_another_cluster_is_not_listed_even_if_recorded() -> None:
     assert not command(Cloud(machine("x", replace(OURS, uuid="theirs"))), "x").list_all("ours")
 
 
-def test_machine_that_is_listed_without_its_tags_has_those_that_it_had() -> None:
+def test_instance_listed_without_tags_keeps_its_previous_tags() -> None:
     cloud = Cloud(machine("a"))
     machines = command(cloud)
     before = machines.list_all()
@@ -126,14 +126,14 @@ def test_machine_that_is_listed_without_its_tags_has_those_that_it_had() -> None
     assert machines.list_all() == before
 
 
-def test_machine_that_shows_its_tags_only_later_is_one_of_the_cluster() -> None:
+def test_instance_with_delayed_tags_is_assigned_to_the_cluster() -> None:
     for bare in (1, 1000):
         cloud = Cloud(machine("a"))
         cloud.bare = bare
         assert [one.tags.uuid for one in command(cloud).list_all("ours")] == ["ours"]
 
 
-def test_machine_that_was_destroyed_is_listed_no_more_when_it_has_ended() -> None:
+def test_destroyed_instance_is_listed_until_terminated() -> None:
     cloud = Cloud(machine("a"))
     machines = command(cloud)
     machines.list_all("ours")
@@ -144,7 +144,7 @@ def test_machine_that_was_destroyed_is_listed_no_more_when_it_has_ended() -> Non
     assert ids(command(cloud).list_all("ours")) == ["a"], "others are told that it has ended"
 
 
-def test_only_machines_that_a_record_may_name_are_changed() -> None:
+def test_select_owned_rejects_foreign_instances() -> None:
     cloud = Cloud(machine("a"), machine("x", replace(OURS, uuid="theirs")), machine("stranger", BARE))
     owned, failures = command(cloud, "a", "x", "stranger").select_owned(
         ["a", "x", "stranger", "nothing"], SHOW
@@ -154,7 +154,7 @@ def test_only_machines_that_a_record_may_name_are_changed() -> None:
     assert_mentions(str(failures["x"]), "'x'", "show x")
 
 
-def test_machine_that_is_not_there_is_an_error_only_where_it_has_to_be() -> None:
+def test_missing_instance_is_an_error_only_with_must_exist() -> None:
     cloud = Cloud(machine("ended", BARE, InstanceState.TERMINATED))
     assert command(cloud).select_owned(["ended", "nothing"], SHOW) == ([], {})
     _, failures = command(cloud).select_owned(["ended", "nothing"], SHOW, must_exist=True)
@@ -162,12 +162,12 @@ def test_machine_that_is_not_there_is_an_error_only_where_it_has_to_be() -> None
     assert failures.keys() == {"ended", "nothing"}
 
 
-def test_recorded_machine_that_is_never_shown_may_still_be_destroyed_where_listings_lag() -> None:
+def test_unlisted_recorded_instance_is_selected_if_listings_lag() -> None:
     assert command(Cloud(), "late").select_owned(["late"], SHOW) == (["late"], {})
     assert command(Cloud(), "late", lag=0).select_owned(["late"], SHOW) == ([], {})
 
 
-def test_silent_cloud_costs_only_the_machines_that_nobody_has_seen() -> None:
+def test_unresponsive_cloud_fails_only_instances_not_yet_listed() -> None:
     cloud = Cloud(machine("a"), machine("b"))
     machines = command(cloud)
     cloud.omitted = {"b": 1}

@@ -25,7 +25,7 @@ MANY = [f"n{i:02}" for i in range(12)]
     ],
     ids=["nearest", "none is near", "other case", "nothing is known", "many"],
 )  # fmt: skip
-def test_suggestion_names_the_nearest_and_some_of_the_others(
+def test_suggestion_lists_the_closest_match_and_alternatives(
     wanted: str, known: list[str], what: str, values: list[str], snapshot: Snapshot
 ) -> None:
     assert suggest_names(wanted, known, what) == (snapshot(what, *values) if known else "")
@@ -47,7 +47,7 @@ class Network:
     name: str
 
 
-def test_id_wins_over_names_and_a_name_of_several_is_refused() -> None:
+def test_id_takes_precedence_and_ambiguous_name_is_rejected() -> None:
     networks = [Network("a", "b"), Network("b", "twin"), Network("c", "twin"), Network("d", "")]
     assert select_by_id_or_name("b", networks, "nets", SubnetError, "").id == "b"
     with pytest.raises(SubnetError) as several:

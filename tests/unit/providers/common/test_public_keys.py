@@ -58,7 +58,7 @@ def test_key_is_read_without_its_comment(path: Path, key: PublicKey) -> None:
     assert key.type == KINDS[path.stem]
 
 
-def test_key_matches_its_fingerprint_in_every_form_that_clouds_use(path: Path, key: PublicKey) -> None:
+def test_key_matches_all_cloud_fingerprint_formats(path: Path, key: PublicKey) -> None:
     md5, sha256 = read_fingerprint(path, "md5"), read_fingerprint(path, "sha256")
     assert sha256 == f"SHA256:{key.sha256}"
     forms = [md5, md5.removeprefix("MD5:").upper(), sha256, f"{key.sha256}="]
@@ -69,20 +69,20 @@ def test_key_matches_its_fingerprint_in_every_form_that_clouds_use(path: Path, k
     assert [form for form in forms if not key.matches(form)] == []
 
 
-def test_key_does_not_match_what_is_not_its_fingerprint(paths: dict[str, Path]) -> None:
+def test_key_does_not_match_other_fingerprints(paths: dict[str, Path]) -> None:
     key, other = (PublicKey.read(str(paths[kind])) for kind in ("rsa", "ed25519"))
     for fingerprint in ("", ":", "SHA256:", "MD5:", other.sha256, key.sha256[:-1]):
         assert not key.matches(fingerprint), fingerprint
 
 
-def test_key_that_a_cloud_hands_out_equals_that_of_the_file(path: Path, key: PublicKey) -> None:
+def test_parse_ignores_comments_and_rejects_malformed_keys(path: Path, key: PublicKey) -> None:
     assert PublicKey.parse(f"{key.line} whatever comment") == key
     assert PublicKey.parse(key.line.replace(key.type, "ssh-dss", 1)) is None
     for nonsense in ("", "ssh-rsa", "ssh-rsa ****"):
         assert PublicKey.parse(nonsense) is None
 
 
-def test_file_that_is_missing_or_no_public_key_is_named(tmp_path: Path) -> None:
+def test_missing_or_invalid_public_key_file_is_reported(tmp_path: Path) -> None:
     with pytest.raises(KeypairError) as caught:
         PublicKey.read(f"{tmp_path}/key.pub")
     assert_mentions(caught.value.message, tmp_path)
@@ -98,21 +98,21 @@ def strip_comments(lines: list[str]) -> tuple[str, ...]:
 
 @pytest.mark.parametrize("prefix", ["", "[   14.1] cloud-init[712]: ", "<14>Nov 21 10:00:00 ec2: "])
 @pytest.mark.parametrize("end", ["\n", "\r\n"])
-def test_host_keys_are_read_whatever_stands_before_them(lines: list[str], prefix: str, end: str) -> None:
+def test_host_keys_are_parsed_despite_line_prefixes(lines: list[str], prefix: str, end: str) -> None:
     console = ["Debian GNU/Linux 13 ttyS0", BEGIN, *lines, END, "login:"]
     assert parse_console_host_keys("".join(f"{prefix}{line}{end}" for line in console)) == strip_comments(
         lines
     )
 
 
-def test_last_complete_block_of_host_keys_counts(lines: list[str]) -> None:
+def test_last_complete_host_key_block_is_used(lines: list[str]) -> None:
     blocks = [lines[2], BEGIN, lines[0], END, BEGIN, lines[1], END]
     assert parse_console_host_keys("\n".join([*blocks, BEGIN, lines[2]])) == strip_comments([lines[1]])
     for console in ([BEGIN, *lines], [BEGIN, *lines, END[:-12]], [*lines, END], [""]):
         assert parse_console_host_keys("\n".join(console)) == ()
 
 
-def test_damaged_and_unknown_host_keys_are_left_out_and_the_others_read_once(lines: list[str]) -> None:
+def test_corrupt_unknown_and_duplicate_host_keys_are_skipped(lines: list[str]) -> None:
     kind, text = lines[0].split()[:2]
     broken = [f"{kind} {text[4:]}", f"{kind} {text[:-3]}", f"{kind} *{text}", f"ssh-dss {text}", kind]
     assert parse_console_host_keys("\n".join([BEGIN, *broken, lines[0], lines[0], END])) == strip_comments(

@@ -31,18 +31,18 @@ from elasticluster.providers.common.releases import infer_os_release
         ("al2023-ami-2023.6.20250303.0-kernel-6.1-x86_64", "amzn 2023"),
     ],
 )
-def test_image_of_a_distribution_is_known_by_its_name(name, system):
+def test_distribution_is_inferred_from_the_image_name(name, system):
     assert infer_os_release(name)["PRETTY_NAME"] == system
 
 
 @pytest.mark.parametrize(
     "name", ["", "our golden image 2", "my-debian-2", "ubuntu-2024-backup", "debian", "slurm on debian-12"]
 )
-def test_nothing_is_guessed_of_other_images(name):
+def test_unrecognized_image_name_yields_no_release(name):
     assert infer_os_release(name) == {}
 
 
-def test_what_the_image_says_of_itself_counts_more_than_its_name():
+def test_image_metadata_takes_precedence_over_the_name():
     assert infer_os_release("debian-12", "rocky", "9.4", "arm64") == {
         "ARCHITECTURE": "arm64",
         "ID": "rocky",

@@ -23,7 +23,7 @@ EVERYWHERE = "0.0.0.0/0"
     ],
     ids=str,
 )
-def test_rule_for_ssh_lets_its_network_in(rule: Rule) -> None:
+def test_ssh_rule_allows_its_source_network(rule: Rule) -> None:
     assert get_allowed_networks([rule]) == (rule.source,)
 
 
@@ -39,11 +39,11 @@ def test_rule_for_ssh_lets_its_network_in(rule: Rule) -> None:
     ],
     ids=str,
 )
-def test_rule_for_something_else_lets_nobody_in(rule: Rule) -> None:
+def test_non_ssh_rule_allows_no_networks(rule: Rule) -> None:
     assert not get_allowed_networks([rule])
 
 
-def test_networks_are_named_once_and_for_the_port_asked_for() -> None:
+def test_allowed_networks_are_deduplicated_and_filtered_by_port() -> None:
     web = Rule(protocol="tcp", first=80, last=443, source=EVERYWHERE)
     ssh = Rule(protocol="tcp", first=22, last=22, source="10.0.0.0/8")
     assert get_allowed_networks([web, ssh, ssh]) == ("10.0.0.0/8",)

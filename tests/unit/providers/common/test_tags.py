@@ -17,7 +17,7 @@ TAGS = Tags(
 )
 
 
-def test_name_tells_the_whole_uuid() -> None:
+def test_resource_name_encodes_the_full_uuid() -> None:
     name = full_name(TAGS)
     assert name == f"elasticluster-slurm-pvfs2-{TAGS.uuid}"
     assert parse_full_name(name) == Tags(
@@ -28,12 +28,12 @@ def test_name_tells_the_whole_uuid() -> None:
     assert (spread.uuid, spread.kind) == (TAGS.uuid, "my-kind")
 
 
-def test_longest_name_is_found_again() -> None:
+def test_uuid_is_recoverable_with_a_very_long_cluster_name() -> None:
     found = parse_full_name(full_name(replace(TAGS, name="x" * 100)))
     assert found is not None
     assert found.uuid == TAGS.uuid
 
 
-def test_names_of_others_are_nobodys() -> None:
+def test_foreign_resource_names_are_not_parsed() -> None:
     for name in ("elasticluster-key", "my-key", f"elasticluster-x-{TAGS.uuid[:8]}", f"other-x-{TAGS.uuid}"):
         assert parse_full_name(name) is None

@@ -47,21 +47,21 @@ def account_of() -> Iterator[Callable[[Callable[[], dict[str, str]]], str]]:
         yield lambda info: DockerProvider(docker_host=engines.enter_context(engine(info))).account()
 
 
-def test_account_is_the_engines_own_id(account_of: Callable[..., str]) -> None:
+def test_account_is_the_engine_id(account_of: Callable[..., str]) -> None:
     assert account_of(lambda: {"ID": ID}) == ID
 
 
-def test_engine_that_makes_up_a_new_id_each_time_has_no_account(account_of: Callable[..., str]) -> None:
+def test_engine_with_unstable_id_has_no_account(account_of: Callable[..., str]) -> None:
     """As Podman does: containers/podman, ``pkg/api/handlers/compat/info.go``."""
     assert account_of(lambda: {"ID": str(uuid4()), "BuildahVersion": "1.31.2"}) == ""
 
 
-def test_engine_that_tells_no_id_has_no_account(account_of: Callable[..., str]) -> None:
+def test_engine_without_an_id_has_no_account(account_of: Callable[..., str]) -> None:
     assert account_of(lambda: {"ID": ""}) == ""
     assert account_of(dict) == ""
 
 
-def test_an_account_is_asked_for_once() -> None:
+def test_account_is_queried_only_once() -> None:
     asked = []
     with engine(lambda: asked.append(1) or {"ID": ID}) as host:
         provider = DockerProvider(docker_host=host)

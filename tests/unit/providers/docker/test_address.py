@@ -36,7 +36,7 @@ def context(config_dir: Path, name: str, endpoint: Any) -> Path:
     return certificates
 
 
-def test_variable_wins_over_the_context_and_the_section_over_both(
+def test_address_precedence_is_config_then_environment_then_context(
     config_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert find() == Address(SYSTEM)
@@ -50,7 +50,7 @@ def test_variable_wins_over_the_context_and_the_section_over_both(
     assert find("/run/podman.sock") == Address("unix:///run/podman.sock", "remove `docker_host`")
 
 
-def test_context_needs_no_configuration_file_and_brings_its_certificates(
+def test_context_supplies_certificates_without_a_config_file(
     config_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     certificates = context(config_dir, "vm", {"Host": "tcp://127.0.0.1:2376", "SkipTLSVerify": False})
@@ -63,7 +63,7 @@ def test_context_needs_no_configuration_file_and_brings_its_certificates(
     assert tls.cert == (str(certificates / "cert.pem"), str(certificates / "key.pem"))
 
 
-def test_context_that_is_gone_is_told(
+def test_missing_context_is_reported(
     config_dir: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     config = config_dir / "config.json"
@@ -78,7 +78,7 @@ def test_context_that_is_gone_is_told(
     assert_mentions(str(caught.value), "'vm'", "DOCKER_CONTEXT", "docker context ls")
 
 
-def test_damaged_context_is_named(config_dir: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_corrupt_context_is_reported(config_dir: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     context(config_dir, "vm", None)
     monkeypatch.setenv("DOCKER_CONTEXT", "vm")
     with pytest.raises(CloudProviderError) as caught:
@@ -87,7 +87,7 @@ def test_damaged_context_is_named(config_dir: Path, monkeypatch: pytest.MonkeyPa
     assert_mentions(caught.value.hint, "DOCKER_CONTEXT")
 
 
-def test_damaged_configuration_file_names_no_context(
+def test_corrupt_docker_config_falls_back_to_the_default_address(
     config_dir: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     (config_dir / "config.json").write_text('{\n"currentContext": ')
@@ -96,7 +96,7 @@ def test_damaged_configuration_file_names_no_context(
     assert_mentions(message, config_dir, "2", "19", "20")
 
 
-def test_certificates_of_the_environment_are_for_ports_and_have_to_be_there(
+def test_tls_certificates_are_required_only_for_tcp_addresses(
     config_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("DOCKER_TLS_VERIFY", "1")
@@ -108,14 +108,14 @@ def test_certificates_of_the_environment_are_for_ports_and_have_to_be_there(
 
 
 @pytest.mark.parametrize("url", ["ssh://me@far", "ssh://me@127.0.0.1", "tcp://far:2375", "https://far:2376"])
-def test_engine_on_another_machine_is_refused(url: str) -> None:
+def test_remote_engine_is_rejected(url: str) -> None:
     with pytest.raises(UnsupportedError) as caught:
         Address(url, "unset DOCKER_HOST").check()
     assert_mentions(str(caught.value), url, "127.0.0.1", "DOCKER_HOST")
 
 
 @pytest.mark.parametrize("url", ["npipe:////./pipe/docker", "tcp://127.0.0.1", "tcp://localhost:docker"])
-def test_address_of_no_engine_is_refused(url: str) -> None:
+def test_invalid_engine_address_is_rejected(url: str) -> None:
     with pytest.raises(UnsupportedError) as caught:
         Address(url, "unset DOCKER_HOST").check()
     assert_mentions(str(caught.value), url, "127.0.0.1", "2375", "DOCKER_HOST")

@@ -36,26 +36,26 @@ def summary(**changes: Any) -> dict[str, Any]:
     }
 
 
-def test_image_comes_back_with_key_and_tags() -> None:
+def test_image_key_and_tags_round_trip() -> None:
     image = baked_images._to_image(summary())
     assert (image.id, image.key, image.tags) == (NAME, REQUEST.key, TAGS)
     assert image.size == 233_000_000
 
 
-def test_image_whose_name_a_newer_one_has_taken_is_known_by_its_id() -> None:
+def test_untagged_image_is_identified_by_its_id() -> None:
     assert baked_images._to_image(summary(RepoTags=None)).id == "sha256:0123"
     assert baked_images._to_image(summary(RepoTags=[])).id == "sha256:0123"
     assert baked_images._to_image(summary(RepoTags=["<none>:<none>"])).id == "sha256:0123"
 
 
-def test_labels_of_an_image_undo_all_that_make_a_container_a_member_of_a_cluster() -> None:
+def test_image_labels_clear_all_cluster_membership_tags() -> None:
     member = to_strings(Tags(**{field.name: "x" for field in fields(Tags)}))
     assert to_tags(member | baked_images._build_labels(REQUEST)) == Tags(
         **{field.name: "" for field in fields(Tags)}
     )
 
 
-def test_name_of_an_image_is_legal_and_changes_with_content_and_owner() -> None:
+def test_image_name_is_valid_and_depends_on_content_and_owner() -> None:
     others = [replace(REQUEST, key="l" * 64), replace(REQUEST, tags=replace(TAGS, owner="you"))]
     names = [baked_images._build_tag(request.tags, request.key) for request in (REQUEST, REQUEST, *others)]
     assert names[0] == names[1]
@@ -64,11 +64,11 @@ def test_name_of_an_image_is_legal_and_changes_with_content_and_owner() -> None:
     assert names[0].endswith("-compute")
 
 
-def test_name_added_by_the_user_is_never_the_id() -> None:
+def test_user_added_tag_is_not_used_as_the_image_id() -> None:
     assert baked_images._to_image(summary(RepoTags=["backup:1", NAME])).id == NAME
 
 
-def test_inherited_labels_do_not_make_an_image_ours() -> None:
+def test_derived_image_with_inherited_labels_is_not_treated_as_baked() -> None:
     labels = baked_images._build_labels(REQUEST)
     assert baked_images._is_baked(summary(), None)
     assert baked_images._is_baked(summary(RepoTags=[]), None)

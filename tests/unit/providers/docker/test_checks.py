@@ -9,11 +9,11 @@ from elasticluster.exceptions import CapacityError, QuotaError
 from elasticluster.providers.docker.checks import check_disk, check_inotify
 
 
-def test_inotify_limit_of_most_systems_is_enough_for_28_nodes() -> None:
+def test_default_inotify_limit_is_enough_for_28_nodes() -> None:
     check_inotify(128, wanted=20, present=8)
 
 
-def test_inotify_limit_that_is_too_low_is_told_with_the_mending_command() -> None:
+def test_low_inotify_limit_is_reported_with_the_sysctl_fix() -> None:
     with pytest.raises(QuotaError) as caught:
         check_inotify(128, wanted=27, present=2)
     assert_mentions(
@@ -21,7 +21,7 @@ def test_inotify_limit_that_is_too_low_is_told_with_the_mending_command() -> Non
     )
 
 
-def test_disk_that_is_nearly_full_is_refused() -> None:
+def test_nearly_full_disk_is_rejected() -> None:
     check_disk("/var/lib/docker", 2 * 2**30)
     with pytest.raises(CapacityError) as caught:
         check_disk("/var/lib/docker", 2 * 2**30 - 1)

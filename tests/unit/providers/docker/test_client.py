@@ -117,20 +117,20 @@ def as_nobody(work: Callable[[], str]) -> str:
     return text
 
 
-def test_engine_that_is_not_there_is_told(tmp_path: Path) -> None:
+def test_missing_engine_socket_is_reported(tmp_path: Path) -> None:
     error = failure(f"unix://{tmp_path}/none.sock")
     assert_mentions(str(error), tmp_path, "docker_host")
     assert isinstance(error.__cause__, FileNotFoundError)
 
 
-def test_engine_that_is_not_there_is_told_of_docker_host(
+def test_missing_socket_from_docker_host_variable_is_reported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("DOCKER_HOST", f"unix://{tmp_path}/env.sock")
     assert_mentions(failure("").message, tmp_path)
 
 
-def test_engine_that_does_not_listen_is_told(tmp_path: Path) -> None:
+def test_refused_connection_is_reported(tmp_path: Path) -> None:
     with socket.socket(socket.AF_UNIX) as server:
         server.bind(str(tmp_path / "dead.sock"))
     assert_mentions(
@@ -138,7 +138,7 @@ def test_engine_that_does_not_listen_is_told(tmp_path: Path) -> None:
     )
 
 
-def test_engine_that_refuses_the_user_is_told(tmp_path: Path) -> None:
+def test_socket_permission_error_is_reported(tmp_path: Path) -> None:
     """Drops privileges, because root can open any socket."""
     with socket.socket(socket.AF_UNIX) as server:
         server.bind(str(tmp_path / "closed.sock"))
@@ -148,7 +148,7 @@ def test_engine_that_refuses_the_user_is_told(tmp_path: Path) -> None:
         assert_mentions(as_nobody(lambda: str(failure(url))), url, "permission")
 
 
-def test_engine_that_goes_away_in_the_middle_is_told(engine: EngineServer) -> None:
+def test_dropped_engine_connection_is_reported(engine: EngineServer) -> None:
     error = failure(engine.url)
     assert_mentions(error.message, engine.url)
     assert error.hint
@@ -162,7 +162,7 @@ def test_engine_that_goes_away_in_the_middle_is_told(engine: EngineServer) -> No
         (200, b'{"ApiVersion": "1.12"}', CloudProviderError, "1.24"),
     ],
 )
-def test_engine_that_cannot_be_talked_to_is_told(
+def test_bad_version_response_is_reported(
     engine: EngineServer, status: int, body: bytes, kind: type[CloudProviderError], value: str
 ) -> None:
     engine.answers["/version"] = (status, body)
@@ -171,7 +171,7 @@ def test_engine_that_cannot_be_talked_to_is_told(
     assert_mentions(error.message, value.format(url=engine.url))
 
 
-def test_engine_on_this_computer_is_reached_past_any_proxy(
+def test_local_engine_connection_bypasses_proxies(
     engine: EngineServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name in ("HTTP_PROXY", "http_proxy", "ALL_PROXY"):
@@ -182,7 +182,7 @@ def test_engine_on_this_computer_is_reached_past_any_proxy(
     assert DockerProvider(docker_host=engine.url).list_instances() == []
 
 
-def test_image_is_fetched_without_a_login_where_the_credential_helper_is_gone(
+def test_image_is_pulled_anonymously_if_credential_helper_is_missing(
     engine: EngineServer, docker_config: Path
 ) -> None:
     docker_config.write_text('{"credsStore": "gone"}')
@@ -208,9 +208,7 @@ def test_build_needs_no_credential_helper(engine: EngineServer, docker_config: P
 
 
 @pytest.mark.parametrize("text", ['{"auths": {"r.example": {"auth": "?"}}}', '{"auths": {"r": 3}}', "[1]"])
-def test_damaged_configuration_of_docker_is_named(
-    engine: EngineServer, docker_config: Path, text: str
-) -> None:
+def test_corrupt_docker_config_is_reported(engine: EngineServer, docker_config: Path, text: str) -> None:
     docker_config.write_text(text)
     error = failure(engine.url)
     assert_mentions(error.message, docker_config)
@@ -233,7 +231,7 @@ def test_engine_on_a_loopback_port_is_not_remote() -> None:
         ("something else", InstanceError),
     ],
 )
-def test_engine_saying_no_is_translated(explanation: str, kind: type[CloudProviderError]) -> None:
+def test_engine_api_errors_are_translated(explanation: str, kind: type[CloudProviderError]) -> None:
     response: Any = Response()
     response.status_code = 500
     error = Engine("unix:///x").translate(

@@ -23,14 +23,14 @@ def test_flavor_is_parsed(name: str, cpus: float, memory: int) -> None:
 
 
 @pytest.mark.parametrize("name", ["m1.small", "2cpu", "cpu-4ram", "2cpu-4gb", "-2cpu-4ram", "2cpu-4ram ", ""])
-def test_flavor_of_unknown_form_is_refused(name: str) -> None:
+def test_malformed_flavor_is_rejected(name: str) -> None:
     with pytest.raises(FlavorError) as caught:
         parse_flavor(name, {"big": "4cpu-16ram", "all": "8cpu-64ram"})
     assert_mentions(caught.value.message, f"'{name}'")
     assert_mentions(caught.value.hint, "2cpu-4ram", "all, big")
 
 
-def test_flavor_too_small_for_systemd_is_refused() -> None:
+def test_flavor_too_small_for_systemd_is_rejected() -> None:
     with pytest.raises(FlavorError) as caught:
         parse_flavor("1cpu-0.01ram", {})
     assert_mentions(caught.value.message, "'1cpu-0.01ram'", "1", "10")
@@ -45,19 +45,19 @@ def test_custom_flavor_is_found_by_its_name() -> None:
 
 
 @pytest.mark.parametrize("entry", ["small", "small=", "=1cpu-1ram", "small=tiny"])
-def test_custom_flavor_that_is_malformed_is_refused(entry: str) -> None:
+def test_malformed_custom_flavor_is_rejected(entry: str) -> None:
     with pytest.raises(ConfigurationError) as caught:
         custom_flavors(["ok=1cpu-1ram", entry])
     assert_mentions(caught.value.message, "flavors", f"'{entry}'", "NAME=FLAVOR")
 
 
-def test_flavor_with_more_processors_than_the_machine_is_refused() -> None:
+def test_flavor_exceeding_host_cpus_is_rejected() -> None:
     with pytest.raises(FlavorError) as caught:
         check_flavor(parse_flavor("4cpu-1ram", {}), 2, 8 * GIB)
     assert_mentions(str(caught.value), "'4cpu-1ram'", "4", "2")
 
 
-def test_flavor_with_more_memory_than_the_machine_is_refused() -> None:
+def test_flavor_exceeding_host_memory_is_rejected() -> None:
     with pytest.raises(FlavorError) as caught:
         check_flavor(parse_flavor("1cpu-16ram", {}), 2, int(7.64 * GIB))
     assert_mentions(str(caught.value), "'1cpu-16ram'", "16", "7.6")

@@ -15,7 +15,7 @@ from elasticluster.providers.docker import images
 from elasticluster.providers.docker.client import Engine
 
 
-def test_second_build_says_that_it_waits_for_the_first() -> None:
+def test_second_build_waits_for_the_first_with_a_notice() -> None:
     told: list[Event] = []
     waits, done = threading.Event(), threading.Event()
 
@@ -37,7 +37,7 @@ def test_second_build_says_that_it_waits_for_the_first() -> None:
     assert [type(event) for event in told] == [Notice]
 
 
-def test_build_that_never_ends_is_not_waited_for_without_end() -> None:
+def test_waiting_for_the_build_lock_times_out() -> None:
     impatient = Engine()
     impatient.clock = FakeClock()
     with (
@@ -49,7 +49,7 @@ def test_build_that_never_ends_is_not_waited_for_without_end() -> None:
     assert_mentions(str(caught.value), "20", "fuser -v /var/tmp")
 
 
-def test_remains_of_a_killed_build_are_removed_and_nothing_else(tmp_path: Path) -> None:
+def test_cleanup_removes_only_stale_build_directories(tmp_path: Path) -> None:
     killed = tmp_path / "elasticluster-image-x1"
     (killed / "chroot").mkdir(parents=True)
     (killed / "base.tar").write_text("half")
@@ -69,12 +69,12 @@ def test_remains_of_a_killed_build_are_removed_and_nothing_else(tmp_path: Path) 
     assert (outside / "file").exists()
 
 
-def test_folder_with_a_mount_in_it_is_told(tmp_path: Path) -> None:
+def test_mounts_inside_a_directory_are_detected(tmp_path: Path) -> None:
     assert images._contains_mounts(Path("/"))
     assert not images._contains_mounts(tmp_path)
 
 
-def test_image_name_changes_with_its_content_and_is_legal() -> None:
+def test_image_name_is_valid_and_depends_on_content() -> None:
     names = {
         images._build_tag("Registry.example:5000/a_b/c@sha256:00", content) for content in ("id-1", "id-2")
     }

@@ -26,24 +26,24 @@ def summary(**changes: Any) -> dict[str, Any]:
     }
 
 
-def test_instance_id_is_the_one_that_docker_ps_prints() -> None:
+def test_instance_id_is_the_short_container_id() -> None:
     assert to_machine(summary(Id="0123456789ab" + "c" * 52)).id == "0123456789ab"
 
 
-def test_tags_come_back_from_labels() -> None:
+def test_tags_round_trip_through_labels() -> None:
     assert to_tags(to_strings(TAGS)) == TAGS
 
 
-def test_labels_of_empty_tags_are_left_out() -> None:
+def test_empty_tags_produce_no_labels() -> None:
     assert "elasticluster.batch" not in to_strings(TAGS)
 
 
-def test_filter_is_for_one_cluster_or_for_all() -> None:
+def test_label_filter_selects_one_or_all_clusters() -> None:
     assert cluster_filter("u-1") == {"label": ["elasticluster.uuid=u-1"]}
     assert cluster_filter(None) == {"label": ["elasticluster.uuid"]}
 
 
-def test_running_container_has_its_published_port_and_its_own_address() -> None:
+def test_running_container_has_published_port_and_private_ip() -> None:
     instance = to_machine(summary())
     assert instance.state is InstanceState.RUNNING
     assert (instance.public_ip, instance.ssh_port, instance.private_ip) == ("127.0.0.1", 49153, "172.18.0.2")
@@ -63,12 +63,12 @@ def test_stopped_container_has_no_address() -> None:
     assert (instance.state, instance.public_ip, instance.private_ip) == (InstanceState.STOPPED, None, None)
 
 
-def test_container_that_went_down_with_its_engine_has_no_address_though_its_last_one_is_listed() -> None:
+def test_stale_address_is_ignored_after_an_engine_shutdown() -> None:
     instance = to_machine(summary(State="exited", Status="Exited (255) 1 second ago"))
     assert (instance.public_ip, instance.private_ip, instance.ssh_port) == (None, None, 22)
 
 
-def test_failed_init_is_told_from_other_ends() -> None:
+def test_init_failure_is_distinguished_from_other_exits() -> None:
     ends = {
         "Exited (255) 1 second ago": True,
         "Exited (1) 1 second ago": False,
@@ -78,23 +78,23 @@ def test_failed_init_is_told_from_other_ends() -> None:
     assert not init_failed(summary())
 
 
-def test_container_whose_init_failed_at_boot_names_inotify() -> None:
+def test_init_failure_reason_mentions_the_inotify_limit() -> None:
     instance = to_machine(summary(State="exited", Status="Exited (255) 3 minutes ago"))
     assert instance.state is InstanceState.ERROR
     assert_mentions(instance.reason, 255, "fs.inotify.max_user_instances")
 
 
-def test_container_that_failed_otherwise_tells_its_status() -> None:
+def test_failed_container_reports_its_exit_status() -> None:
     instance = to_machine(summary(State="exited", Status="Exited (1) 3 minutes ago"))
     assert instance.state is InstanceState.ERROR
     assert "status 1" in instance.reason
 
 
-def test_container_that_was_never_started_is_broken_at_once_so_that_the_next_start_replaces_it() -> None:
+def test_never_started_container_is_in_error_state() -> None:
     made = to_machine(summary(State="created", Status="Created"))
     assert made.state is InstanceState.ERROR
     assert made.reason
 
 
-def test_container_that_is_being_removed_is_gone() -> None:
+def test_container_being_removed_is_considered_terminated() -> None:
     assert to_machine(summary(State="removing")).state is InstanceState.TERMINATED

@@ -22,13 +22,13 @@ def host(tmp_path):
     return make
 
 
-def test_packets_are_as_small_as_those_of_the_computer(host):
+def test_bridge_mtu_matches_a_smaller_host_mtu(host):
     assert bridge_options(host(1450)) == {"com.docker.network.driver.mtu": "1450"}
 
 
-def test_larger_packets_need_no_option(host):
+def test_larger_host_mtu_needs_no_bridge_option(host):
     assert bridge_options(host(9001)) == {}
 
 
-def test_computer_without_such_files_needs_no_option(tmp_path):
+def test_unknown_host_mtu_needs_no_bridge_option(tmp_path):
     assert bridge_options(tmp_path) == {}

@@ -38,7 +38,7 @@ def key(tmp_path: Path) -> Path:
     return path
 
 
-def test_first_boot_files_name_user_and_key(key: Path) -> None:
+def test_first_boot_files_contain_user_and_key(key: Path) -> None:
     assert unpacked(pack_first_boot_files("abc", "x001", request(key))) == {
         "etc/elasticluster/node": ("instance=abc\nuser='o'\"'\"'brien'\nname=x001\n", 0o600),
         "etc/elasticluster/authorized_keys": ("ssh-ed25519 AAAA me\n", 0o600),
@@ -48,12 +48,12 @@ def test_first_boot_files_name_user_and_key(key: Path) -> None:
 @pytest.mark.parametrize(
     ("given", "written"), [("id", "#!/bin/sh\nid\n"), ("#!/usr/bin/python3\n1", "#!/usr/bin/python3\n1")]
 )
-def test_first_boot_files_hold_user_data_as_a_program(key: Path, given: str, written: str) -> None:
+def test_first_boot_files_include_executable_user_data(key: Path, given: str, written: str) -> None:
     files = unpacked(pack_first_boot_files("abc", "x001", request(key, given)))
     assert files["etc/elasticluster/userdata"] == (written, 0o700)
 
 
-def test_first_boot_files_hold_no_blank_user_data(key: Path) -> None:
+def test_first_boot_files_omit_blank_user_data(key: Path) -> None:
     assert "etc/elasticluster/userdata" not in unpacked(
         pack_first_boot_files("abc", "x001", request(key, " \n"))
     )

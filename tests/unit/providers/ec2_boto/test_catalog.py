@@ -17,7 +17,7 @@ class Old:
         return [{"ImageId": "ami-1", "State": "available"}] if IncludeDeprecated else []
 
 
-def test_image_that_is_deprecated_is_found_by_its_name() -> None:
+def test_deprecated_image_is_found_by_name() -> None:
     cloud: Any = Old()
     spec = NodeSpec(kind="compute", image_id="debian-11-amd64", image_user="admin", flavor="t3.small")
     assert Catalog(cloud).image(spec).id == "ami-1"

@@ -49,19 +49,19 @@ def failure(provider: BotoCloudProvider) -> CloudProviderError:
     return caught.value
 
 
-def test_region_that_aws_has_not_is_told_with_the_nearest() -> None:
+def test_unknown_region_suggests_the_closest_match() -> None:
     error = failure(BotoCloudProvider("", "eu-west-11", "key", "secret"))
     assert_mentions(error.message, "eu-west-11", "ec2_region")
     assert_mentions(error.hint, "'eu-west-1'")
 
 
-def test_region_is_that_of_the_address() -> None:
+def test_region_must_match_the_endpoint_url() -> None:
     url = "https://ec2.us-east-1.amazonaws.com"
     error = failure(BotoCloudProvider(url, "eu-west-1", "key", "secret"))
     assert_mentions(error.message, "ec2_url", "'us-east-1'", "ec2_region", "'eu-west-1'")
 
 
-def test_parts_of_aws_with_other_domains_are_aws() -> None:
+def test_other_aws_partitions_are_recognized_as_aws() -> None:
     """Mistaking AWS for another cloud would disable the check for trusted image owners."""
     clouds = {
         "https://ec2.eusc-de-east-1.amazonaws.eu": True,
@@ -79,29 +79,29 @@ def test_temporary_key_needs_its_token() -> None:
     assert given._cloud.create_session().get_credentials().token == "s"  # type: ignore[union-attr] # noqa: S105
 
 
-def test_address_without_a_region_fits_any() -> None:
+def test_endpoint_without_a_region_is_accepted() -> None:
     cloud = BotoCloudProvider("https://ec2.amazonaws.com", "us-east-1", "key", "secret")._cloud
     assert cloud.url == "https://ec2.amazonaws.com"
 
 
-def test_missing_region_is_told() -> None:
+def test_missing_region_is_reported() -> None:
     error = failure(BotoCloudProvider("", "", "key", "secret"))
     assert_mentions(error.hint, "ec2_region")
 
 
-def test_half_an_access_key_is_told() -> None:
+def test_access_key_without_secret_key_is_reported() -> None:
     error = failure(BotoCloudProvider("", "us-east-1", "key", None))
     assert isinstance(error, CredentialsError)
     assert_mentions(error.message, "ec2_secret_key", "EC2_SECRET_KEY")
 
 
-def test_missing_credentials_are_told() -> None:
+def test_missing_credentials_are_reported() -> None:
     error = failure(BotoCloudProvider("http://127.0.0.1:1", "us-east-1"))
     assert isinstance(error, CredentialsError)
     assert_mentions(error.message, "Unable to locate credentials")
 
 
-def test_unknown_profile_is_told_with_those_that_there_are(tmp_path: Path) -> None:
+def test_unknown_profile_error_lists_available_profiles(tmp_path: Path) -> None:
     (tmp_path / "config").write_text("[profile research]\nregion=us-east-1\n")
     error = failure(BotoCloudProvider("", "us-east-1", ec2_profile="reserch"))
     assert isinstance(error, CredentialsError)
@@ -109,7 +109,7 @@ def test_unknown_profile_is_told_with_those_that_there_are(tmp_path: Path) -> No
     assert_mentions(error.hint, "'research'")
 
 
-def test_unknown_profile_of_the_environment_is_told_unless_there_is_a_key(
+def test_unknown_aws_profile_variable_is_reported_unless_keys_are_set(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "config").write_text("[profile research]\nregion=us-east-1\n")
@@ -122,14 +122,14 @@ def test_unknown_profile_of_the_environment_is_told_unless_there_is_a_key(
     assert cloud.url == "https://ec2.us-east-1.amazonaws.com"
 
 
-def test_damaged_file_of_the_aws_command_line_is_named(tmp_path: Path) -> None:
+def test_corrupt_aws_config_file_is_reported(tmp_path: Path) -> None:
     (tmp_path / "config").write_text("[default\nregion=us-east-1\n")
     error = failure(BotoCloudProvider("", "us-east-1"))
     assert isinstance(error, CredentialsError)
     assert_mentions(error.message, tmp_path / "config")
 
 
-def test_certificates_that_cannot_be_used_are_told_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unusable_ca_bundle_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AWS_CA_BUNDLE", "/nonexistent")
     with socket.create_server(("127.0.0.1", 0)) as server:
         url = f"https://127.0.0.1:{server.getsockname()[1]}"
@@ -138,17 +138,17 @@ def test_certificates_that_cannot_be_used_are_told_at_once(monkeypatch: pytest.M
     assert_mentions(error.hint, "AWS_CA_BUNDLE", "ca_bundle")
 
 
-def test_address_of_no_computer_is_told_at_once() -> None:
+def test_unresolvable_endpoint_is_reported() -> None:
     error = failure(BotoCloudProvider("http://cloud.invalid:8773/services/Cloud", "nova", "key", "secret"))
     assert_mentions(error.message, "http://cloud.invalid")
 
 
-def test_secrets_are_in_no_message_or_representation() -> None:
+def test_secret_key_is_absent_from_errors_and_repr() -> None:
     provider = BotoCloudProvider("http://cloud.invalid", "nova", "key", "s3cret")
     assert "s3cret" not in f"{failure(provider)} {provider!r} {provider._cloud!r}"
 
 
-def test_arguments_are_taken_by_position_as_documented() -> None:
+def test_documented_positional_arguments_are_accepted() -> None:
     provider = BotoCloudProvider("http://127.0.0.1:1", "nova", "key", "secret", "storage", True)  # noqa: FBT003
     assert provider.init_arguments == {
         "ec2_url": "http://127.0.0.1:1",

@@ -57,23 +57,23 @@ def translated(code: str, message: str = "No.", status: int = 400) -> CloudProvi
         ("SomethingNew", "CloudProviderError"),
     ],
 )
-def test_each_code_has_its_class_and_is_told(code: str, kind: str) -> None:
+def test_each_error_code_maps_to_its_exception_class(code: str, kind: str) -> None:
     error = translated(code)
     assert type(error) is getattr(exceptions, kind)
     assert_mentions(error.message, "launch 3 instances", f"{code}: No.")
 
 
-def test_encoded_message_that_nobody_can_read_is_left_out() -> None:
+def test_encoded_authorization_message_is_omitted() -> None:
     said = "You are not authorized. Encoded authorization failure message: " + "x" * 2000
     assert translated("UnauthorizedOperation", said).message.endswith("You are not authorized.")
 
 
-def test_flavor_that_a_zone_has_not_is_an_error_of_the_flavor() -> None:
+def test_flavor_unsupported_in_zone_is_a_flavor_error() -> None:
     said = "Your requested instance type (t3.small) is not supported in your requested Availability Zone"
     assert type(translated("Unsupported", said)) is exceptions.FlavorError
 
 
-def test_flavor_that_there_is_not_is_an_error_of_the_flavor() -> None:
+def test_unknown_flavor_is_a_flavor_error() -> None:
     said = "Invalid value 't3.smal' for InstanceType."
     assert type(translated("InvalidParameterValue", said)) is exceptions.FlavorError
 
@@ -111,7 +111,7 @@ def test_flavor_that_there_is_not_is_an_error_of_the_flavor() -> None:
         ("UnauthorizedOperation: no", "CredentialsError", "`tags`"),
     ],
 )
-def test_what_aws_documents_is_told_with_the_next_step(said: str, kind: str, hint: str) -> None:
+def test_documented_aws_errors_include_a_hint(said: str, kind: str, hint: str) -> None:
     code, _, message = said.partition(": ")
     error = translated(code, message)
     assert type(error) is getattr(exceptions, kind)
@@ -130,11 +130,11 @@ def test_what_aws_documents_is_told_with_the_next_step(said: str, kind: str, hin
         ("InvalidAMIID.NotFound", 400, False),
     ],
 )
-def test_only_what_may_pass_soon_is_tried_again(code: str, status: int, *, passes: bool) -> None:
+def test_only_transient_errors_are_retryable(code: str, status: int, *, passes: bool) -> None:
     assert is_retryable(translated(code, status=status)) is passes
 
 
-def test_missing_credentials_are_an_error_of_these() -> None:
+def test_missing_credentials_become_a_credentials_error() -> None:
     error = errors.translate(NoCredentialsError(), "list machines")
     assert type(error) is exceptions.CredentialsError
     assert_mentions(error.message, "Unable to locate credentials")

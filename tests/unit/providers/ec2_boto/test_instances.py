@@ -42,7 +42,7 @@ def tags_in(parameters: Mapping[str, Any], kind: str) -> dict[str, str]:
     return {}
 
 
-def test_call_asks_for_at_least_one_and_is_safe_to_repeat() -> None:
+def test_launch_request_is_idempotent_and_allows_partial_success() -> None:
     asked = launch().parameters(attempt=2, first=1, count=2, choice=ANY)
     assert (asked["MinCount"], asked["MaxCount"]) == (1, 2)
     assert asked["ClientToken"] == "token-2"
@@ -50,12 +50,12 @@ def test_call_asks_for_at_least_one_and_is_safe_to_repeat() -> None:
     assert not {"InstanceMarketOptions", "Placement", "IamInstanceProfile", "UserData"} & asked.keys()
 
 
-def test_longest_token_is_within_the_limit_of_the_api() -> None:
+def test_longest_client_token_fits_the_api_limit() -> None:
     uuid = "1a2b3c4d-5e6f-7081-92a3-b4c5d6e7f809"
     assert len(f"{uuid}-{10**9}") <= 64
 
 
-def test_everything_made_carries_our_tags_and_a_name() -> None:
+def test_all_launched_resources_are_tagged_and_named() -> None:
     asked = launch().parameters(0, 5, 3, ANY)
     for kind in ("instance", "volume", "network-interface"):
         tags = tags_in(asked, kind)
@@ -65,11 +65,11 @@ def test_everything_made_carries_our_tags_and_a_name() -> None:
         assert "elasticluster.node" not in tags
 
 
-def test_only_machine_of_a_call_carries_the_name_of_its_node() -> None:
+def test_single_instance_launch_is_tagged_with_the_node_name() -> None:
     assert tags_in(launch(names=1).parameters(0, 0, 1, ANY), "instance")["elasticluster.node"] == "compute001"
 
 
-def test_spot_machines_end_when_they_are_taken_away() -> None:
+def test_spot_instances_terminate_on_interruption() -> None:
     asked = launch(price=0.08).parameters(0, 0, 1, ON_SPOT)
     assert asked["InstanceMarketOptions"] == {
         "MarketType": "spot",
@@ -83,18 +83,18 @@ def test_spot_machines_end_when_they_are_taken_away() -> None:
 
 
 @pytest.mark.parametrize(("price", "text"), [(1, "1"), (0.5, "0.5"), (10, "10"), (0.0625, "0.0625")])
-def test_price_is_written_as_a_number(price: float, text: str) -> None:
+def test_spot_price_is_formatted_as_a_plain_decimal(price: float, text: str) -> None:
     options = launch(price=price).parameters(0, 0, 1, ON_SPOT)["InstanceMarketOptions"]["SpotOptions"]
     assert options["MaxPrice"] == text
 
 
-def test_spot_machines_need_no_price() -> None:
+def test_spot_instances_need_no_maximum_price() -> None:
     spot = launch(spot=True)
     assert "MaxPrice" not in spot.parameters(0, 0, 1, ON_SPOT)["InstanceMarketOptions"]["SpotOptions"]
     assert get_markets(launch(cloud={"spot": True}, spot=False).keys) == ("on-demand",)
 
 
-def test_metadata_service_wants_a_token_where_that_is_said() -> None:
+def test_imdsv2_is_required_only_when_configured() -> None:
     """Accounts may refuse machines without (EC2 user guide, "Configure the IMDS options")."""
     assert "MetadataOptions" not in launch().parameters(0, 0, 1, ANY)
     options = build_metadata_options({"imdsv2": "required"}, launch().cloud)
@@ -102,7 +102,7 @@ def test_metadata_service_wants_a_token_where_that_is_said() -> None:
     assert asked == {"HttpTokens": "required", "HttpPutResponseHopLimit": 2, "HttpEndpoint": "enabled"}
 
 
-def test_tags_of_the_user_are_on_all_that_is_made_with_a_machine() -> None:
+def test_custom_tags_are_applied_to_all_launched_resources() -> None:
     asked = launch(cloud={"tags": ["CostCentre=4711", "Owner = ada"]}, price=1).parameters(0, 0, 1, ON_SPOT)
     for one in asked["TagSpecifications"]:
         tags = tags_in(asked, one["ResourceType"])
@@ -110,18 +110,18 @@ def test_tags_of_the_user_are_on_all_that_is_made_with_a_machine() -> None:
     assert len(asked["TagSpecifications"]) == 4
 
 
-def test_node_wins_over_the_cloud() -> None:
+def test_node_settings_take_precedence_over_cloud_settings() -> None:
     node = launch(cloud={"price": 1.0, "instance_profile": "slurm"}, price=0)
     assert get_markets(node.keys) == ("on-demand",)
     assert node.parameters(0, 0, 1, ANY)["IamInstanceProfile"] == {"Name": "slurm"}
 
 
-def test_profile_may_be_an_arn() -> None:
+def test_instance_profile_can_be_an_arn() -> None:
     arn = "arn:aws:iam::123456789012:instance-profile/slurm"
     assert launch(instance_profile=arn).parameters(0, 0, 1, ANY)["IamInstanceProfile"] == {"Arn": arn}
 
 
-def test_boot_disk_goes_with_its_machine() -> None:
+def test_boot_disk_is_deleted_on_termination() -> None:
     assert launch().parameters(0, 0, 1, ANY)["BlockDeviceMappings"] == [
         {"DeviceName": "/dev/xvda", "Ebs": {"VolumeSize": 8, "DeleteOnTermination": True}}
     ]
@@ -130,20 +130,20 @@ def test_boot_disk_goes_with_its_machine() -> None:
     assert given.parameters(0, 0, 1, ANY)["BlockDeviceMappings"] == [{"DeviceName": "/dev/sda1", "Ebs": disk}]
 
 
-def test_boot_disk_is_encrypted_with_a_key_of_the_users() -> None:
+def test_boot_disk_is_encrypted_with_a_custom_kms_key() -> None:
     asked = launch(boot_disk_encrypted=True, boot_disk_kms_key="alias/ours").parameters(0, 0, 1, ANY)
     (disk,) = asked["BlockDeviceMappings"]
     assert (disk["Ebs"]["Encrypted"], disk["Ebs"]["KmsKeyId"]) == (True, "alias/ours")
 
 
-def test_disks_that_the_image_would_keep_go_with_their_machine_too() -> None:
+def test_extra_image_volumes_are_deleted_on_termination() -> None:
     kept = replace(launch(), image=replace(IMAGE, kept_devices=("/dev/xvda", "/dev/sdf")))
     root, data = kept.parameters(0, 0, 1, ANY)["BlockDeviceMappings"]
     assert root == {"DeviceName": "/dev/xvda", "Ebs": {"VolumeSize": 8, "DeleteOnTermination": True}}
     assert data == {"DeviceName": "/dev/sdf", "Ebs": {"DeleteOnTermination": True}}
 
 
-def test_place_is_as_configured() -> None:
+def test_launch_uses_the_configured_subnet_zone_and_placement_group() -> None:
     near = launch(placement_group="near")
     asked = near.parameters(0, 0, 1, Choice("c7i.large", "subnet-1"))
     assert (asked["InstanceType"], asked["SubnetId"]) == ("c7i.large", "subnet-1")
@@ -153,7 +153,7 @@ def test_place_is_as_configured() -> None:
     assert "SubnetId" not in asked
 
 
-def test_public_address_is_asked_for_only_where_it_is_wanted() -> None:
+def test_public_ip_is_requested_only_when_configured() -> None:
     (interface,) = launch(request_floating_ip=True).parameters(0, 0, 1, Choice("", "subnet-1"))[
         "NetworkInterfaces"
     ]
@@ -186,15 +186,15 @@ def build_instance(state: str, **more: Any) -> Any:
         ("on fire", InstanceState.ERROR),
     ],
 )
-def test_states_are_in_our_words(state: str, ours: InstanceState) -> None:
+def test_ec2_states_map_to_instance_states(state: str, ours: InstanceState) -> None:
     assert to_machine(build_instance(state)).state is ours
 
 
-def test_place_in_the_request_is_that_in_the_call_behind_its_first() -> None:
+def test_launch_index_includes_the_batch_offset() -> None:
     assert to_machine(build_instance("running")).launch_index == 503
 
 
-def test_reason_is_told_only_of_what_does_not_run() -> None:
+def test_state_reason_is_reported_only_for_inactive_instances() -> None:
     why = {"Code": "Server.InternalError", "Message": "Server.InternalError: Internal error on launch"}
     assert to_machine(build_instance("terminated", StateReason=why)).reason == why["Message"]
     assert not to_machine(

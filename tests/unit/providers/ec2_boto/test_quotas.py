@@ -54,12 +54,12 @@ def check(account: Any, *kinds: Kind) -> None:
 @pytest.mark.parametrize(
     "flavor", ["t3.small", "m5.large", "c7gn.xlarge", "r6i.2xlarge", "im4gn.large", "z1d.large"]
 )
-def test_standard_families_count_together(flavor: str) -> None:
+def test_standard_families_share_one_quota(flavor: str) -> None:
     assert get_quota_code(flavor, spot=False) == "L-1216C47A"
     assert get_quota_code(flavor, spot=True) == "L-34B43A08"
 
 
-def test_other_families_have_quotas_of_their_own() -> None:
+def test_specialized_families_have_separate_quotas() -> None:
     """The codes come from the EC2 user guide; newer families have no known code."""
     flavors = (
         "p5.48xlarge",
@@ -75,7 +75,7 @@ def test_other_families_have_quotas_of_their_own() -> None:
     assert not get_quota_code("new1.large", spot=False)
 
 
-def test_quota_of_gpu_nodes_is_checked_although_others_have_room() -> None:
+def test_gpu_quota_is_checked_independently() -> None:
     account = Account(0, "m5.xlarge")
     with pytest.raises(QuotaError) as caught:
         check(account, wanted("g6.xlarge", 1, spot=False))
@@ -83,23 +83,23 @@ def test_quota_of_gpu_nodes_is_checked_although_others_have_room() -> None:
     assert_mentions(caught.value.message, "4", "0")
 
 
-def test_as_many_as_are_left_may_be_had() -> None:
+def test_request_for_exactly_the_remaining_quota_is_accepted() -> None:
     check(Account(16, "m5.xlarge", "m5.xlarge"), wanted("m5.xlarge", 2, spot=False))
 
 
-def test_more_than_are_left_are_refused_with_the_figures() -> None:
+def test_request_over_quota_is_rejected_with_usage_figures() -> None:
     with pytest.raises(QuotaError) as caught:
         check(Account(16, "m5.xlarge", "m5.xlarge"), wanted("m5.xlarge", 3, spot=False))
     assert_mentions(caught.value.message, "'us-east-1'", "12", "8", "16")
     assert "L-1216C47A" in caught.value.hint
 
 
-def test_kinds_of_one_market_count_together() -> None:
+def test_node_kinds_in_the_same_market_share_a_quota() -> None:
     with pytest.raises(QuotaError):
         check(Account(16), wanted("m5.xlarge", 3, spot=False), wanted("m5.xlarge", 2, spot=False))
 
 
-def test_spot_machines_have_a_quota_of_their_own() -> None:
+def test_spot_instances_have_a_separate_quota() -> None:
     account = Account(8, "m5.xlarge", "spot m5.xlarge")
     check(account, wanted("m5.xlarge", 1, spot=True), wanted("m5.xlarge", 1, spot=False))
     assert set(account.asked) == {"L-1216C47A", "L-34B43A08"}
@@ -107,7 +107,7 @@ def test_spot_machines_have_a_quota_of_their_own() -> None:
         check(account, wanted("m5.xlarge", 2, spot=True))
 
 
-def test_nothing_is_refused_where_nothing_is_told_or_counted() -> None:
+def test_check_is_skipped_for_unknown_quota_or_flavor() -> None:
     check(Account(None, "m5.xlarge"), wanted("m5.xlarge", 1000, spot=False))
     account = Account(4)
     check(account, wanted("unknown.large", 1000, spot=False))

@@ -15,7 +15,7 @@ from elasticluster.providers.openstack.application_credentials import Applicatio
         (["reader"], []),
     ],
 )
-def test_credential_names_the_reader_role_because_older_releases_do_not_imply_it(held, delegated):
+def test_credential_includes_the_reader_role_explicitly(held, delegated):
     token = SimpleNamespace(role_names=held, role_ids=[f"id-{name}" for name in held])
     credentials = ApplicationCredentials(SimpleNamespace(get_token=lambda: token))
     assert credentials.list_member_roles() == [f"id-{name}" for name in delegated]

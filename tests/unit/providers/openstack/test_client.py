@@ -38,7 +38,7 @@ def get_error(**section: str) -> CloudProviderError:
 
 
 @pytest.mark.parametrize("login", [USER, TOKEN])
-def test_address_that_wants_another_login_first_is_told(login: dict[str, str]) -> None:
+def test_http_401_from_the_identity_endpoint_is_reported(login: dict[str, str]) -> None:
     with answering(401) as (url, calls):
         error = get_error(auth_url=url, **login)
         assert_mentions(error.message, url, "OpenStack")
@@ -49,19 +49,19 @@ def test_address_that_wants_another_login_first_is_told(login: dict[str, str]) -
     assert calls == ["GET", "GET", "POST"]
 
 
-def test_identity_service_with_a_fault_is_not_taken_for_a_wrong_address() -> None:
+def test_identity_server_error_is_not_mistaken_for_a_wrong_url() -> None:
     with answering(500) as (url, _):
         error = get_error(auth_url=url, **USER)
     assert type(error) is NoAnswerError
     assert_mentions(error.message, url)
 
 
-def test_address_that_is_no_url_is_told() -> None:
+def test_malformed_auth_url_is_reported() -> None:
     error = get_error(auth_url="127.0.0.1:5000/v3", **USER)
     assert_mentions(error.message, "'127.0.0.1:5000/v3'")
 
 
-def test_certificates_that_are_none_are_told(tmp_path: Path) -> None:
+def test_missing_or_invalid_cacert_is_reported(tmp_path: Path) -> None:
     url = "https://127.0.0.1:1/v3"
     missing, other = tmp_path / "none.pem", tmp_path / "other.pem"
     other.write_text("hello")
@@ -79,7 +79,7 @@ def test_certificates_that_are_none_are_told(tmp_path: Path) -> None:
         ("clouds:\n  ours: {auth_type: none, endpoint: 'http://127.0.0.1:1/'}\n", ["auth_url", "/v3"]),
     ],
 )
-def test_clouds_yaml_that_says_nothing_useful_is_told(
+def test_unusable_clouds_yaml_is_reported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, text: str, values: list[str]
 ) -> None:
     path = tmp_path / "clouds.yaml"

@@ -111,18 +111,18 @@ def find(monkeypatch: pytest.MonkeyPatch) -> Find:
         ),
     ],
 )  # fmt: skip
-def test_credentials_are_of_one_kind_and_from_one_place(
+def test_credentials_use_a_single_auth_type_and_source(
     find: Find, section: Mapping[str, str], environ: Mapping[str, str], kind: str, auth: Mapping[str, str]
 ) -> None:
     found = find(section, environ)
     assert (found["cloud"], found["auth_type"], found["auth"]) == (None, kind, auth)
 
 
-def test_project_of_the_section_is_not_looked_for_by_the_id_of_a_variable(find: Find) -> None:
+def test_configured_project_ignores_project_id_from_environment(find: Find) -> None:
     assert "project_id" not in find(SECTION, HORIZON)["auth"]
 
 
-def test_region_and_endpoints_come_from_the_variables_where_the_section_is_silent(find: Find) -> None:
+def test_region_and_interface_fall_back_to_the_environment(find: Find) -> None:
     found = find(SECTION, HORIZON)
     assert (found["region_name"], found["interface"]) == ("R1", "public")
     assert find({**SECTION, "region_name": "R2"}, HORIZON)["region_name"] == "R2"
@@ -136,7 +136,7 @@ def test_region_and_endpoints_come_from_the_variables_where_the_section_is_silen
         (SECTION, {"OS_CLOUD": "y"}, None),
     ],
 )
-def test_entry_of_clouds_yaml_is_asked_for_where_the_section_names_no_cloud(
+def test_clouds_yaml_is_used_when_the_section_defines_no_cloud(
     find: Find, section: Mapping[str, str], environ: Mapping[str, str], cloud: str | None
 ) -> None:
     found = find(section, {**environ, "OS_USERNAME": "bob", "OS_PASSWORD": "theirs"})
@@ -144,7 +144,7 @@ def test_entry_of_clouds_yaml_is_asked_for_where_the_section_names_no_cloud(
     assert not cloud or not found["auth"]
 
 
-def test_variables_of_older_files_count(find: Find) -> None:
+def test_legacy_environment_variables_are_supported(find: Find) -> None:
     environ = {"OS_AUTH_URL": URL, "OS_TENANT_ID": "1a2b", "OS_USER_ID": "3c4d", "OS_PASSWORD": "pw"}
     assert find({}, environ)["auth"] == {
         "auth_url": URL,
@@ -155,7 +155,7 @@ def test_variables_of_older_files_count(find: Find) -> None:
     }
 
 
-def test_login_that_only_clouds_yaml_can_describe_is_refused(find: Find) -> None:
+def test_auth_type_requiring_clouds_yaml_is_rejected(find: Find) -> None:
     """Treating it as plain password authentication would fail."""
     with pytest.raises(CredentialsError) as raised:
         find({}, {**HORIZON, "OS_AUTH_TYPE": "v3oidcpassword"})
@@ -163,7 +163,7 @@ def test_login_that_only_clouds_yaml_can_describe_is_refused(find: Find) -> None
     assert find(SECTION, {"OS_AUTH_TYPE": "v3oidcpassword"})["auth_type"] == PASSWORD
 
 
-def test_missing_credentials_are_named_with_their_variables(find: Find) -> None:
+def test_missing_credentials_error_lists_keys_and_variables(find: Find) -> None:
     with pytest.raises(CredentialsError) as raised:
         find({"auth_url": URL, "username": "ada"}, {})
     assert_mentions(

@@ -61,7 +61,7 @@ URL = "https://cloud.example:5000/v3"
         (409, "Cannot 'os-start' instance while it is in vm_state active", InstanceError),
     ],
 )
-def test_answers_become_errors_of_ours(status: int, said: str, error: type[CloudProviderError]) -> None:
+def test_http_errors_are_translated(status: int, said: str, error: type[CloudProviderError]) -> None:
     found = translate(HttpException(said, http_status=status, details=said), URL, "do it", InstanceError)
     assert type(found) is error
     assert said.rstrip(".") in found.message
@@ -69,13 +69,13 @@ def test_answers_become_errors_of_ours(status: int, said: str, error: type[Cloud
     assert "do it" in found.message
 
 
-def test_request_id_is_left_out() -> None:
+def test_request_id_is_omitted() -> None:
     error = Unauthorized("It requires authentication. (HTTP 401) (Request-ID: req-1a2b)")
     found = translate(error, URL, "log in", CloudProviderError)
     assert found.message.endswith(": It requires authentication (HTTP 401)")
 
 
-def test_page_of_a_proxy_is_told_without_its_markup() -> None:
+def test_proxy_error_page_is_reported_without_markup() -> None:
     page = "<html><head><style>p {color: red}</style></head><body><h1>502 Bad Gateway</h1><p>nginx</p></html>"
     found = translate(HttpException(page, http_status=502, details=page), URL, "look", InstanceError)
     assert found.message.endswith(": 502 Bad Gateway nginx (HTTP 502)")
@@ -83,12 +83,12 @@ def test_page_of_a_proxy_is_told_without_its_markup() -> None:
     assert len(long.message) < 1000
 
 
-def test_address_without_an_identity_service_is_told() -> None:
+def test_url_without_an_identity_service_is_reported() -> None:
     found = translate(DiscoveryFailure("what?"), URL, "log in", InstanceError)
     assert_mentions(found.message, URL, "OpenStack")
 
 
-def test_certificate_that_nobody_trusts_is_told() -> None:
+def test_untrusted_certificate_is_reported() -> None:
     found = translate(SSLError("self-signed certificate"), URL, "log in", InstanceError)
     assert type(found) is CredentialsError
     assert "cacert" in found.hint

@@ -60,11 +60,11 @@ def address(text: str, kind: str) -> dict[str, Any]:
         ("UNKNOWN", None, InstanceState.PENDING),
     ],
 )
-def test_states(status: str, task: str | None, state: InstanceState) -> None:
+def test_server_statuses_map_to_instance_states(status: str, task: str | None, state: InstanceState) -> None:
     assert to_machine(server(status=status, task_state=task)).state is state
 
 
-def test_fault_is_the_reason() -> None:
+def test_fault_message_is_used_as_the_error_reason() -> None:
     broken = server(status="ERROR", fault={"code": 500, "message": "No valid host was found."})
     assert to_machine(broken).reason == "No valid host was found."
     assert not to_machine(server(fault={"message": "an old one"})).reason
@@ -80,7 +80,7 @@ def test_addresses_are_sorted_into_public_and_private() -> None:
     assert to_machine(provider_network).public_ip == "8.8.4.4"
 
 
-def test_global_ipv6_address_is_a_way_in_only_without_ipv4() -> None:
+def test_global_ipv6_address_is_used_only_without_ipv4() -> None:
     """Otherwise SSH would bypass the jump host for private nodes on a dual-stack network."""
     both = server(addresses={"private": [address("2600::5", "fixed"), address("10.0.0.5", "fixed")]})
     assert (to_machine(both).public_ip, to_machine(both).private_ip) == (None, "10.0.0.5")
@@ -88,7 +88,7 @@ def test_global_ipv6_address_is_a_way_in_only_without_ipv4() -> None:
     assert (to_machine(alone).public_ip, to_machine(alone).private_ip) == ("2600::5", "2600::5")
 
 
-def test_server_that_may_never_be_made_says_what_to_do() -> None:
+def test_server_stuck_in_build_reports_a_recovery_command() -> None:
     changed = "2025-01-02T03:04:05Z"
     stuck = to_machine(server(status="BUILD", task_state="spawning", updated_at=changed))
     assert stuck.state is InstanceState.PENDING
@@ -97,7 +97,7 @@ def test_server_that_may_never_be_made_says_what_to_do() -> None:
     assert not to_machine(server(status="BUILD", task_state="spawning", updated_at=now)).reason
 
 
-def test_place_in_the_batch_is_told_by_metadata_and_name() -> None:
+def test_launch_index_is_derived_from_metadata_and_name() -> None:
     assert to_machine(server()).launch_index == 22
     alone = {"elasticluster.uuid": UUID, "elasticluster.first": "7", "elasticluster.node": "node-3"}
     assert to_machine(server(name="c-node-3", metadata=alone)).launch_index == 7
@@ -114,7 +114,7 @@ def request(count: int, **spec: Any) -> InstanceRequest:
     )
 
 
-def test_call_for_many_carries_what_finds_them_again() -> None:
+def test_multi_server_request_includes_identifying_metadata() -> None:
     common = {"availability_zone": "az", "user_data": "", "metadata": {"elasticluster.floating": "public"}}
     asked = build_server_args(request(3), common, 1, 2)
     assert (asked["name"], asked["min_count"], asked["max_count"]) == ("c-compute", 1, 2)
@@ -125,12 +125,12 @@ def test_call_for_many_carries_what_finds_them_again() -> None:
     assert "user_data" not in asked, "an old cloud refuses what it does not know"
 
 
-def test_call_for_one_says_which_node_it_is() -> None:
+def test_single_server_request_includes_the_node_name() -> None:
     asked = build_server_args(request(3), {}, 2, 1)
     assert (asked["name"], asked["metadata"]["elasticluster.node"]) == ("c-compute003", "compute003")
 
 
-def test_boot_volume_is_made_of_the_image_and_goes_with_the_machine() -> None:
+def test_boot_volume_uses_the_image_and_is_deleted_on_termination() -> None:
     assert build_boot_args(request(1).spec, SMALL, IMAGE) == {"image_id": "image-1"}
     asked = build_boot_args(
         request(1, extra={"boot_disk_size": 30, "boot_disk_type": "ssd"}).spec, SMALL, IMAGE
@@ -140,14 +140,14 @@ def test_boot_volume_is_made_of_the_image_and_goes_with_the_machine() -> None:
     assert (volume["uuid"], volume["volume_size"], volume["volume_type"]) == ("image-1", 30, "ssd")
 
 
-def test_disk_too_small_for_the_image_is_refused() -> None:
+def test_disk_too_small_for_the_image_is_rejected() -> None:
     spec = request(1, extra={"boot_disk_size": 1}).spec
     with pytest.raises(FlavorError) as raised:
         get_boot_volume_size(spec, SMALL, IMAGE)
     assert_mentions(raised.value.message, "'debian'", "2", "boot_disk_size", "1")
 
 
-def test_image_that_is_larger_than_it_says_is_refused_for_a_small_disk() -> None:
+def test_disk_smaller_than_the_image_virtual_size_is_rejected() -> None:
     """Nova checks the virtual size only after it has created the server."""
     large = Image(id="image-2", name="large", min_disk=0, virtual_size=10 * 2**30 + 1)
     with pytest.raises(FlavorError) as raised:
@@ -155,7 +155,7 @@ def test_image_that_is_larger_than_it_says_is_refused_for_a_small_disk() -> None
     assert_mentions(raised.value.message, "'large'", "11", "'m1.small'", "10")
 
 
-def test_flavor_without_a_disk_boots_from_a_volume_with_room_for_packages() -> None:
+def test_diskless_flavor_boots_from_a_volume_with_extra_space() -> None:
     """By default, Nova lets only operators boot an image with such a flavor."""
     (volume,) = build_boot_args(request(1).spec, DISKLESS, IMAGE)["block_device_mapping"]
     assert volume["volume_size"] == 12
@@ -174,5 +174,5 @@ def test_flavor_without_a_disk_boots_from_a_volume_with_room_for_packages() -> N
         ({"pci_passthrough:alias": "a1:1"}, 0),
     ],
 )
-def test_gpus_are_those_that_the_operator_has_named_so(specs: dict[str, str], gpus: int) -> None:
+def test_gpus_are_counted_from_extra_specs(specs: dict[str, str], gpus: int) -> None:
     assert count_gpus(specs) == gpus

@@ -55,7 +55,7 @@ def test_deletion_waits_while_nova_replaces_volume_attachments(monkeypatch, chan
     assert servers.wait_for_shelving(cloud, ["ours"], 900) == (second if waits else first)
 
 
-def test_timeout_names_the_volumes_that_may_stay_reserved(monkeypatch, caplog):
+def test_timeout_warning_lists_volumes_that_may_stay_reserved(monkeypatch, caplog):
     server = SimpleNamespace(id="ours", task_state="shelving", attached_volumes=[{"id": "boot-volume"}])
     monkeypatch.setattr(servers, "list_servers", lambda _: [server])
     cloud = SimpleNamespace(wait_until=lambda is_settled, _: is_settled() or is_settled())

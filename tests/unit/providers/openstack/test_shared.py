@@ -15,7 +15,7 @@ def outgoing(*there: Rule) -> list[Rule]:
     return [rule for rule in rules if rule.outgoing]
 
 
-def test_members_reach_each_other_where_the_operator_lets_groups_out_only_to_some_places() -> None:
+def test_restricted_egress_still_allows_traffic_between_nodes() -> None:
     everywhere = [Rule(outgoing=True, family=family) for family in ("IPv4", "IPv6")]
     assert outgoing() == everywhere, "a node that reaches nobody cannot be set up"
     assert not outgoing(*everywhere)

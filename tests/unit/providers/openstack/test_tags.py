@@ -17,7 +17,7 @@ TAGS = Tags(
 )
 
 
-def test_description_is_read_as_it_was_written() -> None:
+def test_tags_round_trip_through_the_description() -> None:
     assert decode_description(encode_description(TAGS)) == (TAGS, "")
     assert decode_description(encode_description(replace(TAGS, kind="compute"), "a-server")) == (
         replace(TAGS, kind="compute"),
@@ -25,7 +25,7 @@ def test_description_is_read_as_it_was_written() -> None:
     )
 
 
-def test_long_description_keeps_what_things_are_found_by() -> None:
+def test_truncated_description_keeps_identifying_tags() -> None:
     long = replace(TAGS, name="n" * 100, template="t" * 100)
     text = encode_description(long, new_uuid())
     assert len(text) <= 255
@@ -34,6 +34,6 @@ def test_long_description_keeps_what_things_are_found_by() -> None:
     assert server
 
 
-def test_descriptions_of_others_say_nothing() -> None:
+def test_foreign_descriptions_yield_no_tags() -> None:
     for text in (None, "", "Default security group", "uuid=1", f"elasticluster {TAGS.uuid}"):
         assert not decode_description(text)[0].uuid

@@ -1,8 +1,8 @@
-test_missing_extra_is_one_clear_line:
+test_missing_sqlalchemy_produces_an_install_hint:
 - 'Error: Storing clusters in a database requires the Python package sqlalchemy.
 
   To install it: …
 
   '
-test_there_are_no_files_to_convert:
+test_migrate_cluster_is_rejected_for_a_database:
 - Clusters in the database sqlite:///… do not need to be migrated.

@@ -44,12 +44,12 @@ def choose(with_ssh, with_workers, tmp_path):
     ("mode", "workers", "expected"),
     [("auto", MIN_BATCH - 1, False), ("auto", MIN_BATCH, True), ("push", 50, False), ("pull", 2, True)],
 )
-def test_mode_follows_the_batch_size_unless_it_is_set(settings, with_workers, mode, workers, expected):
+def test_setup_mode_depends_on_batch_size_unless_configured(settings, with_workers, mode, workers, expected):
     chooser = Chooser(replace(settings, mode=mode), with_workers(workers), (), pytest.fail)
     assert chooser.has_candidates() is expected
 
 
-def test_only_joining_workers_count_as_the_batch(settings, with_workers, log):
+def test_batch_size_counts_only_joining_workers(settings, with_workers, log):
     job = replace(with_workers(50), joining=("compute050",))
     assert not Chooser(settings, job, ("compute050", "frontend001"), pytest.fail).has_candidates()
     assert f"fewer than {MIN_BATCH}" in log.text
@@ -76,7 +76,7 @@ def test_only_joining_workers_count_as_the_batch(settings, with_workers, log):
         ({"kind_vars": {"compute": {"slurm_conf": '{A: "{{ secret }}"}'}}}, "slurm_conf contains a Jinja"),
     ],
 )
-def test_whatever_needs_the_local_host_is_pushed_with_a_warning(settings, with_workers, changes, cause):
+def test_local_host_dependency_forces_push_mode_with_a_warning(settings, with_workers, changes, cause):
     events = []
     chooser = Chooser(replace(settings, mode="pull", **changes), with_workers(3), (), events.append)
     assert not chooser.has_candidates()
@@ -104,7 +104,7 @@ def test_unknown_mode_is_a_configuration_problem(settings, cluster):
     assert all(word in problem for word in ("setup_mode", "shove", "pull"))
 
 
-def test_controller_and_smallest_worker_of_each_subnet_are_pushed(choose, log):
+def test_controller_and_smallest_worker_per_subnet_use_push_mode(choose, log):
     other = {"network": ["b"]}
     choice = choose(5, compute002={"memory": 2**32 - 2**24}, compute004=other, compute005=other)
     assert choice.pushed == ("frontend001", "compute002", "compute004")
@@ -127,7 +127,7 @@ def test_controller_and_smallest_worker_of_each_subnet_are_pushed(choose, log):
         ({"event": "other", "time": None}, "probe failed"),
     ],
 )
-def test_worker_with_an_unusual_answer_is_pushed_alone(choose, log, answer, cause):
+def test_only_the_incompatible_worker_falls_back_to_push_mode(choose, log, answer, cause):
     assert choose(compute002=answer).pulling == {"compute003": "compute001"}
     assert any("compute002" in line and cause in line for line in log.messages)
 
@@ -136,10 +136,10 @@ def test_wrong_clock_on_the_local_host_does_not_prevent_pull_mode(choose):
     assert len(choose(every={"time": time.time() + 3600}).pulling) == 2
 
 
-def test_workers_are_pushed_if_they_agree_on_a_time_that_the_controller_does_not(choose):
+def test_clock_skew_between_workers_and_controller_forces_push_mode(choose):
     assert choose(every={"time": time.time() + 3600}, frontend001={"time": time.time()}) is None
 
 
 @pytest.mark.parametrize(("mode", "pulls"), [("auto", False), ("pull", True)])
-def test_containers_configure_themselves_only_if_forced(choose, mode, pulls):
+def test_containers_use_pull_mode_only_if_forced(choose, mode, pulls):
     assert bool(choose(MIN_BATCH, mode, every={"container": True})) is pulls

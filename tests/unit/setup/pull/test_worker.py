@@ -43,7 +43,7 @@ def run(with_ssh, job, tmp_path):
     return run_both
 
 
-def test_task_is_announced_once_and_timed_on_the_local_clock(run):
+def test_task_start_is_emitted_once_and_timed_with_the_local_clock(run):
     worker, emitted = run(PLAY, *task(BAD), end(BAD))
     assert worker.failure is None
     started, *done = emitted
@@ -53,7 +53,7 @@ def test_task_is_announced_once_and_timed_on_the_local_clock(run):
     assert done[0].ended != 7
 
 
-def test_failed_task_is_reported_as_in_a_pushed_run(run):
+def test_failed_task_is_reported_as_in_push_mode(run):
     worker, _ = run(
         PLAY, *task(BAD, "failed", msg="non-zero return code", stderr="a\ndisk full"), end(BAD, 1)
     )
@@ -68,7 +68,7 @@ def test_lost_connection_fails_the_worker_in_its_current_task(run):
     ]
 
 
-def test_ansible_that_cannot_start_is_reported_with_a_way_out(run):
+def test_ansible_startup_failure_suggests_push_mode(run):
     worker, _ = run({"event": "exit", "status": 1, "errors": "ImportError: no zlib", "output": ""})
     assert all(text in worker.failure.message for text in ("ImportError: no zlib", "setup_mode=push"))
 
@@ -78,7 +78,7 @@ def test_refused_connection_is_retried(run):
     assert worker.failure is None
 
 
-def test_silent_worker_fails(run, monkeypatch):
+def test_unresponsive_worker_times_out(run, monkeypatch):
     monkeypatch.setattr(WorkerRun, "patience", property(lambda self: 0.1 if self.node == BAD else 60))
     worker, _ = run(PLAY, then="exec sleep 600")
     assert "did not answer" in worker.failure.message
@@ -107,13 +107,13 @@ def test_runtime_is_uploaded_on_request(run, tmp_path):
     ],
     ids=["result", "facts", "totals", "unnamed failure", "status", "summary"],
 )
-def test_report_that_is_malformed_or_about_another_node_fails_its_sender(run, events):
+def test_malformed_or_spoofed_report_fails_the_sending_worker(run, events):
     worker, emitted = run(PLAY, *events, end(BAD))
     assert "invalid report" in worker.failure.message
     assert "blamed" not in str(emitted)
 
 
-def test_worker_reports_only_declared_facts_and_checks_that_it_can_run(run):
+def test_only_declared_facts_and_permitted_checks_are_accepted(run):
     facts = {"slurm_node": {"gpus": []}, "ansible_ssh_common_args": "-o ProxyCommand=x"}
     checks = {"slurm_worker": {BAD: ""}, "slurm_pbs": {BAD: ""}, "r": {BAD: "broken", GOOD: "broken"}}
     warnings = {f"{BAD}: disk": "slow", GOOD: "slow"}

@@ -1,2 +1,2 @@
-test_missing_ansible_is_said_before_any_machine_is_made:
+test_missing_ansible_is_reported_before_creating_instances:
 - Ansible is not installed in ….

@@ -1,2 +1,2 @@
-test_home_directories_have_to_be_shared:
+test_ipython_requires_shared_home_directories:
 - 'IPython requires shared home directories: remove common_shared_home=none'

@@ -1,8 +1,8 @@
-test_file_that_cannot_be_written_is_named:
+test_unwritable_known_hosts_file_is_reported:
 - 'Cannot write …: File exists.'
-test_fingerprint_of_nonsense_says_so[]:
+test_invalid_key_yields_a_placeholder_fingerprint[]:
 - ''''' (invalid key)'
-test_fingerprint_of_nonsense_says_so[ssh-ed25519 !]:
+test_invalid_key_yields_a_placeholder_fingerprint[ssh-ed25519 !]:
 - '''ssh-ed25519 !'' (invalid key)'
-test_fingerprint_of_nonsense_says_so[ssh-ed25519]:
+test_invalid_key_yields_a_placeholder_fingerprint[ssh-ed25519]:
 - '''ssh-ed25519'' (invalid key)'

@@ -1,4 +1,4 @@
-test_file_cut_anywhere_is_an_error_or_no_cluster[json]:
+test_truncated_file_is_rejected[json]:
 - '… is corrupt: …'
 - '… is corrupt: …'
 - '… is corrupt: …'
@@ -31,7 +31,7 @@ test_file_cut_anywhere_is_an_error_or_no_cluster[json]:
 - '… is corrupt: …'
 - '… is corrupt: …'
 - '… is corrupt: …'
-test_file_cut_anywhere_is_an_error_or_no_cluster[pickle]:
+test_truncated_file_is_rejected[pickle]:
 - '… is corrupt: …'
 - '… is corrupt: …'
 - '… is corrupt: …'
@@ -61,7 +61,7 @@ test_file_cut_anywhere_is_an_error_or_no_cluster[pickle]:
 - '… is corrupt: …'
 - '… is corrupt: …'
 - '… is corrupt: …'
-test_file_cut_anywhere_is_an_error_or_no_cluster[yaml]:
+test_truncated_file_is_rejected[yaml]:
 - '… is corrupt: …'
 - '… is corrupt: …'
 - '… is corrupt: …'
@@ -94,33 +94,33 @@ test_file_cut_anywhere_is_an_error_or_no_cluster[yaml]:
 - '… is corrupt: …'
 - '… is corrupt: …'
 - '… is corrupt: …'
-test_file_that_is_no_such_thing_is_named[a1e43ff6]:
+test_malformed_file_is_reported_with_its_path[a1e43ff6]:
 - '/s/slurm is corrupt: it is not valid YAML (could not determine a constructor for the tag ''tag:yaml.org,…:python/object/apply:os.system'' on line 1).'
-test_file_that_is_no_such_thing_is_named[json--problem0]:
+test_malformed_file_is_reported_with_its_path[json--problem0]:
 - '/s/slurm is corrupt: it is empty.'
-test_file_that_is_no_such_thing_is_named[json-data10-problem10]:
+test_malformed_file_is_reported_with_its_path[json-data10-problem10]:
 - '/s/slurm is corrupt: it is nested too deeply.'
-test_file_that_is_no_such_thing_is_named[json-{-problem3]:
+test_malformed_file_is_reported_with_its_path[json-{-problem3]:
 - '/s/slurm is corrupt: it is not valid JSON (…).'
-test_file_that_is_no_such_thing_is_named[pickle--problem2]:
+test_malformed_file_is_reported_with_its_path[pickle--problem2]:
 - '/s/slurm is corrupt: it is empty.'
-test_file_that_is_no_such_thing_is_named[pickle-0.-problem9]:
+test_malformed_file_is_reported_with_its_path[pickle-0.-problem9]:
 - '/s/slurm is corrupt: it is not valid pickle data (unpickling stack underflow).'
-test_file_that_is_no_such_thing_is_named[pickle-\x80\x04}-problem7]:
+test_malformed_file_is_reported_with_its_path[pickle-\x80\x04}-problem7]:
 - '/s/slurm is corrupt: it is not valid pickle data (Ran out of input).'
-test_file_that_is_no_such_thing_is_named[pickle-hello-problem8]:
+test_malformed_file_is_reported_with_its_path[pickle-hello-problem8]:
 - '/s/slurm is corrupt: it is not valid pickle data (Memo value not found at index 101).'
-test_file_that_is_no_such_thing_is_named[yaml- \n-problem1]:
+test_malformed_file_is_reported_with_its_path[yaml- \n-problem1]:
 - '/s/slurm is corrupt: it is empty.'
-'test_file_that_is_no_such_thing_is_named[yaml-a: 1\nb: [1,\n-problem4]':
+'test_malformed_file_is_reported_with_its_path[yaml-a: 1\nb: [1,\n-problem4]':
 - '/s/slurm is corrupt: it is not valid YAML (did not find expected node content on line 3).'
-'test_file_that_is_no_such_thing_is_named[yaml-a: \xff-problem5]':
+'test_malformed_file_is_reported_with_its_path[yaml-a: \xff-problem5]':
 - '/s/slurm is corrupt: it is not valid YAML (bad character).'
-test_file_that_is_no_such_thing_is_named[yaml-data11-problem11]:
+test_malformed_file_is_reported_with_its_path[yaml-data11-problem11]:
 - '/s/slurm is corrupt: it is nested too deeply.'
-test_file_that_is_no_such_thing_is_named[yaml-data12-problem12]:
+test_malformed_file_is_reported_with_its_path[yaml-data12-problem12]:
 - '/s/slurm is corrupt: it is nested too deeply.'
-test_unknown_format_is_refused:
+test_unknown_format_is_rejected:
 - 'Unknown storage format ''xml''.
 
   Use one of json, yaml, pickle.'

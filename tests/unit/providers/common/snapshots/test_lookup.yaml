@@ -1,8 +1,8 @@
-test_suggestion_names_the_nearest_and_some_of_the_others[many]:
+test_suggestion_lists_the_closest_match_and_alternatives[many]:
 - 'Available sizes: n00, n01, n02, n03, n04, n05, n06, n07, n08, n09, n10, n11.'
-test_suggestion_names_the_nearest_and_some_of_the_others[nearest]:
+test_suggestion_lists_the_closest_match_and_alternatives[nearest]:
 - 'Did you mean ''small''? Available sizes: small, tiny.'
-test_suggestion_names_the_nearest_and_some_of_the_others[none is near]:
+test_suggestion_lists_the_closest_match_and_alternatives[none is near]:
 - 'Available flavors: tiny.'
-test_suggestion_names_the_nearest_and_some_of_the_others[other case]:
+test_suggestion_lists_the_closest_match_and_alternatives[other case]:
 - 'Did you mean ''small''? Available sizes: small.'
