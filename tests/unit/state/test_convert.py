@@ -93,8 +93,8 @@ def test_converting_a_locked_cluster_fails_without_changes(tmp_path: Path) -> No
 @pytest.mark.parametrize("same", [True, False])
 def test_cluster_stored_in_two_formats_reports_both_files(
     tmp_path: Path,
-    same: bool,
-    snapshot: Snapshot,  # noqa: FBT001 - a parameter
+    same: bool,  # noqa: FBT001 - a parameter
+    snapshot: Snapshot,
 ) -> None:
     store = store_version1(tmp_path, "json")
     cluster = store.load("slurm")
