@@ -52,7 +52,9 @@ def test_launch_request_is_idempotent_and_allows_partial_success() -> None:
 
 def test_longest_client_token_fits_the_api_limit() -> None:
     uuid = "1a2b3c4d-5e6f-7081-92a3-b4c5d6e7f809"
-    assert len(f"{uuid}-{10**9}") <= 64
+    short = launch()
+    longest = replace(short, request=replace(short.request, token=uuid))
+    assert len(longest.parameters(attempt=10**9, first=1, count=1, choice=ANY)["ClientToken"]) <= 64
 
 
 def test_all_launched_resources_are_tagged_and_named() -> None:
