@@ -91,6 +91,9 @@ def test_workers_join_a_busy_cluster_and_keep_its_job_running(cluster, engine):
 @pytest.mark.full
 def test_uid_mismatch_is_rejected_in_push_and_pull_modes(cluster, engine):
     cluster.choose("pull", 2, "compute_var_common_shared_home=nfs\nglobal_var_common_home_server=frontend001")
+    # The pushed worker fails too. If it were a Slurm worker, setup would then push to the other one.
+    config = cluster.home / ".elasticluster/config"
+    config.write_text(config.read_text().replace("=slurm_worker", "=r"))
     cluster.ok("start", "--no-setup", "slurm")
     renumber = "sed -i -e /^debian:/s/:1000:/:1234:/ -e s,/home/debian,/srv/debian, /etc/passwd"
     for name in name_workers(1, 2):

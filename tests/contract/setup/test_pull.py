@@ -107,9 +107,10 @@ def test_workers_are_not_started_after_their_controller_has_failed(tmp_path, mon
 
 
 @pytest.mark.full
-def test_setup_falls_back_to_push_if_first_worker_is_lost(tmp_path, monkeypatch):
+@pytest.mark.parametrize("mode", ["auto", "pull"])
+def test_setup_falls_back_to_push_if_first_worker_is_lost(tmp_path, monkeypatch, mode):
     monkeypatch.setattr("elasticluster.setup.pull.choice.MIN_BATCH", 2)
     monkeypatch.setenv("SIMULATED_LOST", "compute001")
-    cluster = start_simulated(tmp_path, 2, ignore, containers=False)
+    cluster = start_simulated(tmp_path, 2, ignore, containers=False, setup_mode=mode)
     assert [node.name for node in cluster.nodes if node.state is not NodeState.READY] == ["compute001"]
     assert (tmp_path / "ssh.log").read_text().split().count("compute002") > 2

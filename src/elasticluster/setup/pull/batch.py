@@ -16,7 +16,7 @@ from elasticluster.naming import format_names
 from elasticluster.setup.causes import CONTROLLER_FAILED
 from elasticluster.setup.events import PlaybookEvents
 from elasticluster.setup.inventory import get_active_nodes, group_members
-from elasticluster.setup.pull.choice import Choice
+from elasticluster.setup.pull.choice import Choice, report_obstacle
 from elasticluster.setup.pull.payload import COMMON_FACTS, Payloads
 from elasticluster.setup.pull.runtime import build_runtime
 from elasticluster.setup.pull.sessions import Conversation, Sessions, open_sessions
@@ -82,8 +82,9 @@ class Batch:
                 )
             else:
                 workers.append(node)
-        if self._settings.mode == "auto" and (lost := self._find_lost_canaries(workers, events, survivors)):
-            _log.info("Setup mode: push, because %s failed before reporting a size.", format_names(lost))
+        if lost := self._find_lost_canaries(workers, events, survivors):
+            text = f"Setup mode: push, because {format_names(lost)} failed before reporting a size."
+            report_obstacle(self._settings, emit, text)
             workers, self.abandoned = [], True
         facts = {name: events.facts.get(name, {}) for name in survivors}
         self._runs = self._configure(workers, facts, emit) if workers else []

@@ -11,7 +11,6 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from types import MappingProxyType
 from typing import Any
 
 from elasticluster.engine.events import Listener, Warned
@@ -57,9 +56,6 @@ class Choice:
 class _Probe(Conversation):
     """Asks a node what decides whether it can configure itself."""
 
-    # A probe carries no secret, and OpenSSH 9's post-quantum key exchange would dominate its CPU time.
-    ssh_settings = MappingProxyType({"KexAlgorithms": "^ecdh-sha2-nistp256"})
-
     def __init__(self, node: NodeRecord) -> None:
         super().__init__(node.name, "probe", address=node.private_ip or "")
         self.answered = False
@@ -90,7 +86,7 @@ class Chooser:
             _log.info("Setup mode: push, because setup_mode=push.")
             return False
         if obstacle := _find_obstacle(self._settings, self._job):
-            self._report_obstacle(f"Setup mode: push, because {obstacle}.")
+            report_obstacle(self._settings, self._emit, f"Setup mode: push, because {obstacle}.")
             return False
         servers = _list_servers(self._settings, self._job)
         self._workers = [node for node in self._nodes if node.name not in servers]
@@ -151,7 +147,8 @@ class Chooser:
             excluded[reason].append(node.name)
         for reason, names in excluded.items():
             if reason:
-                self._report_obstacle(printable(f"Pushing to {format_names(names)}, because {reason}."))
+                text = printable(f"Pushing to {format_names(names)}, because {reason}.")
+                report_obstacle(self._settings, self._emit, text)
 
     def _has_enough(self) -> bool:
         needed = 2 if self._settings.mode == "pull" else MIN_BATCH  # one of them is the canary
@@ -159,11 +156,13 @@ class Chooser:
             _log.info("Setup mode: push, because fewer than %d workers could configure themselves.", needed)
         return len(self._workers) >= needed
 
-    def _report_obstacle(self, text: str) -> None:
-        if self._settings.mode == "pull":
-            self._emit(Warned(text))
-        else:
-            _log.info("%s", text)
+
+def report_obstacle(settings: Settings, emit: Listener, text: str) -> None:
+    """Explain why nodes are pushed. This is a warning only if the user chose pull mode."""
+    if settings.mode == "pull":
+        emit(Warned(text))
+    else:
+        _log.info("%s", text)
 
 
 def _find_obstacle(settings: Settings, job: SetupJob) -> str:

@@ -22,7 +22,6 @@ from typing import Any
 from elasticluster._util.openssh import (
     ENVIRONMENT,
     NO_FILES,
-    NOTHING,
     UNATTENDED,
     destination,
     options,
@@ -34,13 +33,23 @@ from elasticluster._util.subprocesses import child
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.ssh_targets import build_ssh_targets
 from elasticluster.model import Json
+from elasticluster.setup.arguments import split
 from elasticluster.setup.inventory import get_active_nodes
 from elasticluster.setup.settings import PLAYBOOKS, Settings
 from elasticluster.setup.tunnels import tunnels
 
 AGENT = PLAYBOOKS / "pull" / "agent.py"
 
+_SSH_SETTINGS = {
+    **UNATTENDED,
+    "ServerAliveInterval": "10",
+    "ServerAliveCountMax": "6",
+    # OpenSSH 9's default key exchange costs more CPU time than everything else we do for a worker. Its
+    # post-quantum successor, ML-KEM, is cheap and stays enabled. A node with no other choice is pushed.
+    "KexAlgorithms": "-sntrup761*",
+}
 _MAX_SESSIONS = 250
+_MEMORY_PER_SESSION = 2**23  # several times what ssh uses, because a small frontend also runs a controller
 _MAX_CONNECTING = 50  # as many as Ansible would open
 _MAX_PROXIES = 8  # sshd on a jump host drops logins beyond ten at once
 _SPARE_DESCRIPTORS = 100
@@ -61,11 +70,9 @@ class Conversation:
         ended: whether the session is over.
         problem: the reason, if it ended too early.
         patience: the longest silence between two events, in seconds.
-        ssh_settings: additional ssh_config(5) settings.
     """
 
     patience: float = 60
-    ssh_settings: Mapping[str, str] = NOTHING
 
     def __init__(self, node: str, verb: str, data: bytes = b"", /, **request: Json) -> None:
         self.node, self.data, self.ended, self.problem = node, data, False, ""
@@ -98,7 +105,7 @@ class Sessions:
     """Runs conversations, a limited number at a time.
 
     Each ``ssh`` joins the process group of `leader`, so that one watchdog covers them all. At most
-    `logins` sessions are connecting at once.
+    `limit` sessions are open, and at most `logins` of them are connecting.
     """
 
     def __init__(
@@ -107,16 +114,14 @@ class Sessions:
         commands: Callable[[Conversation], list[str]],
         leader: subprocess.Popen[bytes],
         logins: int,
+        limit: int,
     ) -> None:
         self._directory, self._commands, self._leader = directory, commands, leader
-        self._group, self._logins = os.getpgid(leader.pid), logins
+        self._group, self._logins, self._limit = os.getpgid(leader.pid), logins, limit
         self._selector = selectors.DefaultSelector()
         self._waiting: deque[tuple[Conversation, int]] = deque()
         self._open: set[_Session] = set()
         self._environment = {**os.environ, **ENVIRONMENT}
-        descriptors, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
-        usable = (descriptors - _SPARE_DESCRIPTORS) // 2 if descriptors > 0 else _MAX_SESSIONS
-        self._limit = max(2, min(_MAX_SESSIONS, usable))
 
     def run(self, conversations: Iterable[Conversation], until: Callable[[], object] = bool) -> None:
         """Run conversations until all have ended or `until` returns true. The rest stay open."""
@@ -248,6 +253,19 @@ def _parse_events(lines: Iterable[bytes]) -> Iterator[Mapping[str, Any]]:
             yield event
 
 
+def count_sessions(settings: Settings, job: SetupJob) -> int:
+    """Return how many sessions may be open at once. Besides the workers', one serves the runtime."""
+    descriptors, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
+    memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES")
+    limits = [_MAX_SESSIONS, memory // _MEMORY_PER_SESSION]
+    if descriptors > 0:
+        limits.append((descriptors - _SPARE_DESCRIPTORS) // 2)
+    given = dict(option.partition("=")[::2] for option in split([*settings.extra_args, *job.extra_args])[0])
+    if (forks := given.get("--forks", settings.ansible.get("ansible_forks", ""))).isdecimal():
+        limits.append(int(forks))
+    return max(1, min(limits)) + 1
+
+
 @contextlib.contextmanager
 def open_sessions(
     directory: Path, settings: Settings, job: SetupJob, names: Collection[str]
@@ -259,7 +277,7 @@ def open_sessions(
     program = settings.ansible.get("ansible_ssh_executable", "ssh")
     given = shlex.split(settings.ansible.get("ansible_ssh_args", ""))
     timeout = settings.ansible.get("ansible_timeout", UNATTENDED["ConnectTimeout"])
-    own = {**UNATTENDED, "ConnectTimeout": timeout, "ServerAliveInterval": "10", "ServerAliveCountMax": "6"}
+    own = {**_SSH_SETTINGS, "ConnectTimeout": timeout}
 
     def build_command(conversation: Conversation) -> list[str]:
         name = conversation.node
@@ -267,14 +285,14 @@ def open_sessions(
         if name in sockets:
             gateway |= {"ControlMaster": "no", "ControlPath": quote_path(sockets[name])}
         values = {"Port": str(target.port), **settings_of(target, job.known_hosts_path, gateway), **own}
-        values |= conversation.ssh_settings
         return [program, *NO_FILES, "-T", *given, *options(values), destination(target), agent]
 
     logins = _MAX_PROXIES if job.cluster.login.proxy_command else _MAX_CONNECTING
+    limit = count_sessions(settings, job)
     directory.mkdir()
     with (
         tunnels(directory, job, names) as sockets,
         child(["cat"], stdin=subprocess.PIPE) as leader,
-        contextlib.closing(Sessions(directory, build_command, leader, logins)) as sessions,
+        contextlib.closing(Sessions(directory, build_command, leader, logins, limit)) as sessions,
     ):
         yield sessions
