@@ -1,4 +1,4 @@
-"""Run each role's demand script for the autoscaler. ``docs/autoscaling.md`` describes the interface."""
+"""Run each role's demand script for the autoscaler. ``docs/roles.md`` describes the interface."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Find the role that submits jobs for ``run``. ``docs/run.md`` describes the interface."""
+"""Find the role that submits jobs for ``run``. ``docs/roles.md`` describes the interface."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Run each batch system's usage script. ``docs/history.md`` describes the interface."""
+"""Run each batch system's usage script. ``docs/roles.md`` describes the interface."""
 
 from __future__ import annotations
 

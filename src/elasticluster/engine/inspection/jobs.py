@@ -1,4 +1,4 @@
-"""Types for the jobs that batch systems report. ``docs/history.md`` describes the interface."""
+"""Types for the jobs that batch systems report. ``docs/roles.md`` describes the interface."""
 
 from __future__ import annotations
 

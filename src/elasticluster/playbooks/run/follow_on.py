@@ -1,7 +1,7 @@
 # ruff: noqa: INP001 - runs on nodes
 """Find the jobs that a run's script has submitted, directly or not. Python 3.8, standard library only.
 
-The input is the reply to ``job.py jobs``, which ``docs/run.md`` describes.
+The input is the reply to ``job.py jobs``, which ``docs/roles.md`` describes.
 """
 
 from __future__ import annotations
