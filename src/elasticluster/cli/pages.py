@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 import time
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, closing, contextmanager, nullcontext
@@ -83,7 +84,8 @@ class OpenPage(Command):
         with _open_tunnel(cluster, page, port) as tunnel:
             self._wait_for_page(tunnel, cluster, page, port)
             print(f"{url}\nPress Ctrl-C to close the tunnel.", flush=True)
-            with _open_browser(url, secret=bool(page.token)) if self._has_browser() else nullcontext():
+            use_browser = has_display() and not self.params.no_browser
+            with _open_browser(url, secret=bool(page.token)) if use_browser else nullcontext():
                 tunnel.wait()
                 self._keep_reconnecting(cluster, page, port)
 
@@ -116,10 +118,6 @@ class OpenPage(Command):
             "Could not connect to the cluster.",
             hint=f"Check it with `{CommandLine('status', cluster.name)}`.",
         )
-
-    def _has_browser(self) -> bool:
-        display = os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY")
-        return bool(display) and not self.params.no_browser
 
     def _keep_reconnecting(self, cluster: Cluster, page: Page, port: int) -> NoReturn:
         """Reopen the tunnel whenever it closes, until the page's node is paused or destroyed.
@@ -195,6 +193,13 @@ def _open_browser(url: str, *, secret: bool) -> Iterator[None]:
         file.flush()
         webbrowser.open(Path(file.name).as_uri())
         yield
+
+
+def has_display() -> bool:
+    """Return whether a graphical browser can start. macOS sets neither display variable."""
+    if sys.platform == "darwin" and "SSH_CONNECTION" not in os.environ:
+        return True
+    return bool(os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"))
 
 
 def _find_free_port(requested: int, default: int) -> int:
