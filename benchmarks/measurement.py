@@ -109,6 +109,15 @@ def context(*, engine: bool = True) -> dict[str, Any]:
     return result
 
 
+def wait_until_idle(timeout: float = 600) -> None:
+    """Wait for the load of an earlier benchmark to decay, with a margin for starting the next one."""
+    deadline = time.monotonic() + timeout
+    while os.getloadavg()[0] > 0.8 * MAX_LOAD_PER_CORE * (os.cpu_count() or 1):
+        if time.monotonic() > deadline:
+            sys.exit(f"The host is still busy after {timeout:g} seconds. Stop its other work, and try again.")
+        time.sleep(5)
+
+
 def reason_not_to_save(result: Mapping[str, Any]) -> str | None:
     """Explain why a result could not be reproduced, or return None."""
     limit = MAX_LOAD_PER_CORE * result["cores"]
