@@ -57,7 +57,11 @@ def test_more_replicas_than_workers_are_rejected() -> None:
 
 @pytest.mark.parametrize(
     ("group", "role", "known"),
-    [("pbspro_master", "pbspro", "23.06.06"), ("pvfs2_meta", "orangefs", "2.10.1")],
+    [
+        ("pbspro_master", "pbspro", "23.06.06"),
+        ("pvfs2_meta", "orangefs", "2.10.0"),
+        ("pvfs2_meta", "orangefs", "2.10.1"),
+    ],
 )
 def test_unknown_version_without_a_checksum_is_rejected(group: str, role: str, known: str) -> None:
     system = catalog().groups[group]

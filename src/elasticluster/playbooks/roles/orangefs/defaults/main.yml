@@ -1,5 +1,5 @@
 ---
-orangefs_version: 2.10.1
+orangefs_version: ""
 orangefs_archive: ""
 orangefs_checksum: ""
 orangefs_packages: []

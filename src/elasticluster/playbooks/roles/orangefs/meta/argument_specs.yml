@@ -8,8 +8,10 @@ argument_specs:
     options:
       orangefs_version:
         type: str
-        default: 2.10.1
-        description: OrangeFS version. Built from upstream source once per cluster.
+        default: ""
+        description:
+          - OrangeFS version. Built from upstream source once per cluster.
+          - By default the version that the cluster already has, otherwise 2.10.0.
       orangefs_archive:
         type: str
         default: ""
@@ -19,8 +21,8 @@ argument_specs:
         type: str
         default: ""
         description:
-          - Checksum of the archive, as C(sha512:…) or C(sha256:…). Releases other than 2.10.1 need it.
-          - By default the checksum of 2.10.1.
+          - Checksum of the archive, as C(sha512:…) or C(sha256:…). Required for versions other than 2.10.0 and 2.10.1.
+          - By default the checksum of the upstream archive listed in C(vars/main.yml).
       orangefs_packages:
         type: list
         elements: str

@@ -16,7 +16,6 @@ group_sets:
   pvfs2: [pvfs2_meta, pvfs2_data, pvfs2_client]
 unsupported:
   - {releases: {rhel: 8}, group: pvfs2_client, reason: "its kernel has no orangefs module, unlike Debian's"}
-checked_release: 2.10.1
 unauthenticated_ports:
   - 3334
   - 8099 # archive server

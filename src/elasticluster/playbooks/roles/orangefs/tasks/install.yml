@@ -30,10 +30,17 @@
     common_own_packages: "{{ orangefs_packages }}"
   when: orangefs_packages | length > 0
 
-- name: Select the first node without custom packages as the builder # noqa: run-once[task] - the strategy is linear
+- name: Look for an installed OrangeFS release
+  ansible.builtin.command: readlink /opt/orangefs
+  register: orangefs_link
+  failed_when: false
+  changed_when: false
+
+- name: Select the OrangeFS version and the node that builds it # noqa: run-once[task] - the strategy is linear
   ansible.builtin.set_fact:
+    orangefs_cluster_version: "{{ orangefs_installed_versions | first | default(orangefs_default_version) }}"
     orangefs_builder: >-
-      {{ (orangefs_servers + elasticluster.groups.pvfs2_client) | map('extract', hostvars) | rejectattr('orangefs_packages', 'defined')
+      {{ orangefs_nodes | map('extract', hostvars) | rejectattr('orangefs_packages', 'defined')
          | map(attribute='inventory_hostname') | first | default('') }}
   run_once: true
 
@@ -44,9 +51,9 @@
   vars:
     common_archive:
       name: orangefs
-      version: "{{ orangefs_version }}"
+      version: "{{ orangefs_release }}"
       urls: "{{ [orangefs_archive] if orangefs_archive else orangefs_urls }}"
-      checksum: "{{ orangefs_checksum or orangefs_checksums[orangefs_version] | default('') }}"
+      checksum: "{{ orangefs_checksum or orangefs_sources[orangefs_release].checksum | default('') }}"
       server: "{{ orangefs_builder }}"
       build: "{{ lookup('ansible.builtin.file', 'build-orangefs.sh') }}"
       build_packages: "{{ orangefs_build_packages[common_system.family] }}"
