@@ -91,7 +91,8 @@ def release_image(client: APIClient, base: str, archive: Path) -> str:
     recipe = _WITH_RELEASE.format(
         base=base, archive=archive.name, folder=folder, release=f"{name}-{version}", name=name
     )
-    return built(client, f"{base}_{name}", recipe, archive)
+    size = archive.stat().st_size // 2**20  # distinguishes Apache's archive from an assembled one
+    return built(client, f"{base}_{name}_{size}mb", recipe, archive)
 
 
 def built(client: APIClient, reference: str, recipe: str, *files: Path) -> str:

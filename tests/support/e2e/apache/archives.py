@@ -1,5 +1,7 @@
-"""Builds archives laid out like Apache's releases from the real Hadoop and Spark jars.
+"""Provides the Hadoop and Spark archives for tests.
 
+Set ``ELASTICLUSTER_TEST_HADOOP`` or ``ELASTICLUSTER_TEST_SPARK`` to the path of Apache's release archive to
+test with it. Otherwise, an archive with the same layout is assembled from the real jars.
 The jars come from Maven Central and PyPI and are cached in the checkout's ``.cache`` directory.
 ``python tests/support/e2e/apache/archives.py [hadoop] [spark]`` prints the archive paths.
 """
@@ -7,6 +9,7 @@ The jars come from Maven Central and PyPI and are cached in the checkout's ``.ca
 from __future__ import annotations
 
 import fcntl
+import os
 import shutil
 import subprocess
 import sys
@@ -53,13 +56,23 @@ LEFT_OUT = (  # half of Spark's size: nothing that Spark's core, SQL or YARN nee
 
 
 def hadoop() -> Path:
-    """Return an archive like ``hadoop-VERSION.tar.gz``."""
-    return _made(f"hadoop-{HADOOP}.tar.gz", _fill_hadoop)
+    """Return ``hadoop-VERSION.tar.gz``. An assembled one has substitute launch scripts."""
+    return _select("ELASTICLUSTER_TEST_HADOOP", f"hadoop-{HADOOP}.tar.gz", _fill_hadoop)
 
 
 def spark() -> Path:
-    """Return an archive like ``spark-VERSION-bin-hadoop3.tgz``, without rarely used libraries."""
-    return _made(f"spark-{SPARK}-bin-hadoop3.tgz", _fill_spark)
+    """Return ``spark-VERSION-bin-hadoop3.tgz``. An assembled one lacks rarely used libraries."""
+    return _select("ELASTICLUSTER_TEST_SPARK", f"spark-{SPARK}-bin-hadoop3.tgz", _fill_spark)
+
+
+def _select(variable: str, name: str, fill: Callable[[Path], None]) -> Path:
+    """Return the archive that an environment variable names, or an assembled one if it is unset."""
+    if not (value := os.environ.get(variable)):
+        return _made(name, fill)
+    archive = Path(value).absolute()
+    if archive.name != name or not archive.is_file():  # images derive the version from the name
+        raise ValueError(f"{variable} must be the path of a file named {name}, not {value}")
+    return archive
 
 
 def _made(name: str, fill: Callable[[Path], None]) -> Path:
