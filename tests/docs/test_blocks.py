@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
-from tests.support.docs.blocks import CLAIMS, MANUAL, NEEDS_ARGUMENT, Block, blocks_of, claiming
+from tests.support.docs.blocks import CLAIMS, MANUAL, NEEDS_ARGUMENT, ROOT, Block, blocks_of, claiming
 from tests.support.docs.reader import Reader
 
 from elasticluster.config.default import deploy_default
@@ -45,6 +45,11 @@ def test_every_block_declares_how_it_is_tested(block: Block) -> None:
         f"{block}: {block.language}, {block.claim or 'nothing'}"
     )
     assert block.argument or block.claim not in NEEDS_ARGUMENT
+
+
+def test_every_page_with_job_examples_has_an_end_to_end_test() -> None:
+    sources = "".join(path.read_text(encoding="utf-8") for path in ROOT.glob("tests/e2e/test_*.py"))
+    assert set(re.findall(r'run_job_examples\(\s*"(.+?)"', sources)) == set(map(name, pages("job")))
 
 
 @pytest.mark.parametrize("page", pages("shell"), ids=name)

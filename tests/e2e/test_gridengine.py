@@ -5,10 +5,12 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
 import pytest
 from docker import DockerClient
+from tests.support.docs.blocks import run_job_examples
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.demand import Demand
 from tests.support.e2e.images import mpi_image
@@ -96,6 +98,10 @@ def test_all_job_types_run(cluster: Any) -> None:
     assert re.findall(r"^owner +(\w+)", account, re.MULTILINE) == ["debian", "debian"]
     environments = cluster.ok("ssh", "grid", "-n", "frontend001", "--", "qconf -spl")
     assert environments.split() == ["make", "mpi", "pairs", "smp"]
+
+
+def test_documented_job_examples_run(cluster: Any) -> None:
+    run_job_examples("gridengine.md", partial(ssh, cluster))
 
 
 def test_usage_matches_qacct(cluster: Any) -> None:

@@ -16,6 +16,7 @@ from threading import Thread
 from typing import Any
 
 import pytest
+from tests.support.docs.blocks import run_job_examples
 from tests.support.e2e.apache import archives
 from tests.support.e2e.browser import browser
 from tests.support.e2e.custom_playbook import wait_for
@@ -79,15 +80,6 @@ worker_nodes=2
 ssh_to=names
 """
 WORDS = "to be or not to be\n"
-COUNT = """
-import os
-from pyspark.sql import SparkSession
-context = SparkSession.builder.getOrCreate().sparkContext
-count = context.textFile("words").flatMap(str.split).filter(lambda word: word == "be").count()
-node = context.parallelize([0], 1).map(lambda _: os.uname().nodename).first()
-print(count, context.getConf().get("spark.driver.maxResultSize"), node)
-"""
-EXAMPLES = "/opt/hadoop/share/hadoop/mapreduce/hadoop-mapreduce-examples-*.jar"
 
 
 @pytest.fixture(scope="module")
@@ -151,16 +143,14 @@ def test_namenode_with_a_custom_directory_is_not_formatted_again(cluster: Any, e
     on(cluster, "frontend001", "HADOOP_USER_NAME=hdfs hdfs dfsadmin -safemode wait")
 
 
-def test_mapreduce_wordcount_runs(cluster: Any) -> None:
-    on(cluster, "compute001", "hdfs dfs -put - words", stdin=WORDS)
-    on(cluster, "compute001", f"yarn jar {EXAMPLES} wordcount words counted")
-    seen = on(cluster, "frontend001", "hdfs dfs -cat 'counted/part*'")
-    assert seen.splitlines() == ["be\t2", "not\t1", "or\t1", "to\t2"]
+def test_documented_job_examples_run(cluster: Any) -> None:
+    """They cover HDFS, MapReduce and Spark on YARN, submitted from a worker."""
+    run_job_examples("hadoop.md", partial(on, cluster, "compute001"))
 
 
-def test_spark_on_yarn_reads_hdfs_files(cluster: Any) -> None:
-    seen = on(cluster, "frontend001", "cat >count.py; spark-submit --master yarn count.py", stdin=COUNT)
-    assert seen.split() == ["2", "100m", "compute001"]
+def test_spark_variable_reaches_the_configuration(cluster: Any) -> None:
+    settings = on(cluster, "frontend001", "cat /etc/spark/spark-defaults.conf")
+    assert "spark.driver.maxResultSize 100m\n" in settings
 
 
 def test_master_and_worker_web_uis_open_in_a_browser(cluster: Any, tmp_path: Path) -> None:
@@ -188,7 +178,7 @@ def test_master_and_worker_web_uis_open_in_a_browser(cluster: Any, tmp_path: Pat
 
 @pytest.mark.full
 def test_killed_datanode_is_restarted(cluster: Any) -> None:
-    kill = "sudo systemctl kill --signal=KILL hadoop-datanode; hdfs dfs -cat words"
+    kill = "sudo systemctl kill --signal=KILL hadoop-datanode; hdfs dfs -cat book"
     assert on(cluster, "compute001", kill) == WORDS
     wait_for(lambda: on(cluster, "compute001", "systemctl is-active hadoop-datanode || :") == "active\n")
 

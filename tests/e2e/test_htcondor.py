@@ -5,11 +5,12 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
-from pathlib import Path
+from functools import partial
 from typing import Any
 
 import pytest
 from docker.types import IPAMConfig, IPAMPool
+from tests.support.docs.blocks import run_job_examples
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.demand import Demand
 from tests.support.e2e.nodes import container
@@ -122,11 +123,8 @@ def test_pool_is_visible_from_a_worker(pool: Any) -> None:
     assert {*re.findall(r"^(\w+)\.elasticluster\.internal$", seen, re.MULTILINE)} == {*NODES}
 
 
-def test_documented_first_job_runs(pool: Any) -> None:
-    manual = (Path(__file__).parents[2] / "docs/htcondor.md").read_text()
-    submit(pool, "first", manual.partition("```text\n")[2].partition("```")[0])
-    lines = on(pool, "condor_wait -wait 120 first.log >&2; cat first.*.out").splitlines()
-    assert [line.split()[-1] in NODES for line in lines] == [True] * 10
+def test_documented_job_examples_run(pool: Any) -> None:
+    run_job_examples("htcondor.md", partial(on, pool))
 
 
 def test_demand_counts_only_eligible_pending_jobs(pool: Any) -> None:

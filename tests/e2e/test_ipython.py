@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 
 import pytest
 import yaml
+from tests.support.docs.blocks import run_job_examples
 from tests.support.e2e.browser import browser
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.dashboard import Dashboard
@@ -91,6 +92,14 @@ def cluster(new_user: Any, engine: Any, gateway: str) -> Iterator[Any]:
 
 def test_cluster_starts_and_is_ready(cluster: Any) -> None:
     assert cluster.started.endswith("Your cluster `ipython` is ready!\n")
+
+
+def test_documented_job_examples_run(cluster: Any) -> None:
+    run_job_examples(
+        "ipython.md",
+        lambda command, stdin: cluster.ok("ssh", "ipython", "--", command, stdin=stdin),
+        python=".local/share/ipython-cluster/bin/python",
+    )
 
 
 def test_browser_notebook_uses_all_engines_and_submits_jobs(

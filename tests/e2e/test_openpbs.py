@@ -10,11 +10,13 @@ import os
 import re
 import subprocess
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
 import pytest
 import yaml
 from docker import APIClient, DockerClient
+from tests.support.docs.blocks import run_job_examples
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.images import built
 from tests.support.e2e.job_stream import JOBS, Stream
@@ -151,6 +153,10 @@ def test_cluster_is_ready_and_a_second_setup_changes_nothing(cluster: Any) -> No
     again = cluster.run("setup", "-v", "openpbs")
     recap = re.findall(r"^(\w+) +: ok=\d+ +changed=(\d+)", again.stdout + again.stderr, re.MULTILINE)
     assert dict(recap) == dict.fromkeys(("frontend001", "compute001", "compute002"), "0")
+
+
+def test_documented_job_examples_run(cluster: Any) -> None:
+    run_job_examples("openpbs.md", partial(ssh, cluster))
 
 
 def test_job_runs_over_two_nodes(cluster: Any) -> None:

@@ -1,4 +1,7 @@
-"""OrangeFS, on virtual machines because its client is a kernel module. The tests run in order."""
+"""Slurm with OrangeFS, on virtual machines because the OrangeFS client is a kernel module.
+
+Set ``ORANGEFS_PACKAGE`` to a Debian 13 package of the role's default version. The tests run in order.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +17,7 @@ import pytest
 from docker import DockerClient
 from tests.clouds.virtual.image import disk
 from tests.clouds.virtual.provider import VirtualMachines
+from tests.support.docs.blocks import run_job_examples
 
 PACKAGE = os.environ.get("ORANGEFS_PACKAGE", "")
 
@@ -43,10 +47,12 @@ image_user=debian
 
 [setup/orangefs]
 provider=ansible
-server_groups=pvfs2
-client_groups=pvfs2_client
+frontend_groups=slurm_master,pvfs2_client
+compute_groups=slurm_worker,pvfs2_client
+storage_groups=pvfs2_meta,pvfs2_data
+global_var_slurm_accounting=no
+global_var_slurm_mpi=no
 global_var_orangefs_packages={package}
-global_var_common_shared_home=none
 before={before}
 
 [cluster/orangefs]
@@ -55,9 +61,15 @@ login=debian
 setup=orangefs
 image_id={image}
 flavor=1-1024
-server_nodes=1
-client_nodes=1
-ssh_to=server
+frontend_nodes=1
+compute_nodes=1
+storage_nodes=2
+ssh_to=frontend
+"""
+JOB = """#!/bin/sh -e
+#SBATCH --array=1-2 --chdir=/pvfs2 --output=copy.%a.out
+cp input copy.$SLURM_ARRAY_TASK_ID
+hostname
 """
 BOOT = 900  # seconds that a machine may take: its processor is emulated
 
@@ -83,13 +95,29 @@ def cluster(new_user: Any, engine: DockerClient, tmp_path_factory: pytest.TempPa
 
 
 def on_client(user: Any, command: str) -> str:
-    return str(user.run("ssh", "orangefs", "-n", "client001", "--", command).stdout)
+    return str(user.run("ssh", "orangefs", "-n", "compute001", "--", command).stdout)
 
 
 def test_files_are_shared_between_clients(cluster: Any) -> None:
     cluster.ssh("echo written >/pvfs2/file", cluster="orangefs")
     found = on_client(cluster, "cat /pvfs2/file; stat -c %a /pvfs2; findmnt -no FSTYPE /pvfs2")
     assert found.split() == ["written", "1777", "pvfs2"]
+
+
+def test_documented_job_examples_run(cluster: Any) -> None:
+    run_job_examples(
+        "orangefs.md", lambda command, stdin: cluster.ok("ssh", "orangefs", "--", command, stdin=stdin)
+    )
+
+
+def test_batch_jobs_read_and_write_striped_files(cluster: Any) -> None:
+    cluster.ssh("head -c 4M /dev/urandom >/pvfs2/input", cluster="orangefs")
+    cluster.ok("ssh", "orangefs", "--", "sbatch --wait", stdin=JOB)
+    compare = "cd /pvfs2 && cmp input copy.1 && cmp input copy.2 && cat copy.?.out"
+    assert cluster.ssh(compare, cluster="orangefs").split() == ["compute001", "compute001"]
+    for server in ("storage001", "storage002"):
+        stripes = "sudo find /var/lib/orangefs/data -name '*.bstream' -size +1M"
+        assert cluster.ok("ssh", "orangefs", "-n", server, "--", stripes)
 
 
 def test_status_reports_disk_usage(cluster: Any) -> None:
@@ -110,5 +138,5 @@ def test_files_are_available_after_reboot(cluster: Any) -> None:
 
 
 def test_removing_client_keeps_files(cluster: Any) -> None:
-    cluster.ok("remove-node", "--yes", "orangefs", "client001")
+    cluster.ok("remove-node", "--yes", "orangefs", "compute001")
     assert cluster.ssh("cat /pvfs2/file", cluster="orangefs") == "written\n"

@@ -5,10 +5,12 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
 import pytest
 from docker import DockerClient
+from tests.support.docs.blocks import run_job_examples
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.images import mpi_image
 
@@ -107,6 +109,10 @@ def states(cluster: Any) -> dict[str, str]:
 def test_start_reports_that_slurm_provides_pbs(cluster: Any) -> None:
     assert cluster.started.stdout.endswith("Your cluster `torque` is ready!\n")
     assert re.search(r"frontend_groups: .*Slurm", cluster.started.stderr)
+
+
+def test_documented_job_examples_run(cluster: Any) -> None:
+    run_job_examples("pbs.md", partial(on, cluster))
 
 
 @pytest.mark.parametrize("name", JOBS)

@@ -10,6 +10,7 @@ A comment above each block specifies how it is tested::
 | `tour` | Run against a real Slurm cluster, starting with `tour.md` |
 | `end of the tour` | Like `tour`, but run after all other pages |
 | `as in the tour` | Each command must be a prefix of a command in `tour.md` |
+| `job` | Run on a node by the system's end-to-end test, with `run_job_examples` |
 | `file` | Written to the path in the argument, for later blocks on the page |
 | `configuration` | Added to the default configuration and validated |
 | `python` | Run without a cluster, as one program per page |
@@ -25,7 +26,7 @@ An `sh` block contains commands. A `console` block contains `$ ` commands and th
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -36,6 +37,7 @@ CLAIMS = {
     "tour": {"sh", "console"},
     "end of the tour": {"sh", "console"},
     "as in the tour": {"sh"},
+    "job": {"console", "python"},
     "file": {"ini", "yaml", "python", "text", "sh"},
     "configuration": {"ini"},
     "python": {"python"},
@@ -109,6 +111,24 @@ def blocks_of(page: Path) -> list[Block]:
 def claiming(*claims: str, pages: Sequence[Path] = MANUAL) -> list[Block]:
     """Return the blocks with any of these claims, in page order."""
     return [block for page in pages for block in blocks_of(page) if block.claim in claims]
+
+
+def run_job_examples(page: str, ssh: Callable[[str, str], str], python: str = "python3") -> None:
+    """Run the `job` and `file` blocks of a page in ``docs/`` on a node, and check their output.
+
+    Args:
+        page: the page's file name.
+        ssh: takes a shell command and its input, asserts that it succeeds, and returns its stdout.
+        python: the node's interpreter for Python blocks.
+    """
+    for block in claiming("job", "file", pages=[ROOT / "docs" / page]):
+        if block.claim == "file":
+            ssh(f"cat >{block.argument}", block.text)
+        elif block.language == "python":
+            ssh(f"{python} -", block.text)
+        else:
+            for command, expected in block.commands():
+                assert_printed(expected or "", ssh(command, ""), Path.home())
 
 
 def without_varying(text: str, home: Path) -> str:
