@@ -25,13 +25,13 @@ jobs:
             local file="$RUNNER_TEMP/$3" checksum
             curl --fail --location --retry 3 --output "$file" "https://dlcdn.apache.org/$2/$3" ||
               curl --fail --location --retry 3 --output "$file" "https://archive.apache.org/dist/$2/$3"
-            checksum=$(yq ".$1_checksums[\"${!1}\"]" "$roles/$1/vars/main.yml")
+            checksum=$(yq -r ".$1_checksums[\"${!1}\"]" "$roles/$1/vars/main.yml")
             echo "${checksum#*:}  $file" | "${checksum%%:*}sum" --check --strict
             echo "ELASTICLUSTER_TEST_${1^^}=$file" >>"$GITHUB_ENV"
           }
           roles=src/elasticluster/playbooks/roles
-          hadoop=$(yq .hadoop_version "$roles/hadoop/defaults/main.yml")
-          spark=$(yq .spark_version "$roles/spark/defaults/main.yml")
+          hadoop=$(yq -r .hadoop_version "$roles/hadoop/defaults/main.yml")
+          spark=$(yq -r .spark_version "$roles/spark/defaults/main.yml")
           download hadoop "hadoop/common/hadoop-$hadoop" "hadoop-$hadoop.tar.gz"
           download spark "spark/spark-$spark" "spark-$spark-bin-hadoop3.tgz"
       - run: >-
