@@ -269,6 +269,7 @@ class Accounts:
         self.register(name, uid, created=True)
         options = [
             "--create-home" if create_home else "--no-create-home",
+            "--key=HOME_MODE=0700",  # Debian 12 would let everyone read it
             *([] if uid is None else [f"--uid={uid}"]),
             *(["--no-user-group"] if find(grp.getgrnam, name) else []),
         ]
