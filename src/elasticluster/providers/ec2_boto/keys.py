@@ -110,8 +110,8 @@ CLOUD_KEYS: tuple[Key, ...] = (
 )
 
 NODE_KEYS: tuple[Key, ...] = (
-    replace(NETWORK_IDS, check=_check_subnets),
-    ZONE,
+    replace(NETWORK_IDS, help="subnets to spread the instances over", check=_check_subnets),
+    replace(ZONE, help="zone, unless network_ids is set; list several as fallbacks"),
     Key("boot_disk_size", "int", minimum=1, help="boot disk size, in GB"),
     Key("boot_disk_type", "str", help="boot disk volume type, such as gp3", check=_check_disk_type),
     Key("boot_disk_device", "str", help="boot disk device name, such as /dev/sda1"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from elasticluster.config.keys import Key
@@ -172,7 +173,7 @@ CLOUD_KEYS: tuple[Key, ...] = (
         help="whether `pause` shelves instances to release billable host resources, instead of stopping them",
     ),
     ACCESS_RULES,
-    TAGS,
+    replace(TAGS, help="custom server metadata (NAME=VALUE, …), e.g. for cost tracking"),
     Key(
         "build_timeout",
         "int",
