@@ -6,6 +6,7 @@ import contextlib
 import json
 import os
 import socket
+import subprocess
 import tempfile
 import threading
 from collections.abc import Callable, Iterator
@@ -24,6 +25,7 @@ from elasticluster.state.server import GREETING, LEASE
 PING_INTERVAL = LEASE / 6
 
 _TIMEOUT = 30  # seconds for each reply
+_EXIT_TIMEOUT = 5  # seconds
 _LOSS_INTERVAL = 0.2  # seconds
 _MAX_REPLY = 2**27  # bytes
 _MAX_BANNER = 1000  # lines that the login scripts may print
@@ -153,17 +155,19 @@ def open_channel(target: SshTarget) -> Iterator[Channel]:
             start = partial(
                 child, stdin=theirs, stdout=theirs, stderr=errors, env=os.environ | {**ENVIRONMENT}
             )
-            stack.enter_context(start(build_command(target, str(pinned))))
+            ssh = stack.enter_context(start(build_command(target, str(pinned))))
         except OSError as error:
             raise DisconnectedError(f"cannot run ssh: {error.strerror}") from error
         theirs.close()
         ours.settimeout(_TIMEOUT)
-        yield _SocketChannel(ours, stack.enter_context(ours.makefile("rb")), errors)
+        yield _SocketChannel(ssh, ours, stack.enter_context(ours.makefile("rb")), errors)
 
 
 class _SocketChannel:
-    def __init__(self, connection: socket.socket, reader: IO[bytes], errors: IO[bytes]) -> None:
-        self._connection, self._reader, self._errors = connection, reader, errors
+    def __init__(
+        self, ssh: subprocess.Popen[bytes], connection: socket.socket, reader: IO[bytes], errors: IO[bytes]
+    ) -> None:
+        self._ssh, self._connection, self._reader, self._errors = ssh, connection, reader, errors
 
     def send(self, line: bytes) -> None:
         with self._translate_errors():
@@ -173,7 +177,6 @@ class _SocketChannel:
         with self._translate_errors():
             line = self._reader.readline(_MAX_REPLY)
             if line == f"{_FAILED}\n".encode():
-                self._reader.read(1)  # wait for the end, and so for the error message
                 raise BrokenError(
                     f"the autoscaler's software fails: {self._read_last_error() or 'no output'}"
                 )
@@ -191,6 +194,8 @@ class _SocketChannel:
             raise DisconnectedError(self._read_last_error() or "the connection was closed") from error
 
     def _read_last_error(self) -> str:
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            self._ssh.wait(_EXIT_TIMEOUT)  # ssh can close its output before it writes the error
         with contextlib.suppress(OSError, ValueError):
             size = os.fstat(self._errors.fileno()).st_size
             tail = os.pread(self._errors.fileno(), _MAX_MESSAGE, max(size - _MAX_MESSAGE, 0))
