@@ -8,6 +8,12 @@ from tests.clouds.virtual.provider import VirtualMachines
 
 pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
+AFTER = """
+- hosts: compute001
+  gather_facts: false
+  tasks:
+    - ansible.builtin.copy: {content: uploaded, dest: /etc/uploaded, mode: "0644"}
+"""
 CONFIGURATION = """
 [cloud/virtual]
 provider=tests.clouds.virtual.provider:VirtualMachines
@@ -20,6 +26,7 @@ image_user=debian
 provider=ansible
 frontend_groups=nfs_server
 compute_groups=
+after={after}
 
 [cluster/home]
 cloud=virtual
@@ -37,7 +44,9 @@ ssh_to=frontend
 def cluster(new_user, engine, tmp_path_factory, monkeypatch):
     folder = tmp_path_factory.mktemp("machines")
     user = new_user("home")
-    user.configure(CONFIGURATION.format(folder=folder, image=disk(engine.api)))
+    after = user.home / "after.yml"
+    after.write_text(AFTER)
+    user.configure(CONFIGURATION.format(folder=folder, image=disk(engine.api), after=after))
     monkeypatch.setenv("PYTHONPATH", str(Path(__file__).parents[2]))
     try:
         user.ok("start", "home", timeout=1800)
@@ -52,6 +61,7 @@ def test_home_is_shared_and_only_its_server_is_protected_from_removal(cluster):
     cluster.ssh("echo frontend >file", cluster="home")
     append = "stat -fc %T .; cat file; echo worker >>file"
     assert cluster.ok("ssh", "home", "-n", "compute001", "--", append).split() == ["nfs", "frontend"]
+    assert cluster.ok("ssh", "home", "-n", "compute001", "--", "cat /etc/uploaded").strip() == "uploaded"
 
     for option in ("--force", "--no-setup"):
         rejected = cluster.run("remove-node", "--yes", option, "home", "frontend001")

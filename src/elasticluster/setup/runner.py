@@ -301,6 +301,7 @@ def environment(run_dir: Path, settings: Settings, job: SetupJob) -> dict[str, s
     defaults = {
         "ANSIBLE_FORKS": str(max(5, min(usable, _MAX_FORKS))),
         "ANSIBLE_PIPELINING": "True",
+        "ANSIBLE_REMOTE_TEMP": "/var/tmp",  # noqa: S108 - root cannot read ~/.ansible/tmp over NFS
         "ANSIBLE_SSH_RETRIES": "2",
         "ANSIBLE_TIMEOUT": "10",
         "ANSIBLE_DEPRECATION_WARNINGS": "False",
