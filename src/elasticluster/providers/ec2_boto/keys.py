@@ -57,7 +57,7 @@ _TIMEOUT = Key(
     "timeout",
     "int",
     minimum=0,
-    help="seconds to wait for capacity; defaults to `start_timeout` with `spot=yes`, and to 0 otherwise",
+    help="seconds to wait for capacity; with `spot=yes`, 0 or no value means `start_timeout`",
 )
 _IMDS = Key(
     "imdsv2",
