@@ -54,7 +54,7 @@ CLUSTER_KEYS = (
 NODE_KEYS = (
     Key("image_id", "str", required=True, help="image to boot"),
     Key("flavor", "str", required=True, help="instance type"),
-    Key("security_group", "str", default="", help="EC2 or OpenStack security group; created if unset"),
+    Key("security_group", "str", default="", help="security group, if the cloud has them; created if unset"),
     Key("image_user", "str", help="SSH login user; overrides [login/…]"),
     Key("image_userdata", "str", help="shell script run once, as root, after boot"),
 )
@@ -73,7 +73,7 @@ AUTOSCALER_KEYS = (
         help="whether `start` runs the autoscaler as a service; `manual` if unset",
     ),
     Key("autoscaler_identity", "str", help="existing cloud identity for a managed autoscaler"),
-    Key("autoscaler_consent", "bool", help="on OpenStack, accept an identity not confined to this cluster"),
+    Key("autoscaler_consent", "bool", help="accept a cloud identity not confined to this cluster"),
 )
 
 NODE_STORAGE_KEYS = (
