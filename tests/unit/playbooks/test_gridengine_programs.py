@@ -18,6 +18,7 @@ QUEUE = """
 JOB = "<job_list state='running'><JB_job_number>7</JB_job_number><tasks>{task}</tasks></job_list>"
 QCONF = """case $1 in
   -Aq | -Mq) cat "$2" >>done ;;
+  -Ap) tr '\\n' , <"$2" >>environments; echo >>environments ;;
   -Ahgrp) test ! -e stale || { echo 'unable to resolve host "compute001"' >&2; exit 1; } ;;
   -sm) ;;
   -sel) cat hosts ;;
@@ -104,6 +105,12 @@ def test_queue_has_per_worker_resources_and_custom_settings(tmp_path: Path) -> N
         == "mem_free=1000M,virtual_free=1000M,[big001=mem_free=64000M,virtual_free=64000M]"
     )
     assert (settings["h_rt"], settings["rerun"]) == ("24:00:00", "FALSE")
+
+
+def test_overriding_builtin_parallel_environment_keeps_its_other_settings(tmp_path: Path) -> None:
+    configure(tmp_path, parallel_environments={"smp": {"slots": 8}})
+    smp = (tmp_path / "environments").read_text().splitlines()[0].split(",")
+    assert {"pe_name smp", "slots 8", "allocation_rule $pe_slots"} <= {*smp}
 
 
 def test_renaming_queue_removes_workers_from_old_queue(tmp_path: Path) -> None:

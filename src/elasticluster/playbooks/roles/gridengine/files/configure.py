@@ -290,7 +290,8 @@ def main(state: Path) -> None:
     )
     environments = {**PARALLEL_ENVIRONMENTS, **cluster["parallel_environments"]}
     for name, settings in environments.items():
-        wanted = {"pe_name": name, **PE_DEFAULTS, **format_settings(settings)}
+        defaults = {**PE_DEFAULTS, **PARALLEL_ENVIRONMENTS.get(name, {})}
+        wanted = {"pe_name": name, **defaults, **format_settings(settings)}
         ensure_settings(name, "-sp", "-Mp", wanted, add="-Ap")
     # qsub fails if the queue has no instance, so the master stands in with zero slots.
     hosts = workers or [cluster["master"]]
