@@ -299,7 +299,7 @@ def test_dry_run_lists_volumes_and_rejects_one_in_use(unstarted, volumes):
 
 
 @pytest.mark.parametrize("line", ["start lab", "start lab --on-failure stop", "resize lab --add 1:compute"])
-def test_rejected_command_stores_no_template_edit(lab, world, line):
+def test_rejected_command_does_not_apply_template_edits(lab, world, line):
     lab.add("start_timeout=900")
     world.cloud.refused = QuotaError("no cores left")
     lab.reject(line, os.EX_UNAVAILABLE)

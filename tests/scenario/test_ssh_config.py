@@ -114,7 +114,7 @@ def test_cluster_without_addresses_is_an_error(run, stored, snapshot: Snapshot):
     assert result.stderr == snapshot("slurm", "elasticluster start slurm")
 
 
-def test_hint_matches_storage_path_and_cluster_state(run, stored, home, snapshot: Snapshot):
+def test_resume_hint_includes_the_storage_path(run, stored, home, snapshot: Snapshot):
     cluster = stored()
     for node in cluster.get_all_nodes():
         node.record = replace(node.record, instance_id="m", state=NodeState.PAUSED)

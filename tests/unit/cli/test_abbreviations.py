@@ -14,7 +14,7 @@ def parser():
 
 
 @pytest.mark.parametrize(("prefix", "option"), [("--d", "--dry-run"), ("--di", "--discard-data")])
-def test_released_option_takes_precedence(parser, prefix, option):
+def test_abbreviation_prefers_the_older_option(parser, prefix, option):
     assert parser.parse_args([prefix]).option == option
 
 

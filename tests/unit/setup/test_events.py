@@ -99,7 +99,7 @@ def test_group_with_an_unchecked_node_is_not_verified() -> None:
     assert result.failures == {}
 
 
-def test_group_is_verified_if_only_failed_nodes_are_unchecked() -> None:
+def test_failed_node_does_not_leave_its_group_unverified() -> None:
     checks = GOOD | {"slurm_worker": {"compute001": ""}}
     run = read(PLAY, done("compute002", "failed", msg="broken"), end(checks, compute002={"failures": 1}))
     result = run.result(GROUPS, SETTINGS)
