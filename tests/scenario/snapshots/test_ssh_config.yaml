@@ -59,7 +59,7 @@ test_unknown_cluster_and_missing_key_are_errors:
   Restore it from a backup. You can still list and stop the cluster without it.
 
   '
-test_hint_matches_storage_path_and_cluster_state:
+test_resume_hint_includes_the_storage_path:
 - 'Deploying default configuration file to …
 
   Error: Cluster ''slurm'' is paused.
