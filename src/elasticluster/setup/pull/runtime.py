@@ -16,7 +16,8 @@ from elasticluster.setup.installed import ansible_home
 from elasticluster.setup.settings import PLAYBOOKS
 
 _LIBRARIES = ("jinja2", "markupsafe", "packaging", "resolvelib", "yaml")  # all work without their C code
-_UNUSED_RE = re.compile(r"(^|/)(__pycache__|\.git)/|\.(pyc|so|dylib)$")
+_CLUTTER_RE = re.compile(r"(^|/)(__pycache__|\.git)/")
+_COMPILED = (".pyc", ".so", ".dylib")
 
 
 @functools.cache
@@ -38,19 +39,22 @@ def build_runtime() -> bytes:
     }
     jinja = version("jinja2")  # Ansible checks it
     extras = {f"jinja2-{jinja}.dist-info/METADATA": f"Name: Jinja2\nVersion: {jinja}\n", "ansible.cfg": ""}
-    return pack([*_read_files(sources), *((name, text.encode()) for name, text in extras.items())])
+    files = {name: path.read_bytes() for name, path in _list_files(sources) if not name.endswith(_COMPILED)}
+    return pack([*files.items(), *((name, text.encode()) for name, text in extras.items())])
 
 
 def pack_roles(folders: Iterable[Path]) -> bytes:
-    return pack(_read_files({f"roles/{folder.name}": folder for folder in folders}))
+    paths = dict(_list_files({f"roles/{folder.name}": folder for folder in folders}))
+    modes = {name: path.stat().st_mode & 0o777 for name, path in paths.items()}
+    return pack(((name, path.read_bytes()) for name, path in paths.items()), modes)
 
 
-def pack(files: Iterable[tuple[str, bytes]]) -> bytes:
+def pack(files: Iterable[tuple[str, bytes]], modes: Mapping[str, int] | None = None) -> bytes:
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w:gz", compresslevel=6) as archive:
         for name, content in files:
             entry = tarfile.TarInfo(name)
-            entry.size = len(content)
+            entry.size, entry.mode = len(content), (modes or {}).get(name, 0o644)
             archive.addfile(entry, io.BytesIO(content))
     return buffer.getvalue()
 
@@ -62,13 +66,13 @@ def _find_package(name: str) -> Path:
     return Path(spec.origin).parent
 
 
-def _read_files(sources: Mapping[str, Path]) -> Iterator[tuple[str, bytes]]:
-    """Yield the name and content of each file. A source is a file or a directory, under its new name."""
+def _list_files(sources: Mapping[str, Path]) -> Iterator[tuple[str, Path]]:
+    """Yield the name and path of each file. A source is a file or a directory, under its new name."""
     for name, source in sources.items():
         if source.is_file():
-            yield name, source.read_bytes()
+            yield name, source
         for directory, _, files in os.walk(source, followlinks=True):
             for path in (Path(directory, file) for file in files):
                 relative = path.relative_to(source).as_posix()
-                if not _UNUSED_RE.search(relative) and path.is_file():
-                    yield f"{name}/{relative}", path.read_bytes()
+                if not _CLUTTER_RE.search(relative) and path.is_file():
+                    yield f"{name}/{relative}", path
