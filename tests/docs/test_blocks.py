@@ -26,7 +26,7 @@ def name(page: Path) -> str:
     return page.name
 
 
-def test_blocks_are_found() -> None:
+def test_code_blocks_are_found_in_the_docs() -> None:
     assert {block.claim for block in ALL} <= set(CLAIMS), "see tests/support/docs/blocks.py"
     assert len(ALL) > 30
 

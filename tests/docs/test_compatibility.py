@@ -96,7 +96,7 @@ def later(heading: str) -> set[str]:
     return set(names_below(heading, [row for row in rows() if row.verdict.startswith("later")]))
 
 
-def test_every_promise_and_ruling_has_its_row() -> None:
+def test_compatibility_tables_list_every_numbered_item_in_order() -> None:
     numbers = [row.names[0] for row in rows() if re.match(r"\d+\. ", row.heading)]
     assert numbers == [
         *(str(number) for number in range(1, PROMISES + 1)),
@@ -104,7 +104,7 @@ def test_every_promise_and_ruling_has_its_row() -> None:
     ]
 
 
-def test_every_row_has_one_verdict() -> None:
+def test_every_table_row_has_a_valid_compatibility_status() -> None:
     assert [str(row) for row in rows() if not VERDICT_RE.fullmatch(row.verdict)] == []
 
 

@@ -81,9 +81,9 @@ def test_quoted_message_exists_in_source(place: str, line: str) -> None:
         "The key is bad: nobody in the world accepts it, is protected by a passphrase, and x.",
     ],
 )
-def test_lookalike_message_does_not_match_source(line: str) -> None:
+def test_similar_but_different_message_is_not_found_in_source(line: str) -> None:
     assert not matches_source(line)
 
 
-def test_enough_quoted_messages_are_found() -> None:
+def test_docs_scan_finds_a_minimum_number_of_quoted_messages() -> None:
     assert len(QUOTED) > ENOUGH

@@ -59,7 +59,7 @@ def test_programs_pass_strict_type_checking(tmp_path):
 
 @pytest.mark.e2e
 @pytest.mark.parametrize("slow", [False, pytest.param(True, marks=pytest.mark.full)])
-def test_first_program_runs(reader, slow):
+def test_first_example_program_runs_successfully(reader, slow):
     deploy_default(reader.home / ".elasticluster/config")
     with closing(docker.from_env()) as engine:  # the quick start covers installing packages
         reader.configure("image", f"[cluster/slurm]\nimage_id={mpi_image(engine.api)}\n")
@@ -79,5 +79,5 @@ def test_first_program_runs(reader, slow):
 @pytest.mark.e2e
 @pytest.mark.full
 @pytest.mark.parametrize("block", OTHERS, ids=str)
-def test_other_programs_run(reader, block):
+def test_remaining_example_programs_run_successfully(reader, block):
     assert "compute00" in reader.execute([block])

@@ -38,7 +38,7 @@ def cluster_reader(tour_reader: Reader) -> Reader:
 
 
 @pytest.mark.parametrize("block", claiming("as in the tour"), ids=str)
-def test_short_version_commands_appear_in_the_tour(block: Block) -> None:
+def test_commands_in_the_tour_summary_appear_in_the_full_tour(block: Block) -> None:
     typed = commands_of_the_tour()
     for line in block.text.splitlines():
         command = line.partition("#")[0].strip()
@@ -52,7 +52,7 @@ def test_tour_produces_expected_result(cluster_reader: Reader) -> None:
 
 @pytest.mark.e2e
 @pytest.mark.parametrize("page", OTHERS, ids=lambda page: page.name)
-def test_commands_from_other_pages_run(cluster_reader: Reader, page: Path) -> None:
+def test_commands_from_other_pages_succeed_on_the_tour_cluster(cluster_reader: Reader, page: Path) -> None:
     for block in claiming("tour", "file", pages=[page]):
         cluster_reader.follow(block)
 

@@ -29,7 +29,7 @@ def scale(site, nodes, jobs=(), after=60):
     return [node.name for node in site.world.records()["a"].of_kind("compute")]
 
 
-def test_released_service_file_is_interpreted_the_same(site):
+def test_service_yml_from_an_earlier_release_keeps_its_meaning(site):
     site.world.config["setup/test"] |= {"frontend_groups": "toy", "compute_groups": "toy_client"}
     site.ok("start a")
     assert site.world.records()["a"].secrets["toy_password"]
@@ -70,13 +70,13 @@ def test_status_script_output_is_reported(site):
         ({"kinds": ["other"]}, 0),
     ],
 )
-def test_demand_script_adds_workers_for_its_jobs(site, job, workers):
+def test_workers_are_added_for_jobs_reported_by_the_demand_script(site, job, workers):
     site.world.config["cluster/a"] |= {"compute_nodes": 0, "compute_nodes_max": 4}
     site.ok("start a")
     assert len(scale(site, {}, [{"id": "17", **job}])) == workers
 
 
-def test_demand_script_closes_only_the_idle_worker(site):
+def test_autoscaler_drains_and_removes_only_the_idle_worker(site):
     site.world.config["cluster/a"] |= {"compute_nodes": 0, "compute_nodes_max": 3}
     site.ok("start a")
     scale(site, {}, [{"id": "17", "nodes": 3}])

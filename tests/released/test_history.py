@@ -7,7 +7,7 @@ from tests.simulation.world import create_world
 from tests.support.paths import RELEASED
 
 
-def test_stopped_cluster_history_has_events_evidence_and_usage(tmp_path):
+def test_logs_and_usage_commands_read_history_from_an_earlier_release(tmp_path):
     with create_world("fake", tmp_path) as world:
         shutil.copytree(
             RELEASED / "d9621d3a/history", world.storage() / ".history", copy_function=shutil.copyfile

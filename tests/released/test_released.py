@@ -69,7 +69,7 @@ def parse_features(lines: Iterable[str]) -> set[tuple[str, str]]:
 
 @pytest.mark.parametrize("release", RELEASES[1:])
 @pytest.mark.parametrize("name", INVENTORIES)
-def test_nothing_released_is_missing(name: str, release: str) -> None:
+def test_features_from_earlier_releases_still_exist(name: str, release: str) -> None:
     released = parse_features((RELEASED / release / name).read_text().splitlines())
     assert sorted(released - parse_features(INVENTORIES[name]())) == []
 

@@ -64,7 +64,7 @@ def test_elastic_cluster_keeps_its_nodes_limits_cost_and_history(site, elastic):
     assert elastic["record"]["cluster"]["secrets"].items() <= site.world.records()["a"].secrets.items()
 
 
-def test_elastic_cluster_scales_within_bounds_after_stored_backoff(site, elastic):
+def test_elastic_cluster_resumes_scaling_after_its_stored_backoff_expires(site, elastic):
     scheduler = site.world.nodes.schedulers["a"]
     scheduler.submit(5)
     assert scale(site, after=1) == ["compute001"]
@@ -79,7 +79,7 @@ def test_elastic_cluster_scales_within_bounds_after_stored_backoff(site, elastic
     assert not site.instances
 
 
-def test_growth_brings_the_budget_deadline_forward_on_old_and_new_nodes(site, elastic):
+def test_adding_nodes_moves_the_budget_deadline_earlier_on_all_nodes(site, elastic):
     site.world.nodes.schedulers["a"].submit(2)
     new = scale(site, after=60)[-1]
     spent = elastic["status"]["cost"]["spent"] + 4 * 60 / HOUR
@@ -91,7 +91,7 @@ def test_growth_brings_the_budget_deadline_forward_on_old_and_new_nodes(site, el
         assert_powers_off_at(site, name, deadline)
 
 
-def test_shrinking_postpones_deadline_on_node_with_legacy_timer(site, elastic):
+def test_removing_a_node_postpones_the_legacy_power_off_timer(site, elastic):
     site.ok("remove-node a compute001 --yes --force")
     deadline = int(site.json("status a")["limits"]["budget_deadline"])
     assert deadline > elastic["status"]["limits"]["budget_deadline"] + HOUR
@@ -109,7 +109,7 @@ def test_paused_cluster_resumes_and_is_charged_only_for_uptime(site):
         assert_powers_off_at(site, name, int(status["limits"]["budget_deadline"]))
 
 
-def test_detached_run_is_finished_and_fetched(site):
+def test_attaching_to_a_detached_run_fetches_its_results_and_cleans_up(site):
     site.use_custom_role()
     sample = site.restore(SAMPLES / "run.yaml")
     (run,) = sample["record"]["cluster"]["extra"]["runs"]
@@ -152,7 +152,7 @@ def test_claimed_hosts_are_rejected_for_another_cluster(site):
 
 
 @pytest.mark.full
-def test_host_backup_stays_restorable_after_new_setup(site):
+def test_hosts_can_still_be_restored_after_setup_is_rerun(site):
     sample = site.restore(SAMPLES / "hosts.yaml")
     site.ok("setup a --yes")
     site.machine("beta").output("/var/lib/elasticluster-host/release")

@@ -56,7 +56,7 @@ def hold_lock(place, name, release="earlier"):
 
 
 @pytest.mark.parametrize("name", ["elastic", "paused", "run", "hosts"])
-def test_engine_state_moves_from_extra_to_fields(name):
+def test_upgrade_moves_engine_state_from_the_extra_dict_to_record_fields(name):
     document = read_document(name)
     record = codec.decode(document, name)
     moved = document["cluster"]["extra"].keys() & ENGINE_KEYS
@@ -72,7 +72,7 @@ def test_engine_state_moves_from_extra_to_fields(name):
     ("commit", "added"),
     [("d9621d3a", [*ENGINE_KEYS]), ("1d0934b0", ["autoscaler", "stored_on", "node_storage", "open_ports"])],
 )
-def test_later_record_versions_load_without_data_loss(commit, added):
+def test_records_from_previous_releases_load_without_data_loss(commit, added):
     def is_contained(then, now):
         if isinstance(then, dict):
             return all(is_contained(value, now[key]) for key, value in then.items())
@@ -85,7 +85,7 @@ def test_later_record_versions_load_without_data_loss(commit, added):
     assert is_contained(document["cluster"], codec.encode(codec.decode(document, "sample"))["cluster"])
 
 
-def test_metadata_named_like_engine_state_stays_in_extra():
+def test_user_metadata_with_reserved_key_names_stays_in_the_extra_dict():
     document = read_document("elastic")
     document["cluster"]["extra"] = ENGINE_KEYS
     assert codec.decode(document, "elastic").extra == ENGINE_KEYS
@@ -131,7 +131,7 @@ def stored(request, tmp_path):
     return store, url, record
 
 
-def test_record_is_not_upgraded_while_legacy_run_client_is_attached(stored):
+def test_record_is_not_upgraded_while_an_old_client_is_attached_to_a_run(stored):
     store, place, record = stored
     lock = f"{record.uuid}.{record.runs[0].name[-10:]}"
     with hold_lock(place, lock), pytest.raises(ClusterLocked, match="run --attach"):

@@ -18,7 +18,9 @@ def get_default_name(role: str) -> str:
     return NAMES[role].format(defaults[f"{role}_version"])
 
 
-def test_variable_selects_the_archive(role: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_environment_variable_selects_the_archive(
+    role: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     archive = tmp_path / get_default_name(role)
     archive.touch()
     monkeypatch.chdir(tmp_path)
@@ -26,7 +28,9 @@ def test_variable_selects_the_archive(role: str, tmp_path: Path, monkeypatch: py
     assert getattr(archives, role)() == archive
 
 
-def test_assembled_archive_is_the_default(role: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_locally_built_archive_is_used_by_default(
+    role: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.delenv(f"ELASTICLUSTER_TEST_{role.upper()}", raising=False)
     monkeypatch.setattr(archives, "CACHE", tmp_path)
     monkeypatch.setattr(archives, f"_fill_{role}", Path.mkdir)

@@ -254,7 +254,7 @@ def test_cluster_imported_without_secrets_is_not_ready(source: Place, target: Pl
     assert not target.store.load("slurm").ready
 
 
-def test_key_given_on_import_is_used_in_place(source: Place, target: Place) -> None:
+def test_key_file_passed_to_import_is_used_without_being_copied(source: Place, target: Place) -> None:
     key = target.path / "mine"
     for end in ("", ".pub"):
         shutil.copy(source.storage / f"slurm.key{end}", f"{key}{end}")
@@ -281,7 +281,7 @@ def with_named_key(source: Place) -> Path:
     return key
 
 
-def test_configured_key_is_copied_and_its_paths_updated(source: Place, target: Place) -> None:
+def test_import_copies_the_configured_key_into_the_storage_directory(source: Place, target: Place) -> None:
     key = with_named_key(source)
     transfer(source, target, keys=True)
     login = target.store.load("slurm").login
@@ -395,7 +395,7 @@ def test_cloud_password_is_restored_only_for_the_same_endpoint(
 
 
 @pytest.mark.usefixtures("add_cloud_password")
-def test_forged_omission_list_cannot_read_local_settings(source: Place, target: Place) -> None:
+def test_forged_archive_cannot_pull_in_local_settings_on_import(source: Place, target: Place) -> None:
     (target.path / "config").write_text(SECTION)
     file, archive = export_cluster(source.creator, "slurm", str(source.path / "out"))
     file.write_bytes(write(replace(archive, left_out=("cloud.token_name", "cloud.url")), b""))

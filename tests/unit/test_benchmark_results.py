@@ -35,7 +35,7 @@ def test_rerun_replaces_the_saved_result(measurement, tmp_path):
     assert json.loads(saved.read_text())["seconds"] == 2
 
 
-def test_result_from_a_loaded_host_is_not_saved(measurement, tmp_path, monkeypatch, capsys):
+def test_result_is_not_saved_if_the_host_load_is_high(measurement, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr(os, "getloadavg", lambda: (999, 0, 0))
     result = measurement["context"](engine=False)
     assert "999" in capsys.readouterr().err

@@ -99,6 +99,6 @@ def test_every_exemption_is_needed():
         ("a.sh", "true # like Slurm", False),
     ],
 )
-def test_scan_checks_code_but_ignores_prose(tmp_path, name, text, found):
+def test_name_scan_ignores_prose_but_not_code(tmp_path, name, text, found):
     (tmp_path / name).write_text(text)
     assert bool(find_names(tmp_path / name)) == found

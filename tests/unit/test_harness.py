@@ -57,7 +57,7 @@ def run_pytest(tmp_path: Path):
         ("tests/unit/test_a.py", "quick variant"),
     ],
 )
-def test_arguments_select_tests(run_pytest, arguments: str, expected: str) -> None:
+def test_command_line_arguments_select_the_expected_tests(run_pytest, arguments: str, expected: str) -> None:
     done = run_pytest(arguments)
     assert done.returncode == 0, done.stdout + done.stderr
     assert sorted(re.findall(r"::test_(\S+)", done.stdout)) == expected.split()
@@ -102,7 +102,9 @@ def test_selection_tables_refer_to_existing_tests() -> None:
         ("unit/test_new.py", "pytest.mark.integration", "Remove its `integration` marker"),
     ],
 )
-def test_level_that_does_not_run_the_group_is_rejected(run_pytest, tmp_path, name, marks, remedy) -> None:
+def test_level_marker_that_is_invalid_for_the_test_group_is_rejected(
+    run_pytest, tmp_path, name, marks, remedy
+) -> None:
     (tmp_path / "tests" / name).write_text(f"import pytest\npytestmark = {marks}\ndef test_new(): pass\n")
     done = run_pytest("")
     assert done.returncode == pytest.ExitCode.USAGE_ERROR
@@ -135,5 +137,5 @@ def test_workflow_has_a_job_for_every_integration_group() -> None:
     assert jobs["integration"]["strategy"]["matrix"]["group"] == levels.list_groups("integration")
 
 
-def test_run_that_skips_every_test_fails(run_pytest) -> None:
+def test_pytest_fails_if_every_test_is_skipped(run_pytest) -> None:
     assert run_pytest("tests/e2e --without=docker", "").returncode == pytest.ExitCode.NO_TESTS_COLLECTED

@@ -27,7 +27,7 @@ def test_volume_error_identifies_the_invalid_field(text, field):
         VolumeSpec.parse(text)
 
 
-def test_updating_one_node_does_not_visit_the_others():
+def test_updating_one_node_does_not_iterate_over_all_nodes():
     reads = []
 
     class CountingNode(NodeRecord):

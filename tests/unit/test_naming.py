@@ -68,7 +68,7 @@ def test_object_name_is_valid_on_every_cloud(name: str, one: str, other: str) ->
         ("slurm", "a--b001", "slurm-1a2b3c4d-a-b001-63731538"),
     ],
 )
-def test_object_name_is_stable_and_hashes_only_lossy_parts(cluster: str, suffix: str, made: str) -> None:
+def test_object_name_includes_a_hash_if_its_suffix_is_shortened(cluster: str, suffix: str, made: str) -> None:
     assert object_name(cluster, UUID, suffix) == made
 
 

@@ -32,7 +32,7 @@ def test_result_file_records_every_outcome(tmp_path: Path) -> None:
     }
 
 
-def test_second_run_keeps_the_first_result(tmp_path: Path) -> None:
+def test_second_run_does_not_overwrite_the_first_result(tmp_path: Path) -> None:
     for case in (FAILED, PASSED):
         subprocess.run([RECORD, write_report(tmp_path, case), tmp_path / "results"], check=True)
     results = sorted((tmp_path / "results").iterdir())

@@ -65,7 +65,7 @@ def test_package_is_installed_without_starting_its_service(policy: Path) -> None
 
 
 @pytest.mark.requires("linux")
-def test_failed_installation_leaves_no_policy_behind(policy: Path) -> None:
+def test_failed_installation_removes_the_temporary_policy_file(policy: Path) -> None:
     assert install_idle(policy, status=100) == 100
     assert left(policy) == {"policy-rc.d.said": "101\n"}
 
@@ -83,7 +83,7 @@ def test_existing_policy_file_is_preserved(policy: Path) -> None:
     }
 
 
-def test_objects_of_selects_only_the_given_cluster() -> None:
+def test_docker_objects_are_filtered_by_cluster_uuid_name_or_owner() -> None:
     rows = {
         "by uuid": "container\t1\t/slurm-x\tabcdef12-3\tme@here/1",
         "by name": "network\t2\tslurm-abcdef12\t-\t-",
@@ -124,7 +124,7 @@ def find_residue(directory: Path, timeout: int = 0) -> tuple[int, str]:
 
 
 @pytest.mark.requires("linux")
-def test_residue_is_reported_only_for_the_run_that_left_it(tmp_path: Path) -> None:
+def test_leftovers_are_reported_only_for_the_test_run_that_created_them(tmp_path: Path) -> None:
     clean, dirty = tmp_path / "run", tmp_path / "run2"
     clean.mkdir()
     (dirty / "ec-abc_efg8").mkdir(parents=True)
@@ -139,7 +139,7 @@ def test_residue_is_reported_only_for_the_run_that_left_it(tmp_path: Path) -> No
     assert f"process {process.pid} " in listed
 
 
-def test_residue_waits_for_background_cleanup(tmp_path: Path) -> None:
+def test_check_for_leftovers_waits_for_background_cleanup(tmp_path: Path) -> None:
     (tmp_path / "ec-passing").mkdir()
     Timer(0.5, (tmp_path / "ec-passing").rmdir).start()
     assert find_residue(tmp_path, timeout=120) == (0, "")

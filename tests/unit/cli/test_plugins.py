@@ -83,7 +83,9 @@ def test_help_lists_plugin_commands(install: Install, capsys: pytest.CaptureFixt
     assert output.err == ""
 
 
-def test_command_without_func_is_executed(install: Install, capsys: pytest.CaptureFixture[str]) -> None:
+def test_plugin_command_runs_even_if_its_parser_sets_no_func_default(
+    install: Install, capsys: pytest.CaptureFixture[str]
+) -> None:
     install(GOOD.replace("        parser.set_defaults(func=self.execute)\n", ""), good="odd_commands:Good")
     assert main(["good", "0"]) == 0
     assert capsys.readouterr().out == "good 0 None\n"

@@ -54,7 +54,9 @@ def recovery_hint(storage):
     return recovery_hint
 
 
-def test_start_hint_suggests_rerunning_or_stopping(recovery_hint, cluster, snapshot: Snapshot):
+def test_hint_for_the_start_command_suggests_rerunning_or_stopping(
+    recovery_hint, cluster, snapshot: Snapshot
+):
     assert recovery_hint(Start) == snapshot(
         "elasticluster start slurm --name mine", "elasticluster stop mine"
     )
@@ -62,7 +64,7 @@ def test_start_hint_suggests_rerunning_or_stopping(recovery_hint, cluster, snaps
     assert recovery_hint(Start) == snapshot()
 
 
-def test_stop_hint_suggests_rerunning_once_stop_has_begun(recovery_hint, cluster, snapshot: Snapshot):
+def test_hint_suggests_rerunning_a_partly_completed_stop_command(recovery_hint, cluster, snapshot: Snapshot):
     assert recovery_hint(Stop) == snapshot()
     assert recovery_hint(Stop, _started=True).endswith("elasticluster stop mine")
     cluster.repository.delete(cluster)
@@ -94,7 +96,9 @@ def test_remove_node_hint_lists_the_pending_nodes(recovery_hint, cluster, snapsh
     assert recovery_hint(RemoveNode, _leaving={"compute009": ""}) == "Removed: compute009."
 
 
-def test_resize_hint_covers_added_and_removed_nodes(recovery_hint, cluster, snapshot: Snapshot):
+def test_resize_hint_explains_how_to_finish_adding_and_removing_nodes(
+    recovery_hint, cluster, snapshot: Snapshot
+):
     assert recovery_hint(Resize) == snapshot()
     assert recovery_hint(Resize, _new_nodes=["compute002"]) == snapshot("elasticluster start slurm")
     assert recovery_hint(Resize, _new_nodes=["compute003"]) == snapshot()

@@ -46,7 +46,7 @@ CLUSTER = ClusterRecord(
 )
 
 
-def test_cluster_list_layout():
+def test_cluster_list_has_the_expected_layout():
     assert render.format_cluster_list([CLUSTER]) == (
         "\n"
         "The following clusters have been started.\n"
@@ -62,7 +62,7 @@ def test_cluster_list_layout():
     )
 
 
-def test_cluster_summary_layout():
+def test_cluster_summary_has_the_expected_layout():
     assert render.format_summary(CLUSTER, "frontend001") == (
         "\n"
         "Cluster name:     slurm\n"
@@ -81,7 +81,7 @@ def test_cluster_summary_layout():
     )
 
 
-def test_node_list_layout():
+def test_node_list_has_the_expected_layout():
     assert render.format_node_list(CLUSTER) == (
         "frontend nodes:\n"
         "\n"
@@ -113,7 +113,7 @@ def test_node_list_marks_paused_and_leaving_nodes():
         assert f"    instance flavor: m1.small\n    state: {state}\n\n" in render.format_node_list(cluster)
 
 
-def test_node_list_works_with_the_documented_shell_idiom():
+def test_node_names_can_be_extracted_from_the_node_list_as_documented():
     lines = [line for line in render.format_node_list(CLUSTER).splitlines() if "  -" in line]
     assert [line.split("-")[1].strip() for line in lines] == ["frontend001", "compute001", "compute002"]
 
@@ -122,7 +122,7 @@ def test_node_list_omits_empty_node_kinds():
     assert "gpu" not in render.format_node_list(replace(CLUSTER, kinds=(*CLUSTER.kinds, "gpu")))
 
 
-def test_template_list_layout():
+def test_template_list_has_the_expected_layout():
     found = [TemplateSummary(name="slurm", cloud="local", counts={"frontend": 1, "compute": 2})]
     assert render.format_template_list(found, []) == (
         "1 cluster templates found.\n\n"
@@ -136,7 +136,7 @@ def report(verdict, **fields):
     return Report(cluster=CLUSTER, verdict=verdict, **fields)
 
 
-def test_verdict_message_layout():
+def test_each_readiness_outcome_has_the_expected_message():
     lost = {"compute002": Failure(layer=Layer.REFUSED, message="10.0.0.2:22 refused")}
     assert render.format_verdict(report(Verdict.READY)) == "Your cluster `slurm` is ready!"
     assert render.format_verdict(report(Verdict.PARTLY_READY, lost=lost)) == (
@@ -161,7 +161,7 @@ def test_evidence_is_shown_only_when_available():
     )
 
 
-def test_start_dry_run_layout(snapshot: Snapshot):
+def test_dry_run_of_start_lists_new_and_existing_nodes(snapshot: Snapshot):
     machine = Instance(
         id="i-1",
         state=InstanceState.RUNNING,
@@ -173,13 +173,13 @@ def test_start_dry_run_layout(snapshot: Snapshot):
     )
 
 
-def test_stop_dry_run_layout(snapshot: Snapshot):
+def test_dry_run_of_stop_lists_the_instances_to_destroy(snapshot: Snapshot):
     assert render.format_stop_plan(CLUSTER, StopPlan(instances=("i-0000299f", "i-7"))) == snapshot(
         "slurm", "local", "frontend001", "i-0000299f", "i-7"
     )
 
 
-def test_resize_dry_run_layout(snapshot: Snapshot):
+def test_dry_run_of_resize_lists_the_nodes_to_add_and_remove(snapshot: Snapshot):
     plan = render.format_resize_plan(
         CLUSTER, {"compute": COMPUTE}, {"compute": 1}, {"frontend001": "job 17", "compute002": ""}
     )

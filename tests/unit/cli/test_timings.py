@@ -55,7 +55,7 @@ def format_lines(trace, width=80):
     return timings.text(trace, width).splitlines()
 
 
-def test_text_report_layout(small):
+def test_text_report_has_the_expected_layout(small):
     when = datetime.fromtimestamp(1700000000).astimezone().isoformat(" ")
     assert timings.text(small, 80) == "\n".join(
         [
@@ -168,7 +168,7 @@ def test_only_slowest_and_unfinished_tasks_get_a_bar(small):
         ("start_instance", "start_instance"),
     ],
 )
-def test_calls_have_readable_labels_but_keep_their_json_names(small, name, label):
+def test_cloud_calls_have_readable_labels_in_text_and_raw_names_in_json(small, name, label):
     trace = replace(small, calls=[Call(name, 0.0, 1.0, failed=False)])
     assert format_lines(trace)[-3].startswith(f"{label}  ")
     assert list(timings.data(trace)["calls_by_verb"]) == [name]

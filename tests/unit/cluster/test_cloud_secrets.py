@@ -142,7 +142,7 @@ def test_endpoint_from_the_environment_is_stored(
     assert reason(loaded) == snapshot("password")
 
 
-def test_changed_password_is_reloaded_with_its_account(config: Path) -> None:
+def test_changed_account_and_password_are_reloaded_together(config: Path) -> None:
     save_cluster(config)
     config.write_text(SECTION.replace("account=me", "account=you").replace("hunter22", "changed1") + REST)
     assert login(creator_of(config).load_cluster("slurm")) == {"account": "you", "password": "changed1"}
@@ -210,7 +210,7 @@ def test_secret_passed_through_the_api_is_stored(tmp_path: Path) -> None:
     }
 
 
-def test_api_provider_reloads_its_secret_from_the_environment(
+def test_provider_created_in_python_reloads_its_secret_from_the_environment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.setenv("SECRETIVE_PASSWORD", "hunter22")
@@ -238,7 +238,7 @@ def test_imported_archive_cannot_access_environment_secrets(
     assert login(imported) == {"account": None, "password": None}
 
 
-def test_changed_secret_is_not_a_template_difference(config: Path) -> None:
+def test_changing_a_secret_is_not_reported_as_a_template_change(config: Path) -> None:
     save_cluster(config)
     config.write_text(SECTION.replace("hunter22", "changed1") + REST)
     creator = creator_of(config)
@@ -304,7 +304,7 @@ def test_different_profiles_are_treated_as_different_accounts() -> None:
     assert cloud_account(here) != cloud_account(there)
 
 
-def test_stripping_keeps_secrets_passed_through_the_api() -> None:
+def test_secrets_passed_through_the_api_are_not_stripped() -> None:
     cloud = ComponentRef(type="secretive:Cloud", args={"password": "hunter22"})
     assert strip_cloud_secrets(cloud) == cloud
     assert strip_cloud_secrets(replace(cloud, section="mine")).args == {"password": None}

@@ -429,7 +429,7 @@ def test_in_memory_store_warns_about_running_instances(caplog, snapshot: Snapsho
     assert caplog.text == snapshot("c", "1")
 
 
-def test_ssh_to_empty_kind_falls_back_to_the_default_node(cluster):
+def test_ssh_target_is_the_frontend_if_the_requested_kind_has_no_nodes(cluster):
     cluster.nodes["gpu"] = []
     assert cluster.get_ssh_to_node("gpu").name == "frontend001"
 
@@ -466,7 +466,7 @@ def test_naming_policy_is_available_at_its_documented_location():
     assert NodeNamingPolicy().new("foo") == "foo001"
 
 
-def test_add_specified_returns_the_actual_node_names():
+def test_adding_nodes_from_a_spec_returns_their_lowercase_names():
     cluster = Cluster("c", cloud_provider=Cloud(), setup_provider=Setup())
     spec = NodeSpec(kind="Big-Mem", image_id="i", image_user="u", flavor="f")
     names = cluster.add_specified(spec, 2)

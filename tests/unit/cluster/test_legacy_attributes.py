@@ -33,7 +33,7 @@ def test_memory_repository_returns_the_saved_object_without_unsaved_edits(bound)
 
 
 @pytest.mark.parametrize("error", [ValueError, ConfigurationError])
-def test_unknown_storage_type_error_matches_both_exception_types(tmp_path, error):
+def test_unknown_storage_type_can_be_caught_as_either_exception_type(tmp_path, error):
     with pytest.raises(error, match="xml"):
         MultiDiskRepository(str(tmp_path), "xml")
 

@@ -125,7 +125,7 @@ def test_reader_returns_templates_with_their_referenced_sections(config):
     assert make_creator(config).cluster_conf == READ
 
 
-def test_dict_from_file_with_defaults_creates_the_same_cluster(tmp_path):
+def test_moving_keys_to_the_default_section_does_not_change_the_cluster(tmp_path):
     """What the defaults say for one sort of section does not get into those of another."""
     as_it_was, path = tmp_path / "as it was", tmp_path / "config"
     as_it_was.write_text(FILE)

@@ -160,7 +160,7 @@ def test_node_accepts_image_as_keyword_or_positional_argument():
     assert Node(*names, "debian-13", "f").image_id == "debian-13"
 
 
-def test_paused_nodes_contains_the_data_needed_to_resume():
+def test_paused_nodes_attribute_holds_the_instance_id_of_each_paused_node():
     cluster = new_cluster(Cloud())
     assert cluster.paused_nodes == {}
     cluster.launch(["compute001", "compute002"])
@@ -212,7 +212,7 @@ def test_nodes_with_equal_attributes_are_distinct():
     assert len({first, second}) == 2
 
 
-def test_tight_polling_loop_makes_only_two_list_calls():
+def test_polling_nodes_in_a_tight_loop_lists_instances_only_twice():
     """As in the documented sample: one listing finds them running, one reads their addresses."""
     cloud = Cloud()
     cluster = new_cluster(cloud, count=20)
@@ -287,7 +287,7 @@ def test_failed_start_keeps_or_destroys_instances_as_configured(start_failure, l
     assert len(cloud.list_instances()) == left
 
 
-def test_start_failure_must_be_keep_or_stop(snapshot: Snapshot):
+def test_start_failure_setting_accepts_only_keep_or_stop(snapshot: Snapshot):
     assert Cluster("c").start_failure == "keep"
     with pytest.raises(ConfigurationError) as caught:
         Cluster("c", start_failure="destroy")
@@ -321,7 +321,7 @@ def test_start_respects_max_concurrent_requests(requests, most):
     assert cloud.peak == most
 
 
-def test_setup_provider_accepts_both_legacy_seventh_arguments():
+def test_seventh_setup_provider_argument_may_be_a_path_or_a_boolean():
     groups = {"compute": ["slurm_worker"]}
     first_six = (groups, None, None, None, True, "root")
     assert AnsibleSetupProvider(*first_six, "/modules")._settings.library == "/modules"
@@ -355,7 +355,7 @@ with JsonRepository(sys.argv[1]).store.lock("slurm"):
 """
 
 
-def test_is_alive_works_while_another_process_holds_the_lock(tmp_path):
+def test_node_is_reported_alive_while_another_process_holds_the_lock(tmp_path):
     cluster = new_cluster(Cloud(), count=1, repository=JsonRepository(str(tmp_path)))
     (node,) = cluster.get_all_nodes()
     node.start()

@@ -178,7 +178,7 @@ def test_removed_node_can_be_added_back(cluster, cloud):
 
 
 @pytest.mark.parametrize("verb", ["start", "pause"])
-def test_removed_node_can_only_be_stopped(cluster, verb, snapshot: Snapshot):
+def test_removed_node_rejects_operations_other_than_stop(cluster, verb, snapshot: Snapshot):
     node = cluster.nodes["compute"].pop()
     with pytest.raises(NodeNotFound) as caught:
         getattr(node, verb)()

@@ -36,7 +36,7 @@ def upload(directory=".", *, exclude=(), results="results/a-run-000000"):
     return files, "\n".join(event.text for event in events)
 
 
-def test_only_earlier_run_results_are_excluded():
+def test_upload_skips_results_of_earlier_runs_but_not_neighboring_files():
     earlier = f"results/{generate_name('slurm')}"
     create("results/step1.txt", f"{earlier}/model")
     files, messages = upload()
@@ -47,7 +47,7 @@ def test_only_earlier_run_results_are_excluded():
 
 
 @pytest.mark.parametrize("results", [".", "data", "data/raw", ".."])
-def test_results_directory_does_not_hide_input_files(results):
+def test_input_files_inside_the_results_directory_are_still_uploaded(results):
     create("data/raw/x")
     files, messages = upload(results=results)
     assert files == {"data/raw/x"}
@@ -74,20 +74,20 @@ def test_empty_upload_and_unused_pattern_are_reported():
     assert "nothing: .evn" in messages
 
 
-def test_exclude_requires_upload():
+def test_exclude_option_is_rejected_without_the_upload_option():
     with pytest.raises(UsageError, match="--upload"):
         upload("", exclude=["*.tmp"])
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
-def test_option_and_deeper_ignore_files_take_precedence(encoding):
+def test_exclude_option_and_nested_ignore_files_override_top_level_rules(encoding):
     create("é.log", "a.tmp", "b.tmp", "sub/c.tmp", "sub/d.log")
     Path(IGNORE_FILE).write_text("*.log\n# comment\n\n*.tmp\n", encoding, newline="\r\n")
     Path("sub", IGNORE_FILE).write_text("!c.tmp")
     assert upload(exclude=["!a.tmp"])[0] == {"a.tmp", "sub/c.tmp", f"sub/{IGNORE_FILE}"}
 
 
-def test_ignore_file_in_cwd_applies_unless_it_excludes_the_upload():
+def test_ignore_file_in_cwd_applies_unless_it_matches_the_upload_directory():
     create("src/a.pyc", "src/a.py", "data/b.pyc")
     Path(IGNORE_FILE).write_text("*.pyc\ndata/\n")
     assert (upload("src")[0], upload("data")[0]) == ({"a.py"}, {"b.pyc"})

@@ -22,7 +22,7 @@ def load(tmp_path):
     return load
 
 
-def test_only_the_autoscaling_template_is_managed(load):
+def test_only_the_autoscaling_template_has_a_managed_autoscaler(load):
     creator = load("")
     names = creator.configuration.template_names()
     assert [name for name in names if creator.load_template(name).to_record().autoscaler] == ["autoscaling"]
@@ -62,17 +62,17 @@ def test_invalid_setting_is_reported_with_its_line(load, template, line, mention
     ("provider", "key"),
     [("google\ngce_project_id=p", "autoscaler_identity"), ("openstack", "autoscaler_consent")],
 )
-def test_check_reports_the_key_required_by_the_cloud(load, provider, key):
+def test_missing_cloud_specific_autoscaler_key_is_reported(load, provider, key):
     problems = load(f"[cloud/local]\nprovider={provider}").problems("autoscaling")
     assert [problem.key for problem in problems if key in problem.message] == ["autoscaler"]
 
 
-def test_identity_without_a_managed_autoscaler_is_a_warning(load):
+def test_autoscaler_identity_triggers_a_warning_if_autoscaler_is_not_managed(load):
     configuration = load("[cluster/elastic]\nautoscaler_identity=scaler").configuration
     assert [warning.key for warning in configuration.warnings("elastic")] == ["autoscaler_identity"]
 
 
-def test_opting_out_and_back_in_preserves_autoscaler_state(load):
+def test_autoscaler_state_survives_switching_to_manual_and_back(load):
     managed = load("").load_template("autoscaling")
     manual = load("[cluster/autoscaling]\nautoscaler=manual").load_template("autoscaling")
     installed = ManagedAutoscaler(node="frontend001", identity=Identity(name="role", owned=True))

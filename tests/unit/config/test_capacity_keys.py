@@ -12,7 +12,7 @@ def build(files, cloud, keys):
 
 
 @pytest.mark.parametrize(("text", "value"), [("yes", True), ("no", False), ("Prefer", "prefer")])
-def test_spot_is_a_boolean_or_prefer(files, text, value):
+def test_spot_setting_accepts_a_boolean_or_the_word_prefer(files, text, value):
     template = files.read(build(files, f"{EC2}\nspot={text}", f"spot={text}")).template("slurm")
     assert template.cloud.args["spot"] == template.kinds["compute"].spec.extra["spot"] == value
 
@@ -47,6 +47,6 @@ def test_harmless_setting_is_accepted(files, cloud, keys):
     assert files.read(build(files, cloud, keys)).template("slurm").kinds["compute"].count == 2
 
 
-def test_reservation_and_fast_network_are_not_inherited_from_default(files):
+def test_capacity_keys_are_not_inherited_from_the_default_section(files):
     text = f"[DEFAULT]\nreservation=cr-01\nfast_network=yes\n{build(files, EC2, '')}"
     assert not files.read(text).template("slurm").kinds["compute"].spec.extra

@@ -21,7 +21,7 @@ def test_defaults_are_not_passed_to_providers_without_a_schema(files: SimpleName
     assert template.start_timeout == 9
 
 
-def test_variable_precedence_is_cluster_then_setup_then_default(files: SimpleNamespace) -> None:
+def test_cluster_variables_override_setup_variables_which_override_defaults(files: SimpleNamespace) -> None:
     text = "[DEFAULT]\nglobal_var_a=0\nglobal_var_b=0\nglobal_var_c=0\n" + files.good
     text = text.replace("[setup/slurm]", "[setup/slurm]\nglobal_var_b=1\nglobal_var_c=1")
     configuration = files.read(text + "global_var_c=2\n")
@@ -33,7 +33,7 @@ def test_variable_precedence_is_cluster_then_setup_then_default(files: SimpleNam
 
 @pytest.mark.parametrize("default", ["image=old", "image_id=old", "image_id=old\nimage=old"])
 @pytest.mark.parametrize("own", ["image=new", "image_id=new"])
-def test_section_key_overrides_default_under_any_alias(
+def test_section_key_overrides_the_default_even_if_one_uses_an_alias(
     files: SimpleNamespace, default: str, own: str
 ) -> None:
     text = files.good.replace("image_id=debian-13", own)
@@ -55,7 +55,7 @@ def test_login_section_overrides_default_user_and_userdata(files: SimpleNamespac
     assert set(shown) == {"ubuntu"}
 
 
-def test_node_count_overrides_default_under_any_alias(files: SimpleNamespace) -> None:
+def test_node_count_overrides_both_spellings_in_the_default_section(files: SimpleNamespace) -> None:
     template = files.read(f"[DEFAULT]\ncompute_nodes=5\ncompute=5\n{files.good}").template("slurm")
     assert template.kinds["compute"].count == 2
 

@@ -155,18 +155,18 @@ def test_node_count_change_suggests_a_resize(count, option, number):
     assert differences(cluster(), wanted) == (expected,)
 
 
-def test_leaving_nodes_are_not_counted():
+def test_nodes_being_removed_are_excluded_from_the_node_count():
     nodes = cluster().nodes
     leaving = cluster(nodes=(*nodes[:2], replace(nodes[2], state=NodeState.LEAVING)))
     assert differences(leaving, with_kind(count=1, spec=COMPUTE)) == ()
 
 
-def test_added_node_kind_suggests_resize_add():
+def test_adding_a_kind_to_the_template_suggests_the_resize_command():
     wanted = with_kind("login", count=1, spec=replace(COMPUTE, kind="login"))
     assert differences(cluster(), wanted) == (kept("login nodes", "0", "1", "resize", "--add", "1:login"),)
 
 
-def test_removed_node_kind_suggests_resize_remove():
+def test_removing_a_kind_from_the_template_suggests_the_resize_command():
     wanted = replace(TEMPLATE, kinds={"frontend": TEMPLATE.kinds["frontend"]})
     assert differences(cluster(), wanted) == (
         kept("compute nodes", "2", "0", "resize", "--remove", "2:compute"),
@@ -188,14 +188,14 @@ def test_removed_node_kind_suggests_resize_remove():
     ],
     ids=lambda value: next(iter(value)) if isinstance(value, dict) else "",
 )
-def test_node_spec_changes_apply_only_without_instances(spec, texts):
+def test_node_spec_changes_are_applied_only_if_no_instances_exist(spec, texts):
     assert differences(cluster(), with_spec(**spec)) == (spec_change(*texts),)
     assert differences(cluster(instances=False), with_spec(**spec)) == (
         spec_change(*texts, Disposition.APPLIED),
     )
 
 
-def test_live_instances_affect_only_node_spec_differences():
+def test_existing_instances_block_node_spec_changes_but_not_other_changes():
     wanted = replace(with_spec(flavor="2cpu-4ram"), ssh_to="compute")
     found = differences(cluster(), wanted)
     assert [change.fate for change in refine_differences(found, {"compute"})] == [
@@ -219,7 +219,7 @@ def test_mixed_specs_within_a_kind_are_reported():
     assert differences(mixed, with_spec(flavor="2cpu-2ram")) == (both,)
 
 
-def test_zone_pinned_by_volumes_is_not_a_difference():
+def test_zone_chosen_for_volumes_is_not_reported_as_a_template_change():
     nodes = tuple(
         replace(node, spec=replace(node.spec, volume_zone="us-east-1a")) for node in cluster().nodes
     )
@@ -281,7 +281,7 @@ def test_long_values_are_shortened_around_their_changes(wanted, before, after):
 @pytest.mark.parametrize(
     ("frontend", "subjects"), [("2", ["global_var_size"]), ("3", ["frontend_var_size", "compute_var_size"])]
 )
-def test_change_for_all_kinds_is_listed_once(frontend, subjects):
+def test_variable_change_shared_by_all_node_kinds_is_listed_once(frontend, subjects):
     stored = {"frontend": {"size": "1"}, "compute": {"size": "1"}}
     found = compare_variables(stored, {"frontend": {"size": frontend}, "compute": {"size": "2"}})
     assert [subject for subject, *_ in found] == subjects

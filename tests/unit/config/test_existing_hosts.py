@@ -90,12 +90,12 @@ def test_python_api_needs_only_the_private_key(tmp_path):
     assert public.path == tmp_path / "key.pub"
 
 
-def test_bake_is_rejected(load):
+def test_baking_an_image_is_rejected_for_existing_hosts(load):
     with pytest.raises(UnsupportedError, match="existing hosts"):
         images.bake(load(), "lab")
 
 
-def test_edited_host_list_applies_to_new_nodes_and_reports_removals(load):
+def test_editing_the_host_list_is_reported_only_if_a_host_in_use_is_removed(load):
     cluster = load().create_cluster("lab")
     for node, host in zip(cluster.get_all_nodes(), ("head", "node1", "node2"), strict=True):
         spec = replace(node.record.spec, host=host)

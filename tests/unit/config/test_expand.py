@@ -66,7 +66,7 @@ def test_unresolvable_references_are_errors(
     assert [str(problem) for problem in problems] == [snapshot(f"{path}:3: [cloud/a] x", *message)]
 
 
-def test_default_keys_apply_to_all_but_node_kind_sections(path: Path) -> None:
+def test_default_section_is_inherited_except_by_node_kind_sections(path: Path) -> None:
     text = "[DEFAULT]\nflavor=small\n[cluster/a]\n[cluster/b]\nflavor=big\n[cluster/b/compute]\n"
     assert section(path, text, "cluster/a").text("flavor") == "small"
     assert section(path, text, "cluster/b").text("flavor") == "big"
@@ -110,12 +110,14 @@ def test_aliases_with_equal_values_are_accepted(path: Path, text: str, name: str
     assert section(path, text, name).problems == []
 
 
-def test_enabling_both_opposite_keys_is_an_error(path: Path, snapshot: Snapshot) -> None:
+def test_auto_ip_assignment_and_request_floating_ip_cannot_both_be_enabled(
+    path: Path, snapshot: Snapshot
+) -> None:
     [problem] = section(path, "[cloud/a]\nauto_ip_assignment=yes\nrequest_floating_ip=yes\n").problems
     assert problem.message == snapshot("auto_ip_assignment", f"{path}:2")
 
 
-def test_later_file_takes_precedence_under_any_alias(path: Path) -> None:
+def test_later_file_takes_precedence_even_if_it_uses_a_key_alias(path: Path) -> None:
     later = path.with_name("later")
     path.write_text("[cluster/a]\nsetup=x\nsetup_provider=x\nimage=x\n")
     later.write_text("[cluster/a]\nimage_id=y\nsetup=y\n")

@@ -93,7 +93,7 @@ def test_duration_round_trip(text, seconds):
     assert parse_duration(text) == parse_duration(format_duration(seconds)) == seconds
 
 
-def test_minimum_node_override_persists_until_the_template_changes(files):
+def test_overridden_node_count_is_the_minimum_until_the_template_changes(files):
     template = files.read(files.good + KEYS).template("slurm")
     record = template.with_counts({"compute": 4}).to_record()
     assert template.merge_elastic(record)["compute"].floor == 4

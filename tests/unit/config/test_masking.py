@@ -67,7 +67,7 @@ def test_ordinary_key_names_are_not_secret(name):
     assert not is_secret(name)
 
 
-def test_key_flag_and_type_affect_secret_detection():
+def test_secret_detection_uses_the_declared_type_and_secret_flag():
     assert is_secret("ticket", Key("ticket", "str", secret=True))
     assert is_secret("api_token", Key("api_token", "str"))
     assert not is_secret("token", Key("token", "path"))

@@ -57,7 +57,7 @@ def test_empty_value_disables_scratch_for_a_node_kind(files):
     assert [*files.read(text).template("slurm").node_storage] == ["compute"]
 
 
-def test_keys_are_not_inherited_from_default(files):
+def test_storage_keys_are_not_inherited_from_the_default_section(files):
     template = files.read(f"[DEFAULT]\nscratch=/scratch\nbuckets=s3:a:/a\n{files.good}").template("slurm")
     assert (template.node_storage, len(template.warnings)) == ({}, 2)
 
@@ -147,7 +147,7 @@ def test_storage_changes_are_reported_without_revealing_the_key(files, key_file)
     }
 
 
-def test_removed_storage_settings_leave_an_empty_entry(files):
+def test_removing_storage_keys_from_the_template_clears_them_in_the_record(files):
     record = files.read(files.good + KEYS).template("slurm").to_record()
     template = files.read(files.good).template("slurm")
     merged = merge_template(record, template)

@@ -57,7 +57,7 @@ def test_empty_value_overrides_cluster_wide_ports(files):
     assert template.open_ports.kinds == {"compute": ("9100/tcp",)}
 
 
-def test_ports_are_not_inherited_from_default(files):
+def test_ports_are_not_inherited_from_the_default_section(files):
     template = files.read(f"[DEFAULT]\nopen_ports=80\n{build()}").template("slurm")
     assert (template.open_ports, [warning.key for warning in template.warnings]) == (None, ["open_ports"])
 

@@ -71,7 +71,7 @@ def build_configuration(groups: dict[str, str], variables: dict[str, str]) -> st
 
 
 @pytest.mark.parametrize("name", SETUPS)
-def test_example_is_valid_or_suggests_a_replacement(tmp_path: Path, name: str) -> None:
+def test_example_loads_with_alternatives_suggested_for_unsupported_groups(tmp_path: Path, name: str) -> None:
     groups, variables = SETUPS[name]
     path = tmp_path / "config"
     path.write_text(build_configuration(groups, variables))

@@ -80,7 +80,7 @@ def test_keys_after_a_malformed_header_are_discarded(path: Path, snapshot: Snaps
     ]
 
 
-def test_config_files_lists_main_file_then_sorted_drop_ins(path: Path) -> None:
+def test_main_config_file_is_listed_before_sorted_drop_in_files(path: Path) -> None:
     folder = path.with_name("config.d")
     folder.mkdir()
     for name in ("b.conf", "a.conf", "c.txt"):
@@ -90,13 +90,15 @@ def test_config_files_lists_main_file_then_sorted_drop_ins(path: Path) -> None:
     assert config_files(path) == [path, folder / "a.conf", folder / "b.conf"]
 
 
-def test_config_files_expands_the_home_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_home_directory_is_expanded_in_the_config_path(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("HOME", str(tmp_path))
     assert config_files("~/config") == [tmp_path / "config"]
 
 
 @pytest.mark.parametrize("path", ["/", ".", ""])
-def test_config_files_accepts_a_path_without_a_file_name(path: str) -> None:
+def test_config_path_without_a_file_name_is_accepted(path: str) -> None:
     assert config_files(path) == [Path(path)]
 
 
@@ -119,7 +121,7 @@ def test_later_files_take_precedence(path: Path) -> None:
         (b"\xff\xfe[", [":1:", "UTF-8", "UTF-16"]),
     ],
 )
-def test_read_files_reports_an_unreadable_file(
+def test_unreadable_config_file_is_reported(
     path: Path, content: object, message: list[str], snapshot: Snapshot
 ) -> None:
     if content == "folder":

@@ -103,7 +103,7 @@ def test_custom_variable_follows_its_argument_spec(files, spec, valid, invalid):
 @pytest.mark.parametrize(
     "line", ["global_var_common_admins=ann", "compute_var_common_groups={a: {gid: 3000}}"]
 )
-def test_privileges_are_not_inherited_from_default(files, line):
+def test_privileges_are_not_inherited_from_the_default_section(files, line):
     configuration = files.read(f"[DEFAULT]\n{line}\nglobal_var_common_users={{ann: 2001}}\n{files.good}")
     template = configuration.template("slurm")
     assert [*template.setup.args["environment_vars"]["compute"]] == ["common_users"]

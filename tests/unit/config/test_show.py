@@ -76,7 +76,7 @@ def test_drop_in_value_is_attributed_to_its_file(explain_settings, files):
     assert found["cluster/slurm/frontend"]["flavor"] == ("big", "config.d/later.conf:2 [cluster/slurm]")
 
 
-def test_default_section_values_are_labeled_and_helper_keys_hidden(explain_settings, files):
+def test_default_section_values_are_shown_with_their_origin_where_they_apply(explain_settings, files):
     text = f"[DEFAULT]\nregion=south\nname=abc\n{files.good.replace('region=north', 'project_name=%(name)s')}"
     assert explain_settings(text)["cloud/here"] == {
         "provider": ("toy", "config:5"),
@@ -162,7 +162,7 @@ def test_unknown_libcloud_keys_are_masked(explain_settings, files):
     }
 
 
-def test_secret_names_include_keys_that_reference_secrets(files):
+def test_key_that_references_a_secret_is_also_secret(files):
     text = files.good.replace(
         "[cluster/slurm]\n",
         "global_var_db_password=abc\nglobal_var_q=a%(global_var_db_password)s\n[cluster/slurm]\n",
@@ -189,7 +189,7 @@ def test_long_valid_reference_chain_can_be_shown(explain_settings, files):
     assert explain_settings(text)["cloud/here"]["region"][0] == "x"
 
 
-def test_default_referencing_a_section_secret_is_masked(explain_settings, files):
+def test_secret_interpolated_into_a_default_section_value_is_masked(explain_settings, files):
     text = files.good.replace("region=north", "region=north\npassword=hunter22")
     for section in ("[login/me]", "[setup/slurm]", "[cluster/slurm]"):
         text = text.replace(section, f"{section}\nproject_name=")

@@ -298,7 +298,7 @@ def test_invalid_kind_name_is_reported_without_cascading_errors(
 @pytest.mark.parametrize(
     "kind", ["groups", "nodes", "min", "var", "my-nodes", "x-groups", "nodes-min", "a--b"]
 )
-def test_kind_name_can_contain_key_fragments(files: SimpleNamespace, kind: str) -> None:
+def test_kind_name_may_contain_words_used_in_config_keys(files: SimpleNamespace, kind: str) -> None:
     text = f"{files.good}{kind}_nodes_min=1\n{kind}_var_slurm_features=1\n".replace("compute", kind)
     template = files.read(text).template("slurm")
     assert (template.kinds[kind].count, template.kinds[kind].min_count) == (2, 1)

@@ -111,7 +111,7 @@ def test_login_userdata_applies_unless_the_cluster_overrides_it(files: SimpleNam
     assert userdata == ["touch /a", ""]
 
 
-def test_kind_variables_override_global_and_cluster_overrides_setup(
+def test_variable_precedence_is_per_kind_then_cluster_then_setup_section(
     files: SimpleNamespace,
 ) -> None:
     setup = "[setup/slurm]\nglobal_var_a=1\nglobal_var_b=1\ncompute_var_b=2\ncompute_var_c_var_d=2\n"
@@ -210,7 +210,7 @@ def test_legacy_provider_name_is_accepted(files: SimpleNamespace) -> None:
     assert template.cloud.args["ec2_region"] == "eu-west-1"
 
 
-def test_with_counts_overrides_template_node_counts(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_template_node_counts_can_be_overridden(files: SimpleNamespace, snapshot: Snapshot) -> None:
     template = files.read(files.good + "compute_nodes_min=2\n").template("slurm").with_counts({"compute": 1})
     assert counts(template) == {"frontend": 1, "compute": 1}
     assert template.kinds["compute"].min_count == 1
@@ -243,7 +243,7 @@ def test_obsolete_keys_are_accepted_with_a_warning(files: SimpleNamespace, snaps
 # The configuration as a whole
 
 
-def test_summaries_need_no_provider_and_survive_broken_templates(files: SimpleNamespace) -> None:
+def test_template_summaries_include_broken_templates(files: SimpleNamespace) -> None:
     other = "[cluster/broken]\ncloud=none\nfrontend_nodes=x\n...\n[cluster/slurm/compute]\n"
     summaries = Configuration.read(Path(files.read(files.good + other).paths[0])).summaries()
     assert [(s.name, s.cloud, dict(s.counts)) for s in summaries] == [
@@ -332,7 +332,7 @@ def test_storage_section_is_read(
     ]
 
 
-def test_section_returns_strings_under_current_key_names(files: SimpleNamespace) -> None:
+def test_reading_a_section_expands_values_and_renames_legacy_keys(files: SimpleNamespace) -> None:
     configuration = files.read("[cloud/a]\ntenant_name=x-%(user)s\nuser=me\n")
     assert configuration.section("cloud/a") == {"project_name": "x-me", "user": "me"}
     assert configuration.section("cloud/b") == {}

@@ -35,7 +35,7 @@ def test_hidden_drop_ins_are_skipped(files):
 
 
 @pytest.mark.parametrize("locations", [["roles"], ["config.d/roles"], ["roles", "config.d/roles"]])
-def test_drop_in_finds_roles_in_both_directories(files, locations):
+def test_drop_in_config_can_use_roles_from_either_role_directory(files, locations):
     for location in locations:
         shutil.copytree(ROLES, files.folder / location)
     assert find_problems(files, cache=SETUP) == []

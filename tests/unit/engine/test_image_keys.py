@@ -17,14 +17,14 @@ def with_packages(packages):
 
 
 @given(PACKAGES, PACKAGES)
-def test_image_is_usable_only_if_all_its_packages_are_wanted(present, wanted):
+def test_image_is_usable_only_if_it_has_no_unrequested_packages(present, wanted):
     expected = len(wanted - present) if present <= wanted else None
     assert with_packages(wanted).count_missing(with_packages(present).key) == expected
 
 
 @pytest.mark.parametrize("change", [{"software": "x"}, {"base": "x"}, {"user": "x"}, {"cached": True}])
 @pytest.mark.parametrize("packages", ["", "ab"])
-def test_all_fields_except_packages_must_match(change, packages):
+def test_image_is_unusable_if_any_field_other_than_packages_differs(change, packages):
     wanted = with_packages(packages)
     assert wanted.count_missing(replace(wanted, **change).key) is None
 
@@ -37,7 +37,7 @@ def test_long_package_list_fits_in_a_tag_and_is_compared_exactly():
     assert replace(with_packages(names[1:]), cached=True).count_missing(key) is None
 
 
-def test_image_with_dozens_of_packages_reports_the_missing_count():
+def test_missing_packages_are_counted_even_in_a_long_package_list():
     names = [f"package{number}" for number in range(70)]
     assert with_packages(names).count_missing(with_packages(names[:50]).key) == 20
 

@@ -47,7 +47,7 @@ def test_free_capacity_is_used_first(exclusive, reserved):
     assert (packer.reserved, packer.added) == (reserved, {})
 
 
-def test_blocked_node_kind_is_used_last_and_never_scaled_up():
+def test_jobs_wait_for_a_sold_out_node_kind_only_if_other_kinds_are_full():
     packer = pack({"count": 18}, pools=[replace(SMALL, blocked="sold out"), LARGE])
     assert packer.added == {"large": 2}
     assert [(jobs.count, jobs.reason) for jobs in packer.waiting] == [(2, "sold out")]
@@ -63,5 +63,5 @@ def test_multi_node_job_reserves_idle_nodes_unless_it_can_never_run(width, reser
     assert (packer.reserved, packer.added) == (reserved, {})
 
 
-def test_multi_node_job_can_count_on_busy_static_workers():
+def test_static_workers_reduce_the_nodes_added_for_a_multi_node_job():
     assert pack({"nodes": 4}, pools=[SMALL], static=1).added == {"small": 3}

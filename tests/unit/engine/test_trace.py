@@ -171,7 +171,7 @@ def test_task_steps_without_timestamps_use_arrival_time(path, clock, record):
     ]
 
 
-def test_task_started_separately_per_host_is_one_step(path, record):
+def test_task_that_starts_separately_on_each_host_is_recorded_once(path, record):
     with record():
         tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
@@ -229,7 +229,7 @@ def test_symlink_at_trace_path_is_replaced_not_followed(path, tmp_path, record):
     assert timeline.read(str(path)).complete
 
 
-def test_run_without_phases_keeps_the_previous_trace(path, record):
+def test_previous_trace_is_kept_if_a_run_has_no_phases(path, record):
     with record("start"):
         begin(trace.wrap_listener(ignore))
     with pytest.raises(ValueError, match="no"), record("resize"), trace.call("look"):

@@ -11,7 +11,7 @@ COMMAND = ["echo", "it's\nfirst"]
 
 
 @pytest.mark.parametrize("header", ["", "#!/bin/sh -e\n", "\n#!/usr/bin/env bash\n"])
-def test_script_runs_unchanged_after_the_command(tmp_path, monkeypatch, header):
+def test_user_script_runs_unchanged_after_the_prepended_command(tmp_path, monkeypatch, header):
     monkeypatch.setattr(userdata, "_SCRIPT_PATH", tmp_path / "script")
     combined = prepend_command(header + "echo '$HOME %s'; exit 7", COMMAND)
     result = subprocess.run(["sh", "-c", combined], capture_output=True, text=True, check=False)
@@ -34,7 +34,7 @@ def test_cloud_config_keeps_its_format_and_commands():
         "Content-Type: text/cloud-config\n\n{}",
     ],
 )
-def test_other_formats_become_a_mime_part(text):
+def test_userdata_in_other_formats_is_wrapped_in_a_multipart_message(text):
     ours, theirs = message_from_string(prepend_command(text, COMMAND)).get_payload()
     assert ours.get_content_type() == "text/cloud-boothook"
     assert theirs.get_payload(decode=True).decode() == text.split("\n\n")[-1]

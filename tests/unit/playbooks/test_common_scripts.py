@@ -19,7 +19,7 @@ def test_failed_build_shows_the_compiler_error(tmp_path):
     assert "acl.c:125" in result.stderr
 
 
-def test_openpbs_is_built_for_new_compilers_and_pythons(tmp_path):
+def test_openpbs_build_is_patched_for_recent_compiler_and_python_versions(tmp_path):
     header = tmp_path / "src/include/pbs_python_private.h"
     source = tmp_path / "src/lib/Libpython/common_python_utils.c"
     for path, text in ((header, "#include <Python.h>\n"), (source, "int emsg_len = 0;\nint msg_len = 0;\n")):

@@ -52,7 +52,7 @@ def test_check_initializes_cuda(node, status):
     assert bool(result.returncode) == bool(status) == (f"CUDA error {status}" in result.stderr)
 
 
-def test_fabric_manager_matching_driver_version_is_installed_once(node):
+def test_fabric_manager_is_installed_once_at_the_same_version_as_the_driver(node):
     results = [start_fabric_manager(node) for _ in range(2)]
     assert [(result.returncode, result.stdout) for result in results] == [(0, "changed\n"), (0, "")]
     assert told(node) == ["nvidia-fabricmanager-580=580.65.06-0ubuntu1", "enable"]
@@ -68,7 +68,7 @@ def test_fabric_manager_is_installed_with_dnf(node, name):
     assert told(node) == ["enable"]
 
 
-def test_preinstalled_fabric_manager_is_only_started(node):
+def test_preinstalled_fabric_manager_is_started_without_reinstalling(node):
     (node / "unit").touch()
     assert start_fabric_manager(node).returncode == 0
     assert told(node) == ["enable"]
@@ -107,7 +107,7 @@ def test_fabric_manager_failure_is_explained(node, command, stub, cause):
         ("", []),
     ],
 )
-def test_probe_finds_the_header_metapackages(node, images, flavors):
+def test_probe_lists_a_header_metapackage_for_each_installed_kernel_flavor(node, images, flavors):
     listing = f"for name in {images}; do echo installed linux-image-$name; done"
     install(node, "dpkg-query", f"{listing}; echo not-installed linux-image-generic")
     facts = json.loads(on(node, "sh", ROLE / "files/probe.sh").stdout)

@@ -28,7 +28,7 @@ def test_slurm_measurements_are_cached_until_flavor_changes() -> None:
     ("limits", "variables", "threads"),
     [("cgroup", {}, 2), ("cgroup", {"slurm_cpus": 2}, None), ("none", {}, None)],
 )
-def test_slurm_placeholder_thread_count_matches_future_worker(limits, variables, threads) -> None:
+def test_slurm_placeholder_node_has_the_thread_count_of_a_real_worker(limits, variables, threads) -> None:
     kind = {"kind": "compute", "cpus": 2, "memory_mb": 2000, "threads_per_core": 2, "absent": ["compute001"]}
     build_table = load("slurm/filter_plugins/slurm_nodes.py")["placeholder_table"]
     table = build_table([kind | {"vars": variables}], {"compute": {}}, limits)
@@ -36,7 +36,9 @@ def test_slurm_placeholder_thread_count_matches_future_worker(limits, variables,
 
 
 @pytest.mark.parametrize(("requested", "expected"), [(1, [10, 1, 100, True]), (2, [2, 5, 500, False])])
-def test_slurm_tasks_spread_unless_nodes_are_requested(requested: int, expected: list) -> None:
+def test_slurm_job_may_spread_across_nodes_unless_it_requests_a_node_count(
+    requested: int, expected: list
+) -> None:
     job = defaultdict(str, NumNodes="2", NumCPUs="10", MinMemory="100M", MemoryPerCPU="yes")
     job["tres-alloc"] = f"cpu=10,mem=1000M,node={requested}"
     shape = load("slurm/files/demand.py")["get_shape"](job, ())

@@ -53,7 +53,7 @@ def test_missing_orangefs_module_is_installed_only_on_ubuntu(
 
 @pytest.mark.parametrize("role", ["hadoop", "spark"])
 @pytest.mark.parametrize(("installed", "chosen"), [((11, 17), 17), ((17, 21, 25), 21)])
-def test_java_home_is_a_supported_release(
+def test_java_home_points_to_a_supported_java_version(
     tmp_path: Path, role: str, installed: tuple[int, ...], chosen: int
 ) -> None:
     for version in installed:

@@ -33,7 +33,7 @@ def build_tree(*jobs):
         ([{"missed": True, "parents": ["1"]}, {"parents": ["2"], "directory": "/data"}], FOREIGN),
     ],
 )
-def test_origin_is_certain_only_for_descendants(jobs, origin):
+def test_only_descendant_jobs_are_attributed_to_the_run_with_certainty(jobs, origin):
     assert [*build_tree(*jobs).jobs.values()][-1]["origin"] == origin
 
 
@@ -47,7 +47,7 @@ def test_origin_is_certain_only_for_descendants(jobs, origin):
         ([{"after": ["3"]}, {"after": ["2"]}], "3"),
     ],
 )
-def test_dependent_job_is_judged_by_its_prerequisites(jobs, expected):
+def test_state_of_a_dependent_job_is_taken_from_its_prerequisites(jobs, expected):
     tree = build_tree(*jobs)
     assert tree.find_most_promising([[*tree.jobs.values()][-1]])["id"] == expected
 
@@ -58,7 +58,7 @@ def test_task_failure_is_retained_until_array_ends():
     assert [job["error"] for job in tree.summarize()["failed"]] == ["exit code 3"]
 
 
-def test_job_that_vanishes_does_not_count_as_successful():
+def test_vanished_job_is_reported_as_failed():
     tree = build_tree({"parents": ["1"], "directory": WORK})
     tree.update([])
     assert (tree.list_unfinished(CERTAIN), len(tree.summarize()["failed"])) == ([], 1)

@@ -85,7 +85,7 @@ def test_patch_preserves_other_content_and_file_mode(tmp_path: Path) -> None:
     assert other.read_text() == ONE_VALUE[0]
 
 
-def test_stacked_graph_keeps_its_shell_quotes(tmp_path: Path) -> None:
+def test_patch_stops_the_stacked_graph_page_from_escaping_shell_quotes(tmp_path: Path) -> None:
     page = tmp_path / "stacked.php"
     page.write_text("<?php\n$clustername = $_REQUEST['c'];\n$metricname = 1;\n$command = sanitize($command);")
     assert (patch(tmp_path), patch(tmp_path)) == (["stacked.php"], [])

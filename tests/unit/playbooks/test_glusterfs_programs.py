@@ -136,7 +136,7 @@ def test_server_is_kept_if_migration_is_incomplete(
 
 
 @pytest.mark.parametrize(("members_now", "verb"), [(("a",), "commit"), (("a", "b"), "stop")])
-def test_migrated_server_is_removed_or_restored_on_join(
+def test_join_command_commits_or_cancels_a_pending_server_removal(
     tmp_path: Path, members_now: tuple[str, ...], verb: str
 ) -> None:
     fake_volume(tmp_path, "a", "b")

@@ -67,7 +67,9 @@ def fake_qstat(node: Path, *queues: str, waiting: str = "") -> None:
         ("E", 0, "error", False),
     ],
 )
-def test_status_describes_a_worker(tmp_path: Path, state: str, jobs: int, word: str, *, usable: bool) -> None:
+def test_status_reports_worker_state_and_usability(
+    tmp_path: Path, state: str, jobs: int, word: str, *, usable: bool
+) -> None:
     fake_qstat(tmp_path, queue("compute001", state, jobs))
     found = json.loads(on(tmp_path, sys.executable, str(FILES / "status.py")).stdout)
     worker = found["workers"]["compute001"]
@@ -121,13 +123,13 @@ def test_renaming_queue_removes_workers_from_old_queue(tmp_path: Path) -> None:
     assert "qname all.q" not in configure(tmp_path, queue="main.q")
 
 
-def test_cached_lookup_failure_is_flushed(tmp_path: Path) -> None:
+def test_master_is_restarted_to_clear_a_cached_host_lookup_failure(tmp_path: Path) -> None:
     (tmp_path / "stale").touch()
     install(tmp_path, "systemctl", 'rm stale; echo "$*" >>done')
     assert configure(tmp_path)[0] == "restart gridengine-master"
 
 
-def test_job_shell_is_used_once_every_worker_has_it(tmp_path: Path) -> None:
+def test_shell_start_mode_changes_only_when_setup_covers_every_worker(tmp_path: Path) -> None:
     assert "shell_start_mode posix_compliant" not in configure(tmp_path, in_play=["big001"])
     assert "shell_start_mode posix_compliant" in configure(tmp_path, in_play=["big001", *NODES])
 
@@ -140,14 +142,14 @@ def run_check(node: Path, test_job: str = ":", seconds: int = 0) -> dict:
 
 
 @pytest.mark.parametrize("state", [*"aASdDsCoEc", "au"])
-def test_check_fails_only_broken_queues(tmp_path: Path, state: str) -> None:
+def test_check_fails_for_broken_queues_and_warns_about_disabled_queues(tmp_path: Path, state: str) -> None:
     fake_qstat(tmp_path, queue("compute001", state))
     result = run_check(tmp_path)
     assert bool(result["checks"]["gridengine_worker"]["compute001"]) is (state in ("E", "c", "au"))
     assert bool(result["warnings"]) is (state in "dDsCo")
 
 
-def test_check_passes_a_worker_that_becomes_busy(tmp_path: Path) -> None:
+def test_worker_that_becomes_busy_still_passes_the_check(tmp_path: Path) -> None:
     fake_qstat(tmp_path, queue("compute001", jobs=2))
     (tmp_path / "said").rename(tmp_path / "busy")
     fake_qstat(tmp_path, queue("compute001"))
@@ -164,7 +166,7 @@ def test_check_reports_a_master_failure_once(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("state", "removed"), [("", False), ("o", False), ("ou", True)])
-def test_jobs_are_rescheduled_only_from_dead_removed_hosts(
+def test_jobs_on_a_removed_host_are_rescheduled_only_if_the_host_is_down(
     tmp_path: Path, state: str, *, removed: bool
 ) -> None:
     (tmp_path / "hosts").write_text("127.0.0.1\n")

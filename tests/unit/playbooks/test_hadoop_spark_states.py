@@ -148,7 +148,7 @@ def test_failed_application_is_reported_once_with_its_exception(run_script, resp
         (hadoop(data="In Maintenance"), "in maintenance"),
     ],
 )
-def test_hadoop_status_combines_both_daemons(run_script, responses, state):
+def test_hadoop_worker_state_combines_hdfs_and_yarn_states(run_script, responses, state):
     worker = run_script(responses, "hadoop", "status.py")["workers"]["a"]
     assert (worker["state"], worker["usable"]) == (state, state == "idle")
 

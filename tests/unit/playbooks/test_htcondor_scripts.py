@@ -29,13 +29,13 @@ def run_check(node: Path, state: str, submit: str = ":", seconds: int = 0) -> di
 @pytest.mark.parametrize(
     "state", ["Owner", "Unclaimed", "Matched", "Claimed", "Preempting", "Backfill", "Drained"]
 )
-def test_check_requires_test_job_only_on_free_nodes(tmp_path: Path, state: str) -> None:
+def test_only_idle_nodes_must_run_a_test_job(tmp_path: Path, state: str) -> None:
     result = run_check(tmp_path, state)
     assert bool(result["errors"]["compute001"]) is (state in ("Unclaimed", "Backfill"))
     assert bool(result["warnings"]) is (state in ("Owner", "Drained"))
 
 
-def test_node_that_becomes_busy_passes(tmp_path: Path) -> None:
+def test_node_that_becomes_busy_still_passes_the_check(tmp_path: Path) -> None:
     submit = f"echo '{json.dumps([{'RemoteHost': f'slot1_1@{MACHINE}'}])}' >running"
     assert run_check(tmp_path, "Unclaimed", submit, 20)["errors"] == {"compute001": ""}
 
@@ -46,13 +46,13 @@ def test_failed_submission_is_reported_on_the_master(tmp_path: Path) -> None:
     assert "refused" in errors["master"]
 
 
-def test_job_is_listed_before_collector_reports_it(tmp_path: Path) -> None:
+def test_node_with_a_job_is_busy_even_before_the_collector_reports_it(tmp_path: Path) -> None:
     install(tmp_path, "condor_status", ":")
     install(tmp_path, "condor_q", f"echo 7.0 slot1_1@{MACHINE} 100")
     assert on(tmp_path, sys.executable, str(FILES / "members.py"), "busy").stdout == "busy compute001 7.0\n"
 
 
-def test_unresponsive_member_keeps_its_jobs(tmp_path: Path) -> None:
+def test_jobs_on_an_unresponsive_node_are_not_requeued(tmp_path: Path) -> None:
     install(tmp_path, "condor_status", ":")
     install(tmp_path, "condor_q", f"echo 7.0 slot1_1@{MACHINE} 100")
     arguments = ("update", "elasticluster.internal", "master", "master,compute001")
@@ -81,7 +81,7 @@ def test_removed_job_does_not_keep_a_node_busy(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("answer", "lost"), [({}, ["7.0"]), ({"JobId": "7.0"}, []), (None, [])])
-def test_job_is_lost_only_if_missing_from_restarted_node(
+def test_job_is_reported_lost_only_if_its_node_restarted_without_it(
     tmp_path: Path, answer: dict | None, lost: list
 ) -> None:
     slot = {
@@ -104,7 +104,7 @@ def test_job_is_lost_only_if_missing_from_restarted_node(
 @pytest.mark.parametrize(
     ("later", "requeued"), [({}, "7.0\n"), ({"JobId": "7.0"}, "")], ids=["lost", "starting"]
 )
-def test_setup_requeues_job_only_if_missing_from_node_twice(tmp_path, later, requeued):
+def test_setup_requeues_a_job_only_if_two_checks_find_it_missing(tmp_path, later, requeued):
     slot = {
         "Machine": MACHINE,
         "State": "Unclaimed",

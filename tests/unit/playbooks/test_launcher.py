@@ -85,7 +85,7 @@ def test_script_does_not_outlive_a_killed_launcher():
             assert alive.read() == ""
 
 
-def test_merged_output_keeps_its_order_and_is_streamed_separately(root):
+def test_stderr_is_merged_into_the_log_in_order_and_also_saved_separately(root):
     start(install("for n in {1..2000}; do echo $n >&$((n % 3 ? 1 : 2)); done; seq 2001 50000")[0]).wait()
     assert Path("log").read_text().split() == [*map(str, range(1, 50001))]
     assert (root / "tasks/0.err").read_text().split() == [*map(str, range(3, 2001, 3))]
@@ -105,14 +105,14 @@ def test_script_inherits_the_process_state(ignored):
     assert logs[0] == logs[1]
 
 
-def test_resubmitted_copy_does_not_overwrite_exit_code(root):
+def test_resubmitted_job_does_not_overwrite_the_original_exit_code(root):
     wrapper, _ = install('exit "$ROUND"')
     for number in "12":
         assert start(wrapper, env={"ELASTICLUSTER_JOB": number, "ROUND": number}).wait() == int(number)
     assert read_exit_code(root) == 1
 
 
-def test_resubmitted_copy_uses_new_arguments(root):
+def test_resubmitted_job_uses_its_new_arguments(root):
     wrapper, _ = install('echo "$@"')
     (root / "command").write_text(json.dumps([*json.loads((root / "command").read_text()), "first"]))
     assert subprocess.check_output([wrapper], env={"ELASTICLUSTER_JOB": "1"}) == b"first\n"
@@ -124,7 +124,7 @@ def test_requeued_job_runs_the_originally_submitted_script():
     assert [start(wrapper).wait(), start(wrapper).wait()] == [3, 3]
 
 
-def test_submitted_path_resolves_to_script_once_job_starts():
+def test_submitted_path_points_to_the_user_script_once_the_job_starts():
     wrapper, _ = install('cmp "$SUBMITTED" "$0"', "work/jobs/1 a.sh")
     with present_as_script(str(wrapper)) as path:
         assert (Path(path).name, Path(path).resolve()) == ("1 a.sh", wrapper)
@@ -165,7 +165,7 @@ def test_log_directories_are_created_only_inside_the_working_directory(root, pat
     assert not (root / "outside").exists()
 
 
-def test_file_blocking_log_directory_is_reported():
+def test_file_in_place_of_the_log_directory_is_reported():
     Path("logs").touch()
     with pytest.raises(SystemExit, match="logs: File exists"):
         prepare_log("logs/out")

@@ -48,7 +48,7 @@ def test_activity_on_any_node_postpones_the_pause(master):
 
 
 @pytest.mark.parametrize(("reported", "due"), [(150, True), (100, False)])
-def test_recently_finished_work_shortens_the_idle_limit(tmp_path, reported, due):
+def test_idle_timeout_is_shorter_just_after_work_finishes(tmp_path, reported, due):
     node = Node(tmp_path / "master", idle=1800)
     (node.directory / monitor.FINISHED).touch()
     os.utime(node.directory / monitor.FINISHED, (reported, reported))
@@ -57,7 +57,7 @@ def test_recently_finished_work_shortens_the_idle_limit(tmp_path, reported, due)
     assert node.sample(170) == due
 
 
-def test_only_a_command_cancels_a_pause(master):
+def test_pending_pause_is_cancelled_by_a_command_but_not_by_terminal_input(master):
     assert master.sample(60)
     assert master.sample(70, "terminal input")
     (master.directory / "awake-until").write_text("500")
@@ -65,7 +65,7 @@ def test_only_a_command_cancels_a_pause(master):
 
 
 @pytest.mark.parametrize(("command_time", "due"), [(50, True), (70, False)])
-def test_worker_ignores_pause_decision_older_than_last_command(master, command_time, due):
+def test_worker_ignores_a_pause_decided_before_the_latest_command(master, command_time, due):
     worker = add_worker(master)
     (worker.directory / "awake-until").write_text("1900")
     os.utime(worker.directory / "awake-until", (command_time, command_time))
@@ -73,20 +73,20 @@ def test_worker_ignores_pause_decision_older_than_last_command(master, command_t
     assert worker.sample(71) == due
 
 
-def test_failed_growth_does_not_reset_idle_timer(master):
+def test_failed_scale_up_does_not_reset_the_idle_timer(master):
     for now, awake_until in ((20, "15"), (30, "1830"), (74, "0")):
         (master.directory / "awake-until").write_text(awake_until)
         assert not master.sample(now)
     assert master.sample(75)
 
 
-def test_no_pause_during_boot_grace_period(master):
+def test_node_does_not_pause_during_the_grace_period_after_boot(master):
     (master.directory / "booted").write_text("1")
     (master.directory / "delays").write_text("15 900")
     assert [master.sample(now) for now in (900, 901)] == [False, True]
 
 
-def test_worker_without_coordinator_finishes_job_before_pausing(master):
+def test_worker_with_no_coordinator_pauses_only_after_its_jobs_finish(master):
     worker = add_worker(master, cluster="another cluster")
     assert not worker.sample(5000, "jobs")
     assert not worker.sample(4999 + LEASE_SECONDS)

@@ -149,7 +149,9 @@ def test_command_line_takes_precedence_over_directives(node: Path) -> None:
     assert options[4:] == ["--cpus-per-task=2", "--mem=4096M", "--time=1"]
 
 
-def test_partial_layout_does_not_silently_replace_script_layout(node: Path, snapshot: Snapshot) -> None:
+def test_resource_option_that_conflicts_with_a_script_directive_is_rejected(
+    node: Path, snapshot: Snapshot
+) -> None:
     assert qsub(node, "#PBS -l nodes=2:ppn=8\n", "-l", "ngpus=1").stderr == snapshot(
         "-l ngpus=1", "-l nodes=2:ppn=8", "job.pbs, line 1"
     )
@@ -342,7 +344,7 @@ def test_job_has_walltime_and_private_tmpdir(node: Path) -> None:
     assert not Path(tmpdir).exists()
 
 
-def test_job_cleans_up_scratch_directories_only_for_finished_jobs(node: Path) -> None:
+def test_job_deletes_only_scratch_directories_left_by_finished_jobs(node: Path) -> None:
     kept = {"pbs-job.6.0123abcd", "pbs-job.5.results"}
     for name in ("pbs-job.5.0123abcd", *kept):
         (node / name).mkdir()

@@ -151,7 +151,7 @@ def test_dsv_escapes_the_delimiter(run):
         ("-u other", ""),
     ],
 )
-def test_qstat_selects_jobs(run, arguments, expected):
+def test_qstat_lists_only_the_jobs_matching_its_arguments(run, arguments, expected):
     rows = map(str.split, run(f"qstat {arguments}").stdout.splitlines()[2:])
     assert [row[0] + row[4] for row in rows] == expected.split()
 
@@ -185,7 +185,7 @@ def test_qselect_filters_jobs(run, arguments, expected):
         ("pbsnodes -c a01", ["update nodename=a01 state=resume"]),
     ],
 )
-def test_change_is_passed_to_slurm(run, tmp_path, command, calls):
+def test_job_control_commands_are_translated_to_slurm_commands(run, tmp_path, command, calls):
     run(command)
     assert told(tmp_path) == calls
 

@@ -178,7 +178,7 @@ def test_invalid_settings_are_rejected(name: str, value: str, problem: str, snap
     )
 
 
-def test_member_unreachable_only_by_ssh_keeps_its_jobs(tmp_path: Path) -> None:
+def test_worker_keeps_its_jobs_if_only_its_ssh_connection_is_down(tmp_path: Path) -> None:
     fake_pbs(tmp_path, {"compute001": NODE | {"state": "job-busy", "jobs": ["7.frontend001"]}})
     (tmp_path / "cluster.json").write_text(json.dumps({"workers": {}, "members": ["compute001"], "conf": {}}))
     done = on(tmp_path, sys.executable, str(FILES / "configure.py"), "cluster.json")
@@ -216,7 +216,7 @@ def test_server_failure_is_not_blamed_on_workers(tmp_path: Path) -> None:
     assert "15010" in results["pbspro_master"]["frontend001"]
 
 
-def test_workers_pass_while_scheduling_is_off(tmp_path: Path) -> None:
+def test_workers_pass_the_check_while_scheduling_is_disabled(tmp_path: Path) -> None:
     fake_pbs(tmp_path, {"compute001": NODE})
     (tmp_path / "server").write_text(json.dumps({"Server": {"f": SERVER | {"scheduling": "False"}}}))
     install(tmp_path, "qsub", "exit 124")
@@ -234,7 +234,7 @@ def test_workers_pass_while_scheduling_is_off(tmp_path: Path) -> None:
         ({"state": "down,offline"}, "True", ""),  # reported as an error instead
     ],
 )
-def test_unavailable_worker_skips_test_job_with_a_warning(
+def test_check_warns_and_skips_the_test_job_on_an_unavailable_worker(
     tmp_path: Path, node: dict[str, str], scheduling: str, warning: str
 ) -> None:
     fake_pbs(tmp_path, {"compute001": NODE | node})

@@ -77,7 +77,9 @@ def test_autoscaler_report_is_exported_only_while_it_is_fresh(tmp_path):
         ([True], [{"nodes": 2}], None, False),
     ],
 )
-def test_queued_jobs_without_an_autoscaler_are_a_problem(tmp_path, busy, jobs, age, reported):
+def test_problem_is_reported_if_jobs_are_queued_and_no_autoscaler_is_running(
+    tmp_path, busy, jobs, age, reported
+):
     heartbeat, now = tmp_path / "heartbeat", 0
     if age:
         heartbeat.write_text('{"faults": [], "transitions": {}}')

@@ -23,7 +23,7 @@ NEWER_METHODS = {"removeprefix", "removesuffix", "is_relative_to", "with_stem", 
 @pytest.mark.parametrize(
     "script", SCRIPTS + PBS_MODULES + MODULES, ids=lambda path: str(path.relative_to(PLAYBOOKS))
 )
-def test_script_uses_no_newer_syntax_or_methods(script):
+def test_script_uses_only_python_3_8_syntax_and_methods(script):
     tree = ast.parse(script.read_text(), feature_version=(3, 8))
     calls = [node for node in ast.walk(tree) if isinstance(node, ast.Call)]
     assert not NEWER_METHODS & {getattr(call.func, "attr", "") for call in calls}

@@ -48,7 +48,7 @@ def test_exit_status_and_error_are_preserved(tmp_path):
     assert (result.returncode, result.error, extract_output(result.stdout)) == (3, "NO", "")
 
 
-def test_run_reports_timeouts_and_missing_commands():
+def test_run_helper_reports_timeouts_and_missing_commands():
     assert run("sleep", "60", timeout=0).timed_out
     assert "no-such-command" in run("no-such-command").error
 

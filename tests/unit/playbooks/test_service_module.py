@@ -142,7 +142,7 @@ def test_service_is_reloaded_only_if_files_changed_since_last_reload(node, writt
     assert told(node) == calls
 
 
-def test_report_mode_flags_outdated_service_but_starts_stopped_service(node):
+def test_report_mode_does_not_restart_a_service_unless_it_is_stopped(node):
     module = PLAYBOOKS / "library/elasticluster_service.py"
     options = {"name": "slurmctld", "files": ["conf"], "on_change": "report"}
     assert run_module(module, node, **options) == {"changed": False}

@@ -62,7 +62,7 @@ def test_busy_worker_passes_without_test_job(node: Path, state: str) -> None:
 
 
 @pytest.mark.parametrize("state", ["completing", "unknown", "idle*", "idle#", "reboot^", "powering_up"])
-def test_worker_in_transition_is_tested_afterwards(node: Path, state: str) -> None:
+def test_worker_in_a_transient_state_is_tested_once_it_is_idle(node: Path, state: str) -> None:
     set_states(node, state, "idle")
     install(node, "srun", f"echo srun >>done; {SRUN_WORKS}")
     assert check(node) == {"here": "", "compute001": ""}
@@ -99,7 +99,7 @@ def test_broken_worker_fails(node: Path, state: str, reason: str) -> None:
     ("later", "queue", "fails"),
     [("allocated", "", False), ("idle", "Resources|big", False), ("idle", "JobHeldUser|big", True)],
 )
-def test_check_tolerates_unstarted_job_only_if_users_need_the_worker(
+def test_check_fails_if_its_job_cannot_start_unless_the_worker_is_in_use(
     node: Path, later: str, queue: str, *, fails: bool
 ) -> None:
     set_states(node, "idle", later)
@@ -130,7 +130,9 @@ def test_idle_worker_must_run_a_test_job(node: Path) -> None:
         ("main* down|last up", "last"),
     ],
 )
-def test_test_job_uses_a_partition_containing_the_worker(node: Path, partitions: str, chosen: str) -> None:
+def test_job_used_for_the_check_runs_in_a_partition_containing_the_worker(
+    node: Path, partitions: str, chosen: str
+) -> None:
     lines = [
         f"echo 'compute001|idle|{up}|{name}||none'" for name, up in map(str.split, partitions.split("|"))
     ]
@@ -156,14 +158,14 @@ def test_submit_host_must_run_a_test_job(node: Path) -> None:
     assert submit(node) == "srun: no"
 
 
-def test_submit_host_must_run_job_if_only_checks_occupy_workers(node: Path) -> None:
+def test_submit_host_check_is_not_skipped_if_workers_run_only_test_jobs(node: Path) -> None:
     set_states(node, "allocated")
     install(node, "squeue", "echo compute001")
     install(node, "srun", SRUN_FAILS)
     assert submit(node) == "srun: no"
 
 
-def test_submit_host_only_queues_a_job_if_all_workers_are_busy(node: Path) -> None:
+def test_submit_host_check_queues_and_cancels_a_job_if_all_workers_are_busy(node: Path) -> None:
     set_states(node, "allocated")
     install(node, "srun", SRUN_FAILS)
     assert submit(node) == ""
@@ -179,7 +181,7 @@ def test_submit_host_must_reach_controller_even_without_workers(node: Path) -> N
     assert "no controller" in submit(node, seconds=0)
 
 
-def test_combined_master_and_submit_host_reports_both_checks(node: Path) -> None:
+def test_node_that_is_both_master_and_submit_host_is_checked_as_both(node: Path) -> None:
     set_states(node, "idle")
     arguments = ("here", "slurm_master,slurm_submit", "none", "5", "compute001")
     done = on(node, sys.executable, CHECK, *arguments)

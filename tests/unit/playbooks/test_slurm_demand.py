@@ -59,7 +59,7 @@ def test_jobs_share_a_core_only_if_slurm_allocates_threads(slurm, mode, workers)
 
 
 @pytest.mark.parametrize(("field", "workers"), [("MinMemoryCPU", 2), ("MinMemoryNode", 1)])
-def test_memory_per_cpu_is_allocated_for_both_threads(slurm, field, workers):
+def test_per_cpu_memory_request_applies_to_both_threads_of_a_core(slurm, field, workers):
     (slurm.path / "details").write_text(f"JobId=7 JobName=job MinCPUsNode=1 {field}=2000M MinTmpDiskNode=0\n")
     slurm.set_jobs(pending(4, MinMemory="2000M"))
     assert count_new_workers(slurm) == workers
@@ -68,6 +68,6 @@ def test_memory_per_cpu_is_allocated_for_both_threads(slurm, field, workers):
 @pytest.mark.parametrize(
     ("fields", "workers"), [({}, 1), ({"Threads": 1}, 2), ({"NTPerCore": 1}, 2)], ids=str
 )
-def test_job_without_multithreading_takes_a_core_per_cpu(slurm, fields, workers):
+def test_job_without_multithreading_needs_a_whole_core_for_each_cpu(slurm, fields, workers):
     slurm.set_jobs(pending(4, NumCPUs=2, NumTasks=2, **fields))
     assert count_new_workers(slurm) == workers

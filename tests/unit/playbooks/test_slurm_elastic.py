@@ -57,7 +57,7 @@ def test_new_worker_gets_its_address_before_being_resumed(slurm):
         ("FUTURE", "lost"),  # hidden by Slurm, although it has a job
     ],
 )
-def test_absent_worker_is_withdrawn(slurm, state, reason):
+def test_removed_worker_becomes_a_drained_placeholder_without_a_restart(slurm, state, reason):
     slurm.set_nodes(compute001=state, compute002="FUTURE")
     slurm.set_jobs(running("1", "compute001"))
     assert update(slurm) == {"changed": True, "current": True}
@@ -73,7 +73,7 @@ def test_repeated_run_changes_nothing(slurm):
     assert update(slurm, "compute001") == {"changed": False, "current": True}
 
 
-def test_other_changes_are_deferred_to_a_restart(slurm):
+def test_cpu_count_change_is_deferred_until_the_controller_restarts(slurm):
     assert update(slurm, *ADDRESSES, cpus=4) == {"changed": False, "current": False}
     assert told(slurm.path) == []
     assert read_conf(slurm)[0] == build_conf("compute001")
@@ -86,7 +86,7 @@ def test_failed_update_falls_back_to_a_restart(slurm):
 
 
 @pytest.mark.parametrize("service", ["slurmctld", "slurmdbd"])
-def test_controller_with_a_stopped_service_is_not_current(slurm, service):
+def test_controller_is_reported_out_of_date_if_a_service_is_stopped(slurm, service):
     (slurm.path / f"stopped-{service}").touch()
     assert not update(slurm, *ADDRESSES)["current"]
 

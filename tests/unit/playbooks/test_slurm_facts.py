@@ -47,7 +47,7 @@ def test_library_path_preferred_by_slurm_comes_first(tmp_path: Path) -> None:
     assert found(f"{tmp_path}/b/*", f"{tmp_path}/a/*") == [f"{tmp_path}/b/library", f"{tmp_path}/a/library"]
 
 
-def test_cluster_from_legacy_role_keeps_limits_disabled(tmp_path: Path) -> None:
+def test_resource_limits_stay_disabled_on_a_legacy_cluster(tmp_path: Path) -> None:
     install(tmp_path, "slurmctld", "echo slurm 24.11.5")
     assert facts(tmp_path)["memory"] == {}
     (tmp_path / "clustername").write_text("mine|129")

@@ -103,7 +103,9 @@ def test_containers_and_custom_sizes_ignore_detected_hardware(
         ({"RealMemory": 63980}, 10000, "other", False),
     ],
 )
-def test_worker_takes_its_placeholders_size_only_if_it_fits(hardware, tmp_mb, flavor, fits) -> None:
+def test_worker_keeps_the_size_saved_for_its_kind_only_if_its_hardware_fits(
+    hardware, tmp_mb, flavor, fits
+) -> None:
     known = {"hardware": HARDWARE, "gpus": [], "tmp_mb": 9500}
     saved = {"kinds": {"big": known | {"spec": {"flavor": "large"}}}}
     hostvars = {"a007": {"slurm_node": {"hardware": HARDWARE | hardware, "gpus": [], "tmp_mb": tmp_mb}}}

@@ -22,7 +22,7 @@ def assert_nothing_is_lost(slurm):
     assert told(slurm.path) == []
 
 
-def test_status_reports_the_job_and_changes_nothing(slurm):
+def test_status_reports_a_lost_job_without_requeuing_it(slurm):
     (problem,) = slurm.query("status.py")["problems"]
     assert "compute001" in problem
     assert "scontrol requeue 5" in problem
@@ -30,14 +30,14 @@ def test_status_reports_the_job_and_changes_nothing(slurm):
     assert told(slurm.path) == []
 
 
-def test_setup_requeues_and_reports_the_job(slurm):
+def test_setup_requeues_and_reports_a_lost_job(slurm):
     result = slurm.query(*TELL)
     assert result["changed"]
     assert "requeued job 5" in result["warnings"]["compute001"]
     assert told(slurm.path) == ["requeue 5"]
 
 
-def test_autoscaler_requeues_and_reports_the_job(slurm):
+def test_autoscaler_requeues_and_reports_a_lost_job(slurm):
     (message,) = slurm.query("demand.py", "requeue")["messages"]
     assert "requeued job 5" in message
     assert told(slurm.path) == ["requeue 5"]
@@ -62,7 +62,7 @@ def test_job_that_cannot_be_requeued_is_reported_but_not_cancelled(slurm, job, a
     [{"age": -60}, {"BatchFlag": 0}, {"HetJobOffset": 1}, {"State": "CONFIGURING"}, {"State": "COMPLETING"}],
     ids=str,
 )
-def test_job_not_expected_to_have_processes_is_not_lost(slurm, fields):
+def test_job_is_not_reported_lost_if_no_processes_are_expected(slurm, fields):
     slurm.set_jobs(running("5", "compute001", **fields))
     assert_nothing_is_lost(slurm)
 
@@ -78,7 +78,7 @@ def test_job_that_may_be_in_its_prolog_is_not_lost(slurm, name):
     ["sed -i s/16.5/5,16/ slurmd-*", "echo [] >jobs", "sed -i 's/Cnt\": 0/Cnt\": 1/' jobs", "rm slurmd-*"],
     ids=["starts", "ends", "is dispatched again", "worker stops answering"],
 )
-def test_job_is_not_lost_unless_both_observations_agree(slurm, change):
+def test_job_is_not_requeued_unless_two_checks_find_it_lost(slurm, change):
     (slurm.path / "meanwhile").write_text(change)
     assert slurm.query("demand.py", "requeue") == {"messages": []}
     assert told(slurm.path) == []

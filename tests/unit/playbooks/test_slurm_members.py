@@ -38,18 +38,18 @@ def leave(slurm, *args):
     return slurm.run("members.py", "leave", *args).splitlines()
 
 
-def test_busy_command_lists_every_node_and_job_pair(slurm):
+def test_listing_busy_nodes_prints_one_line_per_node_and_job(slurm):
     pairs = ["compute001 1", "compute001 2", "compute003 2", "compute003 3"]
     assert slurm.run("members.py", "busy").splitlines() == [f"busy {pair}" for pair in pairs]
     assert told(slurm.path) == []
 
 
-def test_leaving_worker_is_drained_and_its_jobs_are_listed(slurm):
+def test_worker_being_removed_is_drained_and_its_jobs_are_listed(slurm):
     assert leave(slurm, "wait", "0", "compute001") == ["busy compute001 1", "busy compute001 2"]
     assert told(slurm.path) == [DRAIN.format("compute001")]
 
 
-def test_drained_and_unknown_workers_leave_without_a_change(slurm):
+def test_removing_drained_or_unknown_workers_changes_nothing_in_slurm(slurm):
     assert leave(slurm, "wait", "9", "compute002", "compute004", "compute009") == []
     assert told(slurm.path) == []
 
@@ -80,7 +80,7 @@ def test_lost_worker_gets_a_distinct_drain_reason(slurm):
     ]
 
 
-def test_withdrawn_worker_that_registers_again_is_not_resumed(slurm):
+def test_removed_worker_is_not_resumed_if_it_registers_again(slurm):
     conf = slurm.path / "slurm.conf"
     conf.write_text(conf.read_text() + "NodeName=compute004 CPUs=1 State=FUTURE\n")
     os.utime(conf, (0, 0))
@@ -95,7 +95,7 @@ def test_only_workers_drained_by_elasticluster_are_resumed(slurm):
 
 
 @pytest.mark.parametrize("state", ["down", "down*", "fail", "failing", "drained", "draining"])
-def test_administrators_reason_is_kept(slurm, state):
+def test_drain_reason_set_by_an_administrator_is_kept(slurm, state):
     slurm.set_workers(f"compute002 {state} mine")
     assert leave(slurm, "wait", "0", "compute002") == []
     assert not slurm.query(*TELL)["changed"]
@@ -105,7 +105,7 @@ def test_administrators_reason_is_kept(slurm, state):
 @pytest.mark.parametrize(
     "found", ["down none", "down* Not responding", "down elasticluster-leaving", "idle left over"]
 )
-def test_worker_that_might_return_by_itself_is_drained(slurm, found):
+def test_worker_that_could_accept_jobs_again_is_drained_before_removal(slurm, found):
     slurm.set_workers(f"compute002 {found}")
     assert leave(slurm, "wait", "0", "compute002") == []
     assert told(slurm.path) == [DRAIN.format("compute002")]
@@ -162,7 +162,7 @@ def outdated(slurm):
 
 
 @pytest.mark.parametrize(("args", "action"), [(["restart", "."], "restart"), (TELL[1:], "reconfigure")])
-def test_controller_restarts_only_once_dispatched_jobs_have_arrived(outdated, args, action):
+def test_controller_restart_waits_for_new_jobs_to_reach_their_workers(outdated, args, action):
     outdated.set_jobs(running("7", "compute001", age=-60))  # stays new, however slow this test is
     outdated.set_steps("compute001", "NONE")
     scontrol = outdated.path / "scontrol"
@@ -183,7 +183,7 @@ def test_partitions_reopen_after_a_failed_reconfiguration(outdated):
     assert told(outdated.path) == [PAUSE, "reconfigure", REOPEN]
 
 
-def test_previously_or_newly_closed_partitions_stay_closed(outdated):
+def test_reconfiguration_does_not_reopen_deliberately_closed_partitions(outdated):
     (outdated.path / "partitions").write_text("main|up\nold|down\nlast|drain\ngone|up\n")
     lines = ["main State=DOWN", "old State=UP", "last State=UP"]
     (outdated.path / "slurm.conf").write_text("".join(f"PartitionName={line}\n" for line in lines))
@@ -199,7 +199,7 @@ def test_controller_that_cannot_be_paused_is_restarted_with_a_warning(outdated, 
 
 
 @pytest.mark.parametrize(("args", "action"), [(["restart", "."], "restart"), (TELL[1:], "reconfigure")])
-def test_pause_blocks_status_queries_until_partitions_reopen(outdated, args, action):
+def test_status_queries_are_blocked_while_job_dispatch_is_paused(outdated, args, action):
     scontrol = outdated.path / "scontrol"
     probe = 'test "$1" != update || flock --shared --nonblock . true || echo locked >>done'
     scontrol.write_text(scontrol.read_text().replace("\n", f"\n{probe}\n", 1))

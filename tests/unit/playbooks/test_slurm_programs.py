@@ -44,7 +44,7 @@ def guard(node: Path, cluster: str, *partitions: str) -> str:
     return done.stdout.strip()
 
 
-def test_guard_accepts_unchanged_cluster_name_and_partitions(
+def test_unchanged_cluster_name_and_partitions_are_accepted(
     controller: Path,
 ) -> None:
     assert guard(controller, "mine", "short", "main", "new") == ""
@@ -72,7 +72,7 @@ def test_partition_with_jobs_cannot_be_removed(
     assert guard(controller, "mine", *partitions) == snapshot(*lost)
 
 
-def test_guard_truncates_long_job_list(controller: Path, snapshot: Snapshot) -> None:
+def test_partition_removal_error_lists_only_the_first_five_jobs(controller: Path, snapshot: Snapshot) -> None:
     (controller / "jobs").write_text("".join(f"main {number} PENDING\n" for number in range(1, 9)))
     assert guard(controller, "mine", "new") == snapshot("main", "1", "2", "3", "4", "5")
 
@@ -83,7 +83,7 @@ def test_finished_job_does_not_block_partition_removal(controller: Path) -> None
     assert "job 5." in guard(controller, "mine", "short")
 
 
-def test_guard_passes_if_controller_is_down(controller: Path) -> None:
+def test_partition_can_be_removed_if_the_controller_is_down(controller: Path) -> None:
     install(controller, "squeue", "exit 1")
     assert guard(controller, "mine", "new") == ""
     install(controller, "squeue", "cat jobs")

@@ -79,7 +79,7 @@ def test_devices_are_constrained_only_with_gpus() -> None:
 
 
 @pytest.mark.parametrize("key", ["workers", "kinds"])
-def test_devices_stay_constrained_in_a_run_without_the_gpu_workers(key) -> None:
+def test_devices_stay_constrained_when_setup_skips_the_gpu_workers(key) -> None:
     saved = {key: {"gpu": {"gpus": ["/dev/nvidia0"]}}}
     assert RULES([node((24, 11), V2, V2)], {}, saved)["ConstrainDevices"] == "yes"
 

@@ -51,27 +51,27 @@ def test_worker_is_usable_only_if_it_can_start_jobs(slurm):
     assert [name for name, worker in workers.items() if worker["usable"]] == usable
 
 
-def test_unreachable_controller_fails_with_slurms_error(slurm):
+def test_status_fails_with_the_slurm_error_if_the_controller_is_unreachable(slurm):
     install(slurm.path, "squeue", "echo 'Unable to contact slurm controller' >&2; exit 1")
     done = slurm.call("status.py")
     assert (done.returncode, done.stdout, done.stderr) == (1, "", "Unable to contact slurm controller\n")
 
 
-def test_jobs_that_cannot_start_are_noted(slurm):
+def test_status_includes_a_note_about_jobs_that_can_never_start(slurm):
     reasons = ("Resources", "JobHeldUser", "DependencyNeverSatisfied")
     slurm.set_jobs(*({"Partition": "main", "State": "PENDING", "Reason": reason} for reason in reasons))
     (note,) = slurm.query("status.py")["notes"]
     assert "DependencyNeverSatisfied" in note
 
 
-def test_requeued_job_is_queued_for_both_status_and_run(slurm):
+def test_status_and_job_scripts_both_report_a_requeued_job_as_queued(slurm):
     slurm.set_jobs({"ArrayJobID": 7, "Partition": "main", "State": "REQUEUED", "Reason": "BeginTime"})
     assert slurm.query("status.py")["partitions"][0]["pending"] == 1
     assert slurm.query("job.py", "state", "7")["state"] == "queued"
 
 
 @pytest.mark.parametrize("reason", ["JobHeldUser", "job requeued in held state", "InvalidAccount"])
-def test_job_that_needs_intervention_blocks_its_run(slurm, reason):
+def test_job_that_needs_intervention_is_reported_as_blocked(slurm, reason):
     slurm.set_jobs({"ArrayJobID": 7, "State": "PENDING", "Reason": reason})
     assert slurm.query("job.py", "state", "7")["state"] == "blocked"
 

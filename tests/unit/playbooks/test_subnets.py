@@ -13,7 +13,7 @@ FILTERS = filters("common")
 find_networks = runpy.run_path(str(PLAYBOOKS / "library/elasticluster_subnet.py"))["find_networks"]
 
 
-def test_only_networks_on_the_clusters_interface_are_trusted() -> None:
+def test_only_networks_attached_to_the_cluster_interface_are_trusted() -> None:
     routes = [
         {"dst": "default", "gateway": "10.0.2.2", "dev": "public"},
         {"dst": "10.0.2.0/24", "dev": "public"},

@@ -13,7 +13,7 @@ RECORD = (
 )
 
 
-def test_slurm_without_accounting_reports_queue_and_missing_history(monkeypatch, capsys):
+def test_slurm_usage_falls_back_to_the_queue_if_accounting_is_disabled(monkeypatch, capsys):
     row = ["7_1", "bob", "FAILED", "3:0", "100", "110", "170", "1:00", "2", "compute001", "a|b\nc", "\n"]
     disabled = Result(1, "", "", "Slurm accounting storage is disabled", timed_out=False)
     queue = Result(0, slurm.SEPARATOR.join(row), "", "", timed_out=False)
@@ -26,7 +26,7 @@ def test_slurm_without_accounting_reports_queue_and_missing_history(monkeypatch,
     assert "time" not in output
 
 
-def test_gridengine_adds_parallel_tasks_to_their_job_and_skips_damaged_lines():
+def test_gridengine_usage_is_summed_per_job_despite_corrupt_lines():
     lines = [RECORD.format(host="b", task="1.b"), "all.q:cut\n", RECORD.format(host="a", task="NONE")]
     (job,), damaged = gridengine.parse_accounting(lines, 0)
     assert (job["cpus"], job["elapsed"], job["cpu_time"], job["nodes"], damaged) == (2, 7, 5, "a,b", 1)

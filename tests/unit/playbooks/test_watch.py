@@ -39,6 +39,6 @@ def test_watch_ends_after_a_burst_of_writes(wait, writes, changed, seconds):
     assert wait(writes) == (changed, pytest.approx(seconds, abs=0.15))
 
 
-def test_future_mtime_neither_ends_the_watch_nor_hides_changes(wait, tmp_path):
+def test_file_with_a_future_mtime_does_not_affect_change_detection(wait, tmp_path):
     (tmp_path / "log.0").touch()
     assert wait([50]) == (True, pytest.approx(5.8, abs=0.15))

@@ -79,7 +79,7 @@ class LegacyProvider(DictProvider):
         return f"id-{node_name}"
 
 
-def test_create_starts_each_instance_and_isolates_failures(snapshot: Snapshot) -> None:
+def test_one_instance_failing_to_start_does_not_affect_other_instances(snapshot: Snapshot) -> None:
     provider = DictProvider(["10.0.0.1"])
     made = provider.create_instances(request("w1", "bad", "w2", "poor"))
     assert {one.tags.node: one.id for one in made.instances} == {"w1": "id-w1", "w2": "id-w2"}
@@ -90,7 +90,7 @@ def test_create_starts_each_instance_and_isolates_failures(snapshot: Snapshot) -
     assert isinstance(made.failures["bad"].__cause__, ZeroDivisionError)
 
 
-def test_create_passes_all_documented_arguments() -> None:
+def test_create_instances_passes_all_documented_arguments() -> None:
     provider = DictProvider([])
     provider.create_instances(request("w1"))
     assert provider.machines["id-w1"] == {
@@ -108,13 +108,13 @@ def test_create_passes_all_documented_arguments() -> None:
     }
 
 
-def test_create_passes_only_arguments_in_the_method_signature() -> None:
+def test_create_instances_passes_only_arguments_that_the_provider_accepts() -> None:
     provider = LegacyProvider([])
     assert not provider.create_instances(request("w1")).failures
     assert provider.machines == {"id-mine-w1": {"flavor": "big", "username": "joe"}}
 
 
-def test_create_rejects_a_result_without_an_id(snapshot: Snapshot) -> None:
+def test_create_instances_rejects_a_result_without_an_id(snapshot: Snapshot) -> None:
     class Silent(DictProvider):
         def start_instance(self, *args: Any, **kwargs: Any) -> Any:
             return None
@@ -154,7 +154,7 @@ def test_instance_with_a_non_string_id_is_not_leaked(answer: Any, snapshot: Snap
         (["10.0.0.5:2222", "198.51.100.7"], "198.51.100.7", "10.0.0.5", 22),
     ],
 )
-def test_list_classifies_public_and_private_addresses(
+def test_instance_listing_separates_public_and_private_addresses(
     addresses: list[str], public: str, private: str, port: int
 ) -> None:
     provider = DictProvider(addresses)
@@ -164,20 +164,20 @@ def test_list_classifies_public_and_private_addresses(
     assert instance.state is InstanceState.RUNNING
 
 
-def test_list_filters_by_cluster() -> None:
+def test_instance_listing_is_filtered_by_cluster() -> None:
     provider = DictProvider(["10.0.0.1"])
     provider.create_instances(request("w1"))
     assert not provider.list_instances("u-2")
     assert [one.id for one in provider.list_instances()] == ["id-w1"]
 
 
-def test_list_includes_pending_instances() -> None:
+def test_pending_instances_are_listed() -> None:
     provider = DictProvider([])
     provider.create_instances(request("w1"))
     assert [one.state for one in provider.list_instances()] == [InstanceState.PENDING]
 
 
-def test_list_includes_adopted_instances_that_still_exist() -> None:
+def test_adopted_instances_are_listed_if_they_still_exist() -> None:
     nodes = tuple(NodeRecord(name=name, spec=SPEC, instance_id=f"id-{name}") for name in ("w1", "w2"))
     none = ComponentRef(type="none")
     record = ClusterRecord(uuid="u-1", name="mine", template="t", cloud=none, setup=none, nodes=nodes)
@@ -214,7 +214,7 @@ def flaky(trouble: Exception) -> Flaky:
         (QuotaError("Slow down."), []),
     ],
 )
-def test_list_keeps_an_instance_whose_status_check_fails(
+def test_instance_is_listed_even_if_its_status_check_fails(
     trouble: Exception, reason: list[str], snapshot: Snapshot
 ) -> None:
     found = {one.id: (one.state, one.reason) for one in flaky(trouble).list_instances()}
@@ -261,7 +261,7 @@ def test_provider_errors_are_reported_with_secrets_masked(snapshot: Snapshot) ->
     assert instance.reason == snapshot("is_instance_running", "OSError")
 
 
-def test_list_omits_deleted_instances() -> None:
+def test_deleted_instances_are_not_listed() -> None:
     provider = flaky(InstanceNotFoundError("gone"))
     assert [one.id for one in provider.list_instances()] == ["id-w1", "id-w3"]
 
@@ -343,7 +343,7 @@ def test_setup_provider_must_implement_both_documented_methods() -> None:
         Half()  # type: ignore[abstract]
 
 
-def test_copy_of_a_legacy_provider_does_not_call_the_original():
+def test_calls_on_a_copied_provider_do_not_affect_the_original():
     class Provider(AbstractCloudProvider):
         start_instance = get_ips = is_instance_running = None
 

@@ -106,6 +106,6 @@ def test_burstable_price_includes_cpu_credits_at_full_load(flavor, cpus, spot):
 
 
 @pytest.mark.parametrize(("flavor", "too_low"), [("m6i.large, t3.small", True), ("trn1.2xlarge", False)])
-def test_stored_price_without_cpu_credits_is_too_low(flavor, too_low):
+def test_stored_price_is_flagged_as_too_low_if_it_omits_cpu_credits(flavor, too_low):
     price = Price(hourly=0.02, source="AWS price list")
     assert BotoCloudProvider(**ACCOUNT).is_price_too_low(build_spec(flavor), price) == too_low

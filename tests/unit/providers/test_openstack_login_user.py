@@ -13,7 +13,7 @@ from elasticluster.providers.openstack.discovery import OpenStackDiscovery
     ("name", "declared", "user"),
     [("CC-Ubuntu24.04", None, "cc"), ("Ubuntu 24.04", None, "ubuntu"), ("CC-Ubuntu24.04", "alice", "alice")],
 )
-def test_undeclared_user_is_reported_as_a_guess(name, declared, user):
+def test_login_user_is_reported_as_a_guess_if_the_image_declares_none(name, declared, user):
     discovery = OpenStackDiscovery({})
     discovery._catalog = SimpleNamespace(image=lambda _: Image(name=name, os_admin_user=declared))
     spec = NodeSpec(kind="compute", image_id=name, image_user="", flavor="m1.small")

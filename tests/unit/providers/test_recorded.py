@@ -23,7 +23,7 @@ URL = "http://127.0.0.1:1/other"
         ComponentRef(type="google", section="google", args={"gce_url": URL}),
     ],
 )
-def test_shared_endpoint_must_be_confirmed(ref, monkeypatch):
+def test_endpoint_from_shared_storage_must_be_confirmed_in_the_environment(ref, monkeypatch):
     monkeypatch.setenv("OS_PASSWORD", "hunter22")
     local = make_cloud_provider(ref)
     with pytest.raises(CredentialsError, match=URL) as caught:
@@ -34,7 +34,9 @@ def test_shared_endpoint_must_be_confirmed(ref, monkeypatch):
 
 
 @pytest.mark.parametrize("command", [["stop", "--yes", "lab"], ["gc", "--dry-run"]])
-def test_commands_check_records_from_a_shared_database(command, tmp_path, monkeypatch, capsys):
+def test_commands_reject_an_unconfirmed_endpoint_from_a_shared_database(
+    command, tmp_path, monkeypatch, capsys
+):
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setenv("OS_PASSWORD", "hunter22")
     database = f"sqlite:///{tmp_path}/clusters.db"

@@ -252,7 +252,7 @@ def test_bundled_providers_keep_their_legacy_import_paths() -> None:
 
 
 @pytest.mark.parametrize("name", registry.EXTRAS)
-def test_missing_sdk_hint_does_not_install_elasticluster_by_name(
+def test_hint_for_a_missing_sdk_does_not_suggest_the_elasticluster_package(
     name: str, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     """The published package named ``elasticluster`` is a different program."""

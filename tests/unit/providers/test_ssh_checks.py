@@ -31,7 +31,7 @@ def test_chosen_address_is_reachable_from_other_hosts(first, second, network, ch
         ({"me": 1003}, True),
     ],
 )
-def test_ids_must_agree_on_all_hosts(table, ids, conflicts):
+def test_uids_and_gids_must_match_on_all_hosts(table, ids, conflicts):
     empty = {"users": {}, "groups": {}}
     facts = {"a": empty | {table: {"me": 1000, "ann": 1001}}, "b": empty | {table: ids}}
     assert [host for host, _ in accounts.find_id_conflicts(facts)] == ["b"] * conflicts

@@ -58,7 +58,7 @@ def test_group_gid_must_match_across_node_kinds():
     assert "3000 and 3001" in message
 
 
-def test_login_user_templated_names_and_re_added_users_are_accepted():
+def test_group_members_may_be_the_login_user_expressions_or_restored_users():
     groups = "{lab: {gid: '{{ n }}', members: [debian, gone, '{{ x }}']}, b: '{{ b }}', c: {gid: 1}}"
     assert check(common_users="{gone: 2003, x: null}", common_groups=groups, common_admins="x") == []
 

@@ -83,7 +83,7 @@ def test_key_ignores_package_lists_and_variables_that_install_nothing(with_varia
     assert of_compute(with_variables, **variables) == of_compute(with_variables)
 
 
-def test_key_covers_the_contents_of_local_files(tmp_path):
+def test_image_key_changes_when_a_referenced_file_changes(tmp_path):
     file = tmp_path / "environment.yml"
     settings = Settings(groups={"compute": ("conda",)})
     keys = set()
@@ -104,7 +104,7 @@ def test_empty_package_list_falls_back_to_the_defaults():
 
 
 @pytest.mark.parametrize("variables", [{"common_users": "{alice: 2001}"}, {"common_packages": "vim"}])
-def test_role_without_a_declaration_depends_on_every_variable(own, variables):
+def test_image_key_depends_on_every_variable_if_a_role_declares_no_inputs(own, variables):
     assert of_compute(own, **variables) != of_compute(own)
 
 
@@ -125,7 +125,7 @@ def test_invalid_declaration_is_rejected_with_its_path(own, tmp_path, text):
         of_compute(own)
 
 
-def test_cache_omits_common_packages(with_variables):
+def test_cached_image_omits_the_common_packages_list(with_variables):
     assert list_packages(restrict_to_cacheable(with_variables), "compute") == set()
 
 
@@ -201,7 +201,7 @@ def test_custom_main_playbook_disables_baking(settings: Settings) -> None:
     )
 
 
-def test_restricted_provider_leaves_the_original_unchanged():
+def test_creating_a_cacheable_provider_leaves_the_original_unchanged():
     provider = AnsibleSetupProvider(
         {"compute": ["slurm_worker"]}, None, {"compute": {"common_packages": "bc"}}
     )

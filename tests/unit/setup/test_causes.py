@@ -7,7 +7,7 @@ from elasticluster.model import Failure, Layer, SetupResult
 from elasticluster.providers import ansible_provider
 
 
-def test_only_later_dependent_failures_are_blamed_on_the_controller(monkeypatch):
+def test_controller_is_blamed_only_for_its_workers_that_fail_in_later_tasks(monkeypatch):
     tasks = {
         "engine001": "disk",
         "head001": "pip",

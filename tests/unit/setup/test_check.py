@@ -78,7 +78,9 @@ def test_cluster_requires_a_master_node(
     )
 
 
-def test_leaving_master_is_not_counted(settings: Settings, cluster: ClusterRecord) -> None:
+def test_cluster_is_rejected_if_its_only_master_is_being_removed(
+    settings: Settings, cluster: ClusterRecord
+) -> None:
     leaving = replace(cluster.nodes[0], state=NodeState.LEAVING)
     assert "not 0" in problem(settings, cluster.with_nodes(leaving))
 

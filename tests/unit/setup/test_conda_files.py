@@ -104,7 +104,7 @@ def test_missing_package_suggests_a_portable_export(spec):
     assert "--from-history" in conda_environment.summarize_error(f"└─ {spec} does not exist")
 
 
-def test_deleted_checkout_from_an_earlier_release_is_detected(tmp_path):
+def test_package_installed_from_a_deleted_checkout_is_detected(tmp_path):
     record = tmp_path / "env/lib/python3.12/site-packages/mylib-1.dist-info/direct_url.json"
     record.parent.mkdir(parents=True)
     for directory, is_lost in ((".conda-abc", True), ("env", False)):

@@ -86,7 +86,7 @@ def test_failed_check_fails_only_its_node(snapshot: Snapshot) -> None:
     assert result.checked == {"frontend001", "compute002"}
 
 
-def test_group_without_a_check_is_not_verified() -> None:
+def test_group_without_a_check_is_reported_as_unverified() -> None:
     result = read(PLAY, end(GOOD)).result({**GROUPS, "mine": ["compute001"], "empty": []}, SETTINGS)
     assert result.unverified == ("mine",)
     assert result.failures == {}
@@ -99,7 +99,7 @@ def test_group_with_an_unchecked_node_is_not_verified() -> None:
     assert result.failures == {}
 
 
-def test_failed_node_does_not_leave_its_group_unverified() -> None:
+def test_group_is_verified_if_all_its_surviving_nodes_pass() -> None:
     checks = GOOD | {"slurm_worker": {"compute001": ""}}
     run = read(PLAY, done("compute002", "failed", msg="broken"), end(checks, compute002={"failures": 1}))
     result = run.result(GROUPS, SETTINGS)
@@ -165,7 +165,7 @@ def test_rescued_failure_is_ignored() -> None:
     assert run.result(GROUPS, SETTINGS).failures == {}
 
 
-def test_unchecked_nodes_report_the_failed_node_as_the_cause(snapshot: Snapshot) -> None:
+def test_nodes_left_unchecked_by_a_frontend_failure_report_it_as_the_cause(snapshot: Snapshot) -> None:
     run = read(PLAY, done("frontend001", "failed", msg="broken"), end({}, frontend001={"failures": 1}))
     result = run.result(GROUPS, SETTINGS)
     assert result.failures["frontend001"].message == "task 'Work': broken"
@@ -173,14 +173,14 @@ def test_unchecked_nodes_report_the_failed_node_as_the_cause(snapshot: Snapshot)
     assert result.unverified == ()
 
 
-def test_skipped_plays_fail_all_nodes(snapshot: Snapshot) -> None:
+def test_all_nodes_fail_if_ansible_exits_before_the_last_play(snapshot: Snapshot) -> None:
     cut = end({}, compute001={"failures": 1}) | {"left": ["Set up Slurm", "Check Slurm"]}
     result = read(PLAY, done("compute001", "failed", msg="broken"), cut).result(GROUPS, SETTINGS)
     assert result.error == snapshot("Slurm", "Check")
     assert result.failures.keys() == {"frontend001", "compute001", "compute002"}
 
 
-def test_skipped_plays_add_no_error_if_all_nodes_failed() -> None:
+def test_early_ansible_exit_adds_no_error_if_all_nodes_already_failed() -> None:
     failed = {node: {"failures": 1} for node in sums()}
     events = [done(node, "failed", msg="broken") for node in failed]
     result = read(PLAY, *events, end({}, **failed) | {"left": ["Check Slurm"]}).result(GROUPS, SETTINGS)

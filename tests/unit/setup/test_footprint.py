@@ -25,7 +25,7 @@ def get_footprints(groups=(), **variables):
 
 
 @pytest.mark.parametrize("system", SYSTEMS, ids=lambda system: system.name)
-def test_footprint_covers_all_role_files_and_services(system):
+def test_footprint_lists_every_file_and_service_that_a_role_changes(system):
     footprints = get_footprints(tuple(system.groups)).values()
     files, services = (
         [item for f in footprints for item in getattr(f, key)] for key in ("files", "services")
@@ -62,12 +62,12 @@ def test_slurm_workers_run_no_accounting_service():
     assert "slurmdbd" not in str(get_footprints(("slurm_worker",))["compute"].changes)
 
 
-def test_only_workers_mount_home_and_only_if_it_is_shared():
+def test_home_is_mounted_only_on_workers_and_only_when_shared():
     assert [footprint.mounts for footprint in get_footprints().values()] == [(), ("/home",)]
     assert get_footprints(common_shared_home="none")["compute"].mounts == ()
 
 
-def test_variables_add_mounts_users_and_settings():
+def test_footprint_includes_mounts_users_and_files_added_by_variables():
     footprint = get_footprints(
         common_mounts='["nas:/data /data nfs defaults"]',
         common_users="{ann: 2001}",
@@ -78,7 +78,7 @@ def test_variables_add_mounts_users_and_settings():
     assert "/etc/selinux/config" not in get_footprints(common_disable_selinux="no")["frontend"].files
 
 
-def test_groups_and_administrators_need_confirmation():
+def test_footprint_includes_configured_groups_and_administrators():
     variables = {"common_users": "{ann: null}", "common_groups": "{lab: {gid: 3000}}", "common_admins": "ann"}
     footprint = get_footprints(**variables)["frontend"]
     assert (footprint.users, footprint.groups) == ({}, {"lab": 3000})

@@ -70,7 +70,9 @@ def test_unusable_nodes_are_omitted(job: SetupJob, settings: Settings) -> None:
     assert list(found["vars"]["elasticluster"]["nodes"]) == ["frontend001", "compute001"]
 
 
-def test_members_include_down_nodes_but_not_leaving_nodes(job: SetupJob, settings: Settings) -> None:
+def test_member_list_keeps_down_nodes_and_omits_nodes_being_removed(
+    job: SetupJob, settings: Settings
+) -> None:
     job = replace(with_node(job, "compute002", state=NodeState.DOWN), leaving=("compute001",))
     told = inventory(job, settings)["all"]["vars"]["elasticluster"]
     assert told["groups"]["slurm_worker"] == []
@@ -159,7 +161,7 @@ def settled(job: SetupJob) -> list[str]:
     return list(build_run_inventory(job)["all"]["children"]["elasticluster_set_up"]["hosts"])
 
 
-def test_full_setup_treats_no_node_as_configured(job: SetupJob) -> None:
+def test_full_setup_treats_every_node_as_unconfigured(job: SetupJob) -> None:
     assert settled(job) == []
     assert build_run_inventory(job)["all"]["vars"]["elasticluster_joining"] == []
 
@@ -170,7 +172,7 @@ def test_only_joining_nodes_are_treated_as_unconfigured(job: SetupJob) -> None:
     assert build_run_inventory(job)["all"]["vars"]["elasticluster_joining"] == ["compute002"]
 
 
-def test_leaving_nodes_are_omitted_from_hosts_and_groups(job: SetupJob, settings: Settings) -> None:
+def test_nodes_being_removed_are_omitted_from_hosts_and_groups(job: SetupJob, settings: Settings) -> None:
     job = replace(job, leaving=("compute001",))
     assert settled(job) == ["frontend001", "compute002"]
     found = inventory(job, settings)["all"]
@@ -189,7 +191,7 @@ def test_only_one_of_several_servers_is_notified_of_new_nodes(job: SetupJob) -> 
     assert get_nodes_to_notify(job, settings) == ["compute001"]
 
 
-def test_existing_server_is_notified_in_preference_to_a_joining_one(job: SetupJob) -> None:
+def test_existing_server_is_notified_rather_than_a_new_server(job: SetupJob) -> None:
     settings = Settings(groups={"frontend": ("glusterfs_server",), "compute": ("glusterfs_server",)})
     assert get_nodes_to_notify(replace(job, joining=("frontend001",)), settings) == ["compute001"]
     assert get_nodes_to_notify(

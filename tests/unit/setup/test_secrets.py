@@ -82,7 +82,7 @@ def test_certificate_covers_node_name_and_address_and_never_expires(job: SetupJo
     assert f"Signing CA: ED25519 {authority}" in said
 
 
-def test_certificate_covers_only_names_without_a_private_ip(job: SetupJob) -> None:
+def test_certificate_lists_only_hostnames_if_the_node_has_no_private_ip(job: SetupJob) -> None:
     (line,) = signed(job, ED25519, private_ip=None)
     said = keygen("-L", "-f", "-", text=line)
     principals = said.partition("Principals:")[2].partition("Critical")[0]
@@ -102,7 +102,7 @@ def test_unsupported_host_keys_are_skipped(job: SetupJob) -> None:
     assert len(signed(job, unknown, ED25519, "nonsense")) == 1
 
 
-def test_run_inventory_has_certificates_only_for_nodes_being_set_up(job: SetupJob) -> None:
+def test_inventory_has_certificates_only_for_nodes_being_set_up(job: SetupJob) -> None:
     everybody = build_run_inventory(trusting(job))["all"]["hosts"]
     assert list(everybody) == ["frontend001", "compute001", "compute002"]
     joining = build_run_inventory(replace(trusting(job), joining=("compute002",)))["all"]["hosts"]
@@ -122,7 +122,7 @@ def test_saved_inventory_contains_no_secrets(job: SetupJob, settings: Settings) 
     assert [name for name, value in job.cluster.secrets.items() if json.dumps(value)[1:-1] in text] == []
 
 
-def test_run_inventory_can_be_built_before_keys_exist(job: SetupJob) -> None:
+def test_inventory_can_be_built_before_keys_exist(job: SetupJob) -> None:
     assert build_run_inventory(job)["all"]["hosts"] == {}
 
 

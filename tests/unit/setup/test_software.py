@@ -63,7 +63,7 @@ def test_obsolete_variable_suggests_its_replacement(name, replacement):
     assert replacement in SCHEMA.variable_warning(name, "1")
 
 
-def test_driver_and_software_precede_the_scheduler():
+def test_cuda_and_conda_are_set_up_before_the_scheduler():
     settings = Settings(groups={"gpu": ("slurm_worker", "anaconda", "cuda")})
     assert [system.name for system in settings.systems] == ["cuda", "conda", "slurm"]
 
@@ -87,7 +87,7 @@ def test_custom_role_replaces_the_bundled_one(tmp_path, role, group):
 
 
 @pytest.mark.parametrize(("hosts", "groups"), [("conda", ("conda",)), ("all", ())])
-def test_custom_playbook_keeps_its_group_and_variables(tmp_path, job, hosts, groups):
+def test_custom_playbook_may_reuse_bundled_group_and_variable_names(tmp_path, job, hosts, groups):
     playbook = tmp_path / "after.yml"
     playbook.write_text(f"- hosts: {hosts}\n  tasks: [debug: {{var: conda_packages}}]")
     node = job.cluster.nodes[0]

@@ -64,7 +64,7 @@ def test_malformed_status_error_identifies_the_script(job: SetupJob, snapshot: S
         assert found.error == snapshot("roles/slurm/files/status.py", "JSON")
 
 
-def test_leaving_node_is_not_reported_as_missing(job: SetupJob) -> None:
+def test_node_being_removed_is_not_reported_as_missing(job: SetupJob) -> None:
     leaving = replace(job.cluster.nodes[2], state=NodeState.LEAVING)
     (found,) = query_statuses(SETTINGS, job.cluster.with_nodes(leaving), lambda _node, _command: "{}")
     assert list(found.workers) == ["compute001"]

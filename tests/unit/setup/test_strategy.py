@@ -32,7 +32,7 @@ def add_line(path, function, line):
 
 
 @pytest.mark.parametrize(("function", "line"), [("_queue_task", "# a comment"), ("cleanup", "pass")])
-def test_patch_release_with_unrelated_changes_keeps_the_strategy(release, caplog, function, line):
+def test_custom_strategy_stays_enabled_after_unrelated_ansible_changes(release, caplog, function, line):
     add_line(release / STRATEGY, function, line)
     assert strategy.select_strategy() == "elasticluster_linear"
     assert not caplog.text
@@ -44,6 +44,6 @@ def test_changed_ansible_internals_disable_the_strategy_with_one_warning(release
     assert caplog.text.count("ansible-core<=") == 1
 
 
-def test_missing_file_turns_the_strategy_off(release):
+def test_custom_strategy_is_disabled_if_an_ansible_source_file_is_missing(release):
     (release / STRATEGY).unlink()
     assert strategy.select_strategy() == "linear"

@@ -46,7 +46,7 @@ def evaluate(role, expression, release, processor="x86_64"):
 
 
 @pytest.mark.parametrize("release", DISTRIBUTIONS)
-def test_accepted_systems_have_a_package_source(release):
+def test_system_missing_from_a_distribution_needs_an_extra_repository(release):
     for system in DISTRIBUTIONS[release][2]:
         has_repository = evaluate(
             system, f"common_system.name in {system}_repositories | default([])", release
@@ -55,7 +55,7 @@ def test_accepted_systems_have_a_package_source(release):
 
 
 @pytest.mark.parametrize("release", DISTRIBUTIONS)
-def test_python_and_java_are_supported(release):
+def test_every_distribution_gets_supported_python_and_java_versions(release):
     python, javas, _ = DISTRIBUTIONS[release]
     for role, minimum in (("spark", 11), ("ipython", 10)):
         assert int(evaluate(role, f"{role}_python", release).partition(".")[2] or python) >= minimum

@@ -76,7 +76,9 @@ def test_log_keeps_its_newest_events_within_the_size_limit(history, monkeypatch)
     assert messages(history.recent(7)) == kept[-7:]
 
 
-def test_follow_continues_across_rotation_and_ends_after_stop(repository, history, monkeypatch):
+def test_following_the_log_survives_rotation_and_ends_when_the_cluster_stops(
+    repository, history, monkeypatch
+):
     monkeypatch.setattr(module, "SEGMENT_SIZE", 200)
     steps = [
         lambda: log(history, *range(1, 15)),
@@ -155,7 +157,7 @@ def test_history_with_a_corrupt_header_is_found_by_id(repository, history):
     assert messages(repository.histories.find("@aaaa").events()) == ["one"]
 
 
-def test_clusters_that_reuse_a_name_are_selected_by_id(repository, history):
+def test_histories_of_clusters_with_the_same_name_can_be_selected_by_id(repository, history):
     histories = repository.histories
     earlier, later = histories.of(build_record("bbbbbbbb-1", 2)), histories.of(build_record("bbbbbbbc-1", 3))
     assert all(log(item, "one") for item in (history, later, earlier))

@@ -78,7 +78,9 @@ def orphan(store: DiskStore) -> Iterator[Orphan]:
     made.close()
 
 
-def test_killed_command_holds_the_lock_until_its_children_exit(store: DiskStore, orphan: Orphan) -> None:
+def test_lock_stays_held_until_the_children_of_a_killed_command_exit(
+    store: DiskStore, orphan: Orphan
+) -> None:
     orphan.orphan()
     with (store.path / "slurm.lock").open() as file, pytest.raises(BlockingIOError):
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -94,7 +96,9 @@ def test_lock_holder_description_omits_passwords(monkeypatch: pytest.MonkeyPatch
     assert describe_process()["command"] == "elasticluster -s … setup slurm"
 
 
-def test_lock_held_by_a_live_command_fails_immediately(store: DiskStore, orphan: Orphan) -> None:
+def test_locking_fails_immediately_if_a_running_command_holds_the_lock(
+    store: DiskStore, orphan: Orphan
+) -> None:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("elasticluster.state.lock.LOCK_HANDOVER_TIMEOUT", 3600)  # longer than the holder lives
         with pytest.raises(ClusterLocked), store.lock("slurm"):

@@ -116,7 +116,7 @@ def test_journal_writes_only_the_changed_node(store: SqlStore, file: Path) -> No
     assert json.loads(stored["compute001"])["ssh_port"] == 7
 
 
-def test_journal_only_node_is_loaded_last(store: SqlStore) -> None:
+def test_node_added_through_the_journal_is_loaded_after_existing_nodes(store: SqlStore) -> None:
     store.save(CLUSTER)
     added = replace(NODES[0], name="another001")
     store.journal(replace(CLUSTER, nodes=(added, *NODES)), ["another001"])

@@ -140,7 +140,7 @@ def test_journal_is_parsed_once_per_lock(store: DiskStore) -> None:
         assert ports(store) == [20, 22, 22]
 
 
-def test_failed_append_is_repaired_under_the_same_lock(store: DiskStore) -> None:
+def test_journal_recovers_from_a_failed_append_while_the_lock_is_held(store: DiskStore) -> None:
     def tear_last_line(descriptor: int) -> None:
         os.ftruncate(descriptor, os.fstat(descriptor).st_size - 10)
         raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
@@ -153,7 +153,7 @@ def test_failed_append_is_repaired_under_the_same_lock(store: DiskStore) -> None
     assert ports(DiskStore(store.path)) == [1, 22, 3]
 
 
-def test_journal_changed_under_the_same_lock_is_validated_again(store: DiskStore) -> None:
+def test_journal_is_revalidated_if_it_changes_while_the_lock_is_held(store: DiskStore) -> None:
     with store.lock("slurm"):
         store.journal(with_ports(1, 22, 22), ["compute001"])
         with (store.path / "slurm.journal").open("ab") as file:
@@ -337,7 +337,7 @@ def test_legacy_snapshot_and_journal_are_upgraded_on_write(store: DiskStore) -> 
     assert ports(store) == [1, 2, 22]
 
 
-def test_journal_only_node_is_loaded(store: DiskStore) -> None:
+def test_node_recorded_only_in_the_journal_is_loaded(store: DiskStore) -> None:
     new = NodeRecord(name="compute004", spec=SPEC, state=NodeState.CREATING)
     store.journal(replace(CLUSTER, nodes=(*NODES, new)), ["compute004"])
     assert store.load("slurm").nodes == (*NODES, new)

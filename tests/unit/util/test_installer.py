@@ -49,7 +49,7 @@ def test_environment_without_pip_uses_an_external_installer(suggest):
     assert suggest(UV_ENVIRONMENT) == ["uv", "pip", "install", "--python", sys.executable, BOTO]
 
 
-def test_pipx_injects_the_requirements(suggest, tmp_path):
+def test_hint_suggests_pipx_inject_in_a_pipx_environment(suggest, tmp_path):
     assert suggest({"pipx_metadata.json": "{}"}, has_pip=True) == ["pipx", "inject", tmp_path.name, BOTO]
 
 

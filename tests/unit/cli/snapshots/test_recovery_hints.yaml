@@ -18,7 +18,7 @@ test_remove_node_hint_lists_the_pending_nodes:
 
   To return the remaining nodes to service: elasticluster start slurm --name mine'
 - 'To continue: elasticluster remove-node mine compute001'
-test_resize_hint_covers_added_and_removed_nodes:
+test_resize_hint_explains_how_to_finish_adding_and_removing_nodes:
 - Nothing was changed.
 - 'To continue: elasticluster start slurm --name mine
 
@@ -28,11 +28,11 @@ test_resize_hint_covers_added_and_removed_nodes:
 
   …'
 - No node was added; run the same command again.
-test_start_hint_suggests_rerunning_or_stopping:
+test_hint_for_the_start_command_suggests_rerunning_or_stopping:
 - 'To continue: elasticluster start slurm --name mine
 
   To destroy the cluster and its data: elasticluster stop mine'
 - Nothing was created.
-test_stop_hint_suggests_rerunning_once_stop_has_begun:
+test_hint_suggests_rerunning_a_partly_completed_stop_command:
 - Nothing was changed.
 - Nothing is left of cluster `mine`.

@@ -10,7 +10,7 @@ from elasticluster.cluster._managed import reserve
 pytestmark = pytest.mark.requires("linux")
 
 
-def test_reserve_is_released_gradually_and_refilled_only_with_ample_space(tmp_path, monkeypatch):
+def test_reserved_disk_space_shrinks_on_a_full_disk_and_is_restored_later(tmp_path, monkeypatch):
     def balance(free):
         monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free))
         return reserve.balance(tmp_path), sum(path.stat().st_size for path in tmp_path.iterdir()) // 4096

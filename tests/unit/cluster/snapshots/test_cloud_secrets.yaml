@@ -21,7 +21,7 @@ test_missing_secret_error_reports_section_and_variables[]:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
-test_api_provider_reloads_its_secret_from_the_environment:
+test_provider_created_in_python_reloads_its_secret_from_the_environment:
 - 'Cannot initialize cloud provider ''secretive:Cloud'': password was read from $SECRETIVE_PASSWORD, which is no longer set.
 
   Set SECRETIVE_PASSWORD to the value it had when the cluster was created.'

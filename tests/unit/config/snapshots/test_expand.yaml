@@ -1,4 +1,4 @@
-test_enabling_both_opposite_keys_is_an_error:
+test_auto_ip_assignment_and_request_floating_ip_cannot_both_be_enabled:
 - conflicts with its inverse 'auto_ip_assignment' (…:2); remove one
 test_unresolvable_references_are_errors[x=%(usr)s-message0]:
 - '…:3: [cloud/a] x: %(usr)s is not defined in this section or in [DEFAULT]; did you mean ''user''?'

@@ -1,8 +1,8 @@
-test_read_files_reports_an_unreadable_file[None-message0]:
+test_unreadable_config_file_is_reported[None-message0]:
 - '…: file not found'
-test_read_files_reports_an_unreadable_file[\xff\xfe[-message2]:
+test_unreadable_config_file_is_reported[\xff\xfe[-message2]:
 - '…:1: file contains invalid UTF-16: save it as UTF-8'
-test_read_files_reports_an_unreadable_file[folder-message1]:
+test_unreadable_config_file_is_reported[folder-message1]:
 - '…: cannot read file: Is a directory'
 test_reader_reports_a_malformed_line_and_continues:
 - '…:3: [a] expected [SECTION], KEY=VALUE or a comment'

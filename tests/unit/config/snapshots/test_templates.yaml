@@ -3,7 +3,7 @@ test_unimplemented_documented_provider_loads_with_a_warning:
 test_obsolete_keys_are_accepted_with_a_warning:
 - 'config:7: [setup/slurm] safe_but_slower: ignored: setup never trades safety for speed'
 - 'config:18: [cluster/slurm] node_name: ignored: node names are generated from the kind and an index'
-test_with_counts_overrides_template_node_counts:
+test_template_node_counts_can_be_overridden:
 - 'Template ''slurm'' has no nodes of kind ''gpu''
 
   Available node kinds: frontend, compute.'

@@ -2,7 +2,7 @@ test_missing_output_directory_is_rejected:
 - 'qsub: -o logs/%j.out: directory … does not exist: create it first
 
   '
-test_partial_layout_does_not_silently_replace_script_layout:
+test_resource_option_that_conflicts_with_a_script_directive_is_rejected:
 - 'qsub: the command line: -l ngpus=1: would replace -l nodes=2:ppn=8 of job.pbs, line 1: specify the full layout, e.g. -l nodes=2:ppn=4:gpus=1
 
   '

@@ -58,7 +58,7 @@ def test_launch_calls_respect_the_batch_size() -> None:
     assert [one.tags.node for one in made.instances] == [*request(5).names]
 
 
-def test_overflow_goes_to_other_zones_without_duplicates() -> None:
+def test_nodes_that_do_not_fit_in_one_zone_are_launched_in_other_zones() -> None:
     cloud = Cloud(a=1, b=2)
     made = Batch(
         request=request(9), make=cloud.make, clock=FakeClock(), choices=[in_zones("a", "b", "c")]
@@ -77,7 +77,7 @@ def test_unplaced_nodes_fail_with_a_capacity_error() -> None:
     assert {one.tags.node for one in made.instances} | made.failures.keys() == {*request(4).names}
 
 
-def test_next_choice_is_used_only_for_the_overflow() -> None:
+def test_fallback_choice_is_used_only_for_nodes_that_did_not_fit() -> None:
     cloud = Cloud(a=3, b=1)
     choices = [in_zones("a"), in_zones("b"), in_zones("c")]
     made = Batch(request=request(5), make=cloud.make, clock=FakeClock(), choices=choices).run()
@@ -156,7 +156,7 @@ def test_empty_launch_response_is_reported_as_a_failure() -> None:
         (CredentialsError, 0, False),
     ],
 )
-def test_market_fallback_requires_a_definite_capacity_error(
+def test_spot_falls_back_to_on_demand_only_on_capacity_or_quota_errors(
     error: type[CloudProviderError], seconds: float, *, falls_back: bool
 ) -> None:
     cloud, clock = Cloud(error, spot=1), FakeClock()
@@ -172,7 +172,7 @@ def test_market_fallback_requires_a_definite_capacity_error(
     assert clock.seconds == seconds
 
 
-def test_shortage_in_every_market_reports_the_last_error() -> None:
+def test_last_error_is_reported_if_no_purchase_option_has_capacity() -> None:
     cloud = Cloud(spot=0, other=0)
     made = Batch(
         request=request(1),

@@ -40,7 +40,7 @@ def test_bulk_calls_respect_the_batch_size() -> None:
 
 
 @pytest.mark.parametrize("says", [True, False])
-def test_bad_ids_do_not_block_the_others(*, says: bool) -> None:
+def test_invalid_ids_do_not_prevent_processing_of_valid_ids(*, says: bool) -> None:
     bad = {IDS[2], IDS[7]}
     cloud = Cloud(bad, says=says)
     failures = call_in_bulk(cloud.call, IDS, 1000, extract_instance_ids)
@@ -48,7 +48,7 @@ def test_bad_ids_do_not_block_the_others(*, says: bool) -> None:
     assert set(cloud.done) == set(IDS) - bad
 
 
-def test_ids_named_in_the_error_cost_one_extra_call() -> None:
+def test_bulk_call_needs_only_one_retry_if_the_error_lists_the_bad_ids() -> None:
     cloud = Cloud({IDS[2], IDS[7]}, says=True)
     call_in_bulk(cloud.call, IDS, 1000, extract_instance_ids)
     assert cloud.calls == 2

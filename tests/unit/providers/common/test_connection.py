@@ -80,7 +80,7 @@ def test_retry_warning_is_logged_once(client: Client, caplog: pytest.LogCaptureF
 
 
 @pytest.mark.parametrize("error", [ExistsError, NoAnswerError])
-def test_ambiguous_create_checks_for_the_resource_before_retrying(
+def test_create_call_is_not_repeated_if_it_succeeded_despite_an_error(
     client: Client, error: type[CloudProviderError]
 ) -> None:
     there: list[str] = []

@@ -26,6 +26,6 @@ def test_firewall_rules_are_classified_by_source(rule, exposes, admits):
     assert (is_open_to_world(rule), admits_nodes(rule, {"nodes"})) == (exposes, admits)
 
 
-def test_existing_ssh_sources_are_silently_kept_without_ssh_from(caplog):
+def test_existing_ssh_rules_are_kept_if_no_source_is_configured(caplog):
     assert select_revoked(["192.0.2.7/32", "2001:db8::/64"], ["192.0.2.8/32"], configured=False) == []
     assert not caplog.records

@@ -77,7 +77,7 @@ def test_recorded_instance_missing_from_listing_is_still_found() -> None:
     assert ids(command(cloud, "a", "b").list_all("ours")) == ["a", "b"]
 
 
-def test_previously_listed_instance_survives_one_omission() -> None:
+def test_known_instance_is_still_listed_if_the_cloud_omits_it_once() -> None:
     cloud = Cloud(machine("a"))
     machines = command(cloud)
     before = machines.list_all("ours")
@@ -95,7 +95,7 @@ def test_deleted_instance_is_searched_for_only_once() -> None:
     assert cloud.calls == [()]
 
 
-def test_instances_requested_by_a_killed_command_are_awaited_once() -> None:
+def test_only_the_first_listing_waits_for_instances_of_an_interrupted_launch() -> None:
     clock, cloud = FakeClock(), Cloud(machine("a"))
     cloud.omitted = {"a": 2}
     none = ComponentRef(type="")
@@ -144,7 +144,7 @@ def test_destroyed_instance_is_listed_until_terminated() -> None:
     assert ids(command(cloud).list_all("ours")) == ["a"], "others are told that it has ended"
 
 
-def test_select_owned_rejects_foreign_instances() -> None:
+def test_ownership_check_rejects_instances_of_other_clusters() -> None:
     cloud = Cloud(machine("a"), machine("x", replace(OURS, uuid="theirs")), machine("stranger", BARE))
     owned, failures = command(cloud, "a", "x", "stranger").select_owned(
         ["a", "x", "stranger", "nothing"], SHOW
@@ -162,12 +162,12 @@ def test_missing_instance_is_an_error_only_with_must_exist() -> None:
     assert failures.keys() == {"ended", "nothing"}
 
 
-def test_unlisted_recorded_instance_is_selected_if_listings_lag() -> None:
+def test_recorded_instance_is_assumed_to_exist_if_cloud_listings_can_lag() -> None:
     assert command(Cloud(), "late").select_owned(["late"], SHOW) == (["late"], {})
     assert command(Cloud(), "late", lag=0).select_owned(["late"], SHOW) == ([], {})
 
 
-def test_unresponsive_cloud_fails_only_instances_not_yet_listed() -> None:
+def test_ownership_check_during_an_outage_fails_only_for_unseen_instances() -> None:
     cloud = Cloud(machine("a"), machine("b"))
     machines = command(cloud)
     cloud.omitted = {"b": 1}

@@ -32,7 +32,7 @@ def test_suggestion_lists_the_closest_match_and_alternatives(
 
 
 @pytest.mark.parametrize("wanted", ["z1d.larg", "zld.large", "Z1D", "z1d-large"])
-def test_long_list_shows_the_most_similar_names(wanted: str) -> None:
+def test_hint_shortens_a_long_list_to_the_most_similar_names(wanted: str) -> None:
     sizes = ("small", "large", "xlarge")
     known = [f"{family}{number}.{size}" for family in "cmr" for number in range(100) for size in sizes]
     hint = suggest_names(wanted, [*known, "z1d.large"], "flavors")

@@ -48,7 +48,7 @@ def test_untagged_image_is_identified_by_its_id() -> None:
     assert baked_images._to_image(summary(RepoTags=["<none>:<none>"])).id == "sha256:0123"
 
 
-def test_image_labels_clear_all_cluster_membership_tags() -> None:
+def test_baked_image_does_not_inherit_cluster_tags() -> None:
     member = to_strings(Tags(**{field.name: "x" for field in fields(Tags)}))
     assert to_tags(member | baked_images._build_labels(REQUEST)) == Tags(
         **{field.name: "" for field in fields(Tags)}

@@ -241,7 +241,7 @@ def test_engine_api_errors_are_translated(explanation: str, kind: type[CloudProv
     assert_mentions(error.message, "make a container", explanation)
 
 
-def test_deletions_get_more_time_than_other_calls(monkeypatch):
+def test_delete_requests_have_a_longer_timeout_than_get_requests(monkeypatch):
     timeouts = {}
 
     def send(_client, request, **options):

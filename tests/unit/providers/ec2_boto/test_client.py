@@ -109,7 +109,7 @@ def test_unknown_profile_error_lists_available_profiles(tmp_path: Path) -> None:
     assert_mentions(error.hint, "'research'")
 
 
-def test_unknown_aws_profile_variable_is_reported_unless_keys_are_set(
+def test_unknown_profile_in_the_environment_is_an_error_unless_keys_are_set(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "config").write_text("[profile research]\nregion=us-east-1\n")

@@ -1,12 +1,12 @@
-test_create_starts_each_instance_and_isolates_failures:
+test_one_instance_failing_to_start_does_not_affect_other_instances:
 - 'start_instance failed: ZeroDivisionError: no luck'
-test_create_rejects_a_result_without_an_id:
+test_create_instances_rejects_a_result_without_an_id:
 - Silent.start_instance returned None for node 'w1'; expected an instance ID string.
-test_list_keeps_an_instance_whose_status_check_fails[trouble0-reason0]:
+test_instance_is_listed_even_if_its_status_check_fails[trouble0-reason0]:
 - 'is_instance_running failed: OSError: network is down'
-test_list_keeps_an_instance_whose_status_check_fails[trouble1-reason1]:
+test_instance_is_listed_even_if_its_status_check_fails[trouble1-reason1]:
 - 'is_instance_running failed: KeyError: ''id-w2'''
-test_list_keeps_an_instance_whose_status_check_fails[trouble2-reason2]:
+test_instance_is_listed_even_if_its_status_check_fails[trouble2-reason2]:
 - Slow down.
 test_instance_with_a_non_string_id_is_not_leaked[3]:
 - Numbers.start_instance returned 3 for node 'w1'; expected an instance ID string. The instance was terminated.

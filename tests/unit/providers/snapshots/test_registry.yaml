@@ -1,12 +1,12 @@
-test_missing_sdk_hint_does_not_install_elasticluster_by_name[ec2_boto]:
+test_hint_for_a_missing_sdk_does_not_suggest_the_elasticluster_package[ec2_boto]:
 - 'Cloud provider ''ec2_boto'' requires the ''aws'' extra, which is not installed.
 
   To install it: …'
-test_missing_sdk_hint_does_not_install_elasticluster_by_name[google]:
+test_hint_for_a_missing_sdk_does_not_suggest_the_elasticluster_package[google]:
 - 'Cloud provider ''google'' requires the ''google'' extra, which is not installed.
 
   To install it: …'
-test_missing_sdk_hint_does_not_install_elasticluster_by_name[openstack]:
+test_hint_for_a_missing_sdk_does_not_suggest_the_elasticluster_package[openstack]:
 - 'Cloud provider ''openstack'' requires the ''openstack'' extra, which is not installed.
 
   To install it: …'

@@ -49,7 +49,7 @@ def test_setup_mode_depends_on_batch_size_unless_configured(settings, with_worke
     assert chooser.has_candidates() is expected
 
 
-def test_batch_size_counts_only_joining_workers(settings, with_workers, log):
+def test_only_new_workers_count_toward_the_pull_mode_threshold(settings, with_workers, log):
     job = replace(with_workers(50), joining=("compute050",))
     assert not Chooser(settings, job, ("compute050", "frontend001"), pytest.fail).has_candidates()
     assert f"fewer than {MIN_BATCH}" in log.text
@@ -90,7 +90,9 @@ def test_local_host_dependency_forces_push_mode_with_a_warning(settings, with_wo
     ("mode", "options", "expected"),
     [("auto", "{}", False), ("auto", "{pull: true}", True), ("pull", "{}", True)],
 )
-def test_custom_role_on_the_frontend_must_opt_in(settings, with_workers, tmp_path, mode, options, expected):
+def test_pull_mode_requires_custom_frontend_roles_to_opt_in(
+    settings, with_workers, tmp_path, mode, options, expected
+):
     (tmp_path / "mine/meta").mkdir(parents=True)
     service = f"{{class: software, groups: {{mine: {options}}}, answers: mine}}"
     (tmp_path / "mine/meta/service.yml").write_text(service)

@@ -90,7 +90,7 @@ def test_endless_output_fails_the_worker(run, monkeypatch):
     assert "more than 1 MB" in worker.failure.message
 
 
-def test_runtime_is_uploaded_on_request(run, tmp_path):
+def test_runtime_is_uploaded_when_the_worker_requests_it(run, tmp_path):
     run({"event": "upload"}, then="head -c 7 >uploaded")
     assert (tmp_path / "uploaded").read_text() == "runtime"
 

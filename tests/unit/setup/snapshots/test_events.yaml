@@ -12,7 +12,7 @@ test_no_log_failure_message_is_replaced_by_the_rescue_message:
 - output hidden because it may contain secrets (no_log)
 - 'task ''Write'': output hidden because it may contain secrets (no_log)'
 - 'task ''Say why'': the disk is full'
-test_unchecked_nodes_report_the_failed_node_as_the_cause:
+test_nodes_left_unchecked_by_a_frontend_failure_report_it_as_the_cause:
 - health check skipped because setup failed on frontend001
-test_skipped_plays_fail_all_nodes:
+test_all_nodes_fail_if_ansible_exits_before_the_last_play:
 - 'plays skipped after an earlier play failed on all nodes: Set up Slurm, Check Slurm'
