@@ -13,8 +13,8 @@ LOGIN_KEYS = (
     Key("image_user", "str", required=True, help="SSH login user"),
     Key("image_sudo", "bool", default=True, help="whether setup uses sudo"),
     Key("image_user_sudo", "str", default="root", help="user to become with sudo"),
-    Key("image_userdata", "str", default="", help="shell script run once, as root, after boot"),
-    Key("user_key_name", "str", default="elasticluster-key", help="key pair name in the cloud"),
+    Key("image_userdata", "str", default="", help="script run as root at first boot (Google: every boot)"),
+    Key("user_key_name", "str", default="elasticluster-key", help="name in the cloud for your own key pair"),
     Key(
         "user_key_private",
         "path",
@@ -54,9 +54,9 @@ CLUSTER_KEYS = (
 NODE_KEYS = (
     Key("image_id", "str", required=True, help="image to boot"),
     Key("flavor", "str", required=True, help="instance type"),
-    Key("security_group", "str", default="", help="security group, if the cloud has them; created if unset"),
+    Key("security_group", "str", default="", help="EC2 or OpenStack security group; created if unset"),
     Key("image_user", "str", help="SSH login user; overrides [login/…]"),
-    Key("image_userdata", "str", help="shell script run once, as root, after boot"),
+    Key("image_userdata", "str", help="boot script; overrides [login/…]"),
 )
 
 LIMIT_KEYS = (
@@ -79,14 +79,14 @@ AUTOSCALER_KEYS = (
 NODE_STORAGE_KEYS = (
     Key("scratch", "str", help="mount point for the instance's local disks, such as /scratch"),
     Key("buckets", "list", help="buckets to mount, as s3:NAME:/PATH or gs:NAME:/PATH, plus :ro or :public"),
-    Key("bucket_key_file", "path", help="dedicated key for the buckets; the instance's identity if unset"),
+    Key("bucket_key_file", "path", help="bucket credentials; defaults to the instance's cloud identity"),
     Key("bucket_endpoint", "str", help="URL of an S3-compatible store"),
     Key("bucket_region", "str", help="region of the S3 buckets"),
 )
 """Per-kind keys that apply to running nodes too."""
 
 OPEN_PORTS = Key(
-    "open_ports", "list", help="further ports that `ssh_from` may reach, such as 80, 8000-8010 or 5000/udp"
+    "open_ports", "list", help="ports to open to the `ssh_from` networks, such as 8000-8010 or 5000/udp"
 )
 
 KIND_KEYS = (

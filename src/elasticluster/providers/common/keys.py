@@ -21,7 +21,7 @@ REQUEST_FLOATING_IP = Key(
 SSH_FROM = Key(
     "ssh_from",
     "list",
-    help="networks (CIDR) allowed to connect to the cluster over SSH; defaults to the local host only",
+    help="networks (CIDR) allowed to connect to the cluster over SSH; defaults to your IP address",
 )
 ZONE = Key(
     "availability_zone",

@@ -59,7 +59,7 @@ CLOUD_KEYS: tuple[Key, ...] = (
         environment=("GOOGLE_CLOUD_PROJECT", "CLOUDSDK_CORE_PROJECT"),
     ),
     Key("gce_client_id", "str", help="OAuth client ID; selects credentials saved by version 1.x, if any"),
-    Key("gce_client_secret", "str", help="OAuth client secret", secret=True),
+    Key("gce_client_secret", "str", help="ignored legacy setting", secret=True),
     Key("noauth_local_webserver", "bool", help="ignored legacy setting; log in with `gcloud` instead"),
     Key(
         "gce_url",
