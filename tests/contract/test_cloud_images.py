@@ -173,7 +173,7 @@ def test_shelved_disks_and_user_snapshots_are_not_baked_images(commands: Command
 
 
 @on("google")
-def test_gc_lists_all_owners_images_but_deletes_only_selected_ones(
+def test_gc_lists_images_of_every_owner_but_deletes_only_the_selected_images(
     commands: Commands, cloud: Google, tmp_path: Path
 ) -> None:
     config, storage = tmp_path / "config", tmp_path / "storage"

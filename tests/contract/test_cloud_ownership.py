@@ -29,7 +29,7 @@ def create_unfiltered_provider(cloud: CloudOfOthers, monkeypatch: pytest.MonkeyP
 
 
 @on("ec2", "google")
-def test_only_one_cluster_is_deleted_when_filters_are_ignored(
+def test_deletion_spares_other_clusters_even_if_the_cloud_ignores_filters(
     cloud: CloudOfOthers, orders: Orders, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     orders.new("other").bring_up(cloud.provider())

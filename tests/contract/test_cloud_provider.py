@@ -140,7 +140,7 @@ def test_lost_response_does_not_duplicate_instances(orders: Orders, cloud: Cloud
 
 
 @on("ec2", "google", "openstack")
-def test_quota_reached_mid_launch_reports_outcome_per_node(
+def test_reaching_the_quota_during_launch_fails_only_the_remaining_nodes(
     provider: CloudProvider, orders: Orders, cloud: CloudOfOthers
 ) -> None:
     order = orders.new(names=("a", "b", "c"))
@@ -344,7 +344,7 @@ def test_untagged_instance_is_stopped_only_on_legacy_providers(
 
 
 @on(*WITH_DOCUMENTED_VERBS, full=["openstack"])
-def test_legacy_api_starts_queries_and_stops_an_instance(
+def test_legacy_api_can_start_inspect_and_stop_an_instance(
     provider: CloudProvider, cloud: CloudUnderTest, orders: Orders
 ) -> None:
     assert isinstance(provider, AbstractCloudProvider)

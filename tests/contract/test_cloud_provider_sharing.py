@@ -76,7 +76,7 @@ def test_preflight_creates_nothing(provider: CloudProvider, orders: Orders) -> N
     assert not provider.list_resources(order.uuid)
 
 
-def test_stop_and_release_delete_instances_and_shared_resources(
+def test_teardown_deletes_instances_and_shared_resources(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     order = orders.new(names=("worker001",))
@@ -89,7 +89,9 @@ def test_stop_and_release_delete_instances_and_shared_resources(
     assert orders.contents() == before
 
 
-def test_release_keeps_other_clusters_resources(provider: CloudProvider, orders: Orders) -> None:
+def test_releasing_a_cluster_keeps_the_resources_of_other_clusters(
+    provider: CloudProvider, orders: Orders
+) -> None:
     first, second = orders.new(name="twin"), orders.new(name="twin")
     for order in (first, second):
         provider.prepare(order.cluster, order.request.key)
@@ -239,7 +241,7 @@ def collect_warnings(provider: CloudProvider, order: Order, value: str) -> list[
 
 
 @on(*WITH_KEYS)
-def test_open_or_isolating_security_group_causes_a_warning(
+def test_too_permissive_or_too_strict_security_group_causes_a_warning(
     provider: CloudProvider, orders: Orders, cloud: CloudOfOthers
 ) -> None:
     with cloud.make_group("only-ssh", port=22), cloud.make_group("yarn", port=8088):

@@ -101,7 +101,7 @@ def test_path_traversal_in_name_is_rejected(store: ClusterStore, name: str) -> N
             use(name)
 
 
-def test_journal_changes_the_named_nodes_only(store: ClusterStore) -> None:
+def test_journaling_updates_only_the_named_nodes(store: ClusterStore) -> None:
     store.save(CLUSTER)
     changed = replace(CLUSTER, ready=True).with_nodes(running("compute001"), running("compute002"))
     store.journal(changed, ["compute002"])

@@ -113,7 +113,7 @@ def test_unreadable_disk_is_left_alone(device: str, tmp_path: Path) -> None:
         assert not uuid_of(device)
 
 
-def test_checks_write_nothing(device: str) -> None:
+def test_checking_a_disk_does_not_format_it(device: str) -> None:
     assert format_volume(device, "check-zeros").returncode == 0
     write_at(device, 5_000_000)
     assert format_volume(device, "check-signatures").returncode == 0

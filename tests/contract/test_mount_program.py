@@ -58,7 +58,9 @@ def mount(tmp_path: Path) -> Iterator[Mount]:
     subprocess.run(["losetup", "--detach", made.stdout.strip()], check=True)
 
 
-def test_reused_home_keeps_files_and_replaces_cluster_key(mount: Mount, tmp_path: Path) -> None:
+def test_reused_home_volume_keeps_its_files_and_gets_the_new_cluster_key(
+    mount: Mount, tmp_path: Path
+) -> None:
     keys = tmp_path / "home/me/.ssh/authorized_keys"
     keys.write_text("ssh-ed25519 FIRST elasticluster slurm\nssh-ed25519 MINE me@laptop\n")
     first = mount()
@@ -87,7 +89,7 @@ def test_uid_mismatch_is_rejected(mount: Mount, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("comment", ["", " slurm-1f0c2a4e"], ids=["openstack", "ec2"])
-def test_earlier_key_is_dropped_if_the_cloud_changed_its_comment(mount, tmp_path, comment):
+def test_old_cluster_key_is_removed_even_if_the_cloud_changed_its_comment(mount, tmp_path, comment):
     keys = tmp_path / "home/me/.ssh/authorized_keys"
     keys.write_text(f"ssh-ed25519 FIRST{comment}\n")
     assert "FIRST" in mount().stdout

@@ -338,7 +338,7 @@ def test_setup_user_without_root_is_rejected_during_bootstrap(plain: Any, login:
     assert re.search(rf"frontend001: setup: .*{task}.*{pattern}", refused.stdout)
 
 
-def test_setup_works_with_root_alias(plain: Any) -> None:
+def test_setup_succeeds_if_the_sudo_user_is_an_alias_for_root(plain: Any) -> None:
     configure(plain, "plain", login=f"{plain.login}\nimage_user_sudo=toor", setup=SHIPPED)
     plain.ok("setup", "plain")
     assert plain.ssh("test -O /var/tmp/after || sudo stat -c %u /var/tmp/after", "plain") == "0\n"

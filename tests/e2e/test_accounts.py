@@ -135,7 +135,7 @@ def test_released_host_keeps_its_users_but_not_their_groups(node):
     assert not node.is_locked("bob")
 
 
-def test_locking_user_keeps_sessions_with_running_commands(node):
+def test_locking_an_account_ends_only_its_idle_sessions(node):
     node.apply(users=USERS)
     node.run("cp /bin/sh /opt/sshd-session; mkfifo -m 666 /tmp/idle")
     for name, command in (("alice", "read line </tmp/idle"), ("bob", "sleep 600; :")):

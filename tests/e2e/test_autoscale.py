@@ -175,13 +175,13 @@ def follow_burst(cluster, workload, controller, log):
 @pytest.mark.parametrize(
     "system", [pytest.param(name, marks=() if name == "slurm" else pytest.mark.full) for name in WORKLOADS]
 )
-def test_autoscaling_cycle_on_containers(system, engine, tmp_path):
+def test_cluster_scales_up_and_down_on_containers(system, engine, tmp_path):
     image = load_driver(system).build_image(engine.api)
     run_cycle(tmp_path, system, system, cloud="provider=docker", image=image, flavor="1cpu-1ram")
 
 
 @pytest.mark.full
-def test_autoscaling_cycle_on_ec2(tmp_path):
+def test_cluster_scales_up_and_down_on_ec2(tmp_path):
     with ec2_with_machines("ec-test-autoscale") as server:
         keys = {"provider": "ec2_boto", **account(server)}
         cloud = "\n".join(f"{key}={value}" for key, value in keys.items())

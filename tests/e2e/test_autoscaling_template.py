@@ -75,7 +75,7 @@ def user(new_user, image):
         os.kill(pid, signal.SIGKILL)
 
 
-def test_start_alone_launches_the_autoscaler(user, engine):
+def test_starting_the_cluster_also_starts_the_autoscaler(user, engine):
     output = user.ok("start", NAME)
     assert "running on this computer" in output
     assert "To start one" not in output
@@ -90,7 +90,7 @@ def test_start_alone_launches_the_autoscaler(user, engine):
 
 
 @pytest.mark.full
-def test_commands_restart_and_remove_the_autoscaler_process(user, image):
+def test_autoscaler_process_is_started_and_stopped_by_cluster_commands(user, image):
     configure(user, image, autoscaler="manual")
     user.ok("start", NAME)
     configure(user, image)
@@ -129,7 +129,7 @@ def test_commands_restart_and_remove_the_autoscaler_process(user, image):
 
 
 @pytest.mark.full
-def test_autoscaler_outlives_api_program_with_sql_storage(user):
+def test_autoscaler_outlives_the_python_program_that_started_it(user):
     program = [sys.executable, "-W", "error::ResourceWarning", "-c", PROGRAM, "sqlite:///clusters.db"]
     subprocess.run(program, env=user.environment(), cwd=user.home, check=True)
     storage = f"--storage=sqlite:///{user.home}/clusters.db"
@@ -141,7 +141,7 @@ def test_autoscaler_outlives_api_program_with_sql_storage(user):
 
 
 @pytest.mark.full
-def test_detached_run_scales_and_powers_off(user, residue):
+def test_cluster_scales_up_for_a_detached_run_and_then_powers_off(user, residue):
     (user.home / "job.sh").write_text(JOB)
     results = user.home / "results"
     name = user.ok("run", "--detach", f"--results={results}", NAME, str(user.home / "job.sh")).strip()

@@ -101,7 +101,7 @@ def test_nodes_boot_from_baked_images_without_installing_packages(baked, engine)
     assert baked.started.stdout.endswith("Your cluster `slurm` is ready!\n")
 
 
-def test_jobs_run(baked):
+def test_baked_cluster_runs_a_job(baked):
     assert baked.ssh("srun hostname").strip() == "compute001"
 
 

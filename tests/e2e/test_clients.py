@@ -180,7 +180,7 @@ def run(cluster, tmp_path):
         ("HTCondorCluster", "pool", {"disk": "100MB"}, "_CONDOR_JOB_AD", "condor_q -af Arguments"),
     ],
 )
-def test_dask_computes_in_a_job_and_deletes_it(run, name, node, options, variable, list_jobs):
+def test_dask_computes_in_a_batch_job_and_leaves_no_job_queued(run, name, node, options, variable, list_jobs):
     program = DASK.format(name=name, options=options, variable=variable)
     script = f"python client.py; while {list_jobs} | grep -q dask; do sleep 1; done"
     assert run(node, script, {"client.py": program}).split() == ["10", "True"]
@@ -224,7 +224,7 @@ def test_drmaa_returns_the_exit_status(run):
     assert run("grid", f"{settings} python client.py", {"client.py": DRMAA}) == "3\n"
 
 
-def test_adaptive_dask_completes_repeatedly_from_zero_workers(new_user, engine, tmp_path):
+def test_adaptive_dask_repeatedly_scales_the_cluster_up_from_zero(new_user, engine, tmp_path):
     user, log = new_user("adaptive"), tmp_path / "autoscale.log"
     setup = "global_var_slurm_mpi=no\nglobal_var_slurm_accounting=no"
     scaling = "compute_nodes=0\ncompute_nodes_max=3\nscale_down_after=10s"

@@ -190,7 +190,7 @@ def test_flavor_limits_the_container(engine: APIClient, pair: list[Instance]) ->
     assert limits["Privileged"] is False
 
 
-def test_tmp_can_exceed_memory_and_oom_kill_is_reported(few: Nodes, engine: APIClient) -> None:
+def test_tmp_is_not_limited_by_memory_and_oom_kills_are_reported(few: Nodes, engine: APIClient) -> None:
     [node] = few.start(few.request("x001", flavor="1cpu-0.125ram"))
     write = "systemctl is-system-running --wait; head -c 160M /dev/zero >/tmp/big; stat -c %s /tmp/big"
     assert few.run(node, write).split() == ["running", str(160 * 2**20)]
@@ -278,7 +278,7 @@ def test_name_conflict_fails_only_the_affected_node(few: Nodes) -> None:
     assert_mentions(str(made.failures["x001"]), name)
 
 
-def test_stop_and_release_leave_nothing(few: Nodes, engine: APIClient) -> None:
+def test_teardown_leaves_no_containers_networks_or_volumes(few: Nodes, engine: APIClient) -> None:
     few.start(few.request("x001"))
     few.close()
     ours = {"label": [f"elasticluster.uuid={few.record.uuid}"]}

@@ -44,7 +44,7 @@ def owner(new_user, ec2):
     return user
 
 
-def test_init_start_job_and_stop(ec2, new_user, monkeypatch):
+def test_template_generated_by_init_runs_a_job_and_leaves_no_resources(ec2, new_user, monkeypatch):
     user = new_user("first")
     hide_accounts(monkeypatch)
     log_in_to_aws(user.home, ec2)

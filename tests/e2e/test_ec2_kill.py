@@ -85,7 +85,7 @@ def keyboards(new_user, server, launch, monkeypatch):
 
 
 @pytest.mark.parametrize("command", COMMANDS, ids=str)
-def test_kill_after_any_change_leaks_nothing_on_ec2(server, keyboards, command, capsys):
+def test_command_killed_after_any_change_leaks_nothing_on_ec2(server, keyboards, command, capsys):
     """Recovery alternates between `stop` and `start`."""
     chosen = replace(command, in_turn=True, always=CHANGES)
     try_all(Account(server), keyboards, chosen, 1, at_a_time=USERS, capsys=capsys)
@@ -93,14 +93,16 @@ def test_kill_after_any_change_leaks_nothing_on_ec2(server, keyboards, command, 
 
 
 @pytest.mark.parametrize("command", COMMANDS, ids=str)
-def test_kill_at_any_point_leaks_nothing_on_ec2(server, keyboards, command, capsys):
+def test_command_killed_at_any_point_leaks_nothing_on_ec2(server, keyboards, command, capsys):
     """Each kill point is tested with both `stop` and `start` as the recovery."""
     try_all(Account(server), keyboards, command, ALL, at_a_time=USERS, capsys=capsys)
     assert everything(server) == {}
 
 
 @pytest.mark.parametrize("command", COMMANDS[:2], ids=str)
-def test_kill_after_any_change_leaks_nothing_on_openstack_ec2_api(server, keyboards, command, capsys):
+def test_command_killed_after_any_change_leaks_nothing_on_openstack_ec2_api(
+    server, keyboards, command, capsys
+):
     chosen = replace(command, in_turn=True, always=CHANGES)
     try_all(OpenStackAccount(server), partial(keyboards, FOLDER), chosen, 1, at_a_time=1, capsys=capsys)
     assert everything(server) == {}

@@ -233,7 +233,7 @@ def test_cluster_with_conflicting_ids_warns_and_stays_manageable(make_user, host
 
 
 @pytest.mark.full
-def test_single_label_names_resolve_and_a_dry_run_changes_nothing(make_user, hosts):
+def test_short_hostnames_resolve_and_ansible_check_mode_is_rejected(make_user, hosts):
     user = make_user()
     user.ok("start", "lab", "--yes")
     try:
@@ -311,7 +311,7 @@ def test_symlinked_settings_are_restored(new_user, lab, engine):
 
 
 @pytest.mark.full
-def test_added_group_needs_confirmation_and_keeps_existing_metrics(new_user, lab, engine):
+def test_adding_prometheus_needs_confirmation_and_keeps_existing_metrics(new_user, lab, engine):
     host, user = lab.add("monitored", slurm_image(engine.api)), new_user()
     host.run("mkdir -p /var/lib/prometheus/metrics2; touch /var/lib/prometheus/metrics2/block")
     config = build_config(lab.key, host.address, "localhost", count=0, setup=SLURM)
@@ -333,7 +333,7 @@ def test_added_group_needs_confirmation_and_keeps_existing_metrics(new_user, lab
 
 
 @pytest.mark.full
-def test_removal_after_a_failed_setup_applies_no_unconfirmed_edit(make_user, lab, hosts, tmp_path):
+def test_removing_a_node_does_not_apply_unconfirmed_template_edits(make_user, lab, hosts, tmp_path):
     after = tmp_path / "after.yml"
     after.write_text("- {hosts: compute001, gather_facts: false, tasks: [fail: {msg: broken}]}\n")
     setup = f"{SLURM}after={after}\n"
@@ -349,7 +349,7 @@ def test_removal_after_a_failed_setup_applies_no_unconfirmed_edit(make_user, lab
 
 
 @pytest.mark.full
-def test_resize_skips_recovered_host_with_a_conflict(new_user, lab, engine):
+def test_resizing_does_not_mount_over_files_on_a_host_that_was_offline(new_user, lab, engine):
     head, first, second = (lab.add(name, slurm_image(engine.api)) for name in ("x", "y", "z"))
     user, groups = new_user(), ("slurm_master", "slurm_worker")
     config = build_config(lab.key, head.address, second.address, groups, count=0, setup=SLURM)
@@ -408,7 +408,7 @@ def test_jupyter_opens_on_hosts_that_already_share_home(new_user, lab, engine, g
 
 
 @pytest.mark.full
-def test_run_claims_and_releases_hosts(make_user, tmp_path):
+def test_run_command_uses_existing_hosts_only_after_confirmation(make_user, tmp_path):
     user = make_user(groups=("slurm_master,slurm_worker", "slurm_worker"), count=0)
     (tmp_path / "job.sh").write_text("hostname > out; exit 7\n")
     arguments = ("run", "lab", str(tmp_path / "job.sh"), "--results", str(tmp_path / "results"))

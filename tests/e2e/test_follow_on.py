@@ -273,7 +273,7 @@ SLURM_CHECKS = [
 
 
 @pytest.mark.parametrize("scheduler", SYSTEMS)
-def test_run_follows_only_its_own_jobs(user, engine, scheduler):
+def test_run_command_tracks_only_its_own_jobs(user, engine, scheduler):
     configure(user, engine, scheduler)
     user.ok("start", "test")
     for check in CHECKS + (SLURM_CHECKS if scheduler == "slurm" else []):
@@ -288,7 +288,7 @@ def test_elastic_cluster_scales_up_for_chained_jobs(user, engine):
     assert_nothing_left(user, engine)
 
 
-def test_attach_completes_chained_jobs_after_a_kill(user, engine):
+def test_reattaching_to_a_killed_run_fetches_the_results_of_chained_jobs(user, engine):
     configure(user, engine, nodes=ELASTIC)
     with run_until(user, "Waiting for follow-on", "test", *write_project(job=CHAIN)):
         (name,) = open_repository(user).store.names()

@@ -79,7 +79,7 @@ def test_files_written_by_jobs_are_visible_on_all_nodes(cluster: Any) -> None:
     assert cluster.ssh("cat /glusterfs/compute*").split() == ["compute001", "compute002"]
 
 
-def test_outside_host_reaches_glusterfs_only_on_nodes_that_trust_it(
+def test_external_host_can_reach_glusterfs_only_on_nodes_that_trust_it(
     cluster: Any, engine: DockerClient
 ) -> None:
     trusting, other = (container(engine, cluster, name) for name in ("frontend001", "compute001"))
@@ -102,7 +102,9 @@ def test_lost_server_is_reported_and_heals_after_restart(cluster: Any, engine: D
 
 
 @pytest.mark.full
-def test_setup_keeps_jobs_on_worker_unreachable_by_ssh(cluster: Any, engine: DockerClient) -> None:
+def test_job_survives_setup_while_its_worker_is_unreachable_by_ssh(
+    cluster: Any, engine: DockerClient
+) -> None:
     worker = container(engine, cluster, "compute001")
     job = cluster.ssh("sbatch --parsable --no-requeue --nodelist=compute001 --wrap='sleep 3600'").strip()
     state = f"squeue --noheader --jobs={job} --format=%T"

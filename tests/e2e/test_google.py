@@ -71,7 +71,7 @@ def configure(user: Any, server: GoogleServer, cloud: dict[str, str], workers: i
     user.configure(TEMPLATE.format(cloud=section(server, **cloud), setup=setup, workers=workers, more=more))
 
 
-def test_init_start_job_and_stop(google, new_user, monkeypatch):
+def test_template_generated_by_init_runs_a_job_and_leaves_no_resources(google, new_user, monkeypatch):
     user = new_user("first")
     hide_accounts(monkeypatch)
     log_in_to_google(user.home, google)

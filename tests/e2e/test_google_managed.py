@@ -12,7 +12,7 @@ def list_accounts(cluster):
     return [account["email"] for account in instance.get("serviceAccounts", ())]
 
 
-def test_running_cluster_opts_in_and_out_through_pause_and_resume(tmp_path):
+def test_enabling_or_disabling_the_autoscaler_completes_after_pause_and_resume(tmp_path):
     with managed_cluster("google", tmp_path) as cluster:
         iam = cluster.cloud.server.iam = Iam()
         cluster.configure(autoscaler=None, autoscaler_identity=None)

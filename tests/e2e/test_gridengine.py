@@ -172,7 +172,7 @@ def test_job_shell_follows_precedence_rules(cluster: Any, header: str, shell: st
     assert ssh(cluster, "cat shell").strip() == f"/usr/bin/{shell}"
 
 
-def test_demand_counts_only_eligible_pending_jobs(cluster: Any) -> None:
+def test_autoscaling_demand_includes_only_eligible_pending_jobs(cluster: Any) -> None:
     begin(cluster, "occupant", "-q '*@compute001'")
     for options in ("-pe pairs 6 -l mem_free=100M -t 1-9 -tc 2", "-h", "-a 203701010000", "-l h=compute001"):
         ssh(cluster, f"qsub -w n -N waiting {options} -b y true")
@@ -188,7 +188,7 @@ def test_demand_counts_only_eligible_pending_jobs(cluster: Any) -> None:
     assert sorted(group["count"] for group in result["ignored"]) == [1, 1, 1, 7]
 
 
-def test_virtual_free_is_accepted(cluster: Any) -> None:
+def test_job_can_request_the_virtual_free_resource(cluster: Any) -> None:
     ssh(cluster, "qsub -sync y -l vf=100M -b y true")
 
 
@@ -204,7 +204,7 @@ def test_status_reports_job_that_failed_to_start(cluster: Any) -> None:
     assert f"qstat -j {job}" in status
 
 
-def test_checks_tolerate_user_defaults_and_disabled_queues(cluster: Any) -> None:
+def test_setup_succeeds_despite_user_defaults_and_disabled_queues(cluster: Any) -> None:
     on_master = ("ssh", "grid", "-n", "frontend001", "--")
     cluster.ok(*on_master, "sudo qmod -d '*@compute002'")
     ssh(cluster, "echo '-h -pe smp 8 -l mem_free=100G' >.sge_request; echo '-q other.q' >.sge_qstat")
@@ -218,7 +218,9 @@ def test_checks_tolerate_user_defaults_and_disabled_queues(cluster: Any) -> None
 
 
 @pytest.mark.full
-def test_worker_without_ssh_keeps_its_queue_and_job(cluster: Any, engine: DockerClient) -> None:
+def test_job_survives_setup_while_its_worker_is_unreachable_by_ssh(
+    cluster: Any, engine: DockerClient
+) -> None:
     begin(cluster, "survivor", "-q '*@compute002'")
     node = container(engine, cluster, "compute002")
     node.exec_run("systemctl stop ssh.socket ssh.service")

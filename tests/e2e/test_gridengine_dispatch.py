@@ -41,5 +41,5 @@ def test_grid_engine_requeues_a_job_whose_processes_were_killed(stream, engine):
     assert stream.ssh("cat victim.starts").split() == ["started"] * 2
 
 
-def test_setup_reenables_worker_after_killed_removal(stream):
+def test_setup_reenables_a_worker_whose_removal_was_interrupted(stream):
     stream.check_killed_removal("compute001", SUBMIT_VICTIM)

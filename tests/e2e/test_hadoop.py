@@ -106,7 +106,7 @@ def test_start_verifies_every_service(cluster: Any) -> None:
     assert cluster.started.endswith("Your cluster `hadoop` is ready!\n")
 
 
-def test_outside_host_reaches_only_ssh(cluster: Any, engine: Any) -> None:
+def test_external_host_can_reach_only_the_ssh_port(cluster: Any, engine: Any) -> None:
     nodes = [container(engine, cluster, name) for name in ("frontend001", *workers(cluster))]
     frontend = container(engine, cluster, "frontend001")
     services = {8020, 8032, 8088, 7077, 8080}

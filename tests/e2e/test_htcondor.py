@@ -127,7 +127,7 @@ def test_documented_job_examples_run(pool: Any) -> None:
     run_job_examples("htcondor.md", partial(on, pool))
 
 
-def test_demand_counts_only_eligible_pending_jobs(pool: Any) -> None:
+def test_autoscaling_demand_includes_only_eligible_pending_jobs(pool: Any) -> None:
     sizes = {"gpu": {"cpus": 4, "memory_mb": 4000, "gpus": 1}}
     scaling = json.dumps({"sizes": sizes, "nodes": {node: node[:-3] for node in NODES}})
     on(pool, "sudo tee /etc/condor/config.d/70-test.conf", stdin=f"ELASTICLUSTER_SCALING = {scaling}\n")
@@ -153,7 +153,7 @@ def test_status_reports_jobs_that_cannot_start(pool: Any) -> None:
     assert re.findall(r"(request_\w+|parallel).*: 1", output) == ["request_disk", "request_gpus", "parallel"]
 
 
-def test_checks_tolerate_user_configuration_and_drained_nodes(pool: Any) -> None:
+def test_setup_succeeds_despite_user_configuration_and_drained_nodes(pool: Any) -> None:
     on(pool, "sudo condor_drain -reason 'new disk' compute002")
     on(pool, "mkdir -p .condor; echo 'COLLECTOR_HOST = 127.0.0.1:1' >.condor/user_config")
     try:

@@ -26,7 +26,7 @@ def stream(new_user):
         yield stream
 
 
-def test_each_job_runs_once_or_is_requeued_across_resizes_and_restarts(stream):
+def test_resizes_and_restarts_neither_lose_nor_duplicate_jobs(stream):
     description = f"executable = stream.sh\narguments = $(Process)\nlog = stream.log\nqueue {JOBS}\n"
     stream.ssh("condor_submit -", stdin=description)
     stream.disrupt("resize", "pool", "-a", "1:compute")
@@ -70,5 +70,5 @@ def test_lost_job_is_reported_and_requeued(stream, engine, by):
     assert stream.ssh("cat victim.starts").split() == ["started"] * 2
 
 
-def test_setup_reenables_worker_after_killed_removal(stream):
+def test_setup_reenables_a_worker_whose_removal_was_interrupted(stream):
     stream.check_killed_removal("compute001", SUBMIT_VICTIM)

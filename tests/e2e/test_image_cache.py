@@ -84,7 +84,7 @@ def test_simultaneous_starts_build_each_image_once(cached, engine):
     assert {cluster["name"] for cluster in json.loads(cached.ok("list", "--json"))} == {"one", "two"}
 
 
-def test_jobs_run(cached):
+def test_cluster_started_from_cached_images_runs_a_job(cached):
     assert cached.ssh("srun hostname", "one").strip() == "compute001"
 
 

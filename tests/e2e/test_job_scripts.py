@@ -113,7 +113,7 @@ def site(new_user, engine, request):
 
 
 @pytest.mark.parametrize("site", SETUPS, indirect=True)
-def test_scripts_behave_as_when_submitted_directly(site, tmp_path, subtests):
+def test_run_command_gives_the_same_results_as_direct_submission(site, tmp_path, subtests):
     comparisons = compare(site.user, site.cluster, site.scheduler, SCRIPTS[site.scheduler], tmp_path)
     for name, comparison in comparisons.items():
         with subtests.test(name):
@@ -121,7 +121,7 @@ def test_scripts_behave_as_when_submitted_directly(site, tmp_path, subtests):
 
 
 @pytest.mark.parametrize("site", SETUPS, indirect=True)
-def test_foreign_site_directives_are_rejected_with_advice(site, subtests):
+def test_directives_specific_to_another_site_are_rejected_with_advice(site, subtests):
     cases = REJECTED[site.scheduler]
     errors = submit_each(site.user, site.cluster, site.scheduler, [directive for directive, _ in cases])
     for (directive, advice), error in zip(cases, errors, strict=True):

@@ -96,7 +96,7 @@ def test_killed_start_leaves_nothing_behind(cloud, keyboards, capsys):
 
 @pytest.mark.full
 @pytest.mark.parametrize("command", COMMANDS, ids=str)
-def test_kill_at_any_point_leaks_nothing(cloud, keyboards, command, capsys):
+def test_command_killed_at_any_point_leaks_nothing(cloud, keyboards, command, capsys):
     try_all(cloud, keyboards, command, 1000, at_a_time=USERS, capsys=capsys)
 
 

@@ -51,7 +51,7 @@ def user(new_user, engine):
     user.ok("stop", "--yes", "slurm")
 
 
-def test_deadline_after_failed_setup_keeps_files_and_jobs(user, engine):
+def test_files_and_jobs_survive_lifetime_expiry_after_a_failed_setup(user, engine):
     assert "lifetime" in user.ssh("cat /var/lib/elasticluster-limits/deadlines")
     job = user.ssh("sbatch --parsable --wrap='touch started; sleep 3600'").strip()
     user.ok("resume", "slurm", "--no-setup", "--lifetime", "1m")

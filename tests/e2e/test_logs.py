@@ -37,7 +37,7 @@ broken_nodes_max=1
 """
 
 
-def test_log_reports_both_failure_causes_after_stop(engine, tmp_path):
+def test_log_of_a_stopped_cluster_explains_why_each_worker_failed(engine, tmp_path):
     config = tmp_path / "config"
     config.write_text(CONFIGURATION.format(image=load_driver("slurm").build_image(engine.api)))
     cluster = ClusterUnderTest("test", "test", config, tmp_path, os.environ | {"HOME": str(tmp_path)})

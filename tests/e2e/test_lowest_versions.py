@@ -25,7 +25,9 @@ FILES = [
 
 
 @pytest.mark.requires("docker", "sshd", "linux")
-def test_lowest_dependency_versions_pass(tmp_path_factory: pytest.TempPathFactory) -> None:
+def test_tests_pass_with_the_lowest_supported_dependency_versions(
+    tmp_path_factory: pytest.TempPathFactory,
+) -> None:
     tmp_path = tmp_path_factory.mktemp("v")  # short, because socket paths go below it
     venv = tmp_path / "venv"
     install = [sys.executable, "-m", "uv", "--quiet", "pip", "install", "--python", venv]

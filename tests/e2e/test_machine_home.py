@@ -57,7 +57,7 @@ def cluster(new_user, engine, tmp_path_factory, monkeypatch):
     assert left == []
 
 
-def test_home_is_shared_and_only_its_server_is_protected_from_removal(cluster):
+def test_only_the_node_that_serves_shared_home_is_protected_from_removal(cluster):
     cluster.ssh("echo frontend >file", cluster="home")
     append = "stat -fc %T .; cat file; echo worker >>file"
     assert cluster.ok("ssh", "home", "-n", "compute001", "--", append).split() == ["nfs", "frontend"]

@@ -60,7 +60,7 @@ def machines(engine, tmp_path_factory):
         VirtualMachines(str(folder)).stop_all()
 
 
-def test_hosts_run_slurm_then_htcondor_and_are_restored(new_user, machines):
+def test_hosts_are_restored_after_running_slurm_and_then_htcondor(new_user, machines):
     for index in (0, 1):
         machines.wait(index)
         machines.run(

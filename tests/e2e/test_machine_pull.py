@@ -37,7 +37,9 @@ ssh_to=frontend
 """
 
 
-def test_push_setup_changes_nothing_after_pull_setup(new_user, engine, tmp_path_factory, monkeypatch):
+def test_setup_in_push_mode_changes_nothing_after_setup_in_pull_mode(
+    new_user, engine, tmp_path_factory, monkeypatch
+):
     user, values = (
         new_user("pull"),
         {"folder": tmp_path_factory.mktemp("machines"), "image": disk(engine.api)},

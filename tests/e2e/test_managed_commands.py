@@ -22,7 +22,7 @@ def cluster(tmp_path):
         yield cluster
 
 
-def test_detached_run_scales_powers_off_and_keeps_its_results(cluster, engine, tmp_path):
+def test_results_of_a_detached_run_can_be_fetched_after_the_cluster_powers_off(cluster, engine, tmp_path):
     (tmp_path / "job.sh").write_text(JOB)
     result = cluster.run("run", "--detach", f"--results={tmp_path}/results", NAME, f"{tmp_path}/job.sh")
     assert result.returncode == 0, result.stderr

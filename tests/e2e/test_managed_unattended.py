@@ -41,7 +41,7 @@ def assert_job_runs_and_its_worker_leaves(cluster, job=None):
     assert "Could not add" not in cluster.read_log()
 
 
-def test_autoscaler_killed_during_launch_restarts_and_completes_it(cluster):
+def test_killed_autoscaler_restarts_and_finishes_launching_the_worker(cluster):
     pid, job = cluster.read_pid(), submit(cluster)
     cluster.wait_for(cluster.count_workers)
     cluster.root(f"kill -9 {pid}")
@@ -49,7 +49,7 @@ def test_autoscaler_killed_during_launch_restarts_and_completes_it(cluster):
     assert cluster.read_pid() not in (0, pid)
 
 
-def test_user_data_authorizes_key_after_login_user_is_created(cluster):
+def test_autoscaler_key_is_authorized_even_if_the_login_user_is_created_late(cluster):
     """The containers share /home, where the key already is, so their own user data has nothing to do."""
     record = cluster.record
     [command] = list_boot_commands(record, replace(record.nodes[0].spec, image_user="late"))
@@ -61,7 +61,7 @@ def test_user_data_authorizes_key_after_login_user_is_created(cluster):
     cluster.wait_for(lambda: cluster.root("cat /srv/late/.ssh/authorized_keys") == expected, timeout=120)
 
 
-def test_service_and_metadata_rule_survive_a_reboot(cluster):
+def test_autoscaler_and_metadata_firewall_rule_survive_a_reboot(cluster):
     cluster.cloud.machines.reboot(cluster.frontend)
     cluster.wait_for(lambda: "is UP" in cluster.root("scontrol ping; :"))
     assert cluster.root(HAS_RULE)
@@ -161,7 +161,7 @@ def test_managed_autoscaler_can_be_disabled_and_reenabled(cluster):
     assert_job_runs_and_its_worker_leaves(cluster)
 
 
-def test_service_scales_while_home_is_full(tmp_path):
+def test_autoscaling_continues_while_the_home_file_system_is_full(tmp_path):
     with managed_cluster("ec2", tmp_path) as cluster:
         cluster.cloud.machines.limit_home("size=220m,nr_inodes=500")
         cluster.ok("start", NAME)

@@ -107,7 +107,7 @@ def test_page_shows_all_nodes(cluster: Any) -> None:
         wait_for(lambda: measured(address) == ["frontend001", "worker001"])
 
 
-def test_node_is_added_and_busy_node_is_removed_after_its_task(cluster: Any) -> None:
+def test_busy_node_is_removed_only_after_its_task_finishes(cluster: Any) -> None:
     cluster.ok("resize", "--add", "1:worker", "matlab")
     cluster.ok("ssh", "matlab", "--", "touch /home/.matlab/busy/worker001")
     assert workers(cluster) == {"frontend001": "idle", "worker001": "busy", "worker002": "idle"}
@@ -125,7 +125,7 @@ def test_page_reflects_added_and_removed_nodes(cluster: Any) -> None:
         wait_for(lambda: measured(address) == ["frontend001", "worker002"])
 
 
-def test_added_workers_start_except_on_node_without_service(cluster: Any) -> None:
+def test_additional_workers_start_only_on_nodes_where_mjs_is_running(cluster: Any) -> None:
     more = "global_var_matlab_workers=3\nglobal_var_matlab_check_timeout=1"
     cluster.configure(CONFIGURATION.replace("before=", f"{more}\nbefore="))
     cluster.ok("ssh", "matlab", "--", "sudo rm /home/.matlab/services/worker002")

@@ -124,7 +124,7 @@ def test_node_count_above_inotify_limit_is_rejected(user):
 
 
 @pytest.mark.full
-def test_start_timeout_keeps_nodes_for_next_start(user, residue):
+def test_nodes_are_kept_for_a_retry_after_startup_times_out(user, residue):
     write(user, start_timeout="0.05")
     result = user.run("start", "slurm")
     assert result.returncode == 4
@@ -179,7 +179,7 @@ def test_invalid_playbook_is_rejected_before_launch(user):
 
 
 @pytest.mark.full
-def test_cluster_names_with_special_characters_work(user, residue):
+def test_cluster_names_may_contain_special_characters(user, residue):
     write(user)
     for name in ("slurm+pvfs2", "slurm13.04", "slurm_xl"):
         user.ok("start", "slurm", "--name", name, "--no-setup", "--nodes", "0:compute")

@@ -133,7 +133,7 @@ def cluster(new_user: Any, engine: DockerClient, gateway: str) -> Iterator[Any]:
             shared.shutdown()
 
 
-def test_signed_url_downloads_install_without_leaking_the_token(cluster: Any, engine: DockerClient) -> None:
+def test_installing_from_a_signed_url_does_not_leak_its_token(cluster: Any, engine: DockerClient) -> None:
     frontend = container(engine, cluster, "frontend001")
     assert run_in(container(engine, cluster, "compute001"), "cat /opt/web/page") == "hello"
     assert run_in(frontend, "dpkg-query --show web-extra").split() == ["web-extra", "1"]
@@ -157,7 +157,7 @@ def test_ipv6_is_filtered(cluster: Any, engine: DockerClient) -> None:
 
 
 @pytest.mark.full
-def test_rules_survive_other_firewalls(cluster: Any, engine: DockerClient) -> None:
+def test_firewall_rules_survive_firewalld_and_nftables_restarts(cluster: Any, engine: DockerClient) -> None:
     node = container(engine, cluster, "compute001")
     before = run_in(node, LIST_RULES)
     run_in(node, "apt-get -qq update; apt-get -qq install --no-install-recommends firewalld")
@@ -186,7 +186,9 @@ def test_cifs_password_is_readable_only_by_root(cluster: Any, engine: DockerClie
 
 
 @pytest.mark.full
-def test_other_workers_are_updated_only_for_a_new_subnet(cluster: Any, engine: DockerClient) -> None:
+def test_adding_a_node_updates_existing_workers_only_if_its_subnet_is_new(
+    cluster: Any, engine: DockerClient
+) -> None:
     assert run_verbosely(cluster, "resize", "--add", "1:compute", "web").keys() == {
         "frontend001",
         "compute002",

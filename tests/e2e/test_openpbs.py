@@ -197,7 +197,7 @@ def test_job_survives_a_restart_of_all_daemons(cluster, engine):
     assert count_starts(cluster, "adopted") == 1
 
 
-def test_aborted_server_restart_keeps_starting_job_and_resumes_dispatch(cluster, engine):
+def test_reloading_pbs_while_a_job_starts_neither_reruns_nor_blocks_jobs(cluster, engine):
     as_root(cluster, engine, "compute001", f"printf '#!/bin/sh\\nsleep 20' >{PROLOGUE}; chmod 700 {PROLOGUE}")
     job = submit(cluster, "starting", "compute001", "-r n")
     reload = (

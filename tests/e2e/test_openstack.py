@@ -37,7 +37,7 @@ def owner(new_user, project):
     return user
 
 
-def test_init_start_job_and_stop(project, new_user, monkeypatch):
+def test_template_generated_by_init_runs_a_job_and_leaves_no_resources(project, new_user, monkeypatch):
     user = new_user("first")
     hide_accounts(monkeypatch)
     log_in_to_openstack(user.home, project)

@@ -137,7 +137,7 @@ def keyboards(new_user, projects, launch, monkeypatch):
 
 
 @pytest.mark.parametrize("command", COMMANDS, ids=str)
-def test_kill_at_any_point_leaks_nothing_on_openstack(projects, keyboards, command, capsys):
+def test_command_killed_at_any_point_leaks_nothing_on_openstack(projects, keyboards, command, capsys):
     """Recovery alternates between `stop` and `start`."""
     in_turn = replace(command, in_turn=True)
     try_all(projects, keyboards, in_turn, ALL, at_a_time=USERS, capsys=capsys)

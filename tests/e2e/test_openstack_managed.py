@@ -52,7 +52,7 @@ def test_setup_and_extend_replace_the_credential(cluster):
     assert first not in cluster.started
 
 
-def test_secret_is_in_one_file_and_the_password_is_on_no_node(cluster):
+def test_nodes_hold_one_copy_of_the_secret_and_no_copy_of_the_password(cluster):
     assert cluster.shell("srun hostname").split()[-1] == "compute001"
     secret, _ = read_credential(cluster)
     password, machines = cluster.cloud.project.password, cluster.cloud.machines
@@ -75,7 +75,7 @@ def test_secret_is_in_one_file_and_the_password_is_on_no_node(cluster):
     ]
 
 
-def test_limit_shelves_all_servers_and_resume_replaces_credential(cluster):
+def test_expired_cluster_is_shelved_and_gets_a_new_credential_when_resumed(cluster):
     cluster.shell("srun true")
     before, _ = read_credential(cluster)
     for server in sorted(cluster.cloud.instances(), key=lambda server: server.id == cluster.frontend):

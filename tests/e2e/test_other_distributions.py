@@ -104,7 +104,7 @@ def test_gpu_devices_are_created_now_and_at_boot(shell):
     assert shell("test -e /dev/nvidia0; systemctl is-enabled elasticluster-gpus") == "enabled"
 
 
-def test_archive_server_listens_when_its_script_returns(shell):
+def test_archive_server_is_listening_by_the_time_its_script_exits(shell):
     script = (ROLES / "common/files/serve-archive.sh").read_text()
     assert len(shell(f"{script}\nbash -c '</dev/tcp/127.0.0.1/8099'", "/etc/passwd", "8099")) == 64
 

@@ -123,7 +123,7 @@ def test_pbs_scripts_produce_expected_output(cluster: Any, name: str) -> None:
     assert said.split() == printed.split()
 
 
-def test_job_dependencies_and_deletion_work(cluster: Any) -> None:
+def test_jobs_wait_for_dependencies_and_can_be_deleted(cluster: Any) -> None:
     first = on(cluster, "qsub -N first -- sh -c 'until test -e told; do sleep 0.1; done'").strip()
     second = on(cluster, f"qsub -N second -j oe -W depend=afterok:{first} -- echo done").strip()
     wait_for(lambda: states(cluster) == {"first": "R", "second": "H"})
@@ -168,7 +168,7 @@ def test_job_has_private_tmpdir_on_every_node(cluster: Any) -> None:
     assert query_job(cluster, job)["exec_host"] == "compute001/0*2+compute002/0*2"
 
 
-def test_held_job_is_altered_selected_and_deleted(cluster: Any) -> None:
+def test_qalter_qselect_and_qdel_operate_on_a_held_job(cluster: Any) -> None:
     job = on(cluster, "qsub -h -l walltime=600 -- true").strip()
     on(cluster, f"qalter -N altered -l walltime=300,mem=200mb -r n -p -5 {job}")
     assert on(cluster, "qselect -s H -N altered -l walltime.eq.5:00,mem.eq.200mb -r n -p -5").split() == [job]

@@ -122,7 +122,7 @@ def test_externally_deleted_cluster_can_be_stopped(cluster, engine):
 # -- stopped -------------------------------------------------------------------------------------
 
 
-def test_stopped_killed_and_frozen_nodes_are_reported_and_restarted(cluster, container):
+def test_nodes_that_are_not_running_are_reported_and_can_be_restarted(cluster, container):
     before, ports = ids(cluster), {name: node["ssh_port"] for name, node in nodes(cluster).items()}
     container(cluster, "frontend001").stop()
     container(cluster, "compute001").kill()
@@ -267,7 +267,7 @@ def test_failed_start_keeps_nodes_and_rollback_removes_only_new_ones(user, engin
     assert fine(user)
 
 
-def test_on_failure_stop_removes_new_cluster_and_shows_console_log(user, engine):
+def test_rollback_removes_the_new_cluster_and_shows_the_console_log(user, engine):
     write(user, start_timeout="15")
     seen = []
     with Frozen(engine, user, "compute001"):

@@ -111,7 +111,7 @@ def test_dry_run_changes_nothing(user, engine):
     assert machines(engine, user) == ["compute001", "frontend001"]
 
 
-def test_resize_adds_nodes_from_newest_node_or_template_and_removes_them(user, engine):
+def test_added_nodes_get_the_flavor_of_the_newest_node_or_the_template(user, engine):
     told = user.ok("resize", "-a", "1:compute", "-t", "big", "slurm")
     assert "- compute nodes: 2\n" in told
     assert told.endswith(NOT_VERIFIED)
@@ -139,7 +139,7 @@ def test_resize_adds_and_removes_nodes_in_one_command(user, engine):
     assert machines(engine, user) == ["compute002", "frontend001"]
 
 
-def test_on_failure_stop_removes_only_newly_added_nodes(user, engine, failing):
+def test_rollback_of_a_failed_resize_removes_only_the_new_nodes(user, engine, failing):
     for node in list(nodes(user)):
         user.ok("ssh", "slurm", "-n", node, "--", "touch /tmp/mended")
     before = machines(engine, user)
@@ -172,7 +172,7 @@ def test_last_node_of_a_kind_can_be_removed_and_added_again(user, engine):
     assert machines(engine, user) == ["compute001", "frontend001"]
 
 
-def test_pause_and_resume(user, engine):
+def test_paused_cluster_keeps_its_containers_and_can_be_resumed(user, engine):
     assert "elasticluster resume slurm\n" in user.ok("pause", "--yes", "slurm")
     (uuid,) = user.uuids()
     wanted = {"label": f"elasticluster.uuid={uuid}"}

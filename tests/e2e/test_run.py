@@ -250,7 +250,7 @@ def test_failing_job_returns_output_files_and_exit_code(user, engine):
 @pytest.mark.full
 @pytest.mark.requires("rsync")
 @pytest.mark.parametrize("scheduler", SYSTEMS)
-def test_detached_run_cluster_accepts_other_runs(user, engine, scheduler):
+def test_cluster_created_for_a_detached_run_accepts_other_runs(user, engine, scheduler):
     configure(user, engine, scheduler)
     name = user.ok("run", "--detach", "test", *prepare_failing_job(SYSTEMS[scheduler])).strip()
     checks = [
@@ -271,7 +271,7 @@ def test_detached_run_cluster_accepts_other_runs(user, engine, scheduler):
 
 
 @pytest.mark.full
-def test_attach_survives_a_kill_in_each_phase_and_a_failed_fetch(user, engine):
+def test_run_can_be_reattached_after_being_killed_in_any_phase(user, engine):
     configure(user, engine)
     Path("in").mkdir()
     Path("in/large").write_bytes(os.urandom(50_000_000))
@@ -307,7 +307,7 @@ def test_attach_survives_a_kill_in_each_phase_and_a_failed_fetch(user, engine):
 
 
 @pytest.mark.full
-def test_elastic_run_cluster_scales_pauses_and_is_kept_for_other_jobs(user, engine):
+def test_elastic_cluster_is_kept_after_a_run_if_other_jobs_are_queued(user, engine):
     configure(user, engine, nodes="compute_nodes=0\ncompute_nodes_max=1\npause_when_idle=1m")
     script = write_script("hostname", f'ssh frontend001 "cd $PWD && {SYSTEMS["slurm"].submit}" >/dev/null')
     with run_until(user, "Submitted", "test", script):

@@ -101,13 +101,13 @@ def test_single_cpu_jobs_share_a_node(bare: Any) -> None:
     assert bare.ssh(TWO_JOBS, "bare").splitlines() == ["RUNNING compute001"] * 2
 
 
-def test_setup_completes_interrupted_setup_and_is_then_idempotent(bare: Any) -> None:
+def test_rerunning_an_interrupted_setup_restarts_the_controller_only_once(bare: Any) -> None:
     bare.ssh("touch /etc/slurm/slurm.conf", "bare")  # written, and nothing restarted yet
     assert changed(bare) == [0, 0, 2]  # the controller restarted, the workers told
     assert changed(bare) == [0, 0, 0]
 
 
-def test_limited_setup_leaves_cluster_unverified(bare: Any) -> None:
+def test_ansible_limit_option_leaves_the_cluster_unverified(bare: Any) -> None:
     limited = bare.ok("setup", "bare", "--", "--limit", "frontend001")
     assert limited.endswith("Your cluster `bare` is set up, not verified: slurm_worker\n")
     assert bare.ok("setup", "bare").endswith("Your cluster `bare` is ready!\n")

@@ -120,7 +120,7 @@ def lab(new_user, engine):
     owner.run("stop", "--yes", "--force", "slurm")
 
 
-def test_users_share_files_and_are_locked_and_unlocked(lab):
+def test_users_can_share_files_and_be_removed_and_added_again(lab):
     start_with_two_users(lab)
     share_files_on_a_new_worker(lab)
     remove_bob(lab)

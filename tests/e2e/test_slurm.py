@@ -105,7 +105,7 @@ def test_all_nodes_including_submit_host_are_ready(cluster: Any) -> None:
     assert {node["name"]: node["state"] for node in nodes} == dict.fromkeys(NODES, "ready")
 
 
-def test_scripts_behave_under_run_as_when_submitted_directly(cluster, tmp_path):
+def test_run_command_gives_the_same_results_as_direct_submission(cluster, tmp_path):
     names = ["any/interleaved.sh", "slurm/own_path.sh", "slurm/cancelled.sh", "slurm/batch_signal.sh"]
     for comparison in compare(cluster, "slurm", "slurm", names, tmp_path).values():
         comparison.check()
@@ -201,7 +201,7 @@ def test_jobs_choose_nodes_by_partition_and_feature(cluster: Any) -> None:
     ]
 
 
-def test_demand_counts_only_eligible_pending_jobs(cluster: Any) -> None:
+def test_autoscaling_demand_includes_only_eligible_pending_jobs(cluster: Any) -> None:
     submit = "sbatch --output=/dev/null --wrap='sleep 600'"
     cluster.ssh(
         f"{submit} -p big --exclusive; timeout 60 sh -c 'until squeue -h -t R | grep .; do sleep 0.2; done'"

@@ -175,7 +175,7 @@ def test_first_batch_is_exactly_large_enough_for_the_queue(cluster, jobs, worker
         resize(cluster, 0)
 
 
-def test_guarded_reconfiguration_during_dispatch_loses_no_jobs(cluster):
+def test_no_job_is_lost_if_slurm_is_safely_reconfigured_during_dispatch(cluster):
     resize(cluster, 2)
     for first in range(1, 81, 4):
         run_as_root(cluster, COLLIDE, GUARDED, build_submission(first, first + 3))

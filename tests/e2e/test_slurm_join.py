@@ -151,7 +151,7 @@ def test_controller_keeps_running_through_ten_scale_downs_and_scale_ups(cluster)
     assert describe_controller(cluster) == before
 
 
-def test_controller_restart_keeps_jobs_and_reused_name_gets_new_address(cluster, engine):
+def test_jobs_survive_controller_restart_and_node_names_can_be_reused(cluster, engine):
     checks = [start_job(cluster, node) for node in BOTH]
     address = cluster.ssh(f"getent hosts {SECOND}").split()[0]
     cluster.ssh("sudo systemctl restart slurmctld")
@@ -171,7 +171,7 @@ def test_controller_restart_keeps_jobs_and_reused_name_gets_new_address(cluster,
     assert describe_controller(cluster) == before
 
 
-def test_lost_worker_is_marked_lost_and_its_job_is_requeued(cluster, engine):
+def test_force_removing_a_dead_worker_requeues_its_job(cluster, engine):
     start_job(cluster, SECOND)
     before = describe_controller(cluster)
     get_container(cluster, engine, SECOND).kill()

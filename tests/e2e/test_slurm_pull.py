@@ -39,7 +39,7 @@ def name_workers(first, last):
 
 
 @pytest.mark.parametrize("workers", [2, pytest.param(21, marks=pytest.mark.full)])
-def test_push_setup_changes_nothing_after_pull_setup(cluster, engine, workers):
+def test_setup_in_push_mode_changes_nothing_after_setup_in_pull_mode(cluster, engine, workers):
     cluster.choose("pull", workers)
     assert cluster.ok("start", "slurm", timeout=2400).endswith("Your cluster `slurm` is ready!\n")
     assert list_self_configured(engine, cluster) == name_workers(2, workers)

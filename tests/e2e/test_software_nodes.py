@@ -69,7 +69,7 @@ def node(user):
         yield user
 
 
-def test_missing_login_tools_warn_offline_and_are_installed_online(node):
+def test_setup_installs_missing_login_tools_or_warns_if_offline(node):
     node.ssh("sudo dpkg --remove nano python3-venv python3.13-venv", "one")
     assert "nano python3-venv" in set_up(node, common_proxy_url="http://127.0.0.1:9")
     set_up(node, common_login_tools="no")
@@ -88,7 +88,7 @@ def test_site_certificate_is_trusted_until_it_is_unset(node, tmp_path):
     assert not succeeds(node, "openssl verify ca.pem || printenv REQUESTS_CA_BUNDLE")
 
 
-def test_mount_installs_its_helper(node):
+def test_mount_helper_is_installed_for_an_sshfs_mount(node):
     node.ssh("ssh-keygen -qN '' -f key && cat key.pub >>.ssh/authorized_keys", "one")
     options = "IdentityFile=/home/debian/key,allow_other"
     set_up(node, common_mounts=f'["debian@frontend001:/etc /mnt/etc fuse.sshfs {options}"]')
@@ -127,7 +127,7 @@ def test_nvidia_module_is_built_with_dkms_unless_driver_already_works(node):
     ],
     ids=["gridengine", "htcondor"],
 )
-def test_baked_software_works_in_jobs_of_other_schedulers(new_user, engine, groups, submit):
+def test_baked_software_is_available_to_jobs_on_non_slurm_schedulers(new_user, engine, groups, submit):
     user = new_user()
     variables = {"conda_packages": "jq", "common_ca_certificate": HOST_CERTIFICATES}
     configure(user, f"{groups},conda,hpc", mpi_image(engine.api), **variables)

@@ -32,7 +32,7 @@ def scale_until(cluster, script):
         cluster.ok("autoscale", "--once", NAME)
 
 
-def test_queue_finishes_on_on_demand_workers_during_spot_shortage(cluster):
+def test_jobs_use_on_demand_workers_during_a_spot_shortage(cluster):
     cluster.ok("start", NAME)
     cluster.shell(f"{SUBMIT} 'touch busy; until [ -e release ]; do sleep 1; done'")
     scale_until(cluster, "test -e busy")

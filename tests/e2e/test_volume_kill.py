@@ -47,7 +47,7 @@ KINDS: Mapping[str, tuple[str, Callable[[Any], dict[str, Any]], Callable[[Any], 
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_kill_at_any_point_never_duplicates_or_leaks_volume(
+def test_command_killed_at_any_point_never_duplicates_or_leaks_a_volume(
     kind: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("PYTHONPATH", str(ROOT))

@@ -42,7 +42,7 @@ def list_users(user):
     }
 
 
-def test_next_cluster_has_the_files_but_not_the_old_key(user: Any) -> None:
+def test_reused_volume_keeps_its_files_but_not_the_old_cluster_key(user: Any) -> None:
     assert user.run("start", "slurm").returncode == os.EX_CANTCREAT
     for name in (HOMES, RESULTS):
         user.ok("volumes", "--yes", "--adopt", name)

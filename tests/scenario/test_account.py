@@ -108,7 +108,7 @@ def test_account_is_saved_before_creating_resources(world, cluster):
         world.start(cluster)
 
 
-def test_missing_account_is_recorded_only_if_instances_are_visible(world, cluster):
+def test_account_id_is_backfilled_only_if_the_instances_are_visible(world, cluster):
     old = world.start(cluster).cluster
     assert not old.cloud_account
     world.cloud.owner = "1234"
@@ -134,7 +134,7 @@ def test_commands_fail_if_account_cannot_be_verified(world, started, command, sn
     assert world.store.names() == ["slurm"]
 
 
-def test_account_survives_export_and_import_outside_user_metadata(started, tmp_path):
+def test_account_id_survives_export_and_import(started, tmp_path):
     (tmp_path / "config").touch()
     creator = make_creator(str(tmp_path / "config"), str(tmp_path / "storage"))
     repository = creator.create_repository()

@@ -115,7 +115,7 @@ def test_error_hints_include_custom_storage_path(world):
 
 
 @pytest.mark.parametrize("arguments", [{"compute": 3}, {"nodes": 3}])
-def test_malformed_node_counts_error_shows_expected_format(world, arguments):
+def test_error_for_malformed_node_counts_shows_the_expected_format(world, arguments):
     with pytest.raises(TypeError, match="'compute': 4"):
         elasticluster.start("a", **arguments)
 
@@ -174,7 +174,7 @@ def test_second_interrupt_suggests_stop_command(world, monkeypatch):
 
 
 @pytest.mark.parametrize("existed", [False, True])
-def test_failed_start_keeps_cluster_if_preexisting_or_keep_failed(world, existed):
+def test_failed_cluster_is_kept_if_it_already_existed_or_keep_failed_is_set(world, existed):
     if existed:
         world.ok("start a")
     world.nodes.broken = {"compute001"}
@@ -209,7 +209,7 @@ def test_partial_start_warns_once(world, caplog):
 
 
 @pytest.mark.parametrize("error", [None, ZeroDivisionError, KeyboardInterrupt, SystemExit])
-def test_with_block_destroys_new_cluster_even_on_error(world, error):
+def test_context_manager_destroys_new_cluster_even_on_error(world, error):
     with pytest.raises(error) if error else contextlib.nullcontext(), elasticluster.start("a"):
         assert list_states(world) == RUNNING
         if error:
@@ -234,7 +234,7 @@ def test_resume_and_resize_pick_up_cli_changes(world):
     assert len(cluster.nodes["compute"]) == 3
 
 
-def test_only_outermost_with_block_destroys_the_cluster(world):
+def test_only_outermost_context_manager_destroys_the_cluster(world):
     with elasticluster.start("a") as cluster:
         with cluster:
             pass
@@ -242,7 +242,7 @@ def test_only_outermost_with_block_destroys_the_cluster(world):
     assert list_states(world) == DESTROYED
 
 
-def test_cluster_started_inside_with_block_is_destroyed(world):
+def test_cluster_started_inside_context_manager_is_destroyed(world):
     with elasticluster.make_creator().create_cluster("a"):
         pass
     with elasticluster.make_creator().create_cluster("a") as cluster:
@@ -250,7 +250,7 @@ def test_cluster_started_inside_with_block_is_destroyed(world):
     assert list_states(world) == DESTROYED
 
 
-def test_with_block_leaves_existing_cluster_running(world):
+def test_context_manager_leaves_existing_cluster_running(world):
     world.ok("start a")
     with elasticluster.load("a"), elasticluster.make_creator().create_cluster("a"):
         pass
@@ -260,7 +260,7 @@ def test_with_block_leaves_existing_cluster_running(world):
 
 
 @pytest.mark.parametrize("busy", [False, True])
-def test_resumed_cluster_is_paused_again_unless_it_is_busy(world, busy):
+def test_context_manager_pauses_a_resumed_cluster_again_unless_it_is_busy(world, busy):
     world.ok("start a")
     world.ok("pause --yes a")
     with pytest.warns(ClusterKeptWarning), elasticluster.start("a") as cluster:
@@ -270,7 +270,7 @@ def test_resumed_cluster_is_paused_again_unless_it_is_busy(world, busy):
     assert list_states(world) == (RUNNING if busy else PAUSED)
 
 
-def test_with_block_ignores_stopped_or_replaced_cluster(world):
+def test_context_manager_ignores_stopped_or_replaced_cluster(world):
     with elasticluster.start("a") as cluster:
         cluster.stop()
     with elasticluster.start("a"):
@@ -279,14 +279,14 @@ def test_with_block_ignores_stopped_or_replaced_cluster(world):
     assert list_states(world) == RUNNING
 
 
-def test_with_block_also_destroys_nodes_added_by_cli(world):
+def test_context_manager_also_destroys_nodes_added_by_cli(world):
     with elasticluster.start("a"):
         world.ok("resize a --add 1:compute")
     assert list_states(world) == DESTROYED
 
 
 @pytest.mark.parametrize("error", [None, KeyboardInterrupt])
-def test_with_block_pauses_busy_cluster_and_gives_working_hints(world, error):
+def test_context_manager_pauses_a_busy_cluster_and_suggests_next_commands(world, error):
     config = world.storage().with_name("config").rename(world.directory / "my config")
     with (
         pytest.warns(ClusterKeptWarning, match="unfinished jobs") as caught,
@@ -312,20 +312,22 @@ def test_with_block_pauses_busy_cluster_and_gives_working_hints(world, error):
         ({"notes": ("Held jobs (see condor_q -allusers -hold): 1",)}, "Held jobs"),
     ],
 )
-def test_queued_job_or_unreachable_scheduler_pauses_the_cluster(world, monkeypatch, answer, reason):
+def test_cluster_is_paused_on_exit_if_jobs_are_queued_or_scheduler_is_down(
+    world, monkeypatch, answer, reason
+):
     with pytest.warns(ClusterKeptWarning, match=reason), elasticluster.start("a"):
         report_status(monkeypatch, answer)
     assert list_states(world) == PAUSED
 
 
-def test_running_job_pauses_cluster_even_without_queues(world, monkeypatch):
+def test_busy_cluster_is_paused_on_exit_even_if_its_scheduler_has_no_queues(world, monkeypatch):
     report_status(monkeypatch, {})
     with pytest.warns(ClusterKeptWarning, match="job 17"), elasticluster.start("a") as cluster:
         start_job(world, cluster)
     assert list_states(world) == PAUSED
 
 
-def test_completing_job_does_not_prevent_teardown(world, monkeypatch):
+def test_job_that_is_just_finishing_does_not_prevent_teardown(world, monkeypatch):
     with elasticluster.start("a"):
         report_status(monkeypatch, {"partitions": (Partition(name="main", state="up", running=1),)}, {})
     assert list_states(world) == DESTROYED
@@ -424,7 +426,9 @@ def test_interrupted_run_is_cancelled_and_its_files_are_fetched(world, scheduler
 
 
 @pytest.mark.requires("linux")
-def test_unfetched_follow_on_job_pauses_the_cluster(world, scheduler, monkeypatch):
+def test_cluster_is_paused_on_exit_if_results_of_a_chained_job_were_not_fetched(
+    world, scheduler, monkeypatch
+):
     outcome = Outcome(exit_code=0, error="", warnings=["Job 2 ran in another directory."])
     monkeypatch.setattr(Follower, "wait", lambda _: outcome)
     with pytest.warns(ClusterKeptWarning, match="follow-on"), elasticluster.start("a") as cluster:
@@ -433,7 +437,7 @@ def test_unfetched_follow_on_job_pauses_the_cluster(world, scheduler, monkeypatc
 
 
 @pytest.mark.requires("linux")
-def test_detached_run_pauses_the_cluster_and_can_be_attached(world, scheduler):
+def test_cluster_is_paused_on_exit_if_a_detached_run_is_unfinished(world, scheduler):
     Path("job.sh").write_text("touch result; exit 7")
     with (
         pytest.warns(ClusterKeptWarning, match="unfinished run") as caught,

@@ -159,7 +159,7 @@ def test_dry_run_shows_same_decision_as_real_round(world, elastic):
 
 @pytest.mark.full
 @pytest.mark.parametrize("phase", ["growth", "removal", "removal, then a new job"])
-def test_round_recovers_from_a_kill_at_any_step(world, elastic, phase):
+def test_autoscaler_recovers_after_being_killed_at_any_step(world, elastic, phase):
     for step in itertools.count():
         launches = elastic.launches
         if phase == "growth":
@@ -193,7 +193,7 @@ def test_job_submitted_during_removal_keeps_its_node(world, elastic):
 
 
 @pytest.mark.parametrize("state", [InstanceState.TERMINATED, InstanceState.STOPPED])
-def test_preempted_worker_is_replaced_at_the_maximum(elastic, state):
+def test_preempted_worker_is_replaced_even_at_maximum_cluster_size(elastic, state):
     elastic.run_jobs(MAXIMUM + 1)
     before, lost = elastic.instances, elastic.workers["compute002"]
     MemoryProvider.service.set_state(lost, state)
@@ -245,7 +245,7 @@ def test_unresponsive_worker_is_removed_unless_it_just_got_a_job(world, elastic,
 
 
 @pytest.mark.parametrize("state", ["down", "drained"])
-def test_worker_removal_is_delayed_by_outage_and_blocked_by_drain(elastic, state):
+def test_unresponsive_workers_are_eventually_removed_but_drained_ones_are_kept(elastic, state):
     elastic.run_jobs(3)
     elastic.scheduler.finish_jobs()
     elastic.scheduler.states |= dict.fromkeys(elastic.workers, state)
@@ -263,7 +263,7 @@ def test_reachable_worker_missing_from_scheduler_report_is_kept(elastic):
     assert "compute001" in elastic.query_status()["problems"][0]
 
 
-def test_lowered_maximum_is_reached_despite_a_backlog(world, elastic):
+def test_cluster_shrinks_to_a_lowered_maximum_despite_queued_jobs(world, elastic):
     elastic.run_jobs(2 * MAXIMUM)
     world.config["cluster/a"]["compute_nodes_max"] = 1
     assert "--remove 3:compute" in world.ok("start a")
@@ -337,7 +337,7 @@ def test_unrunnable_jobs_are_reported_and_launch_no_nodes(world, elastic):
 
 
 @pytest.mark.parametrize(("cpus", "keeps_awake"), [(1, True), (64, False)])
-def test_only_runnable_jobs_prevent_an_idle_pause(elastic, patch, cpus, keeps_awake):
+def test_only_runnable_jobs_keep_the_cluster_awake(elastic, patch, cpus, keeps_awake):
     commands = []
     patch.setattr(ParamikoProber, "output", lambda *args: commands.append(args[2].split()[-1]) or "")
     elastic.scheduler.submit(cpus=cpus)
@@ -345,7 +345,7 @@ def test_only_runnable_jobs_prevent_an_idle_pause(elastic, patch, cpus, keeps_aw
     assert any(bytes(HEARTBEAT) in base64.b64decode(command) for command in commands) == keeps_awake
 
 
-def test_repeated_launch_failures_allow_an_idle_pause(elastic, quota_of_three, patch):
+def test_queued_job_stops_keeping_the_cluster_awake_if_launches_keep_failing(elastic, quota_of_three, patch):
     elastic.run_jobs(3)
     elastic.scheduler.submit()
     commands = []
@@ -364,7 +364,7 @@ def test_cluster_grows_up_to_the_quota(elastic, quota_of_three):
     assert "quota" in elastic.query_status()["problems"][0]
 
 
-def test_launches_are_bounded_for_job_exceeding_quota(elastic, quota_of_three):
+def test_job_that_exceeds_the_quota_does_not_cause_endless_launches(elastic, quota_of_three):
     elastic.scheduler.submit(nodes=4)
     elastic.run_rounds(5, 120)
     assert len(elastic.instances) == elastic.launches == 3, "a partial allocation outlasts scale_down_after"
@@ -376,7 +376,7 @@ def test_launches_are_bounded_for_job_exceeding_quota(elastic, quota_of_three):
     assert len(elastic.scheduler.queue) == 1
 
 
-def test_nodes_for_blocked_multinode_job_are_prelaunched_only_once(elastic):
+def test_nodes_are_not_launched_repeatedly_for_a_blocked_multinode_job(elastic):
     elastic.run_jobs(1)
     elastic.scheduler.submit(nodes=MAXIMUM)
     elastic.run_rounds(10, 500)
@@ -386,7 +386,7 @@ def test_nodes_for_blocked_multinode_job_are_prelaunched_only_once(elastic):
     assert len(elastic.instances) == MAXIMUM
 
 
-def test_broken_image_stops_growth_until_the_next_start(world, elastic):
+def test_repeated_setup_failures_suspend_scale_up_until_start_is_rerun(world, elastic):
     world.nodes.broken = {"compute001", "compute002"}
     elastic.scheduler.submit(2)
     for _ in range(6):
@@ -443,7 +443,7 @@ def test_failed_query_changes_nothing(world, elastic, patch, fault):
     assert not elastic.instances
 
 
-def test_host_suspend_time_does_not_count_as_idle_time(world, elastic):
+def test_time_while_the_local_host_is_suspended_is_not_idle_time(world, elastic):
     elastic.run_jobs(1)
     elastic.scheduler.finish_jobs()
     stop, naps = threading.Event(), [3600]
@@ -645,7 +645,7 @@ def test_install_without_systemd_prints_the_command(world, elastic, systemctl):
     assert not systemctl.with_name("systemd").exists()
 
 
-def test_failing_launches_are_unhealthy_only_while_jobs_wait(world, elastic):
+def test_launch_failures_make_the_cluster_unhealthy_only_while_jobs_wait(world, elastic):
     world.nodes.broken = {"compute001"}
     elastic.scheduler.submit()
     world.run(ONCE)
@@ -659,7 +659,7 @@ def test_failing_launches_are_unhealthy_only_while_jobs_wait(world, elastic):
     world.ok("status a")
 
 
-def test_queued_job_without_workers_or_an_autoscaler_is_unhealthy(world, elastic):
+def test_cluster_is_unhealthy_if_a_job_waits_with_no_workers_or_autoscaler(world, elastic):
     elastic.scheduler.submit()
     assert world.run("status a").code == ReadinessError.exit_code
 
@@ -679,7 +679,7 @@ def test_cluster_is_healthy_while_extra_worker_joins(world, elastic, patch):
     assert [node["problem"] for node in status["nodes"]] == [None, None]
 
 
-def test_idle_node_awaiting_a_joining_node_causes_no_warning(world, elastic, patch):
+def test_no_warning_is_given_if_a_node_idles_while_another_node_joins(world, elastic, patch):
     seen = []
 
     def setup(provider, job, tell):
@@ -730,7 +730,7 @@ def test_elastic_cluster_without_setup_is_healthy(world):
     assert json.JSONDecoder().raw_decode(world.ok("status a --json"))[0]["state"] == "unconfigured"
 
 
-def test_start_reports_only_untested_node_kinds(world, elastic):
+def test_start_command_reports_a_node_kind_as_untested_until_it_has_nodes(world, elastic):
     assert "this command did not test" in elastic.output
     elastic.run_jobs(1)
     assert "did not test" not in world.ok("start a")
@@ -742,7 +742,7 @@ def test_start_and_its_dry_run_reject_ansible_check_mode(world, option):
     assert (result.code, "do not support --check" in result.output) == (2, True)
 
 
-def test_waiting_reason_is_logged_before_the_launch(world, elastic, patch):
+def test_reason_why_jobs_wait_is_logged_before_new_nodes_are_set_up(world, elastic, patch):
     logged = []
 
     def setup(provider, job, tell):

@@ -85,7 +85,7 @@ def test_bake_creates_one_image_per_kind_and_leaves_no_instances(world, baking):
     assert nothing_is_left(world)
 
 
-def test_bake_instances_are_recorded_while_running(world, baking):
+def test_temporary_instances_are_recorded_during_a_bake(world, baking):
     def look():
         record = world.store.load("bake-slurm")
         assert is_bake(record)
@@ -194,7 +194,7 @@ def test_images_are_not_listed_if_nothing_is_bakeable(world, cluster):
     assert world.cloud.calls["list_images"] == 0
 
 
-def test_failed_kind_is_reported_and_other_kind_is_baked(world, baking):
+def test_failure_to_bake_one_node_kind_does_not_affect_other_kinds(world, baking):
     world.setup.failing["compute001"] = "no such package"
     frontend, compute = bake_images(baking, world.tools, SPECS)
     assert frontend.image
@@ -304,7 +304,7 @@ def test_image_is_reused_if_playbooks_changed_during_bake(world, baking):
     assert bake_images(baking, world.tools, {"compute": COMPUTE})[0].image == compute.image
 
 
-def test_unlisted_new_image_is_an_error_and_old_image_is_kept(world, baking):
+def test_old_image_is_kept_if_the_cloud_does_not_list_the_new_image(world, baking):
     before = bake_images(baking, world.tools, {"compute": COMPUTE})[0].image
     world.setup.keys["compute"] = "another worker"
     world.cloud.hidden = True
@@ -386,7 +386,9 @@ def test_bake_ignores_template_volumes(world, baking):
         ({}, {"request_floating_ip": False, "boot_disk_size": 20}, {"boot_disk_size": 20}),
     ],
 )
-def test_node_baked_without_its_gateway_gets_the_gateways_network(world, baking, frontend, compute, expected):
+def test_worker_baked_alone_uses_the_network_settings_of_its_gateway(
+    world, baking, frontend, compute, expected
+):
     specs = {"frontend": replace(FRONTEND, extra=frontend), "compute": replace(COMPUTE, extra=compute)}
     baking = replace(baking, nodes=tuple(replace(node, spec=specs[node.kind]) for node in baking.nodes))
     bake_images(baking, world.tools, specs)

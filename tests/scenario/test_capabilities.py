@@ -104,7 +104,9 @@ def test_init_lists_plugins_without_importing_them(world, capsys, argument, code
         ("broken", "", 78, "missing"),
     ],
 )
-def test_init_rejects_a_plugin_without_a_usable_discovery(world, monkeypatch, cloud, discovery, code, value):
+def test_init_rejects_a_plugin_that_cannot_discover_cloud_settings(
+    world, monkeypatch, cloud, discovery, code, value
+):
     monkeypatch.setattr(CampusCloud, "capabilities", Capabilities(discovery=discovery))
     result = world.run(f"init {cloud}")
     assert (result.code, value in result.output) == (code, True), result.output
@@ -143,7 +145,7 @@ def test_firewall_hint_is_shown_only_if_provider_declares_it(world, declared):
     assert ("firewall" in output, "Check {allowed} in [cloud/test]" in output) == (declared, declared)
 
 
-def test_service_inherits_account_variables_for_all_providers(world, monkeypatch):
+def test_systemd_unit_inherits_profile_variables_but_not_passwords(world, monkeypatch):
     monkeypatch.setattr(systemd, "_run_systemctl", lambda *_: None)
     monkeypatch.setenv("XDG_CONFIG_HOME", str(world.directory))
     for name in ("CAMPUS_PROFILE", "AWS_PROFILE", "CAMPUS_PASSWORD"):

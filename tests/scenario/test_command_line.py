@@ -71,7 +71,7 @@ def test_first_command_creates_and_reports_default_configuration(run, home, snap
     assert run("list-templates").stderr == ""
 
 
-def test_list_reports_no_clusters(run):
+def test_list_command_prints_a_message_if_there_are_no_clusters(run):
     result = run("list")
     assert (result.returncode, result.stdout) == (0, "No clusters found.\n")
 
@@ -334,7 +334,7 @@ def test_list_templates_continues_past_broken_template(run, home):
     assert f"{config}:" in result.stderr
 
 
-def test_corrupt_state_fails_cluster_commands_but_not_list(run, stored, home):
+def test_corrupt_record_is_an_error_except_when_listing_clusters(run, stored, home):
     stored("good")
     stored("bad")
     (home / ".elasticluster/storage/bad.json").write_text('{"version": 1, "clu')

@@ -68,14 +68,14 @@ def config(tmp_path):
     return write
 
 
-def test_check_lists_templates_in_valid_configuration(run, snapshot: Snapshot):
+def test_checking_a_valid_configuration_lists_its_templates(run, snapshot: Snapshot):
     assert run("list-templates").returncode == 0
     result = run("config", "check")
     assert (result.returncode, result.stderr) == (0, "")
     assert result.stdout == snapshot("slurm")
 
 
-def test_check_reports_all_errors_in_file_order(run, config, snapshot: Snapshot):
+def test_config_check_reports_all_errors_in_file_order(run, config, snapshot: Snapshot):
     path = config(BROKEN)
     result = run("-c", path, "config", "check")
     assert result.returncode == os.EX_CONFIG
@@ -96,7 +96,7 @@ def test_checking_one_template_ignores_unrelated_sections(run, config, snapshot:
     assert [line.split()[0] for line in result.stdout.splitlines()] == [f"{path}:{n}:" for n in (5, 12, 17)]
 
 
-def test_check_only_warns_about_unsupported_providers(run, config, snapshot: Snapshot):
+def test_unsupported_provider_causes_only_a_warning(run, config, snapshot: Snapshot):
     text = BROKEN.replace("image_sodu=no\n", "").replace("perhaps", "yes").replace("flavour", "flavor")
     path = config(text + LATER)
     result = run("-c", path, "config", "check")
@@ -104,7 +104,7 @@ def test_check_only_warns_about_unsupported_providers(run, config, snapshot: Sna
     assert result.stderr == snapshot("WARNING", f"{path}:29: [cloud/later] provider", "opennebula")
 
 
-def test_check_json_includes_problems_and_warnings(run, config, snapshot: Snapshot):
+def test_json_output_includes_problems_and_warnings(run, config, snapshot: Snapshot):
     path = config(BROKEN + LATER)
     result = run("-c", path, "config", "check", "--json")
     assert result.returncode == os.EX_CONFIG
@@ -120,13 +120,13 @@ def test_check_json_includes_problems_and_warnings(run, config, snapshot: Snapsh
     assert [(one["line"], one["key"]) for one in data["warnings"]] == [(30, "provider")]
 
 
-def test_check_reports_file_without_templates(run, config, snapshot: Snapshot):
+def test_config_check_reports_a_file_without_templates(run, config, snapshot: Snapshot):
     path = config("[cloud/local]\nprovider=docker\n")
     result = run("-c", path, "config", "check")
     assert (result.returncode, result.stdout) == (0, snapshot("[cluster/NAME]", path))
 
 
-def test_check_and_show_suggest_closest_match_for_unknown_template(run, config, snapshot: Snapshot):
+def test_error_for_an_unknown_template_suggests_the_closest_match(run, config, snapshot: Snapshot):
     path = config(BROKEN)
     for action in ("check", "show"):
         result = run("-c", path, "config", action, "fune")
@@ -242,7 +242,9 @@ def _no_master(tmp_path):
 
 
 @pytest.mark.parametrize("make", [_open_key, _public_for_private, _no_master])
-def test_check_dry_run_and_start_report_the_same_error(run, config, tmp_path, make, snapshot: Snapshot):
+def test_start_command_reports_the_same_error_as_config_check(
+    run, config, tmp_path, make, snapshot: Snapshot
+):
     text, (location, *values) = make(tmp_path)
     path = config(text)
     check = run("-c", path, "config", "check", "broken")
@@ -255,7 +257,7 @@ def test_check_dry_run_and_start_report_the_same_error(run, config, tmp_path, ma
         )
 
 
-def test_check_reports_missing_programs(run, config, monkeypatch, tmp_path, snapshot: Snapshot):
+def test_config_check_reports_missing_programs(run, config, monkeypatch, tmp_path, snapshot: Snapshot):
     monkeypatch.setenv("PATH", str(tmp_path))
     path = config(FINE)
     check = run("-c", path, "config", "check", "fine")

@@ -153,7 +153,7 @@ def test_dictionary_may_mix_numeric_and_string_keys(world):
     world.ok("start a")
 
 
-def test_every_command_is_covered():
+def test_crash_tests_cover_every_command():
     assert {line.split()[0] for line in OFFLINE + ONLINE} == {command.name for command in COMMANDS}
 
 

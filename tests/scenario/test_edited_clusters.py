@@ -16,7 +16,7 @@ def world(tmp_path):
         yield world
 
 
-def test_dropping_a_storage_group_keeps_its_data_guarded(world):
+def test_data_stays_protected_after_its_storage_group_is_removed_from_config(world):
     world.config["setup/test"]["compute_groups"] = WITH_STORAGE
     world.ok("start a")
     world.config["setup/test"]["compute_groups"] = "slurm_worker"
@@ -43,7 +43,7 @@ def test_suggested_resize_applies_both_new_count_and_new_image(world):
     assert [node.spec.image_id for node in world.records()["a"].of_kind("compute")] == ["newer"]
 
 
-def test_home_is_listed_as_data_loss_until_its_volume_is_mounted(world):
+def test_stopping_warns_about_losing_home_unless_it_is_on_a_mounted_volume(world):
     world.config["cluster/a"]["volumes"] = "homes:5:/home"
     world.ok("start a")
     assert "  /home\n" not in world.ok("stop a --yes")

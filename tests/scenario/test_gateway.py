@@ -68,7 +68,7 @@ def test_private_nodes_wait_for_slow_gateway(world, cluster):
     assert all(names == {"frontend001": ""} for names in world.network.rounds[:-1])
 
 
-def test_private_nodes_report_gateway_timeout(world, cluster, snapshot: Snapshot):
+def test_gateway_timeout_is_reported_for_each_private_node(world, cluster, snapshot: Snapshot):
     world.network.deaf["frontend001"] = DEAF
     report = world.start(cluster)
     assert lost(report) == {

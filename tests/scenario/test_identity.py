@@ -51,7 +51,7 @@ def test_start_reports_identity_permissions_and_users(world, managed):
     assert all(words in text for words in ("launch and delete", "sudo on frontend001", "`debian`"))
 
 
-def test_missing_permissions_fail_start_and_dry_run_early(world, managed):
+def test_missing_permissions_are_reported_before_anything_is_created(world, managed):
     world.cloud.identity_errors["plan_identity"] = CredentialsError("Cannot create roles.")
     with pytest.raises(CredentialsError):
         check_start(managed, world.tools, world.store.key_pair(managed))
@@ -60,7 +60,7 @@ def test_missing_permissions_fail_start_and_dry_run_early(world, managed):
     assert (world.cloud.machines, world.cloud.shared, world.store.names()) == ({}, set(), [])
 
 
-def test_missing_permissions_fail_opt_in_before_any_change(world, managed):
+def test_enabling_the_autoscaler_without_permissions_changes_nothing(world, managed):
     running = world.start(replace(managed, autoscaler=None)).cluster
     world.cloud.identity_errors["plan_identity"] = CredentialsError("Cannot create roles.")
     with pytest.raises(CredentialsError):
@@ -133,7 +133,7 @@ def test_stopping_adopted_cluster_deletes_its_identity(world, managed):
     assert not world.cloud.identities
 
 
-def test_ensure_renews_identity_without_saving_the_record(world, managed):
+def test_renewing_the_identity_does_not_save_the_record(world, managed):
     world.cloud.identity_term = DAY
     record = replace(start(world, managed), timers=Timers(expires=time.time() + 2 * DAY))
     assert identity.is_due(record, time.time())
@@ -143,7 +143,7 @@ def test_ensure_renews_identity_without_saving_the_record(world, managed):
     assert identity.is_due(world.store.load("slurm"), time.time())
 
 
-def test_opting_out_keeps_identity_recorded_until_detached(world, managed):
+def test_identity_of_a_disabled_autoscaler_stays_recorded_until_detached(world, managed):
     record = edit(start(world, managed), enabled=False)
     world.cloud.identity_errors["detach_identity"] = UnsupportedError("It is running.")
     assert identity.release(record, world.tools) == record

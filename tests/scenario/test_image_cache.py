@@ -134,7 +134,7 @@ def test_setup_suggests_rebaking_when_useful(world, new, packages, suggested):
     assert suggests_baking(world) == suggested
 
 
-def test_software_is_installed_once_on_nodes_without_secrets(world, new):
+def test_cached_images_are_built_once_and_without_secrets(world, new):
     first = start_and_stop(world, new(secrets={"munge_key": "secret"}))
     assert start_and_stop(world, new()) == first == world.cloud.images.keys()
     (job,) = world.setup.builds
@@ -143,7 +143,7 @@ def test_software_is_installed_once_on_nodes_without_secrets(world, new):
     assert not suggests_baking(world)
 
 
-def test_elastic_kind_is_cached_before_it_has_nodes(world, new):
+def test_worker_image_is_cached_even_if_the_cluster_starts_with_no_workers(world, new):
     elastic = {"compute": ElasticKind(spec=COMPUTE, floor=0, maximum=3, scale_down_after=60)}
     cluster = world.start(new(compute=0, elastic=elastic)).cluster
     assert world.cloud.images[add_worker(world, cluster)].tags.kind == "compute"
@@ -242,7 +242,7 @@ def test_user_cluster_named_like_build_cluster_is_kept(world, new):
     assert len(world.cloud.machines) == len(mine.nodes)
 
 
-def test_start_skips_cache_if_build_stays_locked(world, new, monkeypatch):
+def test_cache_is_skipped_if_the_build_cluster_stays_locked(world, new, monkeypatch):
     lock = world.store.lock
 
     def refuse(name):

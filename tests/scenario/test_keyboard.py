@@ -187,7 +187,7 @@ def test_untagged_legacy_instance_is_stopped_by_id(desk: Desk, snapshot: Snapsho
 
 
 @pytest.mark.parametrize("words", [("remove-node", "plain", "work002"), ("resize", "-r", "1:work", "plain")])
-def test_no_setup_removes_nodes_without_draining(
+def test_nodes_are_removed_without_draining_if_setup_is_skipped(
     begun: Desk, words: tuple[str, ...], snapshot: Snapshot
 ) -> None:
     removed = begun.run(*words, "--no-setup", "--yes")

@@ -106,7 +106,7 @@ def test_cluster_without_limits_gets_no_timer(site, keys):
     assert site.events == [("create", {})] * 3
 
 
-def test_failed_setup_leaves_the_deadline_on_every_node(site):
+def test_every_node_has_a_deadline_even_if_setup_fails(site):
     site.world.nodes.setup_fails = True
     site.template["lifetime"] = "2h"
     assert site.run("start a").code == 4
@@ -120,7 +120,7 @@ def test_bake_installs_no_timer(site):
     assert dict(site.events) == {"create": {}}
 
 
-def test_lifetime_is_kept_until_it_expires_and_then_renewed(site):
+def test_resuming_renews_the_lifetime_only_if_it_has_expired(site):
     site.start(lifetime="4h")
     site.now += HOUR
     for command in ("start a", "pause a -y", "resume a", "resize a --add 1:compute"):
@@ -139,7 +139,7 @@ def test_lifetime_is_kept_until_it_expires_and_then_renewed(site):
     assert [node.instance_id for node in site.record.nodes] == [node.instance_id for node in before.nodes]
 
 
-def test_extend_reports_unreachable_nodes_and_requires_coordinator(site):
+def test_extending_skips_unreachable_workers_but_fails_without_the_coordinator(site):
     site.start(lifetime="1h")
     site.ok("extend a 4h")
     assert site.hours_left("lifetime", "compute001") == 5
@@ -176,7 +176,7 @@ def test_template_edits_reach_existing_nodes(site, command):
     assert dict(site.events)["compute001"] == dict(site.events)["frontend001"] == {}
 
 
-def test_budget_deadline_tracks_size_and_shortens_before_growth(site):
+def test_budget_deadline_is_recalculated_when_the_cluster_is_resized(site):
     site.start(budget=10, hourly_cost=1)
     assert site.hours_left("budget") == 5
     site.now += HOUR
@@ -222,7 +222,7 @@ def test_exhausted_budget_must_be_raised(site):
 
 
 @pytest.mark.parametrize("command", ["status a", "list-nodes a -u", "pause a -y"])
-def test_paused_time_is_free(site, command):
+def test_time_spent_paused_is_not_charged_to_the_budget(site, command):
     site.start(budget=10, hourly_cost=1, pause_when_idle="1h", lifetime="8h")
     site.now += HOUR
     site.power_off("idle")

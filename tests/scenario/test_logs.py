@@ -59,7 +59,7 @@ def test_log_shows_failed_and_lost_workers_after_stop(world):
     assert world.run("logs a").code == 66
 
 
-def test_start_logs_lost_node_when_replacing_it(world):
+def test_lost_node_is_logged_when_it_is_replaced(world):
     world.ok("start a")
     set_state(world, "compute001", InstanceState.TERMINATED)
     world.ok("start a --dry-run")
@@ -68,7 +68,7 @@ def test_start_logs_lost_node_when_replacing_it(world):
     assert "compute001 was lost: its instance is gone" in world.ok("logs a")
 
 
-def test_rollback_evidence_has_no_secrets_or_escape_sequences(world, tmp_path):
+def test_logs_saved_during_rollback_have_no_secrets_or_escape_sequences(world, tmp_path):
     world.config["setup/test"] |= {"global_var_db_password": "correct-horse"}
     journal = "marker \x1b[2J correct-horse https://me:battery@host\n-----BEGIN KEY-----\nstaple\n"
     world._patch.setattr(ParamikoProber, "output", lambda *_: journal)

@@ -82,7 +82,7 @@ def break_listing(patch, error):
     patch.setattr(Scale, "plan", fail)
 
 
-def test_once_option_reports_triggered_round(managed):
+def test_autoscale_with_once_flag_triggers_a_round_and_prints_the_result(managed):
     assert "No nodes to add or remove" in managed.world.run("autoscale a --once").output
     managed.scheduler.submit(1)
     assert "Add 1 compute node" in managed.world.run("autoscale a --once").output
@@ -91,7 +91,7 @@ def test_once_option_reports_triggered_round(managed):
 
 
 @pytest.mark.parametrize(("error", "code"), [(CredentialsError("denied"), 77), (KeyError("denied"), 1)])
-def test_loop_survives_errors_and_status_reports_them(managed, error, code):
+def test_autoscaler_survives_errors_and_shows_them_in_its_status(managed, error, code):
     with pytest.MonkeyPatch.context() as patch:
         break_listing(patch, error)
         result = managed.world.run("autoscale a --once")
@@ -105,7 +105,7 @@ def test_loop_survives_errors_and_status_reports_them(managed, error, code):
     assert managed.query_status() == {"node": None, "state": "running", "error": None, "identity": None}
 
 
-def test_once_option_tolerates_brief_outage(managed, patch):
+def test_autoscale_with_once_flag_tolerates_a_brief_outage(managed, patch):
     read, outage = managed.read_report, iter([False, True, True])
 
     def read_report():
@@ -127,7 +127,7 @@ def test_dead_service_makes_the_cluster_unhealthy(managed):
     assert managed.world.run("autoscale a --dry-run").code == 0
 
 
-def test_loop_ends_when_the_cluster_opts_out(managed):
+def test_autoscaler_exits_when_it_is_disabled(managed):
     managed.amend(autoscaler=None)
     assert not managed.loop.step()
 
@@ -148,7 +148,7 @@ def test_status_warns_before_the_credential_expires(managed, days, lifetime, war
     assert ("setup a" in output) == warns
 
 
-def test_resize_defers_opting_out_to_setup(managed):
+def test_resizing_does_not_apply_an_edit_that_disables_the_autoscaler(managed):
     assert "setup a" in managed.world.run("resize a --add 1:compute").output
     assert managed.load().record.autoscaler.enabled
 
@@ -157,7 +157,7 @@ def test_resize_defers_opting_out_to_setup(managed):
     ("changes", "jobs", "finished"),
     [({}, 0, True), ({}, 1, False), ({"keep": True}, 0, False), ({"owns_cluster": False}, 0, False)],
 )
-def test_only_a_finished_run_shortens_the_idle_limit(managed, changes, jobs, finished):
+def test_idle_limit_is_shortened_only_after_the_run_finishes(managed, changes, jobs, finished):
     run = RunRecord(name="a", phase="job", script="/job.sh", results="/results", owns_cluster=True)
     cluster, commands = managed.load(), []
     managed.scheduler.submit(jobs)

@@ -78,7 +78,7 @@ def test_unsuitable_frontend_is_rejected_before_creating_instances(managed, comm
     assert (managed.cloud.machines, managed.cloud.identities, managed.world.records()) == ({}, {}, {})
 
 
-def test_opting_in_with_a_small_frontend_changes_nothing(world, managed):
+def test_enabling_the_autoscaler_on_an_undersized_frontend_is_rejected(world, managed):
     managed.template["autoscaler"] = ""
     world.ok("start a")
     before = managed.record
@@ -97,7 +97,7 @@ def test_local_only_setting_is_rejected_before_creating_instances(world, managed
     assert not managed.cloud.machines
 
 
-def test_metadata_rule_and_trial_run_must_succeed_before_handover(world, managed):
+def test_autoscaler_is_not_started_if_its_firewall_rule_or_trial_run_fails(world, managed):
     managed.replies["prepare"] = ReadinessError("nft failed")
     assert "nft failed" in world.run("start a").output
     assert not managed.cloud.identities
@@ -234,7 +234,7 @@ def test_autoscaler_pauses_the_frontend_last(world, managed):
     assert order[-1] == managed.frontend
 
 
-def test_trial_run_waits_for_new_identity_and_reports_denied_launch(world, managed, tmp_path):
+def test_trial_run_retries_permission_errors_before_reporting_them(world, managed, tmp_path):
     world.ok("start a")
     errors = [CredentialsError("not yet")] * 2
 
@@ -250,7 +250,7 @@ def test_trial_run_waits_for_new_identity_and_reports_denied_launch(world, manag
     assert service.verify(managed.requests["verify"]["trial"]) == {"error": "may not launch", "denied": True}
 
 
-def test_metadata_rule_stays_while_the_frontend_has_the_identity(world, managed):
+def test_metadata_service_stays_blocked_until_the_identity_is_detached(world, managed):
     world.ok("start a")
     managed.template["autoscaler"] = ""
     with managed.patch.context() as patch:
@@ -264,7 +264,7 @@ def test_metadata_rule_stays_while_the_frontend_has_the_identity(world, managed)
     assert (managed.record.autoscaler, managed.cloud.identities) == (None, {})
 
 
-def test_extend_renews_identity_expiring_before_new_deadline(world, managed):
+def test_extending_the_lifetime_renews_an_identity_that_would_expire_first(world, managed):
     managed.template["lifetime"] = "1h"
     managed.patch.setattr(ManagedProvider, "identity_term", 3 * 3600)
     world.ok("start a")

@@ -36,7 +36,7 @@ def list_open(world):
 
 
 @pytest.mark.parametrize("cloud", params("ec2", "google", "openstack", full=["ec2", "openstack"]))
-def test_only_start_applies_port_edits_and_revokes_unlisted_ports(world, caplog):
+def test_edits_to_open_ports_are_applied_only_by_the_start_command(world, caplog):
     world.ok("start a")
     first = {("tcp", 80, HOME), ("udp", 5000, HOME)}
     assert list_open(world) == first
@@ -66,7 +66,7 @@ def test_only_start_applies_port_edits_and_revokes_unlisted_ports(world, caplog)
 
 @pytest.mark.full
 @pytest.mark.parametrize("cloud", params("ec2", "google", "openstack"))
-def test_ports_allow_local_address_by_default(world, monkeypatch):
+def test_ports_are_opened_only_to_the_users_address_by_default(world, monkeypatch):
     vpn = "10.8.0.2/32"
     monkeypatch.setattr("elasticluster.providers.common.provider.find_source_networks", lambda _: (vpn,))
     del world.config["cloud/test"]["ssh_from"]

@@ -204,7 +204,7 @@ def test_ssh_timeout_is_reported(servers, program):
     assert_values(result.get_failure("frontend001"), address, "No route to host")
 
 
-def test_start_retries_when_throttled_and_stop_ignores_deleted_servers(program):
+def test_throttling_and_already_deleted_servers_cause_no_errors(program):
     slowly = {"status": 429, "times": 2, "headers": {"Retry-After": "1"}}
     faults = [program.cloud.inject(method, path, **slowly) for method, path in MOMENTS.values()]
     assert program.start().status == 0

@@ -52,7 +52,7 @@ def test_adopted_cluster_can_be_started_and_stopped(world, cluster, tags_each):
     assert world.cloud.shared == set()
 
 
-def test_missing_key_fails_start_but_not_stop(world, cluster, snapshot: Snapshot):
+def test_adopted_cluster_without_its_key_can_be_stopped_but_not_started(world, cluster, snapshot: Snapshot):
     world.start(cluster)
     world.store.delete("slurm")
     (orphan,) = orphans.find(world.cloud)

@@ -165,7 +165,7 @@ def test_added_volume_is_mounted_by_setup(compare):
 
 
 @GROWTH
-def test_resize_defers_added_volume_to_setup(compare, program):
+def test_resizing_leaves_a_newly_configured_volume_pending(compare, program):
     outcome = compare(edited(volumes="data:10:/data"), "resize a --add 1:compute", program)
     assert (outcome.record.volumes, outcome.record.pending_edits) == ((), ("volumes",))
 
@@ -176,7 +176,7 @@ def test_edited_variable_stays_pending_without_setup(compare):
     assert outcome.record.pending_edits == ("compute_var_greeting",)
 
 
-def test_edited_variable_reaches_already_used_setup_provider(compare):
+def test_edited_variable_is_applied_even_if_setup_provider_is_already_loaded(compare):
     def program(creator):
         cluster = creator.load_cluster("a")
         cluster.pages()
@@ -199,7 +199,7 @@ def test_corrected_flavor_is_used(compare, command, program):
 
 
 @GROWTH
-def test_failed_node_is_destroyed_if_start_failure_is_stop(compare, program):
+def test_failed_node_is_destroyed_if_the_template_requests_rollback(compare, program):
     def prepare(world):
         edited(start_failure="stop")(world)
         world.nodes.broken = {"compute002"}
@@ -255,7 +255,7 @@ def test_local_checks_come_before_any_cloud_call(compare, command, program):
     assert (outcome.code, outcome.calls) == (os.EX_CONFIG, {})
 
 
-def test_stray_ansible_argument_creates_nothing(compare):
+def test_stray_ansible_argument_is_rejected_before_creating_instances(compare):
     def program(creator):
         Start.from_template(creator, "a", options=StartOptions(extra_args=("stray",))).run()
 
@@ -326,7 +326,7 @@ def test_elastic_maximum_is_enforced(compare):
     assert compare(prepare, "resize a --add 2:compute", resize(compute=3)).code == UsageError.exit_code
 
 
-def test_replacing_and_shrinking_end_with_the_requested_count(world):
+def test_replacing_a_node_while_shrinking_leaves_the_requested_node_count(world):
     world.ok("start a --nodes 4:compute")
     cluster = world.creator().load_cluster("a")
     cluster.resize(compute=2, replace=["compute001"])
@@ -355,7 +355,7 @@ def test_cluster_that_was_not_started_cannot_be_resized(world):
         world.creator().create_cluster("a").resize(compute=2)
 
 
-def test_error_carries_the_report_even_if_the_quorum_is_met(world):
+def test_partly_failed_resize_raises_an_error_that_includes_the_report(world):
     world.config["cluster/a"]["compute_nodes_min"] = 1
     world.ok("start a")
     world.nodes.broken = {"compute002"}
@@ -405,7 +405,7 @@ def test_plan_changes_neither_the_object_nor_the_record(world):
     assert not workflow.created
 
 
-def test_new_kind_with_a_minimum_does_not_block_the_cluster(world):
+def test_node_kind_with_a_minimum_count_can_be_added_to_a_running_cluster(world):
     edited(gpu_nodes=1, gpu_nodes_min=1)(world)
     world.config["setup/test"]["gpu_groups"] = "slurm_worker"
     world.ok(world.run("start a").find_command("resize"))

@@ -129,13 +129,13 @@ def test_custom_job_process_keeps_the_cluster_awake(world, monkeypatch):
         ("pbspro", ["pbs.service"], []),
     ],
 )
-def test_bundled_schedulers_stop_first(world, prefix, on_frontend, on_worker):
+def test_bundled_schedulers_are_stopped_before_power_off(world, prefix, on_frontend, on_worker):
     world.config["setup/test"].update(frontend_groups=f"{prefix}_master", compute_groups=f"{prefix}_worker")
     assert [node.list_stopped_units() for node in start(world)] == [on_frontend, on_worker]
 
 
 @pytest.mark.parametrize("setup", ["role", "playbook", "provider"])
-def test_setup_without_rules_stops_all_known_schedulers(world, monkeypatch, setup):
+def test_all_known_schedulers_are_stopped_if_no_power_off_rules_are_declared(world, monkeypatch, setup):
     if setup == "role":
         use_role(world)
     elif setup == "playbook":
@@ -148,7 +148,7 @@ def test_setup_without_rules_stops_all_known_schedulers(world, monkeypatch, setu
         assert "sge_shepherd" in json.loads(node.files["monitor.json"])["job_processes"]
 
 
-def test_timer_from_user_data_needs_no_rules(world):
+def test_timer_powers_off_a_node_that_has_no_power_off_rules_yet(world):
     files = start(world)[1].files
     node = Node(world.directory / "new", {name: files[name] for name in ("check.sh", "delays")})
     assert node.check(1)[-1].endswith("poweroff.target")

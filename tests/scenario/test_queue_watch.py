@@ -80,7 +80,7 @@ def test_submission_starts_a_round_before_the_interval_ends(watched):
     assert watched.size == 2
 
 
-def test_queue_changes_needing_no_nodes_skip_cloud_queries(watched):
+def test_checking_the_queue_does_not_query_the_cloud(watched):
     before = watched.listings
     assert not watched.autoscaler.needs_round()
     assert not watched.change_queue()
@@ -90,7 +90,7 @@ def test_queue_changes_needing_no_nodes_skip_cloud_queries(watched):
 
 
 @pytest.mark.parametrize(("seconds", "size"), [(0, 1), (10, 0)])
-def test_early_round_reuses_queue_check_only_while_fresh(watched, seconds, size):
+def test_autoscaler_reuses_the_last_queue_check_only_if_it_is_recent(watched, seconds, size):
     assert watched.change_queue(1)
     watched.scheduler.queue.clear()
     watched.world.advance(seconds)

@@ -151,7 +151,7 @@ def test_idle_client_keeps_the_lock(world, managed):
         pass
 
 
-def test_following_logs_copies_new_remote_events(world, managed):
+def test_new_frontend_events_appear_while_following_the_log(world, managed):
     world._patch.setattr(client, "_FOLLOW_INTERVAL", 0.05)
     cluster = world.creator().load_cluster("a")
     with cluster._following():

@@ -41,7 +41,7 @@ def list_names(record):
     return [node.name for node in record.nodes]
 
 
-def test_start_hands_record_over_to_frontend(managed):
+def test_record_is_stored_on_the_frontend_after_startup(managed):
     managed.assert_consistent()
     assert (managed.remote.uuid, managed.remote.stored_on) == (managed.mirror.uuid, "")
 
@@ -72,7 +72,7 @@ def test_python_api_sees_and_changes_the_frontends_record(world, managed):
     managed.assert_consistent()
 
 
-def test_sql_store_holds_the_mirror(world, new):
+def test_local_copy_of_the_record_can_be_kept_in_a_sql_database(world, new):
     storage = f"-s sqlite:///{world.directory}/clusters.db"
     world.ok(f"{storage} start a")
     new.grow(2)
@@ -83,12 +83,12 @@ def test_sql_store_holds_the_mirror(world, new):
     assert not new.cloud.machines
 
 
-def test_list_does_not_connect(world, managed):
+def test_listing_clusters_does_not_connect_to_the_frontend(world, managed):
     world._patch.setattr(session, "open_channel", None)
     assert "frontend nodes: 1" in world.ok("list")
 
 
-def test_upload_has_no_credentials(world, new):
+def test_record_uploaded_to_the_frontend_contains_no_credentials(world, new):
     world.config["cloud/test"]["region"] = "hunter2-region"
     world.config["cluster/a"]["ssh_proxy_command"] = "sh --password hunter2 %h"
     world.ok("start a")
@@ -122,7 +122,7 @@ def test_setup_completes_interrupted_record_transfer(world, new, autoscaler, str
     assert step > 10
 
 
-def test_opting_out_keeps_autoscaled_workers_and_events(world, managed):
+def test_disabling_the_managed_autoscaler_keeps_its_workers_and_events(world, managed):
     managed.grow(2)
     managed.template["autoscaler"] = "manual"
     world.ok("setup a")
@@ -160,7 +160,7 @@ def test_history_includes_offline_period_and_survives_stop(world, managed):
     assert (round(usage["node_hours"]), round(usage["cost"]), usage["users"][0]["user"]) == (3, 3, "ada")
 
 
-def test_failed_worker_evidence_is_copied_to_client(world, managed):
+def test_logs_of_a_failed_worker_are_copied_to_the_client(world, managed):
     world.nodes.broken = {"compute001"}
     managed.scheduler.submit(1)
     managed.frontends.run_round(managed.frontend)
@@ -208,7 +208,7 @@ def test_status_and_export_use_the_mirror_and_show_its_age(world, managed):
     assert "using a copy from" in world.ok(f"export a -o {world.directory}")
 
 
-def test_totals_are_lower_bounds_after_frontend_powers_off(world, new):
+def test_usage_is_shown_as_a_lower_bound_after_the_frontend_powers_off(world, new):
     new.template["lifetime"] = "2h"
     world.ok("start a")
     new.grow(2)
@@ -247,7 +247,7 @@ def test_stop_removes_everything_despite_frontend_faults(world, managed, fault):
 
 
 @pytest.mark.parametrize("command", ["stop a --yes", "pause a --yes", "gc --yes"])
-def test_launch_in_flight_is_not_left_running(world, managed, command):
+def test_instance_launched_during_shutdown_is_not_left_running(world, managed, command):
     """The cloud processes the autoscaler's last request after the frontend has been shut down."""
     managed.grow(1)
     managed.cut_off()
@@ -316,7 +316,7 @@ def test_start_updates_firewall_before_contacting_frontend(world, managed, pause
     managed.assert_consistent()
 
 
-def test_adopted_cluster_is_handed_over_again(world, managed):
+def test_record_of_an_adopted_cluster_is_stored_on_the_frontend_again(world, managed):
     managed.grow(2)
     (world.storage() / "a.json").unlink()
     world.ok("adopt a")

@@ -58,7 +58,7 @@ def test_grow_creates_and_configures_only_new_nodes(world, cluster):
     assert world.store.load("slurm") == report.cluster
 
 
-def test_grow_call_count_is_independent_of_cluster_size(world, new_cluster):
+def test_adding_a_node_makes_the_same_cloud_calls_at_any_cluster_size(world, new_cluster):
     counts = []
     for size in (2, 200):
         record = world.start(new_cluster(f"of{size}", compute=size)).cluster
@@ -76,7 +76,7 @@ def test_grow_runs_full_setup_on_unconfigured_cluster(world, cluster):
     assert world.setup.jobs[-1].joining == ()
 
 
-def test_grow_without_setup_leaves_the_new_nodes_to_the_next_setup(world, cluster):
+def test_nodes_added_without_setup_are_configured_by_the_next_setup(world, cluster):
     before = world.start(cluster).cluster
     report = world.grow(with_new(before), NEW, configure=False)
     assert report.verdict is Verdict.NOT_CONFIGURED
@@ -94,7 +94,7 @@ def test_grow_reports_lost_nodes_without_changing_them(world, cluster):
     assert report.cluster.node("compute002") == before.node("compute002")
 
 
-def test_grow_keeps_node_with_failed_setup_in_scheduler(world, cluster):
+def test_adding_nodes_does_not_evict_a_node_whose_setup_failed(world, cluster):
     world.setup.failing["compute002"] = "disk full"
     before = world.start(replace(cluster, min_nodes={"compute": 1})).cluster
     report = world.grow(with_new(before), NEW)
@@ -115,7 +115,7 @@ def test_new_node_that_fails_is_kept_for_the_next_start(world, cluster):
     assert len(world.cloud.machines) == 5
 
 
-def test_stop_on_failure_rolls_back_only_new_nodes(world, cluster):
+def test_rollback_of_a_failed_resize_removes_only_the_new_nodes(world, cluster):
     before = world.start(cluster).cluster
     world.network.deaf["compute004"] = Failure(layer=Layer.LOGIN, message="denied")
     report = world.grow(with_new(before), NEW, stop_on_failure=True)
@@ -222,7 +222,7 @@ def test_quorum_does_not_count_nodes_that_are_leaving(world, cluster):
     assert world.configure(world.store.load("slurm")).verdict is Verdict.READY
 
 
-def test_pause_removes_leaving_nodes(world, cluster):
+def test_pausing_destroys_nodes_marked_for_removal(world, cluster):
     before = world.start(cluster).cluster
     leaving = replace(before.node("compute001"), state=NodeState.LEAVING)
     world.store.save(before.with_nodes(leaving))
@@ -259,7 +259,7 @@ def test_jobs_are_found_and_drained_after_setup_failed_on_every_node(world, clus
     assert all(node.usable for node in job.cluster.nodes)  # or the scheduler would drop the other workers
 
 
-def test_setup_ignores_leaving_node(world, cluster):
+def test_setup_ignores_a_node_marked_for_removal(world, cluster):
     before = world.start(cluster).cluster
     leaving = replace(before.node("compute001"), state=NodeState.LEAVING)
     world.store.save(before.with_nodes(leaving))
@@ -341,7 +341,7 @@ def test_removing_more_nodes_than_exist_is_rejected(world, cluster, snapshot: Sn
 # -- start --on-failure=stop --------------------------------------------------------------------------
 
 
-def test_stop_on_failure_destroys_new_cluster(world, cluster, snapshot: Snapshot):
+def test_rollback_of_a_failed_start_destroys_the_new_cluster(world, cluster, snapshot: Snapshot):
     world.network.deaf["compute002"] = Failure(layer=Layer.LOGIN, message="denied")
     report = world.start(cluster, stop_on_failure=True, max_parallel=1)  # for predictable IDs
     assert report.verdict is Verdict.NOT_READY

@@ -144,7 +144,7 @@ def test_results_never_replace_local_files_or_follow_local_links():
     assert any(isinstance(event, Warned) and "a.1.txt" in event.text for event in run.events)
 
 
-def test_new_files_behind_links_and_unreadable_files_are_fetched():
+def test_results_include_unreadable_files_and_new_files_behind_symlinks():
     Path("scratch").mkdir()
     Path("scratch/old").touch()
     LocalRun().submit("ln -s ~/scratch link; echo a >link/new; echo b >locked; chmod 0 locked").fetch()
@@ -268,7 +268,7 @@ def test_missing_run_directory_fails_instead_of_resubmitting():
         LocalRun().call("submit")
 
 
-def test_resume_keeps_idle_limit_during_unfinished_run():
+def test_reloading_the_template_keeps_the_idle_limit_of_an_unfinished_run():
     creator = open_creator(None, None, print)
     cluster = creator.create_cluster("slurm")
     cluster.update_limits(Limits(pause_when_idle=1800))
@@ -277,7 +277,7 @@ def test_resume_keeps_idle_limit_during_unfinished_run():
     assert cluster.record.limits.pause_when_idle == 1800
 
 
-def test_new_files_are_fetched_through_link_into_run_directory():
+def test_symlink_within_the_run_directory_is_followed_when_fetching_results():
     LocalRun().submit("mkdir ../scratch; ln -s ../scratch link; echo a >link/new").fetch()
     assert Path("out/link/new").read_text() == "a\n"
 
@@ -311,7 +311,7 @@ def simulation(tmp_path):
         yield world
 
 
-def test_failed_start_is_reported_once_and_log_is_kept_with_cluster(simulation):
+def test_startup_error_is_shown_once_and_cites_the_log_only_if_it_is_kept(simulation):
     simulation.nodes.broken = {"compute001"}
     destroyed = simulation.run("run a job.sh")
     assert (destroyed.code, destroyed.output.count("no such package")) == (255, 1)
@@ -338,7 +338,7 @@ def test_attach_reports_existing_results_directory(simulation, monkeypatch):
     assert (result.code, f"Results: {Path('out').resolve()}\n" in result.output) == (7, True)
 
 
-def test_late_results_can_be_redirected_after_a_failed_fetch(simulation, monkeypatch):
+def test_failed_fetch_of_late_results_can_be_retried_into_another_directory(simulation, monkeypatch):
     delete_directory = Run._delete_directory
 
     def add_result_and_block_fetch(run):
@@ -357,7 +357,7 @@ def test_late_results_can_be_redirected_after_a_failed_fetch(simulation, monkeyp
 
 
 @pytest.mark.full
-def test_killed_run_executes_job_once_and_leaks_nothing(simulation):
+def test_reattaching_to_a_killed_run_executes_the_job_once_and_cleans_up(simulation):
     for step in itertools.count():
         result = simulation.run(f"run a job.sh --results out{step}", kill_after=step)
         if result.code != KILLED:
@@ -452,7 +452,7 @@ def test_cluster_is_destroyed_only_if_all_results_were_fetched(simulation, monke
     assert (Path.home() / "elasticluster-runs").exists() == bool(paused)
 
 
-def test_follow_on_failure_is_reported_after_scheduler_purges_job():
+def test_failed_chained_job_is_reported_even_after_the_scheduler_purges_it():
     run = LocalRun(set_jobs({"id": "2", "state": "finished", "error": "exit code 3"}))
     run.submit("true")
     assert poll(Path("elasticluster-runs/a/jobs").exists, 60)
@@ -460,7 +460,7 @@ def test_follow_on_failure_is_reported_after_scheduler_purges_job():
     assert Follower(run).wait().warnings == ["Follow-on job 2 failed: exit code 3"]
 
 
-def test_cancelling_spares_jobs_of_uncertain_origin():
+def test_cancelling_a_run_keeps_jobs_that_may_not_belong_to_it():
     run = LocalRun(set_jobs({"id": "2", "state": "running"}, {"id": "3", "state": "running", "parents": []}))
     follower = Follower(run.submit("exit 5"))
     follower.cancel("it was cancelled")
@@ -500,7 +500,7 @@ def make_elastic(world):
     ],
     ids=["command", "program"],
 )
-def test_detached_run_gets_a_worker(simulation, detach):
+def test_worker_is_launched_for_a_detached_run(simulation, detach):
     make_elastic(simulation)
     detach(simulation)
     assert [node.name for node in simulation.records()["a"].nodes] == ["frontend001", "compute001"]
@@ -521,7 +521,7 @@ def test_scaling_reloads_the_configuration(simulation, monkeypatch):
     assert "added" in templates
 
 
-def test_idle_limit_and_setup_are_reported_before_submission(simulation):
+def test_idle_limit_and_setup_progress_are_shown_before_the_job_is_submitted(simulation):
     output = simulation.run("run a job.sh").output
     assert output.index("after 30m of inactivity") < output.index("Configuring") < output.index("Submitted")
     assert "terminated" not in output

@@ -186,14 +186,14 @@ def test_paused_cluster_allows_removing_workers_but_not_storage(lab):
     lab.ok("remove-node lab compute002 --yes")
 
 
-def test_storage_server_is_removable_if_deleted_but_not_if_stopped(lab, world):
+def test_storage_node_is_removable_if_its_instance_is_gone_but_not_if_stopped(lab, world):
     world.cloud.halt(lab.instance("storage002"))
     lab.reject("remove-node lab storage002 --yes --force", 1)
     del world.cloud.machines[lab.instance("storage002")]
     lab.ok("remove-node lab storage002 --yes --no-setup")
 
 
-def test_unresponsive_controller_requires_force_but_data_stays_guarded(lab, world):
+def test_force_bypasses_an_unresponsive_controller_but_not_data_protection(lab, world):
     def fail(*_args):
         raise SetupProviderError("no route to host")
 
@@ -241,12 +241,12 @@ def test_removal_after_a_failed_setup_uses_the_corrected_variables(lab, world, l
     assert "htop" in str(world.setup.jobs[-1].cluster.setup.args)
 
 
-def test_error_hint_uses_the_same_storage(lab):
+def test_command_suggested_by_an_error_includes_the_storage_path(lab):
     lab.ok("pause lab --yes")
     lab.follow(lab.reject("resize lab --add 1:compute", 1), "resume")
 
 
-def test_warning_hint_uses_the_same_storage(lab, world):
+def test_command_suggested_by_a_warning_includes_the_storage_path(lab, world):
     world.setup.failing["compute003"] = "disk full"
     world.cloud.stop_instances = lambda ids: dict.fromkeys(ids, CloudProviderError("locked"))
     text = lab.run("resize lab --add 1:compute --on-failure stop").text
@@ -257,7 +257,7 @@ def test_warning_hint_uses_the_same_storage(lab, world):
 
 
 @pytest.mark.parametrize(("line", "status"), [("stop lab", os.EX_TEMPFAIL), ("stop lab --dry-run", 0)])
-def test_stop_lists_jobs_and_data_and_offers_pause(lab, world, line, status):
+def test_stop_command_lists_jobs_and_data_at_risk_and_suggests_pausing(lab, world, line, status):
     world.setup.working["compute001"] = "job 17"
     result = lab.run(line)
     assert result.status == status
@@ -265,7 +265,7 @@ def test_stop_lists_jobs_and_data_and_offers_pause(lab, world, line, status):
     lab.follow(result.text, "pause")
 
 
-def test_stop_lists_retained_volumes_and_images(unstarted, world, volumes):
+def test_stop_command_lists_the_volumes_and_images_that_it_keeps(unstarted, world, volumes):
     unstarted.add("volumes=homes:5:/home")
     unstarted.ok("start lab")
     world.cloud.images["img"] = PreparedImage(id="img", key="k", tags=world.cloud.list_instances()[0].tags)
@@ -305,7 +305,7 @@ def test_rejected_command_does_not_apply_template_edits(lab, world, line):
     lab.reject(line, os.EX_UNAVAILABLE)
 
 
-def test_rejected_growth_removes_no_node_first(lab, world):
+def test_resizing_removes_no_nodes_if_adding_nodes_is_rejected(lab, world):
     world.setup.failing["compute001"] = "disk full"
     lab.run("setup lab")
     world.cloud.refused = QuotaError("no cores left")
@@ -348,7 +348,7 @@ def test_added_and_enlarged_volumes_are_applied(lab, volumes, command):
     assert volumes["more"].size == 2
 
 
-def test_resize_defers_added_volume_to_setup(lab, volumes):
+def test_resizing_leaves_a_newly_configured_volume_for_setup_to_create(lab, volumes):
     lab.add("volumes=more:1:/more")
     text = lab.ok("resize lab --add 1:compute")
     assert not volumes

@@ -71,7 +71,7 @@ def test_offline_command_loads_no_sdk(tmp_path: Path, words: str) -> None:
         ("on-lab", "lab", "openstack", "openstack", "openstack"),
     ],
 )
-def test_missing_extra_is_reported_in_one_line_before_start(
+def test_missing_cloud_sdk_is_reported_in_one_line_before_starting(
     tmp_path: Path, template: str, section: str, provider: str, package: str, extra: str, snapshot: Snapshot
 ) -> None:
     done = run(tmp_path, "start", template, missing=(package,))

@@ -72,7 +72,7 @@ def test_output_file_is_private_and_accepted_by_openssh(run, cluster, home):
     assert found["identitiesonly"] == "yes"
 
 
-def test_all_option_includes_every_cluster_and_reports_corrupt_ones(run, cluster, stored, home):
+def test_selecting_all_clusters_skips_and_reports_corrupt_records(run, cluster, stored, home):
     cluster("one")
     cluster("two.13_04+x")
     stored("new")

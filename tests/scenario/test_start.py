@@ -69,7 +69,7 @@ def test_second_start_keeps_existing_instances(world, cluster):
 
 
 @pytest.mark.parametrize("compute", [2, 200])
-def test_start_call_count_is_independent_of_cluster_size(world, new_cluster, compute):
+def test_number_of_cloud_calls_is_independent_of_cluster_size(world, new_cluster, compute):
     world.start(new_cluster(compute=compute))
     assert world.cloud.calls["create_instances"] == 2
     assert world.cloud.calls["list_instances"] <= 12
@@ -142,7 +142,7 @@ def interrupt_start(world, cluster, **options):
 
 
 @pytest.mark.parametrize("tags_each", [True, False])
-def test_start_destroys_duplicate_from_in_flight_request(world, cluster, tags_each):
+def test_duplicate_instance_from_an_interrupted_start_is_destroyed(world, cluster, tags_each):
     report = world.start(interrupt_start(world, cluster, tags_each=tags_each), max_parallel=1)
     (duplicate,) = world.cloud.late
     assert report.verdict is Verdict.READY
@@ -150,7 +150,7 @@ def test_start_destroys_duplicate_from_in_flight_request(world, cluster, tags_ea
     assert any(duplicate.id in event.text for event in world.told(Notice))
 
 
-def test_start_keeps_preexisting_unmatched_instance(world, cluster):
+def test_existing_instance_that_matches_no_node_is_kept(world, cluster):
     stored = interrupt_start(world, cluster)
     request = replace(world.cloud.interrupted, names=("compute009",))
     (stray,) = FakeCloud.create_instances(world.cloud, request).instances
@@ -236,7 +236,7 @@ def test_boot_timeout_fails_node_but_keeps_instance(world, cluster, snapshot: Sn
     assert world.cloud.clock.seconds == pytest.approx(30, abs=1)
 
 
-def test_unreachable_node_reports_failing_layer(world, cluster, snapshot: Snapshot):
+def test_connection_error_is_reported_for_an_unreachable_node(world, cluster, snapshot: Snapshot):
     failure = Failure(layer=Layer.REFUSED, message="192.0.2.3:22 refused the connection")
     world.network.deaf["compute001"] = failure
     report = world.start(replace(cluster, start_timeout=30))
@@ -278,7 +278,7 @@ def test_stopped_instances_are_restarted_with_new_ports(world, cluster):
     assert (again.instance_id, again.ssh_port) == (node.instance_id, node.ssh_port + 1000)
 
 
-def test_failed_task_fails_node_and_setup_can_be_retried(world, cluster):
+def test_setup_can_be_retried_after_a_task_fails_on_one_node(world, cluster):
     world.setup.failing["compute002"] = "Install packages: no such package"
     first = world.start(cluster)
     assert first.verdict is Verdict.NOT_READY

@@ -102,7 +102,7 @@ class Shelf(AbstractCloudProvider):
 """
 
 
-def test_reported_flavor_change_matches_plan_for_new_nodes(run, config, edit, home, monkeypatch):
+def test_dry_run_shows_that_a_flavor_change_applies_only_to_new_nodes(run, config, edit, home, monkeypatch):
     (home / "shelf.py").write_text(PROVIDER)
     monkeypatch.syspath_prepend(home)
     monkeypatch.setenv("PYTHONPATH", f"{home}{os.pathsep}{os.environ['PYTHONPATH']}")

@@ -167,7 +167,7 @@ def test_down_partition_makes_cluster_unhealthy(world, running):
     assert (shown.healthy, shown.problems) == (False, ("partition big: down",))
 
 
-def test_leaving_node_is_not_reported_as_missing(world, running):
+def test_node_marked_for_removal_is_not_reported_as_missing(world, running):
     leaving = replace(running.node("compute002"), state=NodeState.LEAVING)
     world.cloud.stop_instances([leaving.instance_id])
     assert read_status(running.with_nodes(leaving), world.tools).healthy
@@ -196,7 +196,7 @@ def test_missing_private_key_is_reported_as_login_failure(world, running):
 
 
 @pytest.mark.parametrize("layer", [Layer.TIMED_OUT, Layer.BOOT])
-def test_recovered_nodes_are_healthy_and_not_removed_first(world, running, layer):
+def test_recovered_nodes_are_healthy_and_not_prioritized_for_removal(world, running, layer):
     stale = running.with_nodes(*(node.failed(layer, "maintenance") for node in running.nodes[:2]))
     status = read_status(stale, world.tools)
     assert status.healthy
@@ -206,7 +206,7 @@ def test_recovered_nodes_are_healthy_and_not_removed_first(world, running, layer
 
 
 @pytest.mark.parametrize("layer", [Layer.SETUP, Layer.CHECK])
-def test_working_node_with_a_failed_setup_is_reported_but_not_down(world, running, layer):
+def test_node_whose_setup_failed_is_shown_as_reachable_with_its_error(world, running, layer):
     stale = running.with_nodes(running.node("compute001").failed(layer, "htpo"))
     status = read_status(stale, world.tools)
     assert status.nodes[1].node.state is NodeState.REACHABLE
@@ -218,7 +218,7 @@ def test_unreachable_node_is_not_shown_as_ready(world, running):
     assert read_status(running, world.tools).nodes[1].node.state is NodeState.DOWN
 
 
-def test_worker_is_checked_in_every_system(world, running):
+def test_worker_is_unhealthy_if_any_of_its_schedulers_reports_it_dead(world, running):
     world.setup.status = lambda *_: [
         SystemStatus(name=name, workers={"compute001": Worker(state=state, usable=state == "idle")})
         for name, state in (("hadoop", "idle"), ("spark", "dead"))
@@ -258,7 +258,9 @@ def test_text_output_shows_nodes_partitions_and_problems(world, running, snapsho
     ]
 
 
-def test_text_output_handles_missing_scheduler_and_cloud_outage(world, cluster, snapshot: Snapshot):
+def test_text_output_shows_instance_state_as_unknown_during_a_cloud_outage(
+    world, cluster, snapshot: Snapshot
+):
     started = world.start(cluster).cluster
     world.cloud.outage = CloudProviderError("the engine is away")
     assert format_status(read_status(started, world.tools)).splitlines()[5:] == [
@@ -274,7 +276,7 @@ def test_text_output_handles_missing_scheduler_and_cloud_outage(world, cluster, 
     ]
 
 
-def test_text_output_handles_unconfigured_cluster(world, cluster, snapshot: Snapshot):
+def test_text_output_explains_missing_scheduler_status_before_setup(world, cluster, snapshot: Snapshot):
     lines = format_status(
         read_status(world.start(cluster, configure=False).cluster, world.tools)
     ).splitlines()

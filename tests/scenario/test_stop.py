@@ -85,7 +85,7 @@ def test_stop_is_idempotent(world, cluster):
     assert world.stop(record) == {}
 
 
-def test_stop_dry_run_changes_nothing(world, cluster):
+def test_dry_run_lists_instances_without_destroying_them(world, cluster):
     record = world.start(cluster).cluster
     plan = read_stop_plan(record, world.tools)
     assert len(plan.instances) == 3
@@ -154,7 +154,7 @@ def test_destroying_one_node_does_not_wait_for_other_nodes(world, cluster):
 
 
 @pytest.mark.parametrize("state", [NodeState.REMOVED, NodeState.LEAVING])
-def test_destroying_leaving_node_removes_it_from_record(world, cluster, state):
+def test_node_marked_for_removal_is_dropped_from_the_record_once_destroyed(world, cluster, state):
     record = world.start(cluster).cluster
     record = record.with_nodes(replace(record.node("compute002"), state=state))
     assert destroy_nodes(record, world.tools, ["compute002"]).node("compute002") is None
@@ -172,7 +172,9 @@ def test_removed_node_is_ignored_by_start_and_destroyed_by_stop(world, cluster):
 
 
 @pytest.mark.parametrize(("compute", "intervals"), [(2, 2), (300, 8)])
-def test_stop_polls_for_instances_from_interrupted_create_call(world, new_cluster, compute, intervals):
+def test_stopping_waits_for_instances_from_an_interrupted_launch_to_appear(
+    world, new_cluster, compute, intervals
+):
     """Their ids were never learnt, and the cloud lists them only after some seconds; of many after more."""
 
     class Late(FakeCloud):

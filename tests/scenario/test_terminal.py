@@ -59,7 +59,7 @@ def replace_setup(world, function):
     world._patch.setattr(AnsibleSetupProvider, "setup", staticmethod(function))
 
 
-def test_state_follows_the_lifecycle(world):
+def test_displayed_state_changes_as_the_cluster_fails_starts_and_pauses(world):
     world.ok("start a --no-setup")
     assert read_states(world) == ("unconfigured", "unconfigured")
     world.nodes.broken = {"compute001"}
@@ -75,7 +75,7 @@ def test_state_follows_the_lifecycle(world):
     assert world.ok("list") == piped
 
 
-def test_start_in_progress_is_reported_only_while_running(world):
+def test_cluster_is_shown_as_starting_only_while_the_start_command_runs(world):
     seen = {}
 
     def locked(_cluster):
@@ -97,7 +97,7 @@ def test_start_in_progress_is_reported_only_while_running(world):
     assert read_states(world)[0] == "unconfigured"
 
 
-def test_start_suggests_open_and_commands_report_paused_cluster(world):
+def test_commands_on_a_paused_cluster_suggest_resuming_it(world):
     assert "elasticluster open" not in world.ok("start b")
     world.config["setup/test"].update(frontend_groups="ipython_controller", compute_groups="ipython_engine")
     open_page = world.run("start a").find_command("open a")

@@ -153,7 +153,7 @@ def test_cluster_from_earlier_release_shows_partial_usage(world, price, before):
     assert len(usage["missing"]) == 1
 
 
-def test_user_totals_deduplicate_jobs_but_count_reruns(world):
+def test_requeued_job_is_counted_once_but_all_its_cpu_hours_are_included(world):
     world.ok("start a")
     report(
         world,
@@ -170,7 +170,7 @@ def test_user_totals_deduplicate_jobs_but_count_reruns(world):
     ]
 
 
-def test_later_reports_update_jobs_and_keep_purged_jobs(world):
+def test_job_history_is_updated_without_losing_jobs_the_scheduler_purged(world):
     world.ok("start a")
     report(world, job(1), job(2, "running"), job(3, "running"), job(4, "pending"), time=NOW + 5 * HOUR)
     read(world)
@@ -357,7 +357,7 @@ def test_invalid_job_does_not_hide_the_others(world, field):
     assert f"'{next(iter(field))}'" in usage["missing"][0]
 
 
-def test_truncated_files_are_readable_and_refilled_from_a_running_cluster(world):
+def test_truncated_usage_files_are_rebuilt_only_while_the_cluster_is_running(world):
     def truncate():
         saved = get_history(world)
         data = saved.read("jobs.jsonl")
@@ -400,7 +400,7 @@ def test_unknown_cluster_is_an_error_but_empty_history_is_not(world):
     assert read_all(world) == []
 
 
-def test_query_concurrent_with_stop_does_not_overwrite_final_jobs(world, monkeypatch):
+def test_query_during_shutdown_does_not_overwrite_the_final_job_history(world, monkeypatch):
     world.ok("start a")
     report(world, job(1), job(2, "running"))
 
@@ -429,7 +429,7 @@ def test_job_stays_pending_only_if_the_last_query_succeeded(world, answers, stat
 
 
 @pytest.mark.requires("linux")
-def test_usage_and_events_survive_run(world, monkeypatch, tmp_path):
+def test_usage_and_events_are_kept_after_a_run_destroys_its_cluster(world, monkeypatch, tmp_path):
     world.config["cluster/a"]["hourly_cost"] = 1
     monkeypatch.chdir(tmp_path)
     Path("job.sh").write_text("exit 7\n")

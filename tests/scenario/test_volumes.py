@@ -190,7 +190,7 @@ def test_ebs_volume_gets_iops_and_the_boot_disks_encryption(world):
 
 
 @on("google")
-def test_disk_type_depends_on_volume_server_flavor(world):
+def test_disk_type_depends_on_the_flavor_of_the_node_serving_the_volume(world):
     edit(world, compute_nodes=1)
     world.config["cluster/a/frontend"] = {"flavor": "n4-standard-2"}
     world.ok("start a")
@@ -215,7 +215,7 @@ def test_reserved_and_broken_cinder_volumes_are_shown_and_rejected(world):
 
 
 @on("openstack")
-def test_cinder_volume_and_later_servers_request_the_same_zone(world, monkeypatch):
+def test_cinder_volume_and_servers_that_reuse_it_are_in_the_same_zone(world, monkeypatch):
     from keystoneauth1.session import Session
 
     zones, send = [], Session.request

@@ -90,7 +90,7 @@ def test_interface_without_public_address_uses_default_subnet(client):
     assert "PublicIpAddress" not in instance
 
 
-def test_vcpu_limit_allows_partial_launch_then_rejects(ec2, client):
+def test_launch_is_capped_at_the_vcpu_limit_and_the_next_launch_is_rejected(ec2, client):
     ec2.set(vcpu_limit=8)
     assert len(launch(client, MaxCount=10)) == 4
     code, message = refusal(launch, client)
@@ -293,7 +293,7 @@ def test_request_takes_effect_when_response_is_dropped(ec2, client):
     assert len(listed(client)) == 1
 
 
-def test_listing_can_omit_instances_or_tags_once(ec2, client):
+def test_injected_fault_omits_instances_or_tags_from_one_listing(ec2, client):
     tags = [{"ResourceType": "instance", "Tags": [{"Key": "k", "Value": "v"}]}]
     first, second = launch(client, MaxCount=2, TagSpecifications=tags)
     ec2.inject("DescribeInstances", omits=[first])

@@ -104,7 +104,7 @@ def stopped(folder: Path, *steps: dict[str, Any]) -> str:
     return "\n".join(line for line in done.stdout.splitlines() if line.startswith("fatal"))
 
 
-def test_archive_server_failure_fails_only_nodes_without_the_release(tmp_path: Path) -> None:
+def test_archive_server_failure_affects_only_nodes_that_need_the_archive(tmp_path: Path) -> None:
     failing = {"ansible.builtin.fail": {"msg": "broken"}, "when": "inventory_hostname == 'frontend001'"}
     found = stopped(tmp_path, failing, step("Fail if the node serving the archive has failed"))
     assert [line.split("]")[0] for line in found.splitlines()] == [

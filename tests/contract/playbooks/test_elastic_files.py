@@ -48,7 +48,7 @@ def files(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     return {name: (directory / name).read_text() for name in TEMPLATES}
 
 
-def test_slurm_has_placeholders(files: dict[str, str]) -> None:
+def test_slurm_conf_lists_unlaunched_workers_as_future_nodes(files: dict[str, str]) -> None:
     text = files["slurm.conf"]
     assert "NodeName=gpu002 CPUs=8 RealMemory=3600 Gres=gpu:1 Feature=gpu,new State=FUTURE\n" in text
     assert "DefMemPerCPU=450\n" in text
@@ -56,12 +56,12 @@ def test_slurm_has_placeholders(files: dict[str, str]) -> None:
     assert "NodeSet=gpu002" not in text
 
 
-def test_grid_engine_accepts_all_jobs(files: dict[str, str]) -> None:
+def test_grid_engine_job_validation_is_disabled_on_an_elastic_cluster(files: dict[str, str]) -> None:
     assert files["sge_request"].splitlines()[-1] == "-w n"
     assert json.loads(files["cluster.json"])["sizes"] == {"gpu": {"cpus": 6, "memory_mb": 4000, "gpus": 0}}
 
 
-def test_htcondor_limits_include_autoscaling_kind(files: dict[str, str]) -> None:
+def test_htcondor_submit_limits_allow_for_workers_not_yet_launched(files: dict[str, str]) -> None:
     settings = dict(line.split(" = ", 1) for line in files["pool.conf"].splitlines() if " = " in line)
     assert settings["SUBMIT_REQUIREMENT_CPUS"].endswith("<= 8")
     assert "ELASTICLUSTER_SCALING" not in settings  # it changes with every worker
@@ -90,7 +90,7 @@ def build_render_task(path, members, version=(24, 11), **variables):
     return {"block": [{"set_fact": facts}, {"template": template}], "vars": variables, "run_once": True}
 
 
-def test_slurm_worker_join_changes_only_its_state(tmp_path):
+def test_adding_a_worker_changes_only_its_state_in_slurm_conf(tmp_path):
     cases = {
         "empty": {"members": []},
         "joined": {"members": ["compute001"]},
@@ -105,7 +105,7 @@ def test_slurm_worker_join_changes_only_its_state(tmp_path):
     assert all("NodeName=compute001 NodeAddr=10.0.0.1 " in text for text in restarting)
 
 
-def test_grid_engine_pull_worker_has_scratch_for_its_first_job(tmp_path):
+def test_grid_engine_tmpdir_is_set_before_a_pull_mode_worker_joins(tmp_path):
     workers = ["compute001", "big001"]
     description = cluster("nfs") | {"storage": {kind: {"scratch": "/scratch"} for kind in ("compute", "big")}}
     description["groups"] = description["groups"] | {"gridengine_worker": workers}

@@ -10,7 +10,7 @@ pytestmark = pytest.mark.integration
 
 
 @pytest.mark.parametrize(("server_error", "failures"), [("", ["big001"]), ("brick is not running", [])])
-def test_client_fails_only_if_the_servers_are_healthy(tmp_path, server_error, failures):
+def test_write_failure_is_blamed_on_the_client_only_if_servers_are_healthy(tmp_path, server_error, failures):
     _, write, *others = yaml.safe_load((ROLES / "glusterfs/tasks/check.yml").read_text())
     facts = {
         "glusterfs_main": "frontend001",

@@ -44,7 +44,7 @@ def list_words(role):
 
 
 @pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
-def test_declaration_matches_the_installation_tasks(folder):
+def test_declared_image_inputs_match_the_installation_tasks(folder):
     role = load_image_inputs(folder)
     words = list_words(role)
     used = words & known_variables().keys() - INSTALL_NOTHING

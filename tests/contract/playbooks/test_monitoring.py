@@ -14,7 +14,7 @@ pytestmark = pytest.mark.integration
 NODES = ["compute001", "compute002"]  # the second one is down
 
 
-def test_down_node_stays_monitored_until_removed(tmp_path: Path) -> None:
+def test_node_that_is_down_is_monitored_until_it_is_removed(tmp_path: Path) -> None:
     told = cluster("none")
     told["groups"] = told["groups"] | {"ganglia_monitor": NODES[:1], "prometheus_node": NODES[:1]}
     told["members"] = told["members"] | {"ganglia_monitor": NODES, "prometheus_node": NODES}

@@ -13,7 +13,9 @@ pytestmark = pytest.mark.integration
 
 
 @pytest.mark.parametrize(("error", "reporters"), [("", {"frontend001", "big001"}), ("down", {"frontend001"})])
-def test_clients_do_not_repeat_a_server_failure(tmp_path: Path, error: str, reporters: set[str]) -> None:
+def test_server_failure_is_not_reported_again_by_clients(
+    tmp_path: Path, error: str, reporters: set[str]
+) -> None:
     report = yaml.safe_load((ROLES / "pbspro/tasks/check.yml").read_text())[-1]
     outputs = {
         node: json.dumps({"checks": {group: {node: error}}, "warnings": {}})

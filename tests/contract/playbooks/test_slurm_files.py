@@ -123,7 +123,7 @@ def test_real_memory_excludes_system_reserve(written: Rendered) -> None:
     assert line == "CPUs=2 RealMemory=1843 Feature=compute State=UNKNOWN"
 
 
-def test_user_supplied_size_and_gpus_fill_in_for_provider_values(written: Rendered) -> None:
+def test_node_size_and_gpus_can_come_from_user_settings(written: Rendered) -> None:
     (line,) = written.beginning("NodeName=big001 ", "usual")
     assert line == "CPUs=4 RealMemory=15872 Gres=gpu:a100:2 Feature=big,fast State=UNKNOWN"
     assert written.lines("usual", "gres.conf") == [

@@ -249,7 +249,9 @@ def left(
     return result.error, [event.text for event in told if isinstance(event, Notice)]
 
 
-def test_drain_waits_for_jobs_and_reports_once(job: SetupJob, ansible: Ansible, snapshot: Snapshot) -> None:
+def test_draining_waits_for_running_jobs_and_reports_them_once(
+    job: SetupJob, ansible: Ansible, snapshot: Snapshot
+) -> None:
     working = answer("busy compute001 17")
     settings = ansible.answers(working, working, answer(), answer())
     settings = replace(settings, extra_args=("-e", "a=b", "--tags=x"))
@@ -370,7 +372,9 @@ def test_storage_node_is_kept_if_its_service_is_unreachable(job: SetupJob, ansib
 
 
 @pytest.mark.parametrize("reply", [said_by_both("refused compute001 it has files"), NO_ANSWER])
-def test_removal_blockers_are_queried_without_draining(job: SetupJob, ansible: Ansible, reply: Any) -> None:
+def test_checking_whether_a_node_can_be_removed_does_not_drain_it(
+    job: SetupJob, ansible: Ansible, reply: Any
+) -> None:
     settings = replace(ansible.answers(reply), groups=SHARED)
     assert list(query_refusals(settings, replace(job, leaving=("compute001",)))) == ["compute001"]
     assert ansible.playbooks() == [str(REFUSE)]

@@ -58,7 +58,7 @@ def test_facts_from_another_node_are_never_evaluated(tmp_path):
     assert not (tmp_path / "evaluated").exists()
 
 
-def test_pull_worker_detects_uid_mismatch(tmp_path, settings, job):
+def test_uid_mismatch_is_detected_in_pull_mode(tmp_path, settings, job):
     payloads = Payloads(settings, job, {"frontend001": {"common_system": {"login_uid": 1000}}})
     done = play(
         tmp_path,
@@ -74,7 +74,7 @@ def test_pull_worker_detects_uid_mismatch(tmp_path, settings, job):
 
 
 @pytest.mark.full
-def test_large_batch_costs_two_connections_per_worker(tmp_path):
+def test_pull_mode_opens_two_ssh_connections_per_worker(tmp_path):
     events = []
     cluster = start_simulated(tmp_path, 20, events.append, containers=False)
     assert {node.state for node in cluster.nodes} == {NodeState.READY}

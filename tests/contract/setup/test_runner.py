@@ -121,7 +121,7 @@ def finished(job: SetupJob, tmp_path_factory: pytest.TempPathFactory) -> Finishe
 
 
 @pytest.mark.lowest_versions
-def test_run_has_one_outcome_for_each_node(finished: Finished) -> None:
+def test_setup_result_has_one_outcome_for_each_node(finished: Finished) -> None:
     assert {node: str(failure) for node, failure in finished.result.failures.items()} == {
         "compute001": "check: mine: wrong colour",
         "compute002": "setup: task 'Break': compute002 is not to be",
@@ -164,7 +164,9 @@ def test_invalid_playbook_prevents_earlier_playbooks_from_running(job: SetupJob,
     assert told == []
 
 
-def test_after_playbook_runs_with_adjacent_files_despite_node_failure(job: SetupJob, tmp_path: Path) -> None:
+def test_post_setup_playbook_runs_with_its_own_files_even_if_a_node_failed(
+    job: SetupJob, tmp_path: Path
+) -> None:
     (tmp_path / "mine.yml").write_text(FAILS_FOR_ONE)
     folder = tmp_path / "my own"
     for path, text in {
@@ -199,7 +201,7 @@ def test_ansible_crash_after_first_playbook_is_an_error(job: SetupJob, tmp_path:
     assert not result.checked
 
 
-def test_limited_run_leaves_groups_unverified(job: SetupJob, tmp_path: Path) -> None:
+def test_ansible_limit_option_leaves_groups_unverified(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK.replace(', compute001: "wrong colour"', ""))
     limited = replace(job, extra_args=("--limit", "frontend001"))
     result = configure_nodes(own(tmp_path / "mine.yml"), limited, ignore)

@@ -16,7 +16,9 @@ pytestmark = pytest.mark.integration
     [(True, 30, 5), (False, 49, 11)],
     ids=["container", "machine"],
 )
-def test_worker_stays_within_its_task_budget(tmp_path, containers, max_tasks, max_ssh_calls):
+def test_worker_setup_does_not_exceed_the_task_and_ssh_call_limits(
+    tmp_path, containers, max_tasks, max_ssh_calls
+):
     events = []
     cluster = start_simulated(tmp_path, 1, events.append, containers=containers)
     assert {node.state for node in cluster.nodes} == {NodeState.READY}

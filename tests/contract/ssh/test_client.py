@@ -145,7 +145,7 @@ def test_paramiko_client_is_none_if_port_is_closed(server: Any, closed_port: int
     assert paramiko_client(server.target(port=closed_port)) is None
 
 
-def test_output_returns_stdout_and_sends_no_input(server: Any) -> None:
+def test_output_method_returns_stdout_and_sends_no_input(server: Any) -> None:
     command = "cat; printf 'a b\\n'; echo noise >&2"
     target = server.target(host_keys=(server.host_key,))
     assert ParamikoProber().output(target, command, 30) == "a b\n"
@@ -161,7 +161,7 @@ def test_output_returns_stdout_and_sends_no_input(server: Any) -> None:
     ],
     ids=["words", "status", "time", "login"],
 )
-def test_output_reports_why_command_failed(
+def test_output_method_reports_why_the_command_failed(
     server: Any, command: str, seconds: float, changes: dict[str, str], said: list[str], snapshot: Snapshot
 ) -> None:
     with pytest.raises(ReadinessError) as caught:

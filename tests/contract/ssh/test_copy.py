@@ -96,7 +96,7 @@ def test_copy_creates_parents_and_reports_skipped_files(copy):
 
 @every_way
 @pytest.mark.full
-def test_single_file_is_renamed_and_replaced_only_if_it_changed(copy):
+def test_file_copied_under_a_new_name_is_copied_again_only_if_changed(copy):
     create("a")
     copy("a", "new/dir/b")
     Path("new/dir/b").chmod(0o600)
@@ -168,7 +168,7 @@ def test_replacing_symlink_with_directory_causes_a_warning(copy):
 
 
 @both_directions
-def test_ignore_files_apply_to_uploads_only(copy):
+def test_elasticlusterignore_applies_only_to_uploads(copy):
     create("project/a.out", "project/b")
     Path("project/.elasticlusterignore").write_text(".*\n*.out\n")
     copy("project/", "out")

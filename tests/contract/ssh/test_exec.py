@@ -61,13 +61,13 @@ def test_input_is_empty_by_default_and_can_exceed_pipe_buffer(cluster):
     assert cluster.exec("true", input=b"x" * 2_000_000).returncode == 0
 
 
-def test_failure_raises_and_shows_standard_error(cluster):
+def test_failed_command_raises_an_error_that_includes_stderr(cluster):
     with pytest.raises(subprocess.CalledProcessError, match="no space left") as caught:
         cluster.exec("echo partial; echo no space >&2 left; exit 3")
     assert (caught.value.returncode, caught.value.stdout) == (3, "partial\n")
 
 
-def test_list_is_not_interpreted_by_a_shell(cluster):
+def test_argument_list_is_not_interpreted_by_a_shell(cluster):
     assert cluster.exec(["echo", r"a\n", Path("/b c"), 4]).stdout == "a\\n /b c 4\n"
     missing = cluster.exec(["true; true"], check=False)
     assert missing.returncode == 127
@@ -128,7 +128,7 @@ def test_connection_failure_raises_even_without_check(server, tmp_path, monkeypa
         cluster.exec("true", check=False)
 
 
-def test_changes_by_other_commands_are_picked_up(server, tmp_path):
+def test_exec_uses_the_latest_stored_cluster_record(server, tmp_path):
     cluster = connect(server, tmp_path, ssh_port=free_port())
     other = cluster.repository.get("demo")
     other.nodes["frontend"][0].record = replace(other.record.nodes[0], ssh_port=server.port)

@@ -31,7 +31,7 @@ def find_watchers(directory):
     return [item for item in processes if item.name == "python3" and str(directory) in item.command]
 
 
-def test_change_is_reported(start_watch, tmp_path):
+def test_watcher_detects_a_file_change(start_watch, tmp_path):
     watch = start_watch()
     wait_for(lambda: find_watchers(tmp_path))
     assert not watch.changed
@@ -39,7 +39,7 @@ def test_change_is_reported(start_watch, tmp_path):
     wait_for(lambda: watch.changed)
 
 
-def test_watch_does_not_count_as_activity_and_ends_on_disconnect(start_watch, tmp_path, monkeypatch):
+def test_watcher_is_not_treated_as_user_activity_and_exits_on_disconnect(start_watch, tmp_path, monkeypatch):
     monkeypatch.setattr("elasticluster.cluster._queue_watch._LEASE", 300)
     watch = start_watch()
     watchers = wait_for(lambda: find_watchers(tmp_path))

@@ -89,7 +89,7 @@ def test_targets_are_probed_concurrently(server: Any) -> None:
         assert Layer.TIMED_OUT not in {result.failure.layer for result in probing.result().values()}
 
 
-def test_silent_targets_do_not_fail_the_others(server: Any, silent: int) -> None:
+def test_unresponsive_hosts_do_not_affect_probes_of_other_hosts(server: Any, silent: int) -> None:
     deaf = [server.target(f"compute{number:03d}", port=silent, timeout=0.5) for number in range(90)]
     good = [server.target(f"good{number:03d}") for number in range(10)]
     results = ParamikoProber().probe([*deaf, *good])
@@ -200,7 +200,9 @@ def test_encrypted_key_is_used_through_agent(server: Any, protected: Path, agent
     assert probe(server.target(key_path=str(protected))).failure is None
 
 
-def test_encrypted_key_accepts_custom_public_key_path(server: Any, protected: Path, agent: None) -> None:
+def test_encrypted_key_can_be_used_with_a_custom_public_key_path(
+    server: Any, protected: Path, agent: None
+) -> None:
     public = protected.with_name("protected.pub").rename(protected.with_name("elsewhere"))
     target = server.target(key_path=str(protected), public_key_path=str(public))
     assert probe(target).failure is None

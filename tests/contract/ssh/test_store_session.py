@@ -32,7 +32,7 @@ def _install(monkeypatch, tmp_path):
     monkeypatch.setattr(layout, "STORAGE", str(tmp_path))
 
 
-def test_writes_need_the_lock(target, tmp_path):
+def test_saving_is_rejected_until_the_lock_is_held(target, tmp_path):
     document = codec.encode(RECORD)
     with contextlib.closing(Session(target)) as session:
         assert session.version == codec.CURRENT_VERSION

@@ -11,7 +11,7 @@ test_private_nodes_fail_fast_if_gateway_dies:
 - 'boot: its instance i-0001 is broken'
 - 'gateway: through frontend001: it is deaf'
 - 'gateway: through frontend001: it is deaf'
-test_private_nodes_report_gateway_timeout:
+test_gateway_timeout_is_reported_for_each_private_node:
 - 'connection refused: 192.0.2.1:22 refuses connections (gave up after … s)'
 - 'gateway: through frontend001: 192.0.2.1:22 refuses connections (gave up after … s)'
 - 'gateway: through frontend001: 192.0.2.1:22 refuses connections (gave up after … s)'

@@ -8,12 +8,12 @@ test_internal_error_shows_traceback_only_with_vvv:
   Any resources created so far are recorded. Please rerun with -vvv and report the traceback.
 
   '
-test_no_setup_removes_nodes_without_draining[words0]:
+test_nodes_are_removed_without_draining_if_setup_is_skipped[words0]:
 - 'Node work002 was removed.
 
   …'
 - "These nodes of cluster `plain` will be destroyed, with all data on them:\n  work002\nJobs running on them will be lost.\nRemoving 1 node …\n"
-test_no_setup_removes_nodes_without_draining[words1]:
+test_nodes_are_removed_without_draining_if_setup_is_skipped[words1]:
 - 'Node work002 was removed.
 
   …'

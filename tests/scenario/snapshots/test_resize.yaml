@@ -1,4 +1,4 @@
-test_stop_on_failure_destroys_new_cluster:
+test_rollback_of_a_failed_start_destroys_the_new_cluster:
 - console of i-0003
 test_growing_a_paused_cluster_is_rejected:
 - 'Cannot add nodes while cluster ''slurm'' is paused (frontend001, compute001, compute002).

@@ -32,7 +32,7 @@ test_launch_does_not_duplicate_untagged_instance:
   You can still list, use, set up and stop cluster ''slurm''.'
 test_failed_node_creation_does_not_block_other_nodes:
 - 'create: Quota of 2 instances reached.'
-test_unreachable_node_reports_failing_layer:
+test_connection_error_is_reported_for_an_unreachable_node:
 - 'connection refused: 192.0.2.3:22 refused the connection (gave up after … s)'
 test_secrets_are_generated_once_and_stored:
 - secret of …

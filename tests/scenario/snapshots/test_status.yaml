@@ -40,9 +40,9 @@ test_text_output_shows_nodes_partitions_and_problems:
 - 'Cluster template: slurm'
 - 'Cluster cloud:    fake'
 - 'Cluster `slurm` is not healthy:'
-test_text_output_handles_unconfigured_cluster:
+test_text_output_explains_missing_scheduler_status_before_setup:
 - 'No scheduler status: the cluster was never set up.'
-test_text_output_handles_missing_scheduler_and_cloud_outage:
+test_text_output_shows_instance_state_as_unknown_during_a_cloud_outage:
 - 'No scheduler status: the cluster has no scheduler managed by ElastiCluster.'
 - 'Cluster `slurm` is not healthy:'
 - '  the state of its instances is unknown'

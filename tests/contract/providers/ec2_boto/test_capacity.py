@@ -70,7 +70,7 @@ def list_warnings(cluster):
     return " ".join(event.text for event in events if isinstance(event, Warned))
 
 
-def test_on_demand_fallback_follows_spot_attempts_for_every_flavor(ec2, on_aws):
+def test_every_flavor_is_tried_as_spot_before_falling_back_to_on_demand(ec2, on_aws):
     ec2.set(spot_capacity=1)
     cluster = on_aws(spot="prefer", flavor="t3.small, t3.medium", availability_zone=ZONE, price=0.5)
     created = cluster.create()
@@ -110,7 +110,7 @@ def test_reservation_sets_the_zone_and_limits_capacity(ec2, on_aws, reservation,
     assert {type(error) for error in cluster.create().failures.values()} == {CapacityError}
 
 
-def test_reservation_placement_group_is_used(ec2, on_aws):
+def test_instances_launch_in_the_placement_group_of_their_reservation(ec2, on_aws):
     ec2.client().create_placement_group(GroupName="theirs", Strategy="cluster")
     arn = "arn:aws:ec2:us-east-1:123456789012:placement-group/theirs"
     ec2.set(reservations={"cr-01": {**RESERVATION, "placementGroupArn": arn}})
@@ -160,7 +160,7 @@ def test_fast_network_attaches_an_adapter_and_opens_outbound_traffic(ec2, on_aws
     assert not cluster.provider.list_resources()
 
 
-def test_only_private_nodes_use_every_network_card(on_aws):
+def test_all_network_cards_are_used_only_on_nodes_without_a_public_ip(on_aws):
     cluster = on_aws(fast_network=True, flavor="p4d.24xlarge", close_together=True)
     assert "only 1 of its 4 fabric adapters" in list_warnings(cluster)
     cluster.ids()
@@ -194,7 +194,7 @@ def test_unusable_fast_network_is_rejected_in_preflight(ec2, on_aws):
 
 
 @pytest.mark.full
-def test_start_warns_about_kind_with_no_workers_yet(ec2, tmp_path):
+def test_reservation_warnings_are_shown_even_before_any_worker_exists(ec2, tmp_path):
     cluster = ManagedCluster(ManagedEc2(ec2, machines=None), tmp_path)
     cluster.configure(compute_nodes=0)
     with (tmp_path / ".elasticluster/config").open("a") as config:

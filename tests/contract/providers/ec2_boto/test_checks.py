@@ -173,7 +173,7 @@ def test_kind_without_subnet_is_rejected_when_vpc_is_set(new: New, ec2: Ec2Serve
     assert_mentions(error.hint, vpc, subnet)
 
 
-def test_kind_without_subnet_is_rejected_if_others_use_custom_vpc(new: New, ec2: Ec2Server) -> None:
+def test_node_kind_needs_a_subnet_if_another_kind_uses_a_custom_vpc(new: New, ec2: Ec2Server) -> None:
     vpc, subnet = vpc_with_subnet(ec2)
     cluster = new(count=1).with_spec(network_ids=[subnet])
     bare = replace(cluster.spec, kind="frontend", extra={})
@@ -184,7 +184,9 @@ def test_kind_without_subnet_is_rejected_if_others_use_custom_vpc(new: New, ec2:
     assert_mentions(caught.value.hint, vpc, subnet)
 
 
-def test_kind_without_subnet_is_accepted_if_others_use_default_vpc(new: New, subnets: dict[str, str]) -> None:
+def test_node_kind_needs_no_subnet_if_other_kinds_use_the_default_vpc(
+    new: New, subnets: dict[str, str]
+) -> None:
     cluster = new(count=1).with_spec(network_ids=[subnets["us-east-1a"]])
     bare = replace(cluster.spec, kind="frontend", extra={})
     requests = [cluster.request, replace(cluster.request, spec=bare, names=("frontend001",))]
@@ -338,7 +340,7 @@ def test_flavor_gpus_are_reported(new: New) -> None:
     assert told == {"cpus": 48, "threads_per_core": 2, "memory_mb": 196608 * 95 // 100, "gpus": 4}
 
 
-def test_multiple_flavors_report_minimum_resources(new: New) -> None:
+def test_smallest_size_is_reported_for_a_list_of_flavors(new: New) -> None:
     """Slurm rejects a node with fewer resources than configured."""
     told = new().provider.node_vars("g4dn.12xlarge, t3.small")
     assert told == {"cpus": 2, "threads_per_core": 2, "memory_mb": 2048 * 95 // 100}

@@ -87,7 +87,7 @@ def test_autoscaler_never_gets_or_uses_the_users_credentials(ec2, managed, monke
 
 
 @pytest.mark.full
-def test_autoscaler_specifies_default_subnet_in_dry_runs_and_launches(managed):
+def test_autoscaler_specifies_a_subnet_in_every_launch_request(managed):
     cluster, sent = managed().start(), []
     provider = cluster.on_frontend()
     provider._cloud.api.meta.events.register(
@@ -274,7 +274,7 @@ def test_lost_response_creates_no_duplicates(ec2, managed, action):
 
 @pytest.mark.parametrize("action", ["RemoveRoleFromInstanceProfile", "DeleteRolePolicy", "DeleteRole"])
 @pytest.mark.full
-def test_interrupted_deletion_is_found_and_finished(ec2, managed, action):
+def test_partly_deleted_identity_is_still_listed_and_can_be_deleted(ec2, managed, action):
     cluster = managed().start()
     ec2.inject(action, "AccessDenied")
     with pytest.raises(CredentialsError):
@@ -294,7 +294,7 @@ def test_untagged_role_with_our_name_is_not_deleted(ec2, managed):
 
 
 @pytest.mark.full
-def test_unreadable_and_other_region_identities_are_not_listed(ec2, managed):
+def test_identities_are_not_listed_if_unreadable_or_in_another_region(ec2, managed):
     cluster = managed().start()
     ec2.inject("GetRole", "AccessDenied", status=403)
     assert cluster.provider.list_identities() == []
@@ -305,7 +305,7 @@ def test_unreadable_and_other_region_identities_are_not_listed(ec2, managed):
     "denied", ["iam:*", "iam:CreateRole", "iam:AddRoleToInstanceProfile", "iam:PassRole"]
 )
 @pytest.mark.full
-def test_missing_iam_permissions_print_working_policy_before_launch(ec2, managed, denied):
+def test_iam_permission_error_explains_how_to_create_a_working_role(ec2, managed, denied):
     allow = {"Effect": "Allow", "Action": "*", "Resource": "*"}
     ec2.set(user_policy={"Statement": [allow, allow | {"Effect": "Deny", "Action": denied}]})
     cluster = managed()
@@ -388,7 +388,7 @@ def test_unusable_custom_identity_is_rejected_in_preflight(ec2, managed):
 
 
 @pytest.mark.full
-def test_custom_identity_reports_missing_launch_permission(ec2, managed):
+def test_access_check_fails_if_custom_identity_cannot_launch_instances(ec2, managed):
     create_profile(ec2, "reader", "ec2:Describe*")
     cluster = managed().use_identity("reader").start()
     with pytest.raises(CredentialsError, match="ec2:RunInstances"):
@@ -408,7 +408,7 @@ def test_cloud_without_iam_is_rejected(ec2, managed, monkeypatch):
 
 
 @pytest.mark.full
-def test_start_without_iam_access_leaves_nothing_and_prints_a_working_fix(ec2, tmp_path):
+def test_starting_without_iam_access_fails_cleanly_and_suggests_a_fix(ec2, tmp_path):
     cluster = ManagedCluster(ManagedEc2(ec2, machines=None), tmp_path)
     cluster.configure()
     ec2.set(user_policy=read_documented_policy(without="AutoscalerRoles"))

@@ -66,7 +66,7 @@ def test_unknown_zone_is_not_blamed_on_the_flavor(init, ec2):
     assert_mentions(init.fail(69, "aws", "--zone=nope"), "'nope'", "availability_zone", f"{ec2.region}a")
 
 
-def test_elastic_system_scales_from_zero(init, ec2):
+def test_elastic_template_has_a_minimum_of_zero_workers(init, ec2):
     log_in_to_aws(init.home, ec2)
     settings = init.ok("aws", "--system=elastic")
     assert (settings["compute_nodes"], settings["compute_nodes_max"]) == ("0", "1")
@@ -86,7 +86,7 @@ def test_status_and_stop_report_expired_credentials(init, ec2, monkeypatch, caps
     assert "aws sso login" in capsys.readouterr().err
 
 
-def test_older_release_is_chosen_if_the_system_needs_it(init, ec2):
+def test_older_debian_image_is_chosen_if_the_software_requires_it(init, ec2):
     log_in_to_aws(init.home, ec2)
     assert_mentions(init.fail(2, "aws", "--system=ganglia"), "--image", "ganglia")
     ec2.client().copy_image(
@@ -96,7 +96,7 @@ def test_older_release_is_chosen_if_the_system_needs_it(init, ec2):
 
 
 @pytest.mark.parametrize("system", ["slurm", "hadoop"])
-def test_free_plan_can_launch_the_default_flavor(init, ec2, new, system):
+def test_default_flavor_can_be_launched_on_the_aws_free_plan(init, ec2, new, system):
     log_in_to_aws(init.home, ec2)
     ec2.set(free_plan=True)
     assert new().with_spec(flavor=init.ok("aws", "--system", system)["flavor"]).ids()
@@ -108,7 +108,7 @@ def test_free_plan_rejection_explains_how_to_list_eligible_flavors(ec2, new):
     assert_mentions(str(failures["compute001"]), "Free Tier", "free-tier-eligible")
 
 
-def test_max_workers_creates_managed_template_with_adequate_frontend(init, ec2):
+def test_max_workers_option_enables_autoscaler_on_a_large_enough_frontend(init, ec2):
     log_in_to_aws(init.home, ec2)
     settings = init.ok("aws", "--max-workers=3", "--flavor=t3.nano", "--system=htcondor", "--name=grid")
     expected = {"compute_nodes": "0", "compute_nodes_max": "3", "autoscaler": "managed"}

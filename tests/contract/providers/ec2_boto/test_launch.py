@@ -46,7 +46,7 @@ def test_one_call_launches_all_instances_of_a_kind_in_name_order(new: New, ec2: 
         ),
     ],
 )
-def test_call_count_scales_with_batches_and_pages(
+def test_api_calls_are_made_per_batch_or_page_instead_of_per_instance(
     new: New, ec2: Ec2Server, count: int, calls: dict[str, int]
 ) -> None:
     cluster = new(count=count)
@@ -92,7 +92,7 @@ def test_reused_token_with_different_request_fails_and_creates_nothing(new: New,
     assert len(cluster.instances()) == 1
 
 
-def test_repeated_launch_reports_terminated_instance_and_keeps_the_rest(new: New, ec2: Ec2Server) -> None:
+def test_repeated_launch_request_does_not_replace_a_terminated_instance(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=3)
     cluster.prepare()
     request = cluster.request
@@ -122,7 +122,7 @@ def test_throttled_resume_is_retried(new: New, ec2: Ec2Server) -> None:
     assert not cluster.provider.resume_instances(ids)
 
 
-def test_placement_group_in_use_in_another_zone_is_reported_with_hint(
+def test_launch_fails_with_a_hint_if_placement_group_is_in_another_zone(
     new: New, ec2: Ec2Server, subnets: dict[str, str]
 ) -> None:
     ec2.client().create_placement_group(GroupName="near", Strategy="cluster")
@@ -141,7 +141,7 @@ def test_placement_group_in_use_in_another_zone_is_reported_with_hint(
     assert {one["SubnetId"] for one in cluster.instances()} == {both[1]}
 
 
-def test_price_launches_spot_instances(new: New) -> None:
+def test_setting_a_price_launches_spot_instances(new: New) -> None:
     cluster = new().with_spec(price=0.08)
     cluster.ids()
     assert {one["InstanceLifecycle"] for one in cluster.instances()} == {"spot"}
@@ -333,7 +333,7 @@ def test_added_instances_use_newer_image_if_original_is_deleted(
     assert_mentions(told, older)
 
 
-def test_unlisted_instance_from_killed_command_is_terminated(new: New, ec2: Ec2Server) -> None:
+def test_another_process_can_terminate_an_instance_that_is_not_yet_listed(new: New, ec2: Ec2Server) -> None:
     ec2.set(consistency_seconds=3)
     cluster = new(count=1, begun=True)
     (machine,) = cluster.ids()

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.integration
 @pytest.mark.parametrize(
     ("flavor", "erased"), [("t3.small", False), ("m6id.large", True), ("m6i.large, g5.xlarge", True)]
 )
-def test_power_off_notice_covers_instance_store(new, ec2, flavor, erased):
+def test_power_off_notice_warns_if_instance_store_will_be_erased(new, ec2, flavor, erased):
     cluster = new().with_spec(flavor=flavor)
     cluster.check()
     ec2.forget_calls()
@@ -36,7 +36,7 @@ def test_power_off_notice_covers_instance_store(new, ec2, flavor, erased):
         ({"PlatformDetails": "SUSE Linux"}, Limits(budget=5, hourly_costs={"compute": 1}), False),
     ],
 )
-def test_budget_warns_about_license_fees(new, ec2, billing, limits, warns):
+def test_preflight_warns_about_image_license_fees_if_a_budget_is_set(new, ec2, billing, limits, warns):
     cluster, events = new(), []
     cluster.provider._cloud.api.meta.events.register(
         "after-call.ec2.DescribeImages", lambda parsed, **_: parsed["Images"][0].update(billing)

@@ -62,7 +62,7 @@ def test_missing_instance_does_not_block_terminating_others(new: New, ec2: Ec2Se
     assert sorted(states(cluster)) == ["running", "terminated", "terminated"]
 
 
-def test_terminating_only_missing_instances_takes_one_call(new: New, ec2: Ec2Server) -> None:
+def test_terminating_several_nonexistent_instances_takes_one_api_call(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=4, clock=FakeClock())
     gone = [f"i-0123456789abcde{number:02}" for number in range(4)]
     provider = later(cluster, gone)

@@ -73,7 +73,7 @@ def test_cluster_security_group_is_created_in_the_subnet_vpc(new: New, ec2: Ec2S
     assert {one["VpcId"] for one in (*groups(ec2, cluster), *cluster.instances())} == {vpc}
 
 
-def test_close_together_creates_dedicated_placement_group(
+def test_close_together_setting_creates_a_dedicated_placement_group(
     new: New, ec2: Ec2Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("AWS_ENDPOINT_URL", ec2.url)
@@ -102,7 +102,7 @@ def refusal_of(cluster: Cluster) -> str:
     return caught.value.message
 
 
-def test_release_reports_foreign_instance_using_security_group(new: New, ec2: Ec2Server) -> None:
+def test_cleanup_error_names_the_instance_still_using_the_security_group(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1, clock=FakeClock())
     cluster.prepare()
     (group,) = groups(ec2, cluster)
@@ -119,7 +119,7 @@ def test_release_reports_foreign_instance_using_security_group(new: New, ec2: Ec
     assert caught.value.hint
 
 
-def test_instance_not_found_on_termination_is_not_assumed_terminating(new: New, ec2: Ec2Server) -> None:
+def test_cleanup_error_names_an_instance_that_ec2_wrongly_reported_missing(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1, clock=FakeClock())
     (machine,) = cluster.ids()
     (node,) = cluster.record.nodes
@@ -134,7 +134,7 @@ def test_instance_not_found_on_termination_is_not_assumed_terminating(new: New, 
         later.release(cluster.uuid)
 
 
-def test_group_held_by_terminating_instances_suggests_retry(new: New, ec2: Ec2Server) -> None:
+def test_cleanup_fails_with_a_hint_if_instances_take_too_long_to_terminate(new: New, ec2: Ec2Server) -> None:
     ec2.set(shutdown_seconds=3600)
     cluster = new(count=1, clock=FakeClock())
     (machine,) = cluster.ids()
@@ -148,7 +148,7 @@ def test_group_held_by_terminating_instances_suggests_retry(new: New, ec2: Ec2Se
     assert caught.value.hint
 
 
-def test_group_in_use_error_truncates_long_instance_list(new: New, ec2: Ec2Server) -> None:
+def test_long_instance_list_is_truncated_in_security_group_error(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=201, clock=FakeClock())
     ids = sorted(cluster.ids())
     with pytest.raises(SecurityGroupError) as caught:
@@ -156,7 +156,7 @@ def test_group_in_use_error_truncates_long_instance_list(new: New, ec2: Ec2Serve
     assert_mentions(caught.value.message, ids[0], ids[1], ids[2], "198")
 
 
-def test_release_reports_referencing_security_group(new: New, ec2: Ec2Server) -> None:
+def test_cleanup_error_names_the_group_that_references_the_security_group(new: New, ec2: Ec2Server) -> None:
     cluster = new(clock=FakeClock())
     cluster.prepare()
     (group,) = groups(ec2, cluster)
@@ -212,7 +212,7 @@ def test_private_cluster_allows_ssh_from_the_vpn_address(
     assert ec2.calls().count("AuthorizeSecurityGroupIngress") == 2, "one for the way to the cloud"
 
 
-def test_failed_start_instance_cleans_up_unused_shared_resources(new: New, ec2: Ec2Server) -> None:
+def test_unused_shared_resources_are_deleted_if_start_instance_fails(new: New, ec2: Ec2Server) -> None:
     cluster = new()
     provider, spec = cluster.provider, cluster.spec
 
@@ -291,7 +291,7 @@ def test_elastic_ip_is_allocated_and_released_with_its_instance(new: New, ec2: E
     assert not addresses(ec2)
 
 
-def test_elastic_ip_from_killed_run_is_reused(new: New, ec2: Ec2Server) -> None:
+def test_elastic_ip_is_reused_after_a_failed_association(new: New, ec2: Ec2Server) -> None:
     cluster = private_cluster(new, ec2, count=1)
     cluster.ids()
     ec2.inject("AssociateAddress", "UnauthorizedOperation", status=403)

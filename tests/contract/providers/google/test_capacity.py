@@ -26,14 +26,14 @@ def get_request(server):
     return server.asked[-1]["instanceProperties"]
 
 
-def test_spot_prefer_tries_every_zone_before_on_demand(cloud, orders):
+def test_preferring_spot_tries_every_zone_before_falling_back_to_on_demand(cloud, orders):
     cloud.server.spot_room = {A: 1, B: 1}
     order, provider = orders.new(names=("a", "b", "c"), spot="prefer"), cloud.provider(zone=f"{A},{B}")
     assert [instance.market for instance in order.place(provider)] == ["spot", "spot", "on-demand"]
     assert list_markets(cloud.provider(), order) == [(A, "spot"), (B, "spot"), (A, "on-demand")]
 
 
-def test_spot_yes_waits_for_capacity_and_never_falls_back(cloud, orders):
+def test_requiring_spot_waits_for_capacity_and_never_uses_on_demand(cloud, orders):
     class Clock(FakeClock):
         def sleep(self, seconds):
             cloud.server.spot_room[A] += not self.seconds
@@ -56,11 +56,11 @@ def test_spot_yes_waits_for_capacity_and_never_falls_back(cloud, orders):
         ({"spot": False, "scheduling": "preemptible"}, "on-demand"),
     ],
 )
-def test_node_kind_overrides_spot_in_the_cloud_section(cloud, orders, keys, market):
+def test_spot_setting_of_a_node_kind_overrides_the_cloud_section(cloud, orders, keys, market):
     assert orders.new(**keys).place(cloud.provider(spot=True))[0].market == market
 
 
-def test_only_spot_yes_must_fit_in_the_spot_quota(cloud, orders):
+def test_spot_quota_is_enforced_only_if_spot_is_required(cloud, orders):
     cloud.server.quotas["PREEMPTIBLE_CPUS"] = 2
     with pytest.raises(QuotaError, match="PREEMPTIBLE_CPUS"):
         orders.new(spot=True).place(cloud.provider())
@@ -123,7 +123,7 @@ def test_dense_reservation_sets_provisioning_model_and_placement_policy(cloud, o
     assert cloud.server.things() == {"placement policies": ["theirs"]}
 
 
-def test_close_together_creates_one_policy_that_gc_finds_and_stop_deletes(cloud, orders):
+def test_placement_policy_is_shared_by_all_nodes_and_deleted_with_the_cluster(cloud, orders):
     order, provider = orders.new(flavor=N2, close_together=True), cloud.provider()
     order.place(provider)
     assert not provider.create_instances(replace(order.request, names=("worker003",))).failures

@@ -211,7 +211,7 @@ def test_suggested_commands_cover_shared_vpc_host_project(project):
     project.check_access(*project.hand_over(project.start(project.follow_hint(cluster))))
 
 
-def test_running_cluster_opts_in_and_out_through_pause_and_resume(project):
+def test_attaching_or_detaching_the_identity_requires_pausing_the_cluster(project):
     running = project.start(new_cluster())
     cluster = project.follow_hint(running)
     with pytest.raises(UnsupportedError, match="pause slurm"):
@@ -228,7 +228,7 @@ def test_running_cluster_opts_in_and_out_through_pause_and_resume(project):
     assert project.get_accounts(cluster.nodes[0]) == []
 
 
-def test_error_prints_grant_needed_for_preexisting_worker(project):
+def test_suggested_grants_give_the_autoscaler_access_to_existing_workers(project):
     autoscaler = project.follow_hint(new_cluster()).autoscaler
     cluster = replace(project.start(new_cluster()), autoscaler=autoscaler)
     cluster, args = project.hand_over(project.restart(cluster))

@@ -29,7 +29,7 @@ def server(init):
         assert not server.things()
 
 
-def test_template_uses_gcloud_defaults_and_keeps_local_templates(init):
+def test_generated_template_uses_gcloud_defaults(init):
     expected = {
         "gce_project_id": PROJECT,
         "zone": "us-central1-b",
@@ -53,7 +53,7 @@ def test_template_uses_gcloud_defaults_and_keeps_local_templates(init):
         ("--set=image_userdata=date +%%s", "image_userdata", "date +%%s"),
     ],
 )
-def test_options_determine_other_settings(init, option, key, value):
+def test_dependent_settings_are_derived_from_command_line_options(init, option, key, value):
     assert init.ok("google", option)[key] == value
 
 
@@ -137,7 +137,7 @@ def test_custom_packages_allow_an_unsupported_image(init):
     init.ok(*args, "--set=global_var_ganglia_packages=custom")
 
 
-def test_changed_project_keys_default_is_not_treated_as_an_edit(init):
+def test_new_default_for_project_ssh_keys_is_not_treated_as_a_template_edit(init):
     init.ok("google", "--name=old", "--set=allow_project_ssh_keys=yes")
     config, path = init.home / ".elasticluster/config", init.directory / "old.conf"
     cluster, text = make_creator(config).create_cluster("old"), path.read_text()
@@ -147,7 +147,7 @@ def test_changed_project_keys_default_is_not_treated_as_an_edit(init):
     assert make_creator(config).update(cluster)
 
 
-def test_max_workers_explains_the_missing_identity(init):
+def test_max_workers_option_explains_that_the_autoscaler_needs_an_identity(init):
     settings = init.ok("google", "--max-workers=3")
     assert (settings["compute_nodes_max"], settings.get("autoscaler")) == ("3", None)
     assert_mentions(init.notes, "autoscaler=managed", "autoscaler_identity")

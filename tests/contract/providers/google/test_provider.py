@@ -262,7 +262,7 @@ def test_legacy_arguments_and_filter_still_work(cloud: Google, orders: Orders) -
     assert cloud.server.things() == {}
 
 
-def test_existing_rules_are_upgraded_and_cover_a_renamed_cluster(cloud: Google, orders: Orders) -> None:
+def test_outdated_firewall_rules_are_updated_for_a_renamed_cluster(cloud: Google, orders: Orders) -> None:
     order = orders.new()
     cloud.provider().prepare(order.cluster, order.request.key)
     rules = {name.rpartition("-")[2]: rule for name, rule in cloud.server.firewalls.items()}
@@ -288,7 +288,7 @@ def test_project_ssh_keys_are_blocked_by_default(cloud, orders):
     assert {"key": "block-project-ssh-keys", "value": "TRUE"} in metadata
 
 
-def test_spot_quota_applies_only_once_granted(cloud, orders):
+def test_spot_quota_is_enforced_only_if_the_project_has_a_spot_quota(cloud, orders):
     orders.new(scheduling="preemptible").place(cloud.provider())
     cloud.server.quotas["PREEMPTIBLE_CPUS"] = 1
     with pytest.raises(QuotaError, match="PREEMPTIBLE_CPUS"):
@@ -353,7 +353,7 @@ def test_cloud_config_without_cloud_init_causes_a_warning(cloud, orders, userdat
 
 
 @pytest.mark.parametrize(("flavor", "calls"), [("h4d-standard-192", 1), ("z3-highmem-88", 2)])
-def test_flavors_without_live_migration_launch(cloud, orders, flavor, calls):
+def test_flavors_without_live_migration_can_be_launched(cloud, orders, flavor, calls):
     cloud.server.quotas["CPUS"] = 1000
     orders.new(flavor=flavor).place(cloud.provider())
     assert cloud.server.calls["instances.bulkInsert"] == calls
@@ -403,7 +403,7 @@ def test_instance_with_local_ssd_can_be_baked(cloud, orders):
     )
 
 
-def test_older_series_boot_from_balanced_disks_within_the_quota(cloud, orders):
+def test_older_machine_types_default_to_balanced_disks_that_use_ssd_quota(cloud, orders):
     for flavor in ("e2-small", "n4-standard-2"):
         orders.new(flavor=flavor).place(cloud.provider())
     disks = [body["instanceProperties"]["disks"][0]["initializeParams"] for body in cloud.server.asked]
@@ -438,6 +438,6 @@ def test_missing_project_is_reported_every_time(cloud):
 
 
 @pytest.mark.parametrize(("flavor", "erased"), [("e2-small", False), ("z3-highmem-88", True)])
-def test_power_off_notice_covers_bundled_ssds(cloud, orders, flavor, erased):
+def test_power_off_notice_warns_if_local_ssds_will_be_erased(cloud, orders, flavor, erased):
     notice = " ".join(describe_effects(orders.new(flavor=flavor).cluster, cloud.provider()))
     assert ("local disks of worker nodes" in notice) == erased

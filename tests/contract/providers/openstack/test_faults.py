@@ -122,7 +122,7 @@ def test_existing_server_group_members_count_toward_quota(isolated_site: Site) -
     assert_mentions(raised.value.message, "'compute'", "2", "3")
 
 
-def test_admin_resolves_security_group_in_current_project(
+def test_security_group_name_resolves_in_the_current_project_for_an_admin(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     admin = openstack_cloud.admin
@@ -200,7 +200,7 @@ def test_region_is_required_when_there_are_several(site: Site, openstack_cloud: 
 
 
 @pytest.mark.full
-def test_open_ports_need_ssh_from_on_a_network_without_port_security(isolated_site: Site) -> None:
+def test_opening_ports_without_port_security_requires_source_networks(isolated_site: Site) -> None:
     network = isolated_site.project.connect().network
     open_one = network.create_network(name="open", port_security_enabled=False)
     network.create_subnet(network_id=open_one.id, name="open-v4", ip_version=4, cidr="10.8.0.0/24")

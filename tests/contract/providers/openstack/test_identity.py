@@ -161,7 +161,7 @@ def test_autoscaler_launches_and_deletes_a_worker_with_its_credential(site: Site
 
 
 @pytest.mark.full
-def test_credential_is_restricted_and_tagged_and_secret_is_only_in_files(isolated_site: Site) -> None:
+def test_autoscaler_credential_is_restricted_and_its_secret_is_not_exposed(isolated_site: Site) -> None:
     site, admin = isolated_site, isolated_site.project.cloud.admin.identity
     admin.assign_project_role_to_user(
         site.project.id, admin.find_user(site.project.username), admin.find_role("admin")
@@ -326,7 +326,7 @@ def test_identity_needs_consent_and_private_workers(site: Site) -> None:
 
 
 @pytest.mark.full
-def test_user_with_a_restricted_login_supplies_a_second_credential(
+def test_user_with_a_restricted_login_must_supply_the_autoscaler_credential(
     isolated_site: Site, install: Install, add_entry: Callable[..., None]
 ) -> None:
     site = isolated_site
@@ -413,7 +413,7 @@ def test_autoscaler_can_shelve_servers(isolated_site: Site, install: Install) ->
 
 
 @pytest.mark.full
-def test_forbidden_listing_is_empty_for_gc_but_fails_deletion(
+def test_permission_error_is_ignored_when_listing_but_raised_when_deleting(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     openstack_cloud.inject("GET", "/application_credentials", status=403, times=0)

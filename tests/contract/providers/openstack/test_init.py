@@ -37,7 +37,7 @@ def test_rc_file_variables_are_recorded_without_the_password(init, openstack_clo
     assert not project.things()
 
 
-def test_max_workers_is_managed_only_with_consent(init, openstack_cloud, monkeypatch):
+def test_max_workers_option_enables_managed_autoscaler_only_with_consent(init, openstack_cloud, monkeypatch):
     project = openstack_cloud.new_project()
     for name in ("auth_url", "username", "password", "project_name"):
         monkeypatch.setenv(f"OS_{name.upper()}", project.section[name])

@@ -182,7 +182,7 @@ def test_network_must_be_specified_when_there_are_several(isolated_site: Site) -
     assert sorted(server.addresses) == ["private", "second"]
 
 
-def test_image_and_flavor_ids_work_and_ambiguous_names_are_rejected(
+def test_preflight_accepts_ids_but_rejects_an_ambiguous_image_name(
     isolated_site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     user = isolated_site.project.connect()
@@ -302,7 +302,7 @@ def test_security_group_still_in_use_is_reported(site: Site) -> None:
     assert not site.project.things()
 
 
-def test_login_by_token_and_by_application_credential(
+def test_login_accepts_a_token_or_an_application_credential(
     isolated_site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     user = isolated_site.project.connect()

@@ -11,7 +11,7 @@ test_master_failure_during_join_fails_new_nodes:
 - health check skipped because setup failed on frontend001
 test_drain_gives_up_if_master_stays_unreachable:
 - 'Could not query the controller for running jobs: frontend001: setup: task ''Ask'': no route. Run `elasticluster setup slurm` to repair the services.'
-test_drain_waits_for_jobs_and_reports_once:
+test_draining_waits_for_running_jobs_and_reports_them_once:
 - Waiting for job 17 on compute001 to finish.
 test_master_reconfiguration_failure_fails_removal:
 - 'frontend001: setup: task ''Ask'': no route. Run `elasticluster setup slurm` to repair the services.'
