@@ -217,11 +217,12 @@ def test_context_manager_destroys_new_cluster_even_on_error(world, error):
     assert (list_states(world), world.records()) == (DESTROYED, {})
 
 
-def test_resume_does_not_recreate_a_destroyed_cluster(world):
+@pytest.mark.parametrize("options", [{}, {"setup": True}, {"lifetime": "1h"}])
+def test_resume_does_not_recreate_a_destroyed_cluster(world, options):
     with elasticluster.start("a") as cluster:
         pass
     with pytest.raises(ClusterNotFound):
-        cluster.resume(setup=True)
+        cluster.resume(**options)
     assert list_states(world) == DESTROYED
 
 

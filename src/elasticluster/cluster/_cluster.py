@@ -258,11 +258,12 @@ class Cluster(ClusterAccess):
                 resume``. Otherwise, call :meth:`setup` before submitting jobs.
 
         Raises:
+            ClusterNotFound: the cluster has been stopped.
             LimitError: the budget is exhausted.
             ClusterNotReady: too few nodes are usable, or setup failed.
         """
+        self._refresh()  # otherwise, a destroyed cluster would be created again
         if setup:
-            self._refresh()  # otherwise, a destroyed cluster would be created again
             self._reread_configuration()
             Resume(self, lifetime=lifetime).run()
         elif lifetime is None:
