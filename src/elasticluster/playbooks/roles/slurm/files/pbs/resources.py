@@ -147,13 +147,14 @@ def parse_chunk(request: Request, fields: Sequence[str]) -> Chunk:
 
 def chunk_memory_mb(resources: Mapping[str, Request], count: int, chunk: Chunk) -> int:
     """Return the memory per chunk, or 0 if unspecified. Job-wide memory is split evenly."""
-    for name in ("mem", "vmem"):
-        if name in resources:
-            return math.ceil(parse_megabytes(resources[name], resources[name].value) / count)
-    for name in ("pmem", "pvmem"):
-        if name in resources:
-            return parse_megabytes(resources[name], resources[name].value) * chunk.processes
-    return chunk.megabytes
+
+    def requested(per_job: str, per_process: str) -> int:
+        if request := resources.get(per_job):
+            return math.ceil(parse_megabytes(request, request.value) / count)
+        request = resources.get(per_process)
+        return parse_megabytes(request, request.value) * chunk.processes if request else 0
+
+    return requested("mem", "pmem") or chunk.megabytes or requested("vmem", "pvmem")
 
 
 def translate_placement(
