@@ -9,16 +9,9 @@ htcondor_home: "{{ common_shared_home | default(elasticluster.shared_home) }}"
 
 # Containers see all of the host's resources, so use the provider's sizes. On VMs, HTCondor detects them.
 htcondor_given: "{{ elasticluster.nodes[inventory_hostname] if common_system.container else {} }}"
-# Largest node size, as reported by the provider or set by the user; 0 if the provider reports none.
-htcondor_told: "{{ htcondor_nodes | map('extract', elasticluster.nodes) | list + htcondor_elastic }}"
-htcondor_set: "{{ htcondor_nodes | map('extract', hostvars) | list + htcondor_elastic | map(attribute='vars') | list }}"
-htcondor_most_cpus: >-
-  {{ 0 if htcondor_told | map(attribute="cpus", default=0) | min == 0 else
-     (htcondor_told | map(attribute="cpus") | list + htcondor_set | map(attribute="htcondor_cpus", default=0) | list) | max }}
-htcondor_most_memory_mb: >-
-  {{ 0 if htcondor_told | map(attribute="memory_mb", default=0) | min == 0 else
-     (htcondor_told | map(attribute="memory_mb") | list
-      + htcondor_set | map(attribute="htcondor_memory_mb", default=0) | list) | max }}
+# For each node and elastic kind: its size as reported by the provider, and the variables that may override it.
+htcondor_sizes: "{{ htcondor_nodes | map('extract', elasticluster.nodes) | list + htcondor_elastic }}"
+htcondor_overrides: "{{ htcondor_nodes | map('extract', hostvars) | list + htcondor_elastic | map(attribute='vars') | list }}"
 
 # Upstream repositories for distributions that do not package HTCondor.
 htcondor_server: https://htcss-downloads.chtc.wisc.edu/repo
