@@ -1,6 +1,6 @@
 #!/bin/sh
 # Print the bin directory of MATLAB Parallel Server, or fail with the reason it is unusable.
-# Argument: the MATLAB root. If empty, use the newest release in the standard locations.
+# Argument: the MATLAB root. If empty, search the standard locations.
 set -eu
 found=
 if [ -n "$1" ]; then

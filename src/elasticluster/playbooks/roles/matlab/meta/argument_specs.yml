@@ -11,7 +11,8 @@ argument_specs:
         default: ""
         description:
           - MATLAB installation directory.
-          - By default the newest release in C(/usr/local/MATLAB), C(/usr/local/matlab) or C(/opt).
+          - By default the first that exists of C(/usr/local/MATLAB/R*), C(/usr/local/matlab), C(/opt/MATLAB/R*) and C(/opt/matlab),
+            where C(R*) is the newest release.
       matlab_license:
         type: str
         default: ""
