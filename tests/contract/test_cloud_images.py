@@ -7,10 +7,12 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from dataclasses import replace
+from importlib.resources import files
 from itertools import count
 from pathlib import Path
 from typing import Any
 
+import jsonschema
 import pytest
 from tests.clouds.google.programs import section
 from tests.support.fakes import FakeNetwork, FakeSetup, QuickClock
@@ -194,7 +196,10 @@ def test_gc_lists_images_of_every_owner_but_deletes_only_the_selected_images(
 
     assert "gc --images --owner test" in gc("--dry-run", "--yes").stdout
     assert gc().returncode != 0
-    removed = {image["id"]: image["removed"] for image in json.loads(gc("--yes", "--json").stdout)}
+    images = json.loads(gc("--yes", "--json").stdout)
+    schema = files("elasticluster").joinpath("schemas/gc-images.schema.json").read_text()
+    jsonschema.validate(images, json.loads(schema))
+    removed = {image["id"]: image["removed"] for image in images}
     assert removed == {foreign: False, current: False, failed: True}
     assert gc("--yes", "--owner", "test").returncode == 0
     assert cloud.server.images.keys() == {current}
