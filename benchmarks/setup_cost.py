@@ -1,7 +1,7 @@
 """Measure the cost of starting, growing and reconfiguring a baked local Slurm cluster.
 
 With `--compare`, the checkout and that commit take turns, using the same installed dependencies. With
-`--pull`, the checkout's workers configure themselves, and only starts are measured.
+`--pull`, the checkout's starts are also measured in pull mode.
 
 Counts come from `elasticluster list-nodes --timings`. A *host-task* is one Ansible task on one node, even if
 it is skipped. *CPU seconds* cover `elasticluster` and Ansible, but not the nodes or the SSH master processes
@@ -24,14 +24,19 @@ from measurement import HERE, context, new_user, quiet, run, verdict, write
 
 CLUSTER = "slurm"
 SMALL, LARGE, ADD, REPEAT, FULL = "small start", "large start", "add one", "repeated setup", "job on all"
+CPU = "CPU per extra worker"
+GOALS = {  # maximum ratios, by version and baseline
+    ("checkout", "a8d6ee0"): {CPU: 0.25, ADD: 0.5, REPEAT: 0.5, LARGE: 1},
+    ("pull mode", "dc28b0ab"): {CPU: 0.3},
+}
 
 
 class Version:
     """One version of ElastiCluster, with its own home directory and its measurements by operation."""
 
-    def __init__(self, name: str, tree: Path, home: Path) -> None:
+    def __init__(self, name: str, tree: Path, home: Path, *, pull: bool = False) -> None:
         home.mkdir()
-        self.name, self.home = name, home
+        self.name, self.pull = name, pull
         self.command = (
             "env",
             f"HOME={home}",
@@ -41,11 +46,10 @@ class Version:
             "elasticluster",
         )
         self.samples: dict[str, list[dict[str, float]]] = defaultdict(list)
-
-    def force_pull_mode(self) -> None:
-        quiet(*self.command, "list-templates")  # creates the default configuration
-        (self.home / ".elasticluster/config.d").mkdir()
-        (self.home / ".elasticluster/config.d/pull.conf").write_text(f"[setup/{CLUSTER}]\nsetup_mode=pull\n")
+        if pull:
+            quiet(*self.command, "list-templates")  # creates the default configuration
+            (home / ".elasticluster/config.d").mkdir()
+            (home / ".elasticluster/config.d/pull.conf").write_text(f"[setup/{CLUSTER}]\nsetup_mode=pull\n")
 
     def measure(self, operation: str, *arguments: str) -> None:
         done = run(*self.command, *arguments, CLUSTER)
@@ -101,9 +105,9 @@ def export_commit(commit: str, directory: Path) -> Path:
 def measure_round(version: Version, options: argparse.Namespace, *, is_last: bool) -> None:
     """Start both sizes. To save time, all repeated setups use the last round's cluster."""
     with version.start(SMALL, options.small):
-        if not options.pull:
+        if not version.pull:
             version.measure(ADD, "resize", "--add", "1:compute")
-        if is_last and not options.pull:
+        if is_last and not version.pull:
             if (missing := options.medium - options.small - 1) > 0:
                 quiet(*version.command, "resize", "--add", f"{missing}:compute", CLUSTER)
             for _ in range(options.repeats):
@@ -120,23 +124,19 @@ def run_job_on_all(version: Version, workers: int) -> None:
     print(f"a job ran on all {workers} workers")
 
 
-def judge(new: Version, old: Version, *, pull: bool) -> bool:
-    """Print the ratios between two versions, and return whether they meet the targets.
-
-    The targets refer to dc28b0ab in pull mode, and otherwise to a8d6ee0.
-    """
-    ratio = new.cpu_per_worker / old.cpu_per_worker
-    met = [verdict(f"CPU per extra worker / {old.name}", ratio, 0.3 if pull else 0.25)]
-    for operation, goal in ({} if pull else {ADD: 0.5, REPEAT: 0.5, LARGE: 1}).items():
-        ratio = new.median(operation) / old.median(operation)
-        met.append(verdict(f"{operation}, wall time / {old.name}", ratio, goal))
+def judge(new: Version, old: Version) -> bool:
+    """Print the ratios between two versions, and return whether they meet their targets, if any."""
+    ratios = {operation: new.median(operation) / old.median(operation) for operation in new.samples}
+    ratios[CPU] = new.cpu_per_worker / old.cpu_per_worker
+    print(f"{new.name} / {old.name}:", ", ".join(f"{name} {ratio:.2f}" for name, ratio in ratios.items()))
+    met = [verdict(name, ratios[name], goal) for name, goal in GOALS.get((new.name, old.name), {}).items()]
     return all(met)
 
 
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("--compare", metavar="COMMIT", help="also measure this commit")
-    parser.add_argument("--pull", action="store_true", help="force pull mode in the checkout")
+    parser.add_argument("--pull", action="store_true", help="also measure the checkout in pull mode")
     parser.add_argument("--repeats", type=int, default=3, help="runs per median (3)")
     parser.add_argument("--small", type=int, default=2, help="workers in the small cluster (2)")
     parser.add_argument("--medium", type=int, default=8, help="workers for the repeated setup (8)")
@@ -157,7 +157,7 @@ def main() -> int:
     with new_user() as home, contextlib.ExitStack() as stack:
         versions = [checkout := Version("checkout", HERE.parent, home / "new")]
         if options.pull:
-            checkout.force_pull_mode()
+            versions.append(Version("pull mode", HERE.parent, home / "pull", pull=True))
         if options.compare:
             versions.append(
                 Version(options.compare, export_commit(options.compare, home / "tree"), home / "old")
@@ -169,16 +169,14 @@ def main() -> int:
                 measure_round(version, options, is_last=number == options.repeats)
         for version in versions:
             print(f"{version.name}: {version.cpu_per_worker:.2f} CPU seconds per extra worker")
-        met = [judge(checkout, old, pull=options.pull) for old in versions[1:]]
-        if not options.pull:
-            changed = sum(sample["changed"] for sample in checkout.samples[REPEAT])
-            met.append(verdict("changed by repeated setups", changed, 0))
-        name = "setup_cost-pull" if options.pull else "setup_cost"
+        met = [judge(new, versions[-1]) for new in versions[:-1]] if options.compare else []
+        changed = sum(sample["changed"] for sample in checkout.samples[REPEAT])
+        met.append(verdict("changed by repeated setups", changed, 0))
         result["versions"] = {version.name: version.samples for version in versions}
-        write(name, result)  # now, in case the host cannot run the largest cluster
+        write("setup_cost", result)  # now, in case the host cannot run the largest cluster
         if options.job_on:
             run_job_on_all(checkout, options.job_on)
-            write(name, result)
+            write("setup_cost", result)
     return 0 if all(met) else 1
 
 
