@@ -9,6 +9,7 @@ from tests.simulation.frontends import Managed
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import KILLED, create_world
 
+import elasticluster
 from elasticluster.cluster._mirror import session
 from elasticluster.engine import start
 from elasticluster.engine.managed.keys import list_boot_commands
@@ -158,6 +159,12 @@ def test_history_includes_offline_period_and_survives_stop(world, managed):
     assert world.ok("logs a").count("Added compute001, compute002") == 1
     [usage] = json.loads(world.ok("usage a --json"))
     assert (round(usage["node_hours"]), round(usage["cost"]), usage["users"][0]["user"]) == (3, 3, "ada")
+
+
+def test_python_history_includes_the_latest_events_on_the_frontend(world, managed):
+    managed.grow(2)
+    history = elasticluster.history("a", storage=world.storage())
+    assert any("Added compute001, compute002" in event.message for event in history.events())
 
 
 def test_logs_of_a_failed_worker_are_copied_to_the_client(world, managed):

@@ -113,7 +113,18 @@ def history(name: str, *, config: StrPath | None = None, storage: StrPath | None
     """
     session = _Session(config, storage)
     with use_options(session.flags):
-        return session.open().create_repository().histories.find(name)
+        return _fetch_history(session.open(), name)
+
+
+def _fetch_history(creator: Creator, name: str) -> History:
+    """Find a history, and add the events that a managed autoscaler has logged on the frontend."""
+    repository = creator.create_repository()
+    found = repository.histories.find(name)
+    with contextlib.suppress(ElastiClusterError):  # the history is useful even if the record is unreadable
+        is_remote = not found.stopped and repository.store.load(found.name).stored_on
+        if is_remote and (stale := creator.load_cluster(found.name)._sync()):
+            warnings.warn(stale, stacklevel=3)
+    return found
 
 
 def histories(*, config: StrPath | None = None, storage: StrPath | None = None) -> list[History]:
@@ -140,7 +151,9 @@ def write_bundle(
 
     session = _Session(config, storage)
     with use_options(session.flags):
-        return create_bundle(session.open(), name, os.fspath(file), overwrite=overwrite)
+        creator = session.open()
+        _fetch_history(creator, name)
+        return create_bundle(creator, name, os.fspath(file), overwrite=overwrite)
 
 
 def usage(name: str, *, config: StrPath | None = None, storage: StrPath | None = None) -> Usage:
