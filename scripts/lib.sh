@@ -67,7 +67,8 @@ print(sys._base_executable)' 2>/dev/null
 
 find_python() { # print the first suitable interpreter; if $PYTHON is set, try only that
   local candidate
-  for candidate in ${PYTHON:-python3 python3.14 python3.13 python3.12 python3.11 /usr/bin/python3}; do
+  # Distributions optimize their builds, so these are faster than pyenv's, which comes first on PATH.
+  for candidate in ${PYTHON:-/usr/bin/python3 python3 python3.14 python3.13 python3.12 python3.11}; do
     base_python "$candidate" && return
   done
   return 1

@@ -1,6 +1,7 @@
 """Simulated nodes: their disks, their scheduler, and the outcome of SSH and Ansible on them."""
 
 import base64
+import functools
 import shlex
 from collections import defaultdict
 from dataclasses import replace
@@ -26,6 +27,11 @@ def probe(targets):
 
 def reject_playbook(*_args, **_kwargs):
     raise AssertionError("Ansible would connect to the simulated nodes' addresses; simulate this call too")
+
+
+@functools.lru_cache  # commands embed whole scripts, which shlex is slow to split
+def decode_command(command):
+    return tuple(shlex.split(base64.b64decode(command.split()[-1]).decode().split("; status=")[0]))
 
 
 class Nodes:
@@ -58,7 +64,7 @@ class Nodes:
     def output(self, target, command, seconds):
         """Model format-volume.sh, which has its own tests on real block devices."""
         self._on_call()
-        words = shlex.split(base64.b64decode(command.split()[-1]).decode())
+        words = decode_command(command)
         if "format-volume" in words:
             uuid, _, step, *_ = words[words.index("format-volume") + 1 :]
             if self.disks_hidden:
@@ -73,7 +79,7 @@ class Nodes:
         def call(settings, cluster, ask, *args):
             def answer(node, command):
                 ask(node, command)  # fails unless the master is running
-                words = shlex.split(base64.b64decode(command.split()[-1]).decode().split("; status=")[0])
+                words = decode_command(command)
                 return script(self.schedulers[cluster.name], *words[words.index("python3") + 5 :])
 
             return function(settings, cluster, answer, *args)
