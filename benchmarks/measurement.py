@@ -17,9 +17,11 @@ from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
+import psutil
+
 HERE = Path(__file__).resolve().parent
 RESULTS = HERE / "results"
-MAX_LOAD_PER_CORE = 0.25
+MAX_LOAD_PER_CORE = 0.1
 
 
 @dataclass(frozen=True)
@@ -90,6 +92,11 @@ def commit() -> str:
     return head.strip() + ("-dirty" if changes else "")
 
 
+def measure_load() -> float:
+    """Return the mean number of busy cores over five seconds. The load average would lag by minutes."""
+    return round(sum(psutil.cpu_percent(interval=5, percpu=True)) / 100, 2)
+
+
 def context(*, engine: bool = True) -> dict[str, Any]:
     """Describe the environment. Call this before measuring; it warns if the result cannot be saved."""
     from elasticluster.setup.strategy import select_strategy
@@ -98,7 +105,7 @@ def context(*, engine: bool = True) -> dict[str, Any]:
         "date": time.strftime("%Y-%m-%d"),
         "commit": commit(),
         "cores": os.cpu_count() or 1,
-        "load_before": round(os.getloadavg()[0], 2),
+        "load_before": measure_load(),
         "python": platform.python_version(),
         "ansible": version("ansible-core"),
         "strategy": select_strategy(),
@@ -110,19 +117,18 @@ def context(*, engine: bool = True) -> dict[str, Any]:
 
 
 def wait_until_idle(timeout: float = 600) -> None:
-    """Wait for the load of an earlier benchmark to decay, with a margin for starting the next one."""
+    """Wait until the load is safely below the limit for saving results."""
     deadline = time.monotonic() + timeout
-    while os.getloadavg()[0] > 0.8 * MAX_LOAD_PER_CORE * (os.cpu_count() or 1):
+    while measure_load() > 0.5 * MAX_LOAD_PER_CORE * (os.cpu_count() or 1):
         if time.monotonic() > deadline:
             sys.exit(f"The host is still busy after {timeout:g} seconds. Stop its other work, and try again.")
-        time.sleep(5)
 
 
 def reason_not_to_save(result: Mapping[str, Any]) -> str | None:
     """Explain why a result could not be reproduced, or return None."""
     limit = MAX_LOAD_PER_CORE * result["cores"]
     if result["load_before"] > limit:
-        return f"the load average was {result['load_before']}. Wait until it is at most {limit:g}."
+        return f"{result['load_before']} cores were busy. Wait until at most {limit:g} are."
     now = commit()
     if now == "unknown":
         return "the commit is unknown. Run the benchmark in a Git checkout."

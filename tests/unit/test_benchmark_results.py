@@ -1,12 +1,12 @@
 """Benchmarks save only results that can be reproduced."""
 
 import json
-import os
 import runpy
 import shutil
 import subprocess
 from pathlib import Path
 
+import psutil
 import pytest
 
 ROOT = Path(__file__).parents[2]
@@ -24,7 +24,7 @@ def measurement(tmp_path, monkeypatch):
     (tmp_path / "benchmarks").mkdir()
     module = shutil.copy(ROOT / "benchmarks/measurement.py", tmp_path / "benchmarks")
     commit_all(tmp_path)
-    monkeypatch.setattr(os, "getloadavg", lambda: (0.1, 0.1, 0.1))
+    monkeypatch.setattr(psutil, "cpu_percent", lambda **_: [1])
     return runpy.run_path(module)
 
 
@@ -36,7 +36,7 @@ def test_rerun_replaces_the_saved_result(measurement, tmp_path):
 
 
 def test_result_is_not_saved_if_the_host_load_is_high(measurement, tmp_path, monkeypatch, capsys):
-    monkeypatch.setattr(os, "getloadavg", lambda: (999, 0, 0))
+    monkeypatch.setattr(psutil, "cpu_percent", lambda **_: [100] * 999)
     result = measurement["context"](engine=False)
     assert "999" in capsys.readouterr().err
     measurement["write"]("example", result)
