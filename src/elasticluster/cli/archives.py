@@ -92,8 +92,8 @@ class ImportCluster(Command):
             "--key",
             metavar="FILE",
             default="",
-            help="SSH private key for the nodes; FILE.pub must also exist. The key is not copied (default: "
-            "the key in the archive, if exported with --save-keys).",
+            help="SSH private key for the nodes. It is not copied (default: the key in the archive, if "
+            "exported with --save-keys).",
         )
         parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
 

@@ -149,7 +149,7 @@ class Resize(_RemovalCommand):
         parser.add_argument(
             "-t", "--template", metavar="NAME", help="Template to take the new nodes' settings from."
         )
-        add_start_options(parser)
+        add_start_options(parser, "Do not configure new nodes or drain removed ones, whose jobs may be lost.")
         super().add_arguments(parser)
 
     def pre_run(self) -> None:

@@ -59,7 +59,7 @@ class Start(Command):
         )
         parser.add_argument(
             "--nodes",
-            metavar="N1:GROUP[,N2:GROUP2,…]",
+            metavar="N1:KIND1[,N2:KIND2,…]",
             help="Override the template's node counts.",
         )
         add_start_options(parser)
@@ -142,10 +142,8 @@ class SetupCluster(Command):
         return f"To continue: {self.line('setup', self.params.cluster)}"
 
 
-def add_start_options(parser: Any) -> None:
-    parser.add_argument(
-        "--no-setup", action="store_true", help="Only start the nodes; do not configure them."
-    )
+def add_start_options(parser: Any, no_setup: str = "Only start the nodes; do not configure them.") -> None:
+    parser.add_argument("--no-setup", action="store_true", help=no_setup)
     parser.add_argument(
         "-p",
         "--max-concurrent-requests",
