@@ -7,12 +7,14 @@ the configuration directory, with the user's credentials and keys.
 from __future__ import annotations
 
 import contextlib
+import mmap
 import os
 import re
 import shlex
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import BinaryIO
 
 from elasticluster.cluster._managed.bundle import list_files
 from elasticluster.config.masking import collect_secrets
@@ -37,7 +39,6 @@ _BESIDE_PLAYBOOK_RE = re.compile(
 )
 _WORD_RE = re.compile(r"[\w.][\w./+@-]*")
 _MAX_BYTES = 2**31
-_MAX_SCANNED_BYTES = 2**20
 _MIN_SECRET_LENGTH = 8
 
 
@@ -102,12 +103,14 @@ def check_inputs(inputs: Inputs, cloud: ComponentRef, private_key_path: str) -> 
     if sum(sizes.values()) > _MAX_BYTES:
         largest = max(sizes, key=sizes.__getitem__)
         problems.append(f"the files that setup reads exceed {_MAX_BYTES >> 30} GiB; the largest is {largest}")
-    for path in (path for path, size in sizes.items() if size <= _MAX_SCANNED_BYTES):
-        content = _read(path)
-        if any(len(secret) >= _MIN_SECRET_LENGTH and secret in content for secret in secrets):
-            problems.append(f"setup may read {path}, which contains your cloud credentials or private key")
-        elif b"$ANSIBLE_VAULT;" in content:
-            problems.append(f"{path} is encrypted with Ansible Vault")
+    for path in filter(sizes.get, sizes):  # an empty file cannot be mapped
+        with _open(path) as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as content:
+            if any(len(secret) >= _MIN_SECRET_LENGTH and content.find(secret) >= 0 for secret in secrets):
+                problems.append(
+                    f"setup may read {path}, which contains your cloud credentials or private key"
+                )
+            elif content.find(b"$ANSIBLE_VAULT;") >= 0:
+                problems.append(f"{path} is encrypted with Ansible Vault")
     reject(problems)
 
 
@@ -173,7 +176,9 @@ def _add_playbook(playbook: Path, files: set[Path]) -> None:
     if playbook in files or not playbook.is_file():
         return
     files.add(playbook)
-    text = re.sub(r"(?m)(^|\s)#.*|\{\{\s*playbook_dir\s*\}\}/", " ", _read(playbook).decode(errors="replace"))
+    with _open(playbook) as stream:
+        source = stream.read().decode(errors="replace")
+    text = re.sub(r"(?m)(^|\s)#.*|\{\{\s*playbook_dir\s*\}\}/", " ", source)
     words = {word for word in _WORD_RE.findall(text) if word.strip("./")}
     standard = {path.name for path in playbook.parent.iterdir() if _BESIDE_PLAYBOOK_RE.fullmatch(path.name)}
     for word in sorted(words | standard):
@@ -190,8 +195,10 @@ def _expand(text: str) -> Path:
     return Path(os.path.abspath(os.path.expanduser(text)))  # noqa: PTH100, PTH111 - links stay unresolved
 
 
-def _read(path: Path) -> bytes:
+@contextlib.contextmanager
+def _open(path: Path) -> Iterator[BinaryIO]:
     try:
-        return path.read_bytes()
+        with path.open("rb") as file:
+            yield file
     except OSError as error:
         raise ConfigurationError(f"Cannot read {path}, which setup may need: {error.strerror}.") from error

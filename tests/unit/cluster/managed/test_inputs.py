@@ -115,8 +115,10 @@ def test_files_referenced_by_variables_are_copied_and_paths_rewritten(tmp_path, 
 
 
 @pytest.mark.parametrize("content", ["a-secret-of-the-user", "the private key", "$ANSIBLE_VAULT;1.1;AES256"])
-def test_file_containing_a_secret_is_rejected_without_leaking_it(tmp_path, content):
-    create(tmp_path, {"roles/a/vars/main.yml": f"x: {content}\n", "key": "the private key\n"})
+@pytest.mark.parametrize("padding", [0, 2**21])
+def test_file_containing_a_secret_is_rejected_without_leaking_it(tmp_path, content, padding):
+    text = "\n" * padding + f"x: {content}\n"
+    create(tmp_path, {"roles/a/vars/main.yml": text, "roles/a/empty": "", "key": "the private key\n"})
     found = find_inputs(build_setup(ansible_roles_path=f"{tmp_path}/roles"))
     with pytest.raises(ConfigurationError, match=f"{tmp_path}/roles/a/vars/main.yml") as error:
         check_inputs(found, CLOUD, f"{tmp_path}/key")
