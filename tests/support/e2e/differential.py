@@ -147,7 +147,8 @@ def compare(user, cluster, scheduler, names, directory):
     records = [record.splitlines() for record in records]
     archive = base64.b64decode(shell("tar -c direct | base64; rm -r direct"))
     with tarfile.open(fileobj=io.BytesIO(archive)) as files:
-        files.extractall(directory, filter="data")
+        files.extraction_filter = getattr(tarfile, "data_filter", None)  # new in Python 3.11.4
+        files.extractall(directory)  # noqa: S202
 
     with ThreadPoolExecutor(THREADS) as pool:
         outcomes = [*pool.map(finish, runs)]

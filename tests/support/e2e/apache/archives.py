@@ -118,7 +118,8 @@ def _fill_spark(release: Path) -> None:
         options = ["--quiet", "--no-deps", "--no-binary=:all:", f"--dest={folder}"]
         subprocess.run([sys.executable, "-m", "pip", "download", *options, f"pyspark=={SPARK}"], check=True)
         with tarfile.open(next(Path(folder).glob("pyspark-*.tar.gz"))) as tar:
-            tar.extractall(folder, filter="data")
+            tar.extraction_filter = getattr(tarfile, "data_filter", None)  # new in Python 3.11.4
+            tar.extractall(folder)  # noqa: S202
         (source,) = Path(folder).glob("pyspark-*/")
         (source / "deps").rename(release)
         (release / "python").mkdir()
