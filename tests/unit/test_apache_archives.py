@@ -18,7 +18,7 @@ def get_default_name(role: str) -> str:
     return NAMES[role].format(defaults[f"{role}_version"])
 
 
-def test_environment_variable_selects_the_archive(
+def test_environment_variable_overrides_the_apache_archive_used_in_tests(
     role: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     archive = tmp_path / get_default_name(role)

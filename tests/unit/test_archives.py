@@ -70,7 +70,7 @@ def test_export_omits_keys_and_secrets_and_lists_the_omissions(source: Place) ->
         assert secret not in everything
 
 
-def test_export_with_keys_includes_everything(source: Place) -> None:
+def test_export_with_the_keys_option_includes_the_private_key_and_all_secrets(source: Place) -> None:
     file, archive = export_cluster(source.creator, "slurm", str(source.path / "out.zip"), keys=True)
     assert (file, archive.left_out) == (source.path / "out.zip", ())
     assert read(file) == archive
@@ -146,7 +146,7 @@ def test_exporting_a_locked_cluster_is_rejected(source: Place) -> None:
     assert not (source.path / "out.zip").exists()
 
 
-def test_secrets_in_arguments_variables_and_strings_are_omitted() -> None:
+def test_export_omits_secrets_in_provider_arguments_variables_and_urls() -> None:
     cluster = replace(
         CLUSTER,
         cloud=ComponentRef(type="none:Such", args={"os_password": "p", "url": "http://me:pw@x", "zone": "a"}),
@@ -180,7 +180,7 @@ def test_secrets_in_arguments_variables_and_strings_are_omitted() -> None:
     assert (shown.nodes[0].spec.image_userdata, shown.nodes[0].spec.extra) == ("", {})
 
 
-def test_value_containing_a_secret_is_omitted() -> None:
+def test_value_containing_a_secret_is_omitted_from_the_export() -> None:
     variables = {"compute": {"munge_key": "hunter22", "greeting": "welcome hunter22", "size": "1"}}
     cluster = replace(CLUSTER, setup=replace(CLUSTER.setup, args={"environment_vars": variables}))
     shown, left_out = without_secrets(cluster)
@@ -192,7 +192,7 @@ def test_value_containing_a_secret_is_omitted() -> None:
     assert shown.setup.args["environment_vars"]["compute"] == {}
 
 
-def test_list_containing_a_secret_is_omitted() -> None:
+def test_list_containing_a_secret_is_omitted_from_the_export() -> None:
     users = [{"name": "bob", "password": "p"}]
     options = {"users": users, "opts": ["--token=x"], "names": ["a", "b"]}
     shown, left_out = without_secrets(
@@ -281,7 +281,9 @@ def with_named_key(source: Place) -> Path:
     return key
 
 
-def test_import_copies_the_configured_key_into_the_storage_directory(source: Place, target: Place) -> None:
+def test_import_copies_the_configured_ssh_key_into_the_storage_directory(
+    source: Place, target: Place
+) -> None:
     key = with_named_key(source)
     transfer(source, target, keys=True)
     login = target.store.load("slurm").login
@@ -290,7 +292,9 @@ def test_import_copies_the_configured_key_into_the_storage_directory(source: Pla
     assert (target.storage / "slurm.key").read_bytes() == key.read_bytes()
 
 
-def test_configured_key_is_reused_if_present_at_the_same_path(source: Place, target: Place) -> None:
+def test_import_reuses_the_configured_ssh_key_if_it_exists_at_the_same_path(
+    source: Place, target: Place
+) -> None:
     key = with_named_key(source)
     imported = transfer(source, target)
     assert (imported.key_place, "key" in imported.left_out) == (str(key), False)
@@ -325,7 +329,9 @@ def test_import_rejects_an_invalid_name(source: Place, target: Place, snapshot: 
     assert target.files() == []
 
 
-def test_import_does_not_overwrite_an_orphaned_key(source: Place, target: Place, snapshot: Snapshot) -> None:
+def test_import_does_not_overwrite_a_leftover_ssh_key_file(
+    source: Place, target: Place, snapshot: Snapshot
+) -> None:
     target.store.key_pair(replace(CLUSTER, nodes=()))
     before = (target.storage / "slurm.key").read_bytes()
     with snapshot.raises(ClusterConflict, "slurm"):
@@ -456,19 +462,23 @@ def test_import_lists_settings_that_run_local_commands(source: Place, target: Pl
         ({"setup": ComponentRef(type="subprocess:Popen")}, "setup.type=subprocess:Popen"),
     ],
 )
-def test_executable_setting_needs_confirmation_before_import(
+def test_importing_a_setting_that_can_run_local_commands_needs_confirmation(
     source: Place, target: Place, change: dict[str, Any], setting: str
 ) -> None:
     source.store.save(replace(CLUSTER, **change))
     assert setting in settings_to_confirm(source, target, keys=True)
 
 
-def test_using_a_local_key_needs_confirmation(source: Place, target: Place) -> None:
+def test_importing_a_cluster_that_uses_a_local_ssh_key_needs_confirmation(
+    source: Place, target: Place
+) -> None:
     key = with_named_key(source)
     assert settings_to_confirm(source, target) == [f"login.user_key_private={key}"]
 
 
-def test_harmless_archive_needs_no_confirmation(source: Place, target: Place) -> None:
+def test_importing_an_archive_without_risky_settings_needs_no_confirmation(
+    source: Place, target: Place
+) -> None:
     source.store.save(replace(CLUSTER, setup=ansible(ansible_forks="9", sudo=True)))
     transfer(source, target, agree=lambda _: pytest.fail("asked"))
 
@@ -529,7 +539,7 @@ def test_failed_save_during_import_leaves_no_files(source: Place, target: Place,
     assert target.files() == [".slurm.json.new"]
 
 
-def test_import_drops_unfinished_runs(source: Place, target: Place) -> None:
+def test_import_discards_unfinished_jobs_of_the_run_command(source: Place, target: Place) -> None:
     run = RunRecord(name="slurm", phase="upload", script="a", upload="~/.ssh", results="b", owns_cluster=True)
     source.store.save(replace(CLUSTER, runs=(run,)))
     transfer(source, target, keys=True)

@@ -28,7 +28,7 @@ def measurement(tmp_path, monkeypatch):
     return runpy.run_path(module)
 
 
-def test_rerun_replaces_the_saved_result(measurement, tmp_path):
+def test_rerunning_a_benchmark_replaces_its_saved_result(measurement, tmp_path):
     for seconds in (1, 2):
         measurement["write"]("example", measurement["context"](engine=False) | {"seconds": seconds})
     (saved,) = (tmp_path / "benchmarks/results").iterdir()

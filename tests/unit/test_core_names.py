@@ -79,11 +79,11 @@ def scan_core():
     return {name: found for name in core if (found := find_names(files[name]))}
 
 
-def test_core_code_mentions_no_cloud_or_scheduler():
+def test_core_code_names_no_specific_cloud_or_scheduler():
     assert {name: found for name, found in scan_core().items() if not matches(name, EXCEPTIONS)} == {}
 
 
-def test_every_exemption_is_needed():
+def test_every_exempted_path_still_contains_a_cloud_or_scheduler_name():
     assert [p for p in EXCEPTIONS if not any(fnmatchcase(name, p) for name in scan_core())] == []
 
 
@@ -99,6 +99,6 @@ def test_every_exemption_is_needed():
         ("a.sh", "true # like Slurm", False),
     ],
 )
-def test_name_scan_ignores_prose_but_not_code(tmp_path, name, text, found):
+def test_scan_for_cloud_and_scheduler_names_checks_code_but_ignores_prose(tmp_path, name, text, found):
     (tmp_path / name).write_text(text)
     assert bool(find_names(tmp_path / name)) == found

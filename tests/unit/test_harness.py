@@ -80,13 +80,13 @@ def test_prerequisites_are_listed_only_for_selected_tests(run_pytest, tmp_path, 
 
 
 @pytest.mark.parametrize("option", ["--group", "--without"])
-def test_unknown_name_is_a_usage_error(run_pytest, option: str) -> None:
+def test_unknown_test_group_or_prerequisite_name_is_a_usage_error(run_pytest, option: str) -> None:
     done = run_pytest(f"{option}=typo")
     assert done.returncode == pytest.ExitCode.USAGE_ERROR
     assert "'typo'" in done.stderr
 
 
-def test_selection_tables_refer_to_existing_tests() -> None:
+def test_group_and_prerequisite_tables_refer_to_existing_test_files() -> None:
     for table in (*(selectors for _, selectors in levels.GROUPS), *levels.REQUIRES.values()):
         for selector in table:
             assert "::" not in selector, "use a marker to select a function"

@@ -23,7 +23,7 @@ def is_value_type(item):
     return isinstance(item, EnumType) or is_dataclass(item)
 
 
-def test_cli_imports_only_value_types_from_the_engine():
+def test_cli_imports_only_value_types_from_the_engine_package():
     """import-linter limits the modules; this limits the names."""
     others = {
         f"{path.stem}: {alias.name}"

@@ -33,12 +33,12 @@ def test_cluster_names_invalid_as_file_names_are_rejected(name, snapshot: Snapsh
 
 
 @pytest.mark.parametrize("kind", ["compute", "hadoop-data", "X", "2fast", "pvfs2-nodes"])
-def test_common_kind_names_are_valid(kind):
+def test_common_node_kind_names_are_valid(kind):
     assert check_kind(kind) == kind
 
 
 @pytest.mark.parametrize("kind", ["", "pvfs2", "-a", "a_b", "a.b", "a b", "7"])
-def test_kind_names_invalid_in_hostnames_are_rejected(kind, snapshot: Snapshot):
+def test_node_kind_names_invalid_in_hostnames_are_rejected(kind, snapshot: Snapshot):
     with snapshot.raises(ValueError):
         check_kind(kind)
 
@@ -48,7 +48,7 @@ nodes = st.builds("{}{:03d}".format, kinds, st.integers(1, 100_000)).map(str.low
 
 
 @given(cluster_names, nodes, nodes)
-def test_object_name_is_valid_on_every_cloud(name: str, one: str, other: str) -> None:
+def test_generated_resource_name_is_valid_on_every_cloud(name: str, one: str, other: str) -> None:
     assert check_node_name(one) == one
     made = object_name(name, UUID, one)
     assert re.fullmatch(r"[a-z]([-a-z0-9]{0,61}[a-z0-9])?", made)
@@ -68,17 +68,19 @@ def test_object_name_is_valid_on_every_cloud(name: str, one: str, other: str) ->
         ("slurm", "a--b001", "slurm-1a2b3c4d-a-b001-63731538"),
     ],
 )
-def test_object_name_includes_a_hash_if_its_suffix_is_shortened(cluster: str, suffix: str, made: str) -> None:
+def test_cloud_resource_name_includes_a_hash_if_its_suffix_is_shortened(
+    cluster: str, suffix: str, made: str
+) -> None:
     assert object_name(cluster, UUID, suffix) == made
 
 
-def test_kind_name_too_long_for_a_numeric_suffix_is_rejected(snapshot: Snapshot):
+def test_node_kind_name_too_long_for_a_numeric_suffix_is_rejected(snapshot: Snapshot):
     assert check_kind("k" * 57)
     with snapshot.raises(ValueError, "k" * 57, 57):
         check_kind("k" * 58)
 
 
-def test_same_named_clusters_get_distinct_object_names():
+def test_clusters_with_the_same_name_get_distinct_cloud_resource_names():
     assert object_name("slurm", new_uuid()) != object_name("slurm", new_uuid())
 
 

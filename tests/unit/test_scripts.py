@@ -65,13 +65,13 @@ def test_package_is_installed_without_starting_its_service(policy: Path) -> None
 
 
 @pytest.mark.requires("linux")
-def test_failed_installation_removes_the_temporary_policy_file(policy: Path) -> None:
+def test_failed_package_installation_removes_the_temporary_policy_rc_d(policy: Path) -> None:
     assert install_idle(policy, status=100) == 100
     assert left(policy) == {"policy-rc.d.said": "101\n"}
 
 
 @pytest.mark.requires("linux")
-def test_existing_policy_file_is_preserved(policy: Path) -> None:
+def test_package_installation_preserves_an_existing_policy_rc_d(policy: Path) -> None:
     own = "#!/bin/sh\nexit 104\n"
     policy.write_text(own)
     policy.chmod(0o755)
@@ -100,7 +100,7 @@ REPORT = """<testsuites><testsuite>
 </testsuite></testsuites>"""
 
 
-def test_result_can_be_recorded_without_git(tmp_path: Path) -> None:
+def test_record_script_saves_the_commit_as_unknown_if_git_is_missing(tmp_path: Path) -> None:
     (tmp_path / "report.xml").write_text(REPORT)
     command = [sys.executable, ROOT / "scripts" / "record", tmp_path / "report.xml", tmp_path / "results"]
     subprocess.run(command, env={"PATH": "/nowhere"}, check=True)
@@ -109,7 +109,7 @@ def test_result_can_be_recorded_without_git(tmp_path: Path) -> None:
     assert (result["commit"], result["summary"]) == ("unknown", {"passed": 1})
 
 
-def test_benchmark_needs_no_git() -> None:
+def test_benchmark_reports_the_commit_as_unknown_if_git_is_missing() -> None:
     command = [sys.executable, "-c", "import measurement; print(measurement.commit())"]
     env = {"PATH": "/nowhere", "PYTHONPATH": str(ROOT / "benchmarks"), "PYTHONDONTWRITEBYTECODE": "1"}
     done = subprocess.run(command, env=env, capture_output=True, text=True, check=True)
@@ -124,7 +124,9 @@ def find_residue(directory: Path, timeout: int = 0) -> tuple[int, str]:
 
 
 @pytest.mark.requires("linux")
-def test_leftovers_are_reported_only_for_the_test_run_that_created_them(tmp_path: Path) -> None:
+def test_leftover_files_and_processes_are_reported_only_for_the_test_run_that_created_them(
+    tmp_path: Path,
+) -> None:
     clean, dirty = tmp_path / "run", tmp_path / "run2"
     clean.mkdir()
     (dirty / "ec-abc_efg8").mkdir(parents=True)
@@ -139,7 +141,7 @@ def test_leftovers_are_reported_only_for_the_test_run_that_created_them(tmp_path
     assert f"process {process.pid} " in listed
 
 
-def test_check_for_leftovers_waits_for_background_cleanup(tmp_path: Path) -> None:
+def test_scan_for_leftover_files_waits_for_background_cleanup(tmp_path: Path) -> None:
     (tmp_path / "ec-passing").mkdir()
     Timer(0.5, (tmp_path / "ec-passing").rmdir).start()
     assert find_residue(tmp_path, timeout=120) == (0, "")
@@ -151,7 +153,7 @@ def test_installed_prerequisite_is_not_reinstalled(name: str) -> None:
     assert shell(f"{host}; provide {name}").returncode == 0
 
 
-def test_engine_startup_failure_aborts_the_demo_but_not_a_test_run(tmp_path: Path) -> None:
+def test_docker_startup_failure_aborts_the_demo_but_not_a_test_run(tmp_path: Path) -> None:
     host = f"""
         id() {{ echo 0; }}; has_program() {{ :; }}; mktemp() {{ echo {tmp_path}/log; }}
         engine_answers() {{ false; }}; setsid() {{ false; }}
@@ -160,7 +162,7 @@ def test_engine_startup_failure_aborts_the_demo_but_not_a_test_run(tmp_path: Pat
     assert shell(f"{host} use_engine", DOCKER_HOST="").returncode == os.EX_UNAVAILABLE
 
 
-def test_lock_file_satisfies_pyproject() -> None:
+def test_pinned_dev_requirements_satisfy_the_constraints_in_pyproject() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text())
     lines = (ROOT / "requirements-dev.txt").read_text().splitlines()
     pins = [Requirement(line) for line in lines if not line.startswith("#")]

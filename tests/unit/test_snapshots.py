@@ -5,11 +5,11 @@ from tests.support.snapshots import Snapshot
 
 
 @pytest.mark.parametrize("text", ["config:41: invalid", "invalid", "", None])
-def test_missing_value_fails_even_when_updating(text: str | None) -> None:
+def test_message_lacking_an_expected_value_fails_even_when_updating_snapshots(text: str | None) -> None:
     assert text != Snapshot(["…"], update=True)("config:4")
 
 
-def test_wrong_error_type_fails_even_when_updating() -> None:
+def test_wrong_error_type_fails_even_when_updating_snapshots() -> None:
     with pytest.raises(KeyError), Snapshot([], update=True).raises(ValueError, "node"):
         raise KeyError("node")
 

@@ -14,11 +14,11 @@ def parser():
 
 
 @pytest.mark.parametrize(("prefix", "option"), [("--d", "--dry-run"), ("--di", "--discard-data")])
-def test_abbreviation_prefers_the_older_option(parser, prefix, option):
+def test_ambiguous_option_prefix_resolves_to_the_option_released_first(parser, prefix, option):
     assert parser.parse_args([prefix]).option == option
 
 
-def test_prefix_of_two_released_options_stays_ambiguous(parser):
+def test_prefix_matching_two_already_released_options_is_a_usage_error(parser):
     with pytest.raises(SystemExit) as caught:
         parser.parse_args(["--re"])
     assert caught.value.code == 2

@@ -26,7 +26,7 @@ def test_exit_code_table_matches_the_codes_in_use() -> None:
     assert codes == EXIT_CODES.keys()
 
 
-def test_every_start_outcome_has_an_exit_code_and_no_error_exits_with_zero() -> None:
+def test_exit_codes_cover_every_start_outcome_and_are_nonzero_for_errors() -> None:
     assert start.EXIT_CODES.keys() == {*Verdict}
     assert start.EXIT_CODES[Verdict.NOT_READY] == exceptions.ReadinessError.exit_code
     assert {code for code in EXIT_CODES if not code} == {0}

@@ -119,12 +119,12 @@ def test_grid_engine_sections_set_default_pe_and_omit_empty_keyfile() -> None:
     assert (resource["type"], resource["default_pe"], resource["max_cores_per_job"]) == ("sge", "make", "4")
 
 
-def test_facts_script_succeeds_without_a_scheduler() -> None:
+def test_cluster_inspection_script_succeeds_without_a_scheduler() -> None:
     done = subprocess.run(["sh", "-eu", "-c", FACTS_SCRIPT], capture_output=True, text=True, check=True)
     assert read_facts(done.stdout).architecture
 
 
-def test_sections_are_appended_once(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_appending_an_existing_section_to_gc3pie_conf_is_rejected(tmp_path: Path, snapshot: Snapshot) -> None:
     path = tmp_path / "gc3pie.conf"
     append(path, "[auth/a]\ntype = ssh\n")
     append(path, "[auth/b]\ntype = ssh\n")

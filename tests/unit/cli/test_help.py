@@ -33,7 +33,7 @@ def examples(epilog: str | None) -> list[list[str]]:
 
 
 @pytest.mark.parametrize("name", parsers())
-def test_example_can_be_parsed(name: str) -> None:
+def test_every_example_in_the_help_text_is_a_valid_command_line(name: str) -> None:
     parser = parsers()[name]
     assert (parser.epilog or "").startswith("example: "), name
     for line in examples(parser.epilog):

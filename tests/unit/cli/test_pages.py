@@ -18,7 +18,7 @@ from elasticluster.cli.pages import has_display
         ("darwin", "SSH_CONNECTION", False),
     ],
 )
-def test_display_is_detected_on_linux_and_macos(monkeypatch, platform, variable, expected):
+def test_graphical_display_is_detected_on_linux_and_macos(monkeypatch, platform, variable, expected):
     with monkeypatch.context() as patch:
         patch.setattr(sys, "platform", platform)
         patch.setattr(os, "environ", {variable: "1"})

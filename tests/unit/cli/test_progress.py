@@ -49,7 +49,7 @@ def lines(capsys, events, verbosity=0):
     return printed.err.splitlines()
 
 
-def test_piped_progress_prints_one_line_per_phase_and_lost_node(capsys):
+def test_piped_progress_prints_one_line_per_phase_and_per_failed_node(capsys):
     assert lines(capsys, LOST) == ["Creating 2 nodes …", "  compute002: create: no quota"]
 
 
@@ -68,12 +68,12 @@ def test_verbose_progress_shows_tasks_and_durations(capsys):
     assert output[-1] == "  (setup: 2.0 s)"
 
 
-def test_phase_without_nodes_is_not_mentioned(capsys):
+def test_phase_without_nodes_prints_no_progress_line(capsys):
     assert lines(capsys, [PhaseStarted(Phase.CREATE, 0), PhaseEnded(Phase.CREATE, 0)]) == []
 
 
 @pytest.mark.parametrize("events", [LOST, SETUP])
-def test_live_display_marks_phase_with_lost_nodes_as_failed(capsys, events):
+def test_live_display_marks_a_phase_as_failed_if_a_node_fails(capsys, events):
     live = Live()
     with live.progress:
         for event in events:
@@ -84,7 +84,7 @@ def test_live_display_marks_phase_with_lost_nodes_as_failed(capsys, events):
     assert "✓" not in printed.err
 
 
-def test_live_display_marks_phase_without_lost_nodes_as_successful(capsys):
+def test_live_display_marks_a_phase_as_successful_if_no_node_fails(capsys):
     live = Live()
     with live.progress:
         for event in (LOST[0], LOST[1], NodeDone(Phase.CREATE, "compute002"), LOST[3]):

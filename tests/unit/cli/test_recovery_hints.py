@@ -75,13 +75,15 @@ def test_hint_suggests_rerunning_a_partly_completed_stop_command(recovery_hint, 
     ("given", "options"),
     [((), ""), (("force",), " --force"), (("list", "json"), " --list --json"), (("remove",), " --remove")],
 )
-def test_bake_hint_repeats_the_given_options(storage, given, options, snapshot: Snapshot):
+def test_hint_for_the_bake_command_repeats_the_original_options(storage, given, options, snapshot: Snapshot):
     chosen = {name: name in given for name in ("force", "list", "remove", "json")}
     command = Bake(Namespace(cluster="slurm", config=None, storage=storage, **chosen))
     assert command.how_to_go_on() == snapshot(f"elasticluster -s '{storage}' bake slurm{options}")
 
 
-def test_remove_node_hint_lists_the_pending_nodes(recovery_hint, cluster, snapshot: Snapshot):
+def test_hint_for_the_remove_node_command_lists_nodes_not_yet_removed(
+    recovery_hint, cluster, snapshot: Snapshot
+):
     leaving = {"compute001": "", "compute002": ""}
     assert recovery_hint(RemoveNode) == snapshot()
     assert recovery_hint(RemoveNode, _leaving=leaving) == snapshot(

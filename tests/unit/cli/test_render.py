@@ -151,7 +151,7 @@ def test_each_readiness_outcome_has_the_expected_message():
     )
 
 
-def test_evidence_is_shown_only_when_available():
+def test_diagnostic_output_is_shown_only_for_failed_nodes_that_produced_any():
     lost = {
         "compute001": Failure(layer=Layer.BOOT, message="died", evidence="kernel panic\nbye\n"),
         "compute002": Failure(layer=Layer.LOGIN, message="no"),

@@ -34,7 +34,7 @@ def parse_options(words: list[str], start_failure: str = "keep") -> StartOptions
 
 
 @pytest.mark.parametrize("words", COMMANDS, ids=lambda words: words[0])
-def test_start_options_are_parsed_consistently(words: list[str]) -> None:
+def test_all_commands_that_start_nodes_parse_the_shared_options_alike(words: list[str]) -> None:
     assert parse_options(words).configure
     assert not parse_options([*words, "--no-setup"]).configure
     assert [parse_options([*words, *option]).max_parallel for option in ([], ["-p", "3"])] == [0, 3]
@@ -45,7 +45,9 @@ def test_start_options_are_parsed_consistently(words: list[str]) -> None:
 
 
 @pytest.mark.parametrize("words", [*COMMANDS, ["setup", "slurm"]], ids=lambda words: words[0])
-def test_unverified_cluster_fails_only_with_require_check(words: list[str]) -> None:
+def test_unverified_cluster_gives_a_nonzero_exit_code_only_with_the_require_check_flag(
+    words: list[str],
+) -> None:
     none = ComponentRef(type="none")
     record = ClusterRecord(uuid="u", name="slurm", template="slurm", cloud=none, setup=none)
     report = Report(cluster=record, verdict=Verdict.NOT_VERIFIED, unverified=("mine",))

@@ -85,12 +85,12 @@ def test_text_report_has_the_expected_layout(small):
 
 
 @pytest.mark.parametrize("width", [80, 100, 200])
-def test_waterfall_fits_the_width(small, width):
+def test_waterfall_chart_fits_the_terminal_width(small, width):
     longest = max(map(len, format_lines(replace(small, calls=[]), width)[6:-2]))
     assert longest == width
 
 
-def test_waterfall_on_a_tiny_terminal_still_has_bars(small):
+def test_waterfall_chart_on_a_tiny_terminal_still_has_bars(small):
     assert [line for line in format_lines(small, 10) if line.startswith("cre") and "#" in line]
 
 
@@ -119,7 +119,7 @@ def test_failed_node_is_marked_in_the_phase_table(small):
     ]
 
 
-def test_empty_node_and_call_tables_are_omitted(small):
+def test_timing_report_omits_node_and_cloud_call_tables_when_empty(small):
     bare = replace(small, arrivals=[], calls=[], steps=[], phases=small.phases[:1])
     assert len(format_lines(bare)) == 6
 

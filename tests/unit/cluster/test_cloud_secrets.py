@@ -109,7 +109,7 @@ def reason(cluster: Cluster) -> str:
 # Not stored, and had again
 
 
-def test_config_secret_is_reloaded_instead_of_stored(config: Path) -> None:
+def test_secret_from_the_config_file_is_reread_instead_of_saved_with_the_cluster(config: Path) -> None:
     cluster = save_cluster(config)
     assert login(cluster) == {"account": "me", "password": "hunter22"}
     files = [path for path in config.with_name("storage").rglob("*") if path.is_file()]
@@ -119,7 +119,7 @@ def test_config_secret_is_reloaded_instead_of_stored(config: Path) -> None:
     assert login(creator_of(config).load_cluster("slurm")) == {"account": "me", "password": "hunter22"}
 
 
-def test_environment_secret_is_reloaded_instead_of_stored(
+def test_secret_from_the_environment_is_reread_instead_of_saved_with_the_cluster(
     config: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     config.write_text(SECTION.replace("password=hunter22\n", "") + REST)
@@ -130,7 +130,7 @@ def test_environment_secret_is_reloaded_instead_of_stored(
     assert password(creator_of(config).load_cluster("slurm")) == "a newer one"
 
 
-def test_endpoint_from_the_environment_is_stored(
+def test_cloud_url_from_the_environment_is_saved_with_the_cluster(
     config: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     config.write_text(SECTION.replace(f"url={URL}\n", "") + REST)
@@ -142,7 +142,7 @@ def test_endpoint_from_the_environment_is_stored(
     assert reason(loaded) == snapshot("password")
 
 
-def test_changed_account_and_password_are_reloaded_together(config: Path) -> None:
+def test_stored_cluster_uses_the_new_account_and_password_after_a_config_edit(config: Path) -> None:
     save_cluster(config)
     config.write_text(SECTION.replace("account=me", "account=you").replace("hunter22", "changed1") + REST)
     assert login(creator_of(config).load_cluster("slurm")) == {"account": "you", "password": "changed1"}
@@ -151,7 +151,7 @@ def test_changed_account_and_password_are_reloaded_together(config: Path) -> Non
 @pytest.mark.parametrize(
     "section", ["", SECTION.replace("honest", "another"), "[cloud/mine]\nprovider=docker\n"]
 )
-def test_missing_secret_error_reports_section_and_variables(
+def test_missing_secret_error_names_the_config_section_and_environment_variables(
     config: Path, section: str, snapshot: Snapshot
 ) -> None:
     save_cluster(config)
@@ -169,7 +169,7 @@ def test_secret_removed_from_config_is_reported_as_missing(config: Path, snapsho
     assert reason(creator_of(config).load_cluster("slurm")) == snapshot("$SECRETIVE_PASSWORD")
 
 
-def test_environment_secret_is_used_only_for_the_same_endpoint(
+def test_secret_from_the_environment_is_used_only_if_the_cloud_url_matches(
     config: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     save_cluster(config)
@@ -184,7 +184,7 @@ def test_environment_secret_is_used_only_for_the_same_endpoint(
 
 
 @pytest.mark.parametrize("kind", [JsonRepository, YamlRepository, PickleRepository, SqlRepository])
-def test_every_repository_stores_a_cluster_without_secrets(
+def test_no_repository_type_writes_the_cloud_password_to_disk(
     config: Path, tmp_path: Path, kind: type[DiskRepository]
 ) -> None:
     folder = tmp_path / "kept"
@@ -198,7 +198,7 @@ def test_every_repository_stores_a_cluster_without_secrets(
     assert "hunter22" in with_secrets(stored, creator_of(config).configuration).args.values()
 
 
-def test_secret_passed_through_the_api_is_stored(tmp_path: Path) -> None:
+def test_secret_passed_through_the_python_api_is_saved_with_the_cluster(tmp_path: Path) -> None:
     given = {"url": URL, "account": "me", "password": "hunter22"}
     provider = make_cloud_provider(ComponentRef(type="secretive:Cloud", args=given))
     repository = JsonRepository(str(tmp_path / "storage"))
@@ -248,7 +248,9 @@ def test_changing_a_secret_is_not_reported_as_a_template_change(config: Path) ->
     assert password(cluster) == "changed1"
 
 
-def test_legacy_record_keeps_its_secret_until_template_is_applied(config: Path) -> None:
+def test_password_in_a_legacy_record_is_kept_until_the_cluster_is_updated_from_its_template(
+    config: Path,
+) -> None:
     cluster = save_cluster(config)
     old = replace(cluster.record.cloud, args={"url": URL, "account": "old", "password": "oldsecret"})
     cluster.repository.store.save(replace(cluster.record, cloud=old))
@@ -260,7 +262,7 @@ def test_legacy_record_keeps_its_secret_until_template_is_applied(config: Path) 
     assert cluster.record.cloud.args["password"] is None
 
 
-def test_archive_includes_config_secrets_only_on_request(config: Path, tmp_path: Path) -> None:
+def test_export_includes_the_cloud_password_only_with_the_keys_option(config: Path, tmp_path: Path) -> None:
     save_cluster(config)
     creator = creator_of(config)
     _, plain = export_cluster(creator, "slurm", str(tmp_path / "plain"))
@@ -273,7 +275,7 @@ def test_archive_includes_config_secrets_only_on_request(config: Path, tmp_path:
     assert login(import_cluster(there, str(file)).cluster) == {"account": "me", "password": "hunter22"}
 
 
-def test_secret_omitted_from_archive_is_reported_on_first_use(
+def test_using_a_cluster_imported_without_its_cloud_password_reports_it_missing(
     config: Path, tmp_path: Path, snapshot: Snapshot
 ) -> None:
     save_cluster(config)
@@ -298,13 +300,13 @@ def test_account_is_identified_by_endpoint_and_credentials(config: Path) -> None
     assert cloud_account(replace(here, args={**here.args, "tries": 7})) == cloud_account(here)
 
 
-def test_different_profiles_are_treated_as_different_accounts() -> None:
+def test_different_aws_profiles_are_treated_as_different_accounts() -> None:
     here = ComponentRef(type="ec2_boto", section="a", args={"ec2_region": "us-east-1", "ec2_profile": "work"})
     there = replace(here, section="b", args={**here.args, "ec2_profile": "home"})
     assert cloud_account(here) != cloud_account(there)
 
 
-def test_secrets_passed_through_the_api_are_not_stripped() -> None:
+def test_secrets_are_stripped_only_from_cloud_settings_read_from_a_config_section() -> None:
     cloud = ComponentRef(type="secretive:Cloud", args={"password": "hunter22"})
     assert strip_cloud_secrets(cloud) == cloud
     assert strip_cloud_secrets(replace(cloud, section="mine")).args == {"password": None}
@@ -320,7 +322,9 @@ def test_secrets_passed_through_the_api_are_not_stripped() -> None:
         ("ec2_access_key=AKIA1\nec2_secret_key=hunter22", "ec2_profile=work"),
     ],
 )
-def test_stored_cluster_adopts_a_new_authentication_method(config: Path, before: str, after: str) -> None:
+def test_stored_cluster_switches_authentication_method_after_a_config_edit(
+    config: Path, before: str, after: str
+) -> None:
     amazon = "[cloud/mine]\nprovider=ec2_boto\nec2_region=us-east-1\n"
     config.write_text(f"{amazon}{before}\n{REST.replace('image_id=i', 'image_id=ami-1')}")
     save_cluster(config)

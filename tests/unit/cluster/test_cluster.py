@@ -234,7 +234,7 @@ def test_update_config_rejects_invalid_values(cluster, values, problem, snapshot
     assert (caught.value.message, cluster.ssh_to) == (snapshot(*problem), "")
 
 
-def test_update_config_applies_only_safe_changes(cluster):
+def test_update_config_changes_ssh_to_and_timeout_but_not_name_or_template(cluster):
     cluster.update_config({"ssh_to": "compute", "start_timeout": 5, "template": "other", "name": "other"})
     assert (cluster.ssh_to, cluster.start_timeout) == ("compute", 5)
     assert (cluster.template, cluster.name) == ("slurm", "slurm")
@@ -269,14 +269,14 @@ def test_standalone_node_can_start_and_stop():
     node.stop()
 
 
-def test_missing_providers_are_reported(snapshot: Snapshot):
+def test_using_a_cluster_without_providers_raises_configuration_error(snapshot: Snapshot):
     with snapshot.raises(ConfigurationError, "c"):
         Cluster("c").start()
     with snapshot.raises(ConfigurationError, "c"):
         assert Cluster("c").setup_provider
 
 
-def test_missing_node_address_is_reported(cluster, snapshot: Snapshot):
+def test_connection_ip_raises_an_error_if_the_node_has_no_address(cluster, snapshot: Snapshot):
     node = cluster.get_node_by_name("compute001")
     with snapshot.raises(ClusterError, "compute001"):
         node.connection_ip()
@@ -322,7 +322,7 @@ def test_get_all_logs_and_skips_corrupt_files(tmp_path, caplog):
     assert "bad.json" in caplog.text
 
 
-def test_cluster_name_conflict_prevents_node_start(tmp_path, snapshot: Snapshot):
+def test_starting_a_node_fails_if_another_stored_cluster_has_the_same_name(tmp_path, snapshot: Snapshot):
     repository = stored(tmp_path)
     other = Cluster("slurm", cloud_provider=Cloud(), setup_provider=Setup(), repository=repository)
     other.add_node("compute", *KIND)
@@ -402,13 +402,13 @@ def test_add_node_rejects_invalid_hostnames(cluster, snapshot: Snapshot):
         cluster.add_node("compute", *KIND, name="../x y")
 
 
-def test_generated_names_skip_names_used_by_other_kinds(cluster):
+def test_generated_names_skip_names_used_by_other_node_kinds(cluster):
     cluster.add_node("frontend", *KIND, name="compute003")
     cluster.add_nodes("compute", 2, *KIND)
     assert [node.name for node in cluster.nodes["compute"]][-2:] == ["compute004", "compute005"]
 
 
-def test_explicit_polling_interval_takes_precedence(cluster):
+def test_cluster_polling_interval_overrides_the_provider_polling_interval(cluster):
     cluster.cloud_provider.polling_interval = 0.5
     assert cluster.seconds_between_looks == 0.5
     cluster.polling_interval = 10
@@ -420,7 +420,7 @@ def test_legacy_argument_order_uses_the_default_key_name():
     assert cluster.record.login.user_key_name == "elasticluster-key"
 
 
-def test_in_memory_store_warns_about_running_instances(caplog, snapshot: Snapshot):
+def test_running_instances_of_a_cluster_stored_only_in_memory_trigger_a_warning(caplog, snapshot: Snapshot):
     cluster = Cluster("c", cloud_provider=Cloud(), setup_provider=Setup())
     cluster.add_node("compute", *KIND)
     cluster.launch(["compute001"])

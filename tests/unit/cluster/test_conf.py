@@ -82,7 +82,7 @@ def test_unknown_cluster_error_lists_existing_clusters(creator, snapshot: Snapsh
         creator.load_cluster("other")
 
 
-def test_update_applies_safe_changes_to_a_stored_cluster(creator, config):
+def test_update_applies_edited_ssh_to_and_timeout_to_a_stored_cluster(creator, config):
     cluster = creator.create_cluster("slurm")
     cluster.repository.save_or_update(cluster)
     config.write_text(config.read_text().replace("ssh_to=frontend", "ssh_to=compute\nstart_timeout=7"))
@@ -93,7 +93,7 @@ def test_update_applies_safe_changes_to_a_stored_cluster(creator, config):
     assert [node.name for node in loaded.get_all_nodes()] == ["frontend001", "compute001", "compute002"]
 
 
-def test_template_differences_are_applied_and_reported_once(creator, config):
+def test_template_edits_are_reported_only_by_the_update_that_applies_them(creator, config):
     cluster = creator.create_cluster("slurm")
     cluster.repository.save_or_update(cluster)
     config.write_text(config.read_text().replace("ssh_to=frontend", "ssh_to=compute\ncompute_nodes_min=1"))
@@ -104,7 +104,7 @@ def test_template_differences_are_applied_and_reported_once(creator, config):
     assert loaded.record.min_nodes == {"compute": 1}
 
 
-def test_deleted_template_produces_no_differences(creator, config):
+def test_updating_a_cluster_whose_template_was_deleted_reports_no_changes(creator, config):
     cluster = creator.create_cluster("slurm")
     config.write_text(config.read_text().replace("[cluster/slurm]", "[cluster/other]"))
     assert make_creator(str(config), creator.storage_path).update(cluster) == ()
@@ -144,7 +144,7 @@ def test_new_nodes_copy_the_newest_node_of_the_same_kind(growing):
     assert creator.specs_to_grow(cluster, ["compute"])["compute"].flavor == "3cpu-3ram"
 
 
-def test_new_nodes_of_an_empty_kind_use_the_template(growing):
+def test_new_nodes_use_template_settings_if_their_kind_has_no_nodes_yet(growing):
     creator, cluster = growing
     template = creator.node_specs("slurm")
     assert creator.specs_to_grow(cluster, ["compute"]) == {"compute": template["compute"]}

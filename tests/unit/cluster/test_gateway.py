@@ -34,7 +34,9 @@ def test_ssh_timeout_also_applies_to_the_gateway(cluster: Cluster) -> None:
     assert (target.timeout, target.via.timeout) == (2.5, 2.5)
 
 
-def test_gc3pie_export_warns_about_a_gateway(cluster: Cluster, snapshot: Snapshot) -> None:
+def test_gc3pie_export_warns_if_the_login_node_is_behind_a_gateway(
+    cluster: Cluster, snapshot: Snapshot
+) -> None:
     assert format_proxy_warning(cluster, "elasticluster ssh-config slurm") == ""
     cluster.ssh_to = "compute001"
     assert format_proxy_warning(cluster, "elasticluster ssh-config slurm") == snapshot(

@@ -8,7 +8,7 @@ from elasticluster.providers import ansible_provider
 from elasticluster.repository import JsonRepository, MemRepository, MultiDiskRepository
 
 
-def test_in_place_group_changes_are_applied_and_stored(tmp_path):
+def test_editing_setup_provider_groups_in_place_is_saved_with_the_cluster(tmp_path):
     provider = ansible_provider.AnsibleSetupProvider({"node": ["slurm_master"]})
     cluster = Cluster("c", setup_provider=provider, repository=JsonRepository(str(tmp_path)))
     cluster.add_node("node", "image", "user", "flavor", "default")
@@ -33,7 +33,7 @@ def test_memory_repository_returns_the_saved_object_without_unsaved_edits(bound)
 
 
 @pytest.mark.parametrize("error", [ValueError, ConfigurationError])
-def test_unknown_storage_type_can_be_caught_as_either_exception_type(tmp_path, error):
+def test_unknown_storage_type_error_is_both_a_value_error_and_a_configuration_error(tmp_path, error):
     with pytest.raises(error, match="xml"):
         MultiDiskRepository(str(tmp_path), "xml")
 

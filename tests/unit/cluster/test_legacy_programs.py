@@ -121,7 +121,7 @@ def test_subclass_startup_timeout_applies_unless_overridden():
     assert Patient("c", start_timeout=30).record.start_timeout == 30
 
 
-def test_only_safe_attributes_are_assignable():
+def test_cluster_ssh_attributes_are_assignable_but_its_name_is_read_only():
     cluster = Cluster("c")
     cluster.ssh_to, cluster.ssh_probe_timeout, cluster.ssh_proxy_command = "compute", 2, "ssh gate -W %h:%p"
     record = cluster.record
@@ -212,7 +212,7 @@ def test_nodes_with_equal_attributes_are_distinct():
     assert len({first, second}) == 2
 
 
-def test_polling_nodes_in_a_tight_loop_lists_instances_only_twice():
+def test_repeated_is_alive_calls_list_the_cloud_instances_only_twice():
     """As in the documented sample: one listing finds them running, one reads their addresses."""
     cloud = Cloud()
     cluster = new_cluster(cloud, count=20)
@@ -257,7 +257,7 @@ def test_failed_instance_check_is_logged(caplog, snapshot: Snapshot):
     assert caplog.text == snapshot("m-0", "is_instance_running", "RuntimeError", "route")
 
 
-def test_untagged_instance_is_queried_by_id():
+def test_is_alive_finds_an_untagged_instance_missing_from_the_cloud_listing():
     """A listing does not show it: another program has made it."""
 
     class Tagging(Cloud):

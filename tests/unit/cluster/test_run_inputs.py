@@ -36,7 +36,7 @@ def upload(directory=".", *, exclude=(), results="results/a-run-000000"):
     return files, "\n".join(event.text for event in events)
 
 
-def test_upload_skips_results_of_earlier_runs_but_not_neighboring_files():
+def test_upload_skips_results_of_earlier_runs_but_keeps_other_files_beside_them():
     earlier = f"results/{generate_name('slurm')}"
     create("results/step1.txt", f"{earlier}/model")
     files, messages = upload()
@@ -66,7 +66,7 @@ def test_special_files_and_broken_links_are_reported():
     assert "fine" not in messages
 
 
-def test_empty_upload_and_unused_pattern_are_reported():
+def test_upload_reports_an_empty_file_list_and_exclude_patterns_that_match_nothing():
     create("a")
     files, messages = upload(exclude=["./a", ".evn"])
     assert not files
@@ -87,13 +87,13 @@ def test_exclude_option_and_nested_ignore_files_override_top_level_rules(encodin
     assert upload(exclude=["!a.tmp"])[0] == {"a.tmp", "sub/c.tmp", f"sub/{IGNORE_FILE}"}
 
 
-def test_ignore_file_in_cwd_applies_unless_it_matches_the_upload_directory():
+def test_ignore_file_in_cwd_applies_unless_it_excludes_the_whole_upload_directory():
     create("src/a.pyc", "src/a.py", "data/b.pyc")
     Path(IGNORE_FILE).write_text("*.pyc\ndata/\n")
     assert (upload("src")[0], upload("data")[0]) == ({"a.py"}, {"b.pyc"})
 
 
-def test_invalid_ignore_pattern_reports_its_line():
+def test_invalid_ignore_pattern_reports_its_line_number():
     Path(IGNORE_FILE).write_text("a\nbuild\\\n")
     with pytest.raises(UsageError, match=f"{IGNORE_FILE}, line 2"):
         upload()

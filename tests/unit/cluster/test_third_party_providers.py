@@ -65,7 +65,7 @@ def test_instances_are_started_and_stopped_concurrently():
     assert cloud.machines == set()
 
 
-def test_cleanup_receives_the_cluster_if_it_accepts_an_argument():
+def test_setup_provider_cleanup_method_is_passed_the_cluster_if_it_takes_an_argument():
     setup = Noting()
     cluster = Cluster("noted", cloud_provider=Pair(), setup_provider=setup)
     cluster.stop()

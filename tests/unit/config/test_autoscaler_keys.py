@@ -28,14 +28,14 @@ def test_only_the_autoscaling_template_has_a_managed_autoscaler(load):
     assert [name for name in names if creator.load_template(name).to_record().autoscaler] == ["autoscaling"]
 
 
-def test_autoscaler_keys_are_stored_in_the_record(load):
+def test_autoscaler_keys_are_stored_in_the_cluster_record(load):
     creator = load("[cluster/autoscaling]\nautoscaler_identity=scaler\nautoscaler_consent=yes")
     expected = ManagedAutoscaler(given_identity="scaler", consent=True)
     assert creator.load_template("autoscaling").to_record().autoscaler == expected
 
 
 @pytest.mark.parametrize("line", ["autoscaler=managed", "autoscaler_identity=x", "autoscaler_consent=yes"])
-def test_keys_are_not_inherited_from_the_default_section(load, line):
+def test_autoscaler_keys_are_not_inherited_from_the_default_section(load, line):
     configuration = load(f"[DEFAULT]\n{line}").configuration
     assert configuration.template("elastic").autoscaler is None
     assert configuration.template("autoscaling").autoscaler == ManagedAutoscaler()
@@ -52,7 +52,7 @@ def test_keys_are_not_inherited_from_the_default_section(load, line):
         ("autoscaling", "autoscaler_identity=scaler", "this computer"),
     ],
 )
-def test_invalid_setting_is_reported_with_its_line(load, template, line, mentioned):
+def test_invalid_setting_is_reported_with_its_line_number(load, template, line, mentioned):
     (problem,) = load(f"[cluster/{template}]\n{line}").problems(template)
     assert (problem.key, problem.at.line) == (line.partition("=")[0], 2)
     assert mentioned in problem.message

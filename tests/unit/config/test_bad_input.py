@@ -167,7 +167,7 @@ def test_invalid_utf8_header_does_not_leak_keys_into_previous_section(
     assert files.lines(lambda: files.read(text).template("slurm")) == [snapshot("config:17", "UTF-8")]
 
 
-def test_nul_byte_is_reported_with_its_line(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_nul_byte_is_reported_with_its_line_number(files: SimpleNamespace, snapshot: Snapshot) -> None:
     assert files.problems(files.good.replace("flavor=small", "flavor=small\x00\nflavor=small")) == [
         snapshot("config:14: [cluster/slurm]", "NUL")
     ]
@@ -232,7 +232,7 @@ def test_unreadable_file_is_reported(path: Path, snapshot: Snapshot) -> None:
     assert message(lambda: Configuration.read(path)) == snapshot("Input/output error", path)
 
 
-def test_endless_file_is_rejected(path: Path, snapshot: Snapshot) -> None:
+def test_endless_config_file_is_rejected_at_the_size_limit(path: Path, snapshot: Snapshot) -> None:
     path.symlink_to("/dev/zero")
     assert message(lambda: Configuration.read(path)) == snapshot(path, "100", "MB")
 

@@ -29,7 +29,7 @@ def test_spot_setting_accepts_a_boolean_or_the_word_prefer(files, text, value):
         *((cloud, "fast_network=yes", "has no fast network") for cloud in OTHERS),
     ],
 )
-def test_unusable_setting_is_rejected_with_its_line(files, cloud, keys, problem):
+def test_invalid_capacity_setting_is_rejected_with_its_line_number(files, cloud, keys, problem):
     text = build(files, cloud, keys)
     (message,) = files.problems(text)
     assert message.startswith(f"config:{text.splitlines().index(keys.splitlines()[0]) + 1}:")
@@ -43,7 +43,7 @@ def test_unusable_setting_is_rejected_with_its_line(files, cloud, keys, problem)
         (OTHERS[0], "spot=yes\nfast_network=no\nreservation="),
     ],
 )
-def test_harmless_setting_is_accepted(files, cloud, keys):
+def test_compatible_spot_and_reservation_settings_are_accepted(files, cloud, keys):
     assert files.read(build(files, cloud, keys)).template("slurm").kinds["compute"].count == 2
 
 

@@ -42,7 +42,7 @@ def test_invalid_counts_produce_precise_errors(text: str, expected: list[str], s
     assert message(text) == snapshot(*expected)
 
 
-def test_any_valid_kind_name_is_accepted_without_a_kind_list(snapshot: Snapshot) -> None:
+def test_any_valid_node_kind_name_is_accepted_if_no_known_kinds_are_given(snapshot: Snapshot) -> None:
     assert parse_node_counts("1:gpu") == {"gpu": 1}
     assert message("1:gpu2", None) == snapshot("--nodes", "gpu2")
 

@@ -80,7 +80,7 @@ def test_default_config_has_a_ready_to_use_slurm_template(path: Path) -> None:
     assert (template.cloud.type, template.login.user_key_private) == ("docker", "")
 
 
-def test_default_examples_load_when_uncommented(path: Path) -> None:
+def test_examples_in_the_default_config_load_when_uncommented(path: Path) -> None:
     deploy_default(path)
     text = path.read_text()
     examples = text[text.index("# --- Examples") - 1 :]

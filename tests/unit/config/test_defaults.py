@@ -11,7 +11,7 @@ def warnings(files: SimpleNamespace, text: str, name: str | None = None) -> list
     return [str(warning).replace(f"{files.folder}/", "") for warning in found]
 
 
-def test_defaults_are_not_passed_to_providers_without_a_schema(files: SimpleNamespace) -> None:
+def test_default_section_keys_are_not_passed_to_providers_without_a_schema(files: SimpleNamespace) -> None:
     text = files.good.replace("provider=toy\nregion", "provider=free\nplace")
     text = text.replace("[setup/slurm]", "[setup/slurm]\nprovider=free\nscript=x")
     template = files.read(f"[DEFAULT]\nforeign=x\nstart_timeout=9\n{text}").template("slurm")
@@ -33,7 +33,7 @@ def test_cluster_variables_override_setup_variables_which_override_defaults(file
 
 @pytest.mark.parametrize("default", ["image=old", "image_id=old", "image_id=old\nimage=old"])
 @pytest.mark.parametrize("own", ["image=new", "image_id=new"])
-def test_section_key_overrides_the_default_even_if_one_uses_an_alias(
+def test_section_key_overrides_the_default_section_even_if_either_uses_a_key_alias(
     files: SimpleNamespace, default: str, own: str
 ) -> None:
     text = files.good.replace("image_id=debian-13", own)
@@ -55,7 +55,9 @@ def test_login_section_overrides_default_user_and_userdata(files: SimpleNamespac
     assert set(shown) == {"ubuntu"}
 
 
-def test_node_count_overrides_both_spellings_in_the_default_section(files: SimpleNamespace) -> None:
+def test_cluster_node_count_overrides_legacy_and_current_keys_in_the_default_section(
+    files: SimpleNamespace,
+) -> None:
     template = files.read(f"[DEFAULT]\ncompute_nodes=5\ncompute=5\n{files.good}").template("slurm")
     assert template.kinds["compute"].count == 2
 
@@ -121,7 +123,7 @@ def test_misspelled_storage_section_triggers_a_warning(files: SimpleNamespace, s
         ("$NO_SUCH/x", ["NO_SUCH"]),
     ],
 )
-def test_suspicious_value_triggers_a_warning(
+def test_value_with_an_apparent_comment_or_unset_variable_triggers_a_warning(
     files: SimpleNamespace,
     monkeypatch: pytest.MonkeyPatch,
     value: str,
@@ -187,7 +189,7 @@ def test_ambiguous_comments_and_quotes_are_preserved(files: SimpleNamespace, lin
         ("login=me", "login=$NO_SUCH", ["11: [cluster/slurm] login", "[login/$NO_SUCH]", "me", "NO_SUCH"]),
     ],
 )
-def test_error_includes_the_related_warning(
+def test_warning_about_an_invalid_value_is_merged_into_its_error_message(
     files: SimpleNamespace,
     monkeypatch: pytest.MonkeyPatch,
     old: str,
@@ -215,6 +217,8 @@ def test_error_includes_the_related_warning(
         "global_var_slurm_account=say 'no'",
     ],
 )
-def test_plausible_value_triggers_no_warning(files: SimpleNamespace, line: str) -> None:
+def test_literal_hash_or_dollar_sign_in_a_value_triggers_no_warning(
+    files: SimpleNamespace, line: str
+) -> None:
     text = files.good.replace("flavor=small", line if line.startswith("flavor=") else f"flavor=small\n{line}")
     assert warnings(files, text, "slurm") == []

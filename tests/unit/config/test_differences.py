@@ -80,7 +80,7 @@ def test_cluster_matching_its_template_has_no_differences():
     assert differences(cluster(instances=False), TEMPLATE) == ()
 
 
-def test_equivalent_values_produce_no_differences():
+def test_equal_values_of_different_python_types_produce_no_differences():
     setup = replace(
         SETUP, args={**SETUP.args, "groups": {"frontend": ("slurm_master",), "compute": ["slurm_worker"]}}
     )
@@ -105,7 +105,7 @@ def test_equivalent_values_produce_no_differences():
     ],
     ids=lambda value: getattr(value, "subject", ""),
 )
-def test_safe_changes_are_applied(template, difference):
+def test_edits_to_settings_such_as_ssh_to_and_timeouts_are_marked_as_applied(template, difference):
     assert differences(cluster(), template) == (difference,)
 
 
@@ -136,11 +136,11 @@ def test_min_nodes_change_is_capped_at_the_node_count():
     ],
     ids=lambda value: getattr(value, "subject", ""),
 )
-def test_setup_changes_are_applied_at_the_next_setup(args, difference):
+def test_edits_to_the_setup_section_are_marked_as_pending_until_the_next_setup(args, difference):
     assert differences(cluster(), with_setup(**args)) == (difference,)
 
 
-def test_login_key_changes_are_not_applied():
+def test_changed_ssh_key_paths_are_not_applied_to_an_existing_cluster():
     wanted = replace(TEMPLATE, login=Login(user_key_public="/k.pub", user_key_private="/k"))
     assert differences(cluster(), wanted) == (
         kept("user_key_public", "nothing", "/k.pub"),
@@ -161,12 +161,12 @@ def test_nodes_being_removed_are_excluded_from_the_node_count():
     assert differences(leaving, with_kind(count=1, spec=COMPUTE)) == ()
 
 
-def test_adding_a_kind_to_the_template_suggests_the_resize_command():
+def test_adding_a_node_kind_to_the_template_suggests_the_resize_command():
     wanted = with_kind("login", count=1, spec=replace(COMPUTE, kind="login"))
     assert differences(cluster(), wanted) == (kept("login nodes", "0", "1", "resize", "--add", "1:login"),)
 
 
-def test_removing_a_kind_from_the_template_suggests_the_resize_command():
+def test_removing_a_node_kind_from_the_template_suggests_the_resize_command():
     wanted = replace(TEMPLATE, kinds={"frontend": TEMPLATE.kinds["frontend"]})
     assert differences(cluster(), wanted) == (
         kept("compute nodes", "2", "0", "resize", "--remove", "2:compute"),
@@ -210,7 +210,7 @@ def test_existing_instances_block_node_spec_changes_but_not_other_changes():
     assert [change.fate for change in refine_differences(lost, {"compute"})] == [Disposition.KEPT]
 
 
-def test_mixed_specs_within_a_kind_are_reported():
+def test_nodes_of_one_kind_with_different_flavors_are_each_compared_with_the_template():
     nodes = cluster().nodes
     big = replace(nodes[2], spec=replace(COMPUTE, flavor="4cpu-8ram"))
     mixed = cluster(nodes=(*nodes[:2], big))
@@ -226,12 +226,12 @@ def test_zone_chosen_for_volumes_is_not_reported_as_a_template_change():
     assert differences(cluster(nodes=nodes), TEMPLATE) == ()
 
 
-def test_nodes_with_unknown_specs_are_not_compared():
+def test_nodes_without_a_recorded_image_or_flavor_produce_no_differences():
     nodes = tuple(replace(node, spec=replace(node.spec, image_id="", flavor="")) for node in cluster().nodes)
     assert differences(cluster(nodes=nodes), TEMPLATE) == ()
 
 
-def test_secrets_are_not_shown():
+def test_old_and_new_values_of_a_changed_secret_are_masked():
     def with_secrets(text):
         return replace(CLOUD, args={"password": text, "ticket": text})
 
@@ -273,7 +273,7 @@ PACKAGES = "python,numpy,scipy,pandas,matplotlib,dask,distributed,snakemake,pip"
         ),
     ],
 )
-def test_long_values_are_shortened_around_their_changes(wanted, before, after):
+def test_long_values_are_shortened_to_the_part_that_changed(wanted, before, after):
     found = compare_variables({"compute": {"names": PACKAGES}}, {"compute": {"names": wanted}})
     assert found == [("compute_var_names", before, after)]
 

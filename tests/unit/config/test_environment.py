@@ -257,7 +257,7 @@ def test_compatible_ec2_keys_are_accepted(files: SimpleNamespace, cloud: str, no
     assert files.read(configuration(files.good, "ec2_boto", cloud, node)).problems() == []
 
 
-def test_key_combinations_are_checked_per_node_kind(files: SimpleNamespace) -> None:
+def test_vpc_setting_requires_network_ids_for_every_node_kind(files: SimpleNamespace) -> None:
     text = configuration(files.good, "ec2_boto", "vpc=mine")
     own = "[cluster/slurm/compute]\nnetwork_ids=a\n"
     assert len(files.problems(text + own)) == 1

@@ -45,7 +45,7 @@ def load(tmp_path):
     return load
 
 
-def test_template_needs_no_image_or_flavor(load):
+def test_template_for_existing_hosts_needs_no_image_or_flavor(load):
     assert load().problems() == []
 
 
@@ -84,7 +84,7 @@ def test_ipython_rejects_a_root_login(load):
 
 
 @pytest.mark.usefixtures("load")
-def test_python_api_needs_only_the_private_key(tmp_path):
+def test_public_key_is_found_if_the_python_api_is_given_only_the_private_key(tmp_path):
     cluster = Cluster("lab", cloud_provider=SshProvider(), user_key_private=str(tmp_path / "key"))
     public, _ = check_login(cluster.record.login)
     assert public.path == tmp_path / "key.pub"

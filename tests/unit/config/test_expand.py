@@ -145,7 +145,7 @@ def test_auto_ip_assignment_is_inverted_into_request_floating_ip(
     assert found.text("request_floating_ip") == meant
 
 
-def test_references_can_repeat_but_nesting_depth_is_limited(path: Path) -> None:
+def test_interpolation_limits_nesting_depth_but_not_the_number_of_references(path: Path) -> None:
     chain = "".join(f"k{i}=%(k{i + 1})s%(k{i + 1})s\n" for i in range(9))
     assert section(path, f"[cloud/a]\n{chain}k9=x\n").text("k0") == "x" * 512
     deeper = section(path, f"[cloud/a]\n{chain}k9=%(k10)s\nk10=%(k11)s\nk11=x\n")

@@ -155,7 +155,7 @@ def template(directory: Path, name: str) -> Template:
 
 
 @pytest.mark.parametrize("name", EXAMPLES)
-def test_example_has_the_expected_nodes_and_groups(tmp_path: Path, name: str) -> None:
+def test_legacy_example_has_the_expected_nodes_and_groups(tmp_path: Path, name: str) -> None:
     found = template(tmp_path, name)
     groups = found.setup.args["groups"]
     assert isinstance(groups, dict)
@@ -165,7 +165,9 @@ def test_example_has_the_expected_nodes_and_groups(tmp_path: Path, name: str) ->
 
 
 @pytest.mark.parametrize("name", EXAMPLES)
-def test_example_is_valid_and_warns_about_unsupported_groups(tmp_path: Path, name: str) -> None:
+def test_legacy_example_loads_with_warnings_for_its_unsupported_ansible_groups(
+    tmp_path: Path, name: str
+) -> None:
     read = configuration(tmp_path, SHARED + EXAMPLES[name].text)
     groups = {group for _, names in EXAMPLES[name].nodes.values() for group in names.split(",")}
     unsupported = {
@@ -226,7 +228,7 @@ def test_nodes_inherit_the_cluster_settings(tmp_path: Path) -> None:
     assert specs[1].image_userdata == ""
 
 
-def test_kind_section_applies_only_to_its_kind(tmp_path: Path) -> None:
+def test_node_kind_section_applies_only_to_its_kind(tmp_path: Path) -> None:
     kinds = template(tmp_path, "kind section").kinds
     assert {kind: nodes.spec.flavor for kind, nodes in kinds.items()} == {
         "head": "lab.storage",
@@ -234,7 +236,7 @@ def test_kind_section_applies_only_to_its_kind(tmp_path: Path) -> None:
     }
 
 
-def test_kind_variable_applies_only_to_its_kind(tmp_path: Path) -> None:
+def test_node_kind_variable_applies_only_to_its_kind(tmp_path: Path) -> None:
     text = SHARED + Example(SLURM, setup="work_var_slurm_maxarraysize=50\n").text
     args = configuration(tmp_path, text).template("lab").setup.args
     assert args["environment_vars"] == {"head": {}, "work": {"slurm_maxarraysize": "50"}}
@@ -260,7 +262,7 @@ def test_template_name_may_contain_a_plus_sign(tmp_path: Path) -> None:
     ],
     ids=["missing login", "misspelled count", "ellipsis"],
 )
-def test_mistake_is_reported_with_its_line(
+def test_error_in_a_legacy_config_is_reported_with_its_line_number(
     tmp_path: Path,
     example: str,
     original: str,

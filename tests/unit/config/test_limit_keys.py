@@ -65,7 +65,7 @@ def test_invalid_value_gives_one_error(files, line):
 
 
 @pytest.mark.parametrize("value", [-1, 0])
-def test_maximum_below_one_reports_the_valid_range(files, value):
+def test_nodes_max_below_one_is_rejected_with_the_valid_range(files, value):
     (problem,) = files.problems(f"{files.good}compute_nodes_max={value}")
     assert "1 or more" in problem
 
@@ -83,17 +83,17 @@ def test_misspelled_key_is_an_error(files, line):
         "[cluster/slurm/compute]\nlifetime=1h",
     ],
 )
-def test_likely_mistake_gives_one_warning(files, lines):
+def test_ineffective_limit_setting_gives_one_warning(files, lines):
     (warning,) = files.read(files.good + lines).warnings("slurm")
     assert lines.split()[-1].startswith(f"{warning.key}=")
 
 
 @pytest.mark.parametrize(("text", "seconds"), [("90s", 90), ("1.5h", 5400), ("1d 2h", 93600), ("0s", 0)])
-def test_duration_round_trip(text, seconds):
+def test_duration_is_unchanged_after_formatting_and_parsing(text, seconds):
     assert parse_duration(text) == parse_duration(format_duration(seconds)) == seconds
 
 
-def test_overridden_node_count_is_the_minimum_until_the_template_changes(files):
+def test_node_count_override_is_the_autoscaling_minimum_until_the_template_count_changes(files):
     template = files.read(files.good + KEYS).template("slurm")
     record = template.with_counts({"compute": 4}).to_record()
     assert template.merge_elastic(record)["compute"].floor == 4
@@ -105,13 +105,13 @@ def test_overridden_node_count_is_the_minimum_until_the_template_changes(files):
 
 
 @pytest.mark.parametrize("line", KEYS.split())
-def test_edited_limit_is_reported_as_a_difference(files, line):
+def test_limit_edited_in_the_template_is_reported_as_differing_from_the_cluster(files, line):
     record = files.read(files.good + KEYS).template("slurm").to_record()
     edited = files.read(files.good + KEYS.replace(line, line.replace("=", "=1"))).template("slurm")
     assert {edit.subject.split()[0] for edit in differences(record, edited)} == {line.partition("=")[0]}
 
 
-def test_export_redacts_userdata_of_an_empty_node_kind(files):
+def test_export_redacts_userdata_of_a_node_kind_with_zero_nodes(files):
     text = f"{files.good}{KEYS}{OVERRIDES}image_userdata=export TOKEN=s3cret"
     record = files.read(text).template("slurm").with_counts({"compute": 0}).to_record()
     assert "s3cret" not in json.dumps(encode(redact_record(record, (), {})[0]))

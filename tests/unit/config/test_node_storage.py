@@ -68,7 +68,7 @@ def test_node_kind_may_be_called_scratch(files):
     assert (template.kinds["scratch"].count, template.node_storage) == (2, {})
 
 
-def test_bucket_key_is_given_only_to_kinds_that_need_it(files, key_file):
+def test_bucket_credentials_are_given_only_to_node_kinds_with_private_buckets(files, key_file):
     key_file.write_text(json.dumps(ACCOUNT))
     storage = files.read(f"{files.good}{KEYS}buckets=gs:open:/open:public\n").template("slurm").node_storage
     assert storage["frontend"].key == BucketKey(service="gs", id="data@lab.example", secret=PRIVATE_KEY)
@@ -98,7 +98,7 @@ def test_bucket_key_is_given_only_to_kinds_that_need_it(files, key_file):
         ("buckets=s3:a:/a\nbucket_key_file=missing", "bucket_key_file", "not found"),
     ],
 )
-def test_bad_value_is_reported_once_with_its_line(files, lines, key, value):
+def test_bad_value_is_reported_once_with_its_line_number(files, lines, key, value):
     (problem,) = [line for line in files.problems(f"{files.good}{lines}\n") if line.startswith("config:")]
     assert key in problem
     assert value in problem
@@ -117,7 +117,7 @@ def test_bad_value_is_reported_once_with_its_line(files, lines, key, value):
     ],
     ids=["bare", "profiles", "session", "template", "truncated", "user"],
 )
-def test_bad_key_file_is_rejected_without_quoting_it(files, key_file, text, reason):
+def test_invalid_bucket_key_file_is_rejected_without_showing_its_contents(files, key_file, text, reason):
     key_file.write_text(text)
     message = "\n".join(files.problems(files.good + KEYS))
     assert (reason in message, "bucket.key" in message, SECRET in message) == (True, True, False)
@@ -128,13 +128,13 @@ def test_cloud_credentials_are_rejected_as_a_bucket_key(files):
     assert "credentials of [cloud/here]" in "\n".join(files.problems(text))
 
 
-def test_custom_main_playbook_is_rejected(files):
+def test_scratch_setting_is_rejected_with_a_custom_main_playbook(files):
     (files.folder / "site.yml").write_text("- hosts: all\n  tasks: []\n")
     text = files.good.replace("[cluster/", "playbook_path=site.yml\n[cluster/") + "scratch=/scratch\n"
     assert "requires the bundled playbook" in "\n".join(files.problems(text))
 
 
-def test_storage_changes_are_reported_without_revealing_the_key(files, key_file):
+def test_storage_changes_are_reported_without_revealing_the_bucket_secret(files, key_file):
     record = files.read(files.good + KEYS).template("slurm").to_record()
     key_file.write_text(S3_KEY.replace(SECRET, SECRET * 2))
     changes = differences(
@@ -155,7 +155,7 @@ def test_removing_storage_keys_from_the_template_clears_them_in_the_record(files
     assert differences(merged, template) == ()
 
 
-def test_bucket_key_is_absent_from_redacted_record_and_repr(files):
+def test_bucket_secret_is_absent_from_the_redacted_cluster_record_and_from_repr(files):
     record = files.read(files.good + KEYS).template("slurm").to_record()
     redacted, removed = redact_record(record, (), {})
     assert "compute.bucket_key_file" in removed

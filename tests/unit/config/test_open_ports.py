@@ -52,7 +52,7 @@ def test_ports_are_stored_per_node_kind(files):
     assert rebuilt.open_ports == record.open_ports
 
 
-def test_empty_value_overrides_cluster_wide_ports(files):
+def test_empty_open_ports_for_a_node_kind_overrides_the_cluster_wide_list(files):
     template = files.read(build("open_ports=", cluster="open_ports=9100")).template("slurm")
     assert template.open_ports.kinds == {"compute": ("9100/tcp",)}
 
@@ -73,7 +73,7 @@ def test_ports_are_not_inherited_from_the_default_section(files):
     ],
     ids=lambda value: "" if "\n" in value else value,
 )
-def test_invalid_value_is_reported_once_with_its_line(files, text, reason):
+def test_invalid_value_is_reported_once_with_its_line_number(files, text, reason):
     line = next(number for number, line in enumerate(text.splitlines(), 1) if line.startswith("open_ports"))
     (problem,) = (message for message in files.problems(text) if "open_ports" in message)
     assert f"config:{line}:" in problem
@@ -92,6 +92,6 @@ def test_invalid_value_is_reported_once_with_its_line(files, text, reason):
         ({"cluster": "open_ports=80", "setup": "global_var_common_firewall=no"}, ""),
     ],
 )
-def test_allowed_ports_depend_on_the_roles(files, settings, reason):
+def test_open_ports_are_accepted_or_rejected_depending_on_the_installed_software(files, settings, reason):
     problems = [problem.message for problem in find_problems(files.read(build(**settings)), "slurm")]
     assert [reason in problem for problem in problems if "open_ports" in problem] == [True] * bool(reason)

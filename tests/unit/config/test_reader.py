@@ -36,7 +36,7 @@ def test_keys_are_case_sensitive(path: Path) -> None:
     assert values(read(path, "[a]\nKey=1\nkey=2\n"), "a") == {"Key": "1", "key": "2"}
 
 
-def test_later_duplicates_override_but_keep_the_original_order(path: Path) -> None:
+def test_repeated_key_takes_its_last_value_but_keeps_its_first_position(path: Path) -> None:
     document = read(path, "[a]\nx=1\ny=1\nx=2\n[b]\n[a]\ny=3\n")
     assert list(document.sections) == ["a", "b"]
     assert list(values(document, "a").items()) == [("x", "2"), ("y", "3")]

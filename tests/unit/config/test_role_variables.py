@@ -14,7 +14,7 @@ def find_errors(files, name, value):
 
 
 @pytest.mark.parametrize("name", STRUCTURED)
-def test_every_structured_variable_is_validated(files, name):
+def test_every_list_or_dict_variable_rejects_malformed_contents(files, name):
     value = "[[{a: 1}]]" if known_variables()[name]["type"] == "list" else "{a: [[{a: 1}]]}"
     assert find_errors(files, name, value), "add a validator to setup/contents.py"
 
@@ -74,12 +74,12 @@ def test_invalid_entry_is_rejected_without_showing_secrets(files, name, value):
         ("slurm_partitions", "{main: null, short: {Nodes: [compute], MaxTime: 30}}"),
     ],
 )
-def test_valid_entry_is_accepted(files, name, value):
+def test_valid_entry_in_a_role_variable_is_accepted(files, name, value):
     assert find_errors(files, name, value) == []
 
 
 @pytest.mark.parametrize(("value", "lines"), [("a,b", [17]), ("'a,b,c'", []), ("[a,b,c], B: null", [])])
-def test_unquoted_comma_in_a_setting_is_a_warning(files, value, lines):
+def test_unquoted_comma_in_a_slurm_conf_value_triggers_a_warning(files, value, lines):
     warnings = files.read(f"{files.good}global_var_slurm_conf={{A: {value}}}\n").warnings()
     assert [warning.at.line for warning in warnings] == lines
 
@@ -92,7 +92,7 @@ def test_unquoted_comma_in_a_setting_is_a_warning(files, value, lines):
         ("{type: dict, options: {one: {type: int}}}", "{one: 1}", "{two: 1}"),
     ],
 )
-def test_custom_variable_follows_its_argument_spec(files, spec, valid, invalid):
+def test_custom_role_variable_is_validated_against_its_argument_spec(files, spec, valid, invalid):
     meta = files.folder / "roles/mine/meta"
     meta.mkdir(parents=True)
     (meta / "argument_specs.yml").write_text(f"argument_specs:\n main:\n  options:\n   mine_x: {spec}\n")
@@ -103,7 +103,7 @@ def test_custom_variable_follows_its_argument_spec(files, spec, valid, invalid):
 @pytest.mark.parametrize(
     "line", ["global_var_common_admins=ann", "compute_var_common_groups={a: {gid: 3000}}"]
 )
-def test_privileges_are_not_inherited_from_the_default_section(files, line):
+def test_admins_and_unix_groups_are_not_inherited_from_the_default_section(files, line):
     configuration = files.read(f"[DEFAULT]\n{line}\nglobal_var_common_users={{ann: 2001}}\n{files.good}")
     template = configuration.template("slurm")
     assert [*template.setup.args["environment_vars"]["compute"]] == ["common_users"]

@@ -64,7 +64,7 @@ def test_every_setting_is_shown_with_its_origin(explain_settings, files):
     }
 
 
-def test_per_kind_value_is_attributed_to_the_kind_section(explain_settings, files):
+def test_per_node_kind_value_is_attributed_to_the_kind_section(explain_settings, files):
     text = f"{files.good}[cluster/slurm/compute]\nflavor=big\nboot_disk_size=20\n"
     compute = explain_settings(text)["cluster/slurm/compute"]
     assert compute["flavor"] == ("big", "config:18")
@@ -97,7 +97,7 @@ def test_origin_lists_referenced_environment_variables(explain_settings, files, 
     assert cloud["project_name"] == ("none", "config:5")
 
 
-def test_legacy_key_is_shown_with_both_names(explain_settings, files):
+def test_legacy_key_is_shown_with_its_old_and_current_names(explain_settings, files):
     text = files.good.replace("setup=slurm\n", "setup_provider=slurm\n").replace(
         "compute_nodes=2", "compute=2"
     )
@@ -109,7 +109,7 @@ def test_legacy_key_is_shown_with_both_names(explain_settings, files):
     assert found["cloud/here"]["request_floating_ip"] == ("yes", "config:5 auto_ip_assignment")
 
 
-def test_effective_variables_are_shown_per_kind(explain_settings, files):
+def test_effective_variables_are_shown_per_node_kind(explain_settings, files):
     text = files.good.replace(
         "[cluster/slurm]\n", "global_var_size=1\ncompute_var_size=2\n[cluster/slurm]\nglobal_var_size=3\n"
     )
@@ -172,13 +172,13 @@ def test_key_that_references_a_secret_is_also_secret(files):
     assert "image_id" not in names
 
 
-def test_explain_rejects_an_invalid_template(files, snapshot: Snapshot):
+def test_showing_the_settings_of_an_invalid_template_raises_configuration_error(files, snapshot: Snapshot):
     configuration = files.read(files.good.replace("flavor=small", "flavour=small"))
     with snapshot.raises(ConfigurationError, "[cluster/slurm]", "flavour"):
         configuration.explain("slurm")
 
 
-def test_explain_rejects_an_unknown_template(files, snapshot: Snapshot):
+def test_showing_the_settings_of_an_unknown_template_raises_template_not_found(files, snapshot: Snapshot):
     with snapshot.raises(TemplateNotFound, "slurn"):
         files.read(files.good).explain("slurn")
 

@@ -189,7 +189,7 @@ def test_each_mistake_produces_one_error_with_a_location(
         ),
     ],
 )
-def test_ineffective_key_triggers_a_warning(
+def test_key_that_has_no_effect_triggers_a_warning(
     files: SimpleNamespace, old: str, new: str, where: str, message: list[str], snapshot: Snapshot
 ) -> None:
     [warning] = files.read(files.good.replace(old, new, 1)).template("slurm").warnings
@@ -265,7 +265,7 @@ def test_nonexistent_proxy_command_is_an_error(
         "cd /; ssh -W %h:%p gate",
     ],
 )
-def test_plausible_proxy_command_is_accepted(files: SimpleNamespace, command: str) -> None:
+def test_well_formed_proxy_command_is_accepted(files: SimpleNamespace, command: str) -> None:
     template = files.read(f"{files.good}\nssh_proxy_command={command}\n").template("slurm")
     assert template.login.proxy_command == command
 
@@ -283,7 +283,7 @@ def test_missing_key_file_is_reported(files: SimpleNamespace, snapshot: Snapshot
 
 
 @pytest.mark.parametrize("kind", ["gpu2", "big_mem", "very_big_mem", "big_nodes", "my_groups", "-x", "a.b"])
-def test_invalid_kind_name_is_reported_without_cascading_errors(
+def test_invalid_node_kind_name_is_reported_without_cascading_errors(
     files: SimpleNamespace, kind: str, snapshot: Snapshot
 ) -> None:
     text = f"{files.good}{kind}_var_slurm_features=1\n[cluster/slurm/compute]\nflavor=big\n".replace(
@@ -298,7 +298,7 @@ def test_invalid_kind_name_is_reported_without_cascading_errors(
 @pytest.mark.parametrize(
     "kind", ["groups", "nodes", "min", "var", "my-nodes", "x-groups", "nodes-min", "a--b"]
 )
-def test_kind_name_may_contain_words_used_in_config_keys(files: SimpleNamespace, kind: str) -> None:
+def test_node_kind_name_may_contain_words_used_in_config_keys(files: SimpleNamespace, kind: str) -> None:
     text = f"{files.good}{kind}_nodes_min=1\n{kind}_var_slurm_features=1\n".replace("compute", kind)
     template = files.read(text).template("slurm")
     assert (template.kinds[kind].count, template.kinds[kind].min_count) == (2, 1)
@@ -306,14 +306,16 @@ def test_kind_name_may_contain_words_used_in_config_keys(files: SimpleNamespace,
     assert template.warnings == ()
 
 
-def test_kind_names_differing_only_in_case_are_rejected(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_node_kind_names_differing_only_in_case_are_rejected(
+    files: SimpleNamespace, snapshot: Snapshot
+) -> None:
     text = files.good.replace("[cluster", "Compute_groups=slurm_worker\n[cluster", 1) + "Compute_nodes=1\n"
     assert files.problems(text) == [
         snapshot("config:18: [cluster/slurm] Compute_nodes", "Compute", "compute")
     ]
 
 
-def test_missing_key_is_reported_only_for_kinds_that_lack_it(
+def test_missing_key_is_reported_only_for_node_kinds_that_lack_it(
     files: SimpleNamespace, snapshot: Snapshot
 ) -> None:
     text = files.good.replace("flavor=small\n", "") + "[cluster/slurm/frontend]\nflavor=small\n"
@@ -334,7 +336,7 @@ def test_unknown_template_suggests_the_closest_match(files: SimpleNamespace, sna
     assert caught.value.hint == "Templates: slurm."
 
 
-def test_malformed_template_header_is_reported_with_its_line(
+def test_malformed_template_header_is_reported_with_its_line_number(
     files: SimpleNamespace, snapshot: Snapshot
 ) -> None:
     with pytest.raises(TemplateNotFound) as caught:

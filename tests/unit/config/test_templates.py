@@ -42,7 +42,7 @@ def test_template_includes_settings_from_all_its_sections(files: SimpleNamespace
     )
 
 
-def test_template_keeps_the_order_of_its_kinds(files: SimpleNamespace) -> None:
+def test_template_keeps_the_order_of_its_node_kinds(files: SimpleNamespace) -> None:
     text = files.good.replace("frontend_nodes=1\ncompute_nodes=2", "compute_nodes=2\nfrontend_nodes=1")
     assert list(files.read(text).template("slurm").kinds) == ["compute", "frontend"]
 
@@ -77,7 +77,7 @@ def test_key_file_paths_expand_the_home_directory(
     assert login.user_key_public == str(files.folder / "key.pub")
 
 
-def test_kind_section_overrides_the_cluster_section(files: SimpleNamespace) -> None:
+def test_node_kind_section_overrides_the_cluster_section(files: SimpleNamespace) -> None:
     more = (
         "security_group=lab\nnetwork_ids=a, b\n[cluster/slurm/frontend]\nflavor=big\nimage_user=root\n"
         "boot_disk_size=50\nimage=debian-12\nimage_userdata=date +%s > /started\n"
@@ -111,7 +111,7 @@ def test_login_userdata_applies_unless_the_cluster_overrides_it(files: SimpleNam
     assert userdata == ["touch /a", ""]
 
 
-def test_variable_precedence_is_per_kind_then_cluster_then_setup_section(
+def test_variable_precedence_is_per_node_kind_then_cluster_then_setup_section(
     files: SimpleNamespace,
 ) -> None:
     setup = "[setup/slurm]\nglobal_var_a=1\nglobal_var_b=1\ncompute_var_b=2\ncompute_var_c_var_d=2\n"
@@ -141,7 +141,7 @@ def test_setup_provider_without_a_schema_receives_strings(files: SimpleNamespace
     assert setup.args.keys() == {"groups", "environment_vars", "sudo", "sudo_user", "speed"}
 
 
-def test_legacy_key_names_and_bare_counts_are_supported(files: SimpleNamespace) -> None:
+def test_legacy_key_names_and_counts_without_the_nodes_suffix_are_supported(files: SimpleNamespace) -> None:
     text = files.good.replace("setup=slurm", "setup_provider=slurm\nfrontend_class=frontend")
     text = (
         text.replace("image_id", "image")
@@ -219,14 +219,16 @@ def test_template_node_counts_can_be_overridden(files: SimpleNamespace, snapshot
 
 
 @pytest.mark.parametrize("kind", ["login", "cloud", "setup", "flavor"])
-def test_kind_can_share_its_name_with_a_key(files: SimpleNamespace, kind: str) -> None:
+def test_node_kind_may_have_the_same_name_as_a_config_key(files: SimpleNamespace, kind: str) -> None:
     text = files.good.replace("[setup/slurm]", f"[setup/slurm]\n{kind}_groups=slurm_submit")
     template = files.read(f"{text}{kind}_nodes=1\nssh_to={kind}\n").template("slurm")
     assert counts(template) == {"frontend": 1, "compute": 2, kind: 1}
     assert (template.ssh_to, template.cloud.section) == (kind, "here")
 
 
-def test_ssh_to_matches_lowercase_hostname_of_a_capitalized_kind(files: SimpleNamespace) -> None:
+def test_ssh_to_setting_accepts_a_lowercase_node_name_for_a_capitalized_node_kind(
+    files: SimpleNamespace,
+) -> None:
     text = files.good.replace("compute_", "Compute_") + "ssh_to=compute002\n"
     assert files.read(text).template("slurm").ssh_to == "compute002"
 
@@ -301,7 +303,9 @@ def test_valid_configuration_has_no_problems(files: SimpleNamespace) -> None:
     assert files.read(files.good).problems() == []
 
 
-def test_unused_setup_section_is_checked(files: SimpleNamespace, snapshot: Snapshot) -> None:
+def test_errors_are_reported_in_a_setup_section_that_no_template_uses(
+    files: SimpleNamespace, snapshot: Snapshot
+) -> None:
     text = files.good + "[setup/other]\nfrontend_groups=a\nfronted_var_slurm_mpi=1\nplaybok_path=x\n"
     assert [str(problem).replace(f"{files.folder}/", "") for problem in files.read(text).problems()] == [
         snapshot("config:19: [setup/other] fronted_var_slurm_mpi", "fronted", "[setup/other]", "frontend"),
@@ -309,7 +313,7 @@ def test_unused_setup_section_is_checked(files: SimpleNamespace, snapshot: Snaps
     ]
 
 
-def test_storage_section_is_read(
+def test_storage_section_sets_the_storage_path_and_type(
     files: SimpleNamespace, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.setenv("HOME", "/home/me")

@@ -69,7 +69,7 @@ def test_timeout_that_overflows_a_socket_is_rejected(files):
     assert problem.key == "ssh_probe_timeout"
 
 
-def test_both_dictionary_formats_create_the_same_cluster(tmp_path):
+def test_both_config_dictionary_formats_create_the_same_cluster(tmp_path):
     login = {"name": "me", "image_user": "debian"}
     node = {"num": 2, "min_num": 1, "flavor": "1cpu-1ram", "image_id": "debian-13", "login": login}
     template = {
@@ -95,7 +95,7 @@ def test_hidden_role_is_skipped(files):
     assert find_problems(files, cache=SETUP) == []
 
 
-def test_editor_files_do_not_invalidate_baked_images(tmp_path):
+def test_editor_swap_files_do_not_invalidate_baked_images(tmp_path):
     roles = shutil.copytree(ROLES, tmp_path / "roles")
     settings = Settings(groups={"a": ("memcached",)}, ansible={"ansible_roles_path": str(roles)})
     digest = image_digest(settings, "a")
@@ -119,7 +119,7 @@ def test_volume_error_identifies_the_invalid_field(files, text, field):
     assert f"'{field}'" in message
 
 
-def test_check_lists_templates_with_unsupported_groups(tmp_path):
+def test_config_check_command_lists_templates_with_unsupported_groups(tmp_path):
     with create_world("fake", tmp_path) as world:
         world.config["setup/test"]["gpu_groups"] = "slurm_worker,samba"
         world.config["cluster/b"]["gpu_nodes"] = 1

@@ -29,7 +29,7 @@ def test_image_is_unusable_if_any_field_other_than_packages_differs(change, pack
     assert wanted.count_missing(replace(wanted, **change).key) is None
 
 
-def test_long_package_list_fits_in_a_tag_and_is_compared_exactly():
+def test_image_key_for_2000_packages_fits_in_a_tag_and_matches_only_the_same_list():
     names = [f"package{number}" for number in range(2000)]  # enough to set every bit of the filter
     key = replace(with_packages(names), cached=True).key
     assert len(key) <= 255
@@ -37,11 +37,11 @@ def test_long_package_list_fits_in_a_tag_and_is_compared_exactly():
     assert replace(with_packages(names[1:]), cached=True).count_missing(key) is None
 
 
-def test_missing_packages_are_counted_even_in_a_long_package_list():
+def test_packages_missing_from_an_image_are_counted_even_for_a_long_package_list():
     names = [f"package{number}" for number in range(70)]
     assert with_packages(names).count_missing(with_packages(names[:50]).key) == 20
 
 
 @pytest.mark.parametrize("key", ["", "0" * 64, "f" * 64, "a.b.-1", "not a key"])
-def test_legacy_and_invalid_keys_never_match(key):
+def test_image_with_a_legacy_or_invalid_key_is_never_reused(key):
     assert with_packages("ab").count_missing(key) is None

@@ -34,20 +34,20 @@ def pack(*jobs, bins=(), pools=(GPU, LARGE, SMALL), **fixed):
         ([{"memory_mb": 99000}, {"memory_mb": 9000}], {"large": 1}, 1),
     ],
 )
-def test_smallest_node_kind_that_fits_is_scaled_up(jobs, added, waiting):
+def test_autoscaler_adds_nodes_of_the_smallest_kind_that_fits_the_jobs(jobs, added, waiting):
     packer = pack(*jobs)
     assert packer.added == added
     assert sum(jobs.count for jobs in packer.waiting) == waiting
 
 
 @pytest.mark.parametrize(("exclusive", "reserved"), [(False, {"busy"}), (True, {"idle"})])
-def test_free_capacity_is_used_first(exclusive, reserved):
+def test_autoscaler_places_jobs_on_existing_nodes_before_adding_nodes(exclusive, reserved):
     bins = [Bin("small", Size(cpus=1), "busy", empty=False), Bin("small", SMALL.size, "idle")]
     packer = pack({"exclusive": exclusive}, bins=bins)
     assert (packer.reserved, packer.added) == (reserved, {})
 
 
-def test_jobs_wait_for_a_sold_out_node_kind_only_if_other_kinds_are_full():
+def test_jobs_wait_for_an_out_of_capacity_node_kind_only_if_other_kinds_are_at_maximum():
     packer = pack({"count": 18}, pools=[replace(SMALL, blocked="sold out"), LARGE])
     assert packer.added == {"large": 2}
     assert [(jobs.count, jobs.reason) for jobs in packer.waiting] == [(2, "sold out")]
@@ -63,5 +63,5 @@ def test_multi_node_job_reserves_idle_nodes_unless_it_can_never_run(width, reser
     assert (packer.reserved, packer.added) == (reserved, {})
 
 
-def test_static_workers_reduce_the_nodes_added_for_a_multi_node_job():
+def test_autoscaler_adds_fewer_nodes_for_a_multi_node_job_if_static_workers_exist():
     assert pack({"nodes": 4}, pools=[SMALL], static=1).added == {"small": 3}

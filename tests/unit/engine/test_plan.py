@@ -37,7 +37,7 @@ def names(plan):
     return [batch.names for batch in plan.create]
 
 
-def test_plan_creates_one_batch_per_kind_for_a_new_cluster():
+def test_plan_creates_one_batch_per_node_kind_for_a_new_cluster():
     plan = plan_start(cluster(planned("f1", FRONTEND), planned("c1"), planned("c2")), [])
     assert names(plan) == [("f1",), ("c1", "c2")]
 
@@ -49,7 +49,7 @@ def test_plan_keeps_running_instances_and_recreates_missing_ones():
     assert names(plan) == [("c2",)]
 
 
-def test_plan_finds_instances_by_name_after_a_lost_response():
+def test_plan_matches_an_instance_by_node_name_if_its_id_was_never_recorded():
     node = planned("c2", state=NodeState.CREATING, batch="b")
     plan = plan_start(cluster(planned("c1"), node), [make_instance(7, node="c2", batch="b")])
     assert plan.present["c2"].id == "i-7"
@@ -95,21 +95,21 @@ def test_plan_ignores_terminated_instances():
     assert plan.unmatched == ()
 
 
-def test_plan_uses_the_new_spec_for_kinds_without_instances():
+def test_plan_uses_the_new_flavor_for_a_node_kind_without_instances():
     wanted = {"compute": replace(COMPUTE, flavor="2cpu-2ram")}
     nodes = planned("f1", FRONTEND, instance_id="i-1"), planned("c1"), planned("c2", batch="b")
     plan = plan_start(cluster(*nodes), [make_instance(1)], wanted)
     assert [(batch.names, batch.spec.flavor) for batch in plan.create] == [(("c1", "c2"), "2cpu-2ram")]
 
 
-def test_plan_keeps_the_old_spec_for_kinds_with_instances():
+def test_plan_keeps_the_old_flavor_for_a_node_kind_that_has_instances():
     wanted = {"compute": replace(COMPUTE, flavor="2cpu-2ram")}
     found = planned("c1", batch="b")  # known by its tags only
     plan = plan_start(cluster(found, planned("c2")), [make_instance(1, node="c1", batch="b")], wanted)
     assert [batch.spec for batch in plan.create] == [COMPUTE]
 
 
-def test_plan_lists_unmatched_instances_without_discarding_them():
+def test_plan_lists_but_does_not_destroy_instances_that_match_no_node():
     plan = plan_start(
         cluster(planned("c1", instance_id="i-1")), [make_instance(1), make_instance(5, node="c9")]
     )

@@ -102,7 +102,7 @@ def test_calls_are_recorded_with_duration_and_outcome(path, clock, record):
     ]
 
 
-def test_call_outside_a_recording_runs_normally():
+def test_traced_call_propagates_its_exception_when_no_trace_is_being_recorded():
     with pytest.raises(ValueError, match="no"), trace.call("make container"):
         fail("no")
 
@@ -119,7 +119,7 @@ def test_calls_in_nested_thread_pools_are_recorded(path, record):
     assert [one.verb for one in timeline.read(str(path)).calls] == ["look"] * 20
 
 
-def test_concurrent_recordings_are_isolated(tmp_path):
+def test_concurrent_traces_record_only_their_own_calls(tmp_path):
     barrier = threading.Barrier(2, timeout=10)
 
     def work(name):
@@ -136,7 +136,7 @@ def test_concurrent_recordings_are_isolated(tmp_path):
     ]
 
 
-def test_task_steps_use_event_timestamps(path, clock, record):
+def test_setup_tasks_are_timed_by_their_event_timestamps(path, clock, record):
     with record():
         tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
@@ -158,7 +158,7 @@ def test_task_steps_use_event_timestamps(path, clock, record):
     assert "secret" not in path.read_text()
 
 
-def test_task_steps_without_timestamps_use_arrival_time(path, clock, record):
+def test_setup_tasks_without_timestamps_are_timed_by_event_arrival(path, clock, record):
     with record():
         tell = trace.wrap_listener(ignore)
         begin(tell, Phase.SETUP)
@@ -199,7 +199,7 @@ def test_fatal_error_is_recorded_by_class_name_only(path, record):
     assert "secret" not in path.read_text()
 
 
-def test_nested_recording_is_merged_into_the_outer_trace(path, tmp_path, record):
+def test_nested_trace_is_merged_into_the_outer_trace(path, tmp_path, record):
     with record("remove"):
         begin(trace.wrap_listener(ignore))
         with trace.recording(str(tmp_path / "other"), "pause"):

@@ -41,7 +41,7 @@ def test_cluster_can_be_stored_loaded_and_deleted(clusters, tmp_path):
         clusters.get("slurm")
 
 
-def test_owner_id_is_determined_by_the_database(clusters, tmp_path):
+def test_owner_id_is_the_same_only_for_repositories_that_share_a_database(clusters, tmp_path):
     assert SqlRepository(f"sqlite:///{tmp_path}/clusters.db").owner == clusters.owner
     assert SqlRepository(f"sqlite:///{tmp_path}/others.db").owner != clusters.owner
 

@@ -44,13 +44,13 @@ def test_cluster_round_trips_through_a_third_party_repository(table):
         table.get("slurm")
 
 
-def test_example_database_is_private_even_in_a_public_directory(table, tmp_path):
+def test_example_repository_keeps_its_database_private_in_a_world_readable_directory(table, tmp_path):
     (tmp_path / "table").mkdir(mode=0o755)
     store(table)
     assert (tmp_path / "table" / "clusters.db").stat().st_mode & 0o077 == 0
 
 
-def test_engine_stores_and_deletes_through_the_four_required_methods(table):
+def test_repository_with_only_the_required_methods_can_save_and_delete_clusters(table):
     record = store(table).record
     changed = record.with_nodes(replace(record.nodes[0], instance_id="i-1"))
     table.store.journal(changed, ["compute001"])

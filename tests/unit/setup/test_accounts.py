@@ -48,7 +48,7 @@ def check(other_kind=None, **variables):
         ("common_groups", "{lab: [alice]}", "expected {gid"),
     ],
 )
-def test_conflict_is_reported_once(name, value, problem):
+def test_conflicting_user_or_group_settings_produce_one_error(name, value, problem):
     [message] = check(**{name: value})
     assert problem in message
 
@@ -58,7 +58,7 @@ def test_group_gid_must_match_across_node_kinds():
     assert "3000 and 3001" in message
 
 
-def test_group_members_may_be_the_login_user_expressions_or_restored_users():
+def test_group_members_may_include_the_login_user_a_jinja_expression_or_a_restored_user():
     groups = "{lab: {gid: '{{ n }}', members: [debian, gone, '{{ x }}']}, b: '{{ b }}', c: {gid: 1}}"
     assert check(common_users="{gone: 2003, x: null}", common_groups=groups, common_admins="x") == []
 

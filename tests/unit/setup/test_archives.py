@@ -47,7 +47,7 @@ def test_archive_with_a_checksum_mismatch_is_rejected(tmp_path: Path) -> None:
     assert all(value in error for value in (str(archive), "hadoop_checksum", checksum))
 
 
-def test_more_replicas_than_workers_are_rejected() -> None:
+def test_hadoop_replication_above_the_datanode_count_is_rejected() -> None:
     system = catalog().groups["hadoop_namenode"]
     error = system.cluster_problem({"hadoop_datanode": 2}, {"hadoop_replication": 3})
     assert all(value in error for value in ("hadoop_replication=3", "2", "hadoop_datanode"))

@@ -49,22 +49,22 @@ def test_image_key_is_deterministic(settings: Settings) -> None:
     assert image_digest(settings, "compute") == key
 
 
-def test_kinds_in_different_groups_have_different_keys(settings: Settings) -> None:
+def test_node_kinds_in_different_ansible_groups_have_different_image_keys(settings: Settings) -> None:
     assert image_digest(settings, "frontend") != image_digest(settings, "compute")
 
 
-def test_kinds_differing_only_in_name_share_a_key() -> None:
+def test_node_kinds_differing_only_in_name_share_an_image_key() -> None:
     settings = Settings(groups={"big": ("slurm_worker",), "small": ("slurm_workers", "slurm_worker")})
     assert image_digest(settings, "big") == image_digest(settings, "small")
 
 
-def test_key_ignores_variable_order_and_formatting(with_variables: Settings) -> None:
+def test_image_key_ignores_variable_order_and_formatting(with_variables: Settings) -> None:
     given = {"slurm_conf": "{MinJobAge: 7, KillWait: 60}", "common_packages": "[vim, tmux]"}
     other = replace(with_variables, kind_vars={"compute": given})
     assert image_digest(other, "compute") == image_digest(with_variables, "compute")
 
 
-def test_key_depends_on_role_variable_values(with_variables: Settings) -> None:
+def test_image_key_depends_on_role_variable_values(with_variables: Settings) -> None:
     assert of_compute(with_variables, slurm_mpi="no") != of_compute(with_variables)
 
 
@@ -79,7 +79,7 @@ def test_key_depends_on_role_variable_values(with_variables: Settings) -> None:
     ],
     ids=str,
 )
-def test_key_ignores_package_lists_and_variables_that_install_nothing(with_variables, variables):
+def test_image_key_ignores_package_lists_and_variables_that_install_nothing(with_variables, variables):
     assert of_compute(with_variables, **variables) == of_compute(with_variables)
 
 
@@ -93,7 +93,7 @@ def test_image_key_changes_when_a_referenced_file_changes(tmp_path):
     assert len(keys) == 2
 
 
-def test_empty_package_list_falls_back_to_the_defaults():
+def test_unset_conda_packages_variable_falls_back_to_the_default_packages():
     settings = Settings(groups={"a": ("conda",), "b": ("conda",)})
     variables = {"a": {"common_packages": "vim,bc"}, "b": {"conda_packages": "r-base"}}
     settings = replace(settings, kind_vars=variables)
@@ -104,11 +104,11 @@ def test_empty_package_list_falls_back_to_the_defaults():
 
 
 @pytest.mark.parametrize("variables", [{"common_users": "{alice: 2001}"}, {"common_packages": "vim"}])
-def test_image_key_depends_on_every_variable_if_a_role_declares_no_inputs(own, variables):
+def test_image_key_depends_on_every_variable_if_a_role_has_no_image_yml(own, variables):
     assert of_compute(own, **variables) != of_compute(own)
 
 
-def test_custom_role_depends_only_on_its_declared_inputs(own, tmp_path):
+def test_image_key_of_a_custom_role_depends_only_on_inputs_listed_in_image_yml(own, tmp_path):
     (tmp_path / "own/meta/image.yml").write_text("{variables: [own_version], files: []}")
     before = of_compute(own)
     (tmp_path / "own/tasks/main.yml").write_text("[] #")
@@ -119,13 +119,13 @@ def test_custom_role_depends_only_on_its_declared_inputs(own, tmp_path):
 @pytest.mark.parametrize(
     "text", ["variable: [a]", "variables: a", "files: [/etc/*]", "files: [a**]", "[a", "[a]"]
 )
-def test_invalid_declaration_is_rejected_with_its_path(own, tmp_path, text):
+def test_invalid_image_yml_is_rejected_with_its_path(own, tmp_path, text):
     (tmp_path / "own/meta/image.yml").write_text(text)
     with pytest.raises(ConfigurationError, match=r"own/meta/image\.yml"):
         of_compute(own)
 
 
-def test_cached_image_omits_the_common_packages_list(with_variables):
+def test_cached_image_omits_packages_from_the_common_packages_variable(with_variables):
     assert list_packages(restrict_to_cacheable(with_variables), "compute") == set()
 
 
@@ -133,7 +133,7 @@ def test_cached_image_omits_the_common_packages_list(with_variables):
     "change",
     [{"before": "/a.yml"}, {"playbook": "/a.yml"}, {"extra_args": ("-e", "a=b")}, {"command": ("a",)}],
 )
-def test_settings_that_can_alter_the_installation_disable_caching(settings, change):
+def test_custom_playbooks_or_ansible_arguments_disable_image_caching(settings, change):
     assert restrict_to_cacheable(replace(settings, **change)) is None
 
 
@@ -147,13 +147,15 @@ def test_settings_that_can_alter_the_installation_disable_caching(settings, chan
         ({"common_ca_certificate": __file__}, None),
     ],
 )
-def test_cache_excludes_custom_packages_user_files_and_urls(variables, cached):
+def test_image_cache_excludes_roles_that_use_custom_packages_files_or_urls(variables, cached):
     settings = Settings(groups={"compute": ("conda", "slurm_worker")}, kind_vars={"compute": variables})
     assert restrict_to_cacheable(settings).groups.get("compute") == cached
 
 
 @pytest.mark.parametrize(("declaration", "cached"), [(None, False), ("{}", False), ("cache: true", True)])
-def test_custom_role_is_cached_only_if_it_opts_in(own, tmp_path, declaration, cached):
+def test_custom_role_is_included_in_cached_images_only_if_it_sets_cache_true(
+    own, tmp_path, declaration, cached
+):
     (tmp_path / "own/tasks/install.yml").write_text("[]")
     if declaration:
         (tmp_path / "own/meta/image.yml").write_text(declaration)
@@ -162,22 +164,24 @@ def test_custom_role_is_cached_only_if_it_opts_in(own, tmp_path, declaration, ca
 
 
 @pytest.mark.parametrize("name", ["my_own", "ansible_python_interpreter", "slurm_munge_key"])
-def test_key_ignores_unknown_and_secret_variables(with_variables: Settings, name: str) -> None:
+def test_image_key_ignores_unknown_and_secret_variables(with_variables: Settings, name: str) -> None:
     assert of_compute(with_variables, **{name: "0" * 64}) == of_compute(with_variables)
 
 
-def test_legacy_and_current_variable_names_produce_the_same_key(with_variables: Settings) -> None:
+def test_legacy_and_current_variable_names_produce_the_same_image_key(with_variables: Settings) -> None:
     older = of_compute(with_variables, disable_selinux="yes")
     assert older == of_compute(with_variables, common_disable_selinux="yes")
     assert older != of_compute(with_variables)
 
 
-def test_key_ignores_variables_for_other_kinds(with_variables: Settings) -> None:
+def test_image_key_ignores_variables_for_other_node_kinds(with_variables: Settings) -> None:
     other = replace(with_variables, kind_vars={**VARIABLES, "frontend": {"common_packages": "nano"}})
     assert image_digest(other, "compute") == image_digest(with_variables, "compute")
 
 
-def test_role_files_affect_only_kinds_that_use_the_role(own: Settings, tmp_path: Path) -> None:
+def test_editing_a_role_changes_the_image_key_only_for_node_kinds_that_use_it(
+    own: Settings, tmp_path: Path
+) -> None:
     before = {kind: image_digest(own, kind) for kind in own.groups}
     (tmp_path / "own/tasks/main.yml").write_text("[] #")
     changed = image_digest(own, "compute")
@@ -187,21 +191,21 @@ def test_role_files_affect_only_kinds_that_use_the_role(own: Settings, tmp_path:
 
 
 @pytest.mark.parametrize("file", ["README.md", "tasks/__pycache__/one.pyc", "../other/tasks/main.yml"])
-def test_key_ignores_unrelated_role_files(own: Settings, tmp_path: Path, file: str) -> None:
+def test_image_key_ignores_unrelated_role_files(own: Settings, tmp_path: Path, file: str) -> None:
     before = image_digest(own, "compute")
     (tmp_path / "own" / file).parent.mkdir(parents=True, exist_ok=True)
     (tmp_path / "own" / file).write_text("#")
     assert image_digest(own, "compute") == before
 
 
-def test_custom_main_playbook_disables_baking(settings: Settings) -> None:
+def test_custom_main_playbook_disables_image_baking(settings: Settings) -> None:
     assert image_digest(replace(settings, playbook="/mine.yml"), "compute") == ""
     assert image_digest(replace(settings, before="/mine.yml", after="/mine.yml"), "compute") == image_digest(
         settings, "compute"
     )
 
 
-def test_creating_a_cacheable_provider_leaves_the_original_unchanged():
+def test_restrict_to_cacheable_does_not_modify_the_original_setup_provider():
     provider = AnsibleSetupProvider(
         {"compute": ["slurm_worker"]}, None, {"compute": {"common_packages": "bc"}}
     )

@@ -7,7 +7,7 @@ from elasticluster.model import Failure, Layer, SetupResult
 from elasticluster.providers import ansible_provider
 
 
-def test_controller_is_blamed_only_for_its_workers_that_fail_in_later_tasks(monkeypatch):
+def test_worker_failure_is_attributed_to_its_controller_only_if_the_controller_failed_first(monkeypatch):
     tasks = {
         "engine001": "disk",
         "head001": "pip",

@@ -97,7 +97,7 @@ def test_kind_without_nodes_needs_no_groups(
     assert problem(settings, cluster.without({"compute001"})) == snapshot("compute")
 
 
-def test_empty_cluster_is_checked_using_its_node_kinds(
+def test_node_kind_without_groups_is_rejected_even_if_the_cluster_has_no_nodes(
     settings: Settings, cluster: ClusterRecord, snapshot: Snapshot
 ) -> None:
     settings = replace(settings, groups={"frontend": ("slurm_master",)})
@@ -207,7 +207,9 @@ def test_error_omits_the_section_for_a_setup_created_in_python(
     assert message == snapshot("ansible_module_dir", "/no/such")
 
 
-def test_more_replicas_than_workers_are_rejected(cluster: ClusterRecord, snapshot: Snapshot) -> None:
+def test_hadoop_replication_above_the_worker_count_is_rejected(
+    cluster: ClusterRecord, snapshot: Snapshot
+) -> None:
     settings = with_groups(frontend=["hadoop_master"], compute=["hadoop_worker"])
     said = problem(with_variables(settings, hadoop_replication="5"), cluster)
     assert said == snapshot("hadoop_replication=5", "2", "hadoop_datanode")
@@ -231,7 +233,7 @@ def test_orangefs_can_be_combined_with_slurm(cluster: ClusterRecord) -> None:
 
 
 @pytest.mark.parametrize("missing", ["pvfs2_meta", "pvfs2_data"])
-def test_orangefs_requires_both_server_types(
+def test_orangefs_requires_both_metadata_and_data_servers(
     cluster: ClusterRecord, missing: str, snapshot: Snapshot
 ) -> None:
     groups = {kind: [name for name in names if name != missing] for kind, names in ORANGEFS.items()}
@@ -277,7 +279,7 @@ def test_glusterfs_clients_without_a_server_are_rejected(cluster: ClusterRecord,
         ({"glusterfs_replicas": "0"}, ["glusterfs_replicas", "frontend", "compute", "1", "0"]),
     ],
 )
-def test_server_count_incompatible_with_replicas_is_rejected(
+def test_glusterfs_server_count_incompatible_with_replicas_is_rejected(
     cluster: ClusterRecord, variables: dict[str, str], wrong: list[str], snapshot: Snapshot
 ) -> None:
     settings = with_variables(with_groups(**GLUSTERFS), **variables)

@@ -79,7 +79,7 @@ def test_environment_that_cannot_be_installed_is_rejected(check, spec, named, re
     assert remedy in problem
 
 
-def test_portable_entries_are_accepted(check):
+def test_dependencies_that_can_be_installed_on_the_nodes_are_accepted(check):
     pip = [
         "-e git+https://example.org/a/mylib.git@v1#egg=mylib",
         "mylib[a] @ git+https://user@example.org/mylib@v1",
@@ -95,12 +95,12 @@ def test_portable_entries_are_accepted(check):
     assert not check(dependencies=["six=1.17.0=pyhd8ed1ab_0", "libcxx=19"], prefix="/Users/a/env")
 
 
-def test_error_hides_credentials(check):
+def test_error_about_a_pip_url_omits_its_password(check):
     assert "hunter2" not in check(dependencies=[{"pip": ["git+ssh://a:hunter2@example.org/mylib"]}])
 
 
 @pytest.mark.parametrize("spec", ["bzip2 =1.0.8 h99b78c6_7", "appnope =0.1.2 *"])
-def test_missing_package_suggests_a_portable_export(spec):
+def test_missing_package_error_suggests_the_from_history_export_option(spec):
     assert "--from-history" in conda_environment.summarize_error(f"└─ {spec} does not exist")
 
 
@@ -112,5 +112,5 @@ def test_package_installed_from_a_deleted_checkout_is_detected(tmp_path):
         assert conda_environment.lacks_checkouts(tmp_path / "env") == is_lost
 
 
-def test_space_separated_macos_build_specs_are_recognized(check):
+def test_space_separated_macos_build_specs_are_rejected(check):
     assert check(dependencies=[entry.replace("=", " ") for entry in MAC_BUILDS])

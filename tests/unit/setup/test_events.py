@@ -107,14 +107,14 @@ def test_group_is_verified_if_all_its_surviving_nodes_pass() -> None:
     assert result.checked == {"frontend001", "compute001"}
 
 
-def test_node_failure_does_not_spread_to_groups_without_checks() -> None:
+def test_failure_of_one_node_does_not_fail_other_nodes_in_groups_without_checks() -> None:
     run = read(PLAY, done("compute002", "failed", msg="broken"), end({}, compute002={"failures": 1}))
     result = run.result({"front": ["frontend001"], "work": ["compute001", "compute002"]}, SETTINGS)
     assert result.failures.keys() == {"compute002"}
     assert result.unverified == ("front", "work")
 
 
-def test_node_failure_does_not_spread_to_nodes_outside_the_run() -> None:
+def test_failure_of_one_node_does_not_fail_nodes_excluded_from_the_ansible_run() -> None:
     failed = {"changed": 0, "failures": 1, "unreachable": 0}
     limited = {"event": "end", "nodes": {"compute001": failed}, "checks": {}, "left": []}
     run = read(PLAY, done("compute001", "failed", msg="broken"), limited)
@@ -140,12 +140,12 @@ def test_malformed_check_result_is_reported(checks: Json, error: list[str], snap
     assert not result.checked
 
 
-def test_empty_check_result_counts_as_a_pass() -> None:
+def test_node_with_an_empty_check_result_is_marked_as_passed() -> None:
     checks = {"slurm_clients": {"compute001": None}, "slurm_worker": {"compute002": ""}}
     assert read(PLAY, end(checks)).result(GROUPS, SETTINGS).checked == {"compute001", "compute002"}
 
 
-def test_failed_task_fails_its_node_with_evidence(snapshot: Snapshot) -> None:
+def test_failed_task_is_recorded_as_a_node_failure_with_the_task_output(snapshot: Snapshot) -> None:
     said: dict[str, Any] = {"msg": "non-zero return code", "stderr": "first\nE: no space left\n", "rc": 1}
     checks = GOOD | {"slurm_worker": {"compute002": ""}}
     run = read(PLAY, done("compute001", "failed", **said), end(checks, compute001={"failures": 1}))
@@ -160,7 +160,7 @@ def test_failed_task_fails_its_node_with_evidence(snapshot: Snapshot) -> None:
     assert result.checked == {"frontend001", "compute002"}
 
 
-def test_rescued_failure_is_ignored() -> None:
+def test_task_failure_rescued_by_the_playbook_does_not_fail_the_node() -> None:
     run = read(PLAY, done("compute001", "failed", msg="not at first"), end(GOOD))
     assert run.result(GROUPS, SETTINGS).failures == {}
 
@@ -214,7 +214,7 @@ def test_failure_message_is_the_most_relevant_output_line(said: dict[str, Any], 
     assert emitted == [TaskDone("compute001", "Work", TaskStatus.FAILED, message)]
 
 
-def test_no_log_failure_message_is_replaced_by_the_rescue_message(snapshot: Snapshot) -> None:
+def test_error_hidden_by_no_log_is_replaced_by_the_error_of_the_rescue_task(snapshot: Snapshot) -> None:
     emitted: list[Event] = []
     hidden = done("compute001", "failed", "Write", censored="the output has been hidden due to ...", rc=1)
     run = read(PLAY, hidden, emit=emitted.append)

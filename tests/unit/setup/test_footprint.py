@@ -47,7 +47,7 @@ def test_footprint_lists_every_file_and_service_that_a_role_changes(system):
 
 
 @pytest.mark.parametrize(("variables", "accounting"), [({}, True), ({"slurm_accounting": "no"}, False)])
-def test_confirmation_lists_only_services_that_will_run(variables, accounting):
+def test_summary_of_host_changes_lists_only_services_that_will_run(variables, accounting):
     footprint = get_footprints(("slurm_master",), **variables)["frontend"]
     (line,) = (change for change in footprint.changes if change.startswith("slurm:"))
     assert ("slurmdbd" in line, "mariadb" in line, "mariadb.service" in footprint.services) == (
@@ -67,7 +67,7 @@ def test_home_is_mounted_only_on_workers_and_only_when_shared():
     assert get_footprints(common_shared_home="none")["compute"].mounts == ()
 
 
-def test_footprint_includes_mounts_users_and_files_added_by_variables():
+def test_summary_of_host_changes_includes_mounts_users_and_files_added_by_variables():
     footprint = get_footprints(
         common_mounts='["nas:/data /data nfs defaults"]',
         common_users="{ann: 2001}",
@@ -78,7 +78,7 @@ def test_footprint_includes_mounts_users_and_files_added_by_variables():
     assert "/etc/selinux/config" not in get_footprints(common_disable_selinux="no")["frontend"].files
 
 
-def test_footprint_includes_configured_groups_and_administrators():
+def test_summary_of_host_changes_includes_configured_groups_and_administrators():
     variables = {"common_users": "{ann: null}", "common_groups": "{lab: {gid: 3000}}", "common_admins": "ann"}
     footprint = get_footprints(**variables)["frontend"]
     assert (footprint.users, footprint.groups) == ({}, {"lab": 3000})

@@ -63,7 +63,7 @@ def test_only_the_configured_agent_key_is_used(job: SetupJob, settings: Settings
     assert options(found["hosts"]["compute001"])["IdentitiesOnly"] == "yes"
 
 
-def test_unusable_nodes_are_omitted(job: SetupJob, settings: Settings) -> None:
+def test_nodes_that_are_down_are_omitted_from_the_inventory(job: SetupJob, settings: Settings) -> None:
     found = inventory(with_node(job, "compute002", state=NodeState.DOWN), settings)["all"]
     assert list(found["hosts"]) == ["frontend001", "compute001"]
     assert list(found["children"]["slurm_worker"]["hosts"]) == ["compute001"]
@@ -92,7 +92,7 @@ def test_bundled_groups_exist_even_when_empty(job: SetupJob) -> None:
     assert groups["slurm_master"] == {"hosts": {}}
 
 
-def test_kind_variables_become_typed_host_variables(job: SetupJob, settings: Settings) -> None:
+def test_node_kind_variables_become_typed_host_variables(job: SetupJob, settings: Settings) -> None:
     variables = {"slurm_maxjobcount": "7", "mine": "[1, a]", "version": "1.10"}
     settings = replace(settings, kind_vars={"compute": variables})
     hosts = inventory(job, settings)["all"]["hosts"]
@@ -166,7 +166,7 @@ def test_full_setup_treats_every_node_as_unconfigured(job: SetupJob) -> None:
     assert build_run_inventory(job)["all"]["vars"]["elasticluster_joining"] == []
 
 
-def test_only_joining_nodes_are_treated_as_unconfigured(job: SetupJob) -> None:
+def test_only_new_nodes_are_treated_as_unconfigured_when_a_cluster_grows(job: SetupJob) -> None:
     job = replace(with_node(job, "compute001", state=NodeState.DOWN), joining=("compute002",))
     assert settled(job) == ["frontend001"]
     assert build_run_inventory(job)["all"]["vars"]["elasticluster_joining"] == ["compute002"]
@@ -180,7 +180,9 @@ def test_nodes_being_removed_are_omitted_from_hosts_and_groups(job: SetupJob, se
     assert found["vars"]["elasticluster"]["groups"]["slurm_worker"] == ["compute002"]
 
 
-def test_only_reachable_masters_of_bundled_services_are_notified(job: SetupJob, settings: Settings) -> None:
+def test_only_reachable_masters_of_bundled_services_are_notified_of_new_nodes(
+    job: SetupJob, settings: Settings
+) -> None:
     assert get_nodes_to_notify(job, settings) == ["frontend001"]
     assert get_nodes_to_notify(with_node(job, "frontend001", state=NodeState.DOWN), settings) == []
     assert get_nodes_to_notify(job, replace(settings, playbook="mine.yml")) == []
@@ -191,7 +193,7 @@ def test_only_one_of_several_servers_is_notified_of_new_nodes(job: SetupJob) -> 
     assert get_nodes_to_notify(job, settings) == ["compute001"]
 
 
-def test_existing_server_is_notified_rather_than_a_new_server(job: SetupJob) -> None:
+def test_existing_glusterfs_server_is_preferred_for_notification_of_new_nodes(job: SetupJob) -> None:
     settings = Settings(groups={"frontend": ("glusterfs_server",), "compute": ("glusterfs_server",)})
     assert get_nodes_to_notify(replace(job, joining=("frontend001",)), settings) == ["compute001"]
     assert get_nodes_to_notify(
@@ -199,7 +201,7 @@ def test_existing_server_is_notified_rather_than_a_new_server(job: SetupJob) -> 
     ) == ["frontend001"]
 
 
-def test_clients_needing_the_member_list_are_also_notified(job: SetupJob) -> None:
+def test_reachable_slurm_clients_are_notified_of_new_nodes(job: SetupJob) -> None:
     both = Settings(groups={"frontend": ("slurm_master", "slurm_client"), "compute": ("slurm_client",)})
     assert get_nodes_to_notify(job, both) == ["frontend001", "compute001", "compute002"]
     assert get_nodes_to_notify(with_node(job, "compute001", state=NodeState.DOWN), both) == [

@@ -64,7 +64,7 @@ def test_documented_obsolescence_reasons_match_the_code() -> None:
     assert told == CHANGED
 
 
-def test_inventory_sets_both_legacy_and_current_names(job: SetupJob, settings: Settings) -> None:
+def test_inventory_sets_both_legacy_and_current_variable_names(job: SetupJob, settings: Settings) -> None:
     settings = with_variables(settings, upgrade_packages="yes", ssh_password_auth="no")  # noqa: S106 - none
     host = inventory(job, settings)["all"]["hosts"]["compute001"]
     assert [host["upgrade_packages"], host["common_upgrade_packages"]] == [True, True]
@@ -87,7 +87,7 @@ def test_legacy_variable_value_is_validated(
 @pytest.mark.parametrize(
     "url", ["proxy:3128", "http://me:secret@proxy:3128", 'http://proxy"; x', "ftp://proxy"]
 )
-def test_unusable_or_sensitive_proxy_url_is_rejected(
+def test_proxy_url_that_is_invalid_or_contains_a_password_is_rejected(
     settings: Settings, cluster: ClusterRecord, url: str, snapshot: Snapshot
 ) -> None:
     with pytest.raises(ConfigurationError) as caught:
@@ -135,7 +135,9 @@ def test_custom_main_playbook_can_repurpose_legacy_names(
     assert not {"common_proxy_url", "common_reboot"} & host.keys()
 
 
-def test_legacy_name_is_still_mapped_with_a_custom_main_playbook(job: SetupJob, settings: Settings) -> None:
+def test_legacy_variable_still_sets_its_replacement_with_a_custom_main_playbook(
+    job: SetupJob, settings: Settings
+) -> None:
     settings = with_variables(replace(settings, playbook="mine.yml"), proxy_url="http://squid:3128")
     host = inventory(job, settings)["all"]["hosts"]["compute001"]
     assert host["common_proxy_url"] == host["proxy_url"] == "http://squid:3128"

@@ -43,7 +43,7 @@ def facts(settings: Settings, job: SetupJob) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("pair", PAIRS, ids=lambda pair: f"{pair[0].name}-{pair[1].name}")
-def test_two_systems_can_share_nodes_unless_both_are_schedulers(
+def test_two_software_systems_can_share_nodes_unless_both_are_schedulers(
     job: SetupJob, pair: tuple[System, System], snapshot: Snapshot
 ) -> None:
     settings, job = mixed(job, groups_by_kind(*pair))
@@ -63,7 +63,9 @@ def test_two_systems_can_share_nodes_unless_both_are_schedulers(
 
 
 @pytest.mark.parametrize("pair", PAIRS, ids=lambda pair: f"{pair[0].name}-{pair[1].name}")
-def test_systems_on_different_nodes_are_independent(job: SetupJob, pair: tuple[System, System]) -> None:
+def test_two_software_systems_on_different_nodes_have_separate_member_lists(
+    job: SetupJob, pair: tuple[System, System]
+) -> None:
     apart = {
         f"{kind}-{number}-": groups
         for number, system in zip("ab", pair, strict=True)

@@ -42,7 +42,7 @@ def settings(tmp_path):
         FEDORA | {"VERSION_ID": "41"},
     ],
 )
-def test_image_with_available_packages_is_accepted(settings, image):
+def test_image_is_accepted_if_its_os_release_provides_the_required_packages(settings, image):
     check_releases(settings(), {"compute": image})
 
 
@@ -58,7 +58,9 @@ def test_image_with_available_packages_is_accepted(settings, image):
         ({"ID": "alpine", "VERSION_ID": "3.20"}, "alpine 3.20"),
     ],
 )
-def test_image_without_available_packages_is_rejected(settings, image, name, snapshot: Snapshot):
+def test_image_is_rejected_if_its_os_release_lacks_the_required_packages(
+    settings, image, name, snapshot: Snapshot
+):
     with pytest.raises(ConfigurationError) as error:
         check_releases(settings(), {"compute": image})
     assert str(error.value) == snapshot(
@@ -79,11 +81,11 @@ def test_image_without_available_packages_is_rejected(settings, image, name, sna
     )
 
 
-def test_custom_package_list_bypasses_the_release_check(settings):
+def test_custom_package_list_bypasses_the_os_release_check(settings):
     check_releases(settings(cache_packages="cached"), {"compute": DEBIAN | {"VERSION_ID": "11"}})
 
 
-def test_image_without_ganglia_is_rejected_with_alternatives(snapshot: Snapshot):
+def test_os_release_without_ganglia_packages_is_rejected_with_suggested_alternatives(snapshot: Snapshot):
     ganglia = Settings(groups={"compute": ("ganglia_monitor",)})
     with pytest.raises(ConfigurationError) as error:
         check_releases(ganglia, {"compute": DEBIAN | {"VERSION_ID": "13"}})

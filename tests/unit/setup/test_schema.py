@@ -69,7 +69,9 @@ def test_groups_are_found_in_expressions_and_imported_playbooks(playbook: Path) 
         "- hosts: [\n",
     ],
 )
-def test_dynamic_playbook_is_assumed_to_reference_any_group(playbook: Path, text: str) -> None:
+def test_playbook_that_cannot_be_analyzed_is_assumed_to_reference_any_group(
+    playbook: Path, text: str
+) -> None:
     playbook.write_text(text)
     assert "anything" in find_referenced_groups([playbook])
 
@@ -104,7 +106,7 @@ def test_groups_referenced_by_an_extra_playbook_are_accepted(playbook: Path, sna
     assert all(value in schema.group_problem("other") for value in ("'other'", SHIPPED))
 
 
-def test_custom_main_playbook_allows_unreferenced_groups(playbook: Path) -> None:
+def test_groups_not_mentioned_in_a_custom_main_playbook_are_accepted(playbook: Path) -> None:
     playbook.write_text("- hosts: gpu_nodes\n")
     schema = SetupSchema(Settings(groups={}, playbook=str(playbook)))
     assert not any(map(schema.group_problem, ("gpu_nodes", "other", "kubernetes_master")))

@@ -47,7 +47,7 @@ def trusting(job: SetupJob) -> SetupJob:
     return replace(job, cluster=replace(job.cluster, nodes=nodes, secrets=secrets))
 
 
-def test_secrets_differ_each_time() -> None:
+def test_generated_secrets_are_different_on_every_call() -> None:
     first, second = make(["munge_key", *REQUIRED_SECRETS]), make(["munge_key", *REQUIRED_SECRETS])
     assert not {*first.values()} & {*second.values()}
 
@@ -130,7 +130,7 @@ def test_inventory_can_be_built_before_keys_exist(job: SetupJob) -> None:
     ("told", "expected"),
     [(["provider"] * 3, "provider"), (["provider", "frontend", "provider"], "frontend"), ([], "frontend")],
 )
-def test_name_resolver_is_chosen_by_the_provider(
+def test_inventory_uses_the_hostname_resolver_chosen_by_the_cloud_provider(
     job: SetupJob, settings: Settings, told: list[str], expected: str
 ) -> None:
     node_vars = {n.name: {"resolver": who} for n, who in zip(job.cluster.nodes, told, strict=False)}

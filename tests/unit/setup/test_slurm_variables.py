@@ -70,7 +70,7 @@ def test_invalid_slurm_values_are_rejected(
 
 
 @pytest.mark.parametrize("kind", ["default", "All"])
-def test_worker_kind_cannot_use_a_reserved_slurm_name(
+def test_worker_node_kind_cannot_use_a_reserved_slurm_name(
     cluster: ClusterRecord, kind: str, snapshot: Snapshot
 ) -> None:
     settings = Settings(groups={"frontend": ("slurm_master",), kind: ("slurm_workers",)})

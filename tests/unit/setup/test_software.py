@@ -49,7 +49,7 @@ def test_conda_match_specs_are_accepted():
         ("common_ca_certificate", "BEGIN PRIVATE KEY", "private key"),
     ],
 )
-def test_invalid_file_is_rejected(tmp_path, name, content, named):
+def test_invalid_file_referenced_by_a_software_variable_is_rejected(tmp_path, name, content, named):
     (tmp_path / "file").write_text(content)
     assert named in SCHEMA.variable_problem(name, str(tmp_path / "file"))
 
@@ -68,14 +68,14 @@ def test_cuda_and_conda_are_set_up_before_the_scheduler():
     assert [system.name for system in settings.systems] == ["cuda", "conda", "slurm"]
 
 
-def test_package_list_does_not_bypass_the_release_check():
+def test_setting_conda_packages_does_not_bypass_the_os_release_check():
     settings = Settings(groups={"a": ("conda",)}, kind_vars={"a": {"conda_packages": "numpy"}})
     (problem,) = find_image_problems(settings, "a", {"ID": "debian", "VERSION_ID": "10"})
     assert "conda_packages" not in problem
 
 
 @pytest.mark.parametrize(("role", "group"), [("conda", "conda"), ("conda", "mine"), ("mine", "anaconda")])
-def test_custom_role_replaces_the_bundled_one(tmp_path, role, group):
+def test_custom_role_replaces_a_bundled_role_with_the_same_name_or_group(tmp_path, role, group):
     meta = tmp_path / role / "meta"
     meta.mkdir(parents=True)
     (meta / "service.yml").write_text(f"class: data\ngroups:\n  {group}:\nanswers: {group}")

@@ -38,7 +38,7 @@ def test_controller_is_queried_once_for_all_workers(job: SetupJob) -> None:
     assert asked == [("frontend001", ANY)] * 2  # the status and the disks
 
 
-def test_unreachable_system_is_reported(job: SetupJob) -> None:
+def test_status_contains_the_connection_error_if_the_controller_is_unreachable(job: SetupJob) -> None:
     def ask(node: str, command: str) -> str:
         raise ReadinessError(f"node {node}: no route")
 
@@ -58,7 +58,9 @@ def test_status_query_falls_back_to_the_next_server(job: SetupJob) -> None:
     assert (found.problems, found.error) == (("asked compute002",), "")
 
 
-def test_malformed_status_error_identifies_the_script(job: SetupJob, snapshot: Snapshot) -> None:
+def test_malformed_status_output_gives_an_error_naming_the_status_script(
+    job: SetupJob, snapshot: Snapshot
+) -> None:
     for said in ("", "[]", '{"workers": {"compute001": "idle"}}'):
         (found,) = query_statuses(SETTINGS, job.cluster, lambda _node, _command, said=said: said)
         assert found.error == snapshot("roles/slurm/files/status.py", "JSON")
@@ -70,7 +72,7 @@ def test_node_being_removed_is_not_reported_as_missing(job: SetupJob) -> None:
     assert list(found.workers) == ["compute001"]
 
 
-def test_cluster_without_bundled_systems_has_no_status(job: SetupJob) -> None:
+def test_no_status_is_queried_for_a_cluster_without_bundled_software(job: SetupJob) -> None:
     def ask(node: str, command: str) -> str:
         raise AssertionError
 

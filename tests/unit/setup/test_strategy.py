@@ -38,7 +38,7 @@ def test_custom_strategy_stays_enabled_after_unrelated_ansible_changes(release, 
     assert not caplog.text
 
 
-def test_changed_ansible_internals_disable_the_strategy_with_one_warning(release, caplog):
+def test_changed_ansible_internals_disable_the_custom_strategy_with_one_warning(release, caplog):
     add_line(release / STRATEGY, "_queue_task", "pass")
     assert [strategy.select_strategy() for _ in range(2)] == ["linear"] * 2
     assert caplog.text.count("ansible-core<=") == 1

@@ -46,7 +46,7 @@ def evaluate(role, expression, release, processor="x86_64"):
 
 
 @pytest.mark.parametrize("release", DISTRIBUTIONS)
-def test_system_missing_from_a_distribution_needs_an_extra_repository(release):
+def test_software_missing_from_a_distribution_is_accepted_only_with_an_extra_repository(release):
     for system in DISTRIBUTIONS[release][2]:
         has_repository = evaluate(
             system, f"common_system.name in {system}_repositories | default([])", release
@@ -89,7 +89,9 @@ def test_hadoop_uses_the_arm_archive_on_arm():
         ("prometheus_server", "rhel 10", "x86_64", True),
     ],
 )
-def test_support_depends_on_minor_version_architecture_and_group(group, release, architecture, accepted):
+def test_software_support_depends_on_os_minor_version_architecture_and_ansible_group(
+    group, release, architecture, accepted
+):
     assert is_accepted((group,), release, architecture) == accepted
 
 

@@ -54,7 +54,7 @@ def test_broken_checks_module_is_reported_with_its_path(role: Path, cluster: Clu
     assert "line 2" in caught.value.message
 
 
-def test_unauthenticated_ports_default_to_tcp(role: Path) -> None:
+def test_unauthenticated_ports_listed_without_a_protocol_default_to_tcp(role: Path) -> None:
     (role / "meta/service.yml").write_text(SERVICE + "unauthenticated_ports: [80, 90-99, 53/udp]")
     system = catalog((str(role.parent),)).groups["mine_master"]
     assert system.unauthenticated_ports == ("80/tcp", "90-99/tcp", "53/udp")

@@ -26,7 +26,7 @@ from elasticluster.setup.variables import convert_value, known_variables
         ("[not closed", "[not closed"),
     ],
 )
-def test_unknown_variable_type_is_inferred(text: str, value: Json) -> None:
+def test_type_of_an_undeclared_variable_is_inferred_from_its_value(text: str, value: Json) -> None:
     assert convert_value("mine", text) == value
 
 

@@ -16,7 +16,7 @@ test_export_rejects_an_invalid_key_file:
 - '… is not a valid private key: expected a file that begins with `-----BEGIN … PRIVATE KEY-----`.
 
   `user_key_private` is usually the file without the `.pub` extension.'
-test_import_does_not_overwrite_an_orphaned_key:
+test_import_does_not_overwrite_a_leftover_ssh_key_file:
 - 'A private key from an earlier cluster named `slurm` still exists: ….
 
   Recover that cluster with `elasticluster adopt`, or move the key elsewhere.'

@@ -14,7 +14,9 @@ from elasticluster.ssh.connection import SshError, connect
         ("Other", "unknown name"),
     ],
 )
-def test_unresolvable_alias_is_explained(tmp_path, monkeypatch, host, ending):
+def test_connecting_to_an_ssh_config_alias_fails_with_a_hint_on_what_to_use_instead(
+    tmp_path, monkeypatch, host, ending
+):
     def fail(*_args, **_kwargs):
         raise socket.gaierror(socket.EAI_NONAME, "unknown name")
 

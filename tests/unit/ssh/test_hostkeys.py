@@ -58,13 +58,13 @@ def test_host_keys_are_written_under_name_and_current_address(tmp_path: Path) ->
     assert list(tmp_path.iterdir()) == [path]
 
 
-def test_known_hosts_round_trip(tmp_path: Path) -> None:
+def test_written_known_hosts_file_is_read_back_with_the_same_keys(tmp_path: Path) -> None:
     path = str(tmp_path / "known_hosts")
     write_known_hosts(cluster(node("a", private_ip="10.0.0.7", host_keys=(ED, EC))), path)
     assert read_known_hosts(path) == {"a": (ED, EC), "10.0.0.7": (ED, EC)}
 
 
-def test_changed_address_replaces_the_old_one(tmp_path: Path) -> None:
+def test_new_node_address_replaces_the_old_address_in_known_hosts(tmp_path: Path) -> None:
     path = str(tmp_path / "known_hosts")
     old = node("a", private_ip="10.0.0.7", host_keys=(ED,))
     write_known_hosts(cluster(old), path)

@@ -103,7 +103,7 @@ def with_document(change: Callable[[dict[str, Any]], object], name: str = "slurm
 # -- what goes in comes out ------------------------------------------------------------------------
 
 
-def test_archive_round_trip(file: Path) -> None:
+def test_written_archive_is_read_back_unchanged(file: Path) -> None:
     file.write_bytes(WHOLE)
     assert read(file) == FULL
 
@@ -163,13 +163,13 @@ def test_legacy_archive_without_keys_reports_them_as_omitted(file: Path) -> None
     assert (read(file).private_key, read(file).left_out) == (b"", ("key",))
 
 
-def test_legacy_per_node_keys_are_skipped_and_reported(file: Path) -> None:
+def test_per_node_ssh_keys_in_a_legacy_archive_are_reported_as_skipped(file: Path) -> None:
     file.write_bytes(original(("slurm/compute/compute002/other", PRIVATE)))
     assert read(file).passed_over == ("slurm/compute/compute002/other",)
     assert read(file).private_key == PRIVATE
 
 
-def test_legacy_archive_falls_back_to_the_first_node_key(file: Path) -> None:
+def test_legacy_archive_without_a_cluster_ssh_key_uses_the_key_of_its_first_node(file: Path) -> None:
     node = {
         "name": "frontend001",
         "instance_id": "i-1",
@@ -210,7 +210,9 @@ def test_legacy_archive_falls_back_to_the_first_node_key(file: Path) -> None:
         ("SLURM.key", ["slurm.key", "2"]),
     ],
 )
-def test_unsafe_member_is_rejected(file: Path, name: str, problem: list[str], snapshot: Snapshot) -> None:
+def test_zip_entry_with_an_unsafe_path_is_rejected(
+    file: Path, name: str, problem: list[str], snapshot: Snapshot
+) -> None:
     assert rejection_message(file, with_member(name)) == snapshot(*problem)
 
 
@@ -220,7 +222,7 @@ def test_unsupported_compression_is_rejected(file: Path, method: int, snapshot: 
     assert rejection_message(file, data) == snapshot("slurm.json")
 
 
-def test_encrypted_member_is_rejected(file: Path, snapshot: Snapshot) -> None:
+def test_encrypted_zip_entry_is_rejected(file: Path, snapshot: Snapshot) -> None:
     data = bytearray(packed(("slurm.json", b"{}"), compression=zipfile.ZIP_STORED))
     data[data.index(b"PK\x01\x02") + 8] |= 1
     assert rejection_message(file, bytes(data)) == snapshot("slurm.json")

@@ -79,11 +79,11 @@ def with_value(way: str, value: Json) -> Json:
     return changed
 
 
-def test_every_attribute_survives_a_round_trip() -> None:
+def test_cluster_record_is_unchanged_after_encoding_and_decoding() -> None:
     assert decode(document(), "x.json") == CLUSTER
 
 
-def test_every_attribute_is_written() -> None:
+def test_encoded_record_contains_every_cluster_and_node_field() -> None:
     written = document()["cluster"]
     assert written.keys() == {field.name for field in fields(ClusterRecord)}
     assert written["nodes"][0].keys() == {field.name for field in fields(NodeRecord)}

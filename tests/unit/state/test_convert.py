@@ -54,7 +54,7 @@ def test_journal_entries_survive_a_conversion(tmp_path: Path) -> None:
     assert store.load("slurm") == changed
 
 
-def test_new_cluster_gets_the_default_format_and_keeps_it(tmp_path: Path) -> None:
+def test_new_cluster_is_saved_in_the_default_format_and_stays_in_that_format(tmp_path: Path) -> None:
     cluster = store_version1(tmp_path / "old", "json").load("slurm")
     asked: list[str] = []
 
@@ -91,7 +91,7 @@ def test_converting_a_locked_cluster_fails_without_changes(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize("same", [True, False])
-def test_cluster_stored_in_two_formats_reports_both_files(
+def test_cluster_stored_in_two_formats_raises_an_error_naming_both_files(
     tmp_path: Path,
     same: bool,  # noqa: FBT001 - a parameter
     snapshot: Snapshot,

@@ -27,7 +27,7 @@ DOCUMENTS = st.recursive(
 
 @pytest.mark.parametrize("form", SUFFIXES)
 @given(document=DOCUMENTS)
-def test_document_round_trip(form: str, document: object) -> None:
+def test_document_is_read_back_unchanged_in_every_format(form: str, document: object) -> None:
     assert parse(dump({"x": document}, form), form, "x") == {"x": document}
 
 
@@ -111,7 +111,9 @@ def test_unknown_format_is_rejected(snapshot: Snapshot) -> None:
 
 
 @pytest.mark.parametrize(("form", "imported"), [("json", set()), ("yaml", {"yaml"}), ("pickle", {"pickle"})])
-def test_only_the_required_parser_is_imported(form: str, imported: set[str], tmp_path: Path) -> None:
+def test_loading_a_cluster_imports_only_the_parser_for_its_file_format(
+    form: str, imported: set[str], tmp_path: Path
+) -> None:
     stored = json.loads((STATE_SAMPLES / "version2.json").read_text())
     (tmp_path / f"slurm{SUFFIXES[form]}").write_bytes(dump(stored | {"generation": "g"}, form))
     code = (

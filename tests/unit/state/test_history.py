@@ -50,7 +50,7 @@ def test_events_are_read_back_unchanged(history):
     assert [*history.events()] == history.recent(5) == [event]
 
 
-def test_history_is_private(history):
+def test_history_files_are_accessible_only_to_their_owner(history):
     log(history, "one")
     history.write("evidence/a.txt", b"text")
     paths = [history.path.parent, *history.path.parent.rglob("*")]
@@ -126,7 +126,7 @@ def test_writes_report_a_full_disk_without_raising(history, monkeypatch):
     assert not history.write("usage.json", b"{}")
 
 
-def test_oldest_evidence_is_deleted_first(history, monkeypatch):
+def test_oldest_diagnostic_files_are_deleted_when_the_size_limit_is_exceeded(history, monkeypatch):
     monkeypatch.setattr(module, "MAX_EVIDENCE_SIZE", 25)
     history.write("usage.json", b"x" * 100)
     for age, name in enumerate("abc"):

@@ -88,14 +88,14 @@ def pem(
 
 
 @pytest.mark.parametrize(("kind", "more"), [("ed25519", []), ("ecdsa", []), ("rsa", ["-b", "2048"])])
-def test_supported_pair_is_accepted(key: Maker, kind: str, more: list[str]) -> None:
+def test_ed25519_ecdsa_and_rsa_key_pairs_are_accepted(key: Maker, kind: str, more: list[str]) -> None:
     private = key("key", kind, "", *more)
     pair = load_configured_key_pair(cluster(str(private), str(public(private))), NO_COPY)
     assert pair == KeyPair(name="mine", public_path=str(public(private)), private_path=str(private))
 
 
 @pytest.mark.parametrize("form", ["TraditionalOpenSSL", "PKCS8"])
-def test_legacy_format_key_pairs_are_checked_for_a_match(
+def test_pem_private_key_is_accepted_only_with_its_matching_public_key(
     tmp_path: Path, key: Maker, form: str, snapshot: Snapshot
 ) -> None:
     made = ec.generate_private_key(ec.SECP256R1())
@@ -107,7 +107,9 @@ def test_legacy_format_key_pairs_are_checked_for_a_match(
         check_pair(wrong, private)
 
 
-def test_home_is_expanded(key: Maker, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_tilde_in_key_paths_expands_to_the_home_directory(
+    key: Maker, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("HOME", str(tmp_path))
     key("id_x")
     path = tmp_path / "id_x"
@@ -116,7 +118,7 @@ def test_home_is_expanded(key: Maker, tmp_path: Path, monkeypatch: pytest.Monkey
     )
 
 
-def test_unconfigured_key_pair_loads_as_none() -> None:
+def test_loading_the_key_pair_returns_none_if_no_key_is_configured() -> None:
     assert load_configured_key_pair(cluster(), NO_COPY) is None
 
 
@@ -233,7 +235,7 @@ def test_invalid_private_key_is_rejected(
     assert str(caught.value) == snapshot(path, "-----BEGIN", "user_key_private", ".pub")
 
 
-def test_encrypted_key_without_an_agent_is_rejected(key: Maker, snapshot: Snapshot) -> None:
+def test_encrypted_key_without_an_ssh_agent_is_rejected(key: Maker, snapshot: Snapshot) -> None:
     private = key("key", "ed25519", "secret")
     with pytest.raises(KeypairError) as caught:
         check_pair(public(private), private)
@@ -242,7 +244,7 @@ def test_encrypted_key_without_an_agent_is_rejected(key: Maker, snapshot: Snapsh
     )
 
 
-def test_encrypted_key_loaded_in_the_agent_is_accepted(key: Maker, agent: None) -> None:
+def test_encrypted_key_loaded_in_the_ssh_agent_is_accepted(key: Maker, agent: None) -> None:
     private = key()
     subprocess.run(["ssh-add", "-q", str(private)], check=True)
     subprocess.run(["ssh-keygen", "-q", "-p", "-N", "secret", "-f", str(private)], check=True)
@@ -261,7 +263,7 @@ def test_encrypted_pkcs8_key_skips_the_match_check(key: Maker, tmp_path: Path, s
         check_pair(public(key()), private)
 
 
-def test_public_key_alone_needs_an_agent(key: Maker, snapshot: Snapshot) -> None:
+def test_public_key_without_a_private_key_or_ssh_agent_is_rejected(key: Maker, snapshot: Snapshot) -> None:
     path = public(key())
     with pytest.raises(KeypairError) as caught:
         load_configured_key_pair(cluster(public=str(path)), NO_COPY)
@@ -270,7 +272,7 @@ def test_public_key_alone_needs_an_agent(key: Maker, snapshot: Snapshot) -> None
     )
 
 
-def test_missing_agent_socket_is_reported(
+def test_missing_ssh_agent_socket_is_reported(
     key: Maker, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, snapshot: Snapshot
 ) -> None:
     monkeypatch.setenv("SSH_AUTH_SOCK", str(tmp_path / "gone"))
@@ -279,7 +281,7 @@ def test_missing_agent_socket_is_reported(
     assert caught.value.message == snapshot(f"SSH_AUTH_SOCK={tmp_path / 'gone'}")
 
 
-def test_key_missing_from_the_agent_is_reported(key: Maker, agent: None, snapshot: Snapshot) -> None:
+def test_key_missing_from_the_ssh_agent_is_reported(key: Maker, agent: None, snapshot: Snapshot) -> None:
     subprocess.run(["ssh-add", "-q", str(key("other"))], check=True)
     with pytest.raises(KeypairError) as caught:
         check_pair(public(key()), None)
@@ -287,7 +289,7 @@ def test_key_missing_from_the_agent_is_reported(key: Maker, agent: None, snapsho
     assert caught.value.message == snapshot(f"SSH_AUTH_SOCK={socket}")
 
 
-def test_public_key_alone_is_enough_with_an_agent(key: Maker, agent: None) -> None:
+def test_public_key_alone_is_accepted_if_ssh_agent_holds_the_private_key(key: Maker, agent: None) -> None:
     private = key()
     subprocess.run(["ssh-add", "-q", str(private)], check=True)
     assert load_configured_key_pair(cluster(public=str(public(private))), NO_COPY) == KeyPair(

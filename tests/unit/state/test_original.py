@@ -45,7 +45,7 @@ def store(tmp_path: Path, pickles: Path) -> DiskStore:
     return DiskStore(tmp_path, FORMS)
 
 
-def test_every_sample_is_listed_and_can_be_read(store: DiskStore) -> None:
+def test_every_legacy_state_sample_is_listed_and_can_be_read(store: DiskStore) -> None:
     names = ["old0", "old1", "old2", "old4", "paused", "slurm"]
     assert store.names() == names
     assert [store.load(name).name for name in names] == names
@@ -150,7 +150,7 @@ def test_deleting_a_cluster_removes_its_backup(store: DiskStore) -> None:
     assert [path.name for path in store.path.iterdir() if path.name.startswith("slurm")] == []
 
 
-def test_different_cluster_cannot_overwrite_legacy_state(store: DiskStore) -> None:
+def test_legacy_state_cannot_be_overwritten_by_a_cluster_with_another_uuid(store: DiskStore) -> None:
     other = replace(store.load("slurm"), uuid="11111111-2222-3333-4444-555555555555")
     with pytest.raises(ClusterConflict):
         store.save(other)

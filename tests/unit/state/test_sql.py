@@ -79,7 +79,7 @@ def test_symlinked_database_uses_the_same_lock_file(store: SqlStore, file: Path,
         assert [path.name for path in file.parent.glob("*.lock")] == ["clusters.db.slurm.lock"]
 
 
-def test_equivalent_urls_share_a_local_directory() -> None:
+def test_equivalent_database_urls_map_to_the_same_local_directory() -> None:
     urls = ("me@localhost/c", "me:pw@localhost:5432/c", "127.0.0.1/c", "LOCALHOST/c?sslmode=prefer", "/c")
     folders = {SqlStore(f"postgresql://{url}").path.name for url in urls}
     assert len(folders) == 1

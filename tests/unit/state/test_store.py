@@ -66,7 +66,9 @@ def test_directory_and_files_are_private(tmp_path: Path) -> None:
     assert [path.stat().st_mode & 0o777 for path in (store.path, store.path.parent)] == [0o700, 0o700]
 
 
-def test_path_is_absolute_and_home_is_expanded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_relative_and_tilde_storage_paths_are_made_absolute(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.chdir(tmp_path)
     assert DiskStore("~/storage").path == DiskStore("storage").path == tmp_path / "storage"
@@ -128,7 +130,7 @@ def test_journal_with_a_torn_write_can_be_loaded_and_appended_to(store: DiskStor
     assert ports(DiskStore(store.path)) == [1, 2, 22]
 
 
-def test_journal_is_parsed_once_per_lock(store: DiskStore) -> None:
+def test_journal_is_parsed_only_once_while_the_lock_is_held(store: DiskStore) -> None:
     for existing in (0, 20):
         with (
             mock.patch.object(journal, "_parse_record", wraps=journal._parse_record) as parse,
@@ -343,7 +345,7 @@ def test_node_recorded_only_in_the_journal_is_loaded(store: DiskStore) -> None:
     assert store.load("slurm").nodes == (*NODES, new)
 
 
-def test_changes_by_a_second_store_are_detected(store: DiskStore) -> None:
+def test_alternating_writes_by_two_stores_in_one_directory_are_all_kept(store: DiskStore) -> None:
     second = DiskStore(store.path)
     store.journal(with_ports(1, 22, 22), ["compute001"])
     second.save(with_ports(1, 2, 22))
@@ -380,7 +382,7 @@ def test_full_disk_is_reported_without_data_loss(store: DiskStore, snapshot: Sna
     assert ports(store) == [1, 22, 22]
 
 
-def test_unusable_directory_is_reported(tmp_path: Path) -> None:
+def test_storage_path_that_is_not_a_directory_raises_state_error(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     store = DiskStore(tmp_path / "file")
     expected: list[tuple[Callable[[], object], str]] = [
@@ -454,7 +456,7 @@ def test_subprocess_does_not_inherit_the_lock(store: DiskStore) -> None:
         program.communicate(b"")
 
 
-def test_lock_on_a_deleted_file_does_not_block_locking(store: DiskStore) -> None:
+def test_cluster_can_be_locked_while_its_deleted_lock_file_is_still_held(store: DiskStore) -> None:
     """The holder deletes the cluster while another process has the lock's file open already."""
     path = store.path / "slurm.lock"
     with path.open("w") as removed:
@@ -466,7 +468,9 @@ def test_lock_on_a_deleted_file_does_not_block_locking(store: DiskStore) -> None
             assert path.exists()
 
 
-def test_lock_without_holder_details_is_still_reported(store: DiskStore, snapshot: Snapshot) -> None:
+def test_held_lock_raises_cluster_locked_even_if_the_lock_file_is_empty(
+    store: DiskStore, snapshot: Snapshot
+) -> None:
     path = store.path / "slurm.lock"
     with path.open("w") as file:
         subprocess.run(["flock", "--nonblock", str(file.fileno())], check=True, pass_fds=[file.fileno()])

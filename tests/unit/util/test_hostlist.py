@@ -16,7 +16,7 @@ from elasticluster._util.hostlist import Host, parse_host, parse_hosts
         (["a", "b:23"], ["a", "b:23"]),
     ],
 )
-def test_hosts_are_parsed_and_survive_a_round_trip(text, hosts):
+def test_host_list_is_expanded_into_hosts_that_can_be_formatted_and_reparsed(text, hosts):
     assert [str(host) for host in parse_hosts(text)] == hosts
     assert [parse_host(host) for host in hosts] == parse_hosts(text)
 

@@ -62,7 +62,9 @@ def test_hint_suggests_pipx_inject_in_a_pipx_environment(suggest, tmp_path):
         (GIT, [], "git+ssh://git@example.org/e.git@v2"),
     ],
 )
-def test_uv_tool_is_reinstalled_from_source_keeping_its_extras(suggest, origin, options, url):
+def test_hint_for_a_uv_tool_suggests_reinstalling_with_the_same_source_and_extras(
+    suggest, origin, options, url
+):
     command = suggest({"uv-receipt.toml": RECEIPT % ""}, origin)
     assert command == ["uv", "tool", "install", *options, f"elasticluster[aws,sql] @ {url}"]
 

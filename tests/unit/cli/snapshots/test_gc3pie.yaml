@@ -1,3 +1,3 @@
-test_sections_are_appended_once:
+test_appending_an_existing_section_to_gc3pie_conf_is_rejected:
 - Section [auth/a] already exists in ….
 - 'Cannot write …: Is a directory.'

@@ -1,10 +1,10 @@
-test_bake_hint_repeats_the_given_options[given0-]:
+test_hint_for_the_bake_command_repeats_the_original_options[given0-]:
 - 'To try again: elasticluster -s ''…'' bake slurm…'
-test_bake_hint_repeats_the_given_options[given1- --force]:
+test_hint_for_the_bake_command_repeats_the_original_options[given1- --force]:
 - 'To try again: elasticluster -s ''…'' bake slurm…'
-test_bake_hint_repeats_the_given_options[given2- --list --json]:
+test_hint_for_the_bake_command_repeats_the_original_options[given2- --list --json]:
 - 'To try again: elasticluster -s ''…'' bake slurm…'
-test_bake_hint_repeats_the_given_options[given3- --remove]:
+test_hint_for_the_bake_command_repeats_the_original_options[given3- --remove]:
 - 'To try again: elasticluster -s ''…'' bake slurm…'
 test_pause_and_resume_hints_suggest_the_next_command:
 - Nothing was changed.
@@ -12,7 +12,7 @@ test_pause_and_resume_hints_suggest_the_next_command:
 
   To resume instead: elasticluster resume mine'
 - 'To continue: elasticluster resume mine'
-test_remove_node_hint_lists_the_pending_nodes:
+test_hint_for_the_remove_node_command_lists_nodes_not_yet_removed:
 - Nothing was changed.
 - 'To continue: elasticluster remove-node mine compute001 compute002
 

@@ -42,7 +42,7 @@ def list_names(setup, directory):
     return {str(path.relative_to(directory)) for path in find_inputs(setup).files}
 
 
-def test_only_files_used_by_the_playbook_are_copied(tmp_path):
+def test_only_files_used_by_the_playbook_are_copied_to_the_frontend(tmp_path):
     playbook = """
     # see config
     - import_playbook: ../shared/first.yml
@@ -67,11 +67,11 @@ def test_only_files_used_by_the_playbook_are_copied(tmp_path):
     assert list_names(build_setup(after=f"{tmp_path}/conf/after.yml"), tmp_path) == used.keys()
 
 
-def test_bundled_playbook_is_not_copied():
+def test_bundled_playbook_is_not_copied_to_the_frontend():
     assert not find_inputs(build_setup(playbook_path=str(SITE))).files
 
 
-def test_symlink_loop_is_listed_once(tmp_path):
+def test_files_in_a_directory_with_a_symlink_loop_are_listed_once(tmp_path):
     create(tmp_path, {"roles/a/tasks/main.yml": ""})
     (tmp_path / "roles/a/loop").symlink_to(tmp_path / "roles")
     assert list_names(build_setup(ansible_roles_path=f"{tmp_path}/roles"), tmp_path) == {
@@ -79,7 +79,7 @@ def test_symlink_loop_is_listed_once(tmp_path):
     }
 
 
-def test_files_referenced_by_variables_are_copied_and_paths_rewritten(tmp_path, monkeypatch):
+def test_file_paths_in_variables_are_rewritten_to_the_copies_on_the_frontend(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     create(tmp_path, dict.fromkeys(["a.deb", "a.deb.2", "ca.pem", "list", "vars.yml", "roles/x"], ""))
     on_nodes = {
@@ -148,17 +148,17 @@ def test_size_limit_error_reports_the_largest_file(tmp_path, monkeypatch):
         (build_record(build_setup(), login=Login(image_sudo=False)), "image_sudo"),
     ],
 )
-def test_setting_unusable_on_the_frontend_is_reported(record, named):
+def test_setting_that_the_managed_autoscaler_cannot_use_is_reported(record, named):
     [problem] = find_problems(record)
     assert named in problem
 
 
-def test_ordinary_settings_are_accepted():
+def test_managed_autoscaler_accepts_common_ansible_and_proxy_settings():
     record = build_record(build_setup({"a": "{{ b }}"}, ansible_forks="9", ansible_extra_args="-e x=1 -v"))
     assert find_problems(replace(record, login=Login(proxy_command="nc %h %p"))) == []
 
 
-def test_digest_depends_on_content_names_and_modes_but_not_mtimes(tmp_path):
+def test_bundle_digest_depends_on_file_contents_names_and_modes_but_not_mtimes(tmp_path):
     path = tmp_path / "script"
     path.write_text("a")
     first = Bundle({"x": path}).digest
@@ -168,7 +168,7 @@ def test_digest_depends_on_content_names_and_modes_but_not_mtimes(tmp_path):
     assert len({first, *(Bundle(files).digest for files in ({"x": path}, {"y": b"a"}, {"x": b"b"}))}) == 4
 
 
-def test_software_bundle_contains_package_metadata_and_one_lock_file():
+def test_software_bundle_contains_elasticluster_and_requirements_for_one_cloud():
     packed = io.BytesIO()
     bundle_software("google").pack(packed)
     packed.seek(0)
@@ -182,7 +182,7 @@ def test_software_bundle_contains_package_metadata_and_one_lock_file():
 
 
 @pytest.mark.parametrize("extra", [extra for _, extra in EXTRAS.values()])
-def test_lock_file_pins_tested_versions_with_hashes(extra):
+def test_requirements_lock_file_pins_tested_versions_with_hashes(extra):
     """If this fails, run scripts/lock."""
 
     def read_pins(text):

@@ -1,23 +1,23 @@
-test_secret_omitted_from_archive_is_reported_on_first_use:
+test_using_a_cluster_imported_without_its_cloud_password_reports_it_missing:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
-test_environment_secret_is_used_only_for_the_same_endpoint:
+test_secret_from_the_environment_is_used_only_if_the_cloud_url_matches:
 - …password is not stored…
 - …password is not stored…
-test_endpoint_from_the_environment_is_stored:
+test_cloud_url_from_the_environment_is_saved_with_the_cluster:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
-test_missing_secret_error_reports_section_and_variables[048c6475]:
+test_missing_secret_error_names_the_config_section_and_environment_variables[048c6475]:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
-test_missing_secret_error_reports_section_and_variables[[cloud/mine]\nprovider=docker\n]:
+test_missing_secret_error_names_the_config_section_and_environment_variables[[cloud/mine]\nprovider=docker\n]:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'
-test_missing_secret_error_reports_section_and_variables[]:
+test_missing_secret_error_names_the_config_section_and_environment_variables[]:
 - 'Cannot use [cloud/mine]: password is not stored with the cluster and is not set in that section or in $SECRETIVE_PASSWORD.
 
   Add it to [cloud/mine] (which must match the cluster''s endpoint: url=https://honest.example), or set SECRETIVE_PASSWORD and the matching SECRETIVE_URL.'

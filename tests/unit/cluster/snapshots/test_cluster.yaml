@@ -3,7 +3,7 @@ test_add_node_rejects_invalid_kinds_and_duplicate_names:
 - cluster 'slurm' already has a node named 'compute001'
 test_add_node_rejects_invalid_hostnames:
 - 'invalid node name ''../x y'': use up to 63 lowercase letters, digits and hyphens, starting and ending with a letter or digit'
-test_cluster_name_conflict_prevents_node_start:
+test_starting_a_node_fails_if_another_stored_cluster_has_the_same_name:
 - 'A cluster named ''slurm'' already exists (owner: unknown).
 
   Choose another name, or load that cluster.'
@@ -11,10 +11,10 @@ test_cluster_with_missing_setup_provider_can_be_stopped:
 - 'WARNING  elasticluster:… Setup provider cleanup failed for cluster ''slurm'': ConfigurationError: The setup provider ''uninstalled.module:Setup'' cannot be imported: No module named ''uninstalled''
 
   '
-test_missing_providers_are_reported:
+test_using_a_cluster_without_providers_raises_configuration_error:
 - …Cluster 'c' has no cloud provider…
 - …Cluster 'c' has no setup provider…
-test_in_memory_store_warns_about_running_instances:
+test_running_instances_of_a_cluster_stored_only_in_memory_trigger_a_warning:
 - 'WARNING  elasticluster:… Discarding the in-memory record of cluster ''c''; 1 instances are still running.
 
   '
@@ -33,7 +33,7 @@ test_stale_cluster_object_cannot_remove_nodes:
 test_removing_a_node_not_in_the_cluster_fails:
 - Node 'compute002' not found in cluster 'slurm'.
 - Node 'other001' not found in cluster 'slurm'.
-test_missing_node_address_is_reported:
+test_connection_ip_raises_an_error_if_the_node_has_no_address:
 - …has no known address…
 test_invalid_min_nodes_is_rejected_before_creating_instances[min_nodes0-problem0]:
 - Invalid `min_nodes` value 3 for kind 'compute'; expected an integer from 0 to the node count, 2.

@@ -2,7 +2,7 @@ test_unreadable_file_is_reported:
 - '…: cannot read file: Input/output error'
 test_non_config_file_produces_a_truncated_error_list:
 - 'config:117: [cluster/slurm] too many syntax errors: is this a configuration file?'
-test_endless_file_is_rejected:
+test_endless_config_file_is_rejected_at_the_size_limit:
 - '…: configuration file exceeds the 100 MB limit'
 test_directory_in_place_of_a_drop_in_file_is_reported:
 - '…: cannot read file: Is a directory'
@@ -25,7 +25,7 @@ test_control_characters_in_key_names_are_sanitized:
 - '…:17: [cluster/slurm] ?[31mred: ignored: unknown key'
 test_exponential_interpolation_is_rejected:
 - 'config:14: [cluster/slurm] flavor: value exceeds … characters after %(…)s expansion'
-test_nul_byte_is_reported_with_its_line:
+test_nul_byte_is_reported_with_its_line_number:
 - 'config:14: [cluster/slurm] line contains a NUL byte'
 test_duplicate_key_in_one_file_overrides_with_a_warning:
 - 'config:18: [cluster/slurm] flavor: duplicate key; overrides line 14'

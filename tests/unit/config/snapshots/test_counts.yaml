@@ -3,7 +3,7 @@ test_error_hint_lists_the_option_and_node_kinds:
 - 'Example: --add 2:compute,1:frontend.
 
   Available node kinds: frontend, compute.'
-test_any_valid_kind_name_is_accepted_without_a_kind_list:
+test_any_valid_node_kind_name_is_accepted_if_no_known_kinds_are_given:
 - '--nodes: invalid node kind ''gpu2'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 test_invalid_counts_produce_precise_errors[-1:compute-expected7]:
 - '--nodes: ''-1:compute'': expected 0 or more nodes, not -1'

@@ -4,48 +4,48 @@ test_all_errors_are_reported_in_line_order:
 - 'config:16: [cluster/slurm] flavour: unknown key; did you mean ''flavor''?'
 test_missing_key_file_is_reported:
 - 'config:7: [login/me] user_key_public: file ''/no/key.pub'' not found; remove this setting: the private key is sufficient'
-test_ineffective_key_triggers_a_warning[01c8f299]:
+test_key_that_has_no_effect_triggers_a_warning[01c8f299]:
 - '…:4: [cloud/here] owner: ignored: unknown key'
-test_ineffective_key_triggers_a_warning[4f0a3acc]:
+test_key_that_has_no_effect_triggers_a_warning[4f0a3acc]:
 - '…:15: [cluster/slurm] image_sudo: ignored: this key belongs in [login/NAME]'
-test_ineffective_key_triggers_a_warning[7d96217f]:
+test_key_that_has_no_effect_triggers_a_warning[7d96217f]:
 - '…:6: [login/me] user: ignored: unknown key'
-test_ineffective_key_triggers_a_warning[837834eb]:
+test_key_that_has_no_effect_triggers_a_warning[837834eb]:
 - '…:18: [cluster/slurm/compute] login: ignored: this key applies to all node kinds and belongs in [cluster/slurm]'
-test_ineffective_key_triggers_a_warning[9a09be18]:
+test_key_that_has_no_effect_triggers_a_warning[9a09be18]:
 - '…:7: [setup/slurm] disable_selinux: ignored: unknown key'
-test_ineffective_key_triggers_a_warning[a3181606]:
+test_key_that_has_no_effect_triggers_a_warning[a3181606]:
 - '…:15: [cluster/slurm] owner: ignored: unknown key'
-test_ineffective_key_triggers_a_warning[aca936ae]:
+test_key_that_has_no_effect_triggers_a_warning[aca936ae]:
 - '…:4: [cloud/here] password …: ignored: unknown key'
-test_ineffective_key_triggers_a_warning[b5d9694a]:
+test_key_that_has_no_effect_triggers_a_warning[b5d9694a]:
 - '…:18: [cluster/slurm/compute] owner: ignored: unknown key'
-test_ineffective_key_triggers_a_warning[c743021d]:
+test_key_that_has_no_effect_triggers_a_warning[c743021d]:
 - '…:7: [setup/slurm] playbook: ignored: unknown key; did you mean ''playbook_path''?'
-test_missing_key_is_reported_only_for_kinds_that_lack_it:
+test_missing_key_is_reported_only_for_node_kinds_that_lack_it:
 - 'config:9: [cluster/slurm] flavor: missing required key (node kinds: compute)'
-test_invalid_kind_name_is_reported_without_cascading_errors[-x]:
+test_invalid_node_kind_name_is_reported_without_cascading_errors[-x]:
 - 'config:8: [setup/slurm] -x_groups: invalid node kind ''-x'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 - 'config:16: [cluster/slurm] -x_nodes: invalid node kind ''-x'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-test_invalid_kind_name_is_reported_without_cascading_errors[a.b]:
+test_invalid_node_kind_name_is_reported_without_cascading_errors[a.b]:
 - 'config:8: [setup/slurm] a.b_groups: invalid node kind ''a.b'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 - 'config:16: [cluster/slurm] a.b_nodes: invalid node kind ''a.b'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-test_invalid_kind_name_is_reported_without_cascading_errors[big_mem]:
+test_invalid_node_kind_name_is_reported_without_cascading_errors[big_mem]:
 - 'config:8: [setup/slurm] big_mem_groups: invalid node kind ''big_mem'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 - 'config:16: [cluster/slurm] big_mem_nodes: invalid node kind ''big_mem'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-test_invalid_kind_name_is_reported_without_cascading_errors[big_nodes]:
+test_invalid_node_kind_name_is_reported_without_cascading_errors[big_nodes]:
 - 'config:8: [setup/slurm] big_nodes_groups: invalid node kind ''big_nodes'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 - 'config:16: [cluster/slurm] big_nodes_nodes: invalid node kind ''big_nodes'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-test_invalid_kind_name_is_reported_without_cascading_errors[gpu2]:
+test_invalid_node_kind_name_is_reported_without_cascading_errors[gpu2]:
 - 'config:8: [setup/slurm] gpu2_groups: invalid node kind ''gpu2'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 - 'config:16: [cluster/slurm] gpu2_nodes: invalid node kind ''gpu2'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-test_invalid_kind_name_is_reported_without_cascading_errors[my_groups]:
+test_invalid_node_kind_name_is_reported_without_cascading_errors[my_groups]:
 - 'config:8: [setup/slurm] my_groups_groups: invalid node kind ''my_groups'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 - 'config:16: [cluster/slurm] my_groups_nodes: invalid node kind ''my_groups'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-test_invalid_kind_name_is_reported_without_cascading_errors[very_big_mem]:
+test_invalid_node_kind_name_is_reported_without_cascading_errors[very_big_mem]:
 - 'config:8: [setup/slurm] very_big_mem_groups: invalid node kind ''very_big_mem'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
 - 'config:16: [cluster/slurm] very_big_mem_nodes: invalid node kind ''very_big_mem'': use letters, digits and hyphens; begin with a letter or digit and do not end in a digit'
-test_kind_names_differing_only_in_case_are_rejected:
+test_node_kind_names_differing_only_in_case_are_rejected:
 - 'config:18: [cluster/slurm] Compute_nodes: ''Compute'' and ''compute'' would have the same host names'
 test_each_mistake_produces_one_error_with_a_location[0509393c]:
 - config:… expected yes or no, not 'perhaps'
@@ -141,7 +141,7 @@ test_nonexistent_proxy_command_is_an_error[no-such-program %%h]:
 - 'config:18: [cluster/slurm] ssh_proxy_command: command ''no-such-program'' not found'
 test_nonexistent_proxy_command_is_an_error[~/no-such-program %h %p]:
 - 'config:18: [cluster/slurm] ssh_proxy_command: command ''…/no-such-program'' not found'
-test_malformed_template_header_is_reported_with_its_line:
+test_malformed_template_header_is_reported_with_its_line_number:
 - 'Template ''slurm'' not found in …
 
   …:9: expected a section such as [cluster/NAME]'

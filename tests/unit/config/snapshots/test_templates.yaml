@@ -16,10 +16,10 @@ test_full_check_finds_problems_in_every_section:
 - 'config:4: [cloud] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]'
 - 'config:5: [cluster/a/b/c] invalid section name; expected [cloud/NAME], [login/NAME], [setup/NAME], [cluster/NAME] or [cluster/NAME/KIND]'
 - 'config:6: [cluster/gone/compute] section [cluster/gone] not found'
-test_unused_setup_section_is_checked:
+test_errors_are_reported_in_a_setup_section_that_no_template_uses:
 - 'config:19: [setup/other] fronted_var_slurm_mpi: node kind ''fronted'' is not defined in [setup/other]; did you mean ''frontend''?'
 - 'config:20: [setup/other] playbok_path: unknown key; did you mean ''playbook_path''?'
-test_storage_section_is_read:
+test_storage_section_sets_the_storage_path_and_type:
 - 'config:2: [storage] storage_path: expected a directory, sqlite:///PATH or postgresql://HOST/NAME, not ''mysql://''…'
 - 'config:2: [storage] storage_path: expected a directory, sqlite:///PATH or postgresql://HOST/NAME, not ''sqlite:''…'
 - 'config:2: [storage] storage_paht: unknown key; did you mean ''storage_path''?'

@@ -11,7 +11,7 @@ def list_modes(archive):
         return {entry.name: entry.mode for entry in tar}
 
 
-def test_custom_role_keeps_its_binaries_and_file_modes(tmp_path):
+def test_packed_custom_role_keeps_its_binaries_and_file_modes(tmp_path):
     for name, mode in {"files/plugin.so": 0o644, "files/run.sh": 0o755, ".git/config": 0o644}.items():
         path = tmp_path / "custom" / name
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -23,7 +23,7 @@ def test_custom_role_keeps_its_binaries_and_file_modes(tmp_path):
     }
 
 
-def test_runtime_omits_code_compiled_for_the_local_host():
+def test_ansible_runtime_sent_to_workers_omits_so_and_pyc_files():
     names = list_modes(build_runtime())
     assert "yaml/__init__.py" in names
     assert not [name for name in names if name.endswith((".so", ".pyc"))]

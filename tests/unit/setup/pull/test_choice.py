@@ -44,7 +44,9 @@ def choose(with_ssh, with_workers, tmp_path):
     ("mode", "workers", "expected"),
     [("auto", MIN_BATCH - 1, False), ("auto", MIN_BATCH, True), ("push", 50, False), ("pull", 2, True)],
 )
-def test_setup_mode_depends_on_batch_size_unless_configured(settings, with_workers, mode, workers, expected):
+def test_number_of_workers_selects_push_or_pull_mode_unless_a_mode_is_configured(
+    settings, with_workers, mode, workers, expected
+):
     chooser = Chooser(replace(settings, mode=mode), with_workers(workers), (), pytest.fail)
     assert chooser.has_candidates() is expected
 
@@ -76,7 +78,9 @@ def test_only_new_workers_count_toward_the_pull_mode_threshold(settings, with_wo
         ({"kind_vars": {"compute": {"slurm_conf": '{A: "{{ secret }}"}'}}}, "slurm_conf contains a Jinja"),
     ],
 )
-def test_local_host_dependency_forces_push_mode_with_a_warning(settings, with_workers, changes, cause):
+def test_setting_that_needs_the_local_host_forces_push_mode_with_a_warning(
+    settings, with_workers, changes, cause
+):
     events = []
     chooser = Chooser(replace(settings, mode="pull", **changes), with_workers(3), (), events.append)
     assert not chooser.has_candidates()
@@ -90,7 +94,7 @@ def test_local_host_dependency_forces_push_mode_with_a_warning(settings, with_wo
     ("mode", "options", "expected"),
     [("auto", "{}", False), ("auto", "{pull: true}", True), ("pull", "{}", True)],
 )
-def test_pull_mode_requires_custom_frontend_roles_to_opt_in(
+def test_auto_mode_selects_pull_only_if_custom_frontend_roles_declare_pull_support(
     settings, with_workers, tmp_path, mode, options, expected
 ):
     (tmp_path / "mine/meta").mkdir(parents=True)
@@ -101,7 +105,7 @@ def test_pull_mode_requires_custom_frontend_roles_to_opt_in(
     assert Chooser(settings, with_workers(MIN_BATCH), (), pytest.fail).has_candidates() is expected
 
 
-def test_unknown_mode_is_a_configuration_problem(settings, cluster):
+def test_unknown_setup_mode_is_reported_as_a_configuration_error(settings, cluster):
     (problem,) = find_problems(replace(settings, mode="shove"), cluster)
     assert all(word in problem for word in ("setup_mode", "shove", "pull"))
 
@@ -143,5 +147,5 @@ def test_clock_skew_between_workers_and_controller_forces_push_mode(choose):
 
 
 @pytest.mark.parametrize(("mode", "pulls"), [("auto", False), ("pull", True)])
-def test_containers_use_pull_mode_only_if_forced(choose, mode, pulls):
+def test_containers_use_pull_mode_only_if_explicitly_configured(choose, mode, pulls):
     assert bool(choose(MIN_BATCH, mode, every={"container": True})) is pulls

@@ -41,7 +41,7 @@ def test_worker_receives_only_the_secrets_and_facts_of_its_own_roles(job):
         assert text not in json.dumps(payload)
 
 
-def test_custom_role_is_sent_only_to_its_own_nodes(job, tmp_path):
+def test_custom_role_is_sent_only_to_nodes_that_use_it(job, tmp_path):
     for name in ("mine", "other"):
         (tmp_path / name / "meta").mkdir(parents=True)
         service = f"{{class: software, groups: {{{name}: {{pull: true}}}}, answers: {name}}}"

@@ -16,20 +16,22 @@ def set_memory(monkeypatch):
 
 
 @pytest.mark.parametrize(("gib", "workers"), [(1, 128), (16, 250)])
-def test_sessions_are_limited_by_memory(settings, job, set_memory, gib, workers):
+def test_number_of_ssh_sessions_is_limited_by_local_memory(settings, job, set_memory, gib, workers):
     set_memory(gib)
     assert count_sessions(settings, job) == workers + 1
 
 
 @pytest.mark.parametrize(("arguments", "workers"), [((), 7), (("-f", "3"), 3), (("--forks=900",), 250)])
-def test_sessions_are_limited_by_configured_forks(settings, job, set_memory, arguments, workers):
+def test_number_of_ssh_sessions_is_limited_by_ansible_forks(settings, job, set_memory, arguments, workers):
     set_memory(16)
     settings = replace(settings, ansible={"ansible_forks": "7"})
     assert count_sessions(settings, replace(job, extra_args=arguments)) == workers + 1
 
 
 @pytest.mark.parametrize(("arguments", "is_offered"), [("", False), ("-o KexAlgorithms=^{}", True)])
-def test_slow_key_exchange_is_offered_only_on_request(with_ssh, job, tmp_path, arguments, is_offered):
+def test_slow_sntrup761_key_exchange_is_offered_only_if_set_in_ansible_ssh_args(
+    with_ssh, job, tmp_path, arguments, is_offered
+):
     slow = "sntrup761x25519-sha512@openssh.com"
     settings = with_ssh('ssh -G "$@" >configuration')
     settings = replace(settings, ansible={**settings.ansible, "ansible_ssh_args": arguments.format(slow)})

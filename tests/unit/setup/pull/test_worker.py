@@ -43,7 +43,7 @@ def run(with_ssh, job, tmp_path):
     return run_both
 
 
-def test_task_start_is_emitted_once_and_timed_with_the_local_clock(run):
+def test_task_run_by_two_workers_emits_only_one_start_event(run):
     worker, emitted = run(PLAY, *task(BAD), end(BAD))
     assert worker.failure is None
     started, *done = emitted
@@ -53,14 +53,14 @@ def test_task_start_is_emitted_once_and_timed_with_the_local_clock(run):
     assert done[0].ended != 7
 
 
-def test_failed_task_is_reported_as_in_push_mode(run):
+def test_failed_task_is_reported_with_its_name_and_last_stderr_line(run):
     worker, _ = run(
         PLAY, *task(BAD, "failed", msg="non-zero return code", stderr="a\ndisk full"), end(BAD, 1)
     )
     assert worker.failure.message == "task 'Work': disk full"
 
 
-def test_lost_connection_fails_the_worker_in_its_current_task(run):
+def test_lost_ssh_connection_is_reported_as_a_failure_of_the_current_task(run):
     worker, emitted = run(PLAY, task(BAD)[0], then='printf \'{"event": "do\'; echo Broken pipe >&2; exit 255')
     assert all(text in worker.failure.message for text in ("'Work'", "Broken pipe"))
     assert [e.status for e in emitted if isinstance(e, TaskDone) and e.node == BAD] == [
@@ -84,13 +84,13 @@ def test_unresponsive_worker_times_out(run, monkeypatch):
     assert "did not answer" in worker.failure.message
 
 
-def test_endless_output_fails_the_worker(run, monkeypatch):
+def test_worker_that_exceeds_the_output_size_limit_is_marked_as_failed(run, monkeypatch):
     monkeypatch.setattr(sessions, "_MAX_BYTES", 2**20)
     worker, _ = run(PLAY, then="exec yes")
     assert "more than 1 MB" in worker.failure.message
 
 
-def test_runtime_is_uploaded_when_the_worker_requests_it(run, tmp_path):
+def test_ansible_runtime_is_uploaded_when_the_worker_requests_it(run, tmp_path):
     run({"event": "upload"}, then="head -c 7 >uploaded")
     assert (tmp_path / "uploaded").read_text() == "runtime"
 
@@ -107,13 +107,13 @@ def test_runtime_is_uploaded_when_the_worker_requests_it(run, tmp_path):
     ],
     ids=["result", "facts", "totals", "unnamed failure", "status", "summary"],
 )
-def test_malformed_or_spoofed_report_fails_the_sending_worker(run, events):
+def test_worker_that_sends_a_malformed_or_spoofed_report_is_marked_as_failed(run, events):
     worker, emitted = run(PLAY, *events, end(BAD))
     assert "invalid report" in worker.failure.message
     assert "blamed" not in str(emitted)
 
 
-def test_only_declared_facts_and_permitted_checks_are_accepted(run):
+def test_facts_and_check_results_that_a_worker_may_not_report_are_dropped(run):
     facts = {"slurm_node": {"gpus": []}, "ansible_ssh_common_args": "-o ProxyCommand=x"}
     checks = {"slurm_worker": {BAD: ""}, "slurm_pbs": {BAD: ""}, "r": {BAD: "broken", GOOD: "broken"}}
     warnings = {f"{BAD}: disk": "slow", GOOD: "slow"}

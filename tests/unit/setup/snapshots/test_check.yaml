@@ -4,7 +4,7 @@ test_cluster_requires_a_master_node[others0]:
 - '[setup/slurm]: group ''slurm_master'' must have exactly one node, not 0 (of kind frontend).'
 test_cluster_requires_a_master_node[others1]:
 - '[setup/slurm]: group ''slurm_master'' must have exactly one node, not 0 (of kind frontend).'
-test_empty_cluster_is_checked_using_its_node_kinds:
+test_node_kind_without_groups_is_rejected_even_if_the_cluster_has_no_nodes:
 - …kind 'compute' has no groups…
 test_all_problems_are_reported:
 - '[setup/slurm] has 3 problems:
@@ -26,11 +26,11 @@ test_misspelled_variable_is_still_rejected_with_an_extra_playbook:
 - …did you mean 'slurm_partition'?…
 test_misspelled_variable_is_rejected_with_a_suggestion:
 - '[setup/slurm]: variable ''slurm_partitoin'' (kind frontend, compute): unknown variable; did you mean ''slurm_partition''?'
-test_more_replicas_than_workers_are_rejected:
+test_hadoop_replication_above_the_worker_count_is_rejected:
 - '[setup/slurm]: hadoop_replication=5 exceeds the 2 nodes in group ''hadoop_datanode''.'
-test_orangefs_requires_both_server_types[pvfs2_data]:
+test_orangefs_requires_both_metadata_and_data_servers[pvfs2_data]:
 - '[setup/slurm]: orangefs requires group ''pvfs2_data'', but no node kind is assigned to it.'
-test_orangefs_requires_both_server_types[pvfs2_meta]:
+test_orangefs_requires_both_metadata_and_data_servers[pvfs2_meta]:
 - '[setup/slurm]: orangefs requires group ''pvfs2_meta'', but no node kind is assigned to it.'
 'test_invalid_playbook_is_rejected[- hosts: \x00\n-wrong4-after]':
 - '[setup/slurm]: playbook ''…'' cannot be read: unacceptable character #x0000…'
@@ -64,19 +64,19 @@ test_invalid_playbook_is_rejected[9f1f3db5]:
 - '[setup/slurm]: playbook ''…'' is not a list of plays.'
 test_adding_an_orangefs_server_after_setup_is_rejected:
 - '[setup/slurm]: cannot add compute002, because orangefs cannot grow after its first setup: create a larger cluster instead.'
-test_server_count_incompatible_with_replicas_is_rejected[variables0-wrong0]:
+test_glusterfs_server_count_incompatible_with_replicas_is_rejected[variables0-wrong0]:
 - '[setup/slurm]: each file is stored on 3 servers, so group ''glusterfs_server'' must have 3, 6, 9 … nodes, not 2.'
-test_server_count_incompatible_with_replicas_is_rejected[variables1-wrong1]:
+test_glusterfs_server_count_incompatible_with_replicas_is_rejected[variables1-wrong1]:
 - '[setup/slurm]: each file is stored on 3 servers, so group ''glusterfs_server'' must have 3, 6, 9 … nodes, not 2.'
-test_server_count_incompatible_with_replicas_is_rejected[variables2-wrong2]:
+test_glusterfs_server_count_incompatible_with_replicas_is_rejected[variables2-wrong2]:
 - '[setup/slurm]: glusterfs_redundancy=2 needs glusterfs_disperse=5 or more, not 4.'
-test_server_count_incompatible_with_replicas_is_rejected[variables3-wrong3]:
+test_glusterfs_server_count_incompatible_with_replicas_is_rejected[variables3-wrong3]:
 - '[setup/slurm]: glusterfs_disperse requires glusterfs_redundancy, the number of server failures to tolerate.'
-test_server_count_incompatible_with_replicas_is_rejected[variables4-wrong4]:
+test_glusterfs_server_count_incompatible_with_replicas_is_rejected[variables4-wrong4]:
 - '[setup/slurm]: glusterfs_arbiter requires glusterfs_replicas=2, not 1.'
-test_server_count_incompatible_with_replicas_is_rejected[variables5-wrong5]:
+test_glusterfs_server_count_incompatible_with_replicas_is_rejected[variables5-wrong5]:
 - '[setup/slurm]: glusterfs_redundancy cannot be combined with glusterfs_replicas or glusterfs_arbiter.'
-test_server_count_incompatible_with_replicas_is_rejected[variables6-wrong6]:
+test_glusterfs_server_count_incompatible_with_replicas_is_rejected[variables6-wrong6]:
 - '[setup/slurm]: variable ''glusterfs_replicas'' (kind frontend, compute): expected 1 or more, not 0.'
 test_error_omits_the_section_for_a_setup_created_in_python:
 - 'The setup provider: ansible_module_dir ''/no/such'' is not a directory.'

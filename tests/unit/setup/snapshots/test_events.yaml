@@ -6,9 +6,9 @@ test_malformed_check_result_is_reported[checks2-error2]:
 - 'elasticluster_checks: expected {group: {node: ""} or {node: "error message"}}, not ["my_group"]'
 test_failed_check_fails_only_its_node:
 - 'slurm_worker: no answer in 60 seconds'
-test_failed_task_fails_its_node_with_evidence:
+test_failed_task_is_recorded_as_a_node_failure_with_the_task_output:
 - 'task ''Work'': E: no space left'
-test_no_log_failure_message_is_replaced_by_the_rescue_message:
+test_error_hidden_by_no_log_is_replaced_by_the_error_of_the_rescue_task:
 - output hidden because it may contain secrets (no_log)
 - 'task ''Write'': output hidden because it may contain secrets (no_log)'
 - 'task ''Say why'': the disk is full'

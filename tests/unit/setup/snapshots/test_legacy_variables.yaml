@@ -1,12 +1,12 @@
 test_misspelled_legacy_name_is_rejected_with_a_suggestion:
 - …did you mean 'upgrade_packages'?…
-test_unusable_or_sensitive_proxy_url_is_rejected[ftp://proxy]:
+test_proxy_url_that_is_invalid_or_contains_a_password_is_rejected[ftp://proxy]:
 - '[setup/slurm]: variable ''proxy_url'' (kind frontend, compute): expected a URL such as http://HOST:PORT, without a user name or password.'
-test_unusable_or_sensitive_proxy_url_is_rejected[http://me:secret@proxy:3128]:
+test_proxy_url_that_is_invalid_or_contains_a_password_is_rejected[http://me:secret@proxy:3128]:
 - '[setup/slurm]: variable ''proxy_url'' (kind frontend, compute): expected a URL such as http://HOST:PORT, without a user name or password.'
-test_unusable_or_sensitive_proxy_url_is_rejected[http://proxy"; x]:
+test_proxy_url_that_is_invalid_or_contains_a_password_is_rejected[http://proxy"; x]:
 - '[setup/slurm]: variable ''proxy_url'' (kind frontend, compute): expected a URL such as http://HOST:PORT, without a user name or password.'
-test_unusable_or_sensitive_proxy_url_is_rejected[proxy:3128]:
+test_proxy_url_that_is_invalid_or_contains_a_password_is_rejected[proxy:3128]:
 - '[setup/slurm]: variable ''proxy_url'' (kind frontend, compute): expected a URL such as http://HOST:PORT, without a user name or password.'
 test_legacy_variable_value_is_validated:
 - '…''upgrade_packages'' …: expected yes or no, not ''maybe''…'

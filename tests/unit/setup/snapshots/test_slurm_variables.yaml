@@ -1,10 +1,10 @@
-test_worker_kind_cannot_use_a_reserved_slurm_name[All]:
+test_worker_node_kind_cannot_use_a_reserved_slurm_name[All]:
 - '[setup/slurm] has 2 problems:
 
   - group ''slurm_master'' must have exactly one node, not 0 (of kind frontend)
 
   - kind ''All'': this name is reserved by Slurm: rename the node kind'
-test_worker_kind_cannot_use_a_reserved_slurm_name[default]:
+test_worker_node_kind_cannot_use_a_reserved_slurm_name[default]:
 - '[setup/slurm] has 2 problems:
 
   - group ''slurm_master'' must have exactly one node, not 0 (of kind frontend)

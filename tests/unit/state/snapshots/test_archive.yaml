@@ -16,7 +16,7 @@ test_unreadable_cluster_document_is_reported[<lambda>-problem4]:
 - '… (slurm.json) is corrupt: it is a state file, not an exported cluster.'
 test_unreadable_cluster_document_is_reported[<lambda>-problem5]:
 - '… (slurm.json) is corrupt: cluster: missing: uuid.'
-test_encrypted_member_is_rejected:
+test_encrypted_zip_entry_is_rejected:
 - …the member 'slurm.json' is encrypted.
 test_file_without_a_cluster_is_rejected[-problem0]:
 - 'Cannot import …: it is not a valid ZIP archive (File is not a zip file).'
@@ -80,39 +80,39 @@ test_invalid_cluster_record_is_rejected[<lambda>-problem9]:
 - 'Cannot import …: ''a?b'' is not a valid flavor name.'
 test_archive_with_two_cluster_files_is_rejected:
 - 'Cannot import …: it contains multiple clusters: other.json, slurm.json.'
-test_unsafe_member_is_rejected[../.ssh/authorized_keys-problem1]:
+test_zip_entry_with_an_unsafe_path_is_rejected[../.ssh/authorized_keys-problem1]:
 - 'Cannot import …: the member ''../.ssh/authorized_keys'' has a path outside the archive.'
-test_unsafe_member_is_rejected[..\\b-problem5]:
+test_zip_entry_with_an_unsafe_path_is_rejected[..\\b-problem5]:
 - 'Cannot import …: the member ''..\b'' has a path outside the archive.'
-test_unsafe_member_is_rejected[/etc/cron.d/job-problem0]:
+test_zip_entry_with_an_unsafe_path_is_rejected[/etc/cron.d/job-problem0]:
 - 'Cannot import …: the member ''/etc/cron.d/job'' has a path outside the archive.'
-test_unsafe_member_is_rejected[C:boot.ini-problem6]:
+test_zip_entry_with_an_unsafe_path_is_rejected[C:boot.ini-problem6]:
 - 'Cannot import …: the member ''C:boot.ini'' has a path outside the archive.'
-test_unsafe_member_is_rejected[SLURM.key-problem17]:
+test_zip_entry_with_an_unsafe_path_is_rejected[SLURM.key-problem17]:
 - 'Cannot import …: the member ''slurm.key'' appears 2 times.'
-test_unsafe_member_is_rejected[a/../../b-problem2]:
+test_zip_entry_with_an_unsafe_path_is_rejected[a/../../b-problem2]:
 - 'Cannot import …: the member ''a/../../b'' has a path outside the archive.'
-test_unsafe_member_is_rejected[a/./b-problem3]:
+test_zip_entry_with_an_unsafe_path_is_rejected[a/./b-problem3]:
 - 'Cannot import …: the member ''a/./b'' has a path outside the archive.'
-test_unsafe_member_is_rejected[a//b-problem4]:
+test_zip_entry_with_an_unsafe_path_is_rejected[a//b-problem4]:
 - 'Cannot import …: the member ''a//b'' has a path outside the archive.'
-test_unsafe_member_is_rejected[a/COM1.txt-problem9]:
+test_zip_entry_with_an_unsafe_path_is_rejected[a/COM1.txt-problem9]:
 - 'Cannot import …: the member ''a/COM1.txt'' has a reserved device name.'
-test_unsafe_member_is_rejected[a/b.PKL-problem15]:
+test_zip_entry_with_an_unsafe_path_is_rejected[a/b.PKL-problem15]:
 - 'Cannot import …: the member ''a/b.PKL'' is a pickle, which can execute code when loaded.'
-test_unsafe_member_is_rejected[a\nb-problem7]:
+test_zip_entry_with_an_unsafe_path_is_rejected[a\nb-problem7]:
 - …the member 'a?b' has unprintable characters in its name.
-test_unsafe_member_is_rejected[name10-problem10]:
+test_zip_entry_with_an_unsafe_path_is_rejected[name10-problem10]:
 - …the member 'link' is a link or a device.
-test_unsafe_member_is_rejected[name11-problem11]:
+test_zip_entry_with_an_unsafe_path_is_rejected[name11-problem11]:
 - …the member 'link' is a link or a device.
-test_unsafe_member_is_rejected[name12-problem12]:
+test_zip_entry_with_an_unsafe_path_is_rejected[name12-problem12]:
 - …the member 'link' is a link or a device.
-test_unsafe_member_is_rejected[name13-problem13]:
+test_zip_entry_with_an_unsafe_path_is_rejected[name13-problem13]:
 - …the member 'link' is a link or a device.
-test_unsafe_member_is_rejected[nul-problem8]:
+test_zip_entry_with_an_unsafe_path_is_rejected[nul-problem8]:
 - 'Cannot import …: the member ''nul'' has a reserved device name.'
-test_unsafe_member_is_rejected[old.pickle-problem14]:
+test_zip_entry_with_an_unsafe_path_is_rejected[old.pickle-problem14]:
 - 'Cannot import …: the member ''old.pickle'' is a pickle, which can execute code when loaded.'
-test_unsafe_member_is_rejected[slurm.json-problem16]:
+test_zip_entry_with_an_unsafe_path_is_rejected[slurm.json-problem16]:
 - 'Cannot import …: the member ''slurm.json'' appears 2 times.'

@@ -1,6 +1,6 @@
-test_missing_agent_socket_is_reported:
+test_missing_ssh_agent_socket_is_reported:
 - No private key is configured for …, and no SSH agent is listening at SSH_AUTH_SOCK=….
-test_key_missing_from_the_agent_is_reported:
+test_key_missing_from_the_ssh_agent_is_reported:
 - No private key is configured for …, and the SSH agent at SSH_AUTH_SOCK=… does not have the key.
 test_dsa_private_key_is_rejected[-body1]:
 - 'The key … is a DSA key, which OpenSSH 7.0 and later reject; use ed25519, RSA or ECDSA.
@@ -31,11 +31,11 @@ test_missing_key_file_is_reported[public]:
 - 'Cannot read the public key …: No such file or directory.
 
   Fix `user_key_public` in the configuration, or remove both `user_key_private` and `user_key_public` to generate a key pair for each cluster.'
-test_legacy_format_key_pairs_are_checked_for_a_match[PKCS8]:
+test_pem_private_key_is_accepted_only_with_its_matching_public_key[PKCS8]:
 - 'The private key … and the public key … do not match.
 
   Remove `user_key_public` from the configuration to derive it from the private key.'
-test_legacy_format_key_pairs_are_checked_for_a_match[TraditionalOpenSSL]:
+test_pem_private_key_is_accepted_only_with_its_matching_public_key[TraditionalOpenSSL]:
 - 'The private key … and the public key … do not match.
 
   Remove `user_key_public` from the configuration to derive it from the private key.'
@@ -64,11 +64,11 @@ test_encrypted_pem_key_requires_a_public_key_file:
 - 'The private key … key.pem is protected by a passphrase, and no SSH agent is available: SSH_AUTH_SOCK is not set.
 
   Run `ssh-add ''… key.pem''` first. Start an agent with `eval $(ssh-agent)`; list its keys with `ssh-add -L`.'
-test_encrypted_key_without_an_agent_is_rejected:
+test_encrypted_key_without_an_ssh_agent_is_rejected:
 - 'The private key … is protected by a passphrase, and no SSH agent is available: SSH_AUTH_SOCK is not set.
 
   Run `ssh-add …` first. Start an agent with `eval $(ssh-agent)`; list its keys with `ssh-add -L`.'
-test_public_key_alone_needs_an_agent:
+test_public_key_without_a_private_key_or_ssh_agent_is_rejected:
 - 'No private key is configured for …, and no SSH agent is available: SSH_AUTH_SOCK is not set.
 
   Set `user_key_private`, or run `ssh-add PRIVATE_KEY` first. Start an agent with `eval $(ssh-agent)`; list its keys with `ssh-add -L`.'

@@ -25,7 +25,7 @@ test_unreadable_file_is_reported:
 test_full_disk_is_reported_without_data_loss:
 - 'Cannot write …/slurm.json: File too large.'
 - 'Cannot write …/slurm.journal: File too large.'
-test_lock_without_holder_details_is_still_reported:
+test_held_lock_raises_cluster_locked_even_if_the_lock_file_is_empty:
 - Cluster `slurm` is locked by an unknown process.
 test_corruption_in_the_middle_of_the_journal_is_an_error:
 - '… is corrupt: checksum mismatch on line 1.'
