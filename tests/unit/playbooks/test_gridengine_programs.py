@@ -34,7 +34,7 @@ CLUSTER = {
     "workers": {**NODES, "big001": {"slots": 16, "memory_mb": 64000}},
     "queue": "all.q",
     "queue_conf": {"h_rt": "24:00:00", "rerun": False},
-    **{name: {} for name in ("sizes", "conf", "scheduler_conf", "parallel_environments")},
+    **{name: {} for name in ("addresses", "sizes", "conf", "scheduler_conf", "parallel_environments")},
     "master": "frontend001",
     **{name: [] for name in ("joining", "unreachable", "in_play", "kinds")},
 }
@@ -194,3 +194,12 @@ def test_default_qstat_filters_do_not_hide_jobs(tmp_path: Path, command: list[st
     (tmp_path / ".sge_qstat").write_text("-q other.q\n")
     result = on(tmp_path, sys.executable, str(FILES / command[0]), *command[1:], home=str(tmp_path))
     assert result.stdout.strip() == expected
+
+
+def test_master_is_restarted_once_when_a_known_node_changes_its_address(tmp_path: Path) -> None:
+    install(tmp_path, "systemctl", 'echo "$*" >>done')
+    restarts = [
+        configure(tmp_path, addresses={"compute001": address}).count("restart gridengine-master")
+        for address in ("10.0.0.2", "10.0.0.3", "10.0.0.3")
+    ]
+    assert restarts == [0, 1, 0]

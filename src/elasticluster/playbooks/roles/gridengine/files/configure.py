@@ -7,13 +7,14 @@ Prints one line per changed object. User-created queues and environments are pre
 
 from __future__ import annotations
 
+import contextlib
 import json
 import re
 import socket
 import sys
 import tempfile
 from pathlib import Path
-from typing import Any, Mapping, Sequence  # noqa: UP035 - Python 3.8 is enough
+from typing import Any, Iterator, Mapping, Sequence  # noqa: UP035 - Python 3.8 is enough
 
 from elasticluster.playbooks.nodelib import map_parallel, output, poll, run
 from elasticluster.playbooks.roles.gridengine.files.query import (
@@ -166,16 +167,27 @@ def write_json(path: Path, value: object) -> None:
     path.with_suffix(".new").replace(path)
 
 
-def recover_replaced_workers(workers: Mapping[str, Any], state_file: Path) -> None:
-    """Requeue the jobs of workers whose instance was replaced, since the new execd has no record of them."""
+@contextlib.contextmanager
+def track_changes(state_file: Path, values: Mapping[str, str | None]) -> Iterator[list[str]]:
+    """Yield the names whose values have changed since the last successful run. None means unchanged."""
     previous = json.loads(state_file.read_text()) if state_file.exists() else {}
-    current = {name: worker.get("instance", previous.get(name)) for name, worker in workers.items()}
-    replaced = [name for name in current if previous.get(name) not in (None, current[name])]
-    if replaced:  # their addresses may have changed
-        restart_master()
-    for name in replaced:
-        requeue_dead_jobs(name)
+    current = {name: value or previous.get(name) for name, value in values.items()}
+    yield [name for name in current if previous.get(name) not in (None, current[name])]
     write_json(state_file, current)
+
+
+def recover_changed_nodes(cluster: Mapping[str, Any], state: Path) -> None:
+    """Flush outdated addresses, and requeue the jobs of replaced workers, whose new execd lacks them."""
+    instances = {name: worker.get("instance") for name, worker in cluster["workers"].items()}
+    addresses = {**dict.fromkeys(cluster["unreachable"]), **cluster["addresses"]}
+    with contextlib.ExitStack() as stack:
+        replaced = stack.enter_context(track_changes(state / "elasticluster.instances", instances))
+        moved = stack.enter_context(track_changes(state / "elasticluster.addresses", addresses))
+        # If the master's own address has changed, the role has just restarted it.
+        if replaced or (moved and cluster["master"] not in moved):
+            restart_master()
+        for name in replaced:
+            requeue_dead_jobs(name)
 
 
 def remove_workers(keep: Sequence[str]) -> None:
@@ -280,7 +292,7 @@ def enable_queues(workers: Sequence[str], joining: Sequence[str]) -> None:
 def main(state: Path) -> None:
     cluster = json.load(sys.stdin)
     cluster["workers"].update(find_surviving_workers(cluster["unreachable"]))
-    recover_replaced_workers(cluster["workers"], state / "elasticluster.instances")
+    recover_changed_nodes(cluster, state)
     workers = sorted(cluster["workers"])
     set_submit_hosts(cluster["hosts"], cluster["unreachable"])
     make_memory_consumable()

@@ -34,6 +34,10 @@
         content: "{{ gridengine_master }}"
         owner: sgeadmin
         group: sgeadmin
+      - path: "{{ gridengine_cell }}/addresses" # the daemons cache these, so a change must restart them
+        content: >-
+          {{ elasticluster.nodes[gridengine_master].private_ip | default("") }}
+          {{ elasticluster.nodes[inventory_hostname].private_ip | default("") }}
       - path: "{{ gridengine_cell }}/bootstrap"
         content: "{{ lookup('ansible.builtin.template', 'bootstrap.j2') }}"
       - path: "{{ gridengine_cell }}/sge_request"
@@ -68,7 +72,7 @@
 - name: Start the Grid Engine master
   elasticluster_service:
     name: gridengine-master
-    files: ["{{ gridengine_cell }}/bootstrap", /etc/systemd/system/gridengine-master.service, /etc/munge/munge.key]
+    files: "{{ gridengine_startup_files + ['/etc/systemd/system/gridengine-master.service'] }}"
     ready: qconf -sm
     log: /var/spool/gridengine/qmaster/messages
   when: gridengine_is_master
@@ -90,5 +94,5 @@
 - name: Start the Grid Engine execution daemon
   elasticluster_service:
     name: gridengine-exec
-    files: ["{{ gridengine_cell }}/bootstrap", /etc/systemd/system/gridengine-exec.service, /etc/munge/munge.key]
+    files: "{{ gridengine_startup_files + ['/etc/systemd/system/gridengine-exec.service'] }}"
   when: gridengine_is_worker

@@ -6,6 +6,7 @@ gridengine_has_lost_master: >- # searching long lists is slow, so compare their 
   {{ ansible_play_hosts | length < ansible_play_hosts_all | length
      and gridengine_master not in ansible_play_hosts and gridengine_master in ansible_play_hosts_all }}
 gridengine_cell: /var/lib/gridengine/default/common
+gridengine_startup_files: ["{{ gridengine_cell }}/addresses", "{{ gridengine_cell }}/bootstrap", /etc/munge/munge.key]
 gridengine_is_submit_host: "{{ 'gridengine_submit' in group_names }}"
 # Grid Engine requires reverse DNS to match the hostname, which is not the case with a container engine's DNS.
 gridengine_needs_resolver: "{{ elasticluster.resolver == 'provider' }}"

@@ -1,0 +1,31 @@
+"""Containers can exchange addresses when a cluster resumes, and the daemons boot with the old ones."""
+
+import pytest
+from tests.support.e2e.nodes import container
+
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
+
+NODES = ("frontend001", "compute001", "compute002")
+
+
+def read_address(node):
+    node.reload()
+    (network,) = node.attrs["NetworkSettings"]["Networks"].values()
+    return network["IPAddress"]
+
+
+@pytest.mark.parametrize("template", ["gridengine", "htcondor"])
+def test_cluster_resumes_after_two_nodes_exchange_addresses(template, new_user, engine):
+    user = new_user(template)
+    user.ok("start", template, timeout=1200)
+    nodes = {name: container(engine, user, name) for name in NODES}
+    for first, second in (NODES[:2], NODES[1:]):
+        addresses = {name: read_address(node) for name, node in nodes.items()}
+        addresses |= {first: addresses[second], second: addresses[first]}
+        user.ok("pause", "--yes", template)
+        for name in sorted(addresses, key=addresses.get):  # Docker assigns the lowest free address
+            nodes[name].start()
+        user.ok("resume", template)
+        assert {name: read_address(node) for name, node in nodes.items()} == addresses
+        user.ok("status", template)
+    user.ok("stop", "--yes", template)
