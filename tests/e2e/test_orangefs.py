@@ -116,12 +116,14 @@ def test_batch_jobs_read_and_write_striped_files(cluster: Any) -> None:
     compare = "cd /pvfs2 && cmp input copy.1 && cmp input copy.2 && cat copy.?.out"
     assert cluster.ssh(compare, cluster="orangefs").split() == ["compute001", "compute001"]
     for server in ("storage001", "storage002"):
-        stripes = "sudo find /var/lib/orangefs/data -name '*.bstream' -size +1M"
+        # Root cannot read the login user's home directory over NFS.
+        stripes = "cd / && sudo find /var/lib/orangefs/data -name '*.bstream' -size +1M"
         assert cluster.ok("ssh", "orangefs", "-n", server, "--", stripes)
 
 
 def test_status_reports_disk_usage(cluster: Any) -> None:
-    (system,) = json.loads(cluster.ok("status", "--json", "orangefs"))["systems"]
+    systems = json.loads(cluster.ok("status", "--json", "orangefs"))["systems"]
+    (system,) = [system for system in systems if system["name"] == "orangefs"]
     assert (system["problems"], system["error"]) == ([], None)
     assert re.fullmatch(r"OrangeFS .*\d GB", system["notes"][0])
 
