@@ -128,7 +128,7 @@ def test_every_package_comes_from_the_mirror_through_the_proxy(bare: Any, packag
     }
 
 
-def test_only_unused_variables_cause_a_warning(bare: Any) -> None:
+def test_starting_a_cluster_warns_only_about_the_unused_variable(bare: Any) -> None:
     (warning,) = re.findall(r"^WARNING: .*", bare.started.stderr, re.MULTILINE)
     assert "'multiuser_cluster'" in warning
 
@@ -157,7 +157,7 @@ def test_second_setup_of_bare_node_changes_nothing(bare: Any) -> None:
     assert re.findall(r"changed=(\d+)", again.stdout + again.stderr) == ["0"]
 
 
-def test_setup_reverts_proxy_and_password_settings_when_unset(bare: Any) -> None:
+def test_setup_reverts_proxy_and_password_login_settings_removed_from_the_config(bare: Any) -> None:
     setup = BARE_SETUP.replace("after=HOME/after.yml\n", "")
     configure(bare, "bare", login=BARE_LOGIN, setup=setup, image=bare.image)
     bare.ok("setup", "bare")

@@ -81,7 +81,7 @@ def test_unlocking_restores_the_password_and_expiry_date(node):
     assert node.run(FILES) == before
 
 
-def test_only_managed_accounts_are_locked(node):
+def test_only_accounts_created_by_elasticluster_are_locked_when_users_are_removed(node):
     node.run("useradd -u 1500 -s /bin/sh carol")
     node.apply(users={"carol": 1500, "debian": 1000, **USERS})
     node.run("userdel bob; useradd -u 1600 bob")
@@ -124,7 +124,7 @@ def test_only_managed_memberships_and_sudo_rights_are_revoked(node):
     assert not node.run("su J.DOE -c 'sudo -n id -u'", check=False)
 
 
-def test_released_host_keeps_its_users_but_not_their_groups(node):
+def test_releasing_a_host_keeps_user_accounts_but_removes_their_group_memberships(node):
     node.apply(users=USERS, groups=LAB)
     node.apply(users={"alice": 2001}, groups={"lab": {"gid": 3000, "members": ["alice"]}})
     source = (PLAYBOOKS / "hosts/claim.py").read_text()
@@ -146,7 +146,7 @@ def test_locking_an_account_ends_only_its_idle_sessions(node):
     assert node.run("ps -u alice,bob -o user=").split() == ["bob", "bob"]
 
 
-def test_id_conflict_is_reported_and_changes_nothing(node):
+def test_uid_or_gid_conflict_is_reported_and_no_account_is_changed(node):
     before = node.run(FILES)
     for options, problem in (
         ({"users": {"carol": 1000}}, "UID 1000 of carol belongs to debian"),

@@ -156,7 +156,7 @@ def test_cluster_scales_up_for_a_detached_run_and_then_powers_off(user, residue)
 
 
 @pytest.mark.full
-def test_live_suite_passes(user, image):
+def test_live_cloud_test_script_passes_every_step_with_the_autoscaling_template(user, image):
     configure(user, image, compute_nodes_max="2")
     report = user.home / "report.json"
     command = [sys.executable, "-m", "tests.lifecycle.live", NAME, "--yes", f"--report={report}"]

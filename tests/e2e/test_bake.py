@@ -219,7 +219,7 @@ def test_killed_bake_is_recorded_and_cleaned_up_by_next_bake(baked, residue):
     assert listed(baked) == baked.images
 
 
-def test_bake_fails_if_its_cluster_name_is_taken(baked):
+def test_bake_fails_if_an_existing_cluster_has_the_name_of_its_temporary_cluster(baked):
     baked.ok("start", "slurm", "--name", "bake-slurm", "--nodes", "0:compute", "--no-setup")
     result = baked.run("bake", "slurm", "--force")
     assert result.returncode == 73

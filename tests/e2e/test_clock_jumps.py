@@ -84,7 +84,7 @@ def run(user, days, *words):
     return ends(begin(user, *words))
 
 
-def test_fake_clock_takes_effect(user):
+def test_fake_clock_shifts_the_time_seen_by_a_subprocess(user):
     for days in (-400, 400):
         user.clock.jump(days)
         told = subprocess.run(

@@ -183,14 +183,18 @@ def test_system_boots_without_failed_units(nodes: Nodes, pair: list[Instance]) -
     assert nodes.run(pair[0], "cat /proc/1/cgroup | grep -c system.slice") == "0"
 
 
-def test_flavor_limits_the_container(engine: APIClient, pair: list[Instance]) -> None:
+def test_flavor_sets_the_cpu_and_memory_limits_of_the_container(
+    engine: APIClient, pair: list[Instance]
+) -> None:
     limits = engine.inspect_container(pair[0].id)["HostConfig"]
     half = 2**29
     assert (limits["NanoCpus"], limits["Memory"], limits["MemorySwap"]) == (10**9, half, half)
     assert limits["Privileged"] is False
 
 
-def test_tmp_is_not_limited_by_memory_and_oom_kills_are_reported(few: Nodes, engine: APIClient) -> None:
+def test_container_is_oom_killed_by_filling_a_tmpfs_but_not_by_a_large_file_in_tmp(
+    few: Nodes, engine: APIClient
+) -> None:
     [node] = few.start(few.request("x001", flavor="1cpu-0.125ram"))
     write = "systemctl is-system-running --wait; head -c 160M /dev/zero >/tmp/big; stat -c %s /tmp/big"
     assert few.run(node, write).split() == ["running", str(160 * 2**20)]
@@ -287,7 +291,9 @@ def test_teardown_leaves_no_containers_networks_or_volumes(few: Nodes, engine: A
     assert not engine.volumes(filters=ours)["Volumes"]
 
 
-def test_release_disconnects_foreign_containers_from_network(few: Nodes, engine: APIClient) -> None:
+def test_cluster_network_is_deleted_even_if_an_unrelated_container_is_attached(
+    few: Nodes, engine: APIClient
+) -> None:
     [node] = few.start(few.request("x001"))
     engine.create_volume(f"{few.record.uuid}-other")
     few.provider.stop_instances([node.id])

@@ -126,7 +126,7 @@ def test_unknown_resource_suggests_closest_match(keyboard, ec2, key, value, sugg
 # -- launch errors --
 
 
-def test_quota_error_reports_missing_nodes_and_start_can_resume(keyboard, ec2):
+def test_start_command_reports_nodes_over_quota_and_creates_them_once_the_quota_is_raised(keyboard, ec2):
     configure(keyboard, ec2, compute_nodes="3")
     ec2.set(vcpu_limit=4)
     output = failed(keyboard.run(*START), 4)

@@ -85,7 +85,9 @@ def keyboards(new_user, server, launch, monkeypatch):
 
 
 @pytest.mark.parametrize("command", COMMANDS, ids=str)
-def test_command_killed_after_any_change_leaks_nothing_on_ec2(server, keyboards, command, capsys):
+def test_command_killed_after_any_mutating_api_call_leaks_no_ec2_resources(
+    server, keyboards, command, capsys
+):
     """Recovery alternates between `stop` and `start`."""
     chosen = replace(command, in_turn=True, always=CHANGES)
     try_all(Account(server), keyboards, chosen, 1, at_a_time=USERS, capsys=capsys)
@@ -100,7 +102,7 @@ def test_command_killed_at_any_point_leaks_nothing_on_ec2(server, keyboards, com
 
 
 @pytest.mark.parametrize("command", COMMANDS[:2], ids=str)
-def test_command_killed_after_any_change_leaks_nothing_on_openstack_ec2_api(
+def test_command_killed_after_any_mutating_call_leaks_no_resources_on_the_openstack_ec2_api(
     server, keyboards, command, capsys
 ):
     chosen = replace(command, in_turn=True, always=CHANGES)

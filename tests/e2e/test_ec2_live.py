@@ -70,7 +70,7 @@ def read_results(ec2, tmp_path):
     return read
 
 
-def test_nothing_starts_without_confirmation(start_live, tmp_path):
+def test_live_cloud_test_script_does_not_run_without_confirmation(start_live, tmp_path):
     assert start_live().wait() == UsageError.exit_code
     keyboard, terminal = pty.openpty()
     with os.fdopen(keyboard, "wb", buffering=0) as keys, os.fdopen(terminal) as stdin:
@@ -80,17 +80,17 @@ def test_nothing_starts_without_confirmation(start_live, tmp_path):
 
 
 @pytest.mark.parametrize("settings", [{"volumes": "homes:5:/data"}, {"compute_nodes": "0"}], ids=str)
-def test_unsuitable_template_is_rejected(start_live, settings, capfd):
+def test_live_cloud_test_script_rejects_an_unsuitable_template(start_live, settings, capfd):
     assert start_live("--yes", **settings).wait() == ConfigurationError.exit_code
     assert f"'{TEMPLATE}'" in capfd.readouterr().err
 
 
-def test_failure_is_reported_and_cleaned_up(start_live, read_results):
+def test_live_cloud_test_script_reports_a_failed_step_and_cleans_up(start_live, read_results):
     assert start_live("--yes", start_timeout="1").wait() == 1
     assert read_results()[:2] == ["failed", "not run"]
 
 
-def test_repeated_ctrl_c_still_cleans_up(start_live, ec2, read_results, tmp_path):
+def test_live_cloud_test_script_cleans_up_despite_repeated_ctrl_c(start_live, ec2, read_results, tmp_path):
     process = start_live("--yes")
     wait_for(ec2.machines)
 
@@ -103,6 +103,6 @@ def test_repeated_ctrl_c_still_cleans_up(start_live, ec2, read_results, tmp_path
     assert read_results()[:2] == ["interrupted", "not run"]
 
 
-def test_live_suite_passes_with_slurm(start_live, read_results):
+def test_live_cloud_test_script_passes_every_step_with_slurm(start_live, read_results):
     assert start_live("--yes").wait() == 0
     assert read_results() == ["passed"] * len(STEPS)

@@ -69,7 +69,7 @@ def down_then_up_again(user):
     return ports
 
 
-def test_cluster_recovers_after_engine_is_stopped(cluster, second):
+def test_cluster_recovers_after_the_docker_daemon_is_stopped(cluster, second):
     second.stop()
     away(cluster)
     second.start()
@@ -80,7 +80,7 @@ def test_cluster_recovers_after_engine_is_stopped(cluster, second):
         assert f"[127.0.0.1]:{node['ssh_port']}" in lines
 
 
-def test_cluster_recovers_after_engine_is_killed(cluster, second):
+def test_cluster_recovers_after_the_docker_daemon_is_killed(cluster, second):
     second.kill()
     away(cluster)
     second.start()
@@ -93,7 +93,7 @@ def test_cluster_recovers_after_power_loss(cluster, second):
     down_then_up_again(cluster)
 
 
-def test_stop_fails_while_engine_is_down_and_cleans_up_after_restart(cluster, second):
+def test_stop_command_fails_while_docker_is_down_and_succeeds_once_docker_is_back(cluster, second):
     second.stop()
     result = cluster.run("stop", "--yes", "slurm")
     assert result.returncode == os.EX_UNAVAILABLE
@@ -107,7 +107,7 @@ def test_stop_fails_while_engine_is_down_and_cleans_up_after_restart(cluster, se
     assert cluster.ok("list") == "No clusters found.\n"
 
 
-def test_start_can_be_resumed_after_engine_is_killed(new_user, second, cluster):
+def test_start_command_can_be_rerun_after_the_docker_daemon_is_killed(new_user, second, cluster):
     user = Inside(new_user("halfway").home, second)
     write(user)
     starting = user.begin("start", "slurm", stdout=subprocess.PIPE, stderr=subprocess.PIPE)

@@ -83,7 +83,7 @@ def reject(user, *arguments):
     return result.stderr
 
 
-def test_start_lists_changes_and_requires_confirmation(make_user, hosts):
+def test_start_command_lists_planned_host_changes_and_requires_confirmation(make_user, hosts):
     errors = reject(make_user())
     assert f"{hosts[1].address} becomes compute001 (Debian GNU/Linux 13" in errors
     for text in ("beta -> compute001", "name resolution", "slurmd", "not in known_hosts", "--yes"):
@@ -115,7 +115,7 @@ def test_all_unsuitable_hosts_are_reported_before_any_change(make_user, hosts):
     assert f"{second.address} has no passwordless sudo" in errors
 
 
-def test_conflicting_ids_are_rejected_without_a_shared_home(make_user, hosts):
+def test_uid_and_gid_conflicts_between_hosts_are_rejected_even_without_a_shared_home(make_user, hosts):
     head, worker, _ = hosts
     head.run("useradd --uid 1500 -M alice; useradd --uid 700 -M -N --shell /bin/sh carol")
     worker.run("useradd --uid 1500 -M bob; useradd --system --uid 700 -N --home-dir / backups")
@@ -130,7 +130,7 @@ def test_conflicting_ids_are_rejected_without_a_shared_home(make_user, hosts):
     assert "usermod --uid" in errors
 
 
-def test_known_hosts_are_honored(make_user, hosts):
+def test_host_is_rejected_if_its_key_differs_from_the_users_known_hosts_file(make_user, hosts):
     user = make_user()
     known = user.home / ".ssh/known_hosts"
     known.parent.mkdir()
@@ -162,7 +162,7 @@ def test_only_one_of_two_competing_clusters_claims_a_host(make_user, hosts):
 
 
 @pytest.mark.parametrize("restart", [False, True])
-def test_host_claim_is_recovered_after_a_kill(make_user, hosts, restart):
+def test_hosts_claimed_by_a_killed_start_command_can_be_reused_or_released(make_user, hosts, restart):
     user = make_user()
     command = [sys.executable, "-c", CLAIM_WITHOUT_RESULT, "start", "lab", "--yes"]
     assert subprocess.run(command, env=user.environment(), check=False, **QUIET).returncode == -signal.SIGKILL
@@ -174,7 +174,7 @@ def test_host_claim_is_recovered_after_a_kill(make_user, hosts, restart):
 
 
 @pytest.mark.full
-def test_slurm_cluster_survives_kill_resize_and_offline_host(make_user, hosts):
+def test_slurm_cluster_survives_a_killed_start_command_a_resize_and_an_offline_host(make_user, hosts):
     user, (head, first, second) = make_user(), hosts
     start = user.begin("start", "lab", "--yes", **QUIET)
     wait_for(lambda: "Written by ElastiCluster" in first.run("cat /etc/resolv.conf"))
@@ -213,7 +213,7 @@ def test_slurm_cluster_survives_kill_resize_and_offline_host(make_user, hosts):
 
 
 @pytest.mark.full
-def test_cluster_with_conflicting_ids_warns_and_stays_manageable(make_user, hosts):
+def test_uid_conflict_in_a_running_cluster_blocks_new_hosts_but_not_setup_or_node_removal(make_user, hosts):
     head, worker, spare = hosts
     user = make_user()
     user.ok("start", "lab", "--yes")
@@ -263,7 +263,7 @@ def test_permanently_lost_host_can_be_force_removed(make_user, hosts):
 
 
 @pytest.mark.full
-def test_resize_does_not_mount_over_frontend_files(make_user, lab, hosts):
+def test_resize_is_rejected_if_a_new_mount_would_hide_files_on_the_frontend(make_user, lab, hosts):
     user = make_user(count=0)
     user.ok("start", "lab", "--yes")
     hosts[0].run("mkdir /data; touch /data/thesis")
@@ -283,7 +283,7 @@ def test_resize_does_not_mount_over_frontend_files(make_user, lab, hosts):
 
 
 @pytest.mark.full
-def test_symlinked_settings_are_restored(new_user, lab, engine):
+def test_stopping_the_cluster_restores_host_settings_that_are_behind_symlinks(new_user, lab, engine):
     host, user = lab.add("linked", slurm_image(engine.api)), new_user()
     host.run("""set -e
         echo PRETTY_HOSTNAME=Lab >/etc/machine-info
@@ -428,14 +428,14 @@ def test_run_command_uses_existing_hosts_only_after_confirmation(make_user, tmp_
     ],
     ids=["slurm", "gridengine", "htcondor", "glusterfs"],
 )
-def test_released_hosts_can_run_the_same_system_again(new_user, lab, engine, groups):
+def test_hosts_of_a_stopped_cluster_can_be_set_up_again_with_the_same_software(new_user, lab, engine, groups):
     setup = "global_var_slurm_mpi=no\nglobal_var_gridengine_mpi=no"
     start_and_release(new_user(), lab, slurm_image(engine.api), groups, setup)
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("system", [pytest.param("hadoop", marks=pytest.mark.requires("maven")), "spark"])
-def test_released_hosts_can_run_hadoop_or_spark_again(new_user, lab, engine, system):
+def test_hosts_of_a_stopped_cluster_can_run_hadoop_or_spark_again(new_user, lab, engine, system):
     image = load_driver(system).build_image(engine.api)
     groups = (f"{system}_master", f"{system}_worker")
     start_and_release(new_user(), lab, image, groups, "global_var_hadoop_spark=no")

@@ -21,7 +21,7 @@ START_MPI = (
 )
 
 
-def test_worker_joins_only_with_a_working_adapter(tmp_path):
+def test_worker_joins_the_cluster_only_if_its_fast_network_adapter_works(tmp_path):
     with managed_cloud(f"ec-test-fabric-{os.getpid()}") as cloud:
         cluster = ManagedCluster(cloud, tmp_path)
         cluster.configure(autoscaler=None, scale_down_after=None, compute_nodes="1", compute_nodes_max=None)

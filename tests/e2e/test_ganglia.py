@@ -63,7 +63,7 @@ def figures(address: str, node: str) -> list[float]:
     return [float(value) for value in re.findall(r"\[([\d.]+),\d+\]", said)]
 
 
-def test_page_shows_live_metrics_until_node_is_removed(cluster: Any) -> None:
+def test_ganglia_web_page_shows_live_metrics_for_a_node_until_the_node_is_removed(cluster: Any) -> None:
     """The master is on it without being in `ganglia_monitor`."""
     assert cluster.started.endswith("Your cluster `ganglia` is ready!\n")
     with page(cluster, *OPEN) as address:

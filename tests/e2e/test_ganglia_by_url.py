@@ -91,7 +91,9 @@ def fetch(outsider: Outsider, url: str) -> str:
     return run_in(outsider.router, 'nsenter --net=/run/netns/outside python3 -c "$@"', FETCH, url)
 
 
-def test_page_is_reachable_only_while_port_is_in_open_ports(site: Site, engine: DockerClient) -> None:
+def test_ganglia_web_page_is_reachable_only_while_the_open_ports_setting_lists_its_port(
+    site: Site, engine: DockerClient
+) -> None:
     site.configure(frontend="80", compute="8000, 60000-61000/udp")
     site.run("start", "ganglia")
     site.run("resize", "--add", "1:compute", "ganglia")

@@ -90,7 +90,9 @@ def test_external_host_can_reach_glusterfs_only_on_nodes_that_trust_it(
             assert outsider.connect(node, {22, *ports}) == ({22, *ports} if node is trusting else {22})
 
 
-def test_lost_server_is_reported_and_heals_after_restart(cluster: Any, engine: DockerClient) -> None:
+def test_killed_glusterfs_server_is_reported_and_receives_missed_writes_after_a_restart(
+    cluster: Any, engine: DockerClient
+) -> None:
     lost = container(engine, cluster, "compute002")
     lost.kill()
     cluster.ssh("echo meanwhile >/glusterfs/news; cat /glusterfs/compute002")
@@ -129,7 +131,7 @@ def test_invalid_server_count_is_rejected_even_with_force(cluster: Any) -> None:
     assert 0 not in (fewer.returncode, more.returncode)
 
 
-def test_replica_is_discarded_only_on_request_and_can_be_replaced(cluster: Any) -> None:
+def test_replacing_a_node_that_holds_a_replica_requires_the_discard_data_flag(cluster: Any) -> None:
     remove = ("remove-node", "--yes", "slurm", "compute002")
     cluster.ssh("echo kept >/glusterfs/file")
     for option in ("--no-setup", "--force", "--dry-run"):

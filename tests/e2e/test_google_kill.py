@@ -58,7 +58,9 @@ def keyboards(new_user, server, monkeypatch):
 
 
 @pytest.mark.parametrize("command", COMMANDS, ids=str)
-def test_command_killed_after_any_change_leaks_nothing_on_google(server, keyboards, command, capsys):
+def test_command_killed_after_any_mutating_api_call_leaks_no_google_cloud_resources(
+    server, keyboards, command, capsys
+):
     """What comes then is `stop` and `start` in turn."""
     chosen = replace(command, in_turn=True, always=CHANGES, least=12)
     try_all(Account(server), keyboards, chosen, 1, at_a_time=USERS, capsys=capsys)

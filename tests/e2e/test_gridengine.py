@@ -149,7 +149,9 @@ def test_status_reports_workers_and_queue(cluster: Any) -> None:
 
 
 @pytest.mark.full
-def test_renamed_queue_takes_over_workers(cluster: Any, engine: DockerClient) -> None:
+def test_renaming_the_queue_moves_all_workers_to_the_new_queue_without_losing_a_running_job(
+    cluster: Any, engine: DockerClient
+) -> None:
     begin(cluster, "older", "-q '*@compute001'")
     named = CONFIGURATION.replace("[cluster/", "global_var_gridengine_queue=main.q\n[cluster/")
     cluster.configure(named.format(image=mpi_image(engine.api)))
@@ -167,7 +169,9 @@ def test_renamed_queue_takes_over_workers(cluster: Any, engine: DockerClient) ->
         ("", "bash"),
     ],
 )
-def test_job_shell_follows_precedence_rules(cluster: Any, header: str, shell: str) -> None:
+def test_job_shell_is_chosen_by_the_shell_directive_then_the_shebang_and_defaults_to_bash(
+    cluster: Any, header: str, shell: str
+) -> None:
     ssh(cluster, "qsub -sync y -o /dev/null -j y", stdin=f"{header}\nreadlink /proc/$$/exe >shell; true\n")
     assert ssh(cluster, "cat shell").strip() == f"/usr/bin/{shell}"
 
@@ -192,7 +196,7 @@ def test_job_can_request_the_virtual_free_resource(cluster: Any) -> None:
     ssh(cluster, "qsub -sync y -l vf=100M -b y true")
 
 
-def test_login_shell_has_sge_root(cluster: Any) -> None:
+def test_sge_root_variable_is_set_in_login_shells(cluster: Any) -> None:
     assert ssh(cluster, "bash -lc 'ls $SGE_ROOT/$SGE_CELL/common/act_qmaster'")
 
 
@@ -204,7 +208,7 @@ def test_status_reports_job_that_failed_to_start(cluster: Any) -> None:
     assert f"qstat -j {job}" in status
 
 
-def test_setup_succeeds_despite_user_defaults_and_disabled_queues(cluster: Any) -> None:
+def test_setup_succeeds_despite_a_users_qsub_defaults_and_disabled_queues(cluster: Any) -> None:
     on_master = ("ssh", "grid", "-n", "frontend001", "--")
     cluster.ok(*on_master, "sudo qmod -d '*@compute002'")
     ssh(cluster, "echo '-h -pe smp 8 -l mem_free=100G' >.sge_request; echo '-q other.q' >.sge_qstat")

@@ -129,7 +129,7 @@ def test_secret_settings_are_not_world_readable_or_logged(cluster: Any, engine: 
     assert run_in(frontend, "{ journalctl --all; ps -efww; } | grep 'test-secre[t]' || :") == ""
 
 
-def test_raw_block_in_a_variable_is_literal_text(cluster: Any) -> None:
+def test_jinja_raw_block_in_a_variable_is_written_literally_to_the_spark_config(cluster: Any) -> None:
     assert "spark.id {{APP_ID}}\n" in on(cluster, "frontend001", "cat /etc/spark/spark-defaults.conf")
 
 
@@ -184,7 +184,7 @@ def test_killed_datanode_is_restarted(cluster: Any) -> None:
 
 
 @pytest.mark.full
-def test_dedicated_masters_install_without_internet_access(
+def test_cluster_with_dedicated_master_nodes_installs_hadoop_without_internet_access(
     new_user: Any, engine: Any, tmp_path: Path
 ) -> None:
     """Only this computer reaches the server, which listens on its loopback.

@@ -105,7 +105,9 @@ def test_clusters_share_no_keys(cached):
 
 
 @pytest.mark.parametrize("node", ["frontend001", "compute001"])
-def test_cached_layer_has_no_secrets_and_no_common_packages(cached, engine, node):
+def test_cached_image_contains_neither_secrets_nor_packages_from_the_common_packages_variable(
+    cached, engine, node
+):
     files = list_added_files(engine, get_images(engine, cached, "one")[node])
     assert "usr/sbin/munged" in files
     assert [path for path in files if SECRET_FILES.fullmatch(path)] == []
@@ -128,7 +130,7 @@ def test_added_worker_installs_nothing(cached, engine):
     assert images["compute002"] == images["compute001"]
 
 
-def test_cached_images_are_not_baked_images(cached):
+def test_bake_command_neither_lists_nor_removes_cached_images(cached):
     assert cached.ok("bake", "slurm", "--list", "--json").strip() == "[]"
     cached.ok("bake", "slurm", "--remove")
     assert len(list_images(cached)) == 2
@@ -140,7 +142,9 @@ def test_gc_keeps_cached_images_in_use(cached):
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGKILL], ids=["Ctrl-C", "kill"])
-def test_interrupted_build_leaves_nothing_untracked(new_user, residue, number):
+def test_interrupted_image_build_leaves_no_resources_once_the_listed_clusters_are_stopped(
+    new_user, residue, number
+):
     user = new_user("interrupted")
     enable_cache(user)
     with user.begin("start", "slurm", stderr=subprocess.PIPE, stdout=subprocess.DEVNULL) as start:

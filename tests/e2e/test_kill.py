@@ -90,7 +90,7 @@ def keyboards(users, launch):
     return lambda: Keyboard(users(), launch)
 
 
-def test_killed_start_leaves_nothing_behind(cloud, keyboards, capsys):
+def test_killed_start_command_leaks_no_resources(cloud, keyboards, capsys):
     try_all(cloud, keyboards, COMMANDS[0], COMMANDS[0].sample, at_a_time=USERS, capsys=capsys)
 
 
@@ -174,7 +174,7 @@ class Watcher:
 
 @pytest.mark.full
 @pytest.mark.parametrize("after", MOMENTS, ids="killed {}s after Ansible began".format)
-def test_rerun_after_killed_start_never_overlaps_playbooks(users, after):
+def test_rerunning_a_killed_start_command_never_runs_two_playbooks_at_once(users, after):
     user = users(WAITING)
     with Watcher(user) as watcher:
         killed = user.begin(*START, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)

@@ -19,7 +19,7 @@ def container(user, engine):
     user.ok("stop", "--yes", "slurm")
 
 
-def test_timer_from_user_data_survives_a_reboot_and_a_hanging_shutdown(container):
+def test_power_off_timer_from_user_data_works_despite_a_reboot_and_a_hanging_shutdown(container):
     def succeeds(script):
         return container.exec_run(["sh", "-ec", script]).exit_code == 0
 

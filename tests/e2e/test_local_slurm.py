@@ -176,7 +176,7 @@ def test_generated_ssh_config_works_with_ssh_and_scp(cluster, tmp_path):
     assert said == ["frontend001\n", "compute002\n", "", "data\n"]
 
 
-def test_documented_shell_loop_works(cluster):
+def test_documented_shell_loop_runs_a_command_on_every_node(cluster):
     elasticluster = f"{sys.executable} -m elasticluster"
     script = (
         f"for h in `{elasticluster} list-nodes slurm | grep '  -' | cut -d'-' -f2`; "
@@ -188,7 +188,7 @@ def test_documented_shell_loop_works(cluster):
     assert result.stdout.split() == ["frontend001", "compute001", "compute002"]
 
 
-def test_list_and_ssh_work_while_engine_is_unreachable(cluster):
+def test_list_and_ssh_commands_work_while_docker_is_unreachable(cluster):
     away = cluster.environment() | {"DOCKER_HOST": "unix:///nonexistent/docker.sock"}
     for command in (["list"], ["list-nodes", "slurm"], ["ssh", "slurm", "--", "hostname"]):
         result = subprocess.run(
@@ -229,7 +229,7 @@ def test_ssh_reconnects_after_node_port_changes(cluster, engine):
     assert cluster.ok("list-nodes", "slurm") != before
 
 
-def test_stop_leaves_nothing(cluster, residue):
+def test_stopping_the_cluster_leaves_no_resources(cluster, residue):
     (uuid,) = cluster.uuids()
     assert len(residue(uuid)) == 5
     cluster.ok("stop", "--yes", "slurm")

@@ -165,7 +165,7 @@ def test_jobs_run_again_after_scratch_disks_are_erased(cluster: Any, disks: Path
     check_job(cluster)
 
 
-def test_volume_and_foreign_disk_are_untouched(cluster: Any, disks: Path) -> None:
+def test_scratch_setup_does_not_overwrite_a_volume_or_an_unrelated_disk(cluster: Any, disks: Path) -> None:
     assert cluster.ssh("cat /keep/file") == "safe\n"
     assert digest(disks / "foreign") == cluster.foreign
 

@@ -70,7 +70,7 @@ def test_autoscaler_and_metadata_firewall_rule_survive_a_reboot(cluster):
     assert cluster.root(HAS_RULE)
 
 
-def test_setup_upgrades_the_service_only_to_a_version_that_works(cluster, tmp_path):
+def test_setup_upgrades_the_autoscaler_service_only_if_the_new_version_runs(cluster, tmp_path):
     def read_version():
         return cluster.root(f"readlink {installer.CURRENT}").strip()
 
@@ -110,7 +110,7 @@ def test_setup_upgrades_the_service_only_to_a_version_that_works(cluster, tmp_pa
     ],
     ids=["software", "dependency", "state"],
 )
-def test_setup_repairs_the_installation(cluster, damage):
+def test_setup_repairs_a_damaged_autoscaler_installation(cluster, damage):
     cluster.root(f"{damage}; systemctl restart {layout.UNIT}; :")
     assert cluster.run("status", NAME).returncode == 4
     cluster.ok("setup", NAME)

@@ -102,7 +102,7 @@ def test_second_setup_changes_nothing(cluster: Any) -> None:
     assert re.findall(r"changed=(\d+)", again.stdout + again.stderr) == ["0", "0"]
 
 
-def test_page_shows_all_nodes(cluster: Any) -> None:
+def test_monitoring_web_page_shows_all_nodes(cluster: Any) -> None:
     with page(cluster, "open", "matlab", "--no-browser") as address:
         wait_for(lambda: measured(address) == ["frontend001", "worker001"])
 
@@ -120,7 +120,7 @@ def test_busy_node_is_removed_only_after_its_task_finishes(cluster: Any) -> None
     assert workers(cluster) == {"frontend001": "idle", "worker002": "idle"}
 
 
-def test_page_reflects_added_and_removed_nodes(cluster: Any) -> None:
+def test_monitoring_web_page_reflects_added_and_removed_nodes(cluster: Any) -> None:
     with page(cluster, "open", "matlab", "--no-browser") as address:
         wait_for(lambda: measured(address) == ["frontend001", "worker002"])
 

@@ -124,7 +124,7 @@ def test_forced_removal_requeues_batch_job_without_waiting(cluster: Any) -> None
     assert staying.end() == (0, ["compute001"])
 
 
-def test_killed_removal_is_undone_by_next_setup(cluster: Any) -> None:
+def test_setup_undrains_a_node_after_the_remove_node_command_is_killed(cluster: Any) -> None:
     job = Job(cluster, "last", "--nodelist=compute001")
     removing = cluster.begin("remove-node", "slurm", "compute001", "--yes", stderr=subprocess.DEVNULL)
     wait_for(lambda: states(cluster) == {"compute001": "draining"})

@@ -47,7 +47,7 @@ def refused(user, result):
     return result.stderr
 
 
-def test_missing_engine_is_reported(user):
+def test_missing_docker_daemon_is_reported(user):
     write(user)
     environment = user.environment() | {"DOCKER_HOST": "unix:///nonexistent/docker.sock"}
     command = [sys.executable, "-m", "elasticluster", "start", "slurm"]
@@ -55,7 +55,7 @@ def test_missing_engine_is_reported(user):
     assert "/nonexistent/docker.sock" in refused(user, result)
 
 
-def test_engine_permission_error_is_reported(user):
+def test_docker_permission_error_is_reported(user):
     write(user)
     path = user.home / "engine.sock"
     command = [sys.executable, "-m", "elasticluster", "start", "slurm"]
@@ -72,7 +72,7 @@ def test_engine_permission_error_is_reported(user):
     assert str(path) in refused(user, result)
 
 
-def test_remote_engine_is_rejected(user, closed_port):
+def test_remote_docker_daemon_is_rejected(user, closed_port):
     """Only 127.0.0.1 counts as local, so another loopback address stands in for a remote host."""
     write(user)
     environment = user.environment() | {"DOCKER_HOST": f"tcp://127.0.0.2:{closed_port}"}
@@ -84,7 +84,7 @@ def test_remote_engine_is_rejected(user, closed_port):
 
 
 @pytest.mark.full  # an engine is asked again for a minute before it is given up
-def test_engine_loss_during_start_is_reported_and_stop_cleans_up(user, residue):
+def test_docker_outage_during_startup_is_reported_and_the_cluster_can_be_stopped_later(user, residue):
     write(user)
     with Proxy(user.home / "engine.sock") as proxy:
         environment = user.environment() | {"DOCKER_HOST": f"unix://{proxy.path}"}

@@ -148,7 +148,7 @@ def test_second_setup_changes_nothing(cluster: Any) -> None:
     assert set(run_verbosely(cluster, "setup", "web").values()) == {0}
 
 
-def test_ipv6_is_filtered(cluster: Any, engine: DockerClient) -> None:
+def test_firewall_also_filters_ipv6_traffic(cluster: Any, engine: DockerClient) -> None:
     node = container(engine, cluster, "compute001")
     run_in(node, IPV6_HOST)
     probe = ["sh", "-c", PROBE, "sh", "fd00:7::1", "22", "7000"]
@@ -186,7 +186,7 @@ def test_cifs_password_is_readable_only_by_root(cluster: Any, engine: DockerClie
 
 
 @pytest.mark.full
-def test_adding_a_node_updates_existing_workers_only_if_its_subnet_is_new(
+def test_adding_a_node_updates_firewalls_on_existing_workers_only_if_its_subnet_is_new(
     cluster: Any, engine: DockerClient
 ) -> None:
     assert run_verbosely(cluster, "resize", "--add", "1:compute", "web").keys() == {

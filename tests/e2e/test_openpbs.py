@@ -258,7 +258,7 @@ def test_cluster_resumes_with_new_addresses(cluster: Any, engine: DockerClient) 
         assert cluster.ok("resume", "openpbs").endswith("Your cluster `openpbs` is ready!\n")
 
 
-def test_stop_leaves_nothing(cluster: Any, residue: Any) -> None:
+def test_stopping_the_cluster_leaves_no_resources(cluster: Any, residue: Any) -> None:
     (uuid,) = cluster.uuids()
     assert residue(uuid)
     cluster.ok("stop", "--yes", "--force", "openpbs")

@@ -40,7 +40,7 @@ def read_credential(cluster):
     return entry["auth"]["application_credential_secret"], expires
 
 
-def test_setup_and_extend_replace_the_credential(cluster):
+def test_setup_and_extend_commands_rotate_the_autoscaler_credential(cluster):
     first, expires = read_credential(cluster)
     assert expires == pytest.approx(time.time() + 2 * DAY, abs=3600)
     cluster.ok("setup", NAME)

@@ -100,7 +100,7 @@ def test_needrestart_restarts_no_service(shell):
     assert shell("systemctl show --property=MainPID job") == before
 
 
-def test_gpu_devices_are_created_now_and_at_boot(shell):
+def test_gpu_device_files_are_created_during_setup_and_at_boot(shell):
     assert shell("test -e /dev/nvidia0; systemctl is-enabled elasticluster-gpus") == "enabled"
 
 

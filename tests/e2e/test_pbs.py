@@ -106,7 +106,7 @@ def states(cluster: Any) -> dict[str, str]:
     return dict(re.findall(r"^\d+ +(\w+) .* ([A-Z]) main$", on(cluster, "qstat"), re.MULTILINE))
 
 
-def test_start_reports_that_slurm_provides_pbs(cluster: Any) -> None:
+def test_starting_a_pbs_cluster_reports_that_slurm_is_used_instead(cluster: Any) -> None:
     assert cluster.started.stdout.endswith("Your cluster `torque` is ready!\n")
     assert re.search(r"frontend_groups: .*Slurm", cluster.started.stderr)
 

@@ -244,7 +244,9 @@ def test_cluster_is_ready_despite_unreachable_node_if_minimum_is_met(user, engin
     assert [name for name, failure in failures(user).items() if failure] == ["compute002"]
 
 
-def test_failed_start_keeps_nodes_and_rollback_removes_only_new_ones(user, engine, container):
+def test_nodes_kept_after_a_failed_start_survive_the_rollback_of_a_later_failed_start(
+    user, engine, container
+):
     write(user, compute_nodes="2", start_timeout="15")
     with Frozen(engine, user, "compute002"):
         result = user.run("start", "slurm")

@@ -129,7 +129,7 @@ def test_login_works_with_legacy_node_record(user, residue):
     assert list(folder.glob("[!.]*")) == []
 
 
-def test_foreign_container_is_left_alone_despite_stored_record(user, engine):
+def test_stop_command_keeps_an_unrelated_container_even_if_a_legacy_record_lists_its_id(user, engine):
     user.ok("list-templates")
     folder = user.home / ".elasticluster/storage"
     folder.mkdir(exist_ok=True)

@@ -221,7 +221,7 @@ def test_orphaned_cluster_is_listed_adopted_and_used(user, engine):
     assert len(machines(engine, user)) == 2
 
 
-def test_start_adopts_existing_instances_on_request(user, engine):
+def test_start_command_with_the_adopt_flag_reuses_orphaned_instances(user, engine):
     (uuid,) = user.uuids()
     before = machines(engine, user)
     lose(user, with_key=False)
@@ -287,7 +287,7 @@ def test_failed_start_cleans_up_if_option_or_template_requests_it(user, failing,
 
 
 @pytest.mark.parametrize(("answer", "status"), [("n", 75), ("y", 0)])
-def test_confirmation_prompt_honors_terminal_answer(user, answer, status):
+def test_remove_node_command_proceeds_only_if_confirmed_at_the_terminal_prompt(user, answer, status):
     user.ok("start", "slurm", "--no-setup")
     ours, theirs = pty.openpty()
     removing = user.begin(

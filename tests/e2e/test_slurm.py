@@ -118,7 +118,7 @@ def test_second_setup_changes_nothing(cluster: Any) -> None:
     assert changed(again.stdout + again.stderr) == dict.fromkeys(NODES, 0)
 
 
-def test_setup_can_be_limited_to_one_system(cluster: Any) -> None:
+def test_setup_succeeds_when_limited_to_slurm_with_ansible_tags(cluster: Any) -> None:
     assert cluster.ok("setup", "slurm", "--", "--tags", "slurm").endswith("is ready!\n")
 
 
@@ -286,7 +286,9 @@ def set_up(user: Any, setup: str) -> Any:
         ("slurm_partition=other", r"partition main\b.*job {job}\b"),
     ],
 )
-def test_change_that_would_kill_jobs_or_controller_is_rejected(plain: Any, variable: str, why: str) -> None:
+def test_setup_rejects_a_slurm_setting_that_would_kill_running_jobs_or_the_controller(
+    plain: Any, variable: str, why: str
+) -> None:
     look = "cat /etc/slurm/slurm.conf; squeue --noheader --states=R --format=%i"
     before = plain.ssh(look)
     refused = set_up(plain, f"{PLAIN}global_var_{variable}\n")
@@ -296,7 +298,7 @@ def test_change_that_would_kill_jobs_or_controller_is_rejected(plain: Any, varia
 
 
 @pytest.mark.full
-def test_drained_worker_is_only_a_warning(plain: Any) -> None:
+def test_setup_succeeds_with_a_warning_if_a_worker_is_drained(plain: Any) -> None:
     plain.ssh("sudo scontrol update nodename=compute001 state=drain reason='new disk'")
     result = set_up(plain, PLAIN)
     plain.ssh("sudo scontrol update nodename=compute001 state=resume")

@@ -158,7 +158,7 @@ def count_restarts(cluster, task):
     ],
     ids=["one CPU each", "mixed sizes", "memory per CPU", "several nodes"],
 )
-def test_first_batch_is_exactly_large_enough_for_the_queue(cluster, jobs, workers):
+def test_autoscaler_launches_exactly_as_many_workers_as_the_queued_jobs_need(cluster, jobs, workers):
     for options in jobs:
         cluster.ssh(f"sbatch --output=/dev/null {options} --wrap 'sleep 3600'")
     try:
@@ -203,7 +203,7 @@ def test_partitions_reopen_if_the_reconfiguration_is_killed(cluster):
 
 
 @pytest.mark.parametrize("repair", [["setup", "test"], ["autoscale", "test", "--once"]], ids=itemgetter(0))
-def test_only_the_lost_task_is_reported_and_requeued(cluster, repair):
+def test_lost_array_task_is_requeued_without_restarting_the_healthy_task(cluster, repair):
     resize(cluster, 2)
     healthy, lost = lose_last_task(cluster)
     assert {*re.findall(r"job (\S+) is listed as running", cluster.run("status", "test", expect=4))} == {lost}
@@ -218,7 +218,7 @@ def test_lost_job_that_cannot_be_requeued_is_only_reported(cluster):
     assert len(list_jobs(cluster, "RUNNING")) == 2
 
 
-def test_heterogeneous_job_without_a_step_is_not_lost(cluster):
+def test_heterogeneous_job_without_a_job_step_is_not_reported_as_lost(cluster):
     resize(cluster, 2)
     cluster.ssh("sbatch --output=/dev/null -c4 : -c4 --wrap 'touch ran; sleep 3600'")
     cluster.retry(partial(cluster.ssh, "test -e ran && sleep 11"))

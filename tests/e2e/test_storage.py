@@ -78,7 +78,7 @@ def cluster(new_user: Any, engine: DockerClient, server: S3Server) -> Iterator[A
 
 
 class TestSlurm:
-    def test_job_has_a_private_directory_until_it_ends(self, cluster: Any) -> None:
+    def test_job_gets_a_private_tmpdir_that_is_deleted_when_the_job_ends(self, cluster: Any) -> None:
         script = "stat -c '%n %a' $TMPDIR; mkdir $TMPDIR/own; TMPDIR=$TMPDIR/own srun printenv TMPDIR"
         job = cluster.ok(
             "ssh", "slurm", "--", "sbatch --wait --parsable -o out", stdin=f"#!/bin/sh\n{script}\n"
@@ -145,7 +145,9 @@ class TestSlurm:
         warnings = " ".join(cluster.run("setup", "slurm").stderr.split())
         assert ("s3:genomes/humen is empty" in warnings, "human is empty" in warnings) == (True, False)
 
-    def test_edit_waits_for_a_busy_mount_and_replaces_the_key(self, cluster: Any, server: S3Server) -> None:
+    def test_setup_rotates_the_bucket_key_but_defers_changes_to_a_mount_that_is_in_use(
+        self, cluster: Any, server: S3Server
+    ) -> None:
         job = cluster.ssh("sbatch --parsable --chdir=/public -o /dev/null --wrap='sleep 3000'").strip()
         wait_for(lambda: cluster.ssh(f"squeue -h -o %T -j {job}") == "RUNNING\n")
         server.write_key(cluster.home / "bucket.key", "rotated")
@@ -215,7 +217,7 @@ class TestSlurm:
     ],
     ids=["gridengine", "htcondor"],
 )
-def test_other_schedulers_give_jobs_a_private_directory(
+def test_non_slurm_schedulers_give_each_job_a_private_tmpdir(
     new_user: Any, master: str, worker: str, daemon: str, submit: str
 ) -> None:
     user = new_user("scratch")

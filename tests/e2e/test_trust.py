@@ -136,7 +136,7 @@ def test_node_cannot_impersonate_another(cluster: Any) -> None:
 
 
 @pytest.mark.full
-def test_node_names_resolve_without_engine_dns(cluster: Any) -> None:
+def test_node_names_resolve_without_docker_dns(cluster: Any) -> None:
     on(cluster, "compute001", ASK_ENGINE)
     on(cluster, "compute001", CUT_OFF)
     fails(cluster, "compute001", ASK_ENGINE)
@@ -146,7 +146,9 @@ def test_node_names_resolve_without_engine_dns(cluster: Any) -> None:
     get_around(cluster)
 
 
-def test_resolver_forwards_other_names(cluster: Any, engine: DockerClient) -> None:
+def test_dns_resolver_forwards_queries_for_names_other_than_node_names(
+    cluster: Any, engine: DockerClient
+) -> None:
     (network,) = engine.networks.list(filters={"label": f"elasticluster.uuid={cluster.uuids()[0]}"})
     name = f"compute002.{network.name}"  # which the engine knows
     assert look_up(cluster, "compute001", name) == addresses(cluster)["compute002"]
@@ -269,7 +271,7 @@ def test_setup_fails_on_invalid_sshd_config(cluster: Any) -> None:
 
 
 @pytest.mark.full
-def test_partial_update_is_rolled_back(cluster: Any) -> None:
+def test_ssh_configuration_update_that_fails_partway_is_rolled_back(cluster: Any) -> None:
     folder = "/etc/ssh/ssh_config.d"
     spoil = f"cd {folder}; sudo rm ../elasticluster/known_hosts 00-*; sudo mkdir .00-elasticluster.conf.new"
     on(cluster, "compute002", spoil)

@@ -72,7 +72,7 @@ def test_file_system_is_mounted_now_and_at_each_boot(user: Any) -> None:
     assert user.ssh("sudo mount /archive && findmnt -no FSTYPE /archive") == "tmpfs\n"
 
 
-def test_volume_is_removed_only_by_explicit_request(user: Any) -> None:
+def test_volume_survives_stop_and_gc_commands_until_removed_with_the_volumes_command(user: Any) -> None:
     assert RESULTS in user.ok("stop", "--dry-run", "slurm")
     user.ok("stop", "--yes", "slurm")
     user.ok("gc", "--yes")

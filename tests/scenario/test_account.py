@@ -108,7 +108,7 @@ def test_account_is_saved_before_creating_resources(world, cluster):
         world.start(cluster)
 
 
-def test_account_id_is_backfilled_only_if_the_instances_are_visible(world, cluster):
+def test_missing_account_id_is_recorded_only_if_that_account_has_the_cluster_instances(world, cluster):
     old = world.start(cluster).cluster
     assert not old.cloud_account
     world.cloud.owner = "1234"

@@ -147,7 +147,7 @@ def test_start_rejects_name_used_by_another_template(world):
     assert list_states(world) == RUNNING
 
 
-def test_failed_start_destroys_new_cluster_and_raises_with_report(world):
+def test_failed_start_destroys_the_new_cluster_and_raises_an_error_containing_the_report(world):
     world.nodes.broken = {"compute001"}
     with pytest.raises(ClusterNotReady, match="no such package") as caught:
         elasticluster.start("a")
@@ -185,7 +185,7 @@ def test_failed_cluster_is_kept_if_it_already_existed_or_keep_failed_is_set(worl
     assert list_states(world) == DESTROYED
 
 
-def test_repeating_a_failed_resize_fails_again(world):
+def test_repeated_resize_call_raises_again_while_the_new_node_is_still_broken(world):
     cluster = elasticluster.start("a")
     world.nodes.broken = {"compute002"}
     for _ in range(2):
@@ -197,7 +197,7 @@ def test_repeating_a_failed_resize_fails_again(world):
     assert [node.record.usable for node in cluster.nodes["compute"]] == [True, True]
 
 
-def test_partial_start_warns_once(world, caplog):
+def test_node_failure_is_logged_once_if_the_cluster_starts_without_that_node(world, caplog):
     world.config["cluster/a"].update(compute_nodes=2, compute_nodes_min=1)
     world.ok("list")
     world.nodes.broken = {"compute001"}
@@ -271,7 +271,7 @@ def test_context_manager_pauses_a_resumed_cluster_again_unless_it_is_busy(world,
     assert list_states(world) == (RUNNING if busy else PAUSED)
 
 
-def test_context_manager_ignores_stopped_or_replaced_cluster(world):
+def test_context_manager_does_nothing_on_exit_if_its_cluster_was_stopped_or_recreated(world):
     with elasticluster.start("a") as cluster:
         cluster.stop()
     with elasticluster.start("a"):
@@ -313,7 +313,7 @@ def test_context_manager_pauses_a_busy_cluster_and_suggests_next_commands(world,
         ({"notes": ("Held jobs (see condor_q -allusers -hold): 1",)}, "Held jobs"),
     ],
 )
-def test_cluster_is_paused_on_exit_if_jobs_are_queued_or_scheduler_is_down(
+def test_context_manager_pauses_the_cluster_if_jobs_are_queued_or_the_scheduler_is_down(
     world, monkeypatch, answer, reason
 ):
     with pytest.warns(ClusterKeptWarning, match=reason), elasticluster.start("a"):
@@ -321,7 +321,7 @@ def test_cluster_is_paused_on_exit_if_jobs_are_queued_or_scheduler_is_down(
     assert list_states(world) == PAUSED
 
 
-def test_busy_cluster_is_paused_on_exit_even_if_its_scheduler_has_no_queues(world, monkeypatch):
+def test_context_manager_pauses_a_busy_cluster_even_if_its_scheduler_has_no_queues(world, monkeypatch):
     report_status(monkeypatch, {})
     with pytest.warns(ClusterKeptWarning, match="job 17"), elasticluster.start("a") as cluster:
         start_job(world, cluster)
@@ -334,7 +334,7 @@ def test_job_that_is_just_finishing_does_not_prevent_teardown(world, monkeypatch
     assert list_states(world) == DESTROYED
 
 
-def test_paused_cluster_stays_paused(world):
+def test_context_manager_keeps_a_cluster_that_was_paused_inside_the_with_block(world):
     with pytest.warns(ClusterKeptWarning, match="is paused"), elasticluster.start("a") as cluster:
         world.ok("pause --yes a")
         with pytest.raises(ReadinessError, match="paused"):
@@ -352,7 +352,9 @@ def test_failed_download_pauses_cluster_even_if_error_is_caught(world, monkeypat
     assert list_states(world) == PAUSED
 
 
-def test_successful_download_retry_allows_teardown(world, monkeypatch):
+def test_context_manager_destroys_the_cluster_if_a_failed_download_is_retried_successfully(
+    world, monkeypatch
+):
     monkeypatch.setattr(_access, "copy_files", Mock())
     with elasticluster.start("a") as cluster:
         fail_download(cluster, monkeypatch, ["a.csv", "b.csv"])
@@ -362,7 +364,7 @@ def test_successful_download_retry_allows_teardown(world, monkeypatch):
 
 
 @pytest.mark.parametrize("effect", [PowerOffEffect(resumable=False), PowerOffEffect(loss="disks are erased")])
-def test_cluster_that_cannot_pause_safely_keeps_running(world, monkeypatch, effect):
+def test_context_manager_leaves_the_cluster_running_if_pausing_is_unsafe(world, monkeypatch, effect):
     monkeypatch.setattr(MemoryProvider, "describe_power_off", lambda *_: effect)
     with pytest.warns(ClusterKeptWarning, match="still running"), elasticluster.start("a") as cluster:
         start_job(world, cluster)
@@ -389,7 +391,7 @@ def test_existing_hosts_need_consent_and_are_released_only_when_idle(world):
     assert list_states(world) == RUNNING
 
 
-def test_teardown_error_is_raised_without_masking_other_errors(world, monkeypatch):
+def test_teardown_error_is_raised_unless_it_would_mask_an_error_from_the_with_block(world, monkeypatch):
     failure = InstanceError("the cloud is down")
     monkeypatch.setattr(MemoryProvider, "_destroy", lambda _, ids: dict.fromkeys(ids, failure))
     with pytest.raises(ClusterError, match="elasticluster stop a"), elasticluster.start("a"):
@@ -427,7 +429,7 @@ def test_interrupted_run_is_cancelled_and_its_files_are_fetched(world, scheduler
 
 
 @pytest.mark.requires("linux")
-def test_cluster_is_paused_on_exit_if_results_of_a_chained_job_were_not_fetched(
+def test_context_manager_pauses_the_cluster_if_results_of_a_chained_job_were_not_fetched(
     world, scheduler, monkeypatch
 ):
     outcome = Outcome(exit_code=0, error="", warnings=["Job 2 ran in another directory."])
@@ -438,7 +440,7 @@ def test_cluster_is_paused_on_exit_if_results_of_a_chained_job_were_not_fetched(
 
 
 @pytest.mark.requires("linux")
-def test_cluster_is_paused_on_exit_if_a_detached_run_is_unfinished(world, scheduler):
+def test_context_manager_pauses_the_cluster_if_a_detached_run_is_unfinished(world, scheduler):
     Path("job.sh").write_text("touch result; exit 7")
     with (
         pytest.warns(ClusterKeptWarning, match="unfinished run") as caught,
@@ -464,7 +466,7 @@ def render(text):
     return [line.rpartition("\r")[2].rstrip() for line in text.split("\n")[:-1]]
 
 
-def test_progress_is_shown_on_request_as_plain_lines(world, capsys):
+def test_progress_argument_prints_plain_progress_lines_to_stderr(world, capsys):
     elasticluster.start("a", progress=True)
     stdout, stderr = capsys.readouterr()
     assert (stdout, "Configuring 2 nodes …\n" in stderr, "\r" in stderr) == ("", True, False)
@@ -484,7 +486,7 @@ def test_progress_updates_in_place_in_terminals_and_notebooks(world, monkeypatch
     assert line.endswith(" s")
 
 
-def test_closed_stream_does_not_abort_a_start(world, monkeypatch):
+def test_cluster_starts_even_if_writing_progress_output_fails(world, monkeypatch):
     monkeypatch.setattr(
         sys, "stderr", Mock(io.StringIO(), encoding="ascii", **{"write.side_effect": OSError})
     )

@@ -147,7 +147,7 @@ def test_node_names_are_reused_across_scaling_cycles(elastic):
     assert elastic.record.ready
 
 
-def test_dry_run_shows_same_decision_as_real_round(world, elastic):
+def test_dry_run_prints_the_same_scaling_decision_as_a_real_autoscaler_run(world, elastic):
     elastic.scheduler.submit(nodes=2)
     before = elastic.record
     decision = world.ok("autoscale a --dry-run")
@@ -183,7 +183,7 @@ def test_autoscaler_recovers_after_being_killed_at_any_step(world, elastic, phas
             break
 
 
-def test_job_submitted_during_removal_keeps_its_node(world, elastic):
+def test_node_is_kept_if_it_receives_a_job_during_scale_down(world, elastic):
     elastic.run_jobs(2)
     elastic.expire_workers()
     elastic.scheduler.before_close = lambda: (elastic.scheduler.submit(), elastic.scheduler.dispatch())
@@ -202,7 +202,9 @@ def test_preempted_worker_is_replaced_even_at_maximum_cluster_size(elastic, stat
     assert len(elastic.instances) == MAXIMUM
 
 
-def test_preemption_during_setup_keeps_the_rest_of_the_batch(world, elastic, patch):
+def test_preemption_of_one_new_worker_during_setup_does_not_affect_the_other_new_workers(
+    world, elastic, patch
+):
     joining = []
 
     def setup(provider, job, tell):
@@ -280,7 +282,7 @@ def test_preempted_idle_node_is_replaced_to_maintain_minimum(world):
     assert elastic.instances
 
 
-def test_batch_is_reduced_to_fit_the_budget(world):
+def test_autoscaler_launches_only_as_many_workers_as_the_budget_allows(world):
     world.config["cluster/a"] |= {"budget": 1, "hourly_cost": 1, "compute_nodes_max": 100}
     elastic = Elastic(world)
     elastic.scheduler.submit(100)
@@ -316,7 +318,7 @@ def test_scattered_preemptions_are_replaced_without_delay(elastic):
         assert len(elastic.instances) == MAXIMUM
 
 
-def test_stuck_job_does_not_block_later_jobs_in_same_group(elastic):
+def test_stuck_job_does_not_block_scale_up_for_later_jobs_with_the_same_requirements(elastic):
     elastic.scheduler.submit()
     elastic.run_rounds(14, 901)
     assert (elastic.launches, elastic.instances) == (3, set())
@@ -337,7 +339,7 @@ def test_unrunnable_jobs_are_reported_and_launch_no_nodes(world, elastic):
 
 
 @pytest.mark.parametrize(("cpus", "keeps_awake"), [(1, True), (64, False)])
-def test_only_runnable_jobs_keep_the_cluster_awake(elastic, patch, cpus, keeps_awake):
+def test_only_runnable_jobs_prevent_an_idle_pause(elastic, patch, cpus, keeps_awake):
     commands = []
     patch.setattr(ParamikoProber, "output", lambda *args: commands.append(args[2].split()[-1]) or "")
     elastic.scheduler.submit(cpus=cpus)
@@ -345,7 +347,7 @@ def test_only_runnable_jobs_keep_the_cluster_awake(elastic, patch, cpus, keeps_a
     assert any(bytes(HEARTBEAT) in base64.b64decode(command) for command in commands) == keeps_awake
 
 
-def test_queued_job_stops_keeping_the_cluster_awake_if_launches_keep_failing(elastic, quota_of_three, patch):
+def test_queued_job_no_longer_prevents_an_idle_pause_if_launches_keep_failing(elastic, quota_of_three, patch):
     elastic.run_jobs(3)
     elastic.scheduler.submit()
     commands = []
@@ -401,7 +403,7 @@ def test_repeated_setup_failures_suspend_scale_up_until_start_is_rerun(world, el
     assert len(elastic.instances) == 2
 
 
-def test_cancelled_jobs_do_not_stop_growth(elastic):
+def test_repeatedly_cancelled_jobs_do_not_suspend_scale_up(elastic):
     for launches in range(1, 6):
         elastic.scheduler.submit()
         elastic.run_rounds()
@@ -422,7 +424,7 @@ def test_instance_that_cannot_be_destroyed_counts_towards_the_maximum(elastic, p
 
 
 @pytest.mark.parametrize("fault", ["credentials", "firewall", "truncated", "no jobs key", "wrong type"])
-def test_failed_query_changes_nothing(world, elastic, patch, fault):
+def test_autoscaler_changes_no_nodes_while_cloud_or_scheduler_queries_fail(world, elastic, patch, fault):
     elastic.run_jobs(2)
     elastic.expire_workers()
     before = elastic.record, elastic.instances
@@ -443,7 +445,7 @@ def test_failed_query_changes_nothing(world, elastic, patch, fault):
     assert not elastic.instances
 
 
-def test_time_while_the_local_host_is_suspended_is_not_idle_time(world, elastic):
+def test_time_spent_with_the_local_host_suspended_is_not_counted_as_worker_idle_time(world, elastic):
     elastic.run_jobs(1)
     elastic.scheduler.finish_jobs()
     stop, naps = threading.Event(), [3600]
@@ -452,7 +454,7 @@ def test_time_while_the_local_host_is_suspended_is_not_idle_time(world, elastic)
     assert elastic.instances
 
 
-def test_paused_cluster_is_left_alone_and_keeps_its_scaled_nodes(world, elastic):
+def test_autoscaler_neither_adds_nor_removes_workers_while_the_cluster_is_paused(world, elastic):
     elastic.run_jobs(2)
     before = elastic.workers
     world.ok("start a")
@@ -525,7 +527,9 @@ def test_fixed_cluster_can_be_made_elastic(world):
     world.ok("autoscale b --once")
 
 
-def test_custom_role_scales_through_its_demand_script(world, tmp_path, patch):
+def test_autoscaler_adds_workers_for_jobs_reported_by_the_demand_script_of_a_custom_role(
+    world, tmp_path, patch
+):
     role = tmp_path / "roles/mine"
     contents = {
         "meta/service.yml": "{class: batch, answers: head, groups: {head: {}, hand: {runs_jobs: true}}}",
@@ -560,7 +564,7 @@ def test_cluster_object_picks_up_autoscaler_changes(elastic):
     assert [node.state for node in elastic.record.nodes] == [NodeState.PAUSED] * 3
 
 
-def test_plan_is_dropped_if_another_command_changed_the_cluster(world, elastic):
+def test_scaling_plan_is_discarded_if_another_command_changed_the_cluster(world, elastic):
     elastic.scheduler.submit(MAXIMUM)
     elastic.scheduler.mangle = lambda text: world.ok("pause a --yes") and text
     with pytest.raises(ClusterLocked):
@@ -605,7 +609,7 @@ def test_second_autoscaler_is_rejected_until_the_first_exits(world, elastic, bus
 
 
 @pytest.mark.parametrize("command", ["stop a --yes", "resize a --add 1:compute"])
-def test_commands_wait_for_the_current_round_to_finish(world, busy_controller, patch, command):
+def test_commands_wait_for_the_current_autoscaler_iteration_to_finish(world, busy_controller, patch, command):
     patch.setattr(progress, "say", lambda _: busy_controller.stdin.close())
     world.ok(command)
     assert busy_controller.wait() == 0
@@ -622,7 +626,9 @@ def systemctl(tmp_path, patch):
     return path
 
 
-def test_systemd_unit_has_no_secrets_and_uninstalls_after_stop(world, elastic, systemctl, patch):
+def test_autoscaler_systemd_unit_holds_no_secrets_and_is_removable_after_the_cluster_stops(
+    world, elastic, systemctl, patch
+):
     patch.setenv("AWS_PROFILE", "50% off")
     patch.setenv("AWS_SECRET_ACCESS_KEY", "hunter2")
     world.ok("autoscale a --install")
@@ -637,7 +643,9 @@ def test_systemd_unit_has_no_secrets_and_uninstalls_after_stop(world, elastic, s
     assert [call.split()[1] for call in calls if unit.name in call][1:] == ["enable", "restart", "disable"]
 
 
-def test_install_without_systemd_prints_the_command(world, elastic, systemctl):
+def test_installing_the_autoscaler_without_systemd_fails_and_suggests_a_nohup_command(
+    world, elastic, systemctl
+):
     systemctl.write_text("#!/bin/sh\nexit 1\n")
     result = world.run("autoscale a --install")
     assert result.code == os.EX_UNAVAILABLE
@@ -755,7 +763,7 @@ def test_reason_why_jobs_wait_is_logged_before_new_nodes_are_set_up(world, elast
     assert any("take up the maximum" in line for line in logged)
 
 
-def test_resume_is_not_logged_as_a_fault(world, elastic, patch):
+def test_autoscaler_does_not_log_a_cluster_resume_as_a_fault(world, elastic, patch):
     def setup(provider, job, tell):
         elastic.run_rounds()
         return world.nodes.setup(job, tell)
@@ -779,7 +787,7 @@ def test_job_that_starts_during_a_removal_gets_no_new_node(world, elastic, patch
     assert (elastic.launches, len(elastic.instances)) == (MAXIMUM, MAXIMUM - 1)
 
 
-def test_pause_is_not_logged_as_a_fault(world, elastic):
+def test_autoscaler_does_not_log_a_cluster_pause_as_a_fault(world, elastic):
     world.ok("pause a --yes")
     elastic.run_rounds(2)
     assert [isinstance(event, Warned) for event in elastic.events] == [False]
@@ -803,7 +811,9 @@ def node_shell(tmp_path, patch):
     return install
 
 
-def test_heartbeat_keeps_the_dashboard_current(world, elastic, patch, node_shell):
+def test_autoscaler_heartbeat_reports_failed_and_joining_workers_to_the_dashboard(
+    world, elastic, patch, node_shell
+):
     world.nodes.broken = {"compute001"}
     elastic.scheduler.submit()
     elastic.run_rounds()
@@ -826,7 +836,9 @@ def test_heartbeat_keeps_the_dashboard_current(world, elastic, patch, node_shell
     assert read_metrics() == ""
 
 
-def test_status_shows_last_activity_and_detects_idle_pause(world, patch, node_shell):
+def test_idle_pause_causes_an_autoscaler_warning_only_if_the_shutdown_does_not_finish(
+    world, patch, node_shell
+):
     world.config["cluster/a"]["pause_when_idle"] = "30m"
     elastic = Elastic(world)
     limits = node_shell() / "elasticluster-limits"

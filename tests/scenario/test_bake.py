@@ -249,7 +249,7 @@ def test_nothing_is_installed_if_all_instances_are_unreachable(world, baking):
     assert nothing_is_left(world)
 
 
-def test_rejected_bake_leaves_no_resources(world, baking):
+def test_bake_that_exceeds_the_cloud_quota_leaves_no_resources(world, baking):
     world.cloud.refused = QuotaError("No more machines.")
     with pytest.raises(QuotaError):
         bake_images(baking, world.tools, SPECS)

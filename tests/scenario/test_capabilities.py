@@ -134,7 +134,7 @@ def test_costs_are_shown_according_to_provider_capabilities(world, monkeypatch, 
 
 
 @pytest.mark.parametrize("declared", [True, False])
-def test_firewall_hint_is_shown_only_if_provider_declares_it(world, declared):
+def test_ssh_timeout_shows_a_firewall_hint_only_if_the_provider_defines_that_hint(world, declared):
     if declared:
         world.config["cloud/test"] = {"provider": "campus", "site": "north"}
     world.ok("start a")

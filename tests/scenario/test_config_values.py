@@ -153,18 +153,18 @@ def test_dictionary_may_mix_numeric_and_string_keys(world):
     world.ok("start a")
 
 
-def test_crash_tests_cover_every_command():
+def test_crash_tests_in_this_module_cover_every_cli_command():
     assert {line.split()[0] for line in OFFLINE + ONLINE} == {command.name for command in COMMANDS}
 
 
 @scale(30, 1500)
-def test_keys_never_crash_validation(world, count):
+def test_unusual_config_values_never_crash_validation(world, count):
     crashes = [crash for case in sample(KEYS, count) for crash in find_crashes(world, *case, OFFLINE)]
     assert not crashes, "\n".join(crashes)
 
 
 @scale(40, 1500)
-def test_variables_never_crash_validation(world, count):
+def test_unusual_setup_variable_values_never_crash_validation(world, count):
     world.config["setup/test"]["frontend_groups"] = ",".join(catalog().groups)  # runs every role's checks
     crashes = [
         crash for case in sample(VARIABLES, count) for crash in find_crashes(world, *case, OFFLINE[:2])
@@ -174,7 +174,7 @@ def test_variables_never_crash_validation(world, count):
 
 @scale(10, 400)
 @pytest.mark.parametrize("index", range(len(CLOUDS)))
-def test_cloud_keys_never_crash_validation(world, index, count):
+def test_unusual_cloud_section_values_never_crash_validation(world, index, count):
     provider = sorted(CLOUDS)[index]
     cloud, node = cloud_keys(provider)
     world.config["cloud/test"] = {"provider": provider, **{key.name: "test" for key in cloud if key.required}}
@@ -184,7 +184,7 @@ def test_cloud_keys_never_crash_validation(world, index, count):
 
 
 @scale(6, 200)
-def test_values_never_crash_any_command(tmp_path_factory, count):
+def test_unusual_config_values_never_crash_commands_on_a_running_cluster(tmp_path_factory, count):
     crashes = []
     for case in sample(KEYS * 8 + VARIABLES, count):
         with (
@@ -200,7 +200,7 @@ def test_values_never_crash_any_command(tmp_path_factory, count):
 
 @pytest.mark.full
 @pytest.mark.parametrize("cloud", ["ec2", "google"])
-def test_node_keys_never_crash_a_provider(cloud, tmp_path):
+def test_unusual_node_setting_values_never_crash_a_cloud_provider(cloud, tmp_path):
     """Endpoints and credentials stay unchanged here, because these commands connect to the cloud."""
     with create_world(cloud, tmp_path) as world, pytest.MonkeyPatch.context() as patch:
         isolate(patch, world)

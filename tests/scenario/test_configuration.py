@@ -101,7 +101,7 @@ def test_valid_templates_are_listed_despite_broken_ones(run, configure, snapshot
     )
 
 
-def test_unsupported_group_warns_on_load_and_is_rejected_on_start(
+def test_start_command_rejects_an_unsupported_ansible_group_and_suggests_an_alternative(
     run, configure, plain_cloud, snapshot: Snapshot
 ):
     text = GOOD.replace("provider=docker", plain_cloud)

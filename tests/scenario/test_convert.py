@@ -215,7 +215,7 @@ def go_on(store: DiskStore, cluster: ClusterRecord, new: str) -> None:
     assert files(store.path) == []
 
 
-def test_cluster_survives_killed_conversions(tmp_path: Path) -> None:
+def test_cluster_record_stays_intact_if_a_storage_format_conversion_is_killed(tmp_path: Path) -> None:
     """From format to format without an end, and kill -9 at any moment; a reader looks on."""
     store = store_version1(tmp_path, "json")
     cluster = store.load("slurm")

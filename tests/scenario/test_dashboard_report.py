@@ -44,7 +44,7 @@ def test_report_reflects_autoscaler_state_and_omits_secrets(autoscaler, monkeypa
     assert not any(text in json.dumps(reports) for text in (*secrets, "private command line"))
 
 
-def test_slow_or_failed_publishing_does_not_affect_the_round(autoscaler, monkeypatch):
+def test_autoscaler_adds_workers_even_if_sending_the_dashboard_report_hangs_or_fails(autoscaler, monkeypatch):
     finished = threading.Event()
 
     def send(*_args):

@@ -27,7 +27,7 @@ def test_data_stays_protected_after_its_storage_group_is_removed_from_config(wor
     world.ok("remove-node a compute001 --yes --discard-data")
 
 
-def test_all_undrained_nodes_are_listed_in_data_loss_error(world):
+def test_data_loss_error_lists_a_running_storage_node_removed_together_with_a_stopped_node(world):
     world.config["setup/test"]["compute_groups"] = WITH_STORAGE
     world.ok("start a --nodes 4:compute")
     world.provider().pause_instances([world.records()["a"].node("compute004").instance_id])

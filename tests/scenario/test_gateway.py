@@ -48,7 +48,9 @@ def test_private_nodes_are_probed_after_gateway_login(world, cluster):
     assert world.network.rounds == ({"frontend001": ""}, inner)
 
 
-def test_trust_on_first_use_through_gateway_is_reported(world, cluster, snapshot: Snapshot):
+def test_user_is_told_when_host_keys_are_trusted_on_first_use_through_the_gateway(
+    world, cluster, snapshot: Snapshot
+):
     world.start(cluster)
     assert snapshot(3, 2, "frontend001") in texts(world)
 
@@ -145,7 +147,7 @@ def seen_at(name):
     return (f"ssh-ed25519 SEEN-AT-{name}",)
 
 
-def test_console_host_keys_are_pinned_silently(telling, cluster):
+def test_host_keys_from_the_instance_console_are_pinned_without_a_warning(telling, cluster):
     for node in cluster.nodes:
         telling.cloud.consoles[node.name] = seen_at(node.name)
     report = telling.start(cluster)
@@ -155,7 +157,9 @@ def test_console_host_keys_are_pinned_silently(telling, cluster):
     assert telling.cloud.clock.now() < 15
 
 
-def test_lagging_console_is_queried_again(telling, cluster, snapshot: Snapshot):
+def test_instance_console_is_queried_again_if_it_does_not_show_host_keys_yet(
+    telling, cluster, snapshot: Snapshot
+):
     for node in cluster.nodes[:2]:
         telling.cloud.consoles[node.name] = seen_at(node.name)
     report = telling.start(cluster)
@@ -180,7 +184,7 @@ def test_node_fails_if_host_key_differs_from_console(telling, cluster, monkeypat
     assert lost(report) == {"compute001": snapshot()}
 
 
-def test_denied_console_access_only_warns(telling, cluster, snapshot: Snapshot):
+def test_denied_access_to_the_instance_console_causes_only_a_warning(telling, cluster, snapshot: Snapshot):
     def refused(_ids):
         raise CloudProviderError("You may not read consoles.")
 

@@ -32,7 +32,7 @@ def start(world, cluster):
     return record
 
 
-def test_start_attaches_identity_only_to_first_frontend(world, managed, monkeypatch):
+def test_cloud_identity_is_attached_only_to_the_first_frontend(world, managed, monkeypatch):
     requests, create = [], world.cloud.create_instances
     monkeypatch.setattr(world.cloud, "create_instances", lambda item: requests.append(item) or create(item))
     second = replace(managed.nodes[0], name="frontend002")
@@ -45,7 +45,7 @@ def test_start_attaches_identity_only_to_first_frontend(world, managed, monkeypa
     assert len({request.token for request in requests}) == 3
 
 
-def test_start_reports_identity_permissions_and_users(world, managed):
+def test_start_command_reports_what_the_cloud_identity_can_do_and_who_can_use_it(world, managed):
     start(world, managed)
     text = world.told(Notice)[-1].text
     assert all(words in text for words in ("launch and delete", "sudo on frontend001", "`debian`"))
@@ -68,7 +68,7 @@ def test_enabling_the_autoscaler_without_permissions_changes_nothing(world, mana
     assert (world.store.load("slurm"), len(world.setup.jobs)) == (running, 1)
 
 
-def test_provider_without_identities_is_rejected(world, managed):
+def test_provider_that_does_not_support_cloud_identities_is_rejected(world, managed):
     world.cloud.grants_identities = False
     with pytest.raises(UnsupportedError, match="'fake'"):
         world.start(managed)
@@ -133,7 +133,7 @@ def test_stopping_adopted_cluster_deletes_its_identity(world, managed):
     assert not world.cloud.identities
 
 
-def test_renewing_the_identity_does_not_save_the_record(world, managed):
+def test_renewing_the_cloud_identity_leaves_the_stored_cluster_record_unchanged(world, managed):
     world.cloud.identity_term = DAY
     record = replace(start(world, managed), timers=Timers(expires=time.time() + 2 * DAY))
     assert identity.is_due(record, time.time())

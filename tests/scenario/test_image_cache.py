@@ -125,7 +125,7 @@ def test_baked_image_with_an_unwanted_package_is_not_used(world, new):
 
 
 @pytest.mark.parametrize(("packages", "suggested"), [(["numpy"], False), (["numpy", "bc"], True), ([], True)])
-def test_setup_suggests_rebaking_when_useful(world, new, packages, suggested):
+def test_setup_suggests_baking_again_only_if_the_package_list_has_changed(world, new, packages, suggested):
     world.setup.packages = ["numpy"]
     bake_images(new("bake-slurm"), world.tools, SPECS)
     cluster = world.start(new()).cluster
@@ -235,7 +235,7 @@ def test_next_start_destroys_leftover_build_nodes(world, new):
     assert (world.cloud.machines, world.store.names()) == ({}, [])
 
 
-def test_user_cluster_named_like_build_cluster_is_kept(world, new):
+def test_user_cluster_with_the_same_name_as_the_image_build_cluster_is_kept(world, new):
     mine = world.start(new("cache-slurm"), configure=False).cluster
     assert start_and_stop(world, new()) == {""}
     assert world.store.load("cache-slurm").uuid == mine.uuid

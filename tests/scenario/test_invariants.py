@@ -313,7 +313,7 @@ class Commands(RuleBasedStateMachine):
         pytest.param("openstack", 3, marks=pytest.mark.full),
     ],
 )
-def test_invariants_hold_for_any_sequence(cloud, sequences, tmp_path_factory):
+def test_cluster_invariants_hold_for_random_command_sequences(cloud, sequences, tmp_path_factory):
     run_state_machine_as_test(
         seed(SEED)(lambda: Commands(cloud, tmp_path_factory.mktemp("sequence"))),
         settings=settings(

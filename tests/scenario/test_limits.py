@@ -93,7 +93,7 @@ def site(tmp_path):
 
 
 @pytest.mark.parametrize("keys", [{}, {"hourly_cost": 1}])
-def test_cluster_without_limits_gets_no_timer(site, keys):
+def test_cluster_without_limits_gets_no_power_off_timer(site, keys):
     site.start(**keys)
     for command in (
         "resize a --add 1:compute",
@@ -106,7 +106,7 @@ def test_cluster_without_limits_gets_no_timer(site, keys):
     assert site.events == [("create", {})] * 3
 
 
-def test_every_node_has_a_deadline_even_if_setup_fails(site):
+def test_every_node_has_a_power_off_deadline_even_if_setup_fails(site):
     site.world.nodes.setup_fails = True
     site.template["lifetime"] = "2h"
     assert site.run("start a").code == 4
@@ -114,7 +114,7 @@ def test_every_node_has_a_deadline_even_if_setup_fails(site):
     assert not any(node.spec.image_userdata for node in site.record.nodes)
 
 
-def test_bake_installs_no_timer(site):
+def test_baking_an_image_installs_no_power_off_timer(site):
     site.template.update(lifetime="1h", pause_when_idle="1h")
     site.ok("bake a")
     assert dict(site.events) == {"create": {}}
@@ -139,7 +139,7 @@ def test_resuming_renews_the_lifetime_only_if_it_has_expired(site):
     assert [node.instance_id for node in site.record.nodes] == [node.instance_id for node in before.nodes]
 
 
-def test_extending_skips_unreachable_workers_but_fails_without_the_coordinator(site):
+def test_extending_the_lifetime_tolerates_an_unreachable_worker_but_not_an_unreachable_frontend(site):
     site.start(lifetime="1h")
     site.ok("extend a 4h")
     assert site.hours_left("lifetime", "compute001") == 5
@@ -153,7 +153,7 @@ def test_extending_skips_unreachable_workers_but_fails_without_the_coordinator(s
     assert site.hours_left("lifetime", "compute001") == 6
 
 
-def test_invalid_requests_change_nothing(site):
+def test_invalid_lifetime_changes_are_rejected_without_changing_the_cluster_record(site):
     site.start()
     before = site.record
     for command in ("extend a 77", "extend a 0h", "resume a --lifetime 77", "extend a 2h"):
@@ -166,7 +166,7 @@ def test_invalid_requests_change_nothing(site):
 
 
 @pytest.mark.parametrize("command", ["start a", "setup a", "resize a --add 1:compute"])
-def test_template_edits_reach_existing_nodes(site, command):
+def test_limits_edited_in_the_template_are_applied_to_existing_nodes(site, command):
     site.start()
     site.template["lifetime"] = "2h"
     assert "2h" in site.ok(command)
@@ -205,7 +205,7 @@ def test_killed_resize_never_exceeds_the_budget(site):
     assert instances > 2
 
 
-def test_exhausted_budget_must_be_raised(site):
+def test_cluster_with_an_exhausted_budget_cannot_resume_until_the_budget_is_raised(site):
     site.start(budget=10, hourly_cost=1)
     site.now += 100 * HOUR
     site.power_off()
@@ -262,7 +262,7 @@ def test_pause_skips_a_terminated_worker(site, at_limit):
 
 
 @pytest.mark.parametrize(("key", "reason"), [("lifetime", "lifetime"), ("pause_when_idle", "idle")])
-def test_autoscale_suggests_resuming_a_self_paused_cluster(site, key, reason):
+def test_autoscale_command_suggests_resuming_a_cluster_that_paused_itself(site, key, reason):
     site.start(compute_nodes_max=3, **{key: "1h"})
     site.now += HOUR
     site.power_off(reason)
@@ -381,7 +381,7 @@ def test_python_api_sets_and_extends_limits(site):
 
 
 @pytest.mark.parametrize("lifetime", ["12h", ""])
-def test_status_reports_limit_change_not_applied_to_nodes(site, lifetime):
+def test_status_is_unhealthy_until_a_changed_lifetime_is_applied_to_the_nodes(site, lifetime):
     site.start(lifetime="1h")
     site.template["lifetime"], site.unreachable = lifetime, {"frontend001"}
     site.run("setup a")
@@ -393,7 +393,7 @@ def test_status_reports_limit_change_not_applied_to_nodes(site, lifetime):
 
 
 @pytest.mark.parametrize(("hours", "code"), [(1, 0), (5, LimitError.exit_code)])
-def test_resume_reads_pause_time_from_coordinator(site, hours, code):
+def test_resuming_charges_the_budget_only_up_to_the_time_the_cluster_powered_off(site, hours, code):
     site.start(budget=10, hourly_cost=1, pause_when_idle="1h")
     site.now += hours * HOUR
     site.power_off()
@@ -403,7 +403,7 @@ def test_resume_reads_pause_time_from_coordinator(site, hours, code):
     assert site.hours_left("budget", "compute001") == 5 - hours
 
 
-def test_new_node_without_a_monitor_does_not_join(site):
+def test_new_node_is_marked_unusable_if_its_idle_monitor_cannot_be_installed(site):
     site.start(pause_when_idle="1h")
     assert "release.sh restart" in site.last_script
     site.unreachable = {"compute002"}
@@ -412,7 +412,7 @@ def test_new_node_without_a_monitor_does_not_join(site):
     assert "release.sh continue" in site.last_script
 
 
-def test_growth_is_rejected_if_budget_would_run_out_too_soon(site):
+def test_adding_nodes_is_rejected_if_the_budget_would_run_out_too_soon(site):
     site.start(budget=1, hourly_cost=1)
     for options in ("--dry-run", ""):
         assert site.run(f"resize a --add 3:compute {options}").code == LimitError.exit_code
@@ -430,7 +430,7 @@ def test_nodes_running_past_the_deadline_are_not_reported_as_paused(site):
     assert (status["paused_by"], status["cost"]["hourly"]) == (None, 1)
 
 
-def test_stored_price_that_is_too_low_is_replaced(site):
+def test_underestimated_stored_price_is_replaced_when_a_new_price_becomes_available(site):
     site.offer_prices(lambda _: Price(hourly=1, source="old"))
     site.start(budget=20)
     site.now += HOUR

@@ -121,7 +121,7 @@ def test_escaped_secret_is_masked(world, escape):
     assert ("marker" in shown, "battery" in shown) == (True, False)
 
 
-def test_journal_omits_sudo_entries(tmp_path):
+def test_collected_system_journal_omits_sudo_command_and_session_entries(tmp_path):
     """They crowd out other lines, and secrets cannot be masked in their encoded arguments."""
     noise = [
         "sudo[7]:   admin : PWD=/ ; USER=root ; COMMAND=/bin/sh -c c2VjcmV0",

@@ -82,7 +82,7 @@ def break_listing(patch, error):
     patch.setattr(Scale, "plan", fail)
 
 
-def test_autoscale_with_once_flag_triggers_a_round_and_prints_the_result(managed):
+def test_autoscale_with_once_flag_triggers_one_autoscaler_iteration_and_prints_the_result(managed):
     assert "No nodes to add or remove" in managed.world.run("autoscale a --once").output
     managed.scheduler.submit(1)
     assert "Add 1 compute node" in managed.world.run("autoscale a --once").output
@@ -117,7 +117,7 @@ def test_autoscale_with_once_flag_tolerates_a_brief_outage(managed, patch):
     assert managed.world.run("autoscale a --once").code == 0
 
 
-def test_dead_service_makes_the_cluster_unhealthy(managed):
+def test_dead_autoscaler_service_makes_the_cluster_unhealthy(managed):
     managed.loop = None
     assert managed.query_status(ReadinessError.exit_code)["state"] == "stopped"
     for command in ("status a", "autoscale a --once", "autoscale a --install"):
@@ -168,5 +168,5 @@ def test_idle_limit_is_shortened_only_after_the_run_finishes(managed, changes, j
 
 
 @pytest.mark.parametrize("text", ["", "[]", '{"pid": 1}', json.dumps(asdict(RoundReport()) | {"pid": "1"})])
-def test_damaged_report_is_ignored(text):
+def test_malformed_autoscaler_report_is_parsed_as_none(text):
     assert RoundReport.parse(text) is None

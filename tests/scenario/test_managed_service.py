@@ -88,7 +88,7 @@ def test_enabling_the_autoscaler_on_an_undersized_frontend_is_rejected(world, ma
     assert (managed.record, managed.requests) == (before, {})
 
 
-def test_local_only_setting_is_rejected_before_creating_instances(world, managed):
+def test_setting_that_depends_on_the_local_environment_is_rejected_before_creating_instances(world, managed):
     world._patch.setattr(inputs, "find_problems", find_problems)
     world.config["setup/test"]["global_var_token"] = "{{ lookup('env', 'TOKEN') }}"  # noqa: S105
     result = world.run("start a")
@@ -122,18 +122,18 @@ def test_invalid_public_key_from_frontend_is_rejected(world, managed, key):
     assert not managed.record.autoscaler.public_key
 
 
-def test_start_without_setup_installs_nothing(world, managed):
+def test_autoscaler_is_not_installed_if_setup_is_skipped(world, managed):
     world.ok("start a --no-setup")
     assert not managed.requests
 
 
-def test_failed_setup_still_protects_the_identity(world, managed):
+def test_metadata_service_is_firewalled_even_if_setup_fails(world, managed):
     world.nodes.setup_fails = True
     assert world.run("start a").code
     assert managed.requests.keys() == {"protect"}
 
 
-def test_replacement_frontend_is_protected_before_its_first_setup(world, managed):
+def test_metadata_service_is_firewalled_on_a_replacement_frontend_before_its_first_setup(world, managed):
     world.ok("start a")
     del managed.cloud.machines[managed.frontend]
     managed.requests.clear()
@@ -141,7 +141,7 @@ def test_replacement_frontend_is_protected_before_its_first_setup(world, managed
     assert next(iter(managed.requests)) == "protect"
 
 
-def test_start_warns_if_the_identity_is_unprotected_during_setup(world, managed):
+def test_start_command_warns_if_the_metadata_service_cannot_be_firewalled_before_setup(world, managed):
     managed.replies["protect"] = ReadinessError("apt-get failed")
     assert "apt-get failed" in world.ok("start a")
     assert managed.frontends.can_scale(managed.frontend)
@@ -158,7 +158,7 @@ def test_cluster_never_has_a_second_autoscaler(world, managed):
         Autoscaler(world.creator().load_cluster("a")).run_once()
 
 
-def test_trial_run_detects_collection_missing_on_frontend(world, managed, tmp_path):
+def test_autoscaler_trial_run_detects_an_ansible_collection_missing_on_the_frontend(world, managed, tmp_path):
     world.ok("start a")
     trial, playbook = managed.requests["verify"]["trial"], tmp_path / "after.yml"
     trial["record"]["cluster"]["setup"]["args"]["after"] = str(playbook)
@@ -198,7 +198,9 @@ def test_no_worker_is_launched_after_limit_expires(world, managed, limit):
 
 
 @pytest.mark.parametrize("event", ["nothing", "resume", "workers run"])
-def test_autoscaler_waits_for_stopped_workers_after_boot(world, managed, tmp_path, event):
+def test_autoscaler_waits_for_stopped_workers_to_resume_after_the_frontend_boots(
+    world, managed, tmp_path, event
+):
     world.ok("start a")
     managed.run_round(1)
     (record, context), marker, slept = managed.load(), tmp_path / "resumed", []
@@ -234,7 +236,7 @@ def test_autoscaler_pauses_the_frontend_last(world, managed):
     assert order[-1] == managed.frontend
 
 
-def test_trial_run_retries_permission_errors_before_reporting_them(world, managed, tmp_path):
+def test_autoscaler_trial_run_retries_permission_errors_before_reporting_them(world, managed, tmp_path):
     world.ok("start a")
     errors = [CredentialsError("not yet")] * 2
 

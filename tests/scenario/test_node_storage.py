@@ -95,7 +95,7 @@ def test_provider_that_cannot_identify_ephemeral_disks_is_rejected(world):
     assert_rejected_early(world, os.EX_UNAVAILABLE, "ephemeral")
 
 
-def test_rejected_edit_changes_nothing(world):
+def test_rejected_scratch_setting_is_not_saved_to_the_cluster_record(world):
     world.ok("start a")
     edit(world, scratch="/scratch")
     assert [world.run("setup a").code for _ in range(2)] == [os.EX_UNAVAILABLE] * 2
@@ -138,7 +138,7 @@ def test_cloud_management_key_is_rejected_as_bucket_key(world):
     assert_rejected_early(world, os.EX_CONFIG, "never reach a node")
 
 
-def test_key_is_not_shown_or_exported(world, uploads):
+def test_bucket_key_is_neither_printed_nor_exported(world, uploads):
     commands = ["config show a", "config show a --json", "status a --json", "list --json", "logs a --json"]
     assert SECRET not in "".join(map(world.ok, [*commands, "list-nodes a --json", "setup a -vvvv"]))
     files = [path for path in world.storage().rglob("*") if path.is_file()]
@@ -149,7 +149,7 @@ def test_key_is_not_shown_or_exported(world, uploads):
 
 
 @pytest.mark.parametrize("option", ["", "--force", "--no-setup"])
-def test_removal_skips_only_nodes_with_pending_uploads(world, uploads, option):
+def test_node_removal_keeps_only_the_nodes_with_pending_bucket_uploads(world, uploads, option):
     uploads["compute001"] = [f"failed {PENDING}"]
     result = world.run(f"remove-node --yes {option} a compute001 compute002")
     assert (result.code, PENDING in result.output) == (1, True), result.output
@@ -164,7 +164,7 @@ def test_removal_skips_only_nodes_with_pending_uploads(world, uploads, option):
     [("", False), ("pending x", True), (ReadinessError("timed out"), True)],
     ids=["finishes", "never finishes", "falls silent"],
 )
-def test_removal_waits_for_a_slow_upload(world, uploads, last, is_kept):
+def test_node_removal_waits_for_a_slow_bucket_upload(world, uploads, last, is_kept):
     uploads["compute001"] = ["pending x", "pending x", last]
     assert world.run("remove-node --yes a compute001").code == is_kept
     assert ("compute001" in list_nodes(world), uploads["compute001"]) == (is_kept, [last])
@@ -182,7 +182,7 @@ def test_unreachable_node_is_removed_with_a_warning(world, uploads):
 
 
 @pytest.mark.parametrize(("command", "consequence"), [("stop", "are lost"), ("pause", "after `resume`")])
-def test_shutdown_reports_pending_uploads(world, uploads, command, consequence):
+def test_stopping_or_pausing_a_cluster_reports_pending_bucket_uploads(world, uploads, command, consequence):
     uploads["compute002"] = [f"failed {PENDING}"]
     output = " ".join(world.ok(f"{command} a --yes").split())
     assert consequence in output.partition(f"compute002: {PENDING}")[2]

@@ -105,7 +105,7 @@ def content(command):
         return answer.read().decode()
 
 
-def test_unresponsive_page_is_not_opened(home, cluster, served, snapshot: Snapshot):
+def test_open_command_fails_if_the_web_service_does_not_respond(home, cluster, served, snapshot: Snapshot):
     served.shutdown()
     served.server_close()
     with socket.socket() as silent:

@@ -72,7 +72,7 @@ def test_paused_instances_are_adopted_as_paused_nodes(world, cluster):
     assert {node.state for node in record.nodes} == {NodeState.PAUSED}
 
 
-def test_orphaned_clusters_are_found_and_removed_separately(world, cluster, new_cluster):
+def test_removing_one_orphaned_cluster_leaves_another_orphaned_cluster_intact(world, cluster, new_cluster):
     world.start(cluster)
     other = world.start(new_cluster("other")).cluster
     first, second = orphans.find(world.cloud)
@@ -82,7 +82,7 @@ def test_orphaned_clusters_are_found_and_removed_separately(world, cluster, new_
     assert world.cloud.shared == {other.uuid}
 
 
-def test_shared_resources_are_found_without_instances(world, cluster):
+def test_orphaned_shared_resources_are_found_even_if_no_instances_remain(world, cluster):
     world.cloud.prepare(cluster, world.store.key_pair(cluster))
     (orphan,) = orphans.find(world.cloud)
     assert (orphan.tags.uuid, orphan.instances) == (cluster.uuid, ())
@@ -112,7 +112,7 @@ def test_terminated_instances_are_not_orphans():
     assert orphans.group_by_cluster([gone], []) == []
 
 
-def test_forged_tags_are_detected():
+def test_instance_tags_with_a_malformed_cluster_uuid_are_flagged_as_forged():
     (forged,) = orphans.group_by_cluster([tagged(uuid="hello")], [])
     assert forged.forged
     (genuine,) = orphans.group_by_cluster([tagged()], [])
@@ -155,7 +155,7 @@ def test_node_with_unknown_kind_can_be_adopted_and_stopped(world, cluster):
     assert world.cloud.machines == {}
 
 
-def test_key_moves_with_renamed_cluster(tmp_path, cluster):
+def test_ssh_key_pair_is_moved_to_the_new_name_of_a_renamed_cluster(tmp_path, cluster):
     store = DiskStore(tmp_path)
     public = store.key_pair(cluster).public_path
     before = Path(public).read_text()

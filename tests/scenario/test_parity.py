@@ -154,12 +154,12 @@ def test_new_cluster_starts_identically_via_cli_and_api(compare):
 
 
 @STARTS
-def test_added_volume_is_stored(compare, command, program):
+def test_cli_and_api_both_record_a_volume_added_to_the_template(compare, command, program):
     outcome = compare(edited(volumes="data:10:/data"), command, program)
     assert [volume.name for volume in outcome.record.volumes] == ["data"]
 
 
-def test_added_volume_is_mounted_by_setup(compare):
+def test_cli_and_api_both_mount_a_newly_configured_volume_during_setup(compare):
     outcome = compare(edited(volumes="data:10:/data"), "setup a", update_and_set_up)
     assert outcome.setups[0][1] == ["/data"]
 
@@ -170,7 +170,7 @@ def test_resizing_leaves_a_newly_configured_volume_pending(compare, program):
     assert (outcome.record.volumes, outcome.record.pending_edits) == ((), ("volumes",))
 
 
-def test_edited_variable_stays_pending_without_setup(compare):
+def test_cli_and_api_both_leave_an_edited_variable_pending_if_setup_is_skipped(compare):
     prepare = edited("setup/test", compute_var_greeting="hello")
     outcome = compare(prepare, "start a --no-setup", update_and_start)
     assert outcome.record.pending_edits == ("compute_var_greeting",)
@@ -188,7 +188,7 @@ def test_edited_variable_is_applied_even_if_setup_provider_is_already_loaded(com
 
 
 @STARTS
-def test_corrected_flavor_is_used(compare, command, program):
+def test_cli_and_api_both_use_a_flavor_corrected_in_the_template(compare, command, program):
     def prepare(world):
         world.config["cluster/a/compute"] = {"flavor": "smal"}
         assert world.run("start a").code
@@ -217,7 +217,9 @@ def test_failed_node_is_destroyed_if_the_template_requests_rollback(compare, pro
     ],
     ids=["setup", "start", "resize"],
 )
-def test_edit_that_conflicts_with_a_host_changes_nothing(compare, command, program):
+def test_cli_and_api_both_reject_a_template_edit_that_conflicts_with_an_existing_host(
+    compare, command, program
+):
     def prepare(world):
         use_hosts(world)
         edited("setup/test", before=["start a --yes"], frontend_groups="slurm_master,ganglia_master")(world)
@@ -226,7 +228,7 @@ def test_edit_that_conflicts_with_a_host_changes_nothing(compare, command, progr
     assert (outcome.code, outcome.setups, outcome.record.ready) == (os.EX_UNAVAILABLE, [], True)
 
 
-def test_hosts_are_claimed_with_consent(compare):
+def test_cli_and_api_both_claim_existing_hosts_after_confirmation(compare):
     def prepare(world):
         use_hosts(world)
         world.ok("start a --yes")
@@ -235,7 +237,7 @@ def test_hosts_are_claimed_with_consent(compare):
     assert outcome.record.node("compute002").spec.host == "node3"
 
 
-def test_hosts_are_not_claimed_without_consent(world):
+def test_python_api_does_not_claim_existing_hosts_without_confirmation(world):
     use_hosts(world)
     with pytest.raises(ConfirmationRefused, match="node1 becomes frontend001"):
         start(world.creator())
@@ -299,7 +301,7 @@ def test_idle_nodes_are_removed_first(compare):
 
 
 @pytest.mark.parametrize(("option", "code"), [("", 1), ("--discard-data", 0)])
-def test_data_is_deleted_only_with_consent(compare, option, code):
+def test_cli_and_api_both_require_the_discard_data_option_to_remove_a_storage_node(compare, option, code):
     def prepare(world):
         world.config["setup/test"]["compute_groups"] = "slurm_worker,glusterfs_server"
         world.ok("start a")
@@ -309,7 +311,7 @@ def test_data_is_deleted_only_with_consent(compare, option, code):
     assert (outcome.code, len(outcome.instances)) == (code, 1 + code)
 
 
-def test_node_is_replaced_from_the_template(compare):
+def test_cli_and_api_both_create_a_replacement_node_from_the_current_template(compare):
     def program(creator):
         cluster = creator.load_cluster("a")
         cluster.resize(replace=cluster.choose({"compute": 1}), template="a")
@@ -321,7 +323,7 @@ def test_node_is_replaced_from_the_template(compare):
     ]
 
 
-def test_elastic_maximum_is_enforced(compare):
+def test_cli_and_api_both_reject_a_resize_above_the_autoscaling_maximum(compare):
     prepare = edited(compute_nodes_max=2)
     assert compare(prepare, "resize a --add 2:compute", resize(compute=3)).code == UsageError.exit_code
 
@@ -383,7 +385,7 @@ def test_resize_reads_the_current_template_and_warns_about_skipped_edits(world):
     assert any(isinstance(event, Warned) and "elasticluster setup a" in event.text for event in events)
 
 
-def test_rejected_call_leaves_the_object_unchanged(world):
+def test_start_rejected_by_a_quota_check_leaves_the_cluster_object_and_record_unchanged(world):
     def reject(*_args):
         raise QuotaError("over quota")
 
@@ -397,7 +399,7 @@ def test_rejected_call_leaves_the_object_unchanged(world):
     assert workflow.cluster.record == before == world.records()["a"]
 
 
-def test_plan_changes_neither_the_object_nor_the_record(world):
+def test_planning_a_start_changes_neither_the_cluster_object_nor_the_stored_record(world):
     edited(start_timeout=7)(world)
     workflow = Start.from_template(world.creator(), "a")
     assert workflow.plan(dry_run=True).draft.record.start_timeout == 7
@@ -415,12 +417,12 @@ def test_node_kind_with_a_minimum_count_can_be_added_to_a_running_cluster(world)
 @pytest.mark.parametrize(
     ("key", "parameter"), [("start_timout", "start_timeout"), ("repositry", "repository")]
 )
-def test_misspelled_parameter_causes_a_warning(key, parameter):
+def test_misspelled_cluster_constructor_argument_causes_a_warning(key, parameter):
     with pytest.warns(UserWarning, match=f"'{key}'.*'{parameter}'") as caught:
         Cluster("a", **{key: 5})
     assert caught[0].filename == __file__
 
 
 @pytest.mark.filterwarnings("error")
-def test_metadata_causes_no_warning():
+def test_cluster_constructor_accepts_extra_metadata_arguments_without_a_warning():
     assert Cluster("a", template="b", ssh_to="c", project="x", owner="y", names=[], started=1).extra

@@ -100,7 +100,7 @@ def start(world):
     return [Node(world.directory / name, received[name]) for name in ("frontend001", "compute001")]
 
 
-def test_custom_scheduler_stops_before_its_jobs_are_killed(world):
+def test_power_off_stops_a_custom_scheduler_before_killing_its_jobs(world):
     use_role(world, **DECLARED)
     frontend, worker = start(world)
     power_off = ["daemon-reload", "start --no-block --job-mode=replace-irreversibly poweroff.target"]
@@ -112,7 +112,7 @@ def test_custom_scheduler_stops_before_its_jobs_are_killed(world):
     assert (units / "queue-jobs.scope.d/limits.conf").read_text() == "[Scope]\nTimeoutStopSec=5\n"
 
 
-def test_custom_job_process_keeps_the_cluster_awake(world, monkeypatch):
+def test_job_process_of_a_custom_scheduler_prevents_an_idle_pause(world, monkeypatch):
     use_role(world, **DECLARED)
     config = json.loads(start(world)[1].files["monitor.json"])
     job = monitor.Process("queue_job", 0, 0, terminal=False, command="/bin/x", cpu_seconds=0, transferred=0)
@@ -163,13 +163,13 @@ def test_timer_powers_off_a_node_that_has_no_power_off_rules_yet(world):
         ("formats: {queue_conf: setings}", "formats.queue_conf"),
     ],
 )
-def test_invalid_declaration_is_reported_with_file_and_key(world, text, key):
+def test_invalid_setting_in_service_yml_is_reported_with_the_file_and_key(world, text, key):
     use_role(world, system=text)
     result = world.run("start a")
     assert (result.code, f"service.yml: {key}" in result.output) == (78, True), result.output
 
 
-def test_custom_role_can_declare_variable_format(world):
+def test_config_check_enforces_a_variable_format_declared_by_a_custom_role(world):
     use_role(world, system="formats: {queue_users: names}")
     (world.directory / "roles/queue/meta/argument_specs.yml").write_text(
         "argument_specs: {main: {options: {queue_users: {type: list}}}}"

@@ -64,7 +64,7 @@ def watched(tmp_path):
         assert all(watch.closed for watch in watched.watches)
 
 
-def test_submission_starts_a_round_before_the_interval_ends(watched):
+def test_job_submission_wakes_the_autoscaler_before_its_polling_interval_ends(watched):
     stop = threading.Event()
 
     def wait(seconds):
@@ -98,7 +98,7 @@ def test_autoscaler_reuses_the_last_queue_check_only_if_it_is_recent(watched, se
     assert (watched.size, watched.autoscaler.needs_round()) == (size, False)
 
 
-def test_submission_is_noticed_right_after_a_launch_or_a_removal(watched):
+def test_autoscaler_notices_a_job_submitted_right_after_it_adds_or_removes_a_node(watched):
     watched.scheduler.submit(2)
     watched.autoscaler.step()
     watched.scheduler.dispatch()
@@ -111,7 +111,7 @@ def test_submission_is_noticed_right_after_a_launch_or_a_removal(watched):
     assert watched.change_queue(1, nodes=3)
 
 
-def test_continuous_queue_changes_are_checked_every_few_seconds(watched):
+def test_constantly_changing_queue_is_checked_every_few_seconds(watched):
     for _ in range(20):
         watched.world.advance(watched.watches[-1].delay)
         assert not watched.change_queue()
@@ -134,7 +134,7 @@ def test_queue_is_not_watched_if_cluster_cannot_grow(watched, cause):
     assert [watch.closed for watch in watched.watches] == [True]
 
 
-def test_failed_queue_check_falls_back_to_regular_round(watched):
+def test_autoscaler_stops_watching_the_queue_if_a_queue_check_fails(watched):
     watched.scheduler.mangle = str.upper
     assert not watched.change_queue(1)
     assert [watch.closed for watch in watched.watches] == [True]

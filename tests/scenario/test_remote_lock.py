@@ -68,7 +68,7 @@ def test_client_lock_blocks_autoscaler_and_other_clients(world, managed):
     assert not managed.cloud.machines
 
 
-def test_client_waits_for_a_round_and_sees_its_result(world, managed):
+def test_client_waits_for_the_autoscaler_to_release_the_lock_and_then_sees_its_new_nodes(world, managed):
     cluster = world.creator().load_cluster("a")
     with contextlib.ExitStack() as stack:
         stack.enter_context(lock_as_autoscaler(managed))
@@ -85,7 +85,9 @@ def test_client_waits_for_a_round_and_sees_its_result(world, managed):
 
 
 @pytest.mark.parametrize(("command", "states"), [("stop", []), ("pause", [InstanceState.STOPPED] * 3)])
-def test_shutdown_does_not_wait_for_a_launch(world, managed, command, states):
+def test_stopping_or_pausing_does_not_wait_for_the_autoscaler_to_release_the_lock(
+    world, managed, command, states
+):
     managed.grow(2)
     with lock_as_autoscaler(managed):
         world.ok(f"{command} a --yes")
@@ -130,7 +132,7 @@ def test_signal_to_a_client_releases_the_lock(world, managed, number, tmp_path, 
     managed.assert_consistent()
 
 
-def test_lost_lock_ends_the_clients_subprocesses(world, managed):
+def test_client_subprocesses_are_terminated_when_the_lock_is_lost(world, managed):
     managed.frontends.use_processes(lease=2)
     world._patch.setattr(session, "PING_INTERVAL", 3.5)
     with world.creator().load_cluster("a")._locked():

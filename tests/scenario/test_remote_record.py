@@ -131,7 +131,7 @@ def test_disabling_the_managed_autoscaler_keeps_its_workers_and_events(world, ma
     assert "Added compute001, compute002" in world.ok("logs a")
 
 
-def test_autoscaler_stays_managed_until_opting_out_has_succeeded(world, managed):
+def test_managed_autoscaler_stays_enabled_if_switched_to_manual_without_running_setup(world, managed):
     managed.template["autoscaler"] = "manual"
     world.ok("start a --no-setup")
     assert managed.frontends.can_scale(managed.frontend)
@@ -139,7 +139,7 @@ def test_autoscaler_stays_managed_until_opting_out_has_succeeded(world, managed)
     assert list_boot_commands(managed.remote, managed.remote.elastic["compute"].spec)
 
 
-def test_history_includes_offline_period_and_survives_stop(world, managed):
+def test_events_and_usage_recorded_while_the_client_was_offline_survive_stopping_the_cluster(world, managed):
     job = {
         "id": "7",
         "user": "ada",
@@ -195,7 +195,7 @@ def test_changes_are_rejected_if_frontend_is_unreachable(world, new, command):
     assert (new.mirror, new.cloud.machines) == before
 
 
-def test_lost_lock_is_reported_instead_of_resulting_error(world, managed):
+def test_lost_connection_to_the_frontend_is_reported_instead_of_the_ansible_error_it_causes(world, managed):
     def end_ansible(*_args):
         managed.cut_off()
         raise AnsibleError("exit status -15")
@@ -205,7 +205,7 @@ def test_lost_lock_is_reported_instead_of_resulting_error(world, managed):
     assert (result.code, "the connection was lost" in result.output) == (os.EX_DATAERR, True)
 
 
-def test_status_and_export_use_the_mirror_and_show_its_age(world, managed):
+def test_status_and_export_fall_back_to_the_local_copy_of_the_record_and_show_its_age(world, managed):
     managed.grow(1)
     managed.cut_off()
     status = world.run("status a")
@@ -229,7 +229,7 @@ def test_usage_is_shown_as_a_lower_bound_after_the_frontend_powers_off(world, ne
         assert "at least 2.0" in output
 
 
-def test_mirror_is_current_after_client_pauses_cluster(world, managed):
+def test_local_copy_of_the_record_is_up_to_date_after_the_client_pauses_the_cluster(world, managed):
     managed.grow(1)
     world.ok("pause a --yes")
     assert "using a copy" not in world.run("status a").output + world.ok("usage a")
@@ -276,7 +276,7 @@ def test_instance_launched_during_shutdown_is_not_left_running(world, managed, c
 
 
 @pytest.mark.parametrize("reachable", [True, False])
-def test_resume_continues_from_the_frontends_record(world, managed, reachable):
+def test_resuming_a_cluster_uses_the_record_stored_on_the_frontend(world, managed, reachable):
     managed.grow(2)
     world.advance(3600)
     if not reachable:
@@ -353,7 +353,7 @@ def test_owner_replaces_a_deleted_frontend_and_adopts_its_workers(world, managed
     managed.assert_consistent()
 
 
-def test_second_client_shares_the_record(world, managed):
+def test_two_clients_see_each_others_changes_to_the_same_cluster(world, managed):
     managed.share("--rename", "copy")
     world.ok("resize copy --add 2:compute --yes", computer="desktop")
     assert "compute002" in world.ok("list-nodes a")
@@ -364,7 +364,7 @@ def test_second_client_shares_the_record(world, managed):
     managed.assert_consistent()
 
 
-def test_stale_mirror_does_not_restart_a_stopped_cluster(world, managed):
+def test_client_with_a_stale_copy_of_the_record_does_not_restart_a_stopped_cluster(world, managed):
     managed.share()
     world.ok("stop a --yes", computer="desktop")
     result = world.run("start a")
@@ -426,7 +426,9 @@ def test_frontend_can_update_state_but_not_settings(world, managed):
     ],
     ids="-".join,
 )
-def test_invalid_node_is_rejected_and_setup_replaces_the_record(world, managed, change):
+def test_frontend_record_with_an_invalid_node_is_rejected_until_setup_replaces_the_record(
+    world, managed, change
+):
     managed.grow(1)
     managed.tamper(
         lambda record: replace(record, nodes=(record.nodes[0], replace(record.nodes[1], **change)))
@@ -476,7 +478,7 @@ def test_newer_frontend_requires_client_upgrade(world, managed):
     assert (result.code, "Upgrade" in result.output) == (os.EX_DATAERR, True)
 
 
-def test_full_frontend_disk_blocks_growth_but_not_pause(world, managed):
+def test_full_frontend_disk_blocks_adding_nodes_but_not_pausing(world, managed):
     managed.grow(1)
     for name in ("save", "journal"):
 

@@ -45,7 +45,7 @@ class Clinging(FakeCloud):
 # -- grow ---------------------------------------------------------------------------------------------
 
 
-def test_grow_creates_and_configures_only_new_nodes(world, cluster):
+def test_adding_nodes_creates_and_configures_only_the_new_nodes(world, cluster):
     before = world.start(cluster).cluster
     world.cloud.calls.clear()
     report = world.grow(with_new(before), NEW)
@@ -69,7 +69,7 @@ def test_adding_a_node_makes_the_same_cloud_calls_at_any_cluster_size(world, new
     assert counts[0] == counts[1]
 
 
-def test_grow_runs_full_setup_on_unconfigured_cluster(world, cluster):
+def test_adding_nodes_to_an_unconfigured_cluster_runs_a_full_setup(world, cluster):
     before = world.start(cluster, configure=False).cluster
     report = world.grow(with_new(before), NEW)
     assert report.verdict is Verdict.READY
@@ -85,7 +85,7 @@ def test_nodes_added_without_setup_are_configured_by_the_next_setup(world, clust
     assert world.setup.jobs[-1].joining == ()
 
 
-def test_grow_reports_lost_nodes_without_changing_them(world, cluster):
+def test_adding_nodes_reports_previously_lost_nodes_without_changing_them(world, cluster):
     world.network.deaf["compute002"] = Failure(layer=Layer.LOGIN, message="denied")
     before = world.start(replace(cluster, min_nodes={"compute": 1})).cluster
     report = world.grow(with_new(before), NEW)
@@ -127,7 +127,7 @@ def test_rollback_of_a_failed_resize_removes_only_the_new_nodes(world, cluster):
     assert len(world.cloud.machines) == 3
 
 
-def test_rejected_grow_leaves_cluster_unchanged(world, cluster):
+def test_rejected_request_to_add_nodes_leaves_the_cluster_unchanged(world, cluster):
     before = world.start(cluster).cluster
     world.cloud.refused = CapacityError("No room.")
     with pytest.raises(CapacityError):
@@ -135,7 +135,7 @@ def test_rejected_grow_leaves_cluster_unchanged(world, cluster):
     assert world.store.load("slurm") == before
 
 
-def test_grow_and_shrink_refresh_node_addresses(world, cluster):
+def test_adding_or_removing_nodes_refreshes_node_addresses(world, cluster):
     before = world.start(cluster).cluster
     machine = world.cloud.machines[before.node("frontend001").instance_id]
     machine.instance = replace(machine.instance, ssh_port=4711)
@@ -157,7 +157,7 @@ def test_growing_a_paused_cluster_is_rejected(world, cluster, snapshot: Snapshot
 # -- shrink -------------------------------------------------------------------------------------------
 
 
-def test_shrink_drains_node_before_destroying_instance(world, cluster):
+def test_removed_node_is_drained_before_its_instance_is_destroyed(world, cluster):
     before = world.start(cluster).cluster
     machines = []
     world.setup.meanwhile = lambda: machines.append(len(world.cloud.machines))
@@ -172,12 +172,12 @@ def test_shrink_drains_node_before_destroying_instance(world, cluster):
     assert not any(line.startswith("compute001 ") for line in world.known_hosts())
 
 
-def test_forced_shrink_does_not_wait_for_jobs(world, cluster):
+def test_forced_node_removal_does_not_wait_for_jobs(world, cluster):
     world.shrink(world.start(cluster).cluster, ["compute001"], force=True)
     assert not world.setup.jobs[-1].wait_for_jobs
 
 
-def test_shrink_without_setup_skips_draining(world, cluster):
+def test_removing_a_node_without_setup_skips_draining(world, cluster):
     before = world.start(cluster).cluster
     jobs = len(world.setup.jobs)
     world.shrink(before, ["compute001"], configure=False)
@@ -215,7 +215,7 @@ def test_next_start_retries_failed_instance_deletion(world, cluster, snapshot: S
     assert len(world.cloud.machines) == 2
 
 
-def test_quorum_does_not_count_nodes_that_are_leaving(world, cluster):
+def test_node_marked_for_removal_does_not_make_setup_fail_the_minimum_node_count(world, cluster):
     before = world.start(replace(cluster, min_nodes={"compute": 2})).cluster
     leaving = replace(before.node("compute001"), state=NodeState.LEAVING)
     world.store.save(before.with_nodes(leaving))
@@ -230,7 +230,7 @@ def test_pausing_destroys_nodes_marked_for_removal(world, cluster):
     assert len(world.cloud.machines) == 2
 
 
-def test_shrink_rejects_unknown_node(world, cluster, snapshot: Snapshot):
+def test_removing_an_unknown_node_is_rejected(world, cluster, snapshot: Snapshot):
     with snapshot.raises(NodeNotFound, "compute007"):
         world.shrink(world.start(cluster).cluster, ["compute007"])
 
@@ -275,7 +275,7 @@ def test_node_with_deleted_instance_can_be_removed(world, cluster):
     assert names(world.shrink(before, ["compute001", "compute002"])) == ["frontend001"]
 
 
-def test_shrink_lowers_quorum_to_remaining_nodes(world, cluster):
+def test_removing_nodes_lowers_the_minimum_node_count_to_the_number_remaining(world, cluster):
     before = world.start(replace(cluster, min_nodes={"compute": 2})).cluster
     after = world.shrink(before, ["compute001"])
     assert after.min_nodes == {"compute": 1}
@@ -328,7 +328,7 @@ def test_unusable_nodes_are_removed_first(world, cluster):
     assert choose_nodes(record, world.tools, {"compute": 1}) == {"compute001": ""}
 
 
-def test_zero_count_selects_no_nodes(world, cluster):
+def test_request_to_remove_zero_nodes_selects_no_nodes(world, cluster):
     assert choose_nodes(world.start(cluster).cluster, world.tools, {"compute": 0}) == {}
 
 

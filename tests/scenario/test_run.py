@@ -162,7 +162,7 @@ def test_run_directory_is_deleted_only_if_unchanged_since_fetch():
     assert not Path("elasticluster-runs").exists()
 
 
-def test_fetch_resumes_partial_file(monkeypatch):
+def test_fetching_results_resumes_a_partially_downloaded_file(monkeypatch):
     run = LocalRun().submit("head -c 3000000 /dev/urandom | tee ~/expected >large")
     receive, counts = tree.receive_chunks, []
 
@@ -182,7 +182,7 @@ def test_fetch_resumes_partial_file(monkeypatch):
     ("script", "code"),
     [("\ufeff#!/usr/bin/env python3\r\nexit(3)\r\n", 3), ("#!/absent\n", 127), ("kill -9 $PPID", 255)],
 )
-def test_exit_code_does_not_depend_on_the_scheduler(script, code):
+def test_exit_code_of_a_job_script_is_reported_without_relying_on_the_scheduler(script, code):
     assert LocalRun().submit(script).wait()[0] == code
 
 
@@ -190,7 +190,7 @@ def test_exit_code_does_not_depend_on_the_scheduler(script, code):
     ("state", "step", "cancelled"),
     [("blocked", 0, True), ("stalled", 0, True), ("stalled", 1, False), ("queued", 0, False)],
 )
-def test_only_a_job_that_cannot_start_is_cancelled(state, step, cancelled):
+def test_waiting_job_is_cancelled_only_if_it_cannot_start(state, step, cancelled):
     run, reasons = LocalRun(), []
 
     def call(verb, **args):
@@ -240,7 +240,7 @@ def test_job_waits_for_new_nodes_unless_launches_keep_failing(
 @pytest.mark.parametrize(
     ("verb", "args", "active"), [("receive", {"entries": []}, True), ("follow", {"offsets": {}}, False)]
 )
-def test_transfers_prevent_an_idle_pause_but_polls_do_not(verb, args, active):
+def test_file_transfers_prevent_an_idle_pause_but_job_status_polls_do_not(verb, args, active):
     run, queries = LocalRun().submit("true"), []
 
     def find_agent():  # it waits for the request, which is still buffered
@@ -263,7 +263,7 @@ def test_links_pointing_outside_results_are_reported():
     assert warning.endswith(": d/outside")
 
 
-def test_missing_run_directory_fails_instead_of_resubmitting():
+def test_job_is_not_resubmitted_if_its_run_directory_is_missing():
     with pytest.raises(ClusterError, match="elasticluster-runs/a"):
         LocalRun().call("submit")
 
@@ -323,14 +323,16 @@ def test_startup_error_is_shown_once_and_cites_the_log_only_if_it_is_kept(simula
     assert "no such package" in Path(kept.output.split("Full log: ")[1].splitlines()[0]).read_text()
 
 
-def test_partial_start_reports_failed_node_once(simulation):
+def test_node_failure_is_reported_once_if_the_cluster_starts_without_that_node(simulation):
     simulation.config["cluster/a"].update(compute_nodes=2, compute_nodes_min=1)
     simulation.nodes.broken = {"compute001"}
     result = simulation.run("run a job.sh")
     assert (result.code, result.output.count("no such package")) == (7, 1)
 
 
-def test_attach_reports_existing_results_directory(simulation, monkeypatch):
+def test_reattaching_after_results_were_fetched_prints_the_original_results_directory(
+    simulation, monkeypatch
+):
     with monkeypatch.context() as patch:
         patch.setattr(Run, "_delete_directory", Mock(side_effect=ClusterError("the master is unreachable")))
         attach = simulation.run("run a job.sh --results out").find_command("run --attach")
@@ -384,7 +386,9 @@ def test_requeued_job_returns_all_output_and_its_last_exit_code():
     assert b"".join(chunks) == b"attempt\nattempt\n"
 
 
-def test_full_local_disk_pauses_the_cluster_until_attach(simulation, monkeypatch):
+def test_cluster_is_paused_until_the_user_reattaches_if_results_do_not_fit_on_the_local_disk(
+    simulation, monkeypatch
+):
     with monkeypatch.context() as patch:
         patch.setattr(transfer, "receive_chunks", Mock(side_effect=OSError(errno.ENOSPC, "No space left")))
         result = simulation.run("run a job.sh --results out")
@@ -506,7 +510,7 @@ def test_worker_is_launched_for_a_detached_run(simulation, detach):
     assert [node.name for node in simulation.records()["a"].nodes] == ["frontend001", "compute001"]
 
 
-def test_scaling_reloads_the_configuration(simulation, monkeypatch):
+def test_autoscaler_started_by_the_run_command_can_reload_an_edited_configuration(simulation, monkeypatch):
     make_elastic(simulation)
     templates = []
 
@@ -527,7 +531,7 @@ def test_idle_limit_and_setup_progress_are_shown_before_the_job_is_submitted(sim
     assert "terminated" not in output
 
 
-def test_watcher_does_not_prevent_an_idle_pause(simulation):
+def test_job_watcher_process_of_a_detached_run_does_not_prevent_an_idle_pause(simulation):
     Path("job.py").write_text(set_jobs({"id": "2", "state": "queued"}))
     attach = simulation.run("run a job.sh --detach").find_command("run --attach")
     processes = monitor.list_processes()

@@ -162,7 +162,7 @@ def volumes(world):
         "remove-node lab frontend001 --no-setup",
     ],
 )
-def test_data_is_deleted_only_with_discard_data(lab, world, line):
+def test_removing_a_node_that_holds_data_requires_the_discard_data_flag(lab, world, line):
     assert "--discard-data" in lab.reject(f"{line} --yes", 1)
     assert re.search("glusterfs|/home", lab.ok(f"{line} --yes --discard-data"))
     assert len(world.cloud.machines) < 5
@@ -174,13 +174,13 @@ def test_dry_run_checks_whether_data_can_be_moved(lab, world):
     assert "no space left" in lab.ok("remove-node lab storage002 --yes --discard-data")
 
 
-def test_discard_data_does_not_kill_jobs_without_force(lab, world):
+def test_discard_data_flag_does_not_kill_jobs_without_the_force_flag(lab, world):
     world.setup.working["compute001"] = "job 17"
     assert "job 17" in lab.reject("remove-node lab frontend001 --yes --discard-data", 1)
     lab.ok("remove-node lab frontend001 --yes --discard-data --force")
 
 
-def test_paused_cluster_allows_removing_workers_but_not_storage(lab):
+def test_paused_cluster_allows_removing_workers_but_not_storage_nodes(lab):
     lab.ok("pause lab --yes")
     lab.reject("remove-node lab storage002 --yes --force", 1)
     lab.ok("remove-node lab compute002 --yes")
@@ -204,7 +204,7 @@ def test_force_bypasses_an_unresponsive_controller_but_not_data_protection(lab, 
     lab.ok("remove-node lab compute002 --yes --force")
 
 
-def test_python_remove_node_needs_no_consent(lab, world):
+def test_remove_node_method_can_remove_the_frontend_without_confirmation(lab, world):
     cluster = lab.load()
     cluster.remove_node(cluster.get_node_by_name("frontend001"), stop=True)
     assert len(world.cloud.machines) == 4
@@ -218,7 +218,7 @@ def test_rollback_keeps_new_nodes_that_have_jobs_or_data(lab, world):
     assert names & {"compute003", "compute004", "storage003"} == {"compute003", "storage003"}
 
 
-def test_failed_growth_suggests_removing_only_the_new_node(lab, world):
+def test_failure_to_add_a_node_suggests_removing_only_that_node(lab, world):
     world.setup.failing["compute003"] = "disk full"
     lab.follow(lab.run("resize lab --add 1:compute").text, "remove-node")
     assert len(world.cloud.machines) == 5
@@ -372,7 +372,7 @@ def test_suggested_command_applies_a_new_flavor(lab, kind, remedy):
 
 
 @pytest.mark.parametrize("gone", [False, True])
-def test_failed_node_is_kept_if_removal_may_not_free_quota(lab, world, gone):
+def test_failed_node_is_kept_if_its_replacement_might_exceed_the_quota_even_after_removal(lab, world, gone):
     world.setup.failing["compute001"] = "disk full"
     lab.run("setup lab")
     if gone:
@@ -385,7 +385,7 @@ def test_failed_node_is_kept_if_removal_may_not_free_quota(lab, world, gone):
     assert lab.load().record.node("compute001") is None
 
 
-def test_growth_that_cannot_reach_the_minimum_creates_nothing(lab, world):
+def test_adding_nodes_is_rejected_if_the_cluster_would_stay_below_its_minimum_size(lab, world):
     world.cloud.halt(lab.instance("storage001"))
     lab.run("setup lab")
     text = lab.reject("resize lab --add 1:compute", 4)
@@ -394,7 +394,7 @@ def test_growth_that_cannot_reach_the_minimum_creates_nothing(lab, world):
     lab.ok("resize lab --add 1:compute")
 
 
-def test_recovered_node_does_not_block_growth(lab, world):
+def test_nodes_can_be_added_after_a_stopped_node_is_restarted_externally(lab, world):
     world.cloud.halt(lab.instance("storage001"))
     lab.ok("list-nodes lab --update")
     world.cloud.resume_instances([lab.instance("storage001")])
@@ -428,7 +428,7 @@ def executed(monkeypatch):
         ("lab srun -n 4 hostname", "frontend001", "srun -n 4 hostname"),
     ],
 )
-def test_ssh_runs_a_command_without_a_separator(lab, executed, arguments, node, command):
+def test_ssh_runs_a_remote_command_given_without_a_double_dash(lab, executed, arguments, node, command):
     lab.ok(f"ssh {arguments}")
     assert f"HostKeyAlias={node}" in executed
     assert executed[executed.index("--") + 1 :] == command.split()

@@ -53,7 +53,9 @@ def test_start_pins_host_keys_provided_by_cloud(world, cluster):
     assert len(lines) == 3
 
 
-def test_start_trusts_on_first_use_if_cloud_provides_no_host_keys(world, cluster, snapshot: Snapshot):
+def test_host_keys_are_trusted_on_first_use_if_the_cloud_does_not_provide_them(
+    world, cluster, snapshot: Snapshot
+):
     world.cloud.delivers_host_keys = False
     report = world.start(cluster)
     assert report.cluster.nodes[0].host_keys == ("ssh-ed25519 SEEN-AT-frontend001",)
@@ -83,7 +85,7 @@ def test_start_without_setup_leaves_the_cluster_unconfigured(world, cluster):
     assert world.setup.jobs == []
 
 
-def test_start_saves_request_before_calling_cloud(world, cluster):
+def test_launch_request_is_saved_before_the_cloud_is_called(world, cluster):
     stored = []
 
     class Watching(FakeCloud):
@@ -287,7 +289,7 @@ def test_setup_can_be_retried_after_a_task_fails_on_one_node(world, cluster):
     assert world.configure(first.cluster).verdict is Verdict.READY
 
 
-def test_group_without_a_check_is_set_up_but_not_verified(world, cluster):
+def test_ansible_group_without_a_health_check_is_reported_as_not_verified(world, cluster):
     world.setup.unverified = ("my_group",)
     report = world.start(cluster)
     assert report.verdict is Verdict.NOT_VERIFIED
@@ -386,7 +388,7 @@ def test_persistent_cloud_outage_fails_but_keeps_instance_ids(world, cluster):
     assert all(node.instance_id for node in record.nodes)
 
 
-def test_every_node_is_reported_in_every_phase(world, cluster):
+def test_progress_is_reported_for_every_node_in_every_startup_phase(world, cluster):
     world.start(cluster)
     for phase in (Phase.CREATE, Phase.BOOT, Phase.CONNECT):
         done = {event.node for event in world.told(NodeDone) if event.phase is phase}
@@ -430,7 +432,7 @@ def test_setup_detects_stopped_and_deleted_instances(world, new_cluster, snapsho
     assert report.lost["compute002"].message == snapshot()
 
 
-def test_unchecked_node_leaves_cluster_unverified(world, cluster):
+def test_cluster_is_reported_as_not_verified_if_a_node_had_no_health_check(world, cluster):
     class Forgetful(type(world.setup)):
         def setup(self, job, tell):
             result = super().setup(job, tell)
@@ -536,7 +538,7 @@ def test_failure_to_destroy_broken_instance_only_warns(world, cluster):
     assert any("It is locked." in event.text for event in world.told(Warned))
 
 
-def test_many_lost_nodes_are_journaled_in_one_entry(world, new_cluster):
+def test_many_lost_nodes_are_recorded_in_a_single_journal_entry(world, new_cluster):
     cluster = new_cluster(compute=300)
     world.cloud.broken |= {f"compute{n:03d}": QuotaError("no") for n in range(1, 301)}
     entries = []
@@ -588,7 +590,7 @@ def test_start_resumes_paused_cluster(world, cluster):
     assert [node.instance_id for node in report.cluster.nodes] == [node.instance_id for node in first.nodes]
 
 
-def test_events_are_delivered_serially(world, cluster):
+def test_progress_events_are_never_delivered_concurrently(world, cluster):
     at_once = []
     most = []
 

@@ -75,7 +75,7 @@ def test_deleted_stopped_and_broken_instances_are_reported(world, running, snaps
     assert [one.reachable for one in status.nodes] == [None] * 3
 
 
-def test_login_failure_reports_node_and_failing_layer(world, running):
+def test_ssh_login_failure_is_reported_with_the_node_name_and_the_type_of_failure(world, running):
     world.network.deaf["compute001"] = Failure(layer=Layer.REFUSED, message="nobody listens")
     status = read_status(running, world.tools)
     assert problems(status) == {"compute001": "connection refused: nobody listens"}

@@ -59,7 +59,7 @@ def replace_setup(world, function):
     world._patch.setattr(AnsibleSetupProvider, "setup", staticmethod(function))
 
 
-def test_displayed_state_changes_as_the_cluster_fails_starts_and_pauses(world):
+def test_displayed_cluster_state_is_updated_after_a_failed_start_a_retry_and_a_pause(world):
     world.ok("start a --no-setup")
     assert read_states(world) == ("unconfigured", "unconfigured")
     world.nodes.broken = {"compute001"}
@@ -122,7 +122,7 @@ def test_overview_shows_nodes_jobs_cost_and_time_left(world, monkeypatch):
     assert query(world, "list")["a"]["state"] == "expired"
 
 
-def test_overview_survives_hanging_crashing_and_unreadable_clusters(world, monkeypatch):
+def test_cluster_overview_is_shown_even_if_querying_some_clusters_hangs_or_fails(world, monkeypatch):
     for name in ("a", "b", "c"):
         world.ok(f"start a --name {name}")
     (world.storage() / "damaged.json").write_text("{")
@@ -192,7 +192,7 @@ def test_failure_is_printed_once_with_the_log_and_the_next_command(world):
     assert not log.exists()
 
 
-def test_terminal_merges_identical_failures(world):
+def test_identical_failures_on_several_nodes_are_printed_once_on_a_terminal(world):
     world.ok("start a --no-setup --nodes 3:compute")
     replace_setup(world, fail_task)
     output = run_on_terminal("start a")
@@ -206,7 +206,7 @@ def test_full_output_is_printed_if_rollback_deletes_the_log(world):
     assert output.count("noise") > 100
 
 
-def test_failure_is_not_lost_when_the_run_aborts(world):
+def test_task_failure_is_still_printed_if_ansible_aborts(world):
     def abort(job, tell):
         fail_task(job, tell)
         raise AnsibleError("aborted")

@@ -85,7 +85,7 @@ def test_trace_file_is_not_listed_as_a_cluster(cluster, repository):
     assert [one.name for one in repository.get_all()] == ["mine"]
 
 
-def test_unsupported_pause_is_still_traced(cluster, snapshot: Snapshot):
+def test_timing_trace_is_recorded_even_if_pausing_fails_as_unsupported(cluster, snapshot: Snapshot):
     start(cluster)
     with snapshot.raises(InstanceError, "mine"):
         cluster.pause()

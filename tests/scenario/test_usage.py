@@ -206,7 +206,7 @@ def test_jobs_are_reported_missing_after_unexpected_power_off(world):
 
 
 @pytest.mark.parametrize("fault", ["silent", "refused", "garbage", "bug", "full disk"])
-def test_stop_succeeds_if_collection_fails(world, monkeypatch, fault):
+def test_stop_command_succeeds_even_if_collecting_usage_data_fails(world, monkeypatch, fault):
     world.ok("start a")
     report(world, job(1), job(2, "running"))
     read(world)
@@ -245,7 +245,7 @@ def test_stop_succeeds_if_collection_fails(world, monkeypatch, fault):
     assert usage["node_hours"] == hours(0 if fault == "full disk" else 2)
 
 
-def test_unreachable_cloud_does_not_hide_the_jobs(world, monkeypatch):
+def test_job_usage_is_shown_even_if_the_cloud_is_unreachable(world, monkeypatch):
     def fail(*_args):
         raise CloudProviderError("the API is down")
 
@@ -297,7 +297,7 @@ def test_clusters_with_same_name_have_separate_usage(world):
     assert re.search(r"alice +2 +4.00", overview)
 
 
-def test_restarted_cluster_object_accumulates_totals(world):
+def test_node_hours_accumulate_when_the_same_cluster_object_is_stopped_and_started_again(world):
     cluster = world.creator().create_cluster("a")
     for _ in range(2):
         cluster.start()
@@ -349,7 +349,7 @@ def test_csv_times_are_in_utc(world):
 @pytest.mark.parametrize(
     "field", [{"state": "odd"}, {"cpus": "2"}, {"started": 1e30}, {"elapsed": float("nan")}]
 )
-def test_invalid_job_does_not_hide_the_others(world, field):
+def test_invalid_job_record_does_not_prevent_valid_jobs_from_being_listed(world, field):
     world.ok("start a")
     report(world, job(1), job(2) | field)
     usage = read(world)
@@ -417,7 +417,9 @@ def test_query_during_shutdown_does_not_overwrite_the_final_job_history(world, m
 
 
 @pytest.mark.parametrize(("answers", "state"), [(True, "pending"), (False, "unknown")])
-def test_job_stays_pending_only_if_the_last_query_succeeded(world, answers, state):
+def test_job_of_a_stopped_cluster_is_shown_as_pending_only_if_the_final_job_query_succeeded(
+    world, answers, state
+):
     world.ok("start a")
     report(world, job(1, "pending"))
     read(world)

@@ -64,7 +64,7 @@ def assert_rejected_early(world, value):
 
 
 @pytest.mark.parametrize("tag", ["blank", "formatting"])
-def test_volume_with_raw_data_is_rejected_every_time(world, tag):
+def test_volume_with_data_but_no_file_system_is_rejected_and_never_formatted(world, tag):
     volume = leave_unformatted(world)
     world.provider().mark_volume(volume, tag)
     world.nodes.disks[volume.uuid] = RAW_DATA
@@ -75,7 +75,7 @@ def test_volume_with_raw_data_is_rejected_every_time(world, tag):
     assert world.nodes.disks[volume.uuid] == RAW_DATA
 
 
-def test_new_volume_with_random_bytes_is_formatted(world):
+def test_new_volume_is_formatted_even_if_it_initially_contains_random_bytes(world):
     world.nodes.new_disk = RANDOM
     world.ok("start a")
     assert world.nodes.disks == {get_volume(world).uuid: EXT4}
@@ -145,7 +145,7 @@ def test_setup_enlarges_and_adds_volumes(world):
 @pytest.mark.parametrize(
     "volumes", ["", "results:10:/moved", "other:10:/data", "results:10:/data, h:1:/home"]
 )
-def test_unsafe_edit_is_reported_and_not_applied(world, volumes):
+def test_setup_reports_and_skips_a_volume_change_that_requires_stopping_the_cluster(world, volumes):
     world.ok("start a")
     edit(world, volumes=volumes)
     for _ in range(2):
@@ -180,7 +180,7 @@ def test_ebs_volume_is_attached_once_available(world):
 
 
 @on("ec2")
-def test_ebs_volume_gets_iops_and_the_boot_disks_encryption(world):
+def test_io2_ebs_volume_gets_default_iops_and_the_same_encryption_as_the_boot_disk(world):
     edit(world, volumes="results:100:/data:io2", boot_disk_encrypted="yes")
     world.nodes.new_disk = RANDOM
     volume = leave_unformatted(world)
@@ -200,7 +200,7 @@ def test_disk_type_depends_on_the_flavor_of_the_node_serving_the_volume(world):
 
 
 @on("openstack")
-def test_reserved_and_broken_cinder_volumes_are_shown_and_rejected(world):
+def test_cinder_volume_cannot_be_reused_if_held_by_a_paused_cluster_or_in_error_state(world):
     world.ok("start a")
     world.ok("pause a --yes")
     assert json.loads(world.ok("volumes --json"))[0]["cluster"] == "a"

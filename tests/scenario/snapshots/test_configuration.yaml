@@ -14,7 +14,7 @@ test_gc_skips_unsupported_clouds:
   '
 test_gc_reports_invalid_cloud_section:
 - '…:3: [cloud/here] docker_hots: unknown key; did you mean ''docker_host''?…'
-test_unsupported_group_warns_on_load_and_is_rejected_on_start:
+test_start_command_rejects_an_unsupported_ansible_group_and_suggests_an_alternative:
 - 'WARNING: …:9: [setup/slurm] compute_groups: group ''kubernetes_worker'' is not supported in this version: install its packages with common_packages, or use a custom playbook
 
   Error: …:7: [setup/slurm] group ''kubernetes_worker'' is not supported in this version: install its packages with common_packages, or use a custom playbook

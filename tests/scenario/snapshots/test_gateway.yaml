@@ -1,9 +1,9 @@
-test_denied_console_access_only_warns:
+test_denied_access_to_the_instance_console_causes_only_a_warning:
 - You may not read consoles. Host keys are accepted on first contact.
 - Host keys of 3 nodes were accepted on first contact.
-test_lagging_console_is_queried_again:
+test_instance_console_is_queried_again_if_it_does_not_show_host_keys_yet:
 - Host keys of 1 node were accepted on first contact.
-test_trust_on_first_use_through_gateway_is_reported:
+test_user_is_told_when_host_keys_are_trusted_on_first_use_through_the_gateway:
 - Host keys of 3 nodes were accepted on first contact, 2 of them through frontend001.
 test_node_fails_if_host_key_differs_from_console:
 - 'host key: shows another host key'

@@ -4,7 +4,7 @@ test_ctrl_c_exits_with_130:
   Tunnel closed.
 
   '
-test_unresponsive_page_is_not_opened:
+test_open_command_fails_if_the_web_service_does_not_respond:
 - 'Page ''first'' is not responding on node page001.
 
   To restart the service: elasticluster setup pages

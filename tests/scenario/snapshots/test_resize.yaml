@@ -12,7 +12,7 @@ test_removing_more_nodes_than_exist_is_rejected:
   Current nodes: 1 frontend, 2 compute.'
 test_node_that_cannot_be_drained_is_kept:
 - "Could not remove some nodes from cluster 'slurm':\n  compute001 could not be drained: setup: the controller does not answer"
-test_shrink_rejects_unknown_node:
+test_removing_an_unknown_node_is_rejected:
 - …has no node compute007…
 test_essential_node_cannot_be_removed:
 - 'Cluster ''slurm'' cannot run without frontend001. The master is missing.

@@ -39,7 +39,7 @@ test_secrets_are_generated_once_and_stored:
 test_setup_detects_stopped_and_deleted_instances:
 - …has stopped
 - …is gone
-test_start_trusts_on_first_use_if_cloud_provides_no_host_keys:
+test_host_keys_are_trusted_on_first_use_if_the_cloud_does_not_provide_them:
 - Host keys of 3 nodes were accepted on first contact.
 test_cluster_below_minimum_is_kept_but_not_configured:
 - 1 of 2 compute nodes are usable, at least 2 are needed
