@@ -97,7 +97,7 @@ def test_image_is_kept_while_an_instance_uses_it(commands: Commands) -> None:
 
 
 @on("google", "openstack", full=["openstack"])
-def test_image_too_large_for_a_node_is_skipped_and_baked_again(commands: Commands) -> None:
+def test_baked_image_too_large_for_a_nodes_disk_is_not_used_and_can_be_replaced(commands: Commands) -> None:
     large: dict[str, Any] = {"boot_disk_size": 40}
     small: dict[str, Any] = {"boot_disk_size": 20}
     if isinstance(commands.cloud, OpenStack):
@@ -111,7 +111,9 @@ def test_image_too_large_for_a_node_is_skipped_and_baked_again(commands: Command
 
 
 @on("openstack")
-def test_boot_volumes_are_rejected_before_anything_is_created(commands: Commands, cloud: OpenStack) -> None:
+def test_baking_an_image_from_a_boot_volume_is_rejected_before_anything_is_created(
+    commands: Commands, cloud: OpenStack
+) -> None:
     cloud.project.cloud.reset()
     with pytest.raises(UnsupportedError, match="worker"):
         commands.bake(boot_disk_size=30)
@@ -148,7 +150,9 @@ def test_copy_of_a_baked_image_is_never_deleted(commands: Commands, cloud: Ec2) 
 
 
 @on("openstack")
-def test_shelved_disks_and_user_snapshots_are_not_baked_images(commands: Commands, cloud: OpenStack) -> None:
+def test_snapshots_made_by_shelving_or_by_the_user_are_not_listed_as_baked_images(
+    commands: Commands, cloud: OpenStack
+) -> None:
     api, image = cloud.project.connect(), commands.bake()
     server = str(commands.start().nodes[0].instance_id)
     provider = cloud.provider()

@@ -52,7 +52,9 @@ def test_deletion_spares_other_clusters_even_if_the_cloud_ignores_filters(
 
 
 @on("ec2")
-def test_untagged_key_pair_with_our_name_is_not_replaced(cloud: Ec2, orders: Orders) -> None:
+def test_untagged_key_pair_with_the_same_name_as_the_clusters_is_not_replaced(
+    cloud: Ec2, orders: Orders
+) -> None:
     order = orders.new()
     name = shared_name(order.request.tags)
     cloud.import_key(name, orders.public_key("other").read_text())

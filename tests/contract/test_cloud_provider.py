@@ -99,7 +99,7 @@ def test_listing_finds_tagged_instances_from_another_process(
     assert found == (known if standing.provider.tags_instances else [])
 
 
-def test_stop_terminates_only_the_given_instances(
+def test_stop_instances_terminates_only_the_given_instances(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     order = orders.new()
@@ -210,7 +210,9 @@ def test_captured_images_are_listed_until_removed(provider: CloudProvider, order
 
 
 @on("toy", "four verbs", "six verbs")
-def test_unsupported_capture_fails_for_each_instance(standing: Standing) -> None:
+def test_image_capture_fails_for_each_instance_if_the_provider_does_not_support_it(
+    standing: Standing,
+) -> None:
     provider = standing.provider
     assert not provider.captures_instances
     errors = provider.capture_instances(images_of(standing.order, standing.ids))
@@ -233,7 +235,7 @@ def test_missing_baked_image_does_not_block_launch(provider: CloudProvider, orde
     order.bring_up(provider)
 
 
-def test_capturing_unknown_instance_fails(provider: CloudProvider, orders: Orders) -> None:
+def test_capturing_an_image_of_an_unknown_instance_fails(provider: CloudProvider, orders: Orders) -> None:
     order = orders.new()
     wanted = ImageRequest(instance_id="no-such-instance", key="key", tags=order.request.tags)
     assert list(provider.capture_instances([wanted])) == ["no-such-instance"]
@@ -318,7 +320,9 @@ def test_forged_record_cannot_affect_another_clusters_instances(
 
 
 @on(*WITH_TAGS)
-def test_foreign_instances_are_left_alone(provider: CloudProvider, cloud: CloudUnderTest) -> None:
+def test_instances_not_created_by_elasticluster_are_left_alone(
+    provider: CloudProvider, cloud: CloudUnderTest
+) -> None:
     with cloud.stranger() as theirs:
         assert theirs not in {one.id for one in provider.list_instances()}
         for verb in (provider.stop_instances, provider.pause_instances, provider.resume_instances):
@@ -328,7 +332,7 @@ def test_foreign_instances_are_left_alone(provider: CloudProvider, cloud: CloudU
 
 
 @on(*WITH_TAGS)
-def test_untagged_instance_is_stopped_only_on_legacy_providers(
+def test_untagged_instance_is_terminated_only_if_the_provider_accepts_untagged_instances(
     provider: CloudProvider, cloud: CloudUnderTest, orders: Orders
 ) -> None:
     order = orders.new()

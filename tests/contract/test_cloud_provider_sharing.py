@@ -102,7 +102,7 @@ def test_releasing_a_cluster_keeps_the_resources_of_other_clusters(
 
 
 @on(*REFUSING)
-def test_unknown_names_are_rejected_in_preflight(
+def test_preflight_rejects_settings_that_name_nonexistent_cloud_resources(
     provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
 ) -> None:
     before = orders.contents()
@@ -136,7 +136,7 @@ def test_oversized_user_data_is_rejected_in_preflight(provider: CloudProvider, o
 
 
 @on(*WITH_KEYS)
-def test_user_named_key_pair_is_uploaded_and_kept(
+def test_key_pair_with_a_custom_name_is_uploaded_and_never_deleted(
     provider: CloudProvider, orders: Orders, cloud: CloudOfOthers
 ) -> None:
     order = orders.new(key_name="theirs")
@@ -255,13 +255,15 @@ def test_too_permissive_or_too_strict_security_group_causes_a_warning(
 
 
 @on("docker", "google")
-def test_ignored_security_group_causes_a_warning(provider: CloudProvider, orders: Orders) -> None:
+def test_provider_that_ignores_the_security_group_setting_warns_about_it(
+    provider: CloudProvider, orders: Orders
+) -> None:
     assert collect_warnings(provider, orders.new(security_group="strict"), "strict")
     assert not collect_warnings(provider, orders.new(), "security_group")
 
 
 @on(*WITH_KEYS)
-def test_network_removed_from_ssh_from_is_revoked_or_reported(
+def test_narrowing_the_ssh_from_setting_revokes_the_old_rule_or_warns_if_it_cannot(
     orders: Orders, cloud: CloudOfOthers, caplog: pytest.LogCaptureFixture
 ) -> None:
     order = orders.new()

@@ -80,7 +80,7 @@ def test_saved_cluster_round_trips(store: ClusterStore) -> None:
     assert store.load("slurm") == CLUSTER
 
 
-def test_names_are_sorted(store: ClusterStore) -> None:
+def test_cluster_names_are_listed_in_sorted_order(store: ClusterStore) -> None:
     assert store.names() == []
     for name in ("slurm_xl", "slurm13.04", "Slurm", "slurm+pvfs2", "slurm.json", "slurm"):
         store.save(replace(CLUSTER, name=name))
@@ -124,12 +124,12 @@ def test_save_overrides_earlier_journal_entries(store: ClusterStore) -> None:
     assert store.load("slurm") == smaller
 
 
-def test_journaling_unsaved_cluster_saves_it(store: ClusterStore) -> None:
+def test_writing_a_journal_entry_for_an_unsaved_cluster_saves_the_cluster(store: ClusterStore) -> None:
     store.journal(CLUSTER, ["compute001"])
     assert store.load("slurm") == CLUSTER
 
 
-def test_journaling_unknown_node_is_rejected(store: ClusterStore) -> None:
+def test_journal_entry_for_an_unknown_node_is_rejected(store: ClusterStore) -> None:
     store.save(CLUSTER)
     with pytest.raises(NodeNotFound) as caught:
         store.journal(CLUSTER, ["compute001", "compute009"])
@@ -360,7 +360,7 @@ def test_reader_sees_consistent_state_during_writes(place: Shared) -> None:
         assert reader.wait(20) == 0
 
 
-def test_last_write_survives_killed_writer(place: Shared) -> None:
+def test_last_completed_write_is_kept_if_the_writing_process_is_killed(place: Shared) -> None:
     store = place.open()
     write = """
         print("ready", flush=True)

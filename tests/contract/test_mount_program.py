@@ -78,7 +78,7 @@ def test_reused_home_volume_keeps_its_files_and_gets_the_new_cluster_key(
     ]
 
 
-def test_uid_mismatch_is_rejected(mount: Mount, tmp_path: Path) -> None:
+def test_home_volume_owned_by_a_different_uid_is_rejected(mount: Mount, tmp_path: Path) -> None:
     assert mount().returncode == 1  # there is no key yet to be shown
     subprocess.run(["chown", "-R", "4242", str(tmp_path / "home/me")], check=True)
     (tmp_path / "etc/fstab").write_text("")

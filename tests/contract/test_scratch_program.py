@@ -140,7 +140,9 @@ class TestFileSystemOfTheCloud:
         assert ((path / "file").read_text(), oct(path.stat().st_mode)[-4:]) == ("kept", "1777")
         assert Path(scratch.JOB_DIRECTORY.read_text().strip(), "running").is_dir()
 
-    def test_job_directory_can_be_made_private(self, scratch: Any, settings: dict[str, Any]) -> None:
+    def test_job_directory_on_scratch_is_accessible_only_to_its_owner_if_acls_are_enabled(
+        self, scratch: Any, settings: dict[str, Any]
+    ) -> None:
         scratch.apply({**settings, "needs_acl": True})
         directory = Path(settings["scratch"], ".jobs/1")
         directory.mkdir(0o755)
@@ -153,7 +155,7 @@ class TestFileSystemOfTheCloud:
         assert not scratch.SETTINGS.exists()
 
 
-def test_scratch_change_is_deferred_while_jobs_are_running(
+def test_reconfiguring_scratch_space_is_postponed_while_jobs_are_running(
     scratch: Any, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     name = f"job{os.getpid()}"
@@ -170,7 +172,7 @@ def test_scratch_change_is_deferred_while_jobs_are_running(
     assert scratch.JOB_DIRECTORY.read_text() == f"{tmp_path}/new/.jobs\n"
 
 
-def test_custom_slurm_hook_that_skips_bundled_hook_is_reported(
+def test_custom_slurm_hook_causes_a_warning_unless_it_calls_the_bundled_hook(
     scratch: Any, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     (tmp_path / "prolog").write_text(

@@ -40,7 +40,7 @@ def test_every_code_fence_is_parsed(page: Path) -> None:
 
 
 @pytest.mark.parametrize("block", ALL, ids=str)
-def test_every_block_declares_how_it_is_tested(block: Block) -> None:
+def test_every_code_block_declares_how_it_is_tested(block: Block) -> None:
     assert block.language in CLAIMS.get(block.claim, ()), (
         f"{block}: {block.language}, {block.claim or 'nothing'}"
     )
@@ -53,7 +53,7 @@ def test_every_page_with_job_examples_has_an_end_to_end_test() -> None:
 
 
 @pytest.mark.parametrize("page", pages("shell"), ids=name)
-def test_commands_needing_no_cluster_succeed(page: Path, tmp_path: Path) -> None:
+def test_documented_shell_commands_that_need_no_cluster_run_successfully(page: Path, tmp_path: Path) -> None:
     reader = Reader.new(tmp_path)
     deploy_default(tmp_path / ".elasticluster" / "config")
     for block in claiming("shell", "file", pages=[page]):
@@ -72,7 +72,7 @@ def test_configuration_blocks_are_valid(block: Block, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("page", pages("python"), ids=name)
-def test_python_blocks_run(page: Path, tmp_path: Path) -> None:
+def test_python_code_blocks_run_without_errors(page: Path, tmp_path: Path) -> None:
     reader = Reader.new(tmp_path)
     deploy_default(tmp_path / ".elasticluster" / "config")
     reader.execute(claiming("python", pages=[page]))

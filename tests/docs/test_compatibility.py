@@ -180,7 +180,7 @@ KEYS: Mapping[str, set[str]] = {
 
 
 @pytest.mark.parametrize("heading", KEYS)
-def test_listed_keys_match_the_code(heading: str) -> None:
+def test_documented_configuration_keys_match_the_keys_in_the_code(heading: str) -> None:
     assert KEYS[heading] - set(names_below(heading)) == set()
     claimed = {name for name in working(heading) if not ANY_RE.search(name)}
     assert claimed - KEYS[heading] == set()
@@ -191,14 +191,14 @@ def test_listed_exit_codes_match_the_code() -> None:
     assert sorted(names_below("Exit codes"), key=int) == [str(code) for code in EXIT_CODES]
 
 
-def test_listed_groups_match_the_catalog() -> None:
+def test_documented_ansible_groups_match_the_bundled_groups() -> None:
     assert GROUP_ALTERNATIVES.keys() | catalog().older.keys() | catalog().groups.keys() <= set(
         names_below("Groups")
     )
     assert {*catalog().expand_aliases(working("Groups"))} == catalog().groups.keys()
 
 
-def test_listed_variables_match_the_roles() -> None:
+def test_documented_setup_variables_match_the_ansible_roles() -> None:
     assert known_variables().keys() | OLD.keys() | CHANGED.keys() <= set(names_below("Variables"))
     assert working("Variables") <= {*known_variables(), *OLD}
     assert CHANGED.keys() <= changed("Variables")
@@ -237,5 +237,5 @@ def test_supported_python_api_names_exist() -> None:
     assert sorted(name for name in working("Python API") if not name_exists(name)) == []
 
 
-def test_deferred_python_api_names_do_not_exist_yet() -> None:
+def test_python_api_names_documented_as_unimplemented_do_not_exist() -> None:
     assert sorted(name for name in later("Python API") if name_exists(name)) == []

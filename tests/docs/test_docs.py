@@ -135,7 +135,7 @@ def test_every_public_module_is_in_the_reference() -> None:
 @pytest.mark.parametrize(
     "document", [page for page in MANUAL if page.name != "CONTRIBUTING.md"], ids=lambda path: path.name
 )
-def test_manual_cites_no_tests(document: Path) -> None:
+def test_user_manual_does_not_refer_to_tests(document: Path) -> None:
     assert re.findall(r"\btest_\w+", text_of(document)) == []
 
 

@@ -67,7 +67,7 @@ QUOTED = [(str(block), line) for block in claiming("messages") for line in block
 
 
 @pytest.mark.parametrize(("place", "line"), QUOTED)
-def test_quoted_message_exists_in_source(place: str, line: str) -> None:
+def test_message_quoted_in_the_docs_exists_in_the_source_code(place: str, line: str) -> None:
     assert matches_source(line), f"{place}: message not found in the source"
 
 
@@ -81,7 +81,7 @@ def test_quoted_message_exists_in_source(place: str, line: str) -> None:
         "The key is bad: nobody in the world accepts it, is protected by a passphrase, and x.",
     ],
 )
-def test_similar_but_different_message_is_not_found_in_source(line: str) -> None:
+def test_message_matcher_rejects_a_quote_that_differs_slightly_from_the_source_code(line: str) -> None:
     assert not matches_source(line)
 
 

@@ -170,7 +170,7 @@ def test_stored_cluster_is_loaded_and_stopped_by_another_process(programmer: Pro
 
 
 @pytest.mark.e2e
-def test_empty_cluster_is_stored_and_loaded(programmer: Programmer) -> None:
+def test_cluster_without_nodes_can_be_stored_and_loaded(programmer: Programmer) -> None:
     described = programmer.sample("start_legacy_groups").partition("cluster = ")[0]
     programmer.run(described, programmer.sample("store_default"))
     output = programmer.run(
@@ -187,7 +187,7 @@ def test_log_level_can_be_set(tmp_path: Path) -> None:
     assert output == "elasticluster True\n"
 
 
-def test_node_naming_sample_passes() -> None:
+def test_node_naming_sample_passes_as_a_doctest() -> None:
     file, names = SAMPLES / "node_names.txt", {"NodeNamingPolicy": NodeNamingPolicy}
     result = doctest.testfile(str(file), module_relative=False, globs=names)
     assert (result.attempted, result.failed) == (10, 0)

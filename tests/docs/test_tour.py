@@ -46,7 +46,7 @@ def test_commands_in_the_tour_summary_appear_in_the_full_tour(block: Block) -> N
 
 
 @pytest.mark.e2e
-def test_tour_produces_expected_result(cluster_reader: Reader) -> None:
+def test_tour_job_writes_a_greeting_from_a_compute_node_to_the_result_file(cluster_reader: Reader) -> None:
     assert (cluster_reader.home / "result.txt").read_text(encoding="utf-8").startswith("Hello from compute")
 
 

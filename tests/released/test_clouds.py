@@ -40,7 +40,7 @@ def remembered(home: Home, account: Account, sample: Path, closed_port: int) -> 
         *(("dc28b0ab", cloud) for cloud in CLOUDS),
     ],
 )
-def test_stored_cluster_is_listed_resized_and_stopped(
+def test_cluster_stored_by_an_earlier_release_can_be_listed_resized_and_stopped(
     release: str, cloud: str, closed_port: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("PYTHONPATH", f"{ROOT / 'src'}:{ROOT}")

@@ -91,7 +91,7 @@ def test_autoscaler_drains_and_removes_only_the_idle_worker(site):
 
 
 @pytest.mark.full
-def test_job_script_submits_an_array(site):
+def test_run_command_submits_an_array_job_through_the_custom_role(site):
     (site.home / "in").mkdir()
     (site.home / "in/input.txt").write_text("data\n")
     (site.home / "job.sh").write_text(JOB)

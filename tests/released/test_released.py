@@ -124,7 +124,9 @@ def list_and_stop(home: Home, name: str, command: str = "elasticluster") -> None
 
 @pytest.mark.parametrize("release", SLOW)
 @pytest.mark.parametrize("form", ["json", "yaml", "pickle"])
-def test_stored_cluster_is_listed_and_stopped(home: Home, form: str, release: str) -> None:
+def test_cluster_stored_on_disk_by_an_earlier_release_can_be_listed_and_stopped(
+    home: Home, form: str, release: str
+) -> None:
     storage = home.path / ".elasticluster/storage"
     shutil.copytree(RELEASED / release / "storage", storage)
     list_and_stop(home, form)
@@ -132,14 +134,16 @@ def test_stored_cluster_is_listed_and_stopped(home: Home, form: str, release: st
 
 
 @pytest.mark.parametrize("release", SLOW[1:])
-def test_cluster_in_a_database_is_listed_and_stopped(home: Home, release: str) -> None:
+def test_cluster_stored_in_a_database_by_an_earlier_release_can_be_listed_and_stopped(
+    home: Home, release: str
+) -> None:
     with contextlib.closing(sqlite3.connect(home.path / "clusters.db")) as database:
         database.executescript((RELEASED / release / "database.sql").read_text())
     list_and_stop(home, "sql", "elasticluster --storage sqlite:///clusters.db")
 
 
 @pytest.mark.parametrize("release", SLOW[1:])
-def test_exported_cluster_is_imported_and_stopped(home: Home, release: str) -> None:
+def test_cluster_exported_by_an_earlier_release_can_be_imported_and_stopped(home: Home, release: str) -> None:
     imported = home.run(f"elasticluster import --yes {RELEASED}/{release}/export.zip")
     assert imported.returncode == 0, imported.stderr
     list_and_stop(home, "json")

@@ -57,7 +57,7 @@ def assert_same_status(now, then):
         assert [node[key] for node in now["nodes"]] == [node[key] for node in then["nodes"]]
 
 
-def test_elastic_cluster_keeps_its_nodes_limits_cost_and_history(site, elastic):
+def test_elastic_cluster_from_an_earlier_release_keeps_its_nodes_limits_cost_and_history(site, elastic):
     status = site.json("status a")
     assert_same_status(status, elastic["status"])
     assert "no such package" in json.dumps(status)
@@ -91,7 +91,7 @@ def test_adding_nodes_moves_the_budget_deadline_earlier_on_all_nodes(site, elast
         assert_powers_off_at(site, name, deadline)
 
 
-def test_removing_a_node_postpones_the_legacy_power_off_timer(site, elastic):
+def test_removing_a_node_postpones_the_budget_power_off_set_by_an_earlier_release(site, elastic):
     site.ok("remove-node a compute001 --yes --force")
     deadline = int(site.json("status a")["limits"]["budget_deadline"])
     assert deadline > elastic["status"]["limits"]["budget_deadline"] + HOUR
@@ -133,7 +133,7 @@ def assert_released(host, before):
     assert moved.read_text() == SETUP_FILES["/var/lib/slurm/slurmd/state"]
 
 
-def test_stop_releases_claimed_hosts_and_restores_their_files(site):
+def test_stopping_a_cluster_on_existing_hosts_frees_them_and_restores_their_files(site):
     sample = site.restore(SAMPLES / "hosts.yaml")
     assert [node["instance_state"] for node in site.json("status a")["nodes"]] == ["running"] * 2
     site.ok("stop a --yes")
@@ -143,7 +143,7 @@ def test_stop_releases_claimed_hosts_and_restores_their_files(site):
 
 
 @pytest.mark.full
-def test_claimed_hosts_are_rejected_for_another_cluster(site):
+def test_hosts_used_by_a_cluster_from_an_earlier_release_cannot_join_another_cluster(site):
     site.restore(SAMPLES / "hosts.yaml")
     result = site.run("start a --name other --yes")
     assert result.code

@@ -56,7 +56,7 @@ def hold_lock(place, name, release="earlier"):
 
 
 @pytest.mark.parametrize("name", ["elastic", "paused", "run", "hosts"])
-def test_upgrade_moves_engine_state_from_the_extra_dict_to_record_fields(name):
+def test_upgrade_moves_internal_state_from_the_extra_dict_to_record_fields(name):
     document = read_document(name)
     record = codec.decode(document, name)
     moved = document["cluster"]["extra"].keys() & ENGINE_KEYS
@@ -92,14 +92,14 @@ def test_user_metadata_with_reserved_key_names_stays_in_the_extra_dict():
 
 
 @pytest.mark.filterwarnings("ignore:.*misspel")
-def test_metadata_does_not_change_engine_state():
+def test_user_metadata_does_not_overwrite_record_fields_of_the_same_name():
     cluster = Cluster("a", bake=True, runs=10, paused_by="me")
     assert cluster.extra == {"bake": True, "runs": 10, "paused_by": "me"}
     assert (cluster.record.bake, cluster.record.runs, cluster.record.paused_by) == (False, (), "")
 
 
 @pytest.mark.requires("linux", "root")
-def test_commands_change_nothing_while_legacy_autoscaler_runs(site):
+def test_modifying_a_cluster_is_rejected_while_an_earlier_releases_autoscaler_is_running(site):
     uuid = site.restore(SAMPLES / "elastic.yaml")["record"]["cluster"]["uuid"]
     path = site.world.storage() / "a.json"
     before = path.read_bytes(), dict(site.instances)

@@ -82,7 +82,7 @@ def test_instance_is_in_a_default_subnet_and_has_a_public_address(client):
     assert instance["Placement"]["AvailabilityZone"] == "us-east-1a"
 
 
-def test_interface_without_public_address_uses_default_subnet(client):
+def test_interface_that_declines_a_public_ip_gets_only_a_private_ip_in_the_default_subnet(client):
     interface = {"DeviceIndex": 0, "AssociatePublicIpAddress": False}
     launch(client, NetworkInterfaces=[interface])
     (instance,) = listed(client)
@@ -139,7 +139,7 @@ def test_cluster_placement_group_is_limited_to_one_zone(client):
     )
 
 
-def test_token_of_terminated_instance_is_rejected(client):
+def test_reusing_the_client_token_of_a_terminated_instance_is_rejected(client):
     first, second = launch(client, ClientToken="t", MaxCount=2)
     client.terminate_instances(InstanceIds=[first])
     assert refusal(launch, client, ClientToken="t", MaxCount=2)[0] == "IdempotentInstanceTerminated"
@@ -258,7 +258,7 @@ def test_new_instance_is_not_listed_immediately(ec2, client):
     assert list(states(client)) == [made]
 
 
-def test_console_output_is_returned(ec2, client):
+def test_console_output_is_absent_until_the_test_sets_it(ec2, client):
     (made,) = launch(client)
     assert "Output" not in client.get_console_output(InstanceId=made)
     ec2.console(made, "hello\n")
@@ -275,7 +275,7 @@ def test_injected_fault_occurs_the_requested_number_of_times(ec2, client):
     assert len(launch(client)) == 1
 
 
-def test_wildcard_fault_persists_until_cleared(ec2, client):
+def test_fault_injected_for_all_actions_persists_until_cleared(ec2, client):
     ec2.inject("*", "RequestExpired", message="Request has expired.", every=True)
     assert (
         refusal(launch, client) == refusal(client.describe_vpcs) == ("RequestExpired", "Request has expired.")

@@ -75,7 +75,9 @@ def test_projects_are_isolated(cloud: OpenStackCloud, project: Project) -> None:
     project.connect().network.delete_security_group(project.connect().network.find_security_group("mine"))
 
 
-def test_injected_fault_honors_skip_and_repeat_counts(cloud: OpenStackCloud, nova: str, token: str) -> None:
+def test_injected_fault_can_skip_the_first_request_and_fail_the_next_two(
+    cloud: OpenStackCloud, nova: str, token: str
+) -> None:
     cloud.inject(
         "GET", "/servers$", status=429, message="Slowly.", headers={"Retry-After": "7"}, times=2, skip=1
     )
@@ -116,12 +118,14 @@ def test_expired_token_is_rejected_and_new_token_works(
     assert ask("GET", f"{nova}/servers", login(project).headers["X-Subject-Token"]).ok
 
 
-def test_responses_can_be_modified(cloud: OpenStackCloud, nova: str, token: str) -> None:
+def test_amend_method_rewrites_the_response_that_the_client_receives(
+    cloud: OpenStackCloud, nova: str, token: str
+) -> None:
     cloud.amend("GET", "/servers$", lambda said: said["servers"].append({"id": "made-up"}))
     assert ask("GET", f"{nova}/servers", token).json() == {"servers": [{"id": "made-up"}]}
 
 
-def test_second_cloud_shares_services_but_has_separate_proxies(cloud: OpenStackCloud) -> None:
+def test_outage_injected_into_a_second_test_cloud_does_not_affect_the_first(cloud: OpenStackCloud) -> None:
     with OpenStackCloud() as other:
         assert other.proxies.real == cloud.proxies.real
         assert other.auth_url != cloud.auth_url

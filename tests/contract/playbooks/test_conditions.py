@@ -30,7 +30,7 @@ def conditions() -> list[str]:
     return [text for when in found for text in (when if isinstance(when, list) else [when])]
 
 
-def test_conditions_evaluate_to_booleans(tmp_path: Path) -> None:
+def test_ansible_task_conditions_evaluate_to_booleans(tmp_path: Path) -> None:
     that = [f"({condition}) is boolean" for condition in conditions()]
     homes = ("nfs", "volume", "none")
     known = {name: value for task in tasks() for name, value in task.get("vars", {}).items()}
@@ -134,7 +134,7 @@ def test_archive_download_bypasses_http_proxy(tmp_path: Path, monkeypatch) -> No
     assert (tmp_path / "copy").read_bytes() == b"archive"
 
 
-def test_release_built_for_another_architecture_is_rejected(tmp_path: Path) -> None:
+def test_node_rejects_software_built_on_a_node_with_another_cpu_architecture(tmp_path: Path) -> None:
     other = "{{ common_system | combine({'processor': 'aarch64'}) }}"
     building = {
         "ansible.builtin.set_fact": {"common_system": other},
@@ -146,7 +146,7 @@ def test_release_built_for_another_architecture_is_rejected(tmp_path: Path) -> N
     assert len(found.splitlines()) == 1
 
 
-def test_different_login_users_are_rejected_with_nfs_home(tmp_path: Path) -> None:
+def test_nodes_with_different_login_users_are_rejected_if_home_is_shared_over_nfs(tmp_path: Path) -> None:
     known = cluster("nfs")
     known["nodes"]["big001"]["image_user"] = "rocky"
     refusing = step("Check that all nodes have the same login user")

@@ -62,7 +62,7 @@ def test_secret_is_written_but_not_displayed(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("pipelining", ["True", "False"])
-def test_any_text_is_written_verbatim(folder, monkeypatch, pipelining):
+def test_quotes_backslashes_and_unicode_are_written_to_the_file_verbatim(folder, monkeypatch, pipelining):
     monkeypatch.setenv("ANSIBLE_PIPELINING", pipelining)
     (folder / "json.py").write_text("raise SystemExit('imported from the working directory')")
     text = '""" \\" \\\\ \'\'\' \\u00e9 é 🐍 <<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>> \\'

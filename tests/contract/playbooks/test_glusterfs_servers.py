@@ -22,7 +22,7 @@ def with_servers(*names: str) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize(("command", "probing"), [("true", ["compute001"]), ("false", [])])
-def test_servers_do_not_form_separate_pool_if_main_server_fails(
+def test_other_servers_do_not_form_their_own_storage_pool_if_the_main_server_fails(
     tmp_path: Path, command: str, probing: list[str]
 ) -> None:
     when = {task["register"]: task["when"] for task in TASKS if "register" in task}
@@ -47,7 +47,7 @@ def test_servers_join_in_listed_order(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("marked", "main"), [(SERVERS[1:], "compute001"), ([], "frontend001")])
-def test_partially_restored_server_is_not_chosen_as_main(tmp_path, marked, main):
+def test_partially_restored_server_is_not_chosen_as_the_main_server(tmp_path, marked, main):
     lines = f"['/var/lib/glusterd/vols/glusterfs'] + [glusterfs_mark] * (inventory_hostname in {marked})"
     found = {"stdout_lines": f"{{{{ {lines} }}}}", "stdout": f"{{{{ ({lines}) | join(' ') }}}}"}
     done = play(

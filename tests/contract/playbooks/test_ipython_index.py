@@ -33,7 +33,7 @@ def test_certificate_is_verified_for_every_https_index(tmp_path: Path) -> None:
     assert done.returncode == 0, done.stdout
 
 
-def test_engines_are_skipped_after_the_controller_fails(tmp_path: Path) -> None:
+def test_ipython_engine_setup_is_skipped_if_the_controller_node_failed(tmp_path: Path) -> None:
     when = yaml.safe_load((ROLES / "ipython/tasks/main.yml").read_text())[-1]["when"]
     engines = {"ansible.builtin.debug": {}, "when": when, "vars": {"ipython_is_engine": True}}
     failure = {"ansible.builtin.fail": {}, "when": "inventory_hostname == ipython_controller"}

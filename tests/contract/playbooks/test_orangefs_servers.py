@@ -56,7 +56,7 @@ def test_configuration_gives_each_server_a_distinct_handle_range(tmp_path: Path)
         ("", "", {}),
     ],
 )
-def test_server_added_after_creation_is_rejected(
+def test_adding_a_server_to_an_existing_file_system_is_rejected(
     tmp_path: Path, known: str, used: str, said: dict[str, str]
 ) -> None:
     found = {"orangefs_found": {"stdout": known}, "orangefs_there": {"stdout": used}}

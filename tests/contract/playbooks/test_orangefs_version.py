@@ -34,7 +34,7 @@ CHECKSUM = "sha256:" + 64 * "0"
         ),
     ],
 )
-def test_new_client_gets_the_version_of_its_cluster(
+def test_new_client_installs_the_orangefs_version_that_the_cluster_already_runs(
     tmp_path: Path, installed: str, variables: dict[str, str], version: str, url: str, checksum: str
 ) -> None:
     """As in a resize, big001 is new, the server takes part, and the other client does not."""

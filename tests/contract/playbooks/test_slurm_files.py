@@ -118,7 +118,7 @@ def written(tmp_path_factory: pytest.TempPathFactory) -> Rendered:
     return Rendered(folder, done.stdout + done.stderr)
 
 
-def test_real_memory_excludes_system_reserve(written: Rendered) -> None:
+def test_real_memory_setting_excludes_the_memory_reserved_for_the_os(written: Rendered) -> None:
     (line,) = written.beginning("NodeName=compute001 ", "usual")
     assert line == "CPUs=2 RealMemory=1843 Feature=compute State=UNKNOWN"
 
@@ -179,7 +179,7 @@ def test_documented_variables_map_to_slurm_settings(written: Rendered) -> None:
     }
 
 
-def test_configless_mode_stays_enabled_with_custom_parameters(written: Rendered) -> None:
+def test_custom_slurmctld_parameters_still_include_enable_configless(written: Rendered) -> None:
     assert written.settings("usual")["SlurmctldParameters"] == "enable_configless"
     output = "enable_configless,idle_on_node_suspend,reboot_from_controller"
     assert written.settings("parameters")["SlurmctldParameters"] == output
@@ -193,7 +193,7 @@ def test_accounting_and_mpi_settings_are_omitted_when_disabled(written: Rendered
     assert [name for name in plain if name.startswith(("Accounting", "Mpi"))] == []
 
 
-def test_slurmdbd_settings_are_merged(written: Rendered) -> None:
+def test_custom_slurmdbd_settings_are_merged_with_the_defaults(written: Rendered) -> None:
     found = written.settings("own", "slurmdbd.conf")
     assert (found["StorageLoc"], found["PurgeJobAfter"]) == ("mine", "12months")
     assert found["StorageUser"] == "slurm"
@@ -218,7 +218,7 @@ def test_cgroups_are_enabled_when_a_plugin_uses_them(written: Rendered) -> None:
     assert (found.get("CgroupPlugin"), found["ConstrainSwapSpace"]) == (None, "NO")
 
 
-def test_each_kind_gets_a_partition_in_addition_to_main(written: Rendered) -> None:
+def test_each_node_kind_gets_its_own_partition_in_addition_to_the_main_partition(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "usual") == [
         "main Nodes=ALL Default=YES MaxTime=INFINITE State=UP",
         "compute Nodes=compute MaxTime=INFINITE State=UP",
@@ -227,7 +227,7 @@ def test_each_kind_gets_a_partition_in_addition_to_main(written: Rendered) -> No
     assert written.beginning("NodeSet=", "usual") == ["big Feature=big", "compute Feature=compute"]
 
 
-def test_custom_partitions_are_merged(written: Rendered) -> None:
+def test_custom_partitions_are_merged_with_the_generated_partitions(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "partitions") == [
         "main Nodes=ALL State=DRAIN",
         "compute Nodes=compute MaxTime=INFINITE State=UP",
@@ -256,12 +256,12 @@ def test_values_with_spaces_are_quoted_once(written: Rendered) -> None:
     assert written.beginning("PartitionName=main ", "blanks")[0].endswith(' Alternate="not this"')
 
 
-def test_partition_can_reference_kinds_and_features(written: Rendered) -> None:
+def test_partition_can_select_nodes_by_node_kind_or_feature(written: Rendered) -> None:
     sets = written.beginning("NodeSet=", "partitions")
     assert sets == ["big Feature=big", "compute Feature=compute", "fast Feature=fast"]
 
 
-def test_nonexistent_nodes_are_omitted_from_ranges(written: Rendered) -> None:
+def test_nonexistent_nodes_are_omitted_from_a_partitions_node_range(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "ranges")[-3:] == [
         "short Nodes=compute001 MaxTime=INFINITE State=UP",
         "long Nodes=big001,big MaxTime=INFINITE State=UP",
@@ -270,7 +270,7 @@ def test_nonexistent_nodes_are_omitted_from_ranges(written: Rendered) -> None:
     assert written.beginning("NodeSet=", "ranges") == ["big Feature=big", "compute Feature=compute"]
 
 
-def test_default_partition_can_share_its_name_with_a_kind(written: Rendered) -> None:
+def test_default_partition_can_have_the_same_name_as_a_node_kind(written: Rendered) -> None:
     assert written.beginning("PartitionName=", "renamed") == [
         "big Nodes=ALL Default=YES MaxTime=INFINITE State=UP",
         "compute Nodes=compute MaxTime=INFINITE State=UP",

@@ -95,7 +95,7 @@ def down(job: SetupJob, name: str) -> SetupJob:
 # -- joining ------------------------------------------------------------------------------------------
 
 
-def test_join_configures_only_new_nodes_and_masters(job: SetupJob, ansible: Ansible) -> None:
+def test_adding_nodes_configures_only_the_new_nodes_and_the_masters(job: SetupJob, ansible: Ansible) -> None:
     checks = {"slurm_master": {"frontend001": ""}, "slurm_worker": {"compute002": "", "compute001": "old"}}
     settings = ansible.answers([PLAY, end(checks=checks)])
     result = configure_nodes(settings, replace(job, joining=("compute002",)), ignore)
@@ -108,7 +108,7 @@ def test_join_configures_only_new_nodes_and_masters(job: SetupJob, ansible: Ansi
     assert call["run"]["vars"]["elasticluster_joining"] == ["compute002"]
 
 
-def test_master_failure_during_join_fails_new_nodes(
+def test_new_nodes_are_marked_failed_if_the_master_fails_while_they_join(
     job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     new = {"changed": 1, "failures": 0, "unreachable": 0}
@@ -121,7 +121,7 @@ def test_master_failure_during_join_fails_new_nodes(
     }
 
 
-def test_join_skips_ansible_if_new_nodes_are_down(job: SetupJob, ansible: Ansible) -> None:
+def test_ansible_is_not_run_if_all_new_nodes_are_down(job: SetupJob, ansible: Ansible) -> None:
     job = down(replace(job, joining=("compute002",)), "compute002")
     result = configure_nodes(ansible.answers(), job, ignore)
     assert (result.error, result.failures, ansible.calls()) == ("", {}, [])
@@ -226,7 +226,9 @@ def test_job_query_fails_if_master_is_down(job: SetupJob, ansible: Ansible, snap
         query_jobs_by_node(ansible.answers(), down(job, "frontend001"))
 
 
-def test_ansible_is_not_run_without_bundled_services(job: SetupJob, ansible: Ansible) -> None:
+def test_job_query_and_node_removal_skip_ansible_if_the_cluster_uses_no_bundled_role(
+    job: SetupJob, ansible: Ansible
+) -> None:
     leaving = replace(job, leaving=("compute001",))
     for change in ({"groups": {"compute": ("mine",)}}, {"playbook": "/mine.yml"}):
         settings = replace(ansible.answers(), **change)
@@ -298,21 +300,23 @@ def test_drain_gives_up_if_master_stays_unreachable(
     assert len(ansible.calls()) == 5
 
 
-def test_drain_fails_immediately_if_first_call_fails(job: SetupJob, ansible: Ansible) -> None:
+def test_draining_is_not_retried_if_the_master_is_unreachable_from_the_start(
+    job: SetupJob, ansible: Ansible
+) -> None:
     error, told = left(job, ansible.answers(NO_ANSWER))
     assert "no route" in error
     assert told == []
     assert len(ansible.calls()) == 1
 
 
-def test_master_reconfiguration_failure_fails_removal(
+def test_node_removal_fails_if_the_master_cannot_be_reconfigured(
     job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     error, _ = left(job, ansible.answers(answer(), NO_ANSWER))
     assert error == snapshot("frontend001", "Ask", "elasticluster setup slurm")
 
 
-def test_submit_host_failure_does_not_block_removal(
+def test_failure_on_a_submit_host_does_not_block_node_removal(
     job: SetupJob, ansible: Ansible, snapshot: Snapshot
 ) -> None:
     told: list[Event] = []
@@ -329,7 +333,9 @@ def test_submit_host_failure_does_not_block_removal(
     assert warning == snapshot("submit001", "Ask", "elasticluster setup slurm")
 
 
-def test_failed_master_check_does_not_block_removal(job: SetupJob, ansible: Ansible) -> None:
+def test_failed_health_check_on_the_master_does_not_block_node_removal(
+    job: SetupJob, ansible: Ansible
+) -> None:
     found = end(checks={"slurm_master": {"frontend001": "/home/debian cannot be written to"}})
     assert left(job, ansible.answers(answer(), [PLAY, found])) == ("", [])
 

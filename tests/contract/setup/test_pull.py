@@ -44,7 +44,7 @@ def play(directory, variables, **fields):
     )
 
 
-def test_facts_from_another_node_are_never_evaluated(tmp_path):
+def test_jinja_expressions_in_facts_from_another_node_are_never_evaluated(tmp_path):
     text = f"{{{{ lookup('pipe', 'touch {tmp_path}/evaluated') }}}}"
     facts = {"text": text, "tagged": {"__ansible_type": "_AnsibleTaggedStr", "value": text}}
     done = play(
@@ -94,7 +94,7 @@ def test_clock_skew_fails_only_the_affected_worker(tmp_path, monkeypatch, mode):
 
 
 @pytest.mark.full
-def test_workers_are_not_started_after_their_controller_has_failed(tmp_path, monkeypatch):
+def test_worker_setup_is_aborted_if_setup_failed_on_the_controller(tmp_path, monkeypatch):
     monkeypatch.setenv("SIMULATED_WRONG_CLOCK", "frontend001")
     cluster = start_simulated(tmp_path, 3, ignore, containers=False, setup_mode="pull")
     assert ["frontend001 failed" in node.failure.message for node in cluster.nodes] == [
@@ -108,7 +108,7 @@ def test_workers_are_not_started_after_their_controller_has_failed(tmp_path, mon
 
 @pytest.mark.full
 @pytest.mark.parametrize("mode", ["auto", "pull"])
-def test_setup_falls_back_to_push_if_first_worker_is_lost(tmp_path, monkeypatch, mode):
+def test_setup_falls_back_to_push_mode_if_the_first_worker_becomes_unreachable(tmp_path, monkeypatch, mode):
     monkeypatch.setattr("elasticluster.setup.pull.choice.MIN_BATCH", 2)
     monkeypatch.setenv("SIMULATED_LOST", "compute001")
     cluster = start_simulated(tmp_path, 2, ignore, containers=False, setup_mode=mode)

@@ -130,13 +130,13 @@ def test_setup_result_has_one_outcome_for_each_node(finished: Finished) -> None:
     assert finished.result.error == ""
 
 
-def test_run_reports_task_start_and_end(finished: Finished) -> None:
+def test_ansible_run_reports_when_each_task_starts_and_ends(finished: Finished) -> None:
     assert finished.told[0] == TaskStarted("mine", "Look")
     failed = TaskDone("compute002", "Break", TaskStatus.FAILED, "compute002 is not to be")
     assert failed in finished.told
 
 
-def test_run_leaves_no_temporary_files(finished: Finished) -> None:
+def test_ansible_run_leaves_no_temporary_files(finished: Finished) -> None:
     assert list((finished.folder / "tmp").iterdir()) == []
 
 
@@ -201,7 +201,9 @@ def test_ansible_crash_after_first_playbook_is_an_error(job: SetupJob, tmp_path:
     assert not result.checked
 
 
-def test_ansible_limit_option_leaves_groups_unverified(job: SetupJob, tmp_path: Path) -> None:
+def test_group_is_reported_as_unverified_if_the_ansible_limit_option_skips_its_nodes(
+    job: SetupJob, tmp_path: Path
+) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK.replace(', compute001: "wrong colour"', ""))
     limited = replace(job, extra_args=("--limit", "frontend001"))
     result = configure_nodes(own(tmp_path / "mine.yml"), limited, ignore)
@@ -221,14 +223,14 @@ def test_hanging_task_fails_only_the_affected_node(job: SetupJob, tmp_path: Path
     assert result.checked == {"frontend001", "compute001"}
 
 
-def test_custom_playbook_runs_on_all_nodes_during_join(job: SetupJob, tmp_path: Path) -> None:
+def test_custom_playbook_runs_on_all_nodes_when_a_node_is_added(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK.replace("compute002", "nobody"))
     result = configure_nodes(own(tmp_path / "mine.yml"), replace(job, joining=("compute002",)), ignore)
     assert result.changed.keys() == {"frontend001", "compute001", "compute002"}
     assert result.unverified == ("mine",)
 
 
-def test_list_tasks_option_is_an_error(job: SetupJob, tmp_path: Path) -> None:
+def test_passing_the_list_tasks_option_to_ansible_raises_an_error(job: SetupJob, tmp_path: Path) -> None:
     (tmp_path / "mine.yml").write_text(PLAYBOOK)
     with pytest.raises(AnsibleError, match=r"mine\.yml: .*options"):
         configure_nodes(own(tmp_path / "mine.yml"), replace(job, extra_args=("--list-tasks",)), ignore)

@@ -98,7 +98,7 @@ def runs(tmp_path_factory):
     return run("linear"), run("elasticluster_linear")
 
 
-def test_results_match_the_linear_strategy(runs):
+def test_bundled_strategy_gives_the_same_results_as_ansibles_linear_strategy(runs):
     linear, bundled = runs
     assert sorted(bundled["values"]) == ["a", "b", "c"]
     assert bundled["values"] == linear["values"]

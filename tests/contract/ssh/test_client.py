@@ -92,7 +92,9 @@ def test_proxy_command_needs_no_login_shell(server: Any, relay: str, tmp_path: P
 
 
 @pytest.mark.parametrize("name", ["with blank", "100%h", 'quo"te', "back\\slash", "UPPER"])
-def test_unusual_paths_and_names_are_supported(server: Any, tmp_path: Path, name: str) -> None:
+def test_ssh_accepts_special_characters_in_key_paths_and_uppercase_node_names(
+    server: Any, tmp_path: Path, name: str
+) -> None:
     directory = tmp_path / name
     directory.mkdir()
     (directory / "key").write_bytes(server.key.read_bytes())
@@ -110,7 +112,9 @@ def test_sftp_transfers_both_ways(server: Any, known_hosts: Path, tmp_path: Path
     assert (done.returncode, (tmp_path / "back").read_text()) == (0, "data")
 
 
-def test_sftp_fetches_a_path(server: Any, known_hosts: Path, tmp_path: Path) -> None:
+def test_sftp_downloads_a_remote_file_given_as_an_argument(
+    server: Any, known_hosts: Path, tmp_path: Path
+) -> None:
     (tmp_path / "there").write_text("data")
     command = sftp_command(server.target(), str(known_hosts), [str(tmp_path / "there")])
     (tmp_path / "here").mkdir()
@@ -145,7 +149,7 @@ def test_paramiko_client_is_none_if_port_is_closed(server: Any, closed_port: int
     assert paramiko_client(server.target(port=closed_port)) is None
 
 
-def test_output_method_returns_stdout_and_sends_no_input(server: Any) -> None:
+def test_output_method_returns_only_the_stdout_of_the_remote_command(server: Any) -> None:
     command = "cat; printf 'a b\\n'; echo noise >&2"
     target = server.target(host_keys=(server.host_key,))
     assert ParamikoProber().output(target, command, 30) == "a b\n"

@@ -101,7 +101,9 @@ def test_ssh_logs_in_with_each_alias(config: Path, alias: str) -> None:
     assert (done.stdout, done.returncode) == ("hello\n", 3)
 
 
-def test_wildcard_host_settings_after_include_have_no_effect(config: Path, tmp_path: Path) -> None:
+def test_users_wildcard_host_settings_do_not_override_the_included_cluster_config(
+    config: Path, tmp_path: Path
+) -> None:
     outer = tmp_path / "config"
     outer.write_text(f'Include "{config}"\n\n{FOR_ALL_HOSTS}')
     assert "proxyjump" not in effective_settings("-F", str(outer), "slurm-compute001")  # else do not even try

@@ -201,7 +201,7 @@ def test_interrupted_copy_resumes_unless_the_source_changed(copy, monkeypatch, c
 
 @over("download stream")
 @pytest.mark.parametrize("path", ["../x", "/x", "link/x", "a/../x"])
-def test_node_cannot_write_outside_the_destination(copy, monkeypatch, path):
+def test_download_from_a_node_cannot_write_outside_the_destination_directory(copy, monkeypatch, path):
     listing = [("/", ("link", stat.S_IFLNK, 0, 0, "..")), ("/", (path, stat.S_IFDIR, 0, 0, ""))]
     monkeypatch.setattr(Copier, "_request", lambda *_: {"listing": listing})
     with pytest.raises(ClusterError, match="invalid path"):
@@ -251,7 +251,7 @@ def test_interrupted_rsync_keeps_partial_file(copy, monkeypatch, from_terminal):
     assert Path("out/large").read_bytes() == Path("large").read_bytes()
 
 
-def test_unreadable_lost_and_found_is_excluded(copy, monkeypatch):
+def test_unreadable_lost_and_found_directory_is_not_copied(copy, monkeypatch):
     create("volume/a", "volume/lost+found/b")
     monkeypatch.setattr(os, "access", lambda path, _: "/lost+found" not in str(path))  # root can read it
     copy("volume/", "out")

@@ -121,7 +121,7 @@ def test_unknown_node_is_rejected(cluster):
         cluster.exec("true", node="compute007")
 
 
-def test_connection_failure_raises_even_without_check(server, tmp_path, monkeypatch):
+def test_connection_failure_raises_an_error_even_if_check_is_false(server, tmp_path, monkeypatch):
     cluster = connect(server, tmp_path, ssh_port=free_port())
     monkeypatch.setattr(cluster, "update", lambda: None)
     with pytest.raises(ReadinessError, match=r"frontend001.*refused"):

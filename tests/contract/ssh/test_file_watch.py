@@ -39,7 +39,9 @@ def test_watcher_detects_a_file_change(start_watch, tmp_path):
     wait_for(lambda: watch.changed)
 
 
-def test_watcher_is_not_treated_as_user_activity_and_exits_on_disconnect(start_watch, tmp_path, monkeypatch):
+def test_watcher_process_is_ignored_by_idle_detection_and_exits_on_disconnect(
+    start_watch, tmp_path, monkeypatch
+):
     monkeypatch.setattr("elasticluster.cluster._queue_watch._LEASE", 300)
     watch = start_watch()
     watchers = wait_for(lambda: find_watchers(tmp_path))

@@ -101,7 +101,7 @@ def test_hundreds_of_nodes_are_probed_through_one_gateway(inner: SshTarget) -> N
     assert [result.failure for result in found.values()] == [None] * 250
 
 
-def test_gateway_and_inner_nodes_are_probed_together(inner: SshTarget, gateway: SshTarget) -> None:
+def test_gateway_and_the_nodes_behind_it_are_probed_together(inner: SshTarget, gateway: SshTarget) -> None:
     found = ParamikoProber().probe([inner, gateway])
     assert {name: result.failure for name, result in found.items()} == {
         "compute001": None,
@@ -120,7 +120,7 @@ def test_unreachable_gateway_fails_all_nodes_behind_it(
     assert not presents_pinned_key(targets[0])
 
 
-def test_gateway_is_not_trusted_on_first_use(
+def test_unknown_gateway_host_key_is_not_trusted_on_first_use(
     inner: SshTarget, gateway: SshTarget, snapshot: Snapshot
 ) -> None:
     assert failure_of(replace(inner, via=replace(gateway, host_keys=()))) == (
@@ -251,7 +251,7 @@ def test_command_output_is_returned_through_gateway(inner: SshTarget) -> None:
     assert ParamikoProber().output(inner, "echo hello", 20) == "hello\n"
 
 
-def test_agent_also_authenticates_to_gateway(
+def test_ssh_agent_is_also_used_to_log_in_to_the_gateway(
     inner: SshTarget, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert inner.via

@@ -108,7 +108,9 @@ def test_host_key_mismatch_reports_both_fingerprints(server: Any, snapshot: Snap
     )
 
 
-def test_rejected_key_reports_user_and_key(server: Any, tmp_path: Path, snapshot: Snapshot) -> None:
+def test_error_for_a_rejected_key_names_the_user_and_the_key(
+    server: Any, tmp_path: Path, snapshot: Snapshot
+) -> None:
     key = tmp_path / "other"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
     layer, message = failure_of(server.target(key_path=str(key)))
@@ -116,7 +118,7 @@ def test_rejected_key_reports_user_and_key(server: Any, tmp_path: Path, snapshot
     assert message == snapshot(f"127.0.0.1:{server.port}", server.user, key)
 
 
-def test_unknown_user_reports_user_and_key(server: Any, snapshot: Snapshot) -> None:
+def test_error_for_an_unknown_user_names_the_user_and_the_key(server: Any, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(user="nobody-here"))
     assert layer is Layer.LOGIN
     assert message == snapshot(f"127.0.0.1:{server.port}", "nobody-here", server.key)
@@ -229,7 +231,9 @@ def test_client_logs_in_with_matching_agent_key(server: Any, agent: None) -> Non
     transport.join(5)
 
 
-def test_client_tries_no_other_agent_keys(server: Any, tmp_path: Path, agent: None) -> None:
+def test_client_does_not_try_unrelated_keys_from_the_ssh_agent(
+    server: Any, tmp_path: Path, agent: None
+) -> None:
     accepted = server.key.with_name("authorized_keys")
     before = accepted.read_text()
     accepted.write_text(before + (tmp_path / "other1.pub").read_text())
@@ -240,7 +244,7 @@ def test_client_tries_no_other_agent_keys(server: Any, tmp_path: Path, agent: No
         accepted.write_text(before)
 
 
-def test_public_key_path_selects_agent_key(server: Any, agent: None) -> None:
+def test_public_key_path_determines_which_ssh_agent_key_is_used(server: Any, agent: None) -> None:
     public = server.key.with_name("user.pub")
     assert probe(server.target(key_path=str(public))).failure is None
 

@@ -49,7 +49,9 @@ def test_changed_host_key_is_rejected(target, start_server):
         Session(replace(target, host_keys=(start_server().host_key,)))
 
 
-def test_broken_installation_is_not_treated_as_missing(target, tmp_path, monkeypatch):
+def test_missing_remote_python_is_an_error_only_if_the_node_stores_a_cluster_record(
+    target, tmp_path, monkeypatch
+):
     monkeypatch.setattr(layout, "PYTHON", str(tmp_path / "python"))
     with contextlib.closing(Session(target)) as session:
         assert session.version == 0

@@ -77,7 +77,9 @@ def test_every_node_is_set_up_through_one_connection_to_the_gateway(
     assert logins == [2, len(INNER)]  # the gateway is a node as well
 
 
-def test_one_connection_serves_many_nodes_and_ends_with_the_run(job: SetupJob, tmp_path: Path) -> None:
+def test_all_tunnels_share_one_gateway_connection_that_is_closed_afterwards(
+    job: SetupJob, tmp_path: Path
+) -> None:
     with tunnels(tmp_path, job, ()) as sockets:
         assert set(sockets) == set(INNER)
         (socket,) = set(sockets.values())
@@ -86,13 +88,15 @@ def test_one_connection_serves_many_nodes_and_ends_with_the_run(job: SetupJob, t
     assert not Path(socket).exists()
 
 
-def test_unreachable_gateway_opens_no_tunnels(job: SetupJob, tmp_path: Path, closed_port: int) -> None:
+def test_no_tunnels_are_opened_if_the_gateway_is_unreachable(
+    job: SetupJob, tmp_path: Path, closed_port: int
+) -> None:
     gone = replace(job.cluster.nodes[0], ssh_port=closed_port)
     with tunnels(tmp_path, replace(job, cluster=job.cluster.with_nodes(gone)), ()) as sockets:
         assert sockets == {}
 
 
-def test_excluded_nodes_get_no_tunnel(job: SetupJob, tmp_path: Path) -> None:
+def test_no_tunnel_is_opened_for_nodes_excluded_from_the_ansible_run(job: SetupJob, tmp_path: Path) -> None:
     with tunnels(tmp_path, job, ["frontend001"]) as sockets:
         assert sockets == {}
 

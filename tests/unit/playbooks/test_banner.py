@@ -50,7 +50,7 @@ def test_banner_lists_the_shared_directories(log_in, shell):
     assert "shares no files" in log_in(shell, shared=())
 
 
-def test_banner_shows_current_limits(log_in, tmp_path):
+def test_login_banner_shows_the_current_spending_limits(log_in, tmp_path):
     assert "No power-off" in log_in()
     (tmp_path / "deadlines").write_text("serial 5\n7200 lifetime\n60 idle\n")
     (tmp_path / "monitor.json").write_text(json.dumps({"idle": None, "probes": []}))

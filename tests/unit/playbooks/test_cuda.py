@@ -44,7 +44,7 @@ def start_fabric_manager(node, *prefix):
 
 
 @pytest.mark.parametrize("status", [0, 802, 803])
-def test_check_initializes_cuda(node, status):
+def test_health_check_fails_if_cuda_cannot_be_initialized(node, status):
     (node / "status").write_text(str(status))
     (task,) = yaml.safe_load((ROLE / "tasks/check.yml").read_text())
     templar = Templar(variables={"cuda_has_gpu": True, "cuda_init": VARIABLES.get("cuda_init")})
@@ -107,7 +107,9 @@ def test_fabric_manager_failure_is_explained(node, command, stub, cause):
         ("", []),
     ],
 )
-def test_probe_lists_a_header_metapackage_for_each_installed_kernel_flavor(node, images, flavors):
+def test_probe_script_lists_the_kernel_headers_package_for_each_installed_kernel_flavor(
+    node, images, flavors
+):
     listing = f"for name in {images}; do echo installed linux-image-$name; done"
     install(node, "dpkg-query", f"{listing}; echo not-installed linux-image-generic")
     facts = json.loads(on(node, "sh", ROLE / "files/probe.sh").stdout)
@@ -125,7 +127,7 @@ def hold_driver(node, *metapackages):
     ("module", "headers", "holds_kernel"),
     [("nvidia-current", "installed", False), ("nvidia", "not-installed", True), ("zfs", "installed", True)],
 )
-def test_unattended_upgrades_skip_the_driver(node, module, headers, holds_kernel):
+def test_nvidia_driver_is_excluded_from_unattended_upgrades(node, module, headers, holds_kernel):
     (node / "apt/apt.conf.d").mkdir(parents=True)
     install(node, "dkms", f"echo {module}/1.0: installed")
     install(node, "dpkg-query", f"printf {headers}")
@@ -135,7 +137,7 @@ def test_unattended_upgrades_skip_the_driver(node, module, headers, holds_kernel
     assert ('"linux-";' in text) == holds_kernel
 
 
-def test_dnf_automatic_skips_the_driver(node):
+def test_nvidia_driver_is_excluded_from_automatic_dnf_updates(node):
     path = node / "dnf/automatic.conf"
     path.parent.mkdir()
     path.write_text("[commands]\napply_updates = yes\n[base]\ndebuglevel = 1\n")

@@ -15,7 +15,7 @@ def load(path: str) -> dict:
     return runpy.run_path(str(PLAYBOOKS / "roles" / path))
 
 
-def test_slurm_measurements_are_cached_until_flavor_changes() -> None:
+def test_measured_slurm_worker_size_is_cached_until_the_flavor_changes() -> None:
     kind_facts = load("slurm/filter_plugins/slurm_nodes.py")["kind_facts"]
     small, large = {"kind": "compute", "cpus": 2}, {"kind": "compute", "cpus": 64}
     table, nodes = {"compute001": {"found": {"tmp_mb": 100}}}, {"compute001": small}
@@ -46,7 +46,7 @@ def test_slurm_job_may_spread_across_nodes_unless_it_requests_a_node_count(
 
 
 @pytest.mark.parametrize(("name", "value"), [("num_proc", "8"), ("virtual_free", "4G"), ("mem_total", "4g")])
-def test_grid_engine_resource_requests_select_node_kind(name: str, value: str) -> None:
+def test_grid_engine_jobs_are_matched_to_node_kinds_by_their_resource_requests(name: str, value: str) -> None:
     job = ET.Element("job_list")
     ET.SubElement(job, "hard_request", name=name).text = value
     fits = load("gridengine/files/demand.py")["has_requested_size"]

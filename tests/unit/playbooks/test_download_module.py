@@ -92,7 +92,7 @@ def test_truncated_download_is_retried(dest: Path, server: Server, *, sends_leng
     assert dest.read_bytes() == CONTENT
 
 
-def test_cached_file_is_verified(dest: Path, server: Server) -> None:
+def test_cached_file_with_the_wrong_content_is_downloaded_again(dest: Path, server: Server) -> None:
     dest.write_bytes(b"another release")
     assert download(dest, server.url)["changed"]
     assert dest.read_bytes() == CONTENT

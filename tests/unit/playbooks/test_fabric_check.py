@@ -23,7 +23,7 @@ ENA, EFA, GVNIC = "0x1d0f:0xec20", "0x1d0f:0xefa2", "0x1ae0:0x0042"
         ([(EFA, True)], "echo No data; false", "found no endpoint (No data)"),
     ],
 )
-def test_check_reports_missing_device_or_driver(tmp_path, devices, fi_info, problem):
+def test_check_fails_if_the_network_adapter_or_its_driver_is_missing(tmp_path, devices, fi_info, problem):
     for number, (ids, has_driver) in enumerate(devices):
         device = tmp_path / "pci" / str(number)
         (device / "driver" if has_driver else device).mkdir(parents=True)

@@ -12,7 +12,9 @@ from elasticluster.setup.settings import PLAYBOOKS
     ("content", "ignore", "changed"),
     [("# new\nA=1\n", True, False), ("# new\nA=1\n", False, True), ("# new\nA=2\n", True, True)],
 )
-def test_comment_changes_can_be_ignored(tmp_path, content, ignore, changed):
+def test_ignore_comments_option_skips_rewriting_a_file_if_only_its_comments_differ(
+    tmp_path, content, ignore, changed
+):
     path = tmp_path / "unit"
     path.write_text("# old\nA=1\n")
     file = {"path": str(path), "content": content, "ignore_comments": ignore}
@@ -43,11 +45,11 @@ def test_invalid_option_reports_path_and_creates_no_file(tmp_path, option):
     assert not any((tmp_path / "a").iterdir())
 
 
-def test_file_with_crlf_is_written_once(tmp_path):
+def test_unchanged_file_with_crlf_line_endings_is_not_rewritten(tmp_path):
     assert [write(tmp_path, content="a\r\nb\r\n")["changed"] for _ in range(2)] == [True, False]
 
 
-def test_validation_error_masks_the_content(tmp_path, monkeypatch):
+def test_validation_error_does_not_reveal_the_file_content(tmp_path, monkeypatch):
     monkeypatch.setenv("CHECKER", "sh")
     result = write(tmp_path, content="s3cret", validate="$CHECKER -c 'cat %s >&2; exit 1'")
     assert result["msg"] == "a/file: ********"

@@ -33,7 +33,7 @@ def build_tree(*jobs):
         ([{"missed": True, "parents": ["1"]}, {"parents": ["2"], "directory": "/data"}], FOREIGN),
     ],
 )
-def test_only_descendant_jobs_are_attributed_to_the_run_with_certainty(jobs, origin):
+def test_job_is_known_to_belong_to_a_run_only_if_it_descends_from_the_runs_first_job(jobs, origin):
     assert [*build_tree(*jobs).jobs.values()][-1]["origin"] == origin
 
 
@@ -52,7 +52,7 @@ def test_state_of_a_dependent_job_is_taken_from_its_prerequisites(jobs, expected
     assert tree.find_most_promising([[*tree.jobs.values()][-1]])["id"] == expected
 
 
-def test_task_failure_is_retained_until_array_ends():
+def test_failure_of_an_array_task_is_retained_until_the_whole_array_ends():
     tree = build_tree({"parents": ["1"], "state": "running", "error": "exit code 3"})
     tree.update([{"id": "2", "state": "finished"}])
     assert [job["error"] for job in tree.summarize()["failed"]] == ["exit code 3"]

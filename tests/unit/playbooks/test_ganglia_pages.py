@@ -49,7 +49,7 @@ def patch(folder: Path) -> list[str]:
         ("$clustername = $source['NAME'];", "$clustername = $user['clustername'] = $source['NAME'];"),
     ],
 )
-def test_php_8_incompatible_line_is_patched_once(tmp_path: Path, old: str, new: str) -> None:
+def test_line_incompatible_with_php_8_is_patched_only_once(tmp_path: Path, old: str, new: str) -> None:
     page = tmp_path / "lib" / "page.php"
     page.parent.mkdir()
     page.write_text(f"<?php\n{old}\n}}\n")
@@ -67,7 +67,7 @@ def test_php_8_incompatible_line_is_patched_once(tmp_path: Path, old: str, new: 
         "foreach ($trees as $tree) {",
     ],
 )
-def test_compatible_line_is_unchanged(tmp_path: Path, text: str) -> None:
+def test_line_already_compatible_with_php_8_is_not_patched(tmp_path: Path, text: str) -> None:
     (tmp_path / "page.php").write_text(text)
     assert patch(tmp_path) == []
     assert (tmp_path / "page.php").read_text() == text

@@ -66,13 +66,15 @@ def members(node: Path, *arguments: str) -> str:
     return done.stdout + done.stderr
 
 
-def test_join_does_nothing_if_all_servers_are_members(tmp_path: Path) -> None:
+def test_join_command_does_nothing_if_all_servers_are_already_in_the_volume(tmp_path: Path) -> None:
     fake_volume(tmp_path, "a", "b", "c", replicas=3)
     assert members(tmp_path, "join", "replica 3", "a", "b", "c") == ""
     assert told(tmp_path) == []
 
 
-def test_peers_are_not_probed_with_too_few_servers(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_no_storage_pool_is_formed_if_there_are_fewer_servers_than_replicas(
+    tmp_path: Path, snapshot: Snapshot
+) -> None:
     """Otherwise the first server could not add them to its pool later."""
     fake_volume(tmp_path, "b")
     (tmp_path / "volume").write_text(ANSWER.format(""))
@@ -80,7 +82,7 @@ def test_peers_are_not_probed_with_too_few_servers(tmp_path: Path, snapshot: Sna
     assert told(tmp_path) == []
 
 
-def test_new_servers_wait_for_a_complete_replica_set(tmp_path: Path) -> None:
+def test_new_servers_are_not_added_until_they_form_a_complete_replica_set(tmp_path: Path) -> None:
     fake_volume(tmp_path, "a", "b", replicas=2)
     assert members(tmp_path, "join", "replica 2", "a", "b", "c") == "changed\n"
     assert told(tmp_path) == ["peer probe c"]
@@ -104,7 +106,9 @@ def test_command_is_retried_until_peers_are_ready(tmp_path: Path, error: str) ->
     assert sum("add-brick" in command for command in told(tmp_path)) == 1
 
 
-def test_volume_with_different_layout_is_unchanged(tmp_path: Path, snapshot: Snapshot) -> None:
+def test_existing_volume_with_a_different_replica_count_is_reported_and_left_unchanged(
+    tmp_path: Path, snapshot: Snapshot
+) -> None:
     fake_volume(tmp_path, "a", "b", "c")
     said = members(tmp_path, "join", "replica 3", "a", "b", "c")
     assert said == snapshot("'replica 1'", "'replica 3'")
@@ -118,7 +122,7 @@ def test_removing_partial_replica_set_is_rejected(tmp_path: Path, snapshot: Snap
 
 
 @pytest.mark.parametrize(("how", "said"), [("wait", "busy b moving-files\n"), ("end", "")])
-def test_server_leaves_only_after_migration_completes(tmp_path: Path, how: str, said: str) -> None:
+def test_server_is_removed_only_after_its_data_has_been_migrated(tmp_path: Path, how: str, said: str) -> None:
     fake_volume(tmp_path, "a", "b")
     fake_migration(tmp_path, "b", "in progress" if how == "wait" else "completed")
     assert members(tmp_path, "leave", how, "0", "b") == said

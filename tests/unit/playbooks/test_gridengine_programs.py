@@ -129,7 +129,7 @@ def test_master_is_restarted_to_clear_a_cached_host_lookup_failure(tmp_path: Pat
     assert configure(tmp_path)[0] == "restart gridengine-master"
 
 
-def test_shell_start_mode_changes_only_when_setup_covers_every_worker(tmp_path: Path) -> None:
+def test_shell_start_mode_setting_is_changed_only_if_setup_runs_on_every_worker(tmp_path: Path) -> None:
     assert "shell_start_mode posix_compliant" not in configure(tmp_path, in_play=["big001"])
     assert "shell_start_mode posix_compliant" in configure(tmp_path, in_play=["big001", *NODES])
 
@@ -149,7 +149,9 @@ def test_check_fails_for_broken_queues_and_warns_about_disabled_queues(tmp_path:
     assert bool(result["warnings"]) is (state in "dDsCo")
 
 
-def test_worker_that_becomes_busy_still_passes_the_check(tmp_path: Path) -> None:
+def test_worker_passes_the_health_check_if_other_jobs_fill_it_before_the_test_job_starts(
+    tmp_path: Path,
+) -> None:
     fake_qstat(tmp_path, queue("compute001", jobs=2))
     (tmp_path / "said").rename(tmp_path / "busy")
     fake_qstat(tmp_path, queue("compute001"))
@@ -158,7 +160,7 @@ def test_worker_that_becomes_busy_still_passes_the_check(tmp_path: Path) -> None
     assert (tmp_path / "deleted").exists()
 
 
-def test_check_reports_a_master_failure_once(tmp_path: Path) -> None:
+def test_health_check_reports_a_master_failure_only_once(tmp_path: Path) -> None:
     install(tmp_path, "qstat", "echo refused >&2; exit 1")
     checks = run_check(tmp_path)["checks"]
     assert list(checks) == ["gridengine_master"]

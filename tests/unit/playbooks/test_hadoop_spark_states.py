@@ -178,7 +178,7 @@ def test_spark_application_without_executors_is_pending(run_script):
     assert (queue["running"], queue["pending"]) == (0, 1)
 
 
-def test_spark_driver_keeps_its_worker_busy(run_script):
+def test_worker_running_a_spark_driver_is_reported_as_busy(run_script):
     responses = spark("ALIVE", used=1, drivers=[{"id": "driver-1", "worker": "w0"}])
     assert run_script(responses, "spark", "members.py", "busy") == "busy a driver-1\n"
 

@@ -29,13 +29,13 @@ def run_check(node: Path, state: str, submit: str = ":", seconds: int = 0) -> di
 @pytest.mark.parametrize(
     "state", ["Owner", "Unclaimed", "Matched", "Claimed", "Preempting", "Backfill", "Drained"]
 )
-def test_only_idle_nodes_must_run_a_test_job(tmp_path: Path, state: str) -> None:
+def test_health_check_requires_a_successful_test_job_only_on_idle_nodes(tmp_path: Path, state: str) -> None:
     result = run_check(tmp_path, state)
     assert bool(result["errors"]["compute001"]) is (state in ("Unclaimed", "Backfill"))
     assert bool(result["warnings"]) is (state in ("Owner", "Drained"))
 
 
-def test_node_that_becomes_busy_still_passes_the_check(tmp_path: Path) -> None:
+def test_node_that_becomes_busy_during_the_health_check_still_passes(tmp_path: Path) -> None:
     submit = f"echo '{json.dumps([{'RemoteHost': f'slot1_1@{MACHINE}'}])}' >running"
     assert run_check(tmp_path, "Unclaimed", submit, 20)["errors"] == {"compute001": ""}
 
@@ -76,7 +76,7 @@ def test_only_usable_nodes_count_as_capacity(tmp_path: Path, state: str, expecte
     assert run_demand(tmp_path, {"State": state})["state"] == expected
 
 
-def test_removed_job_does_not_keep_a_node_busy(tmp_path: Path) -> None:
+def test_node_is_not_reported_as_busy_because_of_a_removed_job(tmp_path: Path) -> None:
     assert not run_demand(tmp_path, {"State": "Unclaimed"})["busy"]
 
 

@@ -9,7 +9,7 @@ from tests.support.playbooks.programs import install, on
 from elasticluster.setup.settings import PLAYBOOKS
 
 
-def test_broken_environment_is_backed_up_and_url_signatures_are_masked(tmp_path: Path) -> None:
+def test_failed_rebuild_keeps_a_backup_of_the_virtualenv_and_prints_no_url_secrets(tmp_path: Path) -> None:
     (tmp_path / "env").mkdir()
     (tmp_path / "env/mine.py").touch()
     (tmp_path / "pip.sh").write_text("export PIP_INDEX_URL='https://example.org/?sig=hush'")
@@ -22,7 +22,7 @@ def test_broken_environment_is_backed_up_and_url_signatures_are_masked(tmp_path:
     assert "hush" not in done.stdout
 
 
-def test_unreachable_index_is_reported_as_the_cause(tmp_path: Path) -> None:
+def test_installation_error_names_an_unreachable_package_index_as_the_cause(tmp_path: Path) -> None:
     (tmp_path / "pip.sh").touch()
     output = (
         "Could not fetch URL https://example.org/ipyparallel/: CERTIFICATE_VERIFY_FAILED - skipping\n"

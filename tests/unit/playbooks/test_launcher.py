@@ -48,14 +48,14 @@ def read_exit_code(root):
 
 
 @pytest.mark.parametrize("send", [os.kill, os.killpg])
-def test_signal_reaches_the_script_once(send):
+def test_signal_is_delivered_to_the_job_script_exactly_once(send):
     with start(install(COUNT_SIGNALS)[0]) as job:
         assert poll(Path("ready").exists, 60)
         send(job.pid, signal.SIGRTMIN)
     assert (job.returncode, Path("log").read_text()) == (0, "once\n")
 
 
-def test_signal_during_startup_reaches_the_script_once(root):
+def test_signal_sent_during_startup_is_delivered_to_the_job_script_exactly_once(root):
     wrapper, _ = install(COUNT_SIGNALS)
     source = (root / "launcher.py").read_text()
     slow = source.replace(
@@ -92,7 +92,7 @@ def test_stderr_is_merged_into_the_log_in_order_and_also_saved_separately(root):
 
 
 @pytest.mark.parametrize("ignored", [(), (signal.SIGPIPE, signal.SIGHUP, signal.SIGINT)])
-def test_script_inherits_the_process_state(ignored):
+def test_launcher_preserves_the_scripts_environment_umask_signals_and_open_files(ignored):
     Path("startup").write_text("echo startup")
     wrapper, _ = install(
         "#!/bin/bash\ngrep -E '^(Sig[IB]|Umask)' /proc/self/status; ls /proc/self/fd; env | sort"
@@ -124,7 +124,7 @@ def test_requeued_job_runs_the_originally_submitted_script():
     assert [start(wrapper).wait(), start(wrapper).wait()] == [3, 3]
 
 
-def test_submitted_path_points_to_the_user_script_once_the_job_starts():
+def test_path_given_to_the_scheduler_points_to_the_user_script_once_the_job_starts():
     wrapper, _ = install('cmp "$SUBMITTED" "$0"', "work/jobs/1 a.sh")
     with present_as_script(str(wrapper)) as path:
         assert (Path(path).name, Path(path).resolve()) == ("1 a.sh", wrapper)

@@ -39,7 +39,7 @@ def add_worker(master, **config):
     return Node(master.directory / "worker", coordinator=host, port=port, **config)
 
 
-def test_activity_on_any_node_postpones_the_pause(master):
+def test_activity_on_any_node_postpones_pausing_the_idle_cluster(master):
     worker = add_worker(master)
     assert not master.sample(60, "terminal input")
     assert not worker.sample(120, "jobs")
@@ -57,7 +57,7 @@ def test_idle_timeout_is_shorter_just_after_work_finishes(tmp_path, reported, du
     assert node.sample(170) == due
 
 
-def test_pending_pause_is_cancelled_by_a_command_but_not_by_terminal_input(master):
+def test_imminent_idle_pause_is_cancelled_by_a_keep_awake_request_but_not_by_typing(master):
     assert master.sample(60)
     assert master.sample(70, "terminal input")
     (master.directory / "awake-until").write_text("500")
@@ -65,7 +65,7 @@ def test_pending_pause_is_cancelled_by_a_command_but_not_by_terminal_input(maste
 
 
 @pytest.mark.parametrize(("command_time", "due"), [(50, True), (70, False)])
-def test_worker_ignores_a_pause_decided_before_the_latest_command(master, command_time, due):
+def test_worker_ignores_a_pause_decision_older_than_its_latest_keep_awake_request(master, command_time, due):
     worker = add_worker(master)
     (worker.directory / "awake-until").write_text("1900")
     os.utime(worker.directory / "awake-until", (command_time, command_time))
@@ -162,7 +162,7 @@ EDITOR = "/home/me/.vscode-server/bin/node server-main.js"
         ([(1, "sh"), (2, EDITOR), (3, "bash", "terminal"), (4, "sleep 600", "terminal")], True),
     ],
 )
-def test_idle_shells_and_editor_servers_are_not_activity(session, busy):
+def test_idle_shells_and_editor_servers_are_not_treated_as_user_activity(session, busy):
     processes = {1: SSHD}
     for pid, (parent, command, *terminal) in enumerate(session, 2):
         name = command.split()[0].rpartition("/")[2]

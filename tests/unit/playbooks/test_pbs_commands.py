@@ -294,12 +294,12 @@ def test_options_may_follow_script_and_double_dash_passes_arguments(node: Path) 
     assert said.endswith(" word -n 5")
 
 
-def test_dash_reads_script_from_stdin(node: Path) -> None:
+def test_qsub_reads_the_script_from_stdin_if_the_file_name_is_a_dash(node: Path) -> None:
     on(node, "sh", "-c", "echo '#PBS -N read' | $0 $@ -", *install_command(node, "qsub"))
     assert "--job-name=read" in told(node)
 
 
-def test_program_is_submitted_without_a_script(node: Path) -> None:
+def test_qsub_can_submit_a_program_directly_without_a_job_script(node: Path) -> None:
     on(node, *install_command(node, "qsub"), "-N", "x", "--", "echo", "a b")
     assert (node / "script").read_text().splitlines()[1:] == ["exec echo 'a b'"]
 
@@ -359,7 +359,9 @@ def test_job_deletes_only_scratch_directories_left_by_finished_jobs(node: Path) 
     ("layout", "ncpus"),
     [("select=2:ncpus=4:mpiprocs=2", 4), ("select=1:ncpus=4:ompthreads=3", 3), ("nodes=2:ppn=2", 2)],
 )
-def test_ncpus_variable_matches_layout(node: Path, layout: str, ncpus: int) -> None:
+def test_ncpus_environment_variable_matches_the_requested_resources(
+    node: Path, layout: str, ncpus: int
+) -> None:
     qsub(node, "", "-l", layout)
     assert f"NCPUS={ncpus}" in (node / "env").read_text().splitlines()
 

@@ -97,7 +97,7 @@ def test_array_succeeds_only_if_all_subjobs_succeeded(run, indices, state, statu
     assert json.loads(run("qstat -xf -F json 5[]", jobs).stdout)["Jobs"]["5[]"].get("Exit_status") == status
 
 
-def test_json_lists_known_jobs_despite_an_unknown_one(run):
+def test_qstat_json_output_lists_known_jobs_even_if_one_job_id_is_unknown(run):
     jobs = json.loads(run("qstat -xf -F json 3 4.front 9", status=153).stdout)["Jobs"]
     assert {key: job["job_state"] for key, job in jobs.items()} == {"3": "F", "4": "R"}
     expected = {
@@ -135,7 +135,7 @@ def test_output_has_pbs_columns(run, command, line, expected):
     assert run(command).stdout.splitlines()[line].split() == expected.split()
 
 
-def test_dsv_escapes_the_delimiter(run):
+def test_delimiter_separated_output_escapes_the_delimiter_in_values(run):
     assert run("qstat -f -F dsv 4").stdout.startswith(r"Job Id: 4|Job_Name=a b\|c ")
     assert run("pbsnodes -S -F dsv a02").stdout.endswith("|ngpus=0|comment=bad \\| disk\n")
 
@@ -208,7 +208,9 @@ def test_job_control_commands_are_translated_to_slurm_commands(run, tmp_path, co
         ("pbsnodes a9", 1, "a9"),
     ],
 )
-def test_invalid_request_changes_nothing(run, tmp_path, command, status, value):
+def test_invalid_pbs_command_prints_an_error_and_changes_nothing_in_slurm(
+    run, tmp_path, command, status, value
+):
     assert value in run(command, status=status).stderr
     assert told(tmp_path) == []
 

@@ -96,7 +96,7 @@ def test_status_reports_stopped_scheduler_with_no_workers(tmp_path: Path, snapsh
     assert found["problems"] == [snapshot("systemctl reload pbs")]
 
 
-def test_configure_syncs_server_settings_and_workers(tmp_path: Path) -> None:
+def test_configure_script_updates_server_settings_and_workers_to_match_the_cluster(tmp_path: Path) -> None:
     """Unchanged settings are skipped, removed nodes are deleted and drained nodes are resumed."""
     returned = NODE | {"state": "offline", "comment": "leaves the cluster"}
     gone = NODE | {"state": "down", "jobs": ["7.frontend001"]}
@@ -186,7 +186,7 @@ def test_worker_keeps_its_jobs_if_only_its_ssh_connection_is_down(tmp_path: Path
     assert [line for line in told(tmp_path) if "001" in line] == []
 
 
-def test_busy_member_gets_time_to_reconnect_to_a_restarted_server(tmp_path):
+def test_worker_keeps_its_jobs_while_it_reconnects_to_a_restarted_server(tmp_path):
     fake_pbs(tmp_path, {"compute001": NODE | {"state": "state-unknown,down", "jobs": ["7.frontend001"]}})
     reconnect = "test ! -e asked || sed -i s/state-unknown,down/job-busy/ nodes; touch asked"
     install(tmp_path, "pbsnodes", f"cat nodes; {reconnect}")

@@ -36,11 +36,11 @@ def test_status_output_is_converted_to_metrics(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("command", [["false"], ["echo", "not JSON"]])
-def test_failing_script_marks_its_system_down(command: list[str]) -> None:
+def test_system_up_metric_is_zero_if_the_status_script_fails(command: list[str]) -> None:
     assert list(PROGRAM["collect"]("slurm", command)) == ['system_up{system="slurm"} 0\n']
 
 
-def test_drain_reason_uses_only_prometheus_escapes() -> None:
+def test_drain_reason_label_escapes_newlines_and_backslashes_but_not_tabs() -> None:
     status = {"workers": {"n1": {"state": "drained", "usable": False, "reason": "a\tb\nc\\"}}}
     *_, sample = PROGRAM["collect"]("slurm", ["printf", "%s", json.dumps(status)])
     assert sample == 'system_worker_unusable{system="slurm",worker="n1",reason="a\tb\\nc\\\\"} 1\n'
@@ -90,7 +90,7 @@ def test_problem_is_reported_if_jobs_are_queued_and_no_autoscaler_is_running(
 
 
 @pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
-def test_dashboard_does_not_flag_workers_in_transition():
+def test_dashboard_shows_a_worker_being_removed_as_leaving_instead_of_unreachable():
     samples = [
         {"metric": {"__name__": "up", "job": "nodes", "node": "n1"}, "value": [0, "0"]},
         {"metric": {"__name__": "up", "job": "nodes", "node": "n2"}, "value": [0, "0"]},

@@ -42,7 +42,7 @@ def test_custom_role_script_keeps_the_login_environment(tmp_path):
     }
 
 
-def test_exit_status_and_error_are_preserved(tmp_path):
+def test_exit_status_and_stderr_of_a_remote_script_reach_the_caller(tmp_path):
     (tmp_path / "fail.sh").write_text('#!/bin/bash\necho "${1^^}" >&2; exit 3')
     result = run("sh", "-c", encode_command(build_script_argv(tmp_path / "fail.sh", ["no"])))
     assert (result.returncode, result.error, extract_output(result.stdout)) == (3, "NO", "")
@@ -53,6 +53,6 @@ def test_run_helper_reports_timeouts_and_missing_commands():
     assert "no-such-command" in run("no-such-command").error
 
 
-def test_poll_returns_the_last_result():
+def test_poll_helper_returns_the_first_truthy_result_or_the_last_result_on_timeout():
     assert poll(iter([0, 0, 7]).__next__, 60, delay=0) == 7
     assert poll(iter([0, 7]).__next__, 0) == 0

@@ -125,7 +125,7 @@ def test_restart_is_deferred_only_while_jobs_are_running(node, jobs):
 
 
 @pytest.mark.parametrize(("files", "restarted"), [([], ["munge"]), (["conf"], ["munge", "slurmd"])])
-def test_required_service_is_restarted_first(node, files, restarted):
+def test_dependency_is_restarted_before_the_service_that_requires_it(node, files, restarted):
     os.utime(node / "conf", (STARTED + 1, STARTED + 1))
     module = PLAYBOOKS / "library/elasticluster_service.py"
     assert run_module(module, node, name="slurmd", files=files, requires={"munge": ["conf"]})["changed"]
@@ -142,7 +142,7 @@ def test_service_is_reloaded_only_if_files_changed_since_last_reload(node, writt
     assert told(node) == calls
 
 
-def test_report_mode_does_not_restart_a_service_unless_it_is_stopped(node):
+def test_report_mode_flags_an_outdated_running_service_instead_of_restarting_it(node):
     module = PLAYBOOKS / "library/elasticluster_service.py"
     options = {"name": "slurmctld", "files": ["conf"], "on_change": "report"}
     assert run_module(module, node, **options) == {"changed": False}

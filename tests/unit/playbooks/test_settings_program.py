@@ -73,7 +73,7 @@ Components: main
 @pytest.mark.parametrize(
     ("text", "expected"), [(ONE_LINE, ONE_LINE_FROM_MIRROR), (DEB822, DEB822_FROM_MIRROR)]
 )
-def test_only_distribution_sources_use_the_mirror(text: str, expected: str) -> None:
+def test_package_mirror_replaces_only_the_distributions_own_repositories(text: str, expected: str) -> None:
     assert run("apt_sources", text, MIRROR, "") == expected
     assert run("apt_sources", expected, MIRROR, "") == expected
 

@@ -55,7 +55,7 @@ def submit(node: Path, seconds: int = 5) -> str:
 @pytest.mark.parametrize(
     "state", ["allocated", "allocated+", "mixed-", "mixed", "planned", "idle-", "blocked", "perfctrs"]
 )
-def test_busy_worker_passes_without_test_job(node: Path, state: str) -> None:
+def test_busy_worker_passes_the_health_check_without_running_a_test_job(node: Path, state: str) -> None:
     install(node, "srun", SRUN_FAILS)
     set_states(node, state)
     assert check(node) == {"here": "", "compute001": ""}
@@ -73,7 +73,7 @@ def test_worker_in_a_transient_state_is_tested_once_it_is_idle(node: Path, state
     "state",
     ["drained", "draining", "down", "fail", "maint", "reserved", "future", "idle~", "idle$", "completing"],
 )
-def test_unavailable_worker_passes_with_a_warning(node: Path, state: str) -> None:
+def test_unavailable_worker_passes_the_health_check_with_a_warning(node: Path, state: str) -> None:
     set_states(node, state, reason="root|new disk")
     result = check(node, seconds=0)
     assert result["compute001"] == ""
@@ -90,7 +90,7 @@ def test_unavailable_worker_passes_with_a_warning(node: Path, state: str) -> Non
         ("unknown", "Unknown|none"),
     ],
 )
-def test_broken_worker_fails(node: Path, state: str, reason: str) -> None:
+def test_broken_worker_fails_the_health_check(node: Path, state: str, reason: str) -> None:
     set_states(node, state, reason=reason)
     assert state in check(node, seconds=0)["compute001"]
 
@@ -99,7 +99,7 @@ def test_broken_worker_fails(node: Path, state: str, reason: str) -> None:
     ("later", "queue", "fails"),
     [("allocated", "", False), ("idle", "Resources|big", False), ("idle", "JobHeldUser|big", True)],
 )
-def test_check_fails_if_its_job_cannot_start_unless_the_worker_is_in_use(
+def test_worker_that_cannot_start_the_test_job_fails_the_health_check_unless_it_is_busy(
     node: Path, later: str, queue: str, *, fails: bool
 ) -> None:
     set_states(node, "idle", later)

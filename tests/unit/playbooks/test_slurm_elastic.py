@@ -57,7 +57,7 @@ def test_new_worker_gets_its_address_before_being_resumed(slurm):
         ("FUTURE", "lost"),  # hidden by Slurm, although it has a job
     ],
 )
-def test_removed_worker_becomes_a_drained_placeholder_without_a_restart(slurm, state, reason):
+def test_removed_worker_becomes_a_placeholder_node_without_a_controller_restart(slurm, state, reason):
     slurm.set_nodes(compute001=state, compute002="FUTURE")
     slurm.set_jobs(running("1", "compute001"))
     assert update(slurm) == {"changed": True, "current": True}
@@ -68,7 +68,7 @@ def test_removed_worker_becomes_a_drained_placeholder_without_a_restart(slurm, s
     assert read_conf(slurm) == (build_conf(), "needs no restart")
 
 
-def test_repeated_run_changes_nothing(slurm):
+def test_repeating_an_update_with_the_same_workers_changes_nothing(slurm):
     update(slurm, "compute001")
     assert update(slurm, "compute001") == {"changed": False, "current": True}
 
@@ -79,7 +79,7 @@ def test_cpu_count_change_is_deferred_until_the_controller_restarts(slurm):
     assert read_conf(slurm)[0] == build_conf("compute001")
 
 
-def test_failed_update_falls_back_to_a_restart(slurm):
+def test_controller_is_marked_for_restart_if_scontrol_cannot_update_the_workers(slurm):
     install(slurm.path, "scontrol", "exit 1")
     assert not update(slurm, *ADDRESSES)["current"]
     assert read_conf(slurm) == (build_conf(*ADDRESSES), "needs a restart")
@@ -91,6 +91,6 @@ def test_controller_is_reported_out_of_date_if_a_service_is_stopped(slurm, servi
     assert not update(slurm, *ADDRESSES)["current"]
 
 
-def test_interrupted_reconfiguration_stays_pending(slurm):
+def test_controller_is_reported_out_of_date_after_an_interrupted_reconfiguration(slurm):
     os.utime(slurm.path / "elasticluster-told", (0, 0))
     assert not update(slurm, *ADDRESSES)["current"]

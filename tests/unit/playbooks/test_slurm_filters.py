@@ -34,7 +34,7 @@ def resolve_nodes(nodes: Any) -> Any:
         (None, None),
     ],
 )
-def test_partition_resolves_to_existing_nodes(nodes: Any, found: list[str] | None) -> None:
+def test_node_list_of_a_partition_is_resolved_to_existing_nodes(nodes: Any, found: list[str] | None) -> None:
     assert resolve_nodes(nodes) == found
 
 
@@ -83,7 +83,7 @@ def test_worker_size_comes_from_detected_hardware() -> None:
         ({"slurm_memory_mb": 2048}, "cgroup", (8, 1843)),
     ],
 )
-def test_containers_and_custom_sizes_ignore_detected_hardware(
+def test_detected_hardware_is_ignored_for_containers_and_workers_with_a_custom_size(
     own: dict[str, Any], limits: str, size: tuple[int, int]
 ) -> None:
     found = worker(own, SIZE, limits, hardware=HARDWARE)
@@ -103,7 +103,7 @@ def test_containers_and_custom_sizes_ignore_detected_hardware(
         ({"RealMemory": 63980}, 10000, "other", False),
     ],
 )
-def test_worker_keeps_the_size_saved_for_its_kind_only_if_its_hardware_fits(
+def test_worker_reuses_the_saved_size_of_its_node_kind_only_if_its_hardware_is_sufficient(
     hardware, tmp_mb, flavor, fits
 ) -> None:
     known = {"hardware": HARDWARE, "gpus": [], "tmp_mb": 9500}

@@ -62,13 +62,13 @@ def test_job_that_cannot_be_requeued_is_reported_but_not_cancelled(slurm, job, a
     [{"age": -60}, {"BatchFlag": 0}, {"HetJobOffset": 1}, {"State": "CONFIGURING"}, {"State": "COMPLETING"}],
     ids=str,
 )
-def test_job_is_not_reported_lost_if_no_processes_are_expected(slurm, fields):
+def test_job_is_not_reported_as_lost_if_it_is_not_expected_to_have_running_processes(slurm, fields):
     slurm.set_jobs(running("5", "compute001", **fields))
     assert_nothing_is_lost(slurm)
 
 
 @pytest.mark.parametrize("name", ["Prolog", "Prolog[0]"])
-def test_job_that_may_be_in_its_prolog_is_not_lost(slurm, name):
+def test_job_that_may_still_be_running_its_prolog_is_not_reported_as_lost(slurm, name):
     slurm.set_config(**{name: "/etc/slurm/prolog"})
     assert_nothing_is_lost(slurm)
 
@@ -93,11 +93,11 @@ def test_only_the_lost_array_task_is_requeued(slurm):
     assert told(slurm.path) == ["requeue 5_2"]
 
 
-def test_unreachable_worker_keeps_its_jobs(slurm):
+def test_jobs_on_an_unreachable_worker_are_not_reported_as_lost(slurm):
     (slurm.path / "slurmd-compute001").unlink()
     assert_nothing_is_lost(slurm)
 
 
-def test_answer_from_another_node_is_ignored(slurm):
+def test_job_is_not_reported_as_lost_if_the_wrong_node_answers_the_query(slurm):
     slurm.set_steps("compute001", "NONE", hostname="frontend001")
     assert_nothing_is_lost(slurm)

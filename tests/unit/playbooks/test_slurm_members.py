@@ -192,7 +192,7 @@ def test_reconfiguration_does_not_reopen_deliberately_closed_partitions(outdated
 
 
 @pytest.mark.parametrize(("command", "cause"), [("scontrol", "no answer"), ("sinfo", "Socket timed out")])
-def test_controller_that_cannot_be_paused_is_restarted_with_a_warning(outdated, command, cause):
+def test_controller_is_restarted_with_a_warning_if_job_dispatch_cannot_be_paused(outdated, command, cause):
     install(outdated.path, command, "echo Socket timed out >&2; exit 1")
     assert f"without pausing job dispatch ({cause}" in outdated.run("members.py", "restart", ".")
     assert told(outdated.path) == ["restart"]

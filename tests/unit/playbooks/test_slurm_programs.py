@@ -125,7 +125,7 @@ def accounting(node: Path, *arguments: str) -> list[str]:
     return done.stdout.splitlines()
 
 
-def test_database_is_created_once_without_password(records: Path) -> None:
+def test_accounting_database_is_created_once_and_uses_socket_authentication(records: Path) -> None:
     assert accounting(records, "database", "slurm_acct_db") == ["changed"]
     statements = (records / "database").read_text()
     assert "CREATE DATABASE IF NOT EXISTS `slurm_acct_db`;" in statements
@@ -142,7 +142,7 @@ def test_cluster_account_and_users_are_registered(records: Path) -> None:
 
 
 @pytest.mark.parametrize("count", range(5))
-def test_interrupted_registration_is_resumed(records: Path, count: int) -> None:
+def test_interrupted_registration_with_slurm_accounting_is_resumed(records: Path, count: int) -> None:
     """The names are in lower case once they are registered."""
     known = ["root|\nroot|root\n", "users|\n", "users|debian\n", "users|alice\n"]
     (records / "known").write_text("".join(known[:count]))
@@ -169,7 +169,7 @@ def test_controller_adopts_cluster_id_from_slurmdbd(records: Path, number: str) 
     assert accounting(records, *REGISTER) == []
 
 
-def test_controller_without_cluster_id_is_unchanged(records: Path) -> None:
+def test_accounting_registration_does_not_modify_a_controller_that_has_no_cluster_id(records: Path) -> None:
     (records / "known").write_text("root|\nusers|\n")
     (records / "kept").write_text("mine")
     assert accounting(records, *REGISTER) == []

@@ -50,7 +50,7 @@ MACHINES = {
 
 
 @pytest.mark.parametrize(("facts", "track", "task", "cgroup", "mpi"), MACHINES.values(), ids=MACHINES)
-def test_settings_are_derived_from_node_capabilities(
+def test_slurm_plugins_are_chosen_according_to_what_the_node_supports(
     facts: dict[str, Any], track: str, task: str, cgroup: str, mpi: str
 ) -> None:
     found = RULES([facts], {})
@@ -60,26 +60,26 @@ def test_settings_are_derived_from_node_capabilities(
     assert found["JobAcctGatherParams"] == ("OverMemoryKill" if task == "task/affinity" else "")
 
 
-def test_cluster_keeps_its_original_limits() -> None:
+def test_cluster_set_up_without_cgroup_limits_does_not_get_them_on_a_later_setup() -> None:
     """Clusters set up by an older role have no limits and may have running jobs."""
     found = RULES([node((24, 11), V2, V2)], {}, {"limits": "none"})
     assert (found["ProctrackType"], found["CgroupPlugin"]) == (LINUXPROC, "disabled")
 
 
-def test_least_capable_node_determines_settings() -> None:
+def test_slurm_settings_are_limited_to_what_every_node_supports() -> None:
     able, unable = node((24, 11), V2, V2, "mpi_pmix"), node((24, 11), V2, V1)
     found = RULES([able, unable], {})
     assert (found["limits"], found["MpiDefault"]) == ("polling", "")
 
 
-def test_devices_are_constrained_only_with_gpus() -> None:
+def test_cgroup_device_constraints_are_enabled_only_if_the_cluster_has_gpus() -> None:
     able = node((24, 11), V2, V2)
     assert RULES([able], {})["ConstrainDevices"] == ""
     assert RULES([able, node((24, 11), V2, V2, gpus=1)], {})["ConstrainDevices"] == "yes"
 
 
 @pytest.mark.parametrize("key", ["workers", "kinds"])
-def test_devices_stay_constrained_when_setup_skips_the_gpu_workers(key) -> None:
+def test_cgroup_device_constraints_stay_enabled_if_setup_skips_the_gpu_workers(key) -> None:
     saved = {key: {"gpu": {"gpus": ["/dev/nvidia0"]}}}
     assert RULES([node((24, 11), V2, V2)], {}, saved)["ConstrainDevices"] == "yes"
 
@@ -90,7 +90,7 @@ def test_only_one_memory_enforcement_method_is_enabled() -> None:
     assert RULES([able], {"jobacctgatherparams": ["OverMemoryKill"]})["constrains_memory"] is False
 
 
-def test_custom_cgroup_setting_leaves_cgroup_plugin_unset() -> None:
+def test_cgroups_are_not_disabled_if_the_user_selects_the_cgroup_task_plugin() -> None:
     found = RULES([node((24, 11), "", V2)], {"TaskPlugin": "task/cgroup"})
     assert found["CgroupPlugin"] == ""
 

@@ -64,7 +64,7 @@ def test_status_includes_a_note_about_jobs_that_can_never_start(slurm):
     assert "DependencyNeverSatisfied" in note
 
 
-def test_status_and_job_scripts_both_report_a_requeued_job_as_queued(slurm):
+def test_requeued_job_is_reported_as_queued_by_both_the_status_script_and_the_job_script(slurm):
     slurm.set_jobs({"ArrayJobID": 7, "Partition": "main", "State": "REQUEUED", "Reason": "BeginTime"})
     assert slurm.query("status.py")["partitions"][0]["pending"] == 1
     assert slurm.query("job.py", "state", "7")["state"] == "queued"

@@ -80,7 +80,7 @@ def test_defaults_match_argument_specs(role: str) -> None:
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_every_option_has_role_prefix_type_and_description(role: str) -> None:
+def test_every_role_option_has_a_prefixed_name_a_type_and_a_description(role: str) -> None:
     assert [
         name
         for name, option in options(role).items()
@@ -89,7 +89,7 @@ def test_every_option_has_role_prefix_type_and_description(role: str) -> None:
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_computed_or_missing_default_is_described_in_prose(role: str) -> None:
+def test_role_option_without_a_literal_default_explains_its_default_in_the_description(role: str) -> None:
     """Nobody should have to read Jinja in a table."""
     told = {
         name
@@ -127,7 +127,7 @@ def test_readme_option_tables_are_up_to_date() -> None:
     assert role_readmes(ROOT, "--check") == (0, "")
 
 
-def test_check_reports_stale_table_without_rewriting_it(checkout: Path) -> None:
+def test_check_option_reports_an_outdated_role_readme_without_rewriting_it(checkout: Path) -> None:
     readme = checkout / "src/elasticluster/playbooks/roles/web/README.md"
     before = readme.read_text(encoding="utf-8")
     said = "src/elasticluster/playbooks/roles/web/README.md: out of date; run scripts/role-readmes\n"
@@ -135,7 +135,7 @@ def test_check_reports_stale_table_without_rewriting_it(checkout: Path) -> None:
     assert readme.read_text(encoding="utf-8") == before
 
 
-def test_table_is_regenerated_and_surrounding_text_is_kept(checkout: Path) -> None:
+def test_regenerating_a_readme_option_table_keeps_the_surrounding_text(checkout: Path) -> None:
     assert role_readmes(checkout)[0] == 0
     assert role_readmes(checkout, "--check") == (0, "")
     readme = checkout / "src/elasticluster/playbooks/roles/web/README.md"

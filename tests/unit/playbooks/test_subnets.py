@@ -39,7 +39,7 @@ def test_subnet_for_32_bit_netmask_is_derived_from_gateway(address: str, gateway
     assert find_networks(address, routes) == (subnet, [])
 
 
-def test_stored_subnets_are_kept_and_former_member_addresses_dropped() -> None:
+def test_firewall_keeps_trusting_stored_subnets_but_not_addresses_of_removed_nodes() -> None:
     reports = [{"subnet": "10.0.1.0/24", "firewall": {"subnets": ["10.0.2.0/24", "10.9.9.9"]}}]
     subnets = FILTERS["common_select_subnets"](reports, ["10.0.1.5", "10.0.2.5", "10.0.3.5"])
     assert subnets == ["10.0.1.0/24", "10.0.2.0/24", "10.0.3.5"]

@@ -32,5 +32,5 @@ def test_gridengine_usage_is_summed_per_job_despite_corrupt_lines():
     assert (job["cpus"], job["elapsed"], job["cpu_time"], job["nodes"], damaged) == (2, 7, 5, "a,b", 1)
 
 
-def test_truncated_htcondor_output_keeps_complete_jobs():
+def test_complete_job_records_are_parsed_from_truncated_htcondor_output():
     assert [*htcondor.parse_ads('[{"Cmd": "}{"},\n{"Cmd": "b')] == [{"Cmd": "}{"}]

@@ -35,7 +35,7 @@ def wait(tmp_path, monkeypatch):
     [((), False, 60), ((50,), True, 5.8), (range(10, 51, 5), True, 5.8), (range(10, 9999), True, 9)],
     ids=["nothing", "one job", "burst", "endless stream"],
 )
-def test_watch_ends_after_a_burst_of_writes(wait, writes, changed, seconds):
+def test_file_watcher_reports_a_change_after_a_burst_of_writes_ends(wait, writes, changed, seconds):
     assert wait(writes) == (changed, pytest.approx(seconds, abs=0.15))
 
 

@@ -45,7 +45,7 @@ def test_provider_round_trips_through_json() -> None:
     assert again._settings == provider._settings
 
 
-def test_provider_keys_are_separated_from_ansible_settings() -> None:
+def test_ansible_command_key_is_used_by_the_provider_and_not_passed_on_as_a_setting() -> None:
     provider = AnsibleSetupProvider(GROUPS, ansible_command="mine -x 'a b'", ansible_ssh_pipelining="no")
     assert provider._settings.command == ("mine", "-x", "a b")
     assert provider._settings.ansible == {"ansible_ssh_pipelining": "no"}

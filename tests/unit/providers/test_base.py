@@ -125,7 +125,9 @@ def test_create_instances_rejects_a_result_without_an_id(snapshot: Snapshot) -> 
 
 
 @pytest.mark.parametrize("answer", [3, {"instance_id": 3}])
-def test_instance_with_a_non_string_id_is_not_leaked(answer: Any, snapshot: Snapshot) -> None:
+def test_instance_is_stopped_if_the_provider_returns_a_non_string_id_for_it(
+    answer: Any, snapshot: Snapshot
+) -> None:
     class Numbers(DictProvider):
         def start_instance(self, *args: Any, **kwargs: Any) -> Any:
             self.machines[3] = {}  # type: ignore[index]
@@ -177,7 +179,7 @@ def test_pending_instances_are_listed() -> None:
     assert [one.state for one in provider.list_instances()] == [InstanceState.PENDING]
 
 
-def test_adopted_instances_are_listed_if_they_still_exist() -> None:
+def test_instances_from_a_stored_cluster_record_are_listed_only_if_they_still_exist() -> None:
     nodes = tuple(NodeRecord(name=name, spec=SPEC, instance_id=f"id-{name}") for name in ("w1", "w2"))
     none = ComponentRef(type="none")
     record = ClusterRecord(uuid="u-1", name="mine", template="t", cloud=none, setup=none, nodes=nodes)
@@ -277,7 +279,7 @@ def test_instance_can_be_stopped_even_if_its_status_check_fails() -> None:
     assert not provider.machines
 
 
-def test_stop_treats_a_missing_instance_as_stopped() -> None:
+def test_stopping_an_instance_that_no_longer_exists_succeeds() -> None:
     provider = DictProvider(["10.0.0.1"])
     provider.create_instances(request("w1"))
     assert not provider.stop_instances(["id-w1", "id-never"])

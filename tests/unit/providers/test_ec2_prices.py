@@ -78,7 +78,7 @@ def test_budget_assumes_the_on_demand_price_unless_only_spot_is_used(keys):
 @pytest.mark.parametrize(
     "setting", ["ec2_url", "EC2_URL", "AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_EC2", "profile"]
 )
-def test_custom_endpoint_disables_lookups(monkeypatch, tmp_path, setting):
+def test_prices_are_not_looked_up_if_a_custom_ec2_endpoint_is_configured(monkeypatch, tmp_path, setting):
     url = "http://127.0.0.1:9"
     if setting == "profile":
         (tmp_path / "aws").write_text(f"[default]\nendpoint_url={url}\n")

@@ -23,7 +23,7 @@ URL = "http://127.0.0.1:1/other"
         ComponentRef(type="google", section="google", args={"gce_url": URL}),
     ],
 )
-def test_endpoint_from_shared_storage_must_be_confirmed_in_the_environment(ref, monkeypatch):
+def test_cloud_url_read_from_shared_storage_is_rejected_unless_set_in_the_environment(ref, monkeypatch):
     monkeypatch.setenv("OS_PASSWORD", "hunter22")
     local = make_cloud_provider(ref)
     with pytest.raises(CredentialsError, match=URL) as caught:

@@ -66,13 +66,13 @@ def test_registry_creates_a_bundled_provider_with_its_arguments() -> None:
     assert provider.node_vars("s")["memory_mb"] == 1024
 
 
-def test_registry_finds_an_entry_point(third_party: str) -> None:
+def test_registry_finds_a_third_party_provider_through_its_entry_point(third_party: str) -> None:
     assert type(registry.make_cloud_provider(ComponentRef(type="attic"))).__name__ == "Mine"
     assert "attic" in registry.cloud_names()
     assert [key.name for key in registry.cloud_keys("attic")[0]] == ["zone"]
 
 
-def test_registry_recreates_a_provider_from_its_reference(third_party: str) -> None:
+def test_registry_recreates_a_provider_from_its_stored_type_and_arguments(third_party: str) -> None:
     made = registry.cloud_class(f"{third_party}:Positional")("http://x", zone="b")
     ref = registry.build_provider_ref(made)
     assert ref == ComponentRef(type=f"{third_party}:Positional", args={"url": "http://x", "zone": "b"})
@@ -80,7 +80,7 @@ def test_registry_recreates_a_provider_from_its_reference(third_party: str) -> N
     assert vars(again)["url"] == "http://x"
 
 
-def test_bundled_provider_is_referenced_by_name() -> None:
+def test_bundled_provider_is_stored_under_its_short_name() -> None:
     ref = registry.build_provider_ref(DockerProvider(docker_host="unix:///x"))
     assert ref == ComponentRef(type="docker", args={"docker_host": "unix:///x"})
 
@@ -118,11 +118,11 @@ def test_mismatched_provider_arguments_are_reported(third_party: str, snapshot: 
     assert error.message == snapshot("third_party_clouds:Positional", "url")
 
 
-def test_registry_returns_the_docker_keys() -> None:
+def test_registry_returns_the_configuration_keys_of_the_docker_provider() -> None:
     assert registry.cloud_keys("docker") == (CLOUD_KEYS, NODE_KEYS)
 
 
-def test_keys_are_read_without_loading_provider_or_sdk() -> None:
+def test_docker_configuration_keys_can_be_imported_without_loading_the_provider_or_sdk() -> None:
     program = (
         "import sys; from elasticluster.providers.docker import CLOUD_KEYS; "
         "print(sorted({'docker', 'requests', 'elasticluster.providers.docker.provider'} & set(sys.modules)))"

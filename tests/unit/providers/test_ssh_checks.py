@@ -37,7 +37,7 @@ def test_uids_and_gids_must_match_on_all_hosts(table, ids, conflicts):
     assert [host for host, _ in accounts.find_id_conflicts(facts)] == ["b"] * conflicts
 
 
-def test_id_conflicts_are_checked_against_all_hosts():
+def test_uid_conflicts_are_detected_between_any_two_hosts():
     users = {"a": {"ann": 1001}, "b": {"ann": 1002, "bob": 1003}, "c": {"eve": 1003}}
     facts = {host: {"users": ids, "groups": {}} for host, ids in users.items()}
     assert "belongs to bob on b" in dict(accounts.find_id_conflicts(facts))["c"]
@@ -67,6 +67,6 @@ def test_two_names_for_one_host_are_detected():
 @pytest.mark.parametrize(
     ("groups", "conflicts"), [({"lab": 3000}, 0), ({"lab": 3001}, 1), ({"new": 3000}, 1)]
 )
-def test_requested_group_must_match_existing_host_groups(groups, conflicts):
+def test_requested_unix_group_must_not_conflict_with_a_group_on_the_host(groups, conflicts):
     facts = {"path_conflicts": {}, "users": {}, "groups": {"lab": 3000}}
     assert len([*checks.find_conflicts(facts, Footprint(groups=groups))]) == conflicts

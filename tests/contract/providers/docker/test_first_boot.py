@@ -60,7 +60,7 @@ def boot(*nodes: Node) -> None:
         assert (running.returncode, errors) == (0, "")
 
 
-def test_concurrently_booting_nodes_share_one_home(folder: Path) -> None:
+def test_concurrently_booting_nodes_share_one_home_directory(folder: Path) -> None:
     nodes = [Node(folder, f"i{number}") for number in range(4)]
     boot(*nodes)
     home = nodes[0].home
@@ -70,7 +70,7 @@ def test_concurrently_booting_nodes_share_one_home(folder: Path) -> None:
     assert home.stat().st_mode & 0o777 == 0o750
 
 
-def test_interrupted_first_boot_is_redone(folder: Path) -> None:
+def test_partial_home_directory_from_an_interrupted_first_boot_is_discarded(folder: Path) -> None:
     node = Node(folder, "i1")
     half = node.home.with_name("debian.i1")
     half.mkdir()
@@ -90,7 +90,7 @@ def test_existing_home_is_preserved(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("current", ["", KEY])
-def test_keys_of_earlier_clusters_are_dropped(folder, current):
+def test_ssh_keys_of_earlier_clusters_are_removed_from_authorized_keys(folder, current):
     node = Node(folder, "i1")
     keys = node.home / ".ssh/authorized_keys"
     keys.parent.mkdir(parents=True)

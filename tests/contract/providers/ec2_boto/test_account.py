@@ -31,7 +31,7 @@ def test_account_id_comes_from_sts(new, ec2, monkeypatch):
     assert_mentions(get_error(other, cluster.provider), "111122223333", MOTOS)
 
 
-def test_profile_with_different_region_is_rejected(new, ec2, monkeypatch, tmp_path):
+def test_aws_profile_for_a_different_region_than_the_clusters_is_rejected(new, ec2, monkeypatch, tmp_path):
     key = f"aws_access_key_id = {ec2.access_key}\naws_secret_access_key = {ec2.secret_key}\n"
     (tmp_path / "aws-credentials").write_text(f"[here]\n{key}[there]\n{key}")
     (tmp_path / "aws-config").write_text(

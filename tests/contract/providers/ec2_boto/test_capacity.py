@@ -96,7 +96,9 @@ def test_spot_quota_or_price_error_falls_back_to_on_demand(ec2, on_aws, code):
 @pytest.mark.parametrize(
     ("reservation", "market"), [(RESERVATION, None), (BLOCK, {"MarketType": "capacity-block"})]
 )
-def test_reservation_sets_the_zone_and_limits_capacity(ec2, on_aws, reservation, market):
+def test_capacity_reservation_determines_the_zone_and_the_maximum_instance_count(
+    ec2, on_aws, reservation, market
+):
     ec2.set(reservations={"cr-01": reservation})
     cluster = on_aws(reservation="cr-01", close_together=True)
     assert ("2030-01-02 11:30 UTC: AWS terminates" in list_warnings(cluster)) == bool(market)
@@ -144,7 +146,7 @@ def test_unusable_reservation_is_rejected_in_preflight(ec2, on_aws, subnets):
             cluster.with_spec(**settings).check()
 
 
-def test_fast_network_attaches_an_adapter_and_opens_outbound_traffic(ec2, on_aws, subnets):
+def test_fast_network_setting_attaches_an_efa_and_allows_outbound_traffic_between_nodes(ec2, on_aws, subnets):
     cluster = on_aws(fast_network=True, availability_zone=ZONE, request_floating_ip=True)
     assert not list_warnings(cluster)
     cluster.prepare()
@@ -174,7 +176,7 @@ def test_all_network_cards_are_used_only_on_nodes_without_a_public_ip(on_aws):
     ]
 
 
-def test_unusable_fast_network_is_rejected_in_preflight(ec2, on_aws):
+def test_preflight_rejects_the_fast_network_setting_if_it_cannot_be_used(ec2, on_aws):
     cluster = on_aws(fast_network=True)
     for zones in ("", "us-east-1a, us-east-1b"):
         with pytest.raises(SubnetError, match="single zone"):
@@ -194,7 +196,7 @@ def test_unusable_fast_network_is_rejected_in_preflight(ec2, on_aws):
 
 
 @pytest.mark.full
-def test_reservation_warnings_are_shown_even_before_any_worker_exists(ec2, tmp_path):
+def test_dry_run_shows_reservation_warnings_even_if_the_cluster_starts_with_no_workers(ec2, tmp_path):
     cluster = ManagedCluster(ManagedEc2(ec2, machines=None), tmp_path)
     cluster.configure(compute_nodes=0)
     with (tmp_path / ".elasticluster/config").open("a") as config:

@@ -100,7 +100,7 @@ def test_image_matching_flavor_architecture_is_selected(new: New) -> None:
     assert cluster.provider._catalog.image(cluster.spec).architecture == "arm64"
 
 
-def test_flavor_unavailable_in_zone_suggests_other_zones(new: New) -> None:
+def test_error_for_a_flavor_unavailable_in_the_zone_suggests_other_zones(new: New) -> None:
     error = get_error(new().with_spec(availability_zone="us-east-1e"))
     assert isinstance(error, FlavorError)
     assert_mentions(error.message, "'t3.small'", "us-east-1e")
@@ -144,7 +144,9 @@ def test_subnets_in_different_vpcs_are_rejected(new: New, ec2: Ec2Server) -> Non
     assert f"{two} in {b}" in error.message
 
 
-def test_subnet_outside_vpc_suggests_valid_subnets(new: New, ec2: Ec2Server, subnets: dict[str, str]) -> None:
+def test_error_for_a_subnet_outside_the_vpc_suggests_valid_subnets(
+    new: New, ec2: Ec2Server, subnets: dict[str, str]
+) -> None:
     vpc, subnet = vpc_with_subnet(ec2)
     outside = subnets["us-east-1a"]
     error = get_error(new(config={"vpc": vpc}).with_spec(network_ids=[outside]))
@@ -153,7 +155,7 @@ def test_subnet_outside_vpc_suggests_valid_subnets(new: New, ec2: Ec2Server, sub
     assert_mentions(error.hint, vpc, subnet)
 
 
-def test_unreachable_instances_cause_a_warning(new: New, ec2: Ec2Server) -> None:
+def test_preflight_warns_if_instances_would_have_no_public_ip_for_ssh(new: New, ec2: Ec2Server) -> None:
     """The instances would be billed but unreachable over SSH."""
     _, subnet = vpc_with_subnet(ec2)
     events: list[Event] = []
@@ -166,7 +168,7 @@ def test_unreachable_instances_cause_a_warning(new: New, ec2: Ec2Server) -> None
     assert_mentions(warning.text, "ssh_from", "request_floating_ip")
 
 
-def test_kind_without_subnet_is_rejected_when_vpc_is_set(new: New, ec2: Ec2Server) -> None:
+def test_node_kind_without_a_subnet_is_rejected_if_a_vpc_is_configured(new: New, ec2: Ec2Server) -> None:
     vpc, subnet = vpc_with_subnet(ec2)
     error = get_error(new(config={"vpc": vpc}))
     assert_mentions(error.message, "vpc", "network_ids", "'compute'")
@@ -193,7 +195,7 @@ def test_node_kind_needs_no_subnet_if_other_kinds_use_the_default_vpc(
     cluster.provider.preflight(cluster.record, requests, ignore)
 
 
-def test_missing_default_vpc_suggests_network_ids(new: New, ec2: Ec2Server) -> None:
+def test_error_for_a_missing_default_vpc_suggests_the_network_ids_setting(new: New, ec2: Ec2Server) -> None:
     ec2.inject("CreateSecurityGroup", "VPCIdNotSpecified", message="No default VPC for this user")
     with pytest.raises(VpcError) as caught:
         new().prepare()
@@ -309,7 +311,7 @@ def test_unknown_instance_profile_suggests_closest_match(
     assert_mentions(error.hint, "'slurm'")
 
 
-def test_aws_instances_get_public_addresses_at_launch(
+def test_requesting_a_floating_ip_on_aws_assigns_a_public_ip_without_an_elastic_ip(
     new: New, ec2: Ec2Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cluster = new(count=1, config={"request_floating_ip": True})
@@ -322,7 +324,9 @@ def test_aws_instances_get_public_addresses_at_launch(
 @pytest.mark.parametrize(
     "action", ["DescribeInstanceTypes", "DescribeInstanceTypeOfferings", "DescribePlacementGroups"]
 )
-def test_calls_unsupported_by_compatible_cloud_are_skipped(new: New, ec2: Ec2Server, action: str) -> None:
+def test_launch_succeeds_if_an_ec2_compatible_cloud_lacks_an_optional_api_call(
+    new: New, ec2: Ec2Server, action: str
+) -> None:
     ec2.client().create_placement_group(GroupName="near", Strategy="spread")
     ec2.inject(action, "InvalidAction", message=f"The action {action} is not valid", every=True)
     cluster = new(count=1).with_spec(placement_group="near", availability_zone="us-east-1a")
@@ -330,7 +334,9 @@ def test_calls_unsupported_by_compatible_cloud_are_skipped(new: New, ec2: Ec2Ser
     cluster.ids()
 
 
-def test_flavor_size_is_omitted_when_unavailable(new: New, ec2: Ec2Server) -> None:
+def test_no_flavor_size_is_reported_if_the_cloud_cannot_describe_instance_types(
+    new: New, ec2: Ec2Server
+) -> None:
     ec2.inject("DescribeInstanceTypes", "InvalidAction", message="no", every=True)
     assert not new().provider.node_vars("m1.small")
 

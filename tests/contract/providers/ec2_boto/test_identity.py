@@ -56,7 +56,7 @@ def follow_hint(server, hint: str) -> str:
     return re.search(r"`autoscaler_identity=(.+?)`", hint)[1]
 
 
-def test_documented_policy_covers_the_identity_lifecycle(ec2, managed):
+def test_documented_iam_policy_is_enough_to_manage_the_autoscaler_role(ec2, managed):
     ec2.set(user_policy=read_documented_policy())
     cluster = managed(
         workers={"flavor": "c5n.18xlarge", "fast_network": True, "close_together": True}
@@ -99,7 +99,7 @@ def test_autoscaler_specifies_a_subnet_in_every_launch_request(managed):
 
 
 @pytest.mark.full
-def test_preflight_warns_if_the_autoscalers_node_can_be_reclaimed(managed):
+def test_preflight_warns_if_the_autoscaler_would_run_on_a_spot_instance(managed):
     cluster, events = managed(config={"spot": "prefer"}), []
     frontend = cluster.request(spec=cluster.frontend.spec, names=("frontend001",), identity="role")
     cluster.provider.preflight(cluster.record, [frontend, cluster.request()], events.append)
@@ -107,7 +107,7 @@ def test_preflight_warns_if_the_autoscalers_node_can_be_reclaimed(managed):
     assert "frontend001, would be a Spot instance" in warning.text
 
 
-def test_role_cannot_touch_the_frontend_or_another_cluster(ec2, managed):
+def test_autoscaler_role_cannot_modify_the_frontend_or_another_cluster(ec2, managed):
     cluster, other = managed().start(), managed().start()
     (foreign,) = other.launch(other.provider)
     provider = cluster.on_frontend()
@@ -141,7 +141,7 @@ def test_role_cannot_touch_the_frontend_or_another_cluster(ec2, managed):
         api.stop_instances(InstanceIds=own)
 
 
-def test_every_policy_statement_is_required(ec2, managed):
+def test_autoscaler_needs_every_statement_in_its_iam_policy(ec2, managed):
     create_profile(ec2, "workers")
     workers = {"spot": True, "boot_disk_encrypted": True, "boot_disk_kms_key": "alias/ours"}
     cluster = managed(config={"instance_profile": "workers"}, workers=workers)
@@ -182,13 +182,13 @@ def test_every_policy_statement_is_required(ec2, managed):
     ],
 )
 @pytest.mark.full
-def test_role_permits_configured_worker_settings(ec2, managed, workers):
+def test_autoscaler_role_permits_launching_workers_with_their_configured_settings(ec2, managed, workers):
     ec2.set(reservations=RESERVATION)
     managed(workers=workers).start().work()
 
 
 @pytest.mark.full
-def test_role_permits_custom_key_pair_security_group_and_subnet(ec2, managed, subnets):
+def test_autoscaler_role_permits_a_custom_key_pair_security_group_and_subnet(ec2, managed, subnets):
     client = ec2.client()
     group = client.create_security_group(GroupName="ours", Description="d")["GroupId"]
     ssh = {"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "IpRanges": [{"CidrIp": "10.0.0.0/8"}]}
@@ -199,7 +199,7 @@ def test_role_permits_custom_key_pair_security_group_and_subnet(ec2, managed, su
 
 
 @pytest.mark.full
-def test_policy_is_updated_after_template_edit(managed):
+def test_autoscaler_iam_policy_is_updated_after_the_template_is_edited(managed):
     cluster = managed().start()
     cluster.edit_workers(flavor="c5.large", close_together=True)
     with pytest.raises(CredentialsError, match=r"ec2:RunInstances on resource: \S+:instance/"):
@@ -209,7 +209,7 @@ def test_policy_is_updated_after_template_edit(managed):
 
 
 @pytest.mark.full
-def test_autoscaler_keeps_its_image_when_a_newer_one_appears(ec2, managed):
+def test_autoscaler_keeps_launching_the_original_image_after_a_newer_image_appears(ec2, managed):
     client = ec2.client()
     first = client.register_image(Name="ours-1", Architecture="x86_64")["ImageId"]
     cluster = managed(workers={"image_id": "self/ours-*"}).start()
@@ -227,7 +227,7 @@ def test_autoscaler_keeps_its_image_when_a_newer_one_appears(ec2, managed):
 
 
 @pytest.mark.full
-def test_start_waits_for_new_role_to_propagate(ec2, managed):
+def test_starting_a_cluster_waits_for_the_new_iam_role_to_propagate(ec2, managed):
     ec2.set(iam_seconds=20)
     cluster = managed(clock=CloudTime(ec2)).start()
     assert cluster.clock.seconds >= 15
@@ -235,7 +235,7 @@ def test_start_waits_for_new_role_to_propagate(ec2, managed):
 
 
 @pytest.mark.full
-def test_identity_can_be_attached_to_and_detached_from_running_frontend(ec2, managed):
+def test_autoscaler_role_can_be_attached_to_and_detached_from_a_running_frontend(ec2, managed):
     ec2.set(user_policy=read_documented_policy(), iam_seconds=20)
     cluster = managed(clock=CloudTime(ec2)).start(opted_in=False)
     assert cluster.describe_frontend() == ("", "required", 2)
@@ -253,7 +253,7 @@ def test_identity_can_be_attached_to_and_detached_from_running_frontend(ec2, man
 
 
 @pytest.mark.full
-def test_setup_recreates_and_attaches_deleted_role(ec2, managed):
+def test_setup_command_restores_a_deleted_autoscaler_role(ec2, managed):
     cluster = managed().start()
     assert "ReplaceIamInstanceProfileAssociation" not in ec2.calls()
     cluster.provider._identities.roles.delete(cluster.record.uuid)
@@ -265,7 +265,7 @@ def test_setup_recreates_and_attaches_deleted_role(ec2, managed):
 
 @pytest.mark.parametrize("action", ["CreateRole", "CreateInstanceProfile", "AddRoleToInstanceProfile"])
 @pytest.mark.full
-def test_lost_response_creates_no_duplicates(ec2, managed, action):
+def test_lost_iam_response_does_not_duplicate_the_role_or_instance_profile(ec2, managed, action):
     ec2.inject(action, drop_reply=True)
     cluster = managed().start()
     name = cluster.access.identity.name
@@ -285,7 +285,7 @@ def test_partly_deleted_identity_is_still_listed_and_can_be_deleted(ec2, managed
 
 
 @pytest.mark.full
-def test_untagged_role_with_our_name_is_not_deleted(ec2, managed):
+def test_untagged_iam_role_with_the_same_name_as_the_autoscaler_role_is_not_deleted(ec2, managed):
     cluster = managed()
     create_profile(ec2, f"elasticluster-{cluster.record.uuid}")
     with pytest.raises(CloudProviderError, match="did not create it"):
@@ -326,7 +326,7 @@ def test_iam_permission_error_explains_how_to_create_a_working_role(ec2, managed
 
 
 @pytest.mark.full
-def test_custom_identity_replaces_instance_profile_on_frontend_only(ec2, managed):
+def test_custom_autoscaler_identity_replaces_the_instance_profile_only_on_the_frontend(ec2, managed):
     create_profile(ec2, "workers")
     cluster = managed(config={"instance_profile": "workers"}).start(opted_in=False)
     with pytest.raises(UnsupportedError, match=r"would replace 'workers' \(`instance_profile`\)") as caught:
@@ -363,7 +363,7 @@ def test_autoscaler_launches_workers_with_scratch_space_and_buckets(ec2, managed
 
 
 @pytest.mark.full
-def test_manually_attached_profile_is_not_replaced(ec2, managed):
+def test_manually_attached_instance_profile_is_not_replaced(ec2, managed):
     cluster = managed().start(opted_in=False)
     create_profile(ec2, "backup")
     ec2.client().associate_iam_instance_profile(
@@ -374,7 +374,7 @@ def test_manually_attached_profile_is_not_replaced(ec2, managed):
 
 
 @pytest.mark.full
-def test_unusable_custom_identity_is_rejected_in_preflight(ec2, managed):
+def test_preflight_rejects_an_unusable_custom_autoscaler_identity(ec2, managed):
     create_profile(ec2, "workers")
     ec2.client("iam").create_instance_profile(InstanceProfileName="empty")
     for name, problem in {"typo": "not found", "empty": "has no role", "workers": "every job"}.items():
@@ -399,7 +399,7 @@ def test_access_check_fails_if_custom_identity_cannot_launch_instances(ec2, mana
 
 
 @pytest.mark.full
-def test_cloud_without_iam_is_rejected(ec2, managed, monkeypatch):
+def test_managed_autoscaler_is_rejected_on_ec2_compatible_clouds_other_than_aws(ec2, managed, monkeypatch):
     monkeypatch.delenv("AWS_ENDPOINT_URL")
     cluster = managed(config={"ec2_url": ec2.url})
     with pytest.raises(UnsupportedError, match="only AWS"):

@@ -24,7 +24,7 @@ def endpoint(isolate_aws_config, init, ec2, monkeypatch):
     monkeypatch.setenv("AWS_ENDPOINT_URL", ec2.url)
 
 
-def test_profile_and_region_are_recorded(init, ec2, monkeypatch):
+def test_init_writes_the_aws_profile_and_region_to_the_template(init, ec2, monkeypatch):
     log_in_to_aws(init.home, ec2, "research")
     assert_mentions(init.fail(2, "aws"), "--profile", "research")
     monkeypatch.setenv("AWS_PROFILE", "research")
@@ -48,7 +48,7 @@ def test_environment_credentials_are_not_written_to_config(init, ec2, monkeypatc
     assert not {ec2.access_key, ec2.secret_key} & {*settings.values()}
 
 
-def test_subnet_option_is_required_without_default_subnets(init, ec2, subnets):
+def test_init_requires_the_subnet_option_if_the_account_has_no_default_subnets(init, ec2, subnets):
     log_in_to_aws(init.home, ec2)
     api = ec2.client()
     for subnet in subnets.values():
@@ -61,7 +61,7 @@ def test_subnet_option_is_required_without_default_subnets(init, ec2, subnets):
     assert init.ok("aws", "--subnet", subnet)["network_ids"] == subnet
 
 
-def test_unknown_zone_is_not_blamed_on_the_flavor(init, ec2):
+def test_error_for_an_unknown_zone_names_the_setting_and_lists_valid_zones(init, ec2):
     log_in_to_aws(init.home, ec2)
     assert_mentions(init.fail(69, "aws", "--zone=nope"), "'nope'", "availability_zone", f"{ec2.region}a")
 
@@ -102,7 +102,7 @@ def test_default_flavor_can_be_launched_on_the_aws_free_plan(init, ec2, new, sys
     assert new().with_spec(flavor=init.ok("aws", "--system", system)["flavor"]).ids()
 
 
-def test_free_plan_rejection_explains_how_to_list_eligible_flavors(ec2, new):
+def test_error_for_a_flavor_outside_the_aws_free_plan_explains_how_to_list_free_flavors(ec2, new):
     ec2.set(free_plan=True)
     failures = new().with_spec(flavor="t3.medium").create().failures
     assert_mentions(str(failures["compute001"]), "Free Tier", "free-tier-eligible")

@@ -26,7 +26,7 @@ pytestmark = pytest.mark.integration
 New = Callable[..., Cluster]
 
 
-def test_one_call_launches_all_instances_of_a_kind_in_name_order(new: New, ec2: Ec2Server) -> None:
+def test_one_api_call_launches_all_nodes_of_the_same_kind_in_name_order(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=20)
     created = cluster.create()
     assert ec2.calls().count("RunInstances") == 1
@@ -80,7 +80,9 @@ def test_launch_falls_back_to_other_subnets_when_zone_is_full(
     }
 
 
-def test_reused_token_with_different_request_fails_and_creates_nothing(new: New, ec2: Ec2Server) -> None:
+def test_reusing_a_client_token_for_a_different_launch_fails_and_creates_nothing(
+    new: New, ec2: Ec2Server
+) -> None:
     cluster = new(count=1)
     cluster.prepare()
     request = cluster.request
@@ -201,7 +203,7 @@ def test_resume_waits_for_stopping_instance(new: New, ec2: Ec2Server) -> None:
     assert not cluster.provider.resume_instances(ids)
 
 
-def test_resume_without_capacity_does_not_retry_each_instance(new: New, ec2: Ec2Server) -> None:
+def test_resume_is_not_retried_per_instance_after_a_capacity_error(new: New, ec2: Ec2Server) -> None:
     cluster, other = (
         new(count=count).with_spec(availability_zone=zone)
         for count, zone in ((16, "us-east-1a"), (3, "us-east-1b"))
@@ -234,7 +236,7 @@ def test_instance_not_yet_listed_can_be_terminated(new: New, ec2: Ec2Server) -> 
     assert [one["State"]["Name"] for one in cluster.instances()] == ["terminated"]
 
 
-def test_listed_instance_is_terminated_despite_transient_not_found(new: New, ec2: Ec2Server) -> None:
+def test_instance_is_terminated_even_if_ec2_briefly_reports_it_as_not_found(new: New, ec2: Ec2Server) -> None:
     cluster = new(count=1)
     (machine,) = cluster.ids()
     later = cluster.new_provider()

@@ -70,7 +70,7 @@ def test_terminating_several_nonexistent_instances_takes_one_api_call(new: New, 
     assert ec2.calls().count("TerminateInstances") == 1
 
 
-def test_pause_fails_only_for_the_rejected_instance(new: New, ec2: Ec2Server) -> None:
+def test_failure_to_pause_one_instance_does_not_affect_the_other_instances(new: New, ec2: Ec2Server) -> None:
     cluster = new()
     first, second = cluster.ids()
     ec2.inject(

@@ -44,7 +44,9 @@ def test_cluster_is_created_found_and_removed(cluster: Cluster) -> None:
     gone(cluster)
 
 
-def test_resources_are_found_after_tagging_fails(cluster: Cluster, ec2: Ec2Server) -> None:
+def test_cluster_resources_are_still_found_and_deleted_if_tagging_them_failed(
+    cluster: Cluster, ec2: Ec2Server
+) -> None:
     ec2.inject("CreateTags", code="InternalError")  # as if the program had been killed
     with pytest.raises(SecurityGroupError):
         cluster.prepare()

@@ -38,7 +38,9 @@ def addresses(ec2: Ec2Server) -> list[Any]:
     return list(ec2.client().describe_addresses()["Addresses"])
 
 
-def test_repeated_prepare_adds_only_missing_rules(new: New, ec2: Ec2Server) -> None:
+def test_preparing_a_cluster_again_adds_only_the_missing_security_group_rules(
+    new: New, ec2: Ec2Server
+) -> None:
     cluster = new()
     cluster.prepare()
     (before,) = groups(ec2, cluster)
@@ -55,7 +57,7 @@ def test_repeated_prepare_adds_only_missing_rules(new: New, ec2: Ec2Server) -> N
     assert not {"CreateSecurityGroup", "ImportKeyPair"} & {*ec2.calls()}
 
 
-def test_security_group_is_found_after_lost_response(new: New, ec2: Ec2Server) -> None:
+def test_new_security_group_is_found_even_if_the_create_response_is_lost(new: New, ec2: Ec2Server) -> None:
     for action in ("CreateSecurityGroup", "AuthorizeSecurityGroupIngress", "ImportKeyPair"):
         ec2.inject(action, drop_reply=True)
     cluster = new()
@@ -186,7 +188,7 @@ def test_duplicate_ingress_rule_does_not_block_other_rules(new: New, ec2: Ec2Ser
     assert get_allowed_networks(group.rules) == ("198.51.100.0/24",)
 
 
-def test_private_cluster_allows_ssh_from_the_vpn_address(
+def test_cluster_without_public_ips_allows_ssh_from_the_local_hosts_vpn_address(
     new: New, ec2: Ec2Server, subnets: dict[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     vpn = ip_address("10.8.0.2")  # replaces the host's routing table
@@ -235,7 +237,7 @@ def test_unused_shared_resources_are_deleted_if_start_instance_fails(new: New, e
     assert not provider.list_resources()
 
 
-def test_existing_groups_are_found_by_id_or_name_and_kept(new: New, ec2: Ec2Server) -> None:
+def test_existing_security_groups_are_found_by_id_or_name_and_never_deleted(new: New, ec2: Ec2Server) -> None:
     api = ec2.client()
     made = {name: api.create_security_group(GroupName=name, Description="theirs")["GroupId"] for name in "ab"}
     cluster = new(count=1).with_spec(security_group=f"a,{made['b']}")
@@ -248,7 +250,9 @@ def test_existing_groups_are_found_by_id_or_name_and_kept(new: New, ec2: Ec2Serv
     assert len(api.describe_security_groups(GroupIds=[*made.values()])["SecurityGroups"]) == 2
 
 
-def test_ambiguous_group_name_resolves_to_default_vpc(new: New, ec2: Ec2Server) -> None:
+def test_ambiguous_security_group_name_resolves_to_the_group_in_the_default_vpc(
+    new: New, ec2: Ec2Server
+) -> None:
     api = ec2.client()
     api.create_vpc(CidrBlock="10.1.0.0/16")  # it has a group called default, too
     cluster = new(count=1).with_spec(security_group="default")
@@ -304,7 +308,7 @@ def test_elastic_ip_is_reused_after_a_failed_association(new: New, ec2: Ec2Serve
     assert [one["PublicIp"] for one in addresses(ec2)] == [found.public_ip]
 
 
-def test_unassociated_user_elastic_ip_is_never_used(new: New, ec2: Ec2Server) -> None:
+def test_users_own_spare_elastic_ip_is_never_assigned_to_a_node(new: New, ec2: Ec2Server) -> None:
     free = ec2.client().allocate_address(Domain="vpc")["AllocationId"]
     cluster = private_cluster(new, ec2, count=1)
     ids = cluster.ids()
@@ -314,7 +318,9 @@ def test_unassociated_user_elastic_ip_is_never_used(new: New, ec2: Ec2Server) ->
     assert [one["AllocationId"] for one in addresses(ec2)] == [free]
 
 
-def test_public_address_is_assigned_only_on_request(new: New, ec2: Ec2Server) -> None:
+def test_node_in_a_private_subnet_gets_a_public_ip_only_if_request_floating_ip_is_set(
+    new: New, ec2: Ec2Server
+) -> None:
     api = ec2.client()
     vpc = api.create_vpc(CidrBlock="10.1.0.0/16")["Vpc"]["VpcId"]
     subnet = api.create_subnet(VpcId=vpc, CidrBlock="10.1.1.0/24")["Subnet"]["SubnetId"]
@@ -326,7 +332,9 @@ def test_public_address_is_assigned_only_on_request(new: New, ec2: Ec2Server) ->
     assert not addresses(ec2)
 
 
-def test_node_can_opt_out_of_subnet_default_public_address(new: New, subnets: dict[str, str]) -> None:
+def test_node_can_decline_the_public_ip_that_its_subnet_assigns_by_default(
+    new: New, subnets: dict[str, str]
+) -> None:
     for wanted, public in ((None, True), (False, False)):
         cluster = new(count=1, config={"request_floating_ip": False})  # as every stored cluster has it
         cluster.with_spec(network_ids=[subnets["us-east-1a"]], request_floating_ip=wanted).ids()

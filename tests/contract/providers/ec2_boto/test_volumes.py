@@ -19,7 +19,7 @@ def place_in_zone(order: Order, zone: str) -> Order:
     return replace(order, request=replace(order.request, spec=replace(order.request.spec, volume_zone=zone)))
 
 
-def test_subnets_in_other_zones_are_skipped(ec2: Ec2Server, tmp_path: Path) -> None:
+def test_instances_launch_only_in_subnets_in_the_zone_of_their_volume(ec2: Ec2Server, tmp_path: Path) -> None:
     cloud = Ec2(server=ec2)
     subnets = {one["AvailabilityZone"]: one["SubnetId"] for one in ec2.client().describe_subnets()["Subnets"]}
     zone, other = sorted(subnets)[1], min(subnets)

@@ -68,7 +68,7 @@ def test_spot_quota_is_enforced_only_if_spot_is_required(cloud, orders):
 
 
 @pytest.mark.parametrize("name", ["gpus", f"projects/{PROJECT}/reservations/gpus"])
-def test_reservation_selects_its_zone(cloud, orders, name):
+def test_instances_launch_in_the_zone_of_their_reservation(cloud, orders, name):
     cloud.server.add_reservation("gpus", N2, 2, B)
     order, provider = orders.new(flavor=N2, reservation=name), cloud.provider(zone=f"{A},{B}")
     order.place(provider)
@@ -137,7 +137,7 @@ def test_placement_policy_is_shared_by_all_nodes_and_deleted_with_the_cluster(cl
     assert cloud.server.things() == {}
 
 
-def test_stop_needs_no_permission_for_placement_policies(cloud, orders):
+def test_cluster_can_be_deleted_without_permission_to_list_placement_policies(cloud, orders):
     orders.new().place(cloud.provider())
     cloud.server.refuse("resourcePolicies.aggregatedList", 403, "forbidden", "Required permission")
     orders.undo(cloud.provider())
@@ -147,7 +147,9 @@ def test_stop_needs_no_permission_for_placement_policies(cloud, orders):
 @pytest.mark.parametrize(
     ("flavor", "zone", "error"), [("e2-small", A, FlavorError), (N2, f"{A},{B}", UnsupportedError)]
 )
-def test_preflight_rejects_unsupported_close_together(cloud, orders, flavor, zone, error):
+def test_preflight_rejects_the_close_together_setting_with_unsuitable_flavors_or_zones(
+    cloud, orders, flavor, zone, error
+):
     with pytest.raises(error, match="close_together"):
         orders.new(flavor=flavor, close_together=True).place(cloud.provider(zone=zone))
     assert cloud.server.things() == {}
@@ -164,7 +166,9 @@ def test_fast_network_uses_gvnic_and_needs_an_image_that_supports_it(cloud, orde
 @pytest.mark.parametrize(
     ("identity", "spot", "warnings"), [("a", "prefer", 1), ("a", False, 0), ("", True, 0)]
 )
-def test_preflight_warns_if_the_autoscalers_node_can_be_reclaimed(cloud, orders, identity, spot, warnings):
+def test_preflight_warns_if_the_autoscaler_would_run_on_a_preemptible_instance(
+    cloud, orders, identity, spot, warnings
+):
     order, events = orders.new(spot=spot), []
     cloud.provider().preflight(order.cluster, [replace(order.request, identity=identity)], events.append)
     assert sum("`spot=no`" in event.text for event in events) == warnings

@@ -205,13 +205,13 @@ def test_autoscaler_never_falls_back_to_user_credentials(project):
         project.connect(**args).provider.list_instances(cluster.uuid)
 
 
-def test_suggested_commands_cover_shared_vpc_host_project(project):
+def test_suggested_iam_commands_give_the_autoscaler_access_to_a_shared_vpc(project):
     project.config["network"] = f"projects/{HOST_PROJECT}/global/networks/shared"
     cluster = new_cluster(frontend={"subnetwork": "team"}, subnetwork="team")
     project.check_access(*project.hand_over(project.start(project.follow_hint(cluster))))
 
 
-def test_attaching_or_detaching_the_identity_requires_pausing_the_cluster(project):
+def test_attaching_or_detaching_the_autoscaler_identity_requires_pausing_the_cluster(project):
     running = project.start(new_cluster())
     cluster = project.follow_hint(running)
     with pytest.raises(UnsupportedError, match="pause slurm"):
@@ -255,7 +255,9 @@ def test_frontend_service_account_can_be_the_autoscaler_identity(project):
         (JOBS, {"service_account": JOBS}, ["'compute' nodes", "every job"]),
     ],
 )
-def test_unusable_identity_is_rejected_before_creating_resources(project, account, keys, words):
+def test_unusable_autoscaler_identity_is_rejected_before_any_resource_is_created(
+    project, account, keys, words
+):
     project.server.iam.unusable.add(JOBS.replace("job-data", "theirs"))
     project.server.iam.accounts |= project.server.iam.unusable
     with pytest.raises(ElastiClusterError) as caught:

@@ -53,7 +53,7 @@ def test_generated_template_uses_gcloud_defaults(init):
         ("--set=image_userdata=date +%%s", "image_userdata", "date +%%s"),
     ],
 )
-def test_dependent_settings_are_derived_from_command_line_options(init, option, key, value):
+def test_init_derives_related_template_settings_from_a_command_line_option(init, option, key, value):
     assert init.ok("google", option)[key] == value
 
 
@@ -84,7 +84,7 @@ def test_dependent_settings_are_derived_from_command_line_options(init, option, 
         ("--set=compute_nodes=40", 69, "CPUS"),
     ],
 )
-def test_invalid_option_writes_nothing(init, option, code, mentioned):
+def test_init_with_an_invalid_option_fails_without_writing_a_template(init, option, code, mentioned):
     error = init.fail(code, "google", option)
     assert mentioned in error
     assert "hunter22" not in error
@@ -105,7 +105,7 @@ def test_template_in_new_config_path_can_be_started(init):
     assert main([*config, "start", "--dry-run", "slurm-on-google"]) == 0
 
 
-def test_prompt_appears_only_on_a_terminal(init, server):
+def test_init_prompts_for_input_only_on_a_terminal(init, server):
     log_in_to_google(init.home, server, compute="")
     assert_mentions(init.fail(2, "google"), "--region", "europe-west6")
     controller, terminal = os.openpty()
@@ -131,13 +131,13 @@ def test_attached_gpus_are_passed_to_setup(init):
     assert cluster.setup_job().node_vars["compute001"]["gpus"] == 2
 
 
-def test_custom_packages_allow_an_unsupported_image(init):
+def test_init_accepts_an_unsupported_image_if_custom_packages_are_specified(init):
     args = ("google", "--system=ganglia", "--image=debian-13")
     assert "ganglia_packages" in init.fail(78, *args)
     init.ok(*args, "--set=global_var_ganglia_packages=custom")
 
 
-def test_new_default_for_project_ssh_keys_is_not_treated_as_a_template_edit(init):
+def test_omitting_allow_project_ssh_keys_from_a_template_does_not_change_its_cluster(init):
     init.ok("google", "--name=old", "--set=allow_project_ssh_keys=yes")
     config, path = init.home / ".elasticluster/config", init.directory / "old.conf"
     cluster, text = make_creator(config).create_cluster("old"), path.read_text()

@@ -250,7 +250,9 @@ def test_missing_credentials_suggest_the_login_command(
     assert "gcloud auth application-default login" in caught.value.hint
 
 
-def test_legacy_arguments_and_filter_still_work(cloud: Google, orders: Orders) -> None:
+def test_legacy_positional_arguments_and_instance_filter_are_still_accepted(
+    cloud: Google, orders: Orders
+) -> None:
     public = orders.public_key("documented")
     provider = GoogleCloudProvider(None, None, PROJECT, "us-central1-b", "default", gce_url=cloud.server.url)
     machine = quick(provider).start_instance(
@@ -303,7 +305,9 @@ def test_spot_quota_is_enforced_only_if_the_project_has_a_spot_quota(cloud, orde
         (SHARED_VPC, SHARED_SUBNET, SHARED_VPC),
     ],
 )
-def test_firewall_rules_are_created_in_the_subnet_network(cloud, orders, network, subnet, expected):
+def test_firewall_rules_are_created_in_the_network_that_contains_the_subnet(
+    cloud, orders, network, subnet, expected
+):
     order = orders.new(subnetwork=subnet)
     order.place(cloud.provider(network=network))
     assert {rule["network"] for rule in cloud.server.firewalls.values()} == {expected}
@@ -311,7 +315,7 @@ def test_firewall_rules_are_created_in_the_subnet_network(cloud, orders, network
     assert not cloud.server.firewalls
 
 
-def test_private_cluster_allows_ssh_from_the_vpn_address(cloud, orders, monkeypatch):
+def test_cluster_without_public_ips_allows_ssh_from_the_local_hosts_vpn_address(cloud, orders, monkeypatch):
     monkeypatch.setattr(
         "elasticluster.providers.common.provider.find_source_networks", lambda _: ("10.8.0.2/32",)
     )
@@ -342,7 +346,7 @@ def test_console_of_a_stopped_instance_is_not_requested(cloud, orders):
 
 
 @pytest.mark.parametrize("userdata", CLOUD_INIT_FORMATS)
-def test_cloud_config_without_cloud_init_causes_a_warning(cloud, orders, userdata):
+def test_cloud_config_user_data_causes_a_warning_if_the_image_lacks_cloud_init(cloud, orders, userdata):
     cloud.server.add_image("custom-1", "custom")
     events = []
     for image in ("debian-13", "custom"):
@@ -359,7 +363,7 @@ def test_flavors_without_live_migration_can_be_launched(cloud, orders, flavor, c
     assert cloud.server.calls["instances.bulkInsert"] == calls
 
 
-def test_cluster_grows_in_its_current_zone(cloud, orders):
+def test_added_nodes_launch_in_the_same_zone_as_the_existing_nodes(cloud, orders):
     cloud.server.room["us-central1-a"] = 0
     order = orders.new(names=("a",))
     order.place(cloud.provider(zone=ZONES))
@@ -377,7 +381,7 @@ def test_flavor_need_not_be_offered_in_the_first_zone(cloud, orders):
     assert provider.node_vars("c3-standard-4")["cpus"] == 4
 
 
-def test_interrupted_launch_is_awaited_before_listing(cloud, orders):
+def test_listing_instances_waits_for_an_interrupted_launch_to_finish(cloud, orders):
     cloud.server.slow_launches = True
     order = orders.new()
     for interrupted in (order, orders.new()):
@@ -395,7 +399,7 @@ def test_project_can_be_given_by_number(cloud, orders):
     assert len(orders.new().place(cloud.provider(gce_project_id=PROJECT_NUMBER))) == 2
 
 
-def test_instance_with_local_ssd_can_be_baked(cloud, orders):
+def test_image_can_be_baked_from_an_instance_with_a_local_ssd(cloud, orders):
     order, provider = orders.new(names=("a",), local_ssd_count=1), cloud.provider()
     (instance,) = order.place(provider)
     assert not provider.capture_instances(
@@ -430,7 +434,7 @@ def test_configured_project_causes_no_sdk_warning(cloud, caplog, monkeypatch):
 
 
 @pytest.mark.usefixtures("user_login")
-def test_missing_project_is_reported_every_time(cloud):
+def test_account_lookup_fails_on_every_call_if_no_project_is_configured(cloud):
     provider = cloud.provider()
     for _ in range(2):
         with pytest.raises(CloudProviderError, match="gce_project_id"):

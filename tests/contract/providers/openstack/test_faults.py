@@ -200,7 +200,9 @@ def test_region_is_required_when_there_are_several(site: Site, openstack_cloud: 
 
 
 @pytest.mark.full
-def test_opening_ports_without_port_security_requires_source_networks(isolated_site: Site) -> None:
+def test_opening_ports_to_everyone_is_rejected_on_a_network_without_port_security(
+    isolated_site: Site,
+) -> None:
     network = isolated_site.project.connect().network
     open_one = network.create_network(name="open", port_security_enabled=False)
     network.create_subnet(network_id=open_one.id, name="open-v4", ip_version=4, cidr="10.8.0.0/24")

@@ -191,7 +191,7 @@ def test_autoscaler_credential_is_restricted_and_its_secret_is_not_exposed(isola
 @pytest.mark.parametrize(
     "missing", [None, *RULES], ids=lambda rule: " ".join(rule.values()) if rule else "none"
 )
-def test_every_access_rule_is_needed(
+def test_autoscaler_needs_every_access_rule_of_its_credential(
     site: Site, install: Install, monkeypatch: pytest.MonkeyPatch, missing: dict[str, str] | None
 ) -> None:
     managed = Managed.of(site, boot_disk_size=5, close_together=True)
@@ -209,7 +209,7 @@ def test_every_access_rule_is_needed(
 
 
 @pytest.mark.full
-def test_credential_can_modify_only_servers(isolated_site: Site, install: Install) -> None:
+def test_autoscaler_credential_can_modify_only_servers(isolated_site: Site, install: Install) -> None:
     site = isolated_site
     api = install(Managed.of(site, boot_disk_size=5).ensure())._cloud.api
     volume = site.project.connect().block_storage.create_volume(size=1, name="data")
@@ -230,7 +230,9 @@ def test_credential_can_modify_only_servers(isolated_site: Site, install: Instal
 
 
 @pytest.mark.full
-def test_rotation_keeps_the_old_credential_until_it_is_retired(isolated_site: Site, install: Install) -> None:
+def test_old_autoscaler_credential_stays_valid_after_rotation_until_it_is_revoked(
+    isolated_site: Site, install: Install
+) -> None:
     site, managed = isolated_site, Managed.of(isolated_site)
     users_own = create_credential(site.project)["application_credential_id"]
     other = Managed.of(replace(site, cluster=replace(site.cluster, uuid=new_uuid())))
@@ -266,7 +268,7 @@ def test_expired_credential_is_reported_with_the_remedy(
 
 
 @pytest.mark.full
-def test_lost_response_leaves_one_working_credential(
+def test_duplicate_autoscaler_credential_caused_by_a_lost_response_is_cleaned_up(
     isolated_site: Site, openstack_cloud: OpenStackCloud, install: Install
 ) -> None:
     managed = Managed.of(isolated_site)
@@ -283,7 +285,7 @@ def test_lost_response_leaves_one_working_credential(
     ("service", "name"),
     [("nova", "compute"), ("neutron", "network"), ("glance", "image"), ("cinder", "block-storage")],
 )
-def test_missing_service_type_is_reported_in_preflight(
+def test_preflight_fails_if_a_service_lacks_the_service_type_needed_for_access_rules(
     site: Site, openstack_cloud: OpenStackCloud, service: str, name: str
 ) -> None:
     openstack_cloud.unset_service_type(service)
@@ -296,7 +298,7 @@ def test_missing_service_type_is_reported_in_preflight(
 
 
 @pytest.mark.full
-def test_access_rules_are_dropped_only_on_request(
+def test_credential_is_created_without_access_rules_only_if_the_user_disables_them(
     isolated_site: Site, openstack_cloud: OpenStackCloud, install: Install
 ) -> None:
     managed = Managed.of(isolated_site)
@@ -312,7 +314,7 @@ def test_access_rules_are_dropped_only_on_request(
 
 
 @pytest.mark.full
-def test_identity_needs_consent_and_private_workers(site: Site) -> None:
+def test_autoscaler_credential_requires_user_consent_and_workers_without_floating_ips(site: Site) -> None:
     managed = Managed.of(site)
     with pytest.raises(ConfigurationError) as caught:
         managed.plan(request_floating_ip=True)
@@ -413,7 +415,7 @@ def test_autoscaler_can_shelve_servers(isolated_site: Site, install: Install) ->
 
 
 @pytest.mark.full
-def test_permission_error_is_ignored_when_listing_but_raised_when_deleting(
+def test_http_403_is_ignored_when_listing_credentials_but_raised_when_deleting_them(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     openstack_cloud.inject("GET", "/application_credentials", status=403, times=0)

@@ -18,7 +18,7 @@ def test_clouds_yaml_must_exist_and_be_unambiguous(init, monkeypatch):
     assert_mentions(init.fail(2, "openstack"), "--profile", "east", "west")
 
 
-def test_rc_file_variables_are_recorded_without_the_password(init, openstack_cloud, monkeypatch):
+def test_init_copies_openrc_variables_to_the_template_except_the_password(init, openstack_cloud, monkeypatch):
     project = openstack_cloud.new_project()
     for name in ("auth_url", "username", "password", "project_name"):
         monkeypatch.setenv(f"OS_{name.upper()}", project.section[name])

@@ -102,7 +102,7 @@ def test_lost_response_does_not_duplicate_floating_ip(site: Site, openstack_clou
 
 
 @pytest.mark.full
-def test_user_floating_ip_and_key_pair_are_kept(
+def test_users_own_floating_ip_and_key_pair_are_not_deleted(
     isolated_site: Site, key_of_type: Callable[[str], Path]
 ) -> None:
     isolated_site = isolated_site.of(1).with_key("the-users", key_of_type("rsa"))

@@ -60,7 +60,9 @@ def eventually(condition: Callable[[], bool]) -> None:
 
 
 @pytest.mark.full
-def test_server_deletion_is_verified(site: Site, openstack_cloud: OpenStackCloud) -> None:
+def test_deleting_a_server_succeeds_only_once_the_server_is_really_gone(
+    site: Site, openstack_cloud: OpenStackCloud
+) -> None:
     site = site.of(1)
     provider = site.provider()
     (machine,) = start_instances(site, provider)
@@ -136,7 +138,9 @@ def test_next_page_is_requested_from_original_endpoint(site: Site, openstack_clo
 
 
 @pytest.mark.full
-def test_late_duplicate_server_is_deleted(site: Site, openstack_cloud: OpenStackCloud) -> None:
+def test_duplicate_server_created_by_a_timed_out_request_is_deleted(
+    site: Site, openstack_cloud: OpenStackCloud
+) -> None:
     site = site.of(1)
     provider = site.ready(site.provider())
     provider._cloud.clock = FakeClock()
@@ -148,7 +152,9 @@ def test_late_duplicate_server_is_deleted(site: Site, openstack_cloud: OpenStack
 
 
 @pytest.mark.full
-def test_late_duplicate_security_group_is_not_used(site: Site, openstack_cloud: OpenStackCloud) -> None:
+def test_duplicate_security_group_created_by_a_timed_out_request_is_not_used(
+    site: Site, openstack_cloud: OpenStackCloud
+) -> None:
     openstack_cloud.inject("POST", "/security-groups$", status=504, late=3)
     provider = site.provider()
     provider.prepare(site.cluster, site.key)

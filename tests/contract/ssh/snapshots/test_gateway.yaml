@@ -2,7 +2,7 @@ test_node_host_key_mismatch_is_reported:
 - 'through frontend001: 127.0.0.1:… presented host key …, but … is pinned for compute001: a different host may be using this address'
 test_gateway_host_key_mismatch_is_reported:
 - 'through frontend001: 127.0.0.1:… presented host key …, but … is pinned for frontend001: a different host may be using this address'
-test_gateway_is_not_trusted_on_first_use:
+test_unknown_gateway_host_key_is_not_trusted_on_first_use:
 - 'through frontend001: 127.0.0.1:… has no pinned host key, so login was skipped'
 test_disabled_gateway_forwarding_is_reported:
 - 'through frontend001: 127.0.0.1:… is blocked by the gateway''s sshd (AllowTcpForwarding)'

@@ -8,7 +8,7 @@ test_corrupt_key_file_is_reported:
 - 'cannot load the private key …: …'
 test_missing_key_file_is_reported:
 - 'cannot load the private key /nowhere/key: No such file or directory'
-test_unknown_user_reports_user_and_key:
+test_error_for_an_unknown_user_names_the_user_and_the_key:
 - '127.0.0.1:… rejected key … for user nobody-here: the user does not exist or the key is not authorized'
 test_missing_key_and_agent_are_reported:
 - '127.0.0.1:… login skipped: no key file is configured, and no SSH agent keys are available'
@@ -22,5 +22,5 @@ test_account_that_cannot_run_commands_is_reported:
 - '127.0.0.1:… accepted user …, but `true` exited with 3: This account is closed.'
 test_host_key_mismatch_reports_both_fingerprints:
 - '127.0.0.1:… presented host key …, but … is pinned for compute001: a different host may be using this address'
-test_rejected_key_reports_user_and_key:
+test_error_for_a_rejected_key_names_the_user_and_the_key:
 - '127.0.0.1:… rejected key … for user …: the user does not exist or the key is not authorized'

@@ -27,11 +27,11 @@ test_status_reports_lost_servers[lost1-cannot]:
 - 'server b is down: files cannot be read or written'
 - 'server c is down: files cannot be read or written'
 - GlusterFS has used 2.0 of 3.0 GB
-test_peers_are_not_probed_with_too_few_servers:
+test_no_storage_pool_is_formed_if_there_are_fewer_servers_than_replicas:
 - 'the volume needs 3 servers; reachable servers: b, c
 
   '
-test_volume_with_different_layout_is_unchanged:
+test_existing_volume_with_a_different_replica_count_is_reported_and_left_unchanged:
 - 'cannot change the volume layout from ''replica 1'' to ''replica 3''
 
   '

@@ -98,7 +98,7 @@ def test_local_addresses_follow_the_routing_table(
 
 
 @pytest.mark.parametrize("answer", ["<html>Log in first</html>", ""])
-def test_invalid_address_lookup_response_suggests_ssh_from(echo: Echo, answer: str) -> None:
+def test_invalid_public_ip_lookup_response_suggests_the_ssh_from_setting(echo: Echo, answer: str) -> None:
     echo.answer = answer
     with pytest.raises(CloudProviderError) as caught:
         fetch_public_address(echo.url)
@@ -106,7 +106,7 @@ def test_invalid_address_lookup_response_suggests_ssh_from(echo: Echo, answer: s
     assert "ssh_from" in caught.value.hint
 
 
-def test_unreachable_address_lookup_service_suggests_ssh_from(closed_url: str) -> None:
+def test_unreachable_public_ip_lookup_service_suggests_the_ssh_from_setting(closed_url: str) -> None:
     with pytest.raises(CloudProviderError) as caught:
         fetch_public_address(closed_url)
     assert closed_url in caught.value.message

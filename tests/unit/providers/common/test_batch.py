@@ -68,7 +68,7 @@ def test_nodes_that_do_not_fit_in_one_zone_are_launched_in_other_zones() -> None
     assert len({one.id for one in made.instances}) == 9
 
 
-def test_unplaced_nodes_fail_with_a_capacity_error() -> None:
+def test_nodes_that_fit_in_no_zone_fail_with_a_capacity_error() -> None:
     cloud = Cloud(a=1, b=1)
     made = Batch(request=request(4), make=cloud.make, clock=FakeClock(), choices=[in_zones("a", "b")]).run()
     assert len(made.instances) == 2
@@ -77,7 +77,7 @@ def test_unplaced_nodes_fail_with_a_capacity_error() -> None:
     assert {one.tags.node for one in made.instances} | made.failures.keys() == {*request(4).names}
 
 
-def test_fallback_choice_is_used_only_for_nodes_that_did_not_fit() -> None:
+def test_fallback_zones_are_used_only_after_the_preferred_zones_run_out_of_capacity() -> None:
     cloud = Cloud(a=3, b=1)
     choices = [in_zones("a"), in_zones("b"), in_zones("c")]
     made = Batch(request=request(5), make=cloud.make, clock=FakeClock(), choices=choices).run()

@@ -22,7 +22,7 @@ TABLE = (
     ],
     ids=["the first that fits", "anywhere", "none fits"],
 )
-def test_cloud_messages_are_translated_using_the_error_table(
+def test_cloud_error_message_is_mapped_to_an_exception_class_and_a_hint(
     message: str, kind: type[CloudProviderError], hint: str
 ) -> None:
     error = translate_message(TABLE, message, "make an instance for node 'a'", InstanceError)

@@ -22,7 +22,7 @@ from elasticluster.providers.common.firewall import Rule, admits_nodes, is_open_
         (Rule(group="other"), False, False),
     ],
 )
-def test_firewall_rules_are_classified_by_source(rule, exposes, admits):
+def test_firewall_rule_is_classified_as_open_to_the_internet_or_to_cluster_nodes(rule, exposes, admits):
     assert (is_open_to_world(rule), admits_nodes(rule, {"nodes"})) == (exposes, admits)
 
 

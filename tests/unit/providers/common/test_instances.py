@@ -65,7 +65,7 @@ def ids(found: Sequence[Machine]) -> list[str]:
     return sorted(one.id for one in found)
 
 
-def test_complete_listing_takes_one_call() -> None:
+def test_listing_takes_one_api_call_if_the_cloud_returns_every_recorded_instance() -> None:
     cloud = Cloud(machine("a"), machine("b"), machine("x", replace(OURS, uuid="theirs")))
     assert ids(command(cloud, "a", "b").list_all("ours")) == ["a", "b"]
     assert cloud.calls == [()]
@@ -133,7 +133,7 @@ def test_instance_with_delayed_tags_is_assigned_to_the_cluster() -> None:
         assert [one.tags.uuid for one in command(cloud).list_all("ours")] == ["ours"]
 
 
-def test_destroyed_instance_is_listed_until_terminated() -> None:
+def test_instance_being_deleted_is_listed_until_the_cloud_reports_it_as_terminated() -> None:
     cloud = Cloud(machine("a"))
     machines = command(cloud)
     machines.list_all("ours")
@@ -154,7 +154,7 @@ def test_ownership_check_rejects_instances_of_other_clusters() -> None:
     assert_mentions(str(failures["x"]), "'x'", "show x")
 
 
-def test_missing_instance_is_an_error_only_with_must_exist() -> None:
+def test_missing_instance_is_an_error_only_if_the_must_exist_flag_is_set() -> None:
     cloud = Cloud(machine("ended", BARE, InstanceState.TERMINATED))
     assert command(cloud).select_owned(["ended", "nothing"], SHOW) == ([], {})
     _, failures = command(cloud).select_owned(["ended", "nothing"], SHOW, must_exist=True)
@@ -167,7 +167,7 @@ def test_recorded_instance_is_assumed_to_exist_if_cloud_listings_can_lag() -> No
     assert command(Cloud(), "late", lag=0).select_owned(["late"], SHOW) == ([], {})
 
 
-def test_ownership_check_during_an_outage_fails_only_for_unseen_instances() -> None:
+def test_ownership_check_during_an_outage_fails_only_for_instances_not_listed_earlier() -> None:
     cloud = Cloud(machine("a"), machine("b"))
     machines = command(cloud)
     cloud.omitted = {"b": 1}

@@ -47,7 +47,7 @@ class Network:
     name: str
 
 
-def test_id_takes_precedence_and_ambiguous_name_is_rejected() -> None:
+def test_resource_lookup_prefers_an_id_match_and_rejects_ambiguous_or_unknown_names() -> None:
     networks = [Network("a", "b"), Network("b", "twin"), Network("c", "twin"), Network("d", "")]
     assert select_by_id_or_name("b", networks, "nets", SubnetError, "").id == "b"
     with pytest.raises(SubnetError) as several:

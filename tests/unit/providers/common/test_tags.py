@@ -34,6 +34,6 @@ def test_uuid_is_recoverable_with_a_very_long_cluster_name() -> None:
     assert found.uuid == TAGS.uuid
 
 
-def test_foreign_resource_names_are_not_parsed() -> None:
+def test_names_of_resources_not_created_by_elasticluster_are_not_parsed() -> None:
     for name in ("elasticluster-key", "my-key", f"elasticluster-x-{TAGS.uuid[:8]}", f"other-x-{TAGS.uuid}"):
         assert parse_full_name(name) is None

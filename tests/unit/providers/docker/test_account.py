@@ -47,16 +47,16 @@ def account_of() -> Iterator[Callable[[Callable[[], dict[str, str]]], str]]:
         yield lambda info: DockerProvider(docker_host=engines.enter_context(engine(info))).account()
 
 
-def test_account_is_the_engine_id(account_of: Callable[..., str]) -> None:
+def test_docker_daemon_id_is_used_as_the_account_id(account_of: Callable[..., str]) -> None:
     assert account_of(lambda: {"ID": ID}) == ID
 
 
-def test_engine_with_unstable_id_has_no_account(account_of: Callable[..., str]) -> None:
+def test_no_account_id_is_reported_if_the_daemon_id_is_not_stable(account_of: Callable[..., str]) -> None:
     """As Podman does: containers/podman, ``pkg/api/handlers/compat/info.go``."""
     assert account_of(lambda: {"ID": str(uuid4()), "BuildahVersion": "1.31.2"}) == ""
 
 
-def test_engine_without_an_id_has_no_account(account_of: Callable[..., str]) -> None:
+def test_no_account_id_is_reported_if_the_docker_daemon_has_no_id(account_of: Callable[..., str]) -> None:
     assert account_of(lambda: {"ID": ""}) == ""
     assert account_of(dict) == ""
 

@@ -50,7 +50,7 @@ def test_address_precedence_is_config_then_environment_then_context(
     assert find("/run/podman.sock") == Address("unix:///run/podman.sock", "remove `docker_host`")
 
 
-def test_context_supplies_certificates_without_a_config_file(
+def test_docker_context_supplies_tls_certificates_even_without_a_config_file(
     config_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     certificates = context(config_dir, "vm", {"Host": "tcp://127.0.0.1:2376", "SkipTLSVerify": False})
@@ -63,7 +63,7 @@ def test_context_supplies_certificates_without_a_config_file(
     assert tls.cert == (str(certificates / "cert.pem"), str(certificates / "key.pem"))
 
 
-def test_missing_context_is_reported(
+def test_missing_docker_context_is_reported(
     config_dir: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     config = config_dir / "config.json"
@@ -78,7 +78,7 @@ def test_missing_context_is_reported(
     assert_mentions(str(caught.value), "'vm'", "DOCKER_CONTEXT", "docker context ls")
 
 
-def test_corrupt_context_is_reported(config_dir: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_corrupt_docker_context_is_reported(config_dir: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     context(config_dir, "vm", None)
     monkeypatch.setenv("DOCKER_CONTEXT", "vm")
     with pytest.raises(CloudProviderError) as caught:
@@ -108,14 +108,14 @@ def test_tls_certificates_are_required_only_for_tcp_addresses(
 
 
 @pytest.mark.parametrize("url", ["ssh://me@far", "ssh://me@127.0.0.1", "tcp://far:2375", "https://far:2376"])
-def test_remote_engine_is_rejected(url: str) -> None:
+def test_remote_docker_daemon_is_rejected(url: str) -> None:
     with pytest.raises(UnsupportedError) as caught:
         Address(url, "unset DOCKER_HOST").check()
     assert_mentions(str(caught.value), url, "127.0.0.1", "DOCKER_HOST")
 
 
 @pytest.mark.parametrize("url", ["npipe:////./pipe/docker", "tcp://127.0.0.1", "tcp://localhost:docker"])
-def test_invalid_engine_address_is_rejected(url: str) -> None:
+def test_invalid_docker_daemon_address_is_rejected(url: str) -> None:
     with pytest.raises(UnsupportedError) as caught:
         Address(url, "unset DOCKER_HOST").check()
     assert_mentions(str(caught.value), url, "127.0.0.1", "2375", "DOCKER_HOST")

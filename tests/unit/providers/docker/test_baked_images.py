@@ -36,7 +36,7 @@ def summary(**changes: Any) -> dict[str, Any]:
     }
 
 
-def test_image_key_and_tags_round_trip() -> None:
+def test_cache_key_and_tags_are_read_back_from_a_baked_docker_image() -> None:
     image = baked_images._to_image(summary())
     assert (image.id, image.key, image.tags) == (NAME, REQUEST.key, TAGS)
     assert image.size == 233_000_000
@@ -81,7 +81,9 @@ def test_derived_image_with_inherited_labels_is_not_treated_as_baked() -> None:
     ("setting", "variable", "limit"),
     [(None, "", 10**10), (None, "0.5", 5 * 10**8), (0, "5", 0), (1e300, "", sys.maxsize)],
 )
-def test_cache_limit_comes_from_the_setting_then_the_environment(monkeypatch, setting, variable, limit):
+def test_image_cache_limit_setting_takes_precedence_over_the_environment_variable(
+    monkeypatch, setting, variable, limit
+):
     monkeypatch.setenv("ELASTICLUSTER_IMAGE_CACHE_GB", variable)
     assert baked_images.parse_cache_limit(setting) == limit
 

@@ -117,7 +117,7 @@ def as_nobody(work: Callable[[], str]) -> str:
     return text
 
 
-def test_missing_engine_socket_is_reported(tmp_path: Path) -> None:
+def test_missing_docker_socket_is_reported(tmp_path: Path) -> None:
     error = failure(f"unix://{tmp_path}/none.sock")
     assert_mentions(str(error), tmp_path, "docker_host")
     assert isinstance(error.__cause__, FileNotFoundError)
@@ -148,7 +148,7 @@ def test_socket_permission_error_is_reported(tmp_path: Path) -> None:
         assert_mentions(as_nobody(lambda: str(failure(url))), url, "permission")
 
 
-def test_dropped_engine_connection_is_reported(engine: EngineServer) -> None:
+def test_dropped_connection_to_the_docker_daemon_is_reported(engine: EngineServer) -> None:
     error = failure(engine.url)
     assert_mentions(error.message, engine.url)
     assert error.hint
@@ -171,7 +171,7 @@ def test_bad_version_response_is_reported(
     assert_mentions(error.message, value.format(url=engine.url))
 
 
-def test_local_engine_connection_bypasses_proxies(
+def test_connection_to_a_local_docker_daemon_bypasses_proxies(
     engine: EngineServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name in ("HTTP_PROXY", "http_proxy", "ALL_PROXY"):
@@ -215,7 +215,7 @@ def test_corrupt_docker_config_is_reported(engine: EngineServer, docker_config: 
     assert_mentions(error.hint, "docker login")
 
 
-def test_engine_on_a_loopback_port_is_not_remote() -> None:
+def test_docker_daemon_on_a_loopback_port_is_treated_as_local() -> None:
     with socket.socket() as unused:
         unused.bind(("127.0.0.1", 0))
         host = f"tcp://127.0.0.1:{unused.getsockname()[1]}"
@@ -231,7 +231,9 @@ def test_engine_on_a_loopback_port_is_not_remote() -> None:
         ("something else", InstanceError),
     ],
 )
-def test_engine_api_errors_are_translated(explanation: str, kind: type[CloudProviderError]) -> None:
+def test_docker_api_errors_are_converted_to_provider_errors(
+    explanation: str, kind: type[CloudProviderError]
+) -> None:
     response: Any = Response()
     response.status_code = 500
     error = Engine("unix:///x").translate(

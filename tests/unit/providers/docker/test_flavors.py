@@ -17,7 +17,7 @@ GIB = 2**30
     ("name", "cpus", "memory"),
     [("2cpu-4ram", 2, 4 * GIB), ("1cpu-0.5ram", 1, GIB // 2), ("0.5cpu-16ram", 0.5, 16 * GIB)],
 )
-def test_flavor_is_parsed(name: str, cpus: float, memory: int) -> None:
+def test_flavor_name_is_parsed_into_cpu_count_and_memory(name: str, cpus: float, memory: int) -> None:
     flavor = parse_flavor(name, {})
     assert (flavor.cpus, flavor.memory) == (cpus, memory)
 

@@ -49,7 +49,7 @@ def test_running_container_has_published_port_and_private_ip() -> None:
     assert (instance.public_ip, instance.ssh_port, instance.private_ip) == ("127.0.0.1", 49153, "172.18.0.2")
 
 
-def test_network_connected_later_does_not_change_the_address() -> None:
+def test_connecting_a_container_to_another_network_does_not_change_its_address() -> None:
     networks = {"database": {"IPAddress": "172.19.0.7"}, "net": {"IPAddress": "172.18.0.2"}}
     entry = summary(NetworkSettings={"Networks": networks}, HostConfig={"NetworkMode": "net"})
     assert to_machine(entry).private_ip == "172.18.0.2"
@@ -63,12 +63,12 @@ def test_stopped_container_has_no_address() -> None:
     assert (instance.state, instance.public_ip, instance.private_ip) == (InstanceState.STOPPED, None, None)
 
 
-def test_stale_address_is_ignored_after_an_engine_shutdown() -> None:
+def test_stale_container_address_is_ignored_after_a_docker_daemon_shutdown() -> None:
     instance = to_machine(summary(State="exited", Status="Exited (255) 1 second ago"))
     assert (instance.public_ip, instance.private_ip, instance.ssh_port) == (None, None, 22)
 
 
-def test_init_failure_is_distinguished_from_other_exits() -> None:
+def test_only_exit_status_255_is_treated_as_a_failure_of_the_containers_init_process() -> None:
     ends = {
         "Exited (255) 1 second ago": True,
         "Exited (1) 1 second ago": False,

@@ -72,7 +72,7 @@ def test_other_aws_partitions_are_recognized_as_aws() -> None:
     assert {url: BotoCloudProvider(url, "any")._cloud.is_aws for url in clouds} == clouds
 
 
-def test_temporary_key_needs_its_token() -> None:
+def test_temporary_access_key_requires_a_session_token() -> None:
     error = failure(BotoCloudProvider("", "us-east-1", "ASIA1234", "secret"))
     assert_mentions(error.message, "ASIA1234")
     given = BotoCloudProvider("", "us-east-1", "ASIA1234", "secret", ec2_session_token="s")  # noqa: S106

@@ -63,7 +63,7 @@ def test_each_error_code_maps_to_its_exception_class(code: str, kind: str) -> No
     assert_mentions(error.message, "launch 3 instances", f"{code}: No.")
 
 
-def test_encoded_authorization_message_is_omitted() -> None:
+def test_encoded_authorization_message_is_removed_from_the_error_text() -> None:
     said = "You are not authorized. Encoded authorization failure message: " + "x" * 2000
     assert translated("UnauthorizedOperation", said).message.endswith("You are not authorized.")
 

@@ -54,12 +54,12 @@ def check(account: Any, *kinds: Kind) -> None:
 @pytest.mark.parametrize(
     "flavor", ["t3.small", "m5.large", "c7gn.xlarge", "r6i.2xlarge", "im4gn.large", "z1d.large"]
 )
-def test_standard_families_share_one_quota(flavor: str) -> None:
+def test_standard_instance_families_share_one_vcpu_quota(flavor: str) -> None:
     assert get_quota_code(flavor, spot=False) == "L-1216C47A"
     assert get_quota_code(flavor, spot=True) == "L-34B43A08"
 
 
-def test_specialized_families_have_separate_quotas() -> None:
+def test_specialized_instance_families_have_separate_vcpu_quotas() -> None:
     """The codes come from the EC2 user guide; newer families have no known code."""
     flavors = (
         "p5.48xlarge",
@@ -94,7 +94,7 @@ def test_request_over_quota_is_rejected_with_usage_figures() -> None:
     assert "L-1216C47A" in caught.value.hint
 
 
-def test_node_kinds_in_the_same_market_share_a_quota() -> None:
+def test_on_demand_vcpus_of_all_node_kinds_are_summed_for_the_quota_check() -> None:
     with pytest.raises(QuotaError):
         check(Account(16), wanted("m5.xlarge", 3, spot=False), wanted("m5.xlarge", 2, spot=False))
 
@@ -107,7 +107,7 @@ def test_spot_instances_have_a_separate_quota() -> None:
         check(account, wanted("m5.xlarge", 2, spot=True))
 
 
-def test_check_is_skipped_for_unknown_quota_or_flavor() -> None:
+def test_quota_check_is_skipped_if_the_quota_or_the_flavor_is_unknown() -> None:
     check(Account(None, "m5.xlarge"), wanted("m5.xlarge", 1000, spot=False))
     account = Account(4)
     check(account, wanted("unknown.large", 1000, spot=False))

@@ -111,7 +111,7 @@ def find(monkeypatch: pytest.MonkeyPatch) -> Find:
         ),
     ],
 )  # fmt: skip
-def test_credentials_use_a_single_auth_type_and_source(
+def test_credentials_from_different_auth_types_or_sources_are_not_mixed(
     find: Find, section: Mapping[str, str], environ: Mapping[str, str], kind: str, auth: Mapping[str, str]
 ) -> None:
     found = find(section, environ)

@@ -61,7 +61,9 @@ URL = "https://cloud.example:5000/v3"
         (409, "Cannot 'os-start' instance while it is in vm_state active", InstanceError),
     ],
 )
-def test_http_errors_are_translated(status: int, said: str, error: type[CloudProviderError]) -> None:
+def test_http_errors_are_converted_to_provider_errors(
+    status: int, said: str, error: type[CloudProviderError]
+) -> None:
     found = translate(HttpException(said, http_status=status, details=said), URL, "do it", InstanceError)
     assert type(found) is error
     assert said.rstrip(".") in found.message
@@ -69,7 +71,7 @@ def test_http_errors_are_translated(status: int, said: str, error: type[CloudPro
     assert "do it" in found.message
 
 
-def test_request_id_is_omitted() -> None:
+def test_request_id_is_removed_from_the_error_message() -> None:
     error = Unauthorized("It requires authentication. (HTTP 401) (Request-ID: req-1a2b)")
     found = translate(error, URL, "log in", CloudProviderError)
     assert found.message.endswith(": It requires authentication (HTTP 401)")

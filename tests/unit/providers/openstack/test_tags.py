@@ -17,7 +17,7 @@ TAGS = Tags(
 )
 
 
-def test_tags_round_trip_through_the_description() -> None:
+def test_tags_can_be_stored_in_and_read_back_from_a_resource_description() -> None:
     assert decode_description(encode_description(TAGS)) == (TAGS, "")
     assert decode_description(encode_description(replace(TAGS, kind="compute"), "a-server")) == (
         replace(TAGS, kind="compute"),
@@ -34,6 +34,6 @@ def test_truncated_description_keeps_identifying_tags() -> None:
     assert server
 
 
-def test_foreign_descriptions_yield_no_tags() -> None:
+def test_descriptions_not_written_by_elasticluster_yield_no_tags() -> None:
     for text in (None, "", "Default security group", "uuid=1", f"elasticluster {TAGS.uuid}"):
         assert not decode_description(text)[0].uuid

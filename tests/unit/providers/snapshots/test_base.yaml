@@ -8,10 +8,10 @@ test_instance_is_listed_even_if_its_status_check_fails[trouble1-reason1]:
 - 'is_instance_running failed: KeyError: ''id-w2'''
 test_instance_is_listed_even_if_its_status_check_fails[trouble2-reason2]:
 - Slow down.
-test_instance_with_a_non_string_id_is_not_leaked[3]:
+test_instance_is_stopped_if_the_provider_returns_a_non_string_id_for_it[3]:
 - Numbers.start_instance returned 3 for node 'w1'; expected an instance ID string. The instance was terminated.
 - 'Numbers.start_instance returned 3 for node ''w1''; expected an instance ID string. The instance is not tracked and may still be running: stop_instance failed: ZeroDivisionError: division by zero.'
-test_instance_with_a_non_string_id_is_not_leaked[answer1]:
+test_instance_is_stopped_if_the_provider_returns_a_non_string_id_for_it[answer1]:
 - Numbers.start_instance returned 3 for node 'w1'; expected an instance ID string. The instance was terminated.
 - 'Numbers.start_instance returned 3 for node ''w1''; expected an instance ID string. The instance is not tracked and may still be running: stop_instance failed: ZeroDivisionError: division by zero.'
 test_pause_and_resume_are_unsupported_by_default:
