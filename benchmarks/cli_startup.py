@@ -1,9 +1,7 @@
-"""Measure the time and memory of `--help`, `list` and each provider's first API call.
+"""Measure the time and memory of `--help` and `list`.
 
-`list` reads ten stored clusters, one of which has 1000 nodes. Its baseline ("floor") is an empty Python
-program. A provider's first call includes all its imports, and a loopback server rejects it immediately. Its
-baselines are importing the SDK and making the same call directly. Results depend on the hardware, so they are
-printed with the baselines and budget but not asserted.
+`list` reads ten stored clusters, one of which has 1000 nodes. The baseline ("floor") is an empty Python
+program. Results depend on the hardware, so they are printed with the baseline and budget but not asserted.
 
 `--against REVISION` instead compares `--help` and `list` with another commit.
 """
@@ -11,17 +9,13 @@ printed with the baselines and budget but not asserted.
 from __future__ import annotations
 
 import argparse
-import http.server
 import os
 import re
 import statistics
 import subprocess
 import sys
 import tempfile
-import threading
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
@@ -37,33 +31,6 @@ BUDGET_SECONDS = 0.15
 BUDGET_MB = 40
 LARGE, SMALL, SMALL_CLUSTERS = 1000, 3, 9
 HEAVIEST = 8
-FEWER = 4  # provider measurements are slower, so they get fewer runs
-
-SDKS = {
-    "docker": (
-        "import docker",
-        "docker.APIClient(base_url={engine!r}, version='1.41').containers()",
-        {"docker_host": "{engine}"},
-    ),
-    "ec2_boto": (
-        "import boto3",
-        (
-            "boto3.client('ec2', endpoint_url={url!r}, region_name='us-east-1', aws_access_key_id='a', "
-            "aws_secret_access_key='b').describe_instances()"
-        ),
-        {"ec2_url": "{url}", "ec2_region": "us-east-1", "ec2_access_key": "a", "ec2_secret_key": "b"},
-    ),
-    "openstack": (
-        "import openstack",
-        (
-            "openstack.connect(load_envvars=False, load_yaml_config=False, auth_url={url!r}, username='a', "
-            "password='b', project_name='c', user_domain_id='default', "
-            "project_domain_id='default').authorize()"
-        ),
-        {"auth_url": "{url}", "username": "a", "password": "b", "project_name": "c"},
-    ),
-}
-"""Each provider's SDK import, equivalent direct SDK call and configuration keys."""
 
 
 @dataclass(frozen=True)
@@ -164,51 +131,6 @@ def heaviest_imports(command: list[str]) -> list[str]:
     return [f"{own / 1000:8.1f} ms  {name}" for own, name in heaviest]
 
 
-class Refusal(http.server.BaseHTTPRequestHandler):
-    """Responds to every request with HTTP 403."""
-
-    def do_GET(self) -> None:
-        self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        self.send_response(403)  # keystoneauth deadlocks after a 401
-        self.send_header("Content-Length", "0")
-        self.end_headers()
-
-    do_POST = do_GET  # noqa: N815 - name required by http.server
-
-    def log_message(self, format: str, *args: object) -> None:  # noqa: A002 - inherited signature
-        """Suppress request logging."""
-
-
-@contextmanager
-def refusing() -> Iterator[str]:
-    """Run a server that rejects every request; yield its host and port."""
-    server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Refusal)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    try:
-        yield f"127.0.0.1:{server.server_address[1]}"
-    finally:
-        server.shutdown()
-
-
-def first_uses(runs: int, floor: Figures) -> None:
-    """Print the cost of each provider's first call and its SDK baselines."""
-    with refusing() as address:
-        urls = {"url": f"http://{address}", "engine": f"tcp://{address}"}
-        for name, (sdk, call, section) in SDKS.items():
-            args = {key: text.format(**urls) for key, text in section.items()}
-            by_hand = f"{sdk}; {call.format(**urls)}"
-            ours = (
-                "from elasticluster.model import ComponentRef; "
-                "from elasticluster.providers.registry import cloud_provider; "
-                f"cloud_provider(ComponentRef(type={name!r}, args={args!r})).list_instances()"
-            )
-            for title, statement in ((sdk, sdk), ("  a call by hand", by_hand), (f"  provider {name}", ours)):
-                refused = f"try:\n {statement}\nexcept Exception:\n pass"
-                inner = statement.replace("; ", "\n ")
-                command = [sys.executable, "-c", refused]
-                report(title, measure(command, f"{inner}\nexcept Exception:\n pass", runs), floor)
-
-
 def report(title: str, figures: Figures, floor: Figures) -> None:
     """Print one row."""
     print(
@@ -273,8 +195,6 @@ def main() -> None:
             results[command[1]] = asdict(figures)
         write("cli_startup", host | {"runs": runs, "floor": asdict(floor), "commands": results})
         print(f"{'budget':28} {'':9} {BUDGET_SECONDS:7.3f} s {BUDGET_MB:6.1f} MB")
-        print("\nfirst use of each provider, below its SDK alone:")
-        first_uses(max(1, runs // FEWER), floor)
         for command in commands:
             print(f"\nheaviest imports of `{' '.join(command)}`, each by itself:")
             print("\n".join(heaviest_imports(command)))
