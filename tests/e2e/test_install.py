@@ -54,7 +54,7 @@ def for_one_user(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     python = Path(sys.base_prefix, "bin", f"python{sys.version_info.major}.{sys.version_info.minor}")
     (wheel,) = built.glob("*.whl")
     options = ("--user", "--break-system-packages", "--no-warn-script-location", "--quiet")
-    run(python, "-m", "pip", "install", *options, wheel, cwd=home, home=home)
+    run(sys.executable, "-m", "pip", "--python", python, "install", *options, wheel, cwd=home, home=home)
     return home
 
 

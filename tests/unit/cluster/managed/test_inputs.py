@@ -90,7 +90,7 @@ def test_file_paths_in_variables_are_rewritten_to_the_copies_on_the_frontend(tmp
     variables = {
         "slurm_packages": f"munge, {tmp_path}/a.deb",
         "common_ca_certificate": "~/ca.pem",
-        "own_lists": f'["{tmp_path}/list"]',
+        "own_lists": '["~/list"]',
         **on_nodes,
     }
     setup = build_setup(
