@@ -213,7 +213,7 @@ def test_slurm_cluster_survives_a_killed_start_command_a_resize_and_an_offline_h
 
 
 @pytest.mark.full
-def test_uid_conflict_in_a_running_cluster_blocks_new_hosts_but_not_setup_or_node_removal(make_user, hosts):
+def test_uid_conflict_blocks_adding_hosts_but_allows_setup_and_removal(make_user, hosts):
     head, worker, spare = hosts
     user = make_user()
     user.ok("start", "lab", "--yes")

@@ -161,7 +161,7 @@ def test_node_marked_for_removal_is_dropped_from_the_record_once_destroyed(world
     assert len(world.cloud.machines) == 2
 
 
-def test_removed_node_is_ignored_by_start_and_destroyed_by_stop(world, cluster):
+def test_node_marked_as_removed_keeps_its_instance_until_stop(world, cluster):
     record = world.start(cluster).cluster
     removed = replace(record.node("compute002"), state=NodeState.REMOVED)
     report = world.start(record.with_nodes(removed))

@@ -60,7 +60,9 @@ def ask(method: str, url: str, token: str, body: Any = None) -> requests.Respons
     return requests.request(method, url, headers={"X-Auth-Token": token}, json=body, timeout=60)
 
 
-def test_catalog_endpoints_and_links_point_to_proxies(cloud: OpenStackCloud, nova: str, token: str) -> None:
+def test_service_urls_point_to_the_fault_injection_proxies(
+    cloud: OpenStackCloud, nova: str, token: str
+) -> None:
     assert nova == f"http://127.0.0.1:{cloud.proxies.ports['nova']}/v2.1"
     version = ask("GET", nova, token).json()
     assert version["version"]["links"][0]["href"].rstrip("/") == nova
