@@ -245,14 +245,18 @@ class GoogleFloor:
         self._states()
         for what in ("global/networks/default", "regions/us-central1", f"{self.zone}/machineTypes/e2-small"):
             self._call("GET", what)
-        self._call("GET", f"global/images/family/{FAMILY}", project="debian-cloud")
+        image = self._call("GET", f"global/images/family/{FAMILY}", project="debian-cloud")
+        source = f"projects/debian-cloud/global/images/{image['name']}"
         self._call("GET", "global/firewalls")
         for rule in self.rules:
             self._finish(self._call("POST", "global/firewalls", {"name": rule}))
         for first, count in ((0, 1), (1, nodes - 1)):
             names = {f"floor-{number}": {} for number in range(first, first + count)}
             asked = {"count": str(count), "minCount": "1", "perInstanceProperties": names}
-            disk = {"autoDelete": True, "initializeParams": {"labels": {}, "description": ""}}
+            disk = {
+                "autoDelete": True,
+                "initializeParams": {"sourceImage": source, "labels": {}, "description": ""},
+            }
             common = {"machineType": "e2-small", "labels": {"cluster": "floor"}, "metadata": {}, "tags": {}}
             asked["instanceProperties"] = {**common, "disks": [disk], "networkInterfaces": [{}]}
             self._finish(self._call("POST", f"{self.zone}/instances/bulkInsert", asked))
@@ -452,10 +456,8 @@ def main() -> None:
                 print(f"{nodes:>6} {what:<14}{one.calls:>7}{one.seconds:>9.1f}{one.apart:>7}")
             ratio = total(found, "ours") / total(found, "floor")
             good &= verdict(f"calls, {cloud}, {nodes} nodes, ours : floor", ratio, GOAL)
-    write(
-        "-".join(["api_calls", *(given.cloud or ())]),
-        host | {"latency": LATENCY, "boot_seconds": BOOT, "interval": INTERVAL, "nodes": results},
-    )
+        settings = {"latency": LATENCY, "boot_seconds": BOOT, "interval": INTERVAL}
+        write(f"api_calls-{cloud}", host | settings | {"nodes": results[cloud]})
     sys.exit(0 if good else 1)
 
 

@@ -96,7 +96,8 @@ def _fill_hadoop(release: Path) -> None:
     share = release / "share/hadoop"
     jars = share / "common/lib"
     command = ["mvn", "--batch-mode", "--quiet", f"--file={HERE / 'pom.xml'}", "dependency:copy-dependencies"]
-    subprocess.run([*command, "-DincludeScope=runtime", f"-DoutputDirectory={jars}"], check=True)
+    command += ["-DincludeScope=runtime", f"-DoutputDirectory={jars}"]
+    subprocess.run(command, stdout=2, check=True)  # Maven prints color codes, and stdout is for the path
     for jar in jars.glob("hadoop-*.jar"):
         part = next((part for part in PARTS if f"-{part}-" in jar.name), "common")
         (share / part).mkdir(exist_ok=True)
