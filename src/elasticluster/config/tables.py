@@ -13,7 +13,12 @@ LOGIN_KEYS = (
     Key("image_user", "str", required=True, help="SSH login user"),
     Key("image_sudo", "bool", default=True, help="whether setup uses sudo"),
     Key("image_user_sudo", "str", default="root", help="user to become with sudo"),
-    Key("image_userdata", "str", default="", help="script run as root at first boot (Google: every boot)"),
+    Key(
+        "image_userdata",
+        "str",
+        default="",
+        help="script run as root at first boot; some clouds rerun it at every boot",
+    ),
     Key("user_key_name", "str", default="elasticluster-key", help="name in the cloud for your own key pair"),
     Key(
         "user_key_private",
@@ -54,7 +59,7 @@ CLUSTER_KEYS = (
 NODE_KEYS = (
     Key("image_id", "str", required=True, help="image to boot"),
     Key("flavor", "str", required=True, help="instance type"),
-    Key("security_group", "str", default="", help="EC2 or OpenStack security group; created if unset"),
+    Key("security_group", "str", default="", help="security group, if the cloud has them; created if unset"),
     Key("image_user", "str", help="SSH login user; overrides [login/…]"),
     Key("image_userdata", "str", help="boot script; overrides [login/…]"),
 )
