@@ -13,7 +13,7 @@ import elasticluster
 from elasticluster.cluster._mirror import session
 from elasticluster.engine import start
 from elasticluster.engine.managed.keys import list_boot_commands
-from elasticluster.exceptions import AnsibleError, StateError
+from elasticluster.exceptions import AnsibleError, ConfigurationError, StateError
 from elasticluster.model import InstanceState, NodeState
 from elasticluster.state import codec
 from elasticluster.state.store import DiskStore
@@ -165,6 +165,19 @@ def test_python_history_includes_the_latest_events_on_the_frontend(world, manage
     managed.grow(2)
     history = elasticluster.history("a", storage=world.storage())
     assert any("Added compute001, compute002" in event.message for event in history.events())
+
+
+def test_local_history_is_shown_with_a_warning_if_the_cluster_cannot_be_loaded(world, managed, monkeypatch):
+    def fail(*_):
+        raise ConfigurationError("The provider is not installed.")
+
+    monkeypatch.setattr("elasticluster.conf.Creator.load_cluster", fail)
+    warning = "may lack recent events: The provider is not installed"
+    with pytest.warns(UserWarning, match=warning):
+        first, *_ = elasticluster.history("a", storage=world.storage()).events()
+    output = world.ok("logs a")
+    assert first.message in output
+    assert warning in output
 
 
 def test_logs_of_a_failed_worker_are_copied_to_the_client(world, managed):

@@ -97,9 +97,9 @@ class ShowLogs(Command):
         return "The cluster was not changed."
 
     def _catch_up(self, history: History) -> Cluster | None:
-        """Copy the events of a cluster whose record is on its frontend, and return that cluster."""
-        record = None if history.stopped else self.stored(history.name)
-        return self.load(history.name) if record and record.stored_on else None
+        from elasticluster.repository._history import sync_history
+
+        return sync_history(self.creator, history, lambda text: say(f"WARNING: {text[0].upper()}{text[1:]}."))
 
     def _list(self, histories: list[History]) -> None:
         if self.params.json:

@@ -22,6 +22,7 @@ from elasticluster.cluster._workflows.start import Start
 from elasticluster.conf import Creator, make_creator
 from elasticluster.config.masking import redact_value
 from elasticluster.exceptions import ClusterNotFound, ElastiClusterError
+from elasticluster.repository._history import sync_history
 from elasticluster.state.history import History
 
 
@@ -118,12 +119,8 @@ def history(name: str, *, config: StrPath | None = None, storage: StrPath | None
 
 def _fetch_history(creator: Creator, name: str) -> History:
     """Find a history, and add the events that a managed autoscaler has logged on the frontend."""
-    repository = creator.create_repository()
-    found = repository.histories.find(name)
-    with contextlib.suppress(ElastiClusterError):  # the history is useful even if the record is unreadable
-        is_remote = not found.stopped and repository.store.load(found.name).stored_on
-        if is_remote and (stale := creator.load_cluster(found.name)._sync()):
-            warnings.warn(stale, stacklevel=3)
+    found = creator.create_repository().histories.find(name)
+    sync_history(creator, found, warnings.warn)
     return found
 
 
