@@ -36,7 +36,7 @@ class Volumes(Command):
         )
         add_cloud_option(parser)
         parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
-        parser.add_argument("--json", action="store_true", help="Print JSON.")
+        parser.add_argument("--json", action="store_true", help="Print the list as JSON.")
 
     def execute(self) -> int:
         from elasticluster import volumes
