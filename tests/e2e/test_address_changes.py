@@ -14,7 +14,7 @@ def read_address(node):
     return network["IPAddress"]
 
 
-@pytest.mark.parametrize("template", ["gridengine", "htcondor"])
+@pytest.mark.parametrize("template", ["gridengine", "htcondor", "slurm"])
 def test_cluster_resumes_after_two_nodes_exchange_addresses(template, new_user, engine):
     user = new_user(template)
     user.ok("start", template, timeout=1200)

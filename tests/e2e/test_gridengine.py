@@ -236,6 +236,21 @@ def test_job_survives_setup_while_its_worker_is_unreachable_by_ssh(
 
 
 @pytest.mark.full
+def test_job_survives_when_setup_restarts_the_daemons(cluster: Any, engine: DockerClient) -> None:
+    daemons = {"frontend001": "sge_qmaster", "compute001": "sge_execd"}
+    nodes = {daemon: container(engine, cluster, name) for name, daemon in daemons.items()}
+    begin(cluster, "upgraded", "-r n -q '*@compute001'")
+    pids = {daemon: node.exec_run(["pidof", daemon]).output for daemon, node in nodes.items()}
+    for node in nodes.values():  # earlier versions did not create this file
+        assert node.exec_run("rm /var/lib/gridengine/default/common/addresses").exit_code == 0
+    cluster.ok("setup", "grid")
+    assert all(node.exec_run(["pidof", daemon]).output != pids[daemon] for daemon, node in nodes.items())
+    assert workers(cluster)["compute001"] == "busy"
+    assert end(cluster, "upgraded") == "compute001"
+    wait_for(lambda: "upgraded" not in ssh(cluster, "qstat"))
+
+
+@pytest.mark.full
 def test_forced_removal_requeues_the_job(cluster: Any) -> None:
     begin(cluster, "again", "-q '*@compute002'")
     cluster.ok("remove-node", "--yes", "--force", "grid", "compute002")
