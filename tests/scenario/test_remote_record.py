@@ -173,8 +173,9 @@ def test_local_history_is_shown_with_a_warning_if_the_cluster_cannot_be_loaded(w
 
     monkeypatch.setattr("elasticluster.conf.Creator.load_cluster", fail)
     warning = "may lack recent events: The provider is not installed"
-    with pytest.warns(UserWarning, match=warning):
+    with pytest.warns(UserWarning, match=warning) as caught:
         first, *_ = elasticluster.history("a", storage=world.storage()).events()
+    assert caught[0].filename == __file__
     output = world.ok("logs a")
     assert first.message in output
     assert warning in output

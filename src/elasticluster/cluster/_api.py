@@ -7,6 +7,7 @@ import os
 import warnings
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import TypedDict, Unpack
 
@@ -120,7 +121,7 @@ def history(name: str, *, config: StrPath | None = None, storage: StrPath | None
 def _fetch_history(creator: Creator, name: str) -> History:
     """Find a history, and add the events that a managed autoscaler has logged on the frontend."""
     found = creator.create_repository().histories.find(name)
-    sync_history(creator, found, warnings.warn)
+    sync_history(creator, found, partial(warnings.warn, stacklevel=4))
     return found
 
 
