@@ -170,7 +170,7 @@ def test_resizing_leaves_a_newly_configured_volume_pending(compare, program):
     assert (outcome.record.volumes, outcome.record.pending_edits) == ((), ("volumes",))
 
 
-def test_cli_and_api_both_leave_an_edited_variable_pending_if_setup_is_skipped(compare):
+def test_cli_and_api_do_not_apply_an_edited_variable_if_setup_is_skipped(compare):
     prepare = edited("setup/test", compute_var_greeting="hello")
     outcome = compare(prepare, "start a --no-setup", update_and_start)
     assert outcome.record.pending_edits == ("compute_var_greeting",)

@@ -18,7 +18,7 @@ def test_ambiguous_option_prefix_resolves_to_the_option_released_first(parser, p
     assert parser.parse_args([prefix]).option == option
 
 
-def test_prefix_matching_two_already_released_options_is_a_usage_error(parser):
+def test_ambiguous_option_prefix_is_a_usage_error(parser):
     with pytest.raises(SystemExit) as caught:
         parser.parse_args(["--re"])
     assert caught.value.code == 2

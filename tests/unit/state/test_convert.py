@@ -18,7 +18,7 @@ from elasticluster.state.store import DiskStore
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_version_1_state_is_upgraded_in_the_same_format(tmp_path: Path, form: str) -> None:
+def test_upgrading_version_1_state_keeps_its_file_format(tmp_path: Path, form: str) -> None:
     store = store_version1(tmp_path, form)
     cluster = store.load("slurm")
     assert (node_of(cluster).ssh_port, cluster.start_failure) == (4711, "keep")

@@ -108,7 +108,7 @@ argument_specs:
         type: str
         default: ""
         description:
-          - Mirror for the HTCondor and GlusterFS repositories. C(https://HOST/PATH) becomes C(MIRROR/HOST/PATH).
+          - Mirror for the HTCondor, GlusterFS and NVIDIA repositories. C(https://HOST/PATH) becomes C(MIRROR/HOST/PATH).
           - Signing keys come from it too, so use HTTPS or a trusted network.
       common_upgrade_packages:
         type: bool
