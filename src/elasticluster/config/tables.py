@@ -44,7 +44,12 @@ CLUSTER_KEYS = (
     Key("ssh_to", "str", default="", help="node name or kind that `ssh` and `sftp` connect to"),
     Key("ssh_probe_timeout", "float", default=5.0, help="timeout per SSH attempt, in seconds"),
     Key("ssh_proxy_command", "str", default="", help="SSH ProxyCommand; supports %h, %p, %r, %n and %i"),
-    Key("start_timeout", "float", default=600.0, help="seconds to wait for boot, and again for SSH"),
+    Key(
+        "start_timeout",
+        "float",
+        default=600.0,
+        help="seconds to wait for boot, and again for SSH; at most 30 on existing hosts",
+    ),
     Key(
         "start_failure",
         "str",

@@ -144,6 +144,6 @@ NODE_KEYS: tuple[Key, ...] = (
     Key(
         "service_account",
         "str",
-        help="service account to attach; without one, instances have no API access to the project",
+        help="service account that gives the instances API access",
     ),
 )

@@ -71,8 +71,7 @@ def _check_credential_name(name: str, values: Mapping[str, Any]) -> str:
 ACCESS_RULES = Key(
     "autoscaler_access_rules",
     "bool",
-    help="`no` gives a managed autoscaler all the rights of a project member, on clouds that reject "
-    "access rules",
+    help="`no` disables access rules, giving a managed autoscaler all the rights of a project member",
 )
 
 CLOUD_KEYS: tuple[Key, ...] = (
