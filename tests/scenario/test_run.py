@@ -256,6 +256,14 @@ def test_file_transfers_prevent_an_idle_pause_but_job_status_polls_do_not(verb, 
     assert queries == [not active]
 
 
+@pytest.mark.parametrize(("directory", "count"), [(".", 0), ("/", 1)])
+def test_outcome_warns_if_the_job_starts_outside_the_working_directory(directory, count):
+    run = LocalRun(SCHEDULER.replace("capture_output", f"cwd={directory!r}, capture_output")).submit("true")
+    outcome = Follower(run).wait()
+    assert outcome.exit_code == 0
+    assert outcome.warnings == ["The job ran in /, whose files are not fetched."] * count
+
+
 def test_links_pointing_outside_results_are_reported():
     run = LocalRun().submit("mkdir d; touch a; ln -s ../a d/inside; ln -s ../../../../absent d/outside")
     run.fetch()

@@ -94,6 +94,8 @@ class Follower:
                 self._cancel_deadline = math.inf
             cause, warnings = self._wait_for_follow_on(stack) if reply.get("lists_jobs") else ("", [])
         exit_code, error = self._summarize(reply["outcome"], cause)
+        if outside := [*map(flatten, reply["outcome"].get("outside", ()))]:
+            warnings.insert(0, f"The job ran in {format_names(outside)}, whose files are not fetched.")
         return Outcome(exit_code=exit_code, error=error, warnings=warnings)
 
     def _wait_for_job(self, stack: contextlib.ExitStack) -> Json:

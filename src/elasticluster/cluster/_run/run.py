@@ -57,8 +57,8 @@ class RunResult:
         exit_code: that of the script, or of an array's first failed task; 255 if there is none.
         error: why the job did not run to completion, or empty.
         directory: where the results are. It is created only if there are any.
-        warnings: one message for each follow-on job that failed, cannot start, or ran outside the working
-            directory. If there are any, a cluster that the run created is paused instead of destroyed.
+        warnings: messages about jobs that ran outside the working directory, and about follow-on jobs that
+            failed or cannot start. If there are any, a cluster that the run created is paused, not destroyed.
     """
 
     exit_code: int
@@ -490,7 +490,7 @@ class Run:
                 if other_jobs or len(list_runs(cluster.record)) > 1:
                     self._warn("Other jobs or runs are still using the cluster, so it keeps running.")
                 elif record.warnings:
-                    self._tell("Keeping the cluster, so that you can check the follow-on jobs.")
+                    self._tell("Keeping the cluster, so that you can check the jobs and their files.")
                     self._pause()
                 else:
                     self._save(phase="stop")

@@ -123,10 +123,11 @@ def read_available(descriptor: int) -> bytes:
         return b""
 
 
-def save_status(path: Path, exit_code: int | None) -> None:
+def save_status(path: Path, exit_code: int | None, outside: str) -> None:
+    tasks = int(os.environ.get("ELASTICLUSTER_TASKS") or 1)
     temporary = path.with_suffix(".new")
     with temporary.open("w") as file:
-        json.dump({"exit_code": exit_code, "tasks": int(os.environ.get("ELASTICLUSTER_TASKS") or 1)}, file)
+        json.dump({"exit_code": exit_code, "tasks": tasks, "outside": outside}, file)
         file.flush()
         os.fsync(file.fileno())
     temporary.replace(path)
@@ -243,18 +244,22 @@ def main() -> NoReturn:
     Path("/proc/self/comm").write_text("elasticluster")  # out of reach of a script's `killall python3`
     task = os.environ.get("ELASTICLUSTER_TASK") or "0"
     result, out, err = (ROOT / "tasks" / f"{task}.{suffix}" for suffix in ("json", "out", "err"))
-    save_status(result, None)
     if "PBS_JOBID" in os.environ and "PBS_O_INITDIR" not in os.environ:  # PBS starts in the home directory
         os.chdir(ROOT / "work")
     # HTCondor copies the files in its scratch directory back.
-    if ROOT.resolve() not in Path.cwd().parents and os.environ.get("_CONDOR_SCRATCH_DIR") != str(Path.cwd()):
-        warn(err, f"A directive starts the job in {Path.cwd()}, whose files are not fetched.")
+    is_fetched = ROOT.resolve() in Path.cwd().parents or os.environ.get("_CONDOR_SCRATCH_DIR") == str(
+        Path.cwd()
+    )
+    outside = "" if is_fetched else str(Path.cwd())
+    save_status(result, None, outside)
+    if outside:
+        warn(err, f"A directive starts the job in {outside}, whose files are not fetched.")
     merged = os.path.sameopenfile(1, 2)
     streams = [Stream(1, out, ordered=merged), Stream(2, err, ordered=merged)]
     status = supervise(streams)
     for error in {stream.error for stream in streams} - {""}:
         warn(err, f"Some of the job's output could not be written: {error}.")
-    save_status(result, get_exit_code(status))
+    save_status(result, get_exit_code(status), outside)
     exit_like(status)
 
 

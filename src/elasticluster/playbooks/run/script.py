@@ -123,5 +123,6 @@ def summarize(directory: Path, error: str) -> dict[str, Any]:
     return {
         "codes": {name: task["exit_code"] for name, task in tasks.items()},
         "total": total,
+        "outside": sorted({task.get("outside", "") for task in tasks.values()} - {""}),
         "error": error,
     }
