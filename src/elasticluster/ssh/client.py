@@ -20,7 +20,7 @@ from elasticluster.ssh.tunnel import logged_in
 if TYPE_CHECKING:
     import paramiko
 
-_SSH_OPTIONS = "1246AaB:b:C:c:D:E:e:F:fGgI:i:J:Kkl:L:m:MNnO:o:P:p:Q:qR:S:sTtVvW:w:XxYy"
+_SSH_OPTIONS = "1246AaB:b:Cc:D:E:e:F:fGgI:i:J:Kkl:L:m:MNnO:o:P:p:Q:qR:S:sTtVvW:w:XxYy"
 _SFTP_OPTIONS = "1246AaB:b:Cc:D:F:fhi:J:l:No:P:pqR:rS:s:vX:"
 """getopt strings for ``ssh`` and ``sftp``, from the OpenSSH 9.9 manual pages."""
 

@@ -33,6 +33,11 @@ def run(command: list[str], text: str = "") -> subprocess.CompletedProcess[str]:
     return subprocess.run(quiet, input=text, capture_output=True, check=False, text=True, timeout=30)
 
 
+@pytest.mark.parametrize("flag", "4aCgknqTvxy")
+def test_ssh_flag_does_not_consume_the_command(server: Any, known_hosts: Path, flag: str) -> None:
+    assert run(ssh_command(server.target(), str(known_hosts), [f"-{flag}", "echo", "hi"])).stdout == "hi\n"
+
+
 def test_ssh_runs_command_and_returns_exit_status(server: Any, known_hosts: Path) -> None:
     done = run(ssh_command(server.target(), str(known_hosts), ["echo", "a b;", "exit", "3"]))
     assert (done.stdout, done.returncode) == ("a b\n", 3)
