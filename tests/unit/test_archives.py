@@ -469,6 +469,14 @@ def test_importing_a_setting_that_can_run_local_commands_needs_confirmation(
     assert setting in settings_to_confirm(source, target, keys=True)
 
 
+def test_importing_an_unknown_url_that_would_receive_an_access_token_needs_confirmation(
+    source: Place, target: Place
+) -> None:
+    cloud = ComponentRef(type="google", args={"gce_url": "http://127.0.0.1:9/"})
+    source.store.save(replace(CLUSTER, cloud=cloud))
+    assert settings_to_confirm(source, target, keys=True) == ["cloud.args.gce_url=http://127.0.0.1:9/"]
+
+
 def test_importing_a_cluster_that_uses_a_local_ssh_key_needs_confirmation(
     source: Place, target: Place
 ) -> None:

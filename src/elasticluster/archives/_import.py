@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -24,7 +25,7 @@ from elasticluster.exceptions import (
 )
 from elasticluster.model import ClusterRecord, Json, Login
 from elasticluster.naming import check_cluster_name
-from elasticluster.providers.registry import CLOUDS, SETUPS
+from elasticluster.providers.registry import CLOUDS, SETUPS, get_capabilities
 from elasticluster.ssh.hostkeys import write_known_hosts
 from elasticluster.state.archive import Archive, read
 from elasticluster.state.codec import plain
@@ -68,7 +69,7 @@ def import_cluster(
         name: new cluster name. Defaults to the exported name.
         key: path of a private key to use instead of the archived one. The file is not copied.
         agree: confirmation callback, called before anything is stored if any settings could run code or
-            access files on this host. It receives those settings and can raise an exception to cancel.
+            access local files or credentials. It receives them, and can raise an exception to cancel.
 
     Raises:
         ClusterConflict: the name or UUID is already in use, or another key is stored under the name.
@@ -200,15 +201,18 @@ def _use_imported_keys(login: Login, files: Mapping[Path, bytes]) -> Login:
 
 
 def _find_sensitive_settings(record: ClusterRecord, archive: Archive, key: str) -> Iterator[str]:
-    """Yield each imported setting that could run code or access files on this host.
+    """Yield each imported setting that could run code, or access files or credentials, on this host.
 
     These are third-party providers and their arguments, Ansible and SSH settings, strings with Jinja syntax,
-    and the path of a local private key if the archive includes no key.
+    unknown URLs that would receive an access token, and the path of a local private key if the archive
+    includes no key.
     """
     refs = (("cloud", record.cloud, CLOUDS), ("setup", record.setup, SETUPS))
     foreign = tuple(f"{section}." for section, ref, known in refs if ref.type and ref.type not in known)
     path = expand_path(record.login.user_key_private)
     own_key = path and path.exists() and not archive.private_key and not key
+    # Asking a third-party provider would run its code before the confirmation.
+    trusted_urls = get_capabilities(record.cloud).token_endpoints if record.cloud.type in CLOUDS else {}
     for setting, name, value in _walk_leaves("", "", plain(record)):
         text = "" if value in (None, False) else str(value)
         if text and (
@@ -216,6 +220,7 @@ def _find_sensitive_settings(record: ClusterRecord, archive: Archive, key: str) 
             or (own_key and setting == "login.user_key_private")
             or (name.startswith("ansible_") and name not in _SAFE_ANSIBLE_SETTINGS)
             or setting.startswith(foreign)
+            or (name in trusted_urls and not re.match(trusted_urls[name], text))
             or any(marker in f"{setting}{text}" for marker in ("{{", "{%", "{#"))
         ):
             hidden = is_secret(name) or setting.startswith("secrets.")

@@ -115,7 +115,7 @@ class ImportCluster(Command):
         return f"To check whether the cluster was imported: {self.line('list')}"
 
     def _confirm_trust(self, settings: Sequence[str]) -> None:
-        say("These settings in the archive can run local programs or access local files:")
+        say("These settings in the archive can run local programs or access your files and credentials:")
         for setting in settings:
             say(f"  {printable(setting)}")
         self.confirm("They let the archive's author act with your privileges. Do you trust it?")

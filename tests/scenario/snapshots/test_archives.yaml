@@ -1,5 +1,5 @@
 test_importing_archive_with_custom_commands_requires_confirmation:
-- "These settings in the archive can run local programs or access local files:\n  setup.args.ansible_command=run ?[31mme\nThey let the archive's author act with your privileges. Do you trust it? [y/N] \nError: Confirmation required, but standard input ended without an answer.\nAdd `--yes` if you are sure.\n"
+- "These settings in the archive can run local programs or access your files and credentials:\n  setup.args.ansible_command=run ?[31mme\nThey let the archive's author act with your privileges. Do you trust it? [y/N] \nError: Confirmation required, but standard input ended without an answer.\nAdd `--yes` if you are sure.\n"
 test_export_and_import_work_without_configuration:
 - 'Cluster `slurm` was exported to …/slurm.zip
 
