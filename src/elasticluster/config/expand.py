@@ -186,7 +186,7 @@ class _Interpolator:
         Raises:
             ValueError: a name is unknown or refers to itself, or the result is too long.
         """
-        if not depth:
+        if not depth and _NAME_RE.search(text):
             raise ValueError("%(…)s references are circular or nested too deeply")
         parts, length, end = [], 0, 0
         for match in _NAME_RE.finditer(text):

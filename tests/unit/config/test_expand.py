@@ -149,4 +149,4 @@ def test_interpolation_limits_nesting_depth_but_not_the_number_of_references(pat
     chain = "".join(f"k{i}=%(k{i + 1})s%(k{i + 1})s\n" for i in range(9))
     assert section(path, f"[cloud/a]\n{chain}k9=x\n").text("k0") == "x" * 512
     deeper = section(path, f"[cloud/a]\n{chain}k9=%(k10)s\nk10=%(k11)s\nk11=x\n")
-    assert {problem.key for problem in deeper.problems} == {"k0", "k1"}
+    assert {problem.key for problem in deeper.problems} == {"k0"}  # k1 is ten levels deep
