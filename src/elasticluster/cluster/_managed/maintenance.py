@@ -11,6 +11,7 @@ from elasticluster.engine.ports import ClusterStore
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ClusterError, ReadinessError
 from elasticluster.model import ClusterRecord, NodeRecord
+from elasticluster.setup.variables import convert_variables
 
 
 def protect_identity(record: ClusterRecord, context: Context) -> None:
@@ -34,7 +35,7 @@ def protect_identity(record: ClusterRecord, context: Context) -> None:
 
 def find_proxy(record: ClusterRecord, node: NodeRecord) -> str:
     variables = record.setup.args.get("environment_vars") or {}
-    return str(variables.get(node.kind, {}).get("common_proxy_url", ""))
+    return str(convert_variables(variables.get(node.kind, {})).get("common_proxy_url", ""))
 
 
 def reinstall(mirror: ClusterRecord, store: ClusterStore) -> None:
