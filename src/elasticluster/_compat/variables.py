@@ -45,15 +45,15 @@ CHANGED: Mapping[str, str] = {
     "default_input_policy": _NO_FIREWALL,
     "glusterfs_stripes": "GlusterFS no longer has striped volumes; `glusterfs_redundancy` spreads each "
     "file over several servers",
-    "glusterfs_version": "the distribution's GlusterFS version is always used",
-    "insecure_https_downloads": "packages are installed by the package manager, which verifies signatures",
+    "glusterfs_version": "set `glusterfs_packages` to install another version",
+    "insecure_https_downloads": "set `common_ca_certificate` to trust a private certificate authority",
     "multiuser_cluster": _NO_NIS,
     "nfs_clients": _ONLY_HOME,
     "ntp_peers": _CLOCK,
     "ntp_server": _CLOCK,
     "slurm_conf_file": "`slurm.conf` stays in its default location; workers fetch it from the controller",
     "slurm_fastschedule": "Slurm removed `FastSchedule` and always uses the configured node resources",
-    "slurm_version": "the distribution's Slurm version is always used",
+    "slurm_version": "set `slurm_packages` to install another version",
     "trusted_hosts": _NO_FIREWALL,
 }
 """Explanation for each obsolete variable. These variables are still set, but trigger a warning."""

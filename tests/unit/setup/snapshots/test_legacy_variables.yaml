@@ -13,4 +13,4 @@ test_legacy_variable_value_is_validated:
 test_obsolete_value_is_replaced_with_a_warning:
 - The variable 'slurm_selecttype' has the obsolete value 'select/cons_res'; using 'select/cons_tres' instead.
 test_obsolete_variable_is_accepted_with_one_warning:
-- 'The variable ''slurm_version'' has no effect: the distribution''s Slurm version is always used.'
+- 'The variable ''slurm_version'' has no effect: set `slurm_packages` to install another version.'

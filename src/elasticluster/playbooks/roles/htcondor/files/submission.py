@@ -21,7 +21,7 @@ QUEUE_RE = re.compile(r"(?im)^queue\b(?:.*\([ \t]*\n(?:.*\n)*?\)|.*)")  # its it
 UNKNOWN_CLUSTER = "987654321"
 ADVICE = {  # the first match applies
     "disabled should_transfer_files": "Remove the transfer settings, since the working directory is shared.",
-    "universe|docker|machine_count": "Remove `universe`: this cluster runs only vanilla jobs.",
+    "universe|docker|machine_count": "Remove `universe`: this cluster supports only vanilla and local.",
     "proxy|credential": "This cluster has no grid or OAuth credentials, so remove the lines that use them.",
     "no such directory": "Include that directory in `--upload`, or remove `initialdir`.",
     "max_jobs_per_submission": (
