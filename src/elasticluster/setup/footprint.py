@@ -65,7 +65,9 @@ def list_footprints(settings: Settings, cluster: ClusterRecord) -> dict[str, Foo
     home_server = find_home_server(settings, cluster)
     name_server = find_controller(settings, cluster) or home_server
     variables = {
-        kind: convert_variables(settings.kind_vars.get(kind, {}), folders=settings.role_folders)
+        kind: convert_variables(
+            settings.kind_vars.get(kind, {}), folders=settings.role_folders, without=settings.unused_software
+        )
         for kind in {node.kind for node in cluster.nodes}
     }
     return {

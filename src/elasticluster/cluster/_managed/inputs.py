@@ -24,7 +24,7 @@ from elasticluster.playbooks.autoscaler.installer import ACCOUNT
 from elasticluster.providers.registry import cloud_keys
 from elasticluster.setup.arguments import split
 from elasticluster.setup.settings import custom_playbook
-from elasticluster.setup.variables import convert_variables, known_variables
+from elasticluster.setup.variables import convert_value, known_variables
 
 _PLAYBOOK_KEYS = ("playbook_path", "before", "after")
 _PATHS_KEY_RE = re.compile(r"ansible_(library|module_dir|module_utils|(roles|collections)_path|.*_plugins)")
@@ -153,8 +153,11 @@ def _list_named_files(setup: ComponentRef) -> Iterator[str]:
     A custom variable may as well name a path on the nodes, which is assumed for the system's directories.
     """
     for variables in _get_variables(setup):
-        for name, value in convert_variables(variables).items():
-            is_bundled = name in known_variables()
+        for name, written in variables.items():
+            try:
+                value, is_bundled = convert_value(name, written), name in known_variables()
+            except ValueError:  # a custom playbook uses the name differently
+                value, is_bundled = written, False
             if is_bundled and not _FILE_VARIABLE_RE.fullmatch(name):
                 continue
             for text in _list_strings(value):

@@ -11,7 +11,6 @@ from elasticluster.engine.ports import ClusterStore
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ClusterError, ReadinessError
 from elasticluster.model import ClusterRecord, NodeRecord
-from elasticluster.setup.variables import convert_variables
 
 
 def protect_identity(record: ClusterRecord, context: Context) -> None:
@@ -34,8 +33,8 @@ def protect_identity(record: ClusterRecord, context: Context) -> None:
 
 
 def find_proxy(record: ClusterRecord, node: NodeRecord) -> str:
-    variables = record.setup.args.get("environment_vars") or {}
-    return str(convert_variables(variables.get(node.kind, {})).get("common_proxy_url", ""))
+    variables = (record.setup.args.get("environment_vars") or {}).get(node.kind, {})
+    return str(variables.get("common_proxy_url", variables.get("proxy_url", "")))
 
 
 def reinstall(mirror: ClusterRecord, store: ClusterStore) -> None:

@@ -13,6 +13,7 @@ from packaging.utils import canonicalize_name
 from elasticluster.cluster._managed import inputs
 from elasticluster.cluster._managed.bundle import LOCKS, Bundle, bundle_software
 from elasticluster.cluster._managed.inputs import check_inputs, find_inputs, find_problems, relocate
+from elasticluster.cluster._managed.maintenance import find_proxy
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec
 from elasticluster.providers.bundled import EXTRAS
@@ -195,3 +196,15 @@ def test_requirements_lock_file_pins_tested_versions_with_hashes(extra):
         assert pins[canonicalize_name(required.name)] in required.specifier
     assert all("--hash=sha256:" in line for line in text.replace("\\\n", "").splitlines() if "==" in line)
     assert "://" not in text
+
+
+def test_file_is_copied_if_a_custom_variable_reuses_the_name_of_a_bundled_one(tmp_path):
+    create(tmp_path, {"modules.txt": ""})
+    setup = build_setup({"cuda_open_modules": str(tmp_path / "modules.txt")})
+    assert list_names(setup, tmp_path) == {"modules.txt"}
+
+
+@pytest.mark.parametrize("name", ["common_proxy_url", "proxy_url"])
+def test_proxy_is_read_from_the_current_or_legacy_variable(name):
+    record = build_record(build_setup(environment_vars={"n": {name: "http://proxy:3128"}}))
+    assert find_proxy(record, record.nodes[0]) == "http://proxy:3128"
