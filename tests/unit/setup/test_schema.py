@@ -220,7 +220,7 @@ def test_bundled_playbook_is_not_treated_as_custom(name: str, playbook: Path) ->
 def test_obsolete_variable_triggers_a_warning(playbook: Path) -> None:
     schema = SetupSchema(Settings(groups={}))
     assert schema.variable_problem("slurm_version", "18") == ""
-    assert "Slurm" in schema.variable_warning("slurm_version", "18")
+    assert "slurm_packages" in schema.variable_warning("slurm_version", "18")
     assert (
         SetupSchema(Settings(groups={}, playbook=str(playbook))).variable_warning("slurm_version", "18") == ""
     )

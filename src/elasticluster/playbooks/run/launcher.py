@@ -247,10 +247,8 @@ def main() -> NoReturn:
     if "PBS_JOBID" in os.environ and "PBS_O_INITDIR" not in os.environ:  # PBS starts in the home directory
         os.chdir(ROOT / "work")
     # HTCondor copies the files in its scratch directory back.
-    is_fetched = ROOT.resolve() in Path.cwd().parents or os.environ.get("_CONDOR_SCRATCH_DIR") == str(
-        Path.cwd()
-    )
-    outside = "" if is_fetched else str(Path.cwd())
+    is_scratch = os.environ.get("_CONDOR_SCRATCH_DIR") == str(Path.cwd())
+    outside = "" if is_scratch or ROOT.resolve() in Path.cwd().parents else str(Path.cwd())
     save_status(result, None, outside)
     if outside:
         warn(err, f"A directive starts the job in {outside}, whose files are not fetched.")

@@ -198,9 +198,10 @@ def test_requirements_lock_file_pins_tested_versions_with_hashes(extra):
     assert "://" not in text
 
 
-def test_file_is_copied_if_a_custom_variable_reuses_the_name_of_a_bundled_one(tmp_path):
+def test_file_is_copied_if_a_custom_variable_reuses_the_name_of_a_bundled_one(tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", str(tmp_path))
     create(tmp_path, {"modules.txt": ""})
-    setup = build_setup({"cuda_open_modules": str(tmp_path / "modules.txt")})
+    setup = build_setup({"cuda_open_modules": "~/modules.txt"})
     assert list_names(setup, tmp_path) == {"modules.txt"}
 
 
