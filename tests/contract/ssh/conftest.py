@@ -11,7 +11,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import pytest
@@ -32,6 +32,8 @@ PasswordAuthentication no
 PermitRootLogin prohibit-password
 MaxStartups {startups}
 Subsystem sftp internal-sftp
+# Skip the developer's shell startup files, which can be slow.
+SetEnv HOME={directory}
 {more}
 """
 
@@ -69,8 +71,11 @@ class Server:
         return self.log.read_text().count("Accepted publickey")
 
     def target(self, name: str = "compute001", **changes: object) -> SshTarget:
-        values = {"host": "127.0.0.1", "port": self.port, "user": self.user, "key_path": str(self.key)}
-        return SshTarget(name=name, **(values | changes))  # type: ignore[arg-type]
+        """Return a target whose default timeout is long enough for a busy host."""
+        target = SshTarget(
+            name=name, host="127.0.0.1", port=self.port, user=self.user, key_path=str(self.key), timeout=60
+        )
+        return replace(target, **changes)
 
 
 StartServer = Callable[..., Server]

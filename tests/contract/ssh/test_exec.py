@@ -79,7 +79,7 @@ def test_argument_list_is_not_interpreted_by_a_shell(cluster):
 )
 def test_login_shell_and_its_greeting_do_not_change_the_output(start_server, tmp_path, shell):
     login = f'printf hello; printf hello >&2; exec {shutil.which(shell)} -c "$SSH_ORIGINAL_COMMAND"'
-    cluster = connect(start_server(f"SetEnv HOME={tmp_path}\nForceCommand {login}"), tmp_path)
+    cluster = connect(start_server(f"ForceCommand {login}"), tmp_path)
     result = cluster.exec(["printf", "%s|", *ODD_WORDS])
     assert (result.stdout.split("|")[:-1], result.stderr) == (ODD_WORDS, "")
     assert cluster.exec("echo a | tr a b # comment").stdout == "b\n"

@@ -71,7 +71,7 @@ def test_proxy_command_is_used(server: Any, relay: str) -> None:
 
 @pytest.mark.full
 def test_hundred_targets_are_probed_in_one_call(server: Any) -> None:
-    targets = [server.target(f"compute{number:03d}", timeout=30) for number in range(100)]
+    targets = [server.target(f"compute{number:03d}") for number in range(100)]
     results = ParamikoProber().probe(targets)
     assert list(results) == [target.name for target in targets]
     assert {result.host_keys for result in results.values()} == {(server.host_key,)}
@@ -82,7 +82,7 @@ def test_targets_are_probed_concurrently(server: Any) -> None:
     with ThreadPoolExecutor(1) as pool, socket.create_server(("127.0.0.1", 0)) as listener:
         listener.settimeout(30)
         port = listener.getsockname()[1]
-        targets = [server.target(f"compute{number:03d}", port=port, timeout=60) for number in range(50)]
+        targets = [server.target(f"compute{number:03d}", port=port) for number in range(50)]
         probing = pool.submit(ParamikoProber().probe, targets)
         for connection in [listener.accept()[0] for _ in targets]:
             connection.close()
@@ -141,10 +141,10 @@ def test_account_that_cannot_run_commands_is_reported(start_server: Any, snapsho
 
 
 def test_hanging_command_times_out(start_server: Any, snapshot: Snapshot) -> None:
-    server = start_server("ForceCommand sleep 3")
-    layer, message = failure_of(server.target(timeout=1))
+    server = start_server("ForceCommand while echo; do sleep 1; done")  # until the client disconnects
+    layer, message = failure_of(server.target(timeout=5))
     assert layer is Layer.TIMED_OUT
-    assert message == snapshot(f"127.0.0.1:{server.port}", server.user, "1")
+    assert message == snapshot(f"127.0.0.1:{server.port}", server.user, "5")
 
 
 def test_disabled_public_key_authentication_is_reported(start_server: Any, snapshot: Snapshot) -> None:
