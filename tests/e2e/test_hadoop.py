@@ -80,6 +80,7 @@ worker_nodes=2
 ssh_to=names
 """
 WORDS = "to be or not to be\n"
+SPARK_UI_RACE = r"ConcurrentModificationException.*SparkUI\.attachAllHandlers"
 
 
 @pytest.fixture(scope="module")
@@ -145,7 +146,16 @@ def test_namenode_with_a_custom_directory_is_not_formatted_again(cluster: Any, e
 
 def test_documented_job_examples_run(cluster: Any) -> None:
     """They cover HDFS, MapReduce and Spark on YARN, submitted from a worker."""
-    run_job_examples("hadoop.md", partial(on, cluster, "compute001"))
+
+    def submit(command: str, stdin: str) -> str:
+        try:
+            return on(cluster, "compute001", command, stdin)
+        except AssertionError as error:
+            if not re.search(SPARK_UI_RACE, str(error), re.DOTALL):
+                raise
+        return on(cluster, "compute001", command, stdin)  # as the manual advises
+
+    run_job_examples("hadoop.md", submit)
 
 
 def test_spark_variable_reaches_the_configuration(cluster: Any) -> None:
