@@ -58,6 +58,10 @@ def test_summary_of_host_changes_lists_only_services_that_will_run(variables, ac
     assert "*slurmstepd.scope" in footprint.services
 
 
+def test_custom_variable_can_share_a_name_with_a_variable_of_an_unused_role():
+    assert get_footprints(cuda_open_modules="modules.txt") == get_footprints()
+
+
 def test_slurm_workers_run_no_accounting_service():
     assert "slurmdbd" not in str(get_footprints(("slurm_worker",))["compute"].changes)
 
