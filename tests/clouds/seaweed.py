@@ -49,6 +49,16 @@ class S3Server:
     def list_keys(self, bucket: str) -> list[str]:
         return [item["Key"] for item in self.client.list_objects_v2(Bucket=bucket).get("Contents", [])]
 
+    def exhaust_space(self, path: str) -> None:
+        """Make writes below ``BUCKET/PREFIX`` fail, by assigning it to a disk type that has no volumes."""
+        command = [str(_install()), "shell"]
+        for name in ("master", "filer"):
+            command.append(
+                f"-{name}=127.0.0.1:{self._ports[f'{name}.port']}.{self._ports[f'{name}.port.grpc']}"
+            )
+        script = f"fs.configure -locationPrefix=/buckets/{path}/ -disk=absent -apply\n"
+        subprocess.run(command, input=script, text=True, cwd=self._folder, timeout=120, check=True)
+
     def start(self) -> None:
         identities = [
             {"name": name, "credentials": [{"accessKey": key, "secretKey": secret}], "actions": ACTIONS[name]}

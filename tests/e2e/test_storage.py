@@ -140,6 +140,14 @@ class TestSlurm:
         assert expected in " ".join((result.stdout + result.stderr).split())
         assert cluster.ssh("srun cat /data/chr1") == "GATTACA\n"
 
+    def test_full_bucket_is_not_mounted_for_writing(self, cluster: Any, server: S3Server) -> None:
+        server.exhaust_space("results/full")
+        cluster.edit("s3:results/full:/other")
+        result = cluster.run("setup", "slurm")
+        assert result.returncode != 0
+        assert "s3:results/full is not writable" in " ".join((result.stdout + result.stderr).split())
+        assert "/other" not in on_worker(cluster, "findmnt -nlo TARGET -t fuse.rclone")
+
     def test_mistyped_prefix_is_reported(self, cluster: Any) -> None:
         cluster.edit(f"{BUCKETS}, s3:genomes/humen:/typo:ro, s3:genomes/human:/again:ro")
         warnings = " ".join(cluster.run("setup", "slurm").stderr.split())

@@ -24,6 +24,7 @@ import subprocess
 import sys
 import tempfile
 import time
+import uuid
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -155,22 +156,25 @@ def explain(bucket: Bucket, output: str, *, writing: bool) -> str:
         return f"{bucket} denied access: {'it is not public' if bucket.access == 'public' else needs}"
     if MISSING_RE.search(output):
         return f"{bucket} does not exist: create it, or check its name, bucket_endpoint and bucket_region"
-    return f"{bucket} is unavailable: {summarize(bucket, output)}"
+    return f"{bucket} is {'not writable' if writing else 'unavailable'}: {summarize(bucket, output)}"
 
 
-def probe(bucket: Bucket, *, write: bool) -> str:
-    """Return why a bucket is unusable, or an empty string. rclone itself would mount it regardless."""
+def probe(bucket: Bucket, *, write: bool, strict: bool = False) -> str:
+    """Return why a bucket is unusable, or an empty string. rclone itself would mount it regardless.
+
+    Unless `strict`, a failed write counts only if it was denied: throttling must not end a wait for uploads.
+    """
     with tempfile.NamedTemporaryFile("w", dir="/run") as config:
         config.write(build_rclone_config(bucket))
         config.flush()
         rclone = ["rclone", f"--config={config.name}", "--retries=1", "--low-level-retries=3"]
-        name = f"bucket:{bucket.path}/{PROBE}"
+        name = f"bucket:{bucket.path}/{PROBE}-{uuid.uuid4().hex}"  # nodes probe concurrently
         listed, output = run(*rclone, "lsf", f"{name}/", timeout=PROBE_SECONDS)  # the top level may be huge
         if not listed:
             return explain(bucket, output, writing=False)
         if write and bucket.access == "rw":
             written, output = run(*rclone, "copyto", "--no-check-dest", __file__, name, timeout=PROBE_SECONDS)
-            if not written and DENIED_RE.search(output):  # other errors arise if nodes delete each other's
+            if not written and (strict or DENIED_RE.search(output)):
                 return explain(bucket, output, writing=True)
             run(*rclone, "deletefile", name, timeout=PROBE_SECONDS)
     return ""
@@ -289,7 +293,7 @@ def check_new(bucket: Bucket, current: dict[str, Bucket]) -> None:
     path = Path(bucket.mount)
     if bucket.mount not in current and (get_mounted_type(bucket.mount) or any(path.glob("*"))):
         raise BucketError(f"{path} is already in use, and mounting would hide its files; choose another path")
-    if problem := probe(bucket, write=bucket != current.get(bucket.mount)):
+    if problem := probe(bucket, write=bucket != current.get(bucket.mount), strict=True):
         raise BucketError(problem)
 
 
