@@ -51,11 +51,11 @@ class S3Server:
 
     def exhaust_space(self, path: str) -> None:
         """Make writes below ``BUCKET/PREFIX`` fail, by assigning it to a disk type that has no volumes."""
-        command = [str(_install()), "shell"]
-        for name in ("master", "filer"):
-            command.append(
-                f"-{name}=127.0.0.1:{self._ports[f'{name}.port']}.{self._ports[f'{name}.port.grpc']}"
-            )
+        master, filer = (
+            f"127.0.0.1:{self._ports[f'{name}.port']}.{self._ports[f'{name}.port.grpc']}"
+            for name in ("master", "filer")
+        )
+        command = [str(_install()), "shell", f"-master={master}", f"-filer={filer}"]
         script = f"fs.configure -locationPrefix=/buckets/{path}/ -disk=absent -apply\n"
         subprocess.run(command, input=script, text=True, cwd=self._folder, timeout=120, check=True)
 

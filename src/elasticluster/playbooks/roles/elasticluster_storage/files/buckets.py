@@ -168,7 +168,8 @@ def probe(bucket: Bucket, *, write: bool, strict: bool = False) -> str:
         config.write(build_rclone_config(bucket))
         config.flush()
         rclone = ["rclone", f"--config={config.name}", "--retries=1", "--low-level-retries=3"]
-        name = f"bucket:{bucket.path}/{PROBE}-{uuid.uuid4().hex}"  # nodes probe concurrently
+        suffix = f"-{uuid.uuid4().hex}" if strict else ""  # a write can fail if another node deletes the file
+        name = f"bucket:{bucket.path}/{PROBE}{suffix}"
         listed, output = run(*rclone, "lsf", f"{name}/", timeout=PROBE_SECONDS)  # the top level may be huge
         if not listed:
             return explain(bucket, output, writing=False)
@@ -293,7 +294,9 @@ def check_new(bucket: Bucket, current: dict[str, Bucket]) -> None:
     path = Path(bucket.mount)
     if bucket.mount not in current and (get_mounted_type(bucket.mount) or any(path.glob("*"))):
         raise BucketError(f"{path} is already in use, and mounting would hide its files; choose another path")
-    if problem := probe(bucket, write=bucket != current.get(bucket.mount), strict=True):
+    old = current.get(bucket.mount)
+    is_new = old is None or old._replace(key=bucket.key) != bucket  # a full bucket's key can still be rotated
+    if problem := probe(bucket, write=bucket != old, strict=is_new):
         raise BucketError(problem)
 
 
