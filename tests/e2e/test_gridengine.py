@@ -43,6 +43,14 @@ compute_nodes_min=1
 submit_nodes=1
 ssh_to=submit
 """
+CONCURRENT_TASKS = """#!/usr/bin/env python3
+import glob, os, time
+open("started." + os.environ["SGE_TASK_ID"], "w").close()
+deadline = time.monotonic() + 60
+while len(glob.glob("started.[12]")) < 2 and time.monotonic() < deadline:
+    time.sleep(0.2)
+print(os.uname().nodename)
+"""
 MPI_JOB = """#!/bin/sh
 #$ -N mpi -cwd -pe mpi 2
 timeout -k 5 60 mpirun hostname || true # Open MPI 5 occasionally hangs while exiting
@@ -85,11 +93,7 @@ def workers(user: Any) -> dict[str, str]:
 def test_all_job_types_run(cluster: Any) -> None:
     """Two that need a whole worker each run at the same time only if both work."""
     array = "qsub -sync y -terse -cwd -N array -j y -t 1-2"
-    ssh(
-        cluster,
-        array,
-        stdin="#!/usr/bin/env python3\nimport os, time; time.sleep(3); print(os.uname().nodename)",
-    )
+    ssh(cluster, array, stdin=CONCURRENT_TASKS)
     assert sorted(ssh(cluster, "cat array.o*").split()) == ["compute001", "compute002"]
     ssh(cluster, "qsub -sync y", stdin=MPI_JOB)
     assert sorted(ssh(cluster, "cat mpi.o*").split()) == ["compute001", "compute002"]

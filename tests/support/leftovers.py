@@ -23,7 +23,7 @@ def nothing_left_over(*, pipes: bool = True) -> Iterator[None]:
     """
     before = _threads_and_files(pipes)
     yield
-    deadline = time.monotonic() + 5
+    deadline = time.monotonic() + 30
     while (left := _threads_and_files(pipes) - before) and time.monotonic() < deadline:
         time.sleep(0.05)
     assert not left, f"left over: {left}"

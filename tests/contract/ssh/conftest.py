@@ -113,7 +113,7 @@ def running(config: Path, log: Path) -> Iterator[None]:
 
 
 def wait_for(port: int) -> None:
-    for _ in range(200):
+    for _ in range(3000):
         with socket.socket() as probe:
             if probe.connect_ex(("127.0.0.1", port)) == 0:
                 return

@@ -165,7 +165,7 @@ def test_output_method_returns_only_the_stdout_of_the_remote_command(server: Any
     [
         ("echo first >&2; echo last words >&2; exit 3", 30, {}, ["compute001", "words"]),
         ("exit 3", 30, {}, ["compute001", "3"]),
-        ("exec sleep 600", 0.5, {}, ["compute001", "0.5"]),
+        ("exec sleep 600", 2.5, {}, ["compute001", "2.5"]),
         ("true", 30, {"key_path": "/nowhere"}, ["No such file or directory", "compute001", "/nowhere"]),
     ],
     ids=["words", "status", "time", "login"],

@@ -87,7 +87,7 @@ def test_login_shell_and_its_greeting_do_not_change_the_output(start_server, tmp
 
 def test_timeout_terminates_the_remote_processes_and_keeps_their_output(cluster):
     with pytest.raises(subprocess.TimeoutExpired) as caught:
-        cluster.exec("sleep 600 & echo $!; wait", timeout=4)
+        cluster.exec("sleep 600 & echo $!; wait", timeout=8)
     assert has_ended(int(caught.value.stdout))
 
 

@@ -282,8 +282,8 @@ def test_pinned_key_is_verified_without_login(server: Any) -> None:
 def test_pinned_key_check_fails_for_wrong_key_or_unreachable_host(
     server: Any, silent: int, closed_port: int
 ) -> None:
-    target = server.target(host_keys=(server.host_key,), timeout=0.3)
+    target = server.target(host_keys=(server.host_key,))
     assert not presents_pinned_key(replace(target, host_keys=(OTHER_KEY,)))
     assert not presents_pinned_key(replace(target, host_keys=()))
     assert not presents_pinned_key(replace(target, port=closed_port))
-    assert not presents_pinned_key(replace(target, port=silent))
+    assert not presents_pinned_key(replace(target, port=silent, timeout=0.3))

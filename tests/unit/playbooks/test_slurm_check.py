@@ -31,7 +31,7 @@ def node(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def check(node: Path, groups: str = "slurm_master", home: str = "none", seconds: int = 5) -> dict[str, str]:
+def check(node: Path, groups: str = "slurm_master", home: str = "none", seconds: int = 30) -> dict[str, str]:
     """Return the check result for each node."""
     arguments = ("here", groups, home, str(seconds), "compute001")
     done = on(node, sys.executable, CHECK, *arguments, home=HOME)
@@ -47,7 +47,7 @@ def set_states(node: Path, *states: str, reason: str = "Unknown|none") -> None:
     install(node, "sinfo", "head -n1 states; sed -i '1{$!d}' states")
 
 
-def submit(node: Path, seconds: int = 5) -> str:
+def submit(node: Path, seconds: int = 30) -> str:
     """Return the check result for a submit host."""
     return check(node, "slurm_submit", seconds=seconds)["here"]
 

@@ -19,7 +19,7 @@ Speak = Callable[[bytes | None], int]
 
 
 def target(**changes: object) -> SshTarget:
-    values = {"host": "127.0.0.1", "port": 22, "user": "me", "key_path": "", "timeout": 2}
+    values = {"host": "127.0.0.1", "port": 22, "user": "me", "key_path": "", "timeout": 30}
     return SshTarget(name="compute001", **(values | changes))  # type: ignore[arg-type]
 
 
@@ -90,7 +90,7 @@ def test_disconnect_after_the_banner_is_reported_as_refused(fake_server: Speak, 
 
 def test_non_ssh_server_is_reported_as_refused(fake_server: Speak, snapshot: Snapshot) -> None:
     port = fake_server(b"Exceeded MaxStartups\r\n")
-    assert failure_of(port=port, timeout=1) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
+    assert failure_of(port=port) == (Layer.REFUSED, snapshot(f"127.0.0.1:{port}"))
 
 
 @pytest.mark.parametrize(

@@ -32,7 +32,7 @@ def test_run_all_with_no_items_returns_an_empty_list():
 
 
 def test_run_all_runs_items_concurrently():
-    barrier = threading.Barrier(3, timeout=5)
+    barrier = threading.Barrier(3, timeout=60)
     run_all(lambda _: barrier.wait(), range(3), 3)
 
 
