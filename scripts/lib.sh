@@ -140,7 +140,7 @@ provide() { # provide NAME: try to install a prerequisite listed in tests/harnes
     install_program qemu-system-x86_64 qemu-system-x86 && install_program qemu-img qemu-utils &&
       install_program genisoimage genisoimage
     ;;
-  linux | root | loop | micromamba) ;; # nothing to install
+  linux | root | loop | micromamba | registry) ;; # nothing to install
   *) say "No installer for the prerequisite '$1'." && return 2 ;;
   esac
 }

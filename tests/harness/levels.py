@@ -92,6 +92,7 @@ REQUIRES = {
     ],
     "root": [*_VIRTUAL_MACHINES, *_LOOP_DEVICES, *_select_e2e("engine_restart", "storage_faults")],
     "loop": _LOOP_DEVICES,
+    "registry": [*_OPENSTACK, *_PACKAGING],
     "sshd": ["fixture:start_server", "e2e/test_examples.py", *_LOOPBACK_CLOUD],
     "zsh": ["param:offered=zsh", "param:shell=zsh"],
     "fish": ["param:offered=fish", "param:shell=fish"],

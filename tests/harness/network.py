@@ -21,7 +21,7 @@ def _is_local(host: str | None) -> bool:
 
 @contextlib.contextmanager
 def confine_to_loopback() -> Iterator[None]:
-    """Fail other lookups and connections as an offline host does. Subprocesses are not affected."""
+    """Fail other lookups and connections as an offline host does. For subprocesses, see `namespace`."""
     real_getaddrinfo, real_connect = socket.getaddrinfo, socket.socket.connect
 
     def getaddrinfo(host, port, family=0, type=0, proto=0, flags=0):  # noqa: A002 - the standard signature

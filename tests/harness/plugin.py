@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 from tests.harness.levels import LEVELS, START_FIRST, Placement, get_lowest_level, list_groups, place_test
+from tests.harness.namespace import can_isolate, count_blocked_connections, isolate_network
 from tests.harness.network import confine_to_loopback
 from tests.harness.prerequisites import PREREQUISITES, explain_missing
 
@@ -23,6 +24,7 @@ pytest.register_assert_rewrite("tests.support")
 PLACEMENT = pytest.StashKey[Placement]()
 EARLIER_STEPS = pytest.StashKey[list[pytest.Item]]()
 PASSED = pytest.StashKey[bool]()
+BLOCKED = pytest.StashKey[int]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -147,9 +149,25 @@ def pytest_collection_finish(session: pytest.Session) -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item: pytest.Item):
-    has_own_networks = item.stash[PLACEMENT].requires & {"docker", "iproute"}
-    with contextlib.nullcontext() if has_own_networks else confine_to_loopback():
+    requires = item.stash[PLACEMENT].requires
+    with contextlib.ExitStack() as stack:
+        if requires.isdisjoint({"docker", "iproute"}):
+            stack.enter_context(confine_to_loopback())
+            if "registry" not in requires and can_isolate():
+                stack.enter_context(isolate_network())
+                item.stash[BLOCKED] = count_blocked_connections()
         return (yield)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_teardown(item: pytest.Item):
+    yield
+    if BLOCKED in item.stash and (count := count_blocked_connections() - item.stash[BLOCKED]):
+        pytest.fail(
+            f"The test or one of its subprocesses tried to reach another host ({count} attempts, all "
+            "blocked). To find the process, run the test under `strace -f -e trace=execve,connect`.",
+            pytrace=False,
+        )
 
 
 @pytest.hookimpl(tryfirst=True)  # before any fixture

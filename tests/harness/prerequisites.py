@@ -29,6 +29,7 @@ def _probe_docker() -> bool:
 PREREQUISITES = {
     "docker": (_probe_docker, "install and start Docker, and join the group 'docker'"),
     "linux": (lambda: sys.platform == "linux", "run on Linux"),
+    "registry": (lambda: True, "connect to the package registries"),
     "root": (lambda: os.geteuid() == 0, "run as root"),
     "loop": (lambda: os.access("/dev/loop-control", os.W_OK), "run with access to /dev/loop-control"),
     "sshd": (_probe_programs("sshd"), "install the OpenSSH server; it need not be running"),

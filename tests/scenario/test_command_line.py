@@ -26,7 +26,7 @@ class Cloud(AbstractCloudProvider):
         pass
 
     def get_ips(self, instance_id):
-        return ["192.0.2.1"]
+        return ["127.20.0.1"]
 
     def is_instance_running(self, instance_id):
         return True

@@ -11,7 +11,7 @@ from elasticluster.engine.inspection.status import read_status
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import Failure, InstanceState, Layer, NodeState, Verdict
 
-DEAF = Failure(layer=Layer.REFUSED, message="192.0.2.1:22 refuses connections")
+DEAF = Failure(layer=Layer.REFUSED, message="127.20.0.1:22 refuses connections")
 
 
 class Heard(FakeNetwork):
@@ -74,9 +74,9 @@ def test_gateway_timeout_is_reported_for_each_private_node(world, cluster, snaps
     world.network.deaf["frontend001"] = DEAF
     report = world.start(cluster)
     assert lost(report) == {
-        "frontend001": snapshot("192.0.2.1:22", "600"),
-        "compute001": snapshot("frontend001", "192.0.2.1:22", "600"),
-        "compute002": snapshot("frontend001", "192.0.2.1:22", "600"),
+        "frontend001": snapshot("127.20.0.1:22", "600"),
+        "compute001": snapshot("frontend001", "127.20.0.1:22", "600"),
+        "compute002": snapshot("frontend001", "127.20.0.1:22", "600"),
     }
     assert world.cloud.clock.now() < 620
 
@@ -126,7 +126,7 @@ def test_status_reports_unreachable_gateway(world, cluster, snapshot: Snapshot):
     world.network.deaf["frontend001"] = DEAF
     status = read_status(started, world.tools)
     assert {one.node.name: one.problem for one in status.nodes} == {
-        "frontend001": snapshot("192.0.2.1:22"),
+        "frontend001": snapshot("127.20.0.1:22"),
         "compute001": snapshot("frontend001"),
         "compute002": snapshot("frontend001"),
     }

@@ -300,7 +300,9 @@ def test_resuming_a_cluster_uses_the_record_stored_on_the_frontend(world, manage
     assert managed.remote.paused == reachable
     for key, machine in managed.cloud.machines.items():
         stopped_at = managed.mirror.created + 3600
-        managed.cloud.machines[key] = replace(machine, private_ip=f"10.1.0.{key[-1]}", stopped_at=stopped_at)
+        managed.cloud.machines[key] = replace(
+            machine, private_ip=f"127.11.0.{key[-1]}", stopped_at=stopped_at
+        )
     assert "paused" in world.run("status a").output
     managed.frontends.unreachable.clear()
     world.advance(36000)
@@ -351,7 +353,7 @@ def test_frontend_is_found_at_a_new_address(world, managed):
     managed.grow(1)
     machines = managed.cloud.machines
     for number, command in enumerate(["list-nodes a", "resize a --add 1:compute --yes"]):
-        machines[managed.frontend] = replace(machines[managed.frontend], private_ip=f"10.1.0.{number}")
+        machines[managed.frontend] = replace(machines[managed.frontend], private_ip=f"127.11.0.{number}")
         world.ok(command)
         managed.assert_consistent()
 

@@ -3,6 +3,7 @@
 import base64
 import functools
 import shlex
+import subprocess
 from collections import defaultdict
 from dataclasses import replace
 
@@ -14,6 +15,7 @@ from elasticluster.exceptions import ReadinessError, SetupProviderError
 from elasticluster.model import SetupResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.setup import demand, runner, usage
+from elasticluster.ssh import probe as ssh_probe
 from elasticluster.ssh.probe import ParamikoProber
 
 ZEROS, RANDOM, RAW_DATA, EXT4 = "zeros", "random bytes", "raw data", "ext4"
@@ -27,6 +29,16 @@ def probe(targets):
 
 def reject_playbook(*_args, **_kwargs):
     raise AssertionError("Ansible would connect to the simulated nodes' addresses; simulate this call too")
+
+
+def reject_openssh(start_process):
+    """Guard the tests that run outside the harness's network namespace."""
+
+    def start(process, args, *others, **options):
+        assert args[0] not in ("ssh", "sftp", "ssh-keyscan"), f"{args[0]} would connect to a simulated node"
+        start_process(process, args, *others, **options)
+
+    return start
 
 
 @functools.lru_cache  # commands embed whole scripts, which shlex is slow to split
@@ -60,6 +72,8 @@ class Nodes:
         for name in ("setup", "bake", "busy", "find_refusals", "leave", "status"):
             patch.setattr(AnsibleSetupProvider, name, getattr(self, name))
         patch.setattr(runner, "_run_ansible", reject_playbook)
+        patch.setattr(ssh_probe, "_scan_for_pinned_key", lambda _target: False)
+        patch.setattr(subprocess.Popen, "__init__", reject_openssh(subprocess.Popen.__init__))
 
     def output(self, target, command, seconds):
         """Model format-volume.sh, which has its own tests on real block devices."""

@@ -333,7 +333,7 @@ class FakeCloud(FakeIdentities):
             id=f"i-{number:04d}",
             state=InstanceState.PENDING,
             tags=tags,
-            private_ip=f"10.0.0.{number}",
+            private_ip=f"127.10.0.{number}",
             ssh_port=20000 + number,
             launch_index=index,
         )
@@ -357,7 +357,7 @@ class FakeCloud(FakeIdentities):
         pending = machine.instance.state is InstanceState.PENDING
         if pending and self.clock.now() >= machine.runs_at:
             inner = machine.instance.tags.kind in self.inner_kinds
-            public = None if inner else f"192.0.2.{len(self.machines)}"
+            public = None if inner else f"127.20.0.{len(self.machines)}"
             machine.instance = replace(machine.instance, state=InstanceState.RUNNING, public_ip=public)
         return machine.instance
 

@@ -137,5 +137,20 @@ def test_workflow_has_a_job_for_every_integration_group() -> None:
     assert jobs["integration"]["strategy"]["matrix"]["group"] == levels.list_groups("integration")
 
 
+@pytest.mark.requires("root", "linux")
+@pytest.mark.parametrize(("address", "status"), [("127.0.0.1", 0), ("10.0.0.1", 1), ("fd00::1", 1)])
+def test_subprocess_that_addresses_another_host_fails_the_test(run_pytest, tmp_path, address, status) -> None:
+    """The subprocess connects only after it has confirmed that it has no route."""
+    program = (
+        "import socket; assert len(open('/proc/net/route').readlines()) <= 1; "
+        f"socket.create_connection(('{address}', 9))"
+    )
+    test = f"import subprocess, sys\ndef test_new(): subprocess.run([sys.executable, '-c', {program!r}])\n"
+    (tmp_path / "tests/unit/test_new.py").write_text(test)
+    done = run_pytest("tests/unit/test_new.py")
+    assert done.returncode == status, done.stdout
+    assert ("tried to reach another host" in done.stdout) == bool(status)
+
+
 def test_pytest_fails_if_every_test_is_skipped(run_pytest) -> None:
     assert run_pytest("tests/e2e --without=docker", "").returncode == pytest.ExitCode.NO_TESTS_COLLECTED

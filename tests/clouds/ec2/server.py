@@ -28,7 +28,7 @@ class Ec2Server:
         region: region name.
         access_key: the only valid access key ID.
         secret_key: the matching secret key.
-        public: CIDR block for public addresses; defaults to a documentation range (RFC 5737).
+        public: CIDR block for public addresses; the default cannot leave this host.
         written: default console output of instances.
         vpc: /16 block of the default VPC; empty for EC2's default.
         host: the local address on which the API and the metadata service listen.
@@ -38,7 +38,7 @@ class Ec2Server:
     region: str = "us-east-1"
     access_key: str = "AKIAIOSFODNN7EXAMPLE"
     secret_key: str = "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"  # noqa: S105 - AWS's example key
-    public: str = "203.0.113.0/24"
+    public: str = "127.20.0.0/24"
     vpc: str = ""
     written: str = ""
     host: str = "127.0.0.1"

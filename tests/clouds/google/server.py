@@ -86,7 +86,7 @@ class GoogleServer:
     """
 
     def __init__(
-        self, private: str = "10.128.0.0/16", public: str = "203.0.113.0/24", host: str = "127.0.0.1"
+        self, private: str = "10.128.0.0/16", public: str = "127.20.0.0/24", host: str = "127.0.0.1"
     ) -> None:
         self._host = host
         self._addresses = [ipaddress.ip_network(network) for network in (private, public)]

@@ -78,7 +78,7 @@ def test_launch_honors_min_and_max_count(client):
 def test_instance_is_in_a_default_subnet_and_has_a_public_address(client):
     (instance,) = (launch(client), listed(client))[1]
     assert instance["PrivateIpAddress"].startswith("172.31.")
-    assert instance["PublicIpAddress"].startswith("203.0.113.")
+    assert instance["PublicIpAddress"].startswith("127.20.0.")
     assert instance["Placement"]["AvailabilityZone"] == "us-east-1a"
 
 

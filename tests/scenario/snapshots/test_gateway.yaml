@@ -12,10 +12,10 @@ test_private_nodes_fail_fast_if_gateway_dies:
 - 'gateway: through frontend001: it is deaf'
 - 'gateway: through frontend001: it is deaf'
 test_gateway_timeout_is_reported_for_each_private_node:
-- 'connection refused: 192.0.2.1:22 refuses connections (gave up after … s)'
-- 'gateway: through frontend001: 192.0.2.1:22 refuses connections (gave up after … s)'
-- 'gateway: through frontend001: 192.0.2.1:22 refuses connections (gave up after … s)'
+- 'connection refused: 127.20.0.1:22 refuses connections (gave up after … s)'
+- 'gateway: through frontend001: 127.20.0.1:22 refuses connections (gave up after … s)'
+- 'gateway: through frontend001: 127.20.0.1:22 refuses connections (gave up after … s)'
 test_status_reports_unreachable_gateway:
-- 'connection refused: 192.0.2.1:22 refuses connections'
+- 'connection refused: 127.20.0.1:22 refuses connections'
 - 'gateway: through frontend001: it is deaf'
 - 'gateway: through frontend001: it is deaf'

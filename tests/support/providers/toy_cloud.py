@@ -67,7 +67,7 @@ class ToyService:
             id=f"toy-{number}",
             state=InstanceState.RUNNING,
             tags=replace(request.tags, batch=request.token),
-            private_ip=f"10.0.0.{number}",
+            private_ip=f"127.10.{number // 256}.{number % 256}",
             launch_index=index,
         )
         self.machines[machine.id] = machine

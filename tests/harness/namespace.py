@@ -1,0 +1,79 @@
+"""A network namespace with only a loopback interface, which also confines the subprocesses of a test.
+
+Creating one requires root on Linux. The kernel counts the connections that find no route.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import ctypes
+import fcntl
+import functools
+import os
+import socket
+import struct
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+_CLONE_NEWNET = 0x40000000
+_SIOCSIFFLAGS, _IFF_UP = 0x8914, 1
+_THREAD = Path("/proc/thread-self")  # a namespace applies to one thread, and to those that it starts
+
+
+def _open_current() -> int:
+    return os.open(_THREAD / "ns/net", os.O_RDONLY)
+
+
+@contextlib.contextmanager
+def _restore_namespace() -> Iterator[None]:
+    original = _open_current()
+    try:
+        yield
+    finally:
+        _switch_to(original)
+        os.close(original)
+
+
+def _switch_to(namespace: int) -> None:
+    if ctypes.CDLL(None, use_errno=True).setns(namespace, _CLONE_NEWNET):
+        raise OSError(ctypes.get_errno(), "Cannot enter a network namespace")
+
+
+@functools.cache  # one per process, because a fixture's server may outlive a test
+def _create_namespace() -> int | None:
+    if sys.platform != "linux":
+        return None
+    original = _open_current()
+    try:
+        if ctypes.CDLL(None).unshare(_CLONE_NEWNET):
+            return None
+        with socket.socket() as control:
+            fcntl.ioctl(control, _SIOCSIFFLAGS, struct.pack("16sh22x", b"lo", _IFF_UP))
+        created = _open_current()
+        _switch_to(original)
+        return created
+    finally:
+        os.close(original)
+
+
+def can_isolate() -> bool:
+    return _create_namespace() is not None
+
+
+@contextlib.contextmanager
+def isolate_network() -> Iterator[None]:
+    """Move this thread, and the threads and processes that it starts, into the namespace."""
+    with _restore_namespace():
+        _switch_to(_create_namespace())
+        yield
+
+
+def count_blocked_connections() -> int:
+    """Return how often a process in the current namespace has addressed another host."""
+    names, values = (line.split() for line in (_THREAD / "net/snmp").read_text().splitlines()[:2])
+    count = int(values[names.index("OutNoRoutes")])
+    with contextlib.suppress(FileNotFoundError):  # IPv6 is disabled
+        words = (_THREAD / "net/snmp6").read_text().split()
+        count += int(words[words.index("Ip6OutNoRoutes") + 1])
+    return count
