@@ -20,8 +20,8 @@ from tests.support.released.record import INPUTS, RELEASES, Home, calls
 
 pytestmark = pytest.mark.usefixtures("source")
 
-# The slow tests of a8d6ee0 overlap with those of the releases before and after it.
-SLOW = [pytest.param(name, marks=pytest.mark.full if name == "a8d6ee0" else ()) for name in RELEASES]
+# The slow tests of the other releases overlap with those of the first and the latest.
+SLOW = [pytest.param(name, marks=pytest.mark.full if name in RELEASES[1:-1] else ()) for name in RELEASES]
 
 
 @pytest.fixture

@@ -50,8 +50,17 @@ MODULES = (
     "subcommands",
     "volumes",
 )
-EXTRA_NAMES = ("config.keys:Key", "engine.configure:StartOptions", "engine.resize:ShrinkOptions")
-"""Classes outside those modules that examples or public methods require."""
+EXTRA_NAMES = (
+    *(f":{name}" for name in ("Job", "LogEvent", "Usage", "UserUsage")),
+    *(f":History.{name}" for name in ("delete", "events", "read_evidence", "recent", "selector", "stopped")),
+    "config.keys:Key",
+    "engine.configure:StartOptions",
+    "engine.resize:ShrinkOptions",
+    "engine.scale_plan:Growth",
+    "engine.scale_plan:ScalePlan",
+    "providers.ssh:SshProvider",
+)
+"""Documented classes and methods outside those modules."""
 
 
 def api() -> dict[str, str]:
@@ -61,7 +70,7 @@ def api() -> dict[str, str]:
     from another documented one is told there.
     """
     found = dict(pair for module in MODULES for pair in _members(f"elasticluster.{module}"))
-    found |= {name: pkgutil.resolve_name(f"elasticluster.{name}") for name in EXTRA_NAMES}
+    found |= {name: _resolve(name) for name in EXTRA_NAMES}
     classes = {member for member in found.values() if isinstance(member, type)} | {str, int, Exception}
     named = {name: _arguments(member) for name, member in found.items()}
     for name, kind in found.items():
@@ -106,8 +115,12 @@ def _arguments(found: object) -> str:
 
 def describe_arguments(name: str) -> str:
     """Return the current arguments of a recorded name, wherever it is now defined."""
+    return _arguments(_resolve(name))
+
+
+def _resolve(name: str) -> object:
     module, _, path = name.partition(":")
-    return _arguments(pkgutil.resolve_name(f"elasticluster.{module}".rstrip(".") + f":{path}"))
+    return pkgutil.resolve_name(f"elasticluster.{module}".rstrip(".") + f":{path}")
 
 
 def list_options() -> Iterator[str]:

@@ -21,7 +21,7 @@ from tests.support.paths import RELEASED
 from tests.support.released.interface import INVENTORIES, api
 
 INPUTS = Path(__file__).parent
-RELEASES = ("3b65a5c", "a8d6ee0", "dc28b0ab")
+RELEASES = ("3b65a5c", "a8d6ee0", "dc28b0ab", "59ff8519")
 
 
 class Home:
