@@ -77,15 +77,20 @@ def find_problems(cluster: ClusterRecord) -> list[str]:
     return [*dict.fromkeys(problems)]
 
 
-def find_inputs(setup: ComponentRef) -> Inputs:
-    options, extra_playbooks = _split_arguments(setup.args)
-    playbooks = [*(custom_playbook(setup.args.get(key) or "") for key in _PLAYBOOK_KEYS), *extra_playbooks]
+def find_named_paths(setup: ComponentRef) -> dict[str, Path]:
+    """Return :attr:`Inputs.named`, without reading any file."""
+    options, _ = _split_arguments(setup.args)
     lists = [str(value) for key, value in setup.args.items() if value and _PATHS_KEY_RE.fullmatch(key)]
     lists += [match[1] for option in options if (match := _PATH_OPTION_RE.fullmatch(option))]
-    texts = [*playbooks, *(text for paths in lists for text in paths.split(":")), *_list_named_files(setup)]
-    named = {text: _expand(text) for text in texts if text and os.path.exists(_expand(text))}  # noqa: PTH110
+    listed = (text for paths in lists for text in paths.split(":"))
+    texts = [*_list_playbooks(setup), *listed, *_list_named_files(setup)]
+    return {text: _expand(text) for text in texts if text and os.path.exists(_expand(text))}  # noqa: PTH110
+
+
+def find_inputs(setup: ComponentRef) -> Inputs:
+    named = find_named_paths(setup)
     files: set[Path] = set()
-    for playbook in filter(named.__contains__, playbooks):
+    for playbook in filter(named.__contains__, _list_playbooks(setup)):
         _add_playbook(named[playbook], files)
     for path in named.values():
         files.update(list_files(path) if path.is_dir() else [path])
@@ -145,6 +150,11 @@ def _get_variables(setup: ComponentRef) -> list[Mapping[str, Json]]:
 
 def _split_arguments(args: Mapping[str, Json]) -> tuple[list[str], list[str]]:
     return split(shlex.split(args.get("ansible_extra_args") or ""))
+
+
+def _list_playbooks(setup: ComponentRef) -> list[str]:
+    configured = (custom_playbook(setup.args.get(key) or "") for key in _PLAYBOOK_KEYS)
+    return [*configured, *_split_arguments(setup.args)[1]]
 
 
 def _list_named_files(setup: ComponentRef) -> Iterator[str]:

@@ -1,0 +1,44 @@
+"""The settings that change only when the autoscaler on the frontend is installed again.
+
+Its cloud identity allows only the workers that it was installed for, and it has copies of only the files that
+setup needed then. Storing an edit any earlier would make every launch fail.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from elasticluster.model import ClusterRecord, ComponentRef
+
+
+def keep_installed(edited: ClusterRecord, installed: ClusterRecord) -> ClusterRecord:
+    """Return `edited` without the edits that the installed autoscaler could not follow."""
+    elastic = {
+        kind: replace(edited.elastic.get(kind, scaling), spec=scaling.spec)
+        for kind, scaling in installed.elastic.items()
+    }
+    autoscaler, before = edited.autoscaler, installed.autoscaler
+    if autoscaler and before:
+        autoscaler = replace(
+            autoscaler, enabled=before.enabled, given_identity=before.given_identity, consent=before.consent
+        )
+    setup = edited.setup if _can_run(edited, installed) else _with_new_kinds(installed.setup, edited.setup)
+    return replace(edited, elastic=elastic, autoscaler=autoscaler, setup=setup)
+
+
+def _can_run(edited: ClusterRecord, installed: ClusterRecord) -> bool:
+    """Return whether the frontend has everything that the edited setup needs."""
+    if edited.setup == installed.setup:
+        return True
+    from elasticluster.cluster._managed.inputs import find_named_paths, find_problems
+
+    if find_problems(edited):
+        return False
+    return find_named_paths(edited.setup).keys() <= find_named_paths(installed.setup).keys()
+
+
+def _with_new_kinds(installed: ComponentRef, edited: ComponentRef) -> ComponentRef:
+    """Add the groups and variables of new node kinds, whose nodes the cluster may already have."""
+    names = {"groups", "environment_vars"} & installed.args.keys()
+    by_kind = {name: {**edited.args.get(name, {}), **installed.args[name]} for name in names}
+    return replace(installed, args={**installed.args, **by_kind})
