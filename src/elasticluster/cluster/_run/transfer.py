@@ -20,6 +20,7 @@ from elasticluster.model import RunRecord
 from elasticluster.naming import format_names, printable
 from elasticluster.playbooks.run import agent
 from elasticluster.playbooks.run.tree import Entry, copy_bytes, is_special, receive_chunks
+from elasticluster.playbooks.run.workdir import digest
 
 
 def upload_input(remote: Remote, run: RunRecord, tell: Listener) -> None:
@@ -84,7 +85,7 @@ def _fetch_entries(remote: Remote, run: RunRecord, entries: Sequence[Entry], tel
     root = Path(run.results)
     staging = root / f".{run.name}.partial"
     # Flat names cannot collide on a case-insensitive file system, and change when the remote file does.
-    staged = {entry: staging / agent.digest(entry) for entry in entries}
+    staged = {entry: staging / digest(entry) for entry in entries}
     try:
         staging.mkdir(parents=True, exist_ok=True)
         _download(remote, {entry: path for entry, path in staged.items() if stat.S_ISREG(entry.mode)}, tell)
