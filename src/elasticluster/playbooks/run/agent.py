@@ -9,10 +9,8 @@ from __future__ import annotations
 
 import contextlib
 import fcntl
-import hashlib
 import json
 import os
-import stat
 import subprocess
 import sys
 import tempfile
@@ -24,7 +22,7 @@ from typing import Any
 from elasticluster.playbooks.nodelib import poll, run
 from elasticluster.playbooks.run.follow_on import CERTAIN, FOREIGN, NEARBY, POSSIBLE, JobTree
 from elasticluster.playbooks.run.script import install_script, read_login_environment, read_output, summarize
-from elasticluster.playbooks.run.tree import CHUNK, Entry, copy_bytes, scan
+from elasticluster.playbooks.run.workdir import WorkingDirectory
 
 REPLY = b"elasticluster-reply "
 WAIT_SECONDS = 3  # a much longer SSH command would keep an idle cluster from pausing
@@ -34,10 +32,6 @@ WATCH_OUTAGE = 3600  # seconds of failed queries after which the watcher exits
 
 class RequestError(Exception):
     """A failure that is reported to the user."""
-
-
-def digest(value: object) -> str:
-    return hashlib.sha256(json.dumps(value).encode()).hexdigest()
 
 
 def reply(**fields: Any) -> None:
@@ -51,6 +45,7 @@ class Agent:
         home = Path("/home") if Path.home() == Path("/root") else Path.home()  # /root is not shared
         self.root = home.resolve() / "elasticluster-runs" / name
         self.work, self.tasks = self.root / "work", self.root / "tasks"
+        self._files = WorkingDirectory(self.work, self.root / "baseline")
         self._scheduler = [sys.executable, "-I", *scheduler[1:]]
         self._watcher, self._interval = self.root / "watcher", WATCH_SECONDS
 
@@ -58,23 +53,11 @@ class Agent:
         self.root.mkdir(mode=0o700, parents=True, exist_ok=True)
         for name in ("work", "tasks", "wrapper", "script"):
             (self.root / name).mkdir(exist_ok=True)
-        reply(entries=list(scan(self.work)))
+        reply(entries=self._files.list_entries())
 
-    def receive(self, entries: list[Any]) -> None:
+    def receive(self, **upload: Any) -> None:
         with self._lock():
-            for entry in map(Entry._make, entries):
-                path = self.work / entry.path
-                if stat.S_ISDIR(entry.mode):
-                    path.mkdir(exist_ok=True)
-                    continue
-                path.unlink(missing_ok=True)
-                if entry.link:
-                    path.symlink_to(entry.link)
-                    continue
-                with path.open("wb") as file:
-                    copy_bytes(sys.stdin.buffer, file, entry.size, entry.path)
-                path.chmod(stat.S_IMODE(entry.mode))
-                os.utime(path, ns=(entry.mtime, entry.mtime))
+            self._files.receive(**upload)
         reply()
 
     def install(self, path: str, script: str, args: list[str], launcher: str) -> None:
@@ -82,7 +65,7 @@ class Agent:
         with self._lock():
             command, ignored = install_script(self.root, self._call("describe"), path, script, launcher)
             self._save("command", [*command, *args])
-            self._save("baseline", {entry.path: self._fingerprint(entry) for entry in scan(self.work)})
+            self._save("baseline", self._files.list_fingerprints())
         reply(ignored=ignored)
 
     def submit(self, watcher_label: str = "") -> None:
@@ -176,22 +159,14 @@ class Agent:
         )
 
     def list_changes(self) -> None:
-        unreadable = ("!", "-type", "l", "(", "!", "-readable", "-o", "-type", "d", "!", "-executable", ")")
-        repair = 'chmod u+rX "$0" || sudo -n chmod a+rX "$0"'  # the run's directory is private
-        run("find", str(self.work), *unreadable, "-exec", "sh", "-c", repair, "{}", ";", timeout=600)
-        entries = self._find_changes()
-        reply(entries=entries, digest=digest(entries))
+        reply(**self._files.list_changes())
+
+    def hash(self, files: list[tuple[str, int]]) -> None:
+        reply(digests=self._files.hash(files))
 
     def send(self, ranges: list[tuple[str, int, int]]) -> None:
         reply()
-        for path, start, end in ranges:
-            with (self.work / path).open("rb") as file:
-                file.seek(start)
-                for offset in range(start, end, CHUNK):
-                    size = min(CHUNK, end - offset)
-                    if len(data := file.read(size)) < size:
-                        raise RequestError(f"{path} shrank while it was being fetched")
-                    sys.stdout.buffer.write(b"\0" + data)
+        self._files.send(ranges)
 
     def clean(self, *, keep: bool, fetched: str = "") -> None:
         """Delete the run's directory, unless other jobs use it or its digest is no longer `fetched`."""
@@ -206,9 +181,7 @@ class Agent:
             others = len(
                 tree.list_unfinished(NEARBY, POSSIBLE, FOREIGN)
             )  # the run's own jobs can never start
-        changed = (
-            bool(fetched) and not in_use and self.work.exists() and digest(self._find_changes()) != fetched
-        )
+        changed = bool(fetched) and not in_use and self._files.has_changed(fetched)
         keep, error = keep or in_use or changed, ""
         if not keep:
             with contextlib.suppress(OSError):  # a partial deletion must not look like a change
@@ -218,25 +191,6 @@ class Agent:
             with contextlib.suppress(OSError):  # other runs
                 self.root.parent.rmdir()
         reply(others=others, kept=keep, changed=changed, error=error, directory=str(self.work))
-
-    def _find_changes(self) -> list[Entry]:
-        baseline, entries = self._load("baseline"), []
-        for entry in scan(self.work):
-            if baseline.get(entry.path) != self._fingerprint(entry):
-                entries += (list(self._scan_link(entry)) if entry.link else []) or [entry]
-        return entries
-
-    def _scan_link(self, link: Entry) -> Iterator[Entry]:
-        """List the files written since submission behind a link that leaves the working directory."""
-        start, since = self.work / link.path, (self.root / "baseline").stat().st_mtime_ns
-        real = Path(os.path.realpath(start))
-        if self.work in (real, *real.parents) or real in self.work.parents:
-            return
-        for path in (start, *(Path(parent, name) for parent, _, names in os.walk(start) for name in names)):
-            if os.access(path, os.R_OK) and path.is_file() and (info := path.stat()).st_ctime_ns >= since:
-                yield Entry(
-                    str(path.relative_to(self.work)), info.st_mode, info.st_size, info.st_mtime_ns, ""
-                )
 
     def _lists_jobs(self) -> bool:
         """Return whether a job was submitted, through a role that has the optional verb ``jobs``."""
@@ -314,10 +268,6 @@ class Agent:
             return self._call("state", job["id"])
         except RequestError as error:
             return {"state": "unknown", "reason": str(error)}
-
-    def _fingerprint(self, entry: Entry) -> list[Any]:
-        changed = (self.work / entry.path).lstat().st_ctime_ns if stat.S_ISREG(entry.mode) else 0
-        return [*entry[1:], changed]  # unlike mtime, ctime also reveals `cp -p`
 
     def _call(self, *args: str, stdin: str = "", **options: Any) -> Any:
         command = [*self._scheduler, *args]
