@@ -7,7 +7,7 @@ third-party subclass must define.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
@@ -525,6 +525,7 @@ class SetupJob:
         verbosity: from 0 (quiet) to 4.
         volumes: file system UUIDs by mount point. The volumes are attached to the ``/home`` server.
         local_disks: how the nodes recognize the disks for scratch space.
+        find_dead: asks the cloud which leaving nodes are gone or stopped. Do not wait for their jobs.
     """
 
     cluster: ClusterRecord
@@ -539,6 +540,7 @@ class SetupJob:
     verbosity: int = 0
     volumes: Mapping[str, str] = field(default_factory=dict)
     local_disks: LocalDisks = field(default_factory=LocalDisks)
+    find_dead: Callable[[], Collection[str]] = field(default=tuple, compare=False, repr=False)
 
 
 class ClusterStore(Protocol):
@@ -644,3 +646,13 @@ class EventLog:
     def has_evidence(self, node: NodeRecord) -> bool:
         """Return whether the node's current failure has been logged."""
         return False
+
+    def record_pause(self, message: str, paused_at: float, key: str) -> None:
+        """Log that a limit paused the cluster at `paused_at` (0 if unknown), once for each `key`."""
+
+    def read_file(self, name: str) -> bytes:
+        """Return a file that is kept with the log, or nothing if it is missing or unreadable."""
+        return b""
+
+    def write_file(self, name: str, data: bytes) -> None:
+        """Replace a file that is kept with the log."""
