@@ -2,7 +2,7 @@
 """Installs, upgrades and removes the managed autoscaler on the frontend. Runs as root, on Python 3.8.
 
 Standard input holds one request: a line of JSON and, for some verbs, a tar archive. Every verb is idempotent.
-Software and inputs are unpacked beside those in use, so the service is unaffected until `activate`.
+Software and inputs are unpacked beside those in use, so a verb that fails leaves the service working.
 """
 
 from __future__ import annotations
@@ -292,17 +292,30 @@ def find_python() -> str:
 
 
 @contextlib.contextmanager
-def building(directory: Path) -> Iterator[None]:
-    """Fill a new directory, and mark it as complete once its contents are on disk."""
-    shutil.rmtree(directory, ignore_errors=True)
-    directory.mkdir(parents=True)
+def building(directory: Path) -> Iterator[Path]:
+    """Yield an empty directory, which replaces `directory` once its contents are complete and on disk."""
+    new, old = directory.with_name(".building"), directory.with_name(".replaced")
+    delete(new)
+    new.mkdir(parents=True)
     try:
-        yield
+        yield new
+        run("sync", "--file-system", new)
+        write(new / _COMPLETE, fingerprint(new))
     except BaseException:
-        shutil.rmtree(directory, ignore_errors=True)
+        delete(new)
         raise
-    run("sync", "--file-system", directory)
-    write(directory / _COMPLETE, fingerprint(directory))
+    delete(old)
+    if directory.exists():
+        directory.rename(old)
+    new.rename(directory)
+    delete(old)
+
+
+def delete(path: Path) -> None:
+    if path.is_dir() and not path.is_symlink():
+        shutil.rmtree(path)
+    else:
+        path.unlink(missing_ok=True)
 
 
 def unpack(directory: Path, count: int) -> None:
@@ -321,8 +334,8 @@ def unpack(directory: Path, count: int) -> None:
 
 def install(software: str, count: int, proxy: str) -> None:
     """Create a virtual environment with the uploaded package and the dependencies in its lock file."""
-    root, python = VERSIONS / software, find_python()
-    with building(root):
+    python = find_python()
+    with building(VERSIONS / software) as root:  # which breaks its scripts, so use only `bin/python -m`
         run(python, "-I", "-m", "venv", root)
         [packages] = root.glob("lib/python*/site-packages")
         unpack(packages, count)
@@ -335,8 +348,8 @@ def install(software: str, count: int, proxy: str) -> None:
 
 
 def upload(inputs: str, count: int) -> None:
-    with as_account(), building(INPUTS / inputs):
-        unpack(INPUTS / inputs, count)
+    with as_account(), building(INPUTS / inputs) as directory:
+        unpack(directory, count)
 
 
 def store_identity(files: dict[str, str]) -> None:
@@ -374,7 +387,7 @@ def switch(software: str) -> None:
         if (UNITS / UNIT).exists():  # it would import modules of both versions
             run("systemctl", "try-restart", UNIT)
         for directory in {*VERSIONS.iterdir()} - {CURRENT, VERSIONS / software, previous}:
-            shutil.rmtree(directory)
+            delete(directory)
 
 
 def start(inputs: str) -> None:
@@ -386,7 +399,7 @@ def start(inputs: str) -> None:
     run("systemctl", "restart", UNIT)
     with as_account():
         for directory in {*INPUTS.iterdir()} - {INPUTS / inputs} if inputs else ():
-            shutil.rmtree(directory)
+            delete(directory)
 
 
 def stop() -> None:
@@ -399,8 +412,7 @@ def uninstall(*, unblock: bool) -> None:
     stop()
     (UNITS / UNIT).unlink(missing_ok=True)
     for directory in (HOME, VERSIONS, RUNTIME):
-        if directory.exists():
-            shutil.rmtree(directory)
+        delete(directory)
     if unblock:  # the account stays, so that no other user gets a UID that a rule may name
         METADATA_DROP_IN.unlink(missing_ok=True)
         if (UNITS / METADATA_UNIT).exists():
