@@ -90,10 +90,16 @@ class StateError(ElastiClusterError):
 
 
 class ClusterLocked(StateError):  # noqa: N818 - named like its documented siblings
-    """Another command has locked the cluster. `holder` describes that command."""
+    """Another command has locked the cluster.
+
+    Attributes:
+        holder: a description of that command.
+        pid: its process ID if it runs on this computer, otherwise None.
+    """
 
     exit_code = os.EX_TEMPFAIL
     holder = "an unknown process"
+    pid: int | None = None
 
 
 class ClusterError(ElastiClusterError):

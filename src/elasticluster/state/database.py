@@ -45,7 +45,7 @@ _VERSION = sa.Table("elasticluster_schema", METADATA, sa.Column("version", sa.In
 
 _LOCK_NAMESPACE = 0x656C6173  # separates our advisory locks from other applications'
 _SCHEMA_LOCK = 0
-_HOLDER_RE = re.compile(r"(?P<pid>\d+)@(?P<host>\S+) (?P<command>.*)", re.DOTALL)
+_HOLDER_RE = re.compile(r"(?P<pid>\d+)@(?P<host>\S+) (?:#(?P<kernel>\w*) )?(?P<command>.*)", re.DOTALL)
 _LOOPBACK = frozenset({"127.0.0.1", "::1"})
 _PORT = 5432
 _SECRET_PARAMS = ("password", "passfile", "sslpassword")
@@ -286,10 +286,8 @@ class Postgres(Database):
         """
         deadline = time.monotonic() + LOCK_HANDOVER_TIMEOUT
         keys = (_LOCK_NAMESPACE, _lock_id(cluster))
-        process = describe_process()
-        _set_parameter(
-            connection, "application_name", f"{process['pid']}@{process['host']} {process['command']}"
-        )
+        holder_name = "{pid}@{host} #{kernel} {command}".format_map(describe_process())
+        _set_parameter(connection, "application_name", holder_name)
         for name, value in _SERVER_KEEPALIVES.items():
             _set_parameter(connection, name, value)
         while not connection.scalar(sa.select(sa.func.pg_try_advisory_lock(*keys))):

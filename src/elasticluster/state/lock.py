@@ -12,10 +12,13 @@ from __future__ import annotations
 
 import contextlib
 import fcntl
+import functools
+import hashlib
 import itertools
 import json
 import os
 import shlex
+import subprocess
 import sys
 import threading
 import time
@@ -152,16 +155,44 @@ def describe_process() -> dict[str, Any]:
     """
     arguments = itertools.takewhile(lambda word: word != "--", sys.argv)
     words = ("…" if "://" in word else shlex.quote(word) for word in arguments)
-    return {"pid": os.getpid(), "host": os.uname().nodename, "command": " ".join(words)}
+    return {
+        "pid": os.getpid(),
+        "host": os.uname().nodename,
+        "kernel": _identify_kernel(),
+        "command": " ".join(words),
+    }
+
+
+@functools.cache
+def _identify_kernel() -> str:
+    """Return a short ID of this boot and its process namespace, or an empty string if there is none.
+
+    Unlike a host name, it does not change with the network, and other computers do not have it too.
+    """
+    try:
+        if sys.platform == "darwin":
+            query = ["/usr/sbin/sysctl", "-n", "kern.bootsessionuuid"]
+            identity = subprocess.run(query, capture_output=True, check=True).stdout
+        else:
+            identity = Path("/proc/sys/kernel/random/boot_id").read_bytes()
+            identity += bytes(Path("/proc/self/ns/pid").readlink())
+    except (OSError, subprocess.CalledProcessError):
+        return ""
+    return hashlib.sha256(identity).hexdigest()[:8]
+
+
+def _is_local(holder: Mapping[str, Any]) -> bool:
+    """Return whether a lock holder's process ID is valid here. Earlier releases stored only the host name."""
+    if holder.get("remote") or not isinstance(holder.get("pid"), int):
+        return False
+    if holder.get("kernel") and _identify_kernel():
+        return bool(holder["kernel"] == _identify_kernel())
+    return holder.get("host") == os.uname().nodename
 
 
 def has_died(holder: Mapping[str, Any]) -> bool:
     """Return whether a lock holder ran on this host and has exited."""
-    if (
-        holder.get("remote")
-        or holder.get("host") != os.uname().nodename
-        or not isinstance(holder.get("pid"), int)
-    ):
+    if not _is_local(holder):
         return False
     try:
         os.kill(holder["pid"], 0)
@@ -180,6 +211,8 @@ def lock_error(cluster: str, holder: Mapping[str, Any] | str) -> ClusterLocked:
         hint="Wait for that command to finish, then try again.",
     )
     error.holder = label
+    if not isinstance(holder, str) and _is_local(holder):
+        error.pid = holder["pid"]
     return error
 
 
@@ -219,7 +252,7 @@ def _read_holder(descriptor: int) -> dict[str, Any]:
 
 def _format_holder(holder: Mapping[str, Any]) -> str:
     try:
-        where = "" if holder["host"] == os.uname().nodename else f" on {holder['host']}"
+        where = "" if _is_local(holder) else f" on {holder['host']}"
         return f"process {holder['pid']}{where} ({holder['command']})"
     except KeyError:
         return "an unknown process"

@@ -139,7 +139,7 @@ class LocalService:
             with self._cluster.repository.store.lock(name_autoscaler_lock(self._cluster.record)):
                 return False
         except ElastiClusterError as error:
-            return isinstance(error, ClusterLocked) and error.holder.startswith(f"process {pid} (")
+            return isinstance(error, ClusterLocked) and error.pid == pid
 
 
 def check(cluster: StoredCluster) -> None:

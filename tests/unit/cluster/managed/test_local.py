@@ -1,0 +1,44 @@
+"""Recognizing the background process of a managed autoscaler."""
+
+import json
+import os
+import subprocess
+import sys
+from dataclasses import asdict
+from types import SimpleNamespace
+
+import pytest
+
+from elasticluster.cluster import Cluster
+from elasticluster.cluster._managed.local import LocalService
+from elasticluster.cluster._managed.report import RoundReport, locate_report
+from elasticluster.repository import JsonRepository
+from elasticluster.state.clients import name_autoscaler_lock
+
+HOLDER = """
+import json, sys
+from elasticluster.state import lock, store
+holder = lock.describe_process() | json.loads(sys.argv[3])
+lock.describe_process = lambda: holder
+with store.DiskStore(sys.argv[1]).lock(sys.argv[2]):
+    print(flush=True)
+    sys.stdin.read()
+"""
+
+
+@pytest.mark.parametrize(
+    ("holder", "renamed", "is_ours"),
+    [({}, True, True), ({"kernel": None}, False, True), ({"kernel": "0123abcd"}, False, False)],
+    ids=["renamed host", "earlier release", "other computer with the same name"],
+)
+def test_local_autoscaler_is_recognized_regardless_of_the_host_name(
+    tmp_path, monkeypatch, holder, renamed, is_ours
+):
+    cluster = Cluster("a", repository=JsonRepository(str(tmp_path)))
+    argv = [sys.executable, "-c", HOLDER, tmp_path, name_autoscaler_lock(cluster.record), json.dumps(holder)]
+    with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+        assert process.stdout.readline()
+        locate_report(cluster).write_text(json.dumps(asdict(RoundReport(pid=process.pid))))
+        if renamed:
+            monkeypatch.setattr(os, "uname", lambda: SimpleNamespace(nodename="laptop.cafe"))
+        assert bool(LocalService(cluster).read_report()) is is_ours
