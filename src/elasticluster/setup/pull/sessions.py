@@ -261,7 +261,8 @@ def count_sessions(settings: Settings, job: SetupJob) -> int:
     if descriptors > 0:
         limits.append((descriptors - _SPARE_DESCRIPTORS) // 2)
     given = dict(option.partition("=")[::2] for option in split([*settings.extra_args, *job.extra_args])[0])
-    if (forks := given.get("--forks", settings.ansible.get("ansible_forks", ""))).isdecimal():
+    configured = settings.ansible.get("ansible_forks", os.environ.get("ANSIBLE_FORKS", ""))
+    if (forks := given.get("--forks", configured)).isdecimal():
         limits.append(int(forks))
     return max(1, min(limits)) + 1
 

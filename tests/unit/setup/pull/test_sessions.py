@@ -28,6 +28,14 @@ def test_number_of_ssh_sessions_is_limited_by_ansible_forks(settings, job, set_m
     assert count_sessions(settings, replace(job, extra_args=arguments)) == workers + 1
 
 
+@pytest.mark.parametrize(("ansible", "workers"), [({}, 5), ({"ansible_forks": "7"}, 7)])
+def test_number_of_ssh_sessions_is_limited_by_the_environment_as_on_a_managed_frontend(
+    settings, job, monkeypatch, ansible, workers
+):
+    monkeypatch.setenv("ANSIBLE_FORKS", "5")
+    assert count_sessions(replace(settings, ansible=ansible), job) == workers + 1
+
+
 @pytest.mark.parametrize(("arguments", "is_offered"), [("", False), ("-o KexAlgorithms=^{}", True)])
 def test_slow_sntrup761_key_exchange_is_offered_only_if_set_in_ansible_ssh_args(
     with_ssh, job, tmp_path, arguments, is_offered
