@@ -24,6 +24,9 @@ class Capabilities:
         opens_ports: whether ``prepare`` applies the record's ``open_ports`` to the cloud's firewall.
         account_variables: the environment variables that select an account or a credentials file. They are
             written to the autoscaler's systemd unit, so none of them may hold a secret.
+        secret_variables: the environment variables from which the SDK reads a secret.
+        credential_files: glob patterns for the files from which it does, in which ``$NAME`` stands for an
+            environment variable or a cloud key. No file with one of these secrets is copied to a frontend.
         discovery: the ``package.module:Class`` path of the
             :class:`~elasticluster.providers.common.discovery.Discovery` that `init` uses.
         token_endpoints: the cloud keys that hold a URL to which the SDK sends credentials that it finds
@@ -45,3 +48,5 @@ class Capabilities:
     local_autoscaler: bool = False
     autoscaler_needs: Literal["", "identity", "consent"] = ""
     autoscaler_help: str = ""
+    secret_variables: tuple[str, ...] = ()
+    credential_files: tuple[str, ...] = ()

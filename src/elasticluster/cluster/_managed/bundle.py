@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import IO
 
 from elasticluster._util.files import file_errors
+from elasticluster._util.walk import list_files
 from elasticluster.playbooks.autoscaler.installer import LOCK_FILE
 from elasticluster.providers.bundled import EXTRAS
 
@@ -22,7 +23,6 @@ LOCKS = Path(__file__).with_name("locks")
 """The hashed lock file for each cloud's extra, which ``scripts/lock`` writes."""
 
 _PACKAGE = Path(__file__).parents[2]
-_IGNORED = frozenset({"__pycache__", ".git"})
 
 
 @dataclass(frozen=True)
@@ -71,11 +71,3 @@ def bundle_software(cloud: str) -> Bundle:
         content = distribution.read_text(name) or ""
         files[f"elasticluster-{distribution.version}.dist-info/{name}"] = content.encode()
     return Bundle({**files, LOCK_FILE: LOCKS / f"{EXTRAS[cloud][1]}.txt"})
-
-
-def list_files(directory: Path) -> Iterator[Path]:
-    """Yield the regular files below a directory, following symbolic links except for cycles."""
-    for root, names, files in os.walk(directory, followlinks=True):
-        here = Path(root).resolve()
-        names[:] = [n for n in names if n not in _IGNORED and not here.is_relative_to((here / n).resolve())]
-        yield from (path for name in files if (path := Path(root, name)).is_file())

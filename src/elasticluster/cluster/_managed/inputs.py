@@ -16,12 +16,11 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import BinaryIO
 
-from elasticluster.cluster._managed.bundle import list_files
-from elasticluster.config.masking import collect_secrets
+from elasticluster._util.walk import list_files
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, ComponentRef, Json
 from elasticluster.playbooks.autoscaler.installer import ACCOUNT
-from elasticluster.providers.registry import cloud_keys
+from elasticluster.providers.credentials import find_credentials
 from elasticluster.setup.arguments import split
 from elasticluster.setup.settings import custom_playbook
 from elasticluster.setup.variables import convert_value, known_variables
@@ -99,10 +98,11 @@ def find_inputs(setup: ComponentRef) -> Inputs:
 
 def check_inputs(inputs: Inputs, cloud: ComponentRef, private_key_path: str) -> None:
     """Reject inputs that are too large, encrypted, or contain the user's credentials or private key."""
-    names = [setting.name for setting in cloud_keys(cloud.type)[0] if setting.secret]
-    secrets = {os.fsencode(text) for text in collect_secrets(cloud.args, names=names)}
+    secrets = {*map(os.fsencode, find_credentials(cloud))}
     with contextlib.suppress(OSError):
         secrets.add(_expand(private_key_path).read_bytes().strip())
+    # A key may be indented or escaped, so also look for its last full line, which is never public.
+    secrets |= {line for key in secrets if key.startswith(b"-----BEGIN") for line in key.splitlines()[-3:-2]}
     sizes = {path: path.stat().st_size for path in inputs.files}
     problems = []
     if sum(sizes.values()) > _MAX_BYTES:
@@ -184,9 +184,9 @@ def _list_strings(value: Json) -> Iterator[str]:
         yield value
 
 
-def _add_playbook(playbook: Path, files: set[Path]) -> None:
+def _add_playbook(playbook: Path, files: set[Path], importers: tuple[Path, ...] = ()) -> None:
     """Add a playbook, Ansible's standard directories beside it, and the relative paths that it names."""
-    if playbook in files or not playbook.is_file():
+    if playbook in files or not playbook.is_file() or any(map(playbook.samefile, importers)):
         return
     files.add(playbook)
     with _open(playbook) as stream:
@@ -197,7 +197,7 @@ def _add_playbook(playbook: Path, files: set[Path]) -> None:
     for word in sorted(words | standard):
         path = _expand(f"{playbook.parent}/{word}")
         if path.suffix in (".yml", ".yaml"):
-            _add_playbook(path, files)
+            _add_playbook(path, files, (*importers, playbook))
         elif os.path.isfile(path):  # noqa: PTH113 - as above
             files.add(path)
         elif word in standard or "/" in word or os.path.isdir(path / "tasks"):  # noqa: PTH112 - as above

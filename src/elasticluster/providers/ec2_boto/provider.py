@@ -100,6 +100,18 @@ class BotoCloudProvider(BatchCloudProvider):
             "AWS_CONFIG_FILE",
             "AWS_SHARED_CREDENTIALS_FILE",
         ),
+        secret_variables=(
+            "AWS_SECRET_ACCESS_KEY",
+            "AWS_SESSION_TOKEN",
+            "AWS_SECURITY_TOKEN",
+            "AWS_CONTAINER_AUTHORIZATION_TOKEN",
+        ),
+        credential_files=(
+            *("$AWS_SHARED_CREDENTIALS_FILE", "~/.aws/credentials", "$AWS_CONFIG_FILE", "~/.aws/config"),
+            *("$AWS_WEB_IDENTITY_TOKEN_FILE", "$AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE"),
+            *("$AWS_CREDENTIAL_FILE", "$BOTO_CONFIG", "~/.boto", "/etc/boto.cfg"),
+            "~/.aws/*/cache/*.json",  # assumed roles and single sign-on
+        ),
         discovery="elasticluster.providers.ec2_boto.discovery:Ec2Discovery",
     )
     account_hint = "AWS_PROFILE selects the profile."

@@ -90,6 +90,15 @@ class GoogleCloudProvider(BatchCloudProvider):
         firewall_hint=SSH_FROM_HINT,
         opens_ports=True,
         account_variables=("GOOGLE_APPLICATION_CREDENTIALS", "CLOUDSDK_CONFIG"),
+        credential_files=(
+            "$GOOGLE_APPLICATION_CREDENTIALS",
+            *(
+                f"{directory}/{name}"
+                for directory in ("$CLOUDSDK_CONFIG", "~/.config/gcloud")
+                for name in ("application_default_credentials.json", "legacy_credentials/*/adc.json")
+            ),
+            *("$storage_path/*.oauth.dat", "~/.elasticluster/storage/*.oauth.dat"),
+        ),
         discovery="elasticluster.providers.google.discovery:GoogleDiscovery",
         token_endpoints={"gce_url": r"https://[a-z0-9.-]+\.googleapis\.com/"},
         autoscaler_needs="identity",

@@ -20,6 +20,19 @@ PASSWORD = "password"  # noqa: S105 - a keystoneauth auth type
 TOKEN = "token"  # noqa: S105 - a keystoneauth auth type
 APPLICATION_CREDENTIAL = "v3applicationcredential"
 
+_CONFIG_HOMES = ("$XDG_CONFIG_HOME", "~/.config", "~/Library/Application Support", "/etc/xdg", "/etc")
+CREDENTIAL_FILES = (
+    "$OS_CLIENT_CONFIG_FILE",
+    "$OS_CLIENT_SECURE_FILE",
+    *(
+        f"{directory}/{name}.{suffix}"
+        for directory in (".", *(f"{home}/openstack" for home in _CONFIG_HOMES))
+        for name in ("clouds", "secure")
+        for suffix in ("yaml", "yml", "json")
+    ),
+)
+"""Where the SDK looks for ``clouds.yaml`` and ``secure.yaml``."""
+
 _DEFAULT_DOMAIN = "default"
 _AUTH_TYPE_RE = re.compile(r"(v[23])?(password|token|applicationcredential)?")
 _V2_SUFFIX_RE = re.compile(r"/v2\.0/?$")  # Identity v2 was removed; strip it and use version discovery

@@ -34,6 +34,7 @@ from elasticluster.providers.common.tags import IMAGE, image_tag
 from elasticluster.providers.openstack import baked_images
 from elasticluster.providers.openstack.catalog import Catalog, count_gpus, get_os_release
 from elasticluster.providers.openstack.client import SERVER_TAGS, Cloud
+from elasticluster.providers.openstack.credentials import CREDENTIAL_FILES
 from elasticluster.providers.openstack.identity import CONSENT_HELP, Identities
 from elasticluster.providers.openstack.instances import (
     FLOATING_NETWORK_KEY,
@@ -99,6 +100,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
         firewall_hint=SSH_FROM_HINT,
         opens_ports=True,
         account_variables=("OS_CLOUD", "OS_CLIENT_CONFIG_FILE", "OS_REGION_NAME", "OS_CACERT"),
+        credential_files=CREDENTIAL_FILES,
         discovery="elasticluster.providers.openstack.discovery:OpenStackDiscovery",
     )
     account_hint = "The account is the project, which OS_CLOUD or an RC file selects."

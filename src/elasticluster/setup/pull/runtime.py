@@ -5,18 +5,17 @@ from __future__ import annotations
 import functools
 import importlib.util
 import io
-import os
 import re
 import tarfile
 from collections.abc import Iterable, Iterator, Mapping
 from importlib.metadata import metadata, version
 from pathlib import Path
 
+from elasticluster._util.walk import list_files
 from elasticluster.setup.installed import ansible_home
 from elasticluster.setup.settings import PLAYBOOKS
 
 _LIBRARIES = ("jinja2", "markupsafe", "packaging", "resolvelib", "yaml")  # all work without their C code
-_CLUTTER_RE = re.compile(r"(^|/)(__pycache__|\.git)/")
 _COMPILED = (".pyc", ".so", ".dylib")
 
 
@@ -71,8 +70,4 @@ def _list_files(sources: Mapping[str, Path]) -> Iterator[tuple[str, Path]]:
     for name, source in sources.items():
         if source.is_file():
             yield name, source
-        for directory, _, files in os.walk(source, followlinks=True):
-            for path in (Path(directory, file) for file in files):
-                relative = path.relative_to(source).as_posix()
-                if not _CLUTTER_RE.search(relative) and path.is_file():
-                    yield f"{name}/{relative}", path
+        yield from ((f"{name}/{path.relative_to(source).as_posix()}", path) for path in list_files(source))

@@ -1,6 +1,7 @@
 """The local files and settings that go to the frontend with the autoscaler, and those that must not."""
 
 import io
+import json
 import tarfile
 import tomllib
 from dataclasses import replace
@@ -124,6 +125,59 @@ def test_file_containing_a_secret_is_rejected_without_leaking_it(tmp_path, conte
     with pytest.raises(ConfigurationError, match=f"{tmp_path}/roles/a/vars/main.yml") as error:
         check_inputs(found, CLOUD, f"{tmp_path}/key")
     assert content not in str(error.value)
+
+
+SECRET = "made-up/Secret+0123456789"  # noqa: S105
+PEM = f"-----BEGIN PRIVATE KEY-----\n{'A' * 64}\n{SECRET}\nAA==\n-----END PRIVATE KEY-----\n"
+CLOUDS_YAML = f"clouds:\n  site:\n    auth: {{username: some-user, password: '{SECRET}'}}\n"
+
+
+@pytest.mark.parametrize(
+    ("cloud", "variable", "name", "content"),
+    [
+        ("ec2_boto", "AWS_SECRET_ACCESS_KEY", "", ""),
+        ("ec2_boto", "AWS_SESSION_TOKEN", "", ""),
+        ("ec2_boto", "EC2_SECRET_KEY", "", ""),
+        ("ec2_boto", "", ".aws/credentials", f"[default]\naws_secret_access_key = {SECRET}\n"),
+        ("ec2_boto", "", ".aws/config", f"[profile work]\nregion=some-user\naws_session_token={SECRET}\n"),
+        ("ec2_boto", "AWS_SHARED_CREDENTIALS_FILE", "a [b]", f"[work]\naws_secret_access_key={SECRET}\n"),
+        ("ec2_boto", "AWS_WEB_IDENTITY_TOKEN_FILE", "token", f"{SECRET}\n"),
+        ("ec2_boto", "", ".aws/cli/cache/a.json", json.dumps({"Credentials": {"SecretAccessKey": SECRET}})),
+        ("google", "GOOGLE_APPLICATION_CREDENTIALS", "key.json", json.dumps({"private_key": PEM})),
+        (
+            "google",
+            "",
+            ".config/gcloud/application_default_credentials.json",
+            json.dumps({"refresh_token": SECRET, "token_uri": "some-user"}),
+        ),
+        ("openstack", "OS_PASSWORD", "", ""),
+        ("openstack", "OS_APPLICATION_CREDENTIAL_SECRET", "", ""),
+        ("openstack", "", ".config/openstack/clouds.yaml", CLOUDS_YAML),
+        ("openstack", "OS_CLIENT_SECURE_FILE", "secure", CLOUDS_YAML),
+    ],
+    ids=lambda value: "" if SECRET in value else value,
+)
+def test_file_containing_a_secret_from_the_credential_chain_is_rejected(
+    tmp_path, monkeypatch, cloud, variable, name, content
+):
+    create(tmp_path, {"after.yml": "- hosts: all", "group_vars/all.yml": "user: some-user"})
+    create(tmp_path / "home", {name: content} if name else {})
+    monkeypatch.setenv("HOME", str(tmp_path / "home"))
+    if variable:
+        monkeypatch.setenv(variable, str(tmp_path / "home" / name) if name else SECRET)
+    found = find_inputs(build_setup(after=f"{tmp_path}/after.yml"))
+    check_inputs(found, ComponentRef(type=cloud), "")
+    create(tmp_path, {"group_vars/all.yml": f"key: |\n  {SECRET}\n"})
+    with pytest.raises(ConfigurationError, match=r"group_vars/all\.yml"):
+        check_inputs(found, ComponentRef(type=cloud), "")
+
+
+def test_links_that_lead_in_a_circle_are_followed_once(tmp_path):
+    create(tmp_path, {"roles/a/one": "", "roles/b/two": "", "site.yml": "- import_playbook: x/site.yml"})
+    for link, target in {"roles/a/b": "../b", "roles/b/a": "../a", "roles/a/up": "../..", "x": "."}.items():
+        (tmp_path / link).symlink_to(target)
+    names = list_names(build_setup(after=f"{tmp_path}/site.yml"), tmp_path)
+    assert names == {"site.yml", "roles/a/one", "roles/a/b/two", "roles/b/two", "roles/b/a/one"}
 
 
 def test_size_limit_error_reports_the_largest_file(tmp_path, monkeypatch):

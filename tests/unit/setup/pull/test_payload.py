@@ -11,6 +11,7 @@ from tests.support.setup.small_cluster import node
 
 from elasticluster.model import ElasticKind
 from elasticluster.setup.pull.payload import Payloads
+from elasticluster.setup.pull.runtime import pack_roles
 from elasticluster.setup.secrets import AUTHORITY_KEY, USER_KEY, make
 from elasticluster.setup.settings import Settings
 
@@ -50,3 +51,12 @@ def test_custom_role_is_sent_only_to_nodes_that_use_it(job, tmp_path):
     payload = unpack(Settings(groups=groups, ansible={"ansible_roles_path": str(tmp_path)}), job)
     with tarfile.open(fileobj=io.BytesIO(base64.b64decode(payload["roles"]))) as archive:
         assert archive.getnames() == ["roles/mine/meta/service.yml"]
+
+
+def test_role_with_a_link_to_itself_is_packed_once(tmp_path):
+    role = tmp_path / "mine"
+    (role / "tests").mkdir(parents=True)
+    (role / "main.yml").touch()
+    (role / "tests/mine").symlink_to("..")
+    with tarfile.open(fileobj=io.BytesIO(pack_roles([role]))) as archive:
+        assert archive.getnames() == ["roles/mine/main.yml"]
