@@ -126,6 +126,8 @@ class NodeRecord:
         host_keys: pinned SSH host keys, each ``"ssh-ed25519 AAAA…"``.
         failure: the reason the node is down, or None.
         market: as in :class:`Instance`.
+        pending_uploads: the bucket uploads that remained, or why they are unknown, when it was last checked.
+        unsaved_paths: the paths of results in its scratch space that could not be fetched.
     """
 
     name: str
@@ -139,6 +141,8 @@ class NodeRecord:
     host_keys: tuple[str, ...] = ()
     failure: Failure | None = None
     market: str = ""
+    pending_uploads: str = ""
+    unsaved_paths: tuple[str, ...] = ()
 
     @property
     def kind(self) -> str:
@@ -315,12 +319,14 @@ class Limits:
 
     Attributes:
         hourly_costs: the price of one node by kind, in the same unit as `budget`.
+        default_idle: whether `pause_when_idle` is the default that `run` sets, and not the user's.
     """
 
     lifetime: float | None = None
     pause_when_idle: float | None = None
     budget: float | None = None
     hourly_costs: Mapping[str, float] = field(default_factory=dict)
+    default_idle: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -381,6 +387,7 @@ class Uptime:
         seconds: the total of past running time, excluding the time tracked in `since`.
         incomplete: whether nodes ran while nothing was counted.
         upper_bound: whether `seconds` includes an interval whose exact end is unknown.
+        assumed: the part of `seconds` during which the nodes may not have been running.
     """
 
     began: float
@@ -388,6 +395,7 @@ class Uptime:
     seconds: float = 0.0
     incomplete: bool = False
     upper_bound: bool = False
+    assumed: float = 0.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -398,9 +406,11 @@ class Ledger:
         prices: prices from the cloud, by ``KIND:FLAVOR``.
         meters: the start time and price of each running node, by node name.
         spent: the total cost of past running time, excluding the time tracked in `meters`.
-        incomplete: whether `spent` omits time that had no price.
+        incomplete: whether `spent` omits time that had no price, or that nothing has counted.
         upper_bound: whether `spent` includes an interval whose exact end is unknown.
         uptime: the nodes' running time; None until this release first starts or changes the cluster.
+        assumed: the part of `spent` for time during which the nodes may not have been running.
+        uncharged: the part of `assumed` that does not count against the budget.
     """
 
     prices: Mapping[str, Price] = field(default_factory=dict)
@@ -409,6 +419,8 @@ class Ledger:
     incomplete: bool = False
     upper_bound: bool = False
     uptime: Uptime | None = None
+    assumed: float = 0.0
+    uncharged: float = 0.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -461,6 +473,7 @@ class RunRecord:
 
     Attributes:
         phase: the next step. A job may exist from ``job`` on, and its results are safe from ``clean`` on.
+        extra_uploads: further directories, whose contents are merged with those of `upload`.
         owns_cluster: whether the run created its cluster.
         fetched: digest of the list of fetched files.
         warnings: problems with follow-on jobs, because of which the cluster is not destroyed.
@@ -471,6 +484,7 @@ class RunRecord:
     script: str
     args: list[str] = field(default_factory=list)
     upload: str = ""
+    extra_uploads: list[str] = field(default_factory=list)
     exclude: list[str] = field(default_factory=list)
     results: str
     owns_cluster: bool
@@ -569,8 +583,8 @@ class ClusterRecord(_NodeIndex):
         autoscale_history: the autoscaler's state for each elastic kind.
         paused_by: ``lifetime``, ``budget``, ``idle`` or ``probably idle`` if a limit paused the cluster.
         undelivered_limits: the nodes whose limits may differ from the stored ones.
-        unconfirmed_intervals: running time that an idle pause may have ended earlier. It is charged in full
-            until `resume` reads the time of the pause from the coordinator.
+        unconfirmed_intervals: running time that an idle pause may have ended earlier. It does not count
+            against the budget until `resume` reads the time of the pause from the coordinator.
         runs: the unfinished runs.
         open_ports: None if the template has never opened a port.
         node_storage: scratch space and buckets by node kind. A kind that no longer has any keeps an empty
@@ -699,6 +713,7 @@ class Instance:
         ssh_port: SSH port on `public_ip`.
         launch_index: position in the create request, used to match unnamed instances to nodes.
         reason: the cloud's explanation for an error or termination.
+        started_at: when it was last launched or started, in seconds since the epoch; 0 if unknown.
         stopped_at: when it last stopped, in seconds since the epoch; 0 if unknown.
         market: ``spot``, ``on-demand`` or ``reserved``; empty if the provider has no markets.
     """
@@ -711,6 +726,7 @@ class Instance:
     ssh_port: int = 22
     launch_index: int = 0
     reason: str = ""
+    started_at: float = 0.0
     stopped_at: float = 0.0
     market: str = ""
 

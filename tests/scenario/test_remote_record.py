@@ -467,7 +467,7 @@ def test_frontend_cannot_make_a_client_destroy_another_cluster(world, managed):
 
 def test_outdated_frontend_is_read_only_until_setup_upgrades_it(world, managed):
     managed.grow(1)
-    managed.frontends.version -= 1
+    managed.frontends.version = codec.OLDEST_WRITABLE_VERSION - 1
     before = managed.remote
     result = world.run("resize a --add 1:compute --yes")
     assert (result.code, managed.remote) == (os.EX_DATAERR, before)

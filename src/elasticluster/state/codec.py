@@ -10,7 +10,8 @@ from __future__ import annotations
 import contextlib
 import types
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from copy import deepcopy
 from dataclasses import fields, is_dataclass
 from enum import StrEnum
 from functools import cache, partial
@@ -107,10 +108,45 @@ def _to_version_5(cluster: dict[str, Json]) -> dict[str, Json]:
     return upgraded
 
 
-MIGRATIONS: tuple[Migration, ...] = (_to_version_2, _to_version_3, _to_version_4, _to_version_5)
+def _list_version_6_fields(cluster: dict[str, Json]) -> Iterator[tuple[dict[str, Json], dict[str, Json]]]:
+    """Yield each object that has gained fields in version 6, with their values for an earlier record."""
+
+    def find(owner: Json, key: str) -> list[dict[str, Json]]:
+        value = owner.get(key)
+        return [item for item in (value if isinstance(value, list) else [value]) if isinstance(item, dict)]
+
+    def assume(total: dict[str, Json], key: str) -> Json:
+        return total.get(key) if total.get("upper_bound") else 0  # it is not known which part was assumed
+
+    yield from ((node, {"pending_uploads": "", "unsaved_paths": []}) for node in find(cluster, "nodes"))
+    yield from ((run, {"extra_uploads": []}) for run in find(cluster, "runs"))
+    yield from ((limits, {"default_idle": False}) for limits in find(cluster, "limits"))
+    for ledger in find(cluster, "ledger"):
+        yield ledger, {"assumed": assume(ledger, "spent"), "uncharged": 0}
+        yield from ((uptime, {"assumed": assume(uptime, "seconds")}) for uptime in find(ledger, "uptime"))
+
+
+def _to_version_6(cluster: dict[str, Json]) -> dict[str, Json]:
+    """Add the nodes' unsaved data, a run's further uploads, and the assumed part of the totals."""
+    upgraded = deepcopy(cluster)
+    for owner, added in _list_version_6_fields(upgraded):
+        owner.update(added)
+    return upgraded
+
+
+MIGRATIONS: tuple[Migration, ...] = (
+    _to_version_2,
+    _to_version_3,
+    _to_version_4,
+    _to_version_5,
+    _to_version_6,
+)
 """Migrations in order, starting with version 1 to 2."""
 
 CURRENT_VERSION = 1 + len(MIGRATIONS)
+
+OLDEST_WRITABLE_VERSION = 5
+"""The oldest version that :func:`encode` can write, for a frontend that has not been upgraded yet."""
 
 _VERSION_LIMIT = 1 << 31  # larger integers may be too long to print
 
@@ -118,14 +154,19 @@ _Decoder: TypeAlias = Callable[[Json, str], Any]
 """Decodes a JSON value; the second argument is its path, for error messages."""
 
 
-def encode(cluster: ClusterRecord) -> dict[str, Json]:
+def encode(cluster: ClusterRecord, version: int = CURRENT_VERSION) -> dict[str, Json]:
+    """Return a record's document. An earlier `version` lacks the fields that have been added since."""
     try:
-        return {"version": CURRENT_VERSION, "cluster": plain(cluster, "cluster")}
+        encoded = plain(cluster, "cluster")
     except TypeError as exc:
         raise StateError(
             f"Cluster `{cluster.name}` cannot be stored: {exc}.",
             hint="Use only strings, numbers, lists and dictionaries.",
         ) from exc
+    for owner, added in _list_version_6_fields(encoded) if version == OLDEST_WRITABLE_VERSION else ():
+        for name in added:
+            del owner[name]
+    return {"version": version, "cluster": encoded}
 
 
 def decode(document: Json, source: str) -> ClusterRecord:

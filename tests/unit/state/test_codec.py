@@ -7,7 +7,7 @@ from dataclasses import fields, replace
 from pathlib import Path
 
 import pytest
-from tests.support.paths import STATE_SAMPLES
+from tests.support.paths import RELEASED, STATE_SAMPLES
 from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import StateError
@@ -22,7 +22,7 @@ from elasticluster.model import (
     NodeSpec,
     NodeState,
 )
-from elasticluster.state.codec import CURRENT_VERSION, decode, encode
+from elasticluster.state.codec import CURRENT_VERSION, OLDEST_WRITABLE_VERSION, decode, encode
 
 FAILURE = Failure(layer=Layer.HOST_KEY, message="wrong", evidence="e")
 SPEC = NodeSpec(
@@ -193,3 +193,8 @@ def test_store_imports_no_heavy_libraries() -> None:
     code = "import sys, elasticluster.state.store, elasticluster.ssh.client; print(*sys.modules)"
     found = subprocess.run([sys.executable, "-c", code], capture_output=True, check=True, text=True).stdout
     assert not {"paramiko", "cryptography", "yaml", "ansible", "asyncio"} & set(found.split())
+
+
+def test_record_can_be_written_in_the_format_of_a_frontend_that_has_not_been_upgraded() -> None:
+    stored = json.loads((RELEASED / "1d0934b0/record.json").read_text())
+    assert encode(decode(stored, "stored"), OLDEST_WRITABLE_VERSION) == stored

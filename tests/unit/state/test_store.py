@@ -309,7 +309,7 @@ def test_corrupt_snapshot_is_reported_and_not_overwritten(
 
 def test_newer_version_is_neither_read_nor_overwritten(store: DiskStore, snapshot: Snapshot) -> None:
     path = store.path / "slurm.json"
-    path.write_text(path.read_text().replace('"version": 5', '"version": 6'))
+    path.write_text(path.read_text().replace(f'"version": {CURRENT_VERSION}', '"version": 99'))
     for use in (
         lambda: store.load("slurm"),
         lambda: store.save(CLUSTER),
@@ -317,7 +317,7 @@ def test_newer_version_is_neither_read_nor_overwritten(store: DiskStore, snapsho
     ):
         with pytest.raises(StateError) as caught:
             use()
-        assert caught.value.message == snapshot(path, "6", "5")
+        assert caught.value.message == snapshot(path, "99", str(CURRENT_VERSION))
 
 
 def test_file_with_a_mismatched_cluster_name_is_rejected(store: DiskStore, snapshot: Snapshot) -> None:

@@ -75,6 +75,7 @@ class Mirror:
 
     def __init__(self, cluster: _Cluster) -> None:
         self._cluster, self._store = cluster, cluster.repository.store
+        self.remote: ClusterRecord | None = None  # as last read by `refresh`; untrusted
 
     @property
     def link(self) -> Link | None:
@@ -87,6 +88,7 @@ class Mirror:
             return ""
         if link := self.link:
             self.catch_up(jobs=jobs)
+            self.remote = link.remote
             return self._describe_age(link.reason) if link.obstacle else ""
         try:
             with contextlib.closing(self._open(mirror)) as session:
@@ -380,6 +382,7 @@ class Mirror:
                 if remote is None:
                     raise StateError("it has no record of the cluster")
                 self._replace(mirror, exchange.accept(mirror, remote))
+                self.remote = remote
             except (RefusedError, exchange.RejectedError) as error:
                 raise StateError(f"its record is unusable: {error.message}") from error
             copy_history(session, self._cluster.history, jobs=jobs)

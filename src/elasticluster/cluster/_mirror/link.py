@@ -13,6 +13,7 @@ from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster._util.subprocesses import track_children
 from elasticluster.cluster._mirror import exchange
 from elasticluster.cluster._mirror.exchange import RejectedError, get_frontend
+from elasticluster.cluster._mirror.installed import keep_installed
 from elasticluster.cluster._mirror.session import BrokenError, DisconnectedError, RefusedError, Session, quote
 from elasticluster.engine.events import Listener, Notice
 from elasticluster.engine.ports import ClusterStore
@@ -93,7 +94,7 @@ class Link:
         except (RefusedError, RejectedError) as error:
             self._obstruct(Obstacle.DAMAGED, f"its record is unusable: {error.message}")
         else:
-            if session.version < codec.CURRENT_VERSION:
+            if session.version < codec.OLDEST_WRITABLE_VERSION:
                 self._obstruct(Obstacle.OLDER, "it runs an earlier release of ElastiCluster")
             try:
                 if self._mirror != mirror:
@@ -114,6 +115,10 @@ class Link:
     def upload(self, record: ClusterRecord) -> None:
         """Replace the frontend's record, settings included, then store `record` as the mirror."""
         with self._explain_errors(record):
+            if self.session and 0 < self.session.version < codec.CURRENT_VERSION:
+                # The frontend has just been upgraded. Without a record, its previous autoscaler cannot act.
+                self.session.request("delete")
+                self.close()
             session = self.session or self._lock(record)
             if session.version != codec.CURRENT_VERSION:
                 raise RefusedError("it does not run this release of ElastiCluster")
@@ -140,6 +145,7 @@ class Link:
     def write(self, record: ClusterRecord, changed: Sequence[str] | None = None) -> None:
         """Save a record or only its `changed` nodes, first on the frontend."""
         if mirror := self._mirror:
+            record = keep_installed(record, mirror)
             try:
                 self._send(record, mirror, changed)
             except StateError as error:
@@ -209,13 +215,13 @@ class Link:
     def _send(self, record: ClusterRecord, mirror: ClusterRecord, changed: Sequence[str] | None) -> None:
         if self.obstacle or not (self.session and self.remote):
             raise self.build_error(record)
-        remote = exchange.rebase(record, mirror, self.remote)
+        remote, version = exchange.rebase(record, mirror, self.remote), self.session.version
         with self._explain_errors(record):
             if changed is None:
-                self.session.request("save", document=codec.encode(remote))
+                self.session.request("save", document=codec.encode(remote, version))
             else:
                 nodes = tuple(filter(None, map(remote.node, changed)))
-                self.session.request("journal", document=codec.encode(replace(remote, nodes=nodes)))
+                self.session.request("journal", document=codec.encode(replace(remote, nodes=nodes), version))
         self.remote = remote
 
     @contextlib.contextmanager

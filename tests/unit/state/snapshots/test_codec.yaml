@@ -20,24 +20,8 @@ test_document_without_a_version_is_rejected[stored4]:
 - '/s/slurm.json is corrupt: the version field is missing or invalid.
 
   Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
-test_missing_and_unknown_attributes_are_reported:
-- '/s/slurm.json is corrupt: cluster.nodes[0].spec: missing: kind; unknown: ram.'
-test_newer_format_version_is_rejected:
-- '/s/slurm.json was written by a newer version of ElastiCluster (state version 7; the latest supported is 5).
-
-  Upgrade ElastiCluster to manage this cluster.'
 test_duplicate_node_names_are_rejected:
 - '/s/slurm.json is corrupt: duplicate node name compute001.'
-test_malformed_version_is_reported[2-string]:
-- '/s/slurm.json is corrupt: version: expected an integer, found a string.'
-test_malformed_version_is_reported[2.0-a number]:
-- '/s/slurm.json is corrupt: version: expected an integer, found a number.'
-test_non_json_values_are_rejected[extra0-problem0]:
-- 'Cluster `slurm` cannot be stored: cluster.extra.path: a value of type ''PosixPath'' cannot be written as JSON.'
-test_non_json_values_are_rejected[extra1-problem1]:
-- 'Cluster `slurm` cannot be stored: cluster.extra.ports: the key 22 is not a string.'
-test_non_json_values_are_rejected[extra2-problem2]:
-- 'Cluster `slurm` cannot be stored: cluster.extra.ratio[1]: nan cannot be written as JSON.'
 test_invalid_field_is_reported_without_its_value[colour-red-problem11]:
 - '/s/slurm.json is corrupt: cluster: unknown: colour.
 
@@ -86,3 +70,19 @@ test_invalid_field_is_reported_without_its_value[secrets.munge_key-42-problem10]
 - '/s/slurm.json is corrupt: cluster.secrets.munge_key: expected a string, found an integer.
 
   Restore the file from a backup. If you have none, move the file elsewhere; the cluster''s instances will keep running without a local record.'
+test_malformed_version_is_reported[2-string]:
+- '/s/slurm.json is corrupt: version: expected an integer, found a string.'
+test_malformed_version_is_reported[2.0-a number]:
+- '/s/slurm.json is corrupt: version: expected an integer, found a number.'
+test_missing_and_unknown_attributes_are_reported:
+- '/s/slurm.json is corrupt: cluster.nodes[0].spec: missing: kind; unknown: ram.'
+test_newer_format_version_is_rejected:
+- '/s/slurm.json was written by a newer version of ElastiCluster (state version 7; the latest supported is 6).
+
+  Upgrade ElastiCluster to manage this cluster.'
+test_non_json_values_are_rejected[extra0-problem0]:
+- 'Cluster `slurm` cannot be stored: cluster.extra.path: a value of type ''PosixPath'' cannot be written as JSON.'
+test_non_json_values_are_rejected[extra1-problem1]:
+- 'Cluster `slurm` cannot be stored: cluster.extra.ports: the key 22 is not a string.'
+test_non_json_values_are_rejected[extra2-problem2]:
+- 'Cluster `slurm` cannot be stored: cluster.extra.ratio[1]: nan cannot be written as JSON.'
