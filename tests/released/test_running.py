@@ -10,7 +10,7 @@ from tests.support.released.simulated_site import START
 pytestmark = pytest.mark.requires("linux", "root")
 
 SAMPLES = RELEASED / "dc28b0ab/running"
-LIMITS = "/var/lib/elasticluster-limits"
+EVERY_RELEASE = pytest.mark.parametrize("release", ["dc28b0ab", "59ff8519"])
 
 
 @pytest.fixture
@@ -31,20 +31,6 @@ def scale(site, after):
     site.now += after
     site.run("autoscale a --once")
     return list_workers(site)
-
-
-def powers_off(site, name, at):
-    """Run a node's installed timer script at a given time, and return whether it powers the node off."""
-    now, site.now = site.now, at
-    machine = site.machine(name)
-    machine.output(f"rm -f /var/units/active/poweroff.target; sh {LIMITS}/check.sh")
-    site.now = now
-    return machine.exists("/var/units/active/poweroff.target")
-
-
-def assert_powers_off_at(site, name, deadline):
-    assert not powers_off(site, name, deadline - 60)
-    assert powers_off(site, name, deadline + 600)  # servers wait for their workers
 
 
 def assert_same_status(now, then):
@@ -88,14 +74,14 @@ def test_adding_nodes_moves_the_budget_deadline_earlier_on_all_nodes(site, elast
     assert limits["budget_deadline"] == pytest.approx(deadline, abs=2)
     assert limits["expires"] == START + 24 * HOUR
     for name in ("frontend001", new):
-        assert_powers_off_at(site, name, deadline)
+        site.assert_powers_off_at(name, deadline)
 
 
 def test_removing_a_node_postpones_the_budget_power_off_set_by_an_earlier_release(site, elastic):
     site.ok("remove-node a compute001 --yes --force")
     deadline = int(site.json("status a")["limits"]["budget_deadline"])
     assert deadline > elastic["status"]["limits"]["budget_deadline"] + HOUR
-    assert_powers_off_at(site, "frontend001", min(deadline, START + 24 * HOUR))
+    site.assert_powers_off_at("frontend001", min(deadline, START + 24 * HOUR))
 
 
 def test_paused_cluster_resumes_and_is_charged_only_for_uptime(site):
@@ -106,13 +92,15 @@ def test_paused_cluster_resumes_and_is_charged_only_for_uptime(site):
     assert (status["state"], status["paused_by"], status["healthy"]) == ("running", None, True)
     assert status["cost"]["spent"] == pytest.approx(2 * 2 * 3, abs=0.5)  # two nodes, three of the five hours
     for name in ("frontend001", "compute001"):
-        assert_powers_off_at(site, name, int(status["limits"]["budget_deadline"]))
+        site.assert_powers_off_at(name, int(status["limits"]["budget_deadline"]))
 
 
-def test_attaching_to_a_detached_run_fetches_its_results_and_cleans_up(site):
+@EVERY_RELEASE
+def test_attaching_to_a_detached_run_fetches_its_results_and_cleans_up(site, release):
     site.use_custom_role()
-    sample = site.restore(SAMPLES / "run.yaml")
-    (run,) = sample["record"]["cluster"]["extra"]["runs"]
+    sample = site.restore(RELEASED / release / "running/run.yaml")
+    cluster = sample["record"]["cluster"]
+    (run,) = cluster.get("runs") or cluster["extra"]["runs"]
     result = site.run(f"run --attach {run['name']}")
     assert result.code == 7, result.output
     assert "the toy is busy" in result.output
@@ -133,8 +121,9 @@ def assert_released(host, before):
     assert moved.read_text() == SETUP_FILES["/var/lib/slurm/slurmd/state"]
 
 
-def test_stopping_a_cluster_on_existing_hosts_frees_them_and_restores_their_files(site):
-    sample = site.restore(SAMPLES / "hosts.yaml")
+@EVERY_RELEASE
+def test_stopping_a_cluster_on_existing_hosts_frees_them_and_restores_their_files(site, release):
+    sample = site.restore(RELEASED / release / "running/hosts.yaml")
     assert [node["instance_state"] for node in site.json("status a")["nodes"]] == ["running"] * 2
     site.ok("stop a --yes")
     for name, before in sample["before"].items():

@@ -1,7 +1,7 @@
 """A directory that acts as a node, so that node-side scripts run unmodified and at their real paths.
 
 Each command runs in a chroot with its own mount, process, network and host name namespaces. The local host's
-programs are mounted read-only; `systemctl`, `ip` and `date` are stand-ins.
+programs are mounted read-only, except for the stand-ins in `PROGRAMS`. Every account has the UID 0.
 """
 
 import os
@@ -12,9 +12,11 @@ import uuid
 from pathlib import Path
 
 ENTER = """#!/bin/sh
+[ ! -e "${0%/*}/.off" ] || { echo "Connection timed out" >&2; exit 255; }
 exec unshare --map-root-user --mount --uts --net --pid --fork sh -ec '
 cd "${0%/*}"
 mount --rbind -o ro /usr .usr
+for link in .mounts/*; do [ ! -e "$link" ] || mount --rbind -o ro "$link" "${link#*/}"; done
 mount --rbind /dev dev
 mount -t proc proc proc
 mount --bind .boot_id proc/sys/kernel/random/boot_id
@@ -30,12 +32,18 @@ done
 for unit in $units; do
   case $verb in
     enable) : >/var/units/enabled/$unit ;;
-    disable) rm -f /var/units/enabled/$unit ;;
-    start | restart) : >/var/units/active/$unit ;;
+    disable)
+      rm -f /var/units/enabled/$unit
+      case $* in *--now*) rm -f /var/units/active/$unit ;; esac ;;
+    start) : >>/var/units/active/$unit ;;
+    restart) : >/var/units/active/$unit ;;
     stop) rm -f /var/units/active/$unit ;;
     is-active) [ -e /var/units/active/$unit ] || exit 3 ;;
     list-unit-files) find /var/units/enabled -name $unit -printf '%f enabled\n' ;;
-    show) find /var/units/active -name $unit -printf 'Id=%f\nActiveState=active\n\n' ;;
+    show) case $* in
+      *=MainPID*) [ -e /var/units/active/$unit ] && { grep . /var/units/active/$unit || echo 1; } || echo 0 ;;
+      *) find /var/units/active -name $unit -printf 'Id=%f\nActiveState=active\n\n' ;;
+    esac ;;
   esac
 done
 """
@@ -43,6 +51,10 @@ PROGRAMS = {
     "systemctl": SYSTEMCTL,
     "date": "exec /bin/date -d @$(cat /.now) +%s",
     "ip": 'echo "2: eth0 inet $(cat /.address)/24 scope global eth0"',
+    "runuser": 'shift 3; exec "$@"',
+    "useradd": 'while [ $# -gt 2 ]; do shift; done; echo "$2:x:0:0::$1:/usr/sbin/nologin" >>/etc/passwd',
+    "journalctl": "",
+    "nft": "",
     "sync": "",
     "wall": "",
 }
@@ -52,7 +64,7 @@ BASE = {
     "/etc/os-release": 'ID=debian\nVERSION_ID=13\nPRETTY_NAME="Debian 13"\n',
 }
 DIRECTORIES = (
-    *(".usr", "dev", "proc", "tmp", "home/admin", "lib/systemd", "usr/local/sbin", "var/lib"),
+    *(".mounts", ".usr", "dev", "proc", "tmp", "home/admin", "lib/systemd", "usr/local/sbin", "var/lib"),
     *("etc/systemd/system", "run/systemd/system", "var/units/active", "var/units/enabled"),
 )
 
@@ -93,10 +105,19 @@ class Machine:
         self.write(
             {**BASE, "/etc/hostname": f"{root.name}\n", "/.address": address, "/.boot_id": str(uuid.uuid4())}
         )
-        self.write(
-            {f"/usr/local/sbin/{name}": f"#!/bin/sh\n{text}\n" for name, text in PROGRAMS.items()}, "755"
-        )
+        self.install(PROGRAMS)
         self.write({self.shell.name: ENTER}, "755")
+
+    def install(self, programs):
+        """Add stand-ins, given their shell code by name."""
+        self.write(
+            {f"/usr/local/sbin/{name}": f"#!/bin/sh\n{text}\n" for name, text in programs.items()}, "755"
+        )
+
+    def mount(self, source, path):
+        """Make a local directory readable at `path`."""
+        (self.root / path.lstrip("/")).mkdir()
+        (self.root / ".mounts" / path.lstrip("/")).symlink_to(source)
 
     def write(self, files, mode="644"):
         write_tree(self.root, {name: {"mode": mode, "text": text} for name, text in files.items()})
@@ -108,13 +129,20 @@ class Machine:
         return os.path.lexists(self.root / path.lstrip("/"))
 
     def list_files(self):
-        return read_tree(self.root, "etc", "home", "lib/systemd", "run", "var")
+        return read_tree(self.root, "etc", "home", "lib/systemd", "run", "usr/local/libexec", "var")
 
-    def run(self, command):
+    def power_off(self):
+        self.output("rm -rf /run/* /var/units/active/*; mkdir -p /run/systemd/system; : >/.off")
+
+    def boot(self):
+        (self.root / ".off").unlink()
+        self.output("cp -R /var/units/enabled/. /var/units/active")
+
+    def run(self, command, stdin=""):
         self.write({"/.now": f"{time.time():.0f}"})
-        return subprocess.run([self.shell, command], input=b"", capture_output=True, check=False)
+        return subprocess.run([self.shell, command], input=stdin.encode(), capture_output=True, check=False)
 
-    def output(self, command):
-        result = self.run(command)
+    def output(self, command, stdin=""):
+        result = self.run(command, stdin)
         assert result.returncode == 0, result.stderr.decode()
         return result.stdout.decode()

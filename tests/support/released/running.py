@@ -3,13 +3,15 @@
 See tests/released/README.md.
 """
 
+import json
 import sys
 import tempfile
 from pathlib import Path
 
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.support.paths import RELEASED
-from tests.support.released.simulated_site import HOSTS, create_site
+from tests.support.released.managed_site import ManagedSite
+from tests.support.released.simulated_site import HOSTS, Site, create_site
 
 from elasticluster.model import InstanceState
 
@@ -118,9 +120,50 @@ def record_hosts(site, path):
     site.save(path, before=before)
 
 
-RECORDERS = {"elastic": record_elastic, "paused": record_paused, "run": record_run, "hosts": record_hosts}
+def record_managed(site, path):
+    """Save a cluster whose frontend has added, removed and lost workers since the client last connected."""
+    config = site.world.config["cluster/a"]
+    config |= {"compute_nodes": 0, "autoscaler": "managed", **ELASTIC}
+    config |= {"buckets": "s3:results:/results", "bucket_key_file": str(site.bucket_key)}
+    site.ok("start a")
+    scheduler = site.world.nodes.schedulers["a"]
+
+    def scale(after):
+        site.scale(after)
+        scheduler.dispatch()
+
+    scheduler.submit(2)
+    scale(60)
+    site.ok("status a")
+    job = {"user": "alice", "cpus": 2, "submitted": site.now, "started": site.now, "elapsed": HOUR}
+    finished = {"id": "102", "name": "align", "state": "completed", "ended": site.now + HOUR}
+    scheduler.usage = {"jobs": [job | {"id": "101", "name": "fold", "state": "running"}, job | finished]}
+    scale(HOUR)
+    site.world.nodes.jobs.remove(scheduler.workers["compute002"])
+    scale(60)
+    scale(HOUR)
+    site.world.nodes.broken = {"compute002", "compute003"}
+    scheduler.submit()
+    scale(60)
+    scheduler.queue.clear()
+    scale(15)
+    site.machines = {node.name: site.machine(node.name) for node in site.read_remote_record().nodes}
+    with site.undoing_changes():
+        seen = {command: site.json(f"{command} a") for command in ("status", "logs")}
+        (seen["usage"],) = json.loads(site.ok("usage a --jobs --json"))
+    site.save(path, **seen)
+
+
+RECORDERS = {
+    "elastic": (record_elastic, Site),
+    "paused": (record_paused, Site),
+    "run": (record_run, Site),
+    "hosts": (record_hosts, Site),
+    "managed": (record_managed, ManagedSite),
+}
 
 if __name__ == "__main__":
     for kind in sys.argv[2:] or RECORDERS:
-        with tempfile.TemporaryDirectory() as directory, create_site(Path(directory)) as new_site:
-            RECORDERS[kind](new_site, RELEASED / sys.argv[1] / f"running/{kind}.yaml")
+        recorder, site_class = RECORDERS[kind]
+        with tempfile.TemporaryDirectory() as directory, create_site(Path(directory), site_class) as new_site:
+            recorder(new_site, RELEASED / sys.argv[1] / f"running/{kind}.yaml")

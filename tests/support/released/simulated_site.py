@@ -62,7 +62,7 @@ class Site:
         self.home, self.now, self.machines = world.directory / "laptop", START, {}
         self.unreachable, self._runs_role_scripts = set(), False
         self._lock = threading.Lock()
-        self.key = self.home / "key"
+        self.key, self.placeholders = self.home / "key", {str(self.home): "$LAPTOP"}
         self.home.mkdir()
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "", "-f", self.key], check=True)
         patch.chdir(self.home)
@@ -76,6 +76,7 @@ class Site:
         ssh = SSH.format(shell=world.directory / "machines/frontend001/.enter")
         write_tree(world.directory, {"bin/ssh": {"mode": "755", "text": ssh}})
         patch.setenv("PATH", str(world.directory / "bin"), prepend=os.pathsep)
+        patch.setattr(subprocess.Popen, "__init__", _replace_ssh(world.directory / "bin/ssh"))
 
     def machine(self, name):
         with self._lock:
@@ -98,12 +99,25 @@ class Site:
         for owner, name, original in _ROLE_QUERIES:
             self._patch.setattr(owner, name, original)
 
+    def assert_powers_off_at(self, name, deadline):
+        assert not self._powers_off(name, deadline - 60)
+        assert self._powers_off(name, deadline + 600)  # servers wait for their workers
+
+    def _powers_off(self, name, at):
+        """Run a node's installed timer script at a given time, and return whether it powers the node off."""
+        now, self.now = self.now, at
+        machine = self.machine(name)
+        machine.output("rm -f /var/units/active/poweroff.target; sh /var/lib/elasticluster-limits/check.sh")
+        self.now = now
+        return machine.exists("/var/units/active/poweroff.target")
+
+    def _runs_on_machine(self, command):
+        return self._runs_role_scripts or b"elasticluster-limits" in base64.b64decode(command.split()[-1])
+
     def _run_on_node(self, target, command, seconds):
         if target.name in self.unreachable:
             raise ReadinessError("connection refused")
-        if not self._runs_role_scripts and b"elasticluster-limits" not in base64.b64decode(
-            command.split()[-1]
-        ):
+        if not self._runs_on_machine(command):
             return self.world.nodes.output(target, command, seconds)
         result = self.machine(target.name).run(command)
         if result.returncode:
@@ -120,23 +134,25 @@ class Site:
         storage = self.world.storage()
         assert not (storage / f"{name}.journal").exists()
         record = json.loads((storage / f"{name}.json").read_text())
-        secrets = record["cluster"]["secrets"]
-        secrets |= {key: _choose_placeholder(value) for key, value in secrets.items()}
         files = read_tree(storage, ".")
+        keys = [entry["text"] for key, entry in files.items() if ".key" in key]
+        secrets = [*record["cluster"]["secrets"].values(), *keys]
         sample = {
             "time": self.now,
             **observations,
             "config": self.world.config,
             "record": record,
             "storage": {
-                key: entry | {"text": _choose_placeholder(entry["text"])} if ".key" in key else entry
+                key: entry
                 for key, entry in files.items()
-                if not key.endswith((".json", ".lock", ".log", ".jsonl"))
+                if key != f"/{name}.json" and not key.endswith(".lock")
             },
             "instances": [asdict(instance) for instance in self.instances.values()],
             "machines": {key: machine.list_files() for key, machine in self.machines.items()},
         }
-        sample = _substitute(json.loads(json.dumps(sample)), {str(self.home): "$LAPTOP"})
+        placeholders = {secret: _choose_placeholder(secret) for secret in secrets} | self.placeholders
+        sample = _substitute(json.loads(json.dumps(sample)), placeholders)
+        _share_equal_files(sample["machines"])
         path.parent.mkdir(exist_ok=True)
         path.write_text(yaml.dump(sample, Dumper=_BlockDumper, sort_keys=False, allow_unicode=True))
 
@@ -146,6 +162,7 @@ class Site:
             "$LAPTOP": str(self.home),
             "$PRIVATE_KEY": self.key.read_text(),
             "$PUBLIC_KEY": self.key.with_suffix(".pub").read_text(),
+            "$AUTHORIZED_KEY": self.key.with_suffix(".pub").read_text().strip(),
             "$PASSWORD": os.urandom(64).hex(),
         }
         sample = _substitute(yaml.safe_load(path.read_text()), values)
@@ -165,10 +182,29 @@ class Site:
         return sample
 
 
+def _replace_ssh(stand_in):
+    """Start the stand-in, which opens no connection, instead of OpenSSH, which the simulation rejects."""
+    start_process = subprocess.Popen.__init__
+
+    def start(process, args, *others, **options):
+        start_process(process, [str(stand_in), *args[1:]] if args[0] == "ssh" else args, *others, **options)
+
+    return start
+
+
 def _choose_placeholder(secret):
     if "PRIVATE KEY" in secret:
         return "$PRIVATE_KEY"
     return "$PUBLIC_KEY" if secret.startswith("ssh-") else "$PASSWORD"
+
+
+def _share_equal_files(machines):
+    """Make YAML write each program only once."""
+    known = {}
+    for tree in machines.values():
+        for path, entry in tree.items():
+            if "text" in entry:
+                tree[path] = known.setdefault((path, *entry.values()), entry)
 
 
 def _substitute(value, replacements):
@@ -190,6 +226,6 @@ class _BlockDumper(yaml.SafeDumper):
 
 
 @contextlib.contextmanager
-def create_site(directory):
+def create_site(directory, kind=Site):
     with create_world("fake", directory.resolve()) as world, pytest.MonkeyPatch.context() as patch:
-        yield Site(world, patch)
+        yield kind(world, patch)
