@@ -11,8 +11,10 @@ from contextlib import contextmanager
 from ipaddress import ip_network
 from pathlib import Path
 from typing import TypeAlias
+from urllib.parse import urlsplit
 
 from elasticluster._util.parsing import quote
+from elasticluster._util.public_keys import check_key_line
 from elasticluster.model import Json
 
 Validator: TypeAlias = Callable[[Json], None]
@@ -148,7 +150,24 @@ def _validate_group(group: Json) -> None:
 
 
 def _validate_user_keys(keys: Json) -> None:
-    (_list_of(_PUBLIC_KEY) if isinstance(keys, list | tuple) else _PUBLIC_KEY)(keys)
+    (_list_of(_validate_key_lines) if isinstance(keys, list | tuple) else _validate_key_lines)(keys)
+
+
+def _validate_key_lines(text: Json) -> None:
+    _expect(isinstance(text, str), "a public key such as ssh-ed25519 AAAA…")
+    for line in map(str.strip, text.split("\n")):
+        if line and not line.startswith("#"):
+            check_key_line(line)
+
+
+def _validate_url(url: Json) -> None:
+    _URL(url)
+    try:
+        parts = urlsplit(str(url).strip())
+        is_valid = not parts.scheme.startswith("http") or (parts.hostname and parts.port != 0)
+    except ValueError:
+        is_valid = False
+    _expect(is_valid, "a URL with a valid host and port, such as https://HOST:8443/PATH")
 
 
 def _validate_scalar_or_list(value: Json) -> None:
@@ -167,7 +186,6 @@ _MOUNT = _matching(
     r"\S+\s+/\S*\s+\S+\s+\S+(\s+\d+){0,2}(\s+#.*)?",
     'a quoted fstab line in brackets: ["SOURCE /MOUNT/POINT TYPE OPTION,OPTION"]',
 )
-_PUBLIC_KEY = _matching(r"|(.*\s)?(ssh|ecdsa|sk)-\S+\s+AAAA.*", "a public key such as ssh-ed25519 AAAA…")
 _REQUIREMENT = _matching(
     r"(?![\w.-]+\s+[A-Za-z])\w[^\n]*", 'one package; write a list as numpy,scipy or [numpy, "scipy>=1.15,<2"]'
 )
@@ -196,7 +214,7 @@ FORMATS: Mapping[str, Validator] = {
     "scalars": _list_of(_SCALAR),
     "settings": _SETTINGS,
     "shell_variables": _dict_of(_SCALAR, _matching(r"(export )?[A-Za-z_]\w*", "a shell variable name")),
-    "url": _URL,
+    "url": _validate_url,
     "user_ids": _validate_users,
     "user_keys": _dict_of(_validate_user_keys, _USER),
     "user_names": _list_of(_MEMBER),

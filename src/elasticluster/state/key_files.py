@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from elasticluster._util.files import normalize_text
+from elasticluster._util.public_keys import check_key_blob
 from elasticluster.exceptions import KeyFileError
 
 PRIVATE, PUBLIC = "user_key_private", "user_key_public"
@@ -29,6 +30,7 @@ _PUBLIC_RE = re.compile(
 )
 _CERTIFICATE_RE = re.compile(rb"\S+-cert-v01@openssh\.com |-----BEGIN CERTIFICATE-----")
 _SSH2_HEADERS_RE = re.compile(rb"^[^:\n]+:(?:.*\\\n)*.*\n", re.MULTILINE)  # RFC 4716, section 3.3
+_PUBLIC_KEY_HINT = "Run `ssh-keygen -y -f PRIVATE_KEY` to print the public key."
 _PRIVATE_KEY_HINT = f"`{PRIVATE}` is usually the file without the `.pub` extension."
 
 
@@ -59,6 +61,10 @@ def read_public(path: Path) -> KeyFile:
     if not blob:
         raise _invalid_key_error(path, text, PUBLIC)
     _check_type(path, blob, PUBLIC)
+    try:
+        check_key_blob(blob)
+    except ValueError as exc:
+        raise KeyFileError(f"Cannot use {path}: {exc}.", hint=_PUBLIC_KEY_HINT, key=PUBLIC) from exc
     line = public_line(blob)
     return KeyFile(path, line, raw.startswith(line.strip()) and b"\r" not in raw and raw.isascii(), blob)
 
@@ -118,7 +124,7 @@ def _invalid_key_error(path: Path, text: bytes, key: str) -> KeyFileError:
         hint = _PRIVATE_KEY_HINT
     elif key == PUBLIC:
         message = f"{path} is not a public key: expected a single line such as `ssh-ed25519 AAAA…`."
-        hint = "Run `ssh-keygen -y -f PRIVATE_KEY` to print the public key."
+        hint = _PUBLIC_KEY_HINT
     else:
         message = (
             f"{path} is not a valid private key: expected a file that begins with "
