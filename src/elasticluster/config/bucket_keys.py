@@ -2,58 +2,108 @@
 
 from __future__ import annotations
 
+import csv
 import json
 import re
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from elasticluster.model import BucketKey
+from elasticluster._util.files import normalize_text
+from elasticluster.model import BucketKey, Json
 
 _MAX_SIZE = 65536
 _WORD_RE = re.compile(r"[\w+/=.@:~-]+", re.ASCII)
 _PRIVATE_KEY_RE = re.compile(r"-----BEGIN [A-Z ]+-----[\w+/=\s]+-----END [A-Z ]+-----\s*", re.ASCII)
-_SETTING_RE = re.compile(r"(?im)^[ \t]*aws_(\w+)[ \t]*=[ \t]*(.*?)\s*$")
+_SETTING_RE = re.compile(  # in an INI or YAML file, or an assignment in a shell
+    r"""(?imx) ^ (?: (export|setenv|setx?|declare) \ + (?:-\w+\ +)? | \$env: )?
+    "? (?P<name> \w+ (?:\ \w+)*? ) (?: [ \t]*[=:] | (?(1)\ |(?!)) ) [ \t]*
+    ["']? (?P<value> [^\s"';]* ) ["']? [ \t]* (?:;.*)? $"""
+)
+_FIELDS = {  # by the names that consoles and clients use, without "aws" and punctuation
+    **dict.fromkeys(("accesskeyid", "accesskey", "access"), "id"),
+    **dict.fromkeys(("secretaccesskey", "secretkey", "secret"), "secret"),
+    **dict.fromkeys(("sessiontoken", "securitytoken"), "token"),
+}
+_TEMPORARY_ID_RE = re.compile(r"ASIA[A-Z0-9]{16}")
+_GOOGLE_FIELDS = frozenset({"client_email", "private_key", "refresh_token", "credential_source"})
 
 
 def read_bucket_key(path: str) -> BucketKey:
-    """Parse an S3 credentials file or a service account's JSON key.
+    """Parse an S3 key as a console, a client or a shell stores it, or a service account's JSON key.
 
     Raises:
         ValueError: the file is unreadable, or holds anything other than one permanent key.
     """
     try:
-        with Path(path).open(encoding="utf-8-sig", errors="replace") as file:
-            text = file.read(_MAX_SIZE)
+        with Path(path).open("rb") as file:
+            text = normalize_text(file.read(_MAX_SIZE)).decode(errors="replace").strip()
     except OSError as error:
         raise ValueError(f"cannot read '{path}': {error.strerror}") from error
     try:
-        return _parse_service_account(text) if text.lstrip().startswith("{") else _parse_access_key(text)
+        if text.startswith("{"):
+            return _parse_json(text)
+        return _build_access_key([*_read_table(text)] or _read_settings(text))
     except ValueError as error:
         raise ValueError(f"'{path}' {error}") from None
 
 
-def _parse_access_key(text: str) -> BucketKey:
-    pairs = [(name.lower(), value) for name, value in _SETTING_RE.findall(text)]
-    settings = dict(pairs)
-    if len(settings) < len(pairs):
+def _get_field(name: str) -> str:
+    return _FIELDS.get(re.sub(r"[\W_]", "", name.lower()).removeprefix("aws"), "")
+
+
+def _build_access_key(settings: Iterable[tuple[str, str]]) -> BucketKey:
+    pairs = [(field, value.strip()) for name, value in settings if value and (field := _get_field(name))]
+    fields = dict(pairs)
+    if len(fields) < len(pairs):
         raise ValueError("holds several keys; expected only the one for the buckets")
-    if "session_token" in settings:
+    key_id, secret = fields.get("id", ""), fields.get("secret", "")
+    if "token" in fields or _TEMPORARY_ID_RE.fullmatch(key_id):
         raise ValueError("holds a temporary key, which would expire while the buckets are mounted")
-    key_id, secret = settings.get("access_key_id", ""), settings.get("secret_access_key", "")
     if not (_WORD_RE.fullmatch(key_id) and _WORD_RE.fullmatch(secret)):
         raise ValueError(
             "holds no valid key; expected the lines aws_access_key_id=ID and aws_secret_access_key=SECRET, "
-            "without quotes, or a service account's JSON key"
+            "the CSV or JSON file in which AWS provides a key, or a service account's JSON key"
         )
     return BucketKey(service="s3", id=key_id, secret=secret)
 
 
-def _parse_service_account(text: str) -> BucketKey:
+def _read_settings(text: str) -> list[tuple[str, str]]:
+    if re.search(r"(?m)^AWSSecretKey=", text):  # the format of rootkey.csv
+        raise ValueError("holds an account's root key; create a key that can access only the buckets")
+    text = re.sub(r"(?m)^[#;].*|[ \t]#.*", "", text)
+    text = re.sub(r""" (?="?AWS_\w+=)""", "\n", text)  # several assignments on one line
+    return [(match["name"], match["value"]) for match in _SETTING_RE.finditer(text)]
+
+
+def _read_table(text: str) -> Iterator[tuple[str, str]]:
+    """Yield the cells of a CSV file with their headings, or nothing if no row has the key's headings."""
+    for delimiter in ",;\t":
+        rows = (
+            next(csv.reader([line], delimiter=delimiter, skipinitialspace=True)) for line in text.split("\n")
+        )
+        for header in rows:
+            if {"id", "secret"} <= {*map(_get_field, header)}:
+                yield from (cell for row in rows for cell in zip(header, row, strict=False))
+
+
+def _parse_json(text: str) -> BucketKey:
+    strings: list[tuple[str, str]] = []
+
+    def collect(pairs: list[tuple[str, Json]]) -> dict[str, Json]:
+        strings.extend((name, value) for name, value in pairs if isinstance(value, str))
+        return dict(pairs)
+
     try:
-        fields = json.loads(text)
+        fields = json.loads(text, object_pairs_hook=collect)
     except (ValueError, RecursionError):
         raise ValueError("is not valid JSON") from None
-    account, secret = str(fields.get("client_email")), str(fields.get("private_key"))
-    is_complete = _WORD_RE.fullmatch(account) and "@" in account and _PRIVATE_KEY_RE.fullmatch(secret)
-    if fields.get("type") != "service_account" or not is_complete:
+    if _GOOGLE_FIELDS.isdisjoint(fields):
+        return _build_access_key(strings)
+    if fields.get("type") != "service_account":
         raise ValueError("is not a service account's key; a user's own credentials must not reach a node")
+    account, secret = str(fields.get("client_email")), str(fields.get("private_key"))
+    if not (_WORD_RE.fullmatch(account) and "@" in account and _PRIVATE_KEY_RE.fullmatch(secret)):
+        raise ValueError(
+            "lacks a valid client_email or private_key; create a new key for the service account"
+        )
     return BucketKey(service="gs", id=account, secret=secret)
