@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
 from elasticluster.cli.command import Command, say
+from elasticluster.cli.destinations import STDOUT, archive_destination
 from elasticluster.cli.start import frontend_name
 from elasticluster.naming import printable
 
@@ -53,14 +54,12 @@ class ExportCluster(Command):
                 f"Anyone with this archive will be able to log in to every node of cluster `{name}` and read "
                 f"its secrets.{key_note} Do you want to include keys and passwords?"
             )
-        file, archive = archives.export_cluster(
-            self.creator,
-            name,
-            self.params.output_file,
-            keys=self.params.save_keys,
-            overwrite=self.params.overwrite,
-        )
-        print(f"Cluster `{name}` was exported to {file}")
+        with archive_destination(self.params.output_file) as path:
+            file, archive = archives.export_cluster(
+                self.creator, name, path, keys=self.params.save_keys, overwrite=self.params.overwrite
+            )
+        if self.params.output_file != STDOUT:
+            print(f"Cluster `{name}` was exported to {file}")
         if archive.left_out:
             say(f"Not included in the archive: {', '.join(archive.left_out)}.")
         if "key" in archive.left_out:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cli.command import Command, say
+from elasticluster.cli.destinations import STDOUT
 from elasticluster.exceptions import ReadinessError, UnsupportedError, UsageError
 
 if TYPE_CHECKING:
@@ -40,7 +41,7 @@ class GC3PieConfig(Command):
             raise
         if warning := format_proxy_warning(cluster, self.line("ssh-config", cluster.name)):
             say(f"WARNING: {warning}")
-        if self.params.append:
+        if self.params.append and self.params.append != STDOUT:
             path = Path(self.params.append).expanduser()
             append(path, text)
             say(f"Sections for cluster `{cluster.name}` were appended to {path}")

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.data import print_json
+from elasticluster.cli.destinations import STDOUT, archive_destination
 from elasticluster.cli.render import format_table
 from elasticluster.exceptions import StateError, UsageError
 from elasticluster.naming import printable
@@ -76,8 +77,10 @@ class ShowLogs(Command):
             from elasticluster.cluster._history.bundle import create_bundle
 
             self._catch_up(histories.find(params.cluster))
-            path = create_bundle(self.creator, params.cluster, params.bundle, overwrite=params.overwrite)
-            print(f"Wrote {path}.")
+            with archive_destination(params.bundle) as file:
+                path = create_bundle(self.creator, params.cluster, file, overwrite=params.overwrite)
+            if params.bundle != STDOUT:
+                print(f"Wrote {path}.")
             say(
                 "Secrets are masked, but it contains names, addresses and logs. Check it before you share it."
             )
