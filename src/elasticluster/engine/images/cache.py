@@ -13,7 +13,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Protocol, runtime_checkable
 
-from elasticluster.engine.events import Event, Phase, TaskDone, TaskStarted, Warned, is_failure
+from elasticluster.engine.events import Event, Notice, Phase, TaskDone, TaskStarted, Warned, is_failure
 from elasticluster.engine.images.builders import (
     Recipe,
     build_recipes,
@@ -93,6 +93,25 @@ def apply_cached_images(operation: Operation, requests: Sequence[InstanceRequest
         return [*requests]
 
 
+def destroy_leftover_builders(cluster: ClusterRecord, context: Context) -> None:
+    """Destroy the build nodes that a killed command left for a cluster's template, unless they are in use."""
+
+    def tell(event: Event) -> None:
+        if isinstance(event, Notice | Warned):  # the phases are not those of the cluster
+            context.tell(event)
+
+    name = _get_builder_name(cluster)
+    if is_bake(cluster) or name not in context.store.names():
+        return
+    operation = Operation(cluster, replace(context, tell=tell))
+    try:
+        with _try_lock(context, name) as locked:
+            if locked:
+                _destroy_leftover(name, operation, operation.context)
+    except ElastiClusterError as error:
+        operation.warn(f"Could not delete cluster '{name}', left over from an interrupted start: {error}")
+
+
 class _Cache:
     """One operation's view of its owner's cached images."""
 
@@ -131,7 +150,7 @@ class _Cache:
         recipes = build_recipes(self._list_unbaked_specs(requests), self._context, cached=True)
         self._prune(recipes)  # first, to make room
         if self._find_missing(recipes):
-            name = f"{_BUILDER_PREFIX}{self._operation.cluster.template}"[:_MAX_NAME_LENGTH]
+            name = _get_builder_name(self._operation.cluster)
             with self._wait_for_lock(name):
                 if missing := self._find_missing(recipes):  # the previous holder may have built them
                     self._build(name, missing, bring_up)
@@ -182,17 +201,10 @@ class _Cache:
             if name.startswith(_BUILDER_PREFIX):
                 with _try_lock(self._context, name) as locked:
                     if locked:
-                        self._destroy_leftover(name)
-
-    def _destroy_leftover(self, name: str) -> None:
-        with contextlib.suppress(ClusterNotFound):
-            record, cloud = self._context.store.load(name), self._operation.cluster.cloud
-            if is_bake(record) and (record.cloud.type, record.cloud.section) == (cloud.type, cloud.section):
-                self._operation.note(f"Deleting cluster '{name}', left over from an interrupted start.")
-                destroy_builders(Operation(record, self._context))
+                        _destroy_leftover(name, self._operation, self._context)
 
     def _build(self, name: str, recipes: Sequence[Recipe], bring_up: Callable[[Operation], None]) -> None:
-        self._destroy_leftover(name)  # the command that we waited for may have been killed
+        _destroy_leftover(name, self._operation, self._context)  # the previous holder may have been killed
         if name in self._context.store.names():
             raise ClusterConflict(f"The temporary cluster name '{name}' is already in use.")
         recipes = [
@@ -253,6 +265,19 @@ class _Cache:
                 excess -= image.size
                 reason = f"it is more than {MAX_AGE_DAYS} days old" if expired else "the cache is full"
                 self._operation.note(f"Deleted the cached image {image.id}: {reason}.")
+
+
+def _get_builder_name(cluster: ClusterRecord) -> str:
+    return f"{_BUILDER_PREFIX}{cluster.template}"[:_MAX_NAME_LENGTH]
+
+
+def _destroy_leftover(name: str, operation: Operation, context: Context) -> None:
+    """Destroy a locked cluster if it holds build nodes on the operation's cloud."""
+    with contextlib.suppress(ClusterNotFound):
+        record, cloud = context.store.load(name), operation.cluster.cloud
+        if is_bake(record) and (record.cloud.type, record.cloud.section) == (cloud.type, cloud.section):
+            operation.note(f"Deleting cluster '{name}', left over from an interrupted start.")
+            destroy_builders(Operation(record, context))
 
 
 @contextlib.contextmanager
