@@ -25,7 +25,7 @@ KIND = {
     "cpus": 8,
     "memory_mb": 4000,
     "gpus": 1,
-    "vars": {"slurm_features": ["new"], "gridengine_cpus": 6, "htcondor_memory_mb": 3500},
+    "vars": {"slurm_features": ["new"], "gridengine_cpus": 6, "htcondor_cpus": 7, "htcondor_memory_mb": 3500},
 }
 
 
@@ -63,11 +63,11 @@ def test_grid_engine_job_validation_is_disabled_on_an_elastic_cluster(files: dic
 
 def test_htcondor_submit_limits_allow_for_workers_not_yet_launched(files: dict[str, str]) -> None:
     settings = dict(line.split(" = ", 1) for line in files["pool.conf"].splitlines() if " = " in line)
-    assert settings["SUBMIT_REQUIREMENT_CPUS"].endswith("<= 8")
+    assert settings["SUBMIT_REQUIREMENT_CPUS"].endswith("<= 7")
     assert settings["SUBMIT_REQUIREMENT_MEMORY"].endswith("<= 3500")
     assert "ELASTICLUSTER_SCALING" not in settings  # it changes with every worker
     assert json.loads(files["scaling.conf"].partition("\nELASTICLUSTER_SCALING = ")[2]) == {
-        "sizes": {"gpu": {"cpus": 8, "memory_mb": 3500, "gpus": 1}},
+        "sizes": {"gpu": {"cpus": 7, "memory_mb": 3500, "gpus": 1}},
         "nodes": {"frontend001": "frontend"},
     }
 
