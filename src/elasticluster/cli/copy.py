@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from functools import partial
 from typing import Any
 
@@ -16,8 +15,9 @@ class CopyFiles(Command):
     help = "Copy files to or from a cluster."
     description = (
         "Copy files and directories, replacing files of the same name. Write remote paths as CLUSTER:PATH. "
-        "A source that ends in / stands for the directory's contents. Uploads skip the files listed in "
-        ".elasticlusterignore. Rerun the command to resume a copy."
+        "Sources may be shell patterns, including **; quote remote ones. A source that ends in / stands for "
+        "the directory's contents. Uploads skip the files listed in .elasticlusterignore. Rerun the command "
+        "to resume a copy."
     )
     example = "elasticluster cp data slurm:"
     records = False
@@ -66,7 +66,8 @@ def _find_cluster(locations: list[tuple[str, str]]) -> str:
             f"Expected either all sources or the destination to be on one cluster, but got: {given}",
             hint="Write remote paths as CLUSTER:PATH, and local names that contain a colon as ./NAME.",
         )
-    for name, path in sources:
-        if not name and not os.path.lexists(path):
-            raise UsageError(f"Cannot copy {path}: No such file or directory.")
+    if target:
+        from elasticluster.ssh.copy import check_local_sources
+
+        check_local_sources([path for _, path in sources])
     return origin or target

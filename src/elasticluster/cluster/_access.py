@@ -17,7 +17,7 @@ from typing import Self, TypeAlias
 from elasticluster._util.hints import use_options
 from elasticluster.cluster._arguments import parse_command, parse_timeout
 from elasticluster.cluster._block import Block, ClusterKeptWarning, leave, suggest_next_steps
-from elasticluster.cluster._copy import copy_files
+from elasticluster.cluster._copy import copy_files, list_paths
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._operations import ClusterOperations
 from elasticluster.cluster._progress import Progress
@@ -42,7 +42,8 @@ class JobResult:
         error: why the job did not run to completion, or empty.
         directory: where the results are. It is created only if there are any.
         warnings: one message for each follow-on job that failed, cannot start, or ran outside the working
-            directory. If there are any, the end of a ``with`` block does not destroy the cluster.
+            directory, and for each node whose uploads a bucket refuses. The end of a ``with`` block then
+            keeps the cluster.
         stdout: the job's standard output.
         stderr: its standard error.
     """
@@ -135,16 +136,19 @@ class ClusterAccess(ClusterOperations):
         """Copy files and directories to the cluster, replacing files of the same name.
 
         Args:
-            source: one or more local paths. A string that ends in ``/`` selects a directory's contents.
-            destination: a directory or a file's new name, relative to the home directory.
+            source: a local path or shell pattern, or a list of them. A string that ends in ``/`` selects a
+                directory's contents.
+            destination: a directory or a file's new name, relative to the home directory. For a pattern or
+                a list, it is always a directory.
             exclude: patterns in ``.gitignore`` syntax for the files to skip.
             node: a node's name or kind; the frontend by default.
 
         Raises:
             ElastiClusterError: the copy failed. Repeating it resumes it.
         """
-        sources = [*map(_expand_user, _list_paths(source))]
-        copy_files(self, sources, destination, upload=True, exclude=exclude, node=self._reach(node).name)
+        sources = [*map(_expand_user, list_paths(source))]
+        target = _choose_destination(source, destination)
+        copy_files(self, sources, target, upload=True, exclude=exclude, node=self._reach(node).name)
 
     def download(
         self,
@@ -156,22 +160,22 @@ class ClusterAccess(ClusterOperations):
     ) -> None:
         """Copy files and directories from the cluster; the reverse of :meth:`upload`.
 
-        `source` may contain wildcards. After a failure, the end of a ``with`` block does not destroy the
-        cluster, unless the same source has been downloaded since.
+        After a failure, or a warning that the copy may be incomplete, the end of a ``with`` block does not
+        destroy the cluster, unless the same source has been downloaded since.
         """
-        sources = _list_paths(source)
+        sources = list_paths(source)
         pending = {(node or "", path) for path in sources}
         self._block.failed_downloads |= pending
-        host = self._reach(node).name
-        copy_files(self, sources, _expand_user(destination), upload=False, exclude=exclude, node=host)
-        self._block.failed_downloads -= pending
+        host, target = self._reach(node).name, _expand_user(_choose_destination(source, destination))
+        if copy_files(self, sources, target, upload=False, exclude=exclude, node=host) is not False:
+            self._block.failed_downloads -= pending
 
     def run(
         self,
         script: str | Path,
         args: Sequence[StrPath | float] = (),
         *,
-        upload: str | Path | None = None,
+        upload: StrPath | Sequence[StrPath] | None = None,
         exclude: str | Sequence[str] = (),
         results: str | Path | None = None,
         keep: bool = False,
@@ -184,7 +188,7 @@ class ClusterAccess(ClusterOperations):
         Args:
             script: local path of the job script.
             args: the script's arguments.
-            upload: directory whose contents are copied to the job's working directory.
+            upload: one or more directories whose contents are copied to the job's working directory.
             exclude: patterns in ``.gitignore`` syntax for the files that are not uploaded.
             results: directory for the files that the job creates or changes; ``results/NAME`` by default.
             keep: keep the job's working directory.
@@ -260,8 +264,10 @@ class _Capture:
         return self._data.decode(errors="replace")
 
 
-def _list_paths(paths: StrPath | Sequence[StrPath]) -> list[str]:
-    return [os.fspath(path) for path in ([paths] if isinstance(paths, str | os.PathLike) else paths)]
+def _choose_destination(source: StrPath | Sequence[StrPath], destination: StrPath) -> str:
+    """Make a list's destination a directory, so that the result does not depend on the list's length."""
+    path = os.fspath(destination)
+    return path if isinstance(source, str | os.PathLike) or not path else f"{path}/"
 
 
 def _expand_user(path: StrPath) -> str:

@@ -20,25 +20,28 @@ def copy_files(
     upload: bool,
     exclude: str | Sequence[str] = (),
     node: str | None = None,
-) -> None:
+) -> bool:
     """Copy files and directories, creating missing directories. Progress goes to the cluster's listener.
 
     Args:
-        sources: local paths for an upload, otherwise remote paths, which may contain wildcards. A trailing
+        sources: local paths for an upload, otherwise remote paths. Both may be shell patterns. A trailing
             slash selects a directory's contents.
-        destination: a directory, or the new name of a single file. Remote paths start in the home directory.
+        destination: a directory, or the new name of a single file that is not given as a pattern. Remote
+            paths start in the home directory.
         exclude: patterns in ``.gitignore`` syntax. Uploads also apply ``.elasticlusterignore`` files.
         node: a node's name or kind; the frontend by default.
 
+    Returns:
+        False, after a warning, if the copy may be incomplete, for example because files kept changing.
+
     Raises:
-        UsageError: a pattern is invalid, or a local source does not exist.
+        UsageError: a path or pattern is invalid, or a local source does not exist.
         ReadinessError: the node cannot be reached.
         ClusterError: the copy failed. Repeating it resumes it.
     """
     from elasticluster.ssh.copy import Copier
 
-    paths = [os.fspath(path) for path in ([sources] if isinstance(sources, str | os.PathLike) else sources)]
-    target = os.fspath(destination)
+    paths, target = list_paths(sources), os.fspath(destination)
     if not paths or "" in (paths if upload else [target]) or "\0" in "".join([*paths, target]):
         raise UsageError(
             f"Cannot copy {paths!r} to {target!r}; expected at least one source, and valid paths."
@@ -46,6 +49,9 @@ def copy_files(
     host = cluster.get_ssh_to_node(node)
     if not host.preferred_ip:
         raise ReadinessError(f"Node {host.name} has no address.")
-    copier = Copier(host.ssh_target(), cluster.known_hosts_file, cluster.listener)
-    patterns = [exclude] if isinstance(exclude, str) else exclude
-    (copier.upload if upload else copier.download)(paths, target, patterns)
+    copier = Copier(host.ssh_target(), cluster.known_hosts_file, cluster.listener, upload=upload)
+    return copier.copy(paths, target, [exclude] if isinstance(exclude, str) else exclude)
+
+
+def list_paths(paths: _Path | Sequence[_Path]) -> list[str]:
+    return [os.fspath(path) for path in ([paths] if isinstance(paths, str | os.PathLike) else paths)]

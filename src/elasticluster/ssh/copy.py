@@ -10,8 +10,9 @@ import stat
 import subprocess
 import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
 from pathlib import Path
-from typing import IO, Any, TypeAlias
+from typing import IO, Any, NamedTuple, TypeAlias
 
 from elasticluster._util.openssh import ENVIRONMENT, connection_options, destination
 from elasticluster._util.remote import build_script_argv, encode_command
@@ -22,18 +23,29 @@ from elasticluster.model import SshTarget
 from elasticluster.naming import printable
 from elasticluster.playbooks.limits.monitor import ACTIVE_FLAG
 from elasticluster.playbooks.run import copier
-from elasticluster.playbooks.run.copier import Missing
-from elasticluster.playbooks.run.selection import Omissions, Selection
-from elasticluster.playbooks.run.tree import Entry
-from elasticluster.ssh.exclusions import IgnoreFiles, compile_patterns, report_omissions
+from elasticluster.playbooks.run.copier import Target
+from elasticluster.playbooks.run.selection import Omissions, Rule, Selection
+from elasticluster.playbooks.run.sources import Listing, list_sources
+from elasticluster.playbooks.run.spelling import Expander, SpellingError
+from elasticluster.playbooks.run.tree import Entry, hash_files, send_files
+from elasticluster.ssh.exclusions import (
+    IgnoreFiles,
+    compile_patterns,
+    format_failures,
+    report_changes,
+    report_omissions,
+    report_paths,
+)
 
-_Listing: TypeAlias = Sequence[tuple[str, Entry]]
-_Transfer: TypeAlias = Callable[[IO[bytes]], None]
+_Transfer: TypeAlias = Callable[[IO[bytes]], object]
 
 _SETTINGS = {"ConnectTimeout": "10", "ServerAliveInterval": "15"}
-_SSH_FAILED, _NOT_FOUND, _RSYNC_INCOMPLETE = 255, 127, 23
+_SSH_FAILED, _NOT_FOUND, _RSYNC_INCOMPLETE, _RSYNC_VANISHED = 255, 127, 23, 24
+_PASSES = 2  # the second copies what changed during the first
+_SLOW_COMPARISON = 10**8  # bytes
 _GRACE_SECONDS = 5  # for rsync to save a partial file
 _RESUME = "Once that is fixed, repeat the copy to resume it."
+_ESCAPE = "To use a special character in a name, put a backslash before it."
 _PARTIAL_DIRECTORY = ".elasticluster-partial"
 # Without --perms, a replaced file keeps its permissions.
 _RSYNC_OPTIONS = (
@@ -42,48 +54,138 @@ _RSYNC_OPTIONS = (
 )
 
 
+class _File(NamedTuple):
+    """A file to copy. Its entry's path is relative to `base`."""
+
+    base: str
+    entry: Entry
+    target: Target
+
+    @property
+    def source(self) -> str:
+        return str(Path("/", self.base, self.entry.path))
+
+
 class Copier:
-    """Copies files between the local host and one node. Relative paths on the node start in its home."""
+    """Copies files to one node, or from it. Relative paths on the node start in its home."""
 
-    def __init__(self, target: SshTarget, known_hosts: str, listener: Listener) -> None:
-        self._target, self._listener = target, listener
+    def __init__(self, target: SshTarget, known_hosts: str, listener: Listener, *, upload: bool) -> None:
+        self._target, self._listener, self._upload = target, listener, upload
         self._ssh = ["ssh", *connection_options(target, known_hosts, _SETTINGS)]
-        self._has_rsync = False
+        self._has_rsync = self._rsync_skipped_files = self._has_transferred = False
 
-    def upload(self, sources: Sequence[str], target: str, exclude: Sequence[str] = ()) -> None:
-        selection = Selection(compile_patterns(exclude), IgnoreFiles())
-        for source in sources:
-            if not os.path.lexists(source):
-                raise UsageError(f"Cannot copy {source}: No such file or directory.")
+    def copy(self, sources: Sequence[str], target: str, exclude: Sequence[str] = ()) -> bool:
+        """Copy the sources. Return False, after a warning, if the copy may lack something that exists."""
         with self._translate_errors():
-            try:
-                listing = copier.list_sources(sources, selection)
-            except OSError:
-                self._has_rsync = copier.has_rsync()
-                raise
-            report_omissions(selection.omissions, self._listener)
-            args = {"destination": _strip_home(target), "single": copier.is_single_file(sources)}
-            reply = self._request("prepare", {**args, "entries": [entry for _, entry in listing]})
-            self._report_replaced_links(reply["links"])
-            self._transfer(listing, [*map(Missing._make, reply["missing"])], upload=True)
+            if self._upload:
+                check_local_sources(sources)
+                list_entries = partial(self._list_local, sources, compile_patterns(exclude), IgnoreFiles())
+            else:
+                list_entries = partial(self._list_remote, sources, compile_patterns(exclude))
+                target = Expander(os.environ).expand_destination(target)
+            return self._copy_until_settled(list_entries, target)
 
-    def download(self, sources: Sequence[str], target: str, exclude: Sequence[str] = ()) -> None:
-        args = {"sources": [*map(_strip_home, sources)], "rules": compile_patterns(exclude)}
-        with self._translate_errors():
-            reply = self._request("list", args)
-            listing = [(base, Entry(*entry)) for base, entry in reply["listing"]]
-            entries = [entry for _, entry in listing]
-            self._validate(entries)
-            report_omissions(Omissions(*reply["omissions"]), self._listener)
-            links = copier.find_links_in_the_way(target, entries)
-            missing = copier.prepare(target, entries, single=reply["single"])
-            self._report_replaced_links(links)
-            self._transfer(listing, missing, upload=False)
+    def _copy_until_settled(self, list_entries: Callable[..., Listing], target: str) -> bool:
+        """Copy, and list the sources again to find out whether they changed meanwhile."""
+        first = listing = list_entries(again=False)
+        report_omissions(first.omissions, self._listener)
+        pending, seen, skipped = first.entries, [*first.omissions.vanished], {}
+        done: set[Entry] = set()
+        for _ in range(_PASSES):
+            skipped = self._copy_entries(pending, target, single=first.single)
+            done.update(entry for entry in pending if entry.path not in skipped)
+            seen += skipped
+            if self._has_transferred or listing.omissions.vanished:
+                listing = list_entries(again=True)
+            if not (pending := {entry: base for entry, base in listing.entries.items() if entry not in done}):
+                break
+        omissions, bases = listing.omissions, {entry.path: base for entry, base in pending.items()}
+        failed = {path: reason for path, reason in skipped.items() if reason and path in bases}
+        changing = [*(path for path in bases if path not in failed), *omissions.vanished]
+        remaining = {*(entry.path for entry in listing.entries), *changing}
+        vanished = [path for path in dict.fromkeys(seen) if path not in remaining and not skipped.get(path)]
+        report_changes(vanished, changing, self._listener)
+        text = "These directories cannot be read, so any matches in them were not copied"
+        report_paths(Warned, text, omissions.unsearched, self._listener)
+        if failures := {**omissions.unreadable, **{f"{bases[path]}/{path}": failed[path] for path in failed}}:
+            raise _create_error(
+                f"The copy is incomplete. Cannot read {format_failures(failures)}",
+                self._get_exit_code(),
+                "The other files were copied. Fix or exclude these, and repeat the copy.",
+            )
+        if not (self._has_transferred or changing):
+            has_files = any(stat.S_ISREG(entry.mode) for entry in listing.entries)
+            self._listener(
+                Notice("All files are up to date." if has_files else "There are no files to copy.")
+            )
+        return not (changing or omissions.unsearched)
 
-    def _report_replaced_links(self, links: Mapping[str, str]) -> None:
+    def _list_local(
+        self, sources: Sequence[str], rules: Sequence[Rule], ignore_files: IgnoreFiles, *, again: bool
+    ) -> Listing:
+        try:
+            return list_sources(sources, Selection(rules, ignore_files), Expander(os.environ), again=again)
+        except OSError:
+            self._has_rsync = copier.has_rsync()
+            raise
+
+    def _list_remote(self, sources: Sequence[str], rules: Sequence[Rule], *, again: bool) -> Listing:
+        reply = self._request(
+            "list", {"sources": [*map(_strip_home, sources)], "rules": rules, "again": again}
+        )
+        entries = {Entry(*entry): base for base, entry in reply["listing"]}
+        self._validate([*entries])
+        return Listing(entries, Omissions(*reply["omissions"]), reply["single"])
+
+    def _copy_entries(self, bases: Mapping[Entry, str], target: str, *, single: bool) -> dict[str, str]:
+        """Copy the entries that the receiver lacks. Return the skipped ones, as `copier.receive` does."""
+        entries = [*bases]
+        if self._upload:
+            args = {"destination": _strip_home(target), "entries": entries, "single": single}
+            reply = self._request("prepare", args)
+            targets, links = [*map(Target._make, reply["targets"])], reply["links"]
+        else:
+            targets, links = copier.prepare(target, entries, single=single)
+        self._report_replaced_links(links, {file.path for file in targets})
+        files = [_File(bases[entries[file.position]], entries[file.position], file) for file in targets]
+        if not (missing := self._find_missing(files)):
+            return {}
+        self._has_transferred = True
+        total = sum(file.entry.size - file.target.offset for file in missing)
+        verb = "Uploading" if self._upload else "Downloading"
+        self._listener(Notice(f"{verb} {format_files(len(missing), total)} …"))
+        with Meter(total, self._listener) as meter:
+            if not (paths := self._choose_rsync_paths(missing)):
+                return self._stream(missing, meter)
+            if self._run_rsync(paths, missing, meter):
+                return {}
+        self._rsync_skipped_files = True  # only its messages say which, and why
+        return self._copy_entries({file.entry: file.base for file in missing}, target, single=single)
+
+    def _find_missing(self, files: Sequence[_File]) -> list[_File]:
+        """Return the files to transfer. Bytes that the receiver holds count only if their digest matches."""
+        held, different = [file for file in files if file.target.offset], set()
+        if held:
+            if (total := sum(file.target.offset for file in held)) > _SLOW_COMPARISON:
+                self._listener(Notice(f"Comparing {format_files(len(held), total)} …"))
+            sources = [(file.source, file.target.offset) for file in held]
+            targets = [(file.target.held, file.target.offset) for file in held]
+            local, remote = (sources, targets) if self._upload else (targets, sources)
+            ours: list[str] = []
+            reply = self._request("hash", {"files": remote}, write=lambda _: ours.extend(hash_files(local)))
+            digests = zip(held, ours, reply["digests"], strict=True)
+            different = {file for file, digest, other in digests if not digest or digest != other}
+        return [
+            file._replace(target=file.target._replace(offset=0)) if file in different else file
+            for file in files
+            if file in different or file.target.held != file.target.path
+        ]
+
+    def _report_replaced_links(self, links: Mapping[str, str], files: set[str]) -> None:
         for path, target in links.items():
+            kind = "file" if path in files else "directory"
             text = (
-                f"Replaced the link {path} with a directory; its target, {target}, is unchanged. "
+                f"Replaced the link {path} with a {kind}; its target, {target}, is unchanged. "
                 "To copy through a link, name it as the destination."
             )
             self._listener(Warned(printable(text)))
@@ -99,63 +201,52 @@ class Copier:
             if stat.S_ISDIR(entry.mode):
                 directories.add(entry.path)
 
-    def _transfer(self, listing: _Listing, missing: Sequence[Missing], *, upload: bool) -> None:
-        if not missing:
-            has_files = any(stat.S_ISREG(entry.mode) for _, entry in listing)
-            self._listener(
-                Notice("All files are up to date." if has_files else "There are no files to copy.")
+    def _stream(self, files: Sequence[_File], meter: Meter) -> dict[str, str]:
+        ranges = [(file.source, file.target.offset, file.entry.size) for file in files]
+        pairs = [(file.target, file.entry) for file in files]
+        if self._upload:
+            reply = self._request(
+                "receive", {"files": pairs}, write=lambda s: send_files(ranges, meter.watch(s))
             )
-            return
-        listing = [listing[file.position] for file in missing]
-        total = sum(entry.size for _, entry in listing) - sum(file.offset for file in missing)
-        verb = "Uploading" if upload else "Downloading"
-        self._listener(Notice(f"{verb} {format_files(len(missing), total)} …"))
-        with Meter(total, self._listener) as meter:
-            if paths := self._choose_rsync_paths(listing, missing, upload=upload):
-                self._run_rsync(paths, listing, meter)
-                return
-            pairs = [*zip(listing, missing, strict=True)]
-            ranges = [(f"{base}/{entry.path}", file.offset, entry.size) for (base, entry), file in pairs]
-            files = [(file.target, file.offset, entry) for (_, entry), file in pairs]
-            if upload:
-                self._request(
-                    "receive", {"files": files}, write=lambda s: copier.send(ranges, meter.watch(s))
-                )
-            else:
-                self._request(
-                    "send", {"ranges": ranges}, read=lambda s: copier.receive(files, meter.watch(s))
-                )
+            return dict(reply["skipped"])
+        skipped: dict[str, str] = {}
+        self._request(
+            "send", {"ranges": ranges}, read=lambda s: skipped.update(copier.receive(pairs, meter.watch(s)))
+        )
+        return skipped
 
-    def _choose_rsync_paths(
-        self, listing: _Listing, missing: Sequence[Missing], *, upload: bool
-    ) -> list[str]:
+    def _choose_rsync_paths(self, files: Sequence[_File]) -> list[str]:
         """Return rsync's final arguments, or an empty list if it cannot do this transfer."""
-        if not self._has_rsync or any(file.offset for file in missing):
+        resumes = any(target.held not in ("", target.path) for _, _, target in files)
+        changes_mode = any(target.mode != entry.mode & 0o777 for _, entry, target in files)
+        if resumes or changes_mode or not self._has_rsync or self._rsync_skipped_files:
             return []
-        (base, entry), target = listing[0], missing[0].target
-        if len(missing) == 1:  # it may be renamed
-            options, source = [], str(Path("/", base, entry.path))
+        upload, target = self._upload, files[0].target.path
+        if len(files) == 1:  # it may be renamed
+            options, source = [], files[0].source
         else:
             options, source = ["--files-from=-", "--from0", "--no-implied-dirs"], "/"
-            target = target.removesuffix(entry.path)
+            target = target.removesuffix(files[0].entry.path)
         if re.search(r"[*?[\\]", target if upload else source):  # rsync would expand it
             return []
         host = f"[{self._target.host}]" if ":" in self._target.host else self._target.host
         node = f"{self._target.user}@{host}:"
         return [*options, "--", *((source, node + target) if upload else (node + source, target))]
 
-    def _run_rsync(self, paths: Sequence[str], listing: _Listing, meter: Meter) -> None:
+    def _run_rsync(self, paths: Sequence[str], files: Sequence[_File], meter: Meter) -> bool:
+        """Return whether rsync copied every file."""
         shell = " ".join("'" + word.replace("'", "''") + "'" for word in self._ssh)  # rsync's own quoting
         command = ["rsync", *_RSYNC_OPTIONS.split(), "--rsh", shell, *paths]
         with tempfile.TemporaryFile() as names, tempfile.TemporaryFile() as errors:
-            names.writelines(os.fsencode(f"{base}/./{entry.path}\0") for base, entry in listing)
+            names.writelines(os.fsencode(f"{base}/./{entry.path}\0") for base, entry, _ in files)
             names.seek(0)
             with _start(command, names, errors) as process:
                 while output := process.stdout.read1():
                     if counts := re.findall(rb"\r *(\d+) +\d+%", output):
                         meter.update(int(counts[-1]))
-                if status := process.wait():
+                if (status := process.wait()) not in (0, _RSYNC_INCOMPLETE, _RSYNC_VANISHED):
                     raise _create_error(f"The copy failed: {_read_errors(errors)}", status, _RESUME)
+        return not status
 
     def _request(
         self, verb: str, args: object, *, write: _Transfer | None = None, read: _Transfer | None = None
@@ -167,6 +258,7 @@ class Copier:
             with contextlib.suppress(BrokenPipeError), process.stdin:  # the exit status explains it
                 process.stdin.write(json.dumps([verb, args]).encode() + b"\n")
                 if write:
+                    process.stdin.flush()  # the node works meanwhile
                     write(process.stdin)
             reply = None
             for line in process.stdout:  # the login shell may print first
@@ -182,6 +274,9 @@ class Copier:
             self._has_rsync = copier.has_rsync()
         if status or reply is None:
             raise self._explain(status, reason or f"exit status {status}", begun=bool(write or read))
+        if "rejected" in reply:
+            hint = f"Of the node's variables, only ${', $'.join(copier.VARIABLES)} are expanded. {_ESCAPE}"
+            raise UsageError(printable(reply["rejected"]), hint=hint if "$" in reply["rejected"] else _ESCAPE)
         return reply
 
     def _explain(self, status: int, reason: str, *, begun: bool) -> Exception:
@@ -199,10 +294,28 @@ class Copier:
     @contextlib.contextmanager
     def _translate_errors(self) -> Iterator[None]:
         try:
-            yield
+            with reject_bad_spelling():
+                yield
         except OSError as error:
             reason = printable(copier.describe_error(error))
             raise _create_error(f"The copy failed: {reason}", self._get_exit_code()) from error
+
+
+def check_local_sources(sources: Sequence[str]) -> None:
+    """Raise UsageError unless every source exists or has a match."""
+    with reject_bad_spelling():
+        for source in sources:
+            for path, is_match in Expander(os.environ).expand(source):
+                if not (is_match or os.path.lexists(path)):
+                    raise UsageError(printable(f"Cannot copy {path}: No such file or directory."))
+
+
+@contextlib.contextmanager
+def reject_bad_spelling() -> Iterator[None]:
+    try:
+        yield
+    except SpellingError as error:
+        raise UsageError(printable(str(error)), hint=_ESCAPE) from error
 
 
 def _create_error(message: str, exit_code: int, hint: str = "") -> ClusterError:
@@ -212,7 +325,8 @@ def _create_error(message: str, exit_code: int, hint: str = "") -> ClusterError:
 
 
 def _strip_home(path: str) -> str:
-    return re.sub(r"^~(/+|$)", "", path) or "."
+    """Make a path relative to the node's home, even if that contains a directory named ``~`` or ``$HOME``."""
+    return re.sub(r"^(~|\$HOME|\$\{HOME\})(/+|\Z)", "./", path) or "."
 
 
 def _read_errors(file: IO[bytes]) -> str:

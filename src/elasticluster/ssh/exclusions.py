@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from pathlib import Path
 
 from elasticluster._util.text import decode_text
@@ -92,6 +92,21 @@ def report_omissions(omissions: Omissions, listener: Listener) -> None:
         (Notice, "Excluded", omissions.excluded),
         (Warned, "Sockets, named pipes and devices are not copied", omissions.special),
         (Warned, "These links point to files that are missing or not copied", omissions.broken_links),
+        (Warned, "A source is an existing name, not a pattern, so it does not match", omissions.shadowed),
     ):
-        if names:
-            listener(event(printable(f"{text}: {format_names(names)}")))
+        report_paths(event, text, names, listener)
+
+
+def report_changes(vanished: Collection[str], changing: Collection[str], listener: Listener) -> None:
+    report_paths(Warned, "These files vanished before they could be copied", vanished, listener)
+    text = "These files were still changing, so their copies may be missing, partial or outdated"
+    report_paths(Warned, text, changing, listener)
+
+
+def report_paths(event: type[Notice | Warned], text: str, paths: Collection[str], listener: Listener) -> None:
+    if paths:
+        listener(event(printable(f"{text}: {format_names(paths)}")))
+
+
+def format_failures(reasons: Mapping[str, str]) -> str:
+    return printable(format_names([f"{path}: {reason}" for path, reason in reasons.items()]))

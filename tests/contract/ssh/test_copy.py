@@ -5,16 +5,14 @@ import signal
 import stat
 import subprocess
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
+from tests.support.copying import both_directions, create, every_way, list_files, over, start_copying
 
-from elasticluster.cluster._copy import copy_files
 from elasticluster.engine.events import Notice, Transferred, Warned
 from elasticluster.engine.progress import meter
 from elasticluster.exceptions import ClusterError, UsageError
 from elasticluster.playbooks.nodelib import poll
-from elasticluster.playbooks.run import copier
 from elasticluster.playbooks.run.tree import CHUNK
 from elasticluster.ssh.copy import Copier
 
@@ -23,53 +21,9 @@ pytestmark = pytest.mark.requires("linux")
 ODD_NAME = os.fsdecode(b"#-a 'b' \"c\" $(d):[e]*\n\xff")
 
 
-class Copy:
-    def __init__(self, server, *, upload, rsync):
-        Path("known_hosts").write_text(f"compute001 {server.host_key}\n")
-        self.upload, self.rsync, self.events = upload, rsync, []
-        node = SimpleNamespace(preferred_ip="127.0.0.1", ssh_target=server.target)
-        self.cluster = SimpleNamespace(
-            get_ssh_to_node=lambda _: node,
-            known_hosts_file=str(Path("known_hosts").resolve()),
-            listener=self.events.append,
-        )
-
-    def __call__(self, *paths, exclude=()):
-        self.events.clear()
-        *sources, target = (f"{Path.cwd()}/{path}" for path in paths)
-        copy_files(self.cluster, sources, target, upload=self.upload, exclude=exclude)
-
-    def read(self, kind):
-        return "\n".join(event.text for event in self.events if isinstance(event, kind))
-
-
 @pytest.fixture
 def copy(request, server, tmp_path, monkeypatch):
-    direction, tool = getattr(request, "param", "upload stream").split()
-    monkeypatch.chdir(tmp_path)
-    if tool == "stream":
-        monkeypatch.setattr(copier, "has_rsync", lambda: False)
-    return Copy(server, upload=direction == "upload", rsync=tool == "rsync")
-
-
-def over(*modes):
-    marks = {"rsync": [pytest.mark.requires("rsync")], "stream": []}
-    params = [pytest.param(mode, marks=marks[mode.split()[1]]) for mode in modes]
-    return pytest.mark.parametrize("copy", params, indirect=True)
-
-
-every_way = over("upload rsync", "upload stream", "download rsync", "download stream")
-both_directions = over("upload stream", "download stream")
-
-
-def create(*names):
-    for name in names:
-        Path(name).parent.mkdir(parents=True, exist_ok=True)
-        Path(name).write_bytes(os.fsencode(name))
-
-
-def list_files(root):
-    return {str(path.relative_to(root)) for path in Path(root).rglob("*") if not path.is_dir()}
+    return start_copying(getattr(request, "param", "upload stream"), server, tmp_path, monkeypatch)
 
 
 @every_way

@@ -5,19 +5,31 @@ from __future__ import annotations
 import os
 import re
 import shlex
+from collections.abc import Sequence
 from pathlib import Path
 
 from elasticluster._util.text import decode_text
+from elasticluster.cluster._copy import list_paths
 from elasticluster.engine.events import Listener, Notice, ignore
 from elasticluster.exceptions import UsageError
 from elasticluster.model import RunRecord
 from elasticluster.naming import printable
 from elasticluster.playbooks.run.selection import Selection
+from elasticluster.playbooks.run.sources import merge
+from elasticluster.playbooks.run.spelling import Expander
 from elasticluster.playbooks.run.tree import Entry
-from elasticluster.ssh.exclusions import IgnoreFiles, compile_patterns, report_omissions
+from elasticluster.ssh.copy import reject_bad_spelling
+from elasticluster.ssh.exclusions import (
+    IgnoreFiles,
+    compile_patterns,
+    format_failures,
+    report_changes,
+    report_omissions,
+)
 
 _RUN_NAME = r"[^/]+-run-[0-9a-f]{6}"  # see `generate_name`
 _EARLIER_RESULTS_RE = re.compile(rf"/(results/{_RUN_NAME}|\.{_RUN_NAME}\.partial)$")
+_LEAVE_OUT = "To leave it out, use `--exclude`."
 
 
 def read_script(path: str) -> str:
@@ -44,8 +56,28 @@ def read_script(path: str) -> str:
     return text
 
 
-def list_upload(run: RunRecord, tell: Listener = ignore) -> list[Entry]:
-    """List the files to upload, and report those left out.
+def resolve_path(path: str | os.PathLike[str]) -> str:
+    """Return the real path of a local file or directory, with ``~`` and variables expanded."""
+    text = os.path.expanduser(path)  # noqa: PTH111 - Path raises for names such as `~draft`
+    if "$" in text:
+        with reject_bad_spelling():
+            text = Expander(os.environ).expand_destination(text)
+    return os.path.realpath(text)
+
+
+def resolve_uploads(upload: str | os.PathLike[str] | Sequence[str | os.PathLike[str]] | None) -> list[str]:
+    paths = [] if upload is None else list_paths(upload)
+    if "" in paths:
+        raise UsageError("An upload directory cannot be an empty string.")
+    return [*dict.fromkeys(map(resolve_path, paths))]
+
+
+def get_uploads(run: RunRecord) -> list[str]:
+    return [run.upload, *run.extra_uploads] if run.upload else []
+
+
+def list_upload(run: RunRecord, tell: Listener = ignore) -> dict[Entry, str]:
+    """List the files to upload, each with its upload directory, and report those left out.
 
     The default results directories of earlier runs count as ignored, so a ``!`` pattern can include them.
     """
@@ -55,25 +87,39 @@ def list_upload(run: RunRecord, tell: Listener = ignore) -> list[Entry]:
                 "`--exclude` has no effect without `--upload`.",
                 hint="It selects the files to upload. All new and changed files are fetched.",
             )
-        return []
+        return {}
     ignore_files = IgnoreFiles(default=lambda path: bool(_EARLIER_RESULTS_RE.search(str(path))))
     selection = Selection(compile_patterns(run.exclude), ignore_files)
+    trees = {directory: _scan(directory, selection) for directory in get_uploads(run)}
+    if unreadable := selection.omissions.unreadable:
+        raise UsageError(f"Cannot upload {format_failures(unreadable)}.", hint=_LEAVE_OUT)
     try:
-        entries = selection.scan(Path(run.upload))
-    except OSError as error:
-        is_root = error.filename == run.upload
+        entries = merge(trees.items())
+    except FileExistsError as error:
         raise UsageError(
             printable(f"Cannot upload {error.filename}: {error.strerror}."),
-            hint="`--upload` takes a readable directory." if is_root else "To leave it out, use `--exclude`.",
+            hint="Rename one of them, or leave both out with `--exclude`.",
         ) from error
     report_omissions(selection.omissions, tell)
-    results = os.path.relpath(run.results, run.upload)
-    if not entries:
-        tell(Notice(f"There are no files to upload in {run.upload}."))
-    elif any(entry.path.startswith(f"{results}/") for entry in entries):
-        option = shlex.join(["--exclude", f"/{results}"])
-        tell(Notice(f"The upload includes the results directory. To leave it out, add `{option}`."))
+    report_changes(selection.omissions.vanished, (), tell)
+    for directory, tree in trees.items():
+        results = os.path.relpath(run.results, directory)
+        if not tree:
+            tell(Notice(f"There are no files to upload in {directory}."))
+        elif any(entry.path.startswith(f"{results}/") for entry in tree):
+            option = shlex.join(["--exclude", f"/{results}"])
+            tell(Notice(f"The upload includes the results directory. To leave it out, add `{option}`."))
     return entries
+
+
+def _scan(directory: str, selection: Selection) -> list[Entry]:
+    try:
+        return selection.scan(Path(directory))
+    except OSError as error:
+        raise UsageError(
+            printable(f"Cannot upload {error.filename}: {error.strerror}."),
+            hint="`--upload` takes a readable directory." if error.filename == directory else _LEAVE_OUT,
+        ) from error
 
 
 def check_results(directory: str) -> None:

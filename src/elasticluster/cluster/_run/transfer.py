@@ -6,12 +6,12 @@ import filecmp
 import os
 import shutil
 import stat
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import IO
 
 from elasticluster._util.files import sync_directory
-from elasticluster.cluster._run.inputs import list_upload, read_script
+from elasticluster.cluster._run.inputs import get_uploads, list_upload, read_script
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.engine.progress.meter import Meter, format_files
@@ -19,57 +19,141 @@ from elasticluster.exceptions import ClusterError
 from elasticluster.model import RunRecord
 from elasticluster.naming import format_names, printable
 from elasticluster.playbooks.run import agent
-from elasticluster.playbooks.run.tree import Entry, copy_bytes, is_special, receive_chunks
+from elasticluster.playbooks.run.tree import (
+    Entry,
+    SkippedError,
+    hash_files,
+    is_special,
+    receive_chunks,
+    send_files,
+)
 from elasticluster.playbooks.run.workdir import digest
+from elasticluster.ssh.exclusions import format_failures, report_changes, report_paths
+
+_PASSES = 2  # the second transfers what changed during the first
+_INCOMPLETE = "incomplete"  # matches no listing's digest, so the working directory is kept
 
 
 def upload_input(remote: Remote, run: RunRecord, tell: Listener) -> None:
-    present = {*map(Entry._make, remote.request("prepare", {})["entries"])}
-    entries = [entry for entry in list_upload(run, tell) if entry not in present]
-
-    def write(stream: IO[bytes]) -> None:
-        with Meter(sum(entry.size for entry in entries), tell) as meter:
-            for entry in entries:
-                if entry.size:
-                    with Path(run.upload, entry.path).open("rb") as file:
-                        copy_bytes(file, meter.watch(stream), entry.size, entry.path)
-
-    if entries:
-        tell(Notice(f"Uploading {_format_size(entries)} from {run.upload} …"))
-        try:
-            remote.request("receive", {"entries": entries}, write=write)
-        except (OSError, EOFError) as error:
-            raise ClusterError(f"Cannot upload {run.upload}: {error}") from error
+    present = [*map(Entry._make, remote.request("prepare", {})["entries"])]
+    listing = list_upload(run, tell)
+    done, seen = _find_uploaded(remote, listing, present), []
+    for _ in range(_PASSES):
+        wanted = {(entry.path, stat.S_ISDIR(entry.mode)) for entry in listing}
+        stale = [entry.path for entry in present if (entry.path, stat.S_ISDIR(entry.mode)) not in wanted]
+        pending = {entry: base for entry, base in listing.items() if entry not in done}
+        if not (pending or stale):
+            break
+        skipped = _upload(remote, pending, stale, tell)
+        seen += skipped
+        done = {entry for entry in listing if entry.path not in skipped}
+        present, listing = [*listing], list_upload(run)
+    remaining = {entry.path for entry in listing}
+    changing = [entry.path for entry in listing if entry not in done]
+    report_changes([path for path in dict.fromkeys(seen) if path not in remaining], changing, tell)
     launcher = Path(agent.__file__).with_name("launcher.py").read_text(encoding="utf-8")
-    job = {"path": _choose_script_path(run), "script": read_script(run.script), "args": run.args}
+    job = {"path": _choose_script_path(run, listing), "script": read_script(run.script), "args": run.args}
     for prefix in remote.request("install", {**job, "launcher": launcher})["ignored"]:
         problem = f"This cluster's scheduler ignores the {prefix} lines in {run.script}"
         tell(Warned(f"{problem}, so it runs as one task with default resources. Rewrite or remove them."))
 
 
-def _choose_script_path(run: RunRecord) -> str:
+def _find_uploaded(remote: Remote, listing: Mapping[Entry, str], present: Sequence[Entry]) -> set[Entry]:
+    """Return the files that an interrupted upload has delivered."""
+    files = {entry: Path(listing[entry], entry.path) for entry in present if entry in listing and entry.size}
+    return _compare(remote, {entry: (path, entry.size) for entry, path in files.items()})
+
+
+def _compare(remote: Remote, files: Mapping[Entry, tuple[Path, int]]) -> set[Entry]:
+    """Return the remote files whose first `size` bytes equal those of the local ``(path, size)``."""
+    if not files:
+        return set()
+    reply = remote.request("hash", {"files": [(entry.path, size) for entry, (_, size) in files.items()]})
+    digests = zip(files, hash_files(files.values()), reply["digests"], strict=True)
+    return {entry for entry, ours, theirs in digests if ours and ours == theirs}
+
+
+def _upload(remote: Remote, entries: Mapping[Entry, str], stale: Sequence[str], tell: Listener) -> list[str]:
+    """Send the entries, and return the paths of those that vanished or shrank."""
+    sources = {f"{base}/{entry.path}": entry for entry, base in entries.items()}
+    skipped: dict[str, str] = {}
+
+    def write(stream: IO[bytes]) -> None:
+        with Meter(sum(entry.size for entry in entries), tell) as meter:
+            ranges = ((path, 0, entry.size) for path, entry in sources.items())
+            skipped.update(send_files(ranges, meter.watch(stream)))
+
+    if entries:
+        directories = format_names(dict.fromkeys(entries.values()))
+        tell(Notice(f"Uploading {_format_size(entries)} from {directories} …"))
+    remote.request("receive", {"entries": [*entries], **({"stale": stale} if stale else {})}, write=write)
+    if failures := {path: reason for path, reason in skipped.items() if reason}:
+        raise ClusterError(f"Cannot upload {format_failures(failures)}")
+    return [sources[path].path for path in skipped]
+
+
+def _choose_script_path(run: RunRecord, listing: Mapping[Entry, str]) -> str:
     """Put the script among the uploaded files, unless it would replace another one."""
     script = Path(run.script)
-    if run.upload and script.is_relative_to(run.upload):
-        return f"work/{script.relative_to(run.upload)}"
-    taken = run.upload and os.path.lexists(Path(run.upload, script.name))
-    return f"{'script' if taken else 'work'}/{script.name}"
+    home = next((base for base in get_uploads(run) if script.is_relative_to(base)), str(script.parent))
+    path = str(script.relative_to(home))
+    taken = any(entry.path == path and base != home for entry, base in listing.items())
+    return f"script/{script.name}" if taken else f"work/{path}"
 
 
 def fetch_results(remote: Remote, run: RunRecord, tell: Listener) -> str:
     """Download the new and changed files, sync them to disk and return the digest of their listing."""
-    listing = remote.request("list_changes", {})
-    changes = [*map(Entry._make, listing["entries"])]
-    entries = [entry for entry in changes if not is_special(entry)]
-    if special := [printable(entry.path) for entry in changes if is_special(entry)]:
-        tell(Warned(f"Sockets, named pipes and devices are not fetched: {format_names(special)}"))
-    if entries:
-        _fetch_entries(remote, run, entries, tell)
-    else:
+    staging = Path(run.results, f".{run.name}.partial")
+    skipped: dict[str, str] = {}
+    seen: list[str] = []
+    try:
+        for _ in range(_PASSES):
+            listing = remote.request("list_changes", {})
+            changes = [*map(Entry._make, listing["entries"])]
+            # Flat names cannot collide on a case-insensitive file system.
+            staged = {entry: staging / digest(entry) for entry in changes if not is_special(entry)}
+            if staged:
+                staging.mkdir(parents=True, exist_ok=True)
+            skipped = _download(remote, run, staged, tell) if staged else {}
+            seen += skipped
+            if all(skipped.values()):  # nothing vanished, so nothing was renamed
+                break
+        _save_results(run, {entry: staged[entry] for entry in staged if entry.path not in skipped}, tell)
+        if seen or staged:
+            shutil.rmtree(staging)
+    except OSError as error:
+        raise ClusterError(
+            f"Cannot save the results in {run.results}: {error}",
+            hint="Fix that, or add `--results DIRECTORY` to the command below.",
+        ) from error
+    _report_results(changes, tell)
+    remaining = {entry.path for entry in changes}
+    changing = [path for path, reason in skipped.items() if not reason]
+    report_changes([path for path in dict.fromkeys(seen) if path not in remaining], changing, tell)
+    _report_unreadable(run, skipped, listing.get("unreadable", {}), tell)
+    return _INCOMPLETE if skipped else str(listing["digest"])
+
+
+def _report_results(changes: Sequence[Entry], tell: Listener) -> None:
+    special = [entry.path for entry in changes if is_special(entry)]
+    report_paths(Warned, "Sockets, named pipes and devices are not fetched", special, tell)
+    if len(special) == len(changes):
         tell(Notice("The job created no files in its working directory."))
-    if links := [printable(entry.path) for entry in entries if _is_external_link(entry)]:
-        tell(Warned(f"These results are links to files that were not fetched: {format_names(links)}"))
-    return str(listing["digest"])
+    links = [entry.path for entry in changes if _is_external_link(entry)]
+    report_paths(Warned, "These results are links to files that were not fetched", links, tell)
+
+
+def _report_unreadable(
+    run: RunRecord, skipped: Mapping[str, str], linked: Mapping[str, str], tell: Listener
+) -> None:
+    """Fail if the cleanup would delete unreadable results. `linked` ones are outside its directory."""
+    failures = {path: reason for path, reason in skipped.items() if reason}
+    if failures or (linked and run.owns_cluster and not run.keep):
+        raise ClusterError(
+            f"The results are incomplete. Cannot read {format_failures({**failures, **linked})}",
+            hint="The other files were fetched. Make these readable on the cluster, or delete them.",
+        )
+    report_paths(Warned, "These files cannot be read, so they were not fetched", linked, tell)
 
 
 def _is_external_link(entry: Entry) -> bool:
@@ -77,45 +161,43 @@ def _is_external_link(entry: Entry) -> bool:
     return target.is_absolute() or ".." in target.parts
 
 
-def _fetch_entries(remote: Remote, run: RunRecord, entries: Sequence[Entry], tell: Listener) -> None:
-    for entry in entries:
+def _download(remote: Remote, run: RunRecord, staged: Mapping[Entry, Path], tell: Listener) -> dict[str, str]:
+    """Download the files to their staging paths, and return why any were skipped."""
+    for entry in staged:
         if {"", ".", ".."} & {*entry.path.split("/")}:
             raise ClusterError(f"{remote.master} listed an invalid path: {entry.path!r}")
-    tell(Notice(f"Fetching {_format_size(entries)} into {run.results} …"))
-    root = Path(run.results)
-    staging = root / f".{run.name}.partial"
-    # Flat names cannot collide on a case-insensitive file system, and change when the remote file does.
-    staged = {entry: staging / digest(entry) for entry in entries}
-    try:
-        staging.mkdir(parents=True, exist_ok=True)
-        _download(remote, {entry: path for entry, path in staged.items() if stat.S_ISREG(entry.mode)}, tell)
-        directories = {Path(): root}
-        for entry, source in staged.items():
-            _move_result(entry, source, directories, tell)
-        shutil.rmtree(staging)
-        for directory in directories.values():
-            sync_directory(directory)
-    except OSError as error:
-        raise ClusterError(
-            f"Cannot save the results in {root}: {error}",
-            hint="Fix that, or add `--results DIRECTORY` to the command below.",
-        ) from error
-
-
-def _download(remote: Remote, staged: dict[Entry, Path], tell: Listener) -> None:
-    offsets = {entry: path.stat().st_size if path.exists() else 0 for entry, path in staged.items()}
+    tell(Notice(f"Fetching {_format_size(staged)} into {run.results} …"))
+    files = {entry: path for entry, path in staged.items() if stat.S_ISREG(entry.mode)}
+    held = {
+        entry: (path, min(path.stat().st_size, entry.size)) for entry, path in files.items() if path.exists()
+    }
+    offsets = dict.fromkeys(files, 0) | {entry: held[entry][1] for entry in _compare(remote, held)}
+    skipped = {}
 
     def read(stream: IO[bytes]) -> None:
         with Meter(sum(entry.size - offset for entry, offset in offsets.items()), tell) as meter:
             for entry, offset in offsets.items():
-                with staged[entry].open("ab") as file:
-                    receive_chunks(stream, meter.watch(file), entry.size - offset)
+                with files[entry].open("ab") as file:
+                    file.truncate(offset)
+                    try:
+                        receive_chunks(stream, meter.watch(file), entry.size - offset)
+                    except SkippedError as error:
+                        skipped[entry.path] = str(error)
                     file.flush()
                     os.fsync(file.fileno())
 
     remote.request(
         "send", {"ranges": [(entry.path, start, entry.size) for entry, start in offsets.items()]}, read=read
     )
+    return skipped
+
+
+def _save_results(run: RunRecord, staged: Mapping[Entry, Path], tell: Listener) -> None:
+    directories = {Path(): Path(run.results)}
+    for entry, source in staged.items():
+        _move_result(entry, source, directories, tell)
+    for directory in directories.values() if staged else ():
+        sync_directory(directory)
 
 
 def _move_result(entry: Entry, source: Path, directories: dict[Path, Path], tell: Listener) -> None:
@@ -149,6 +231,6 @@ def _is_same(entry: Entry, source: Path, target: Path) -> bool:
     return target.is_dir() if stat.S_ISDIR(entry.mode) else filecmp.cmp(source, target, shallow=False)
 
 
-def _format_size(entries: Sequence[Entry]) -> str:
+def _format_size(entries: Collection[Entry]) -> str:
     count = sum(not stat.S_ISDIR(entry.mode) for entry in entries)
     return format_files(count, sum(entry.size for entry in entries))

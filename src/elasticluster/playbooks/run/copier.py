@@ -1,8 +1,8 @@
 # ruff: noqa: INP001 - runs on nodes
-"""Both ends of ``elasticluster cp``. Python 3.8, standard library only.
+"""The receiver of ``elasticluster cp``, and the node's end of it. Python 3.8, standard library only.
 
-The sender lists the sources. The receiver creates their directories and links, and returns the files that it
-lacks. Their contents then travel through rsync, or from `send` to `receive`.
+The sender lists the sources. The receiver creates their directories and links, and returns what it already
+has of each file. Both hash those bytes. The missing contents then travel through rsync, or to `receive`.
 
 As a script, this serves one request on a node. The request and the reply are one line of JSON each, and
 either may be followed by file contents.
@@ -11,7 +11,6 @@ either may be followed by file contents.
 from __future__ import annotations
 
 import errno
-import glob
 import hashlib
 import json
 import os
@@ -20,24 +19,40 @@ import shutil
 import stat
 import subprocess
 import sys
+import tempfile
+import unicodedata
 from collections.abc import Sequence
 from pathlib import Path
 from typing import IO, Any, NamedTuple
 
-from elasticluster.playbooks.run.selection import Rule, Selection, require_readable
-from elasticluster.playbooks.run.tree import CHUNK, Entry, receive_chunks
+from elasticluster.playbooks.run.selection import Rule, Selection
+from elasticluster.playbooks.run.sources import list_sources
+from elasticluster.playbooks.run.spelling import Expander, SpellingError
+from elasticluster.playbooks.run.tree import Entry, SkippedError, hash_files, receive_chunks, send_files
 
 REPLY = b"elasticluster-reply "
+VARIABLES = ("HOME", "USER", "LOGNAME")
+"""The variables that a node expands. The login shell's startup files, which set the others, are not read."""
+
 _PARTIAL = ".elasticluster-partial-"
 _NANOSECONDS = 10**9
+_SHARED = stat.S_ISGID | stat.S_IWGRP
 
 
-class Missing(NamedTuple):
-    """A file that the receiver lacks: its position in the listing, its path there, and the bytes it has."""
+class Target(NamedTuple):
+    """Where the receiver puts a file.
+
+    Attributes:
+        position: that of the file's entry.
+        mode: for creating it.
+        held: `path` or a partial copy, if that may hold the first `offset` bytes.
+    """
 
     position: int
-    target: str
-    offset: int
+    path: str
+    mode: int
+    held: str = ""
+    offset: int = 0
 
 
 def has_rsync() -> bool:
@@ -47,83 +62,77 @@ def has_rsync() -> bool:
     return bool(re.match(rb"rsync +version v?(3\.[1-9]|[4-9])", version))
 
 
-def list_sources(sources: Sequence[str], selection: Selection) -> list[tuple[str, Entry]]:
-    """Return each entry to copy, with the directory that its path is relative to."""
-    listing: dict[str, tuple[str, Entry]] = {}
-    for source in sources:
-        for base, entry in _list_source(source, selection, is_alone=len(sources) == 1):
-            other_base, other = listing.setdefault(entry.path, (base, entry))
-            if other_base != base and not (stat.S_ISDIR(entry.mode) and stat.S_ISDIR(other.mode)):
-                problem = f"It would replace {Path(other_base, entry.path)} in the destination"
-                raise OSError(errno.EEXIST, problem, str(Path(base, entry.path)))
-    return [*listing.values()]
+def prepare(
+    destination: str, entries: Sequence[Entry], *, single: bool
+) -> tuple[list[Target], dict[str, str]]:
+    """Create the directories and links. For a `single` file, `destination` may be its new name.
 
-
-def _list_source(source: str, selection: Selection, *, is_alone: bool) -> list[tuple[str, Entry]]:
-    path = Path(source).absolute()
-    name = "" if source.rpartition("/")[2] in ("", ".", "..") else path.name
-    if name and not (is_alone and path.is_dir()) and selection.excludes(Path(name), path):
-        return []
-    info = os.stat(source)  # noqa: PTH116 - Path drops a trailing slash
-    if stat.S_ISREG(info.st_mode):
-        require_readable(path)
-        entries = [Entry(name, info.st_mode, info.st_size, info.st_mtime_ns, "")]
-    elif stat.S_ISDIR(info.st_mode):
-        entries = [Entry(name, info.st_mode, 0, 0, "")] if name else []
-        for entry in selection.scan(path, "" if is_alone else name):
-            entries += [entry._replace(path=str(Path(name, entry.path)))]
-    else:
-        raise OSError(errno.EINVAL, "Not a regular file or directory", source)
-    return [(str((path.parent if name else path).resolve()), entry) for entry in entries]
-
-
-def is_single_file(sources: Sequence[str]) -> bool:
-    return len(sources) == 1 and Path(sources[0]).is_file()
-
-
-def find_links_in_the_way(destination: str, entries: Sequence[Entry]) -> dict[str, str]:
-    """Return the links that `prepare` replaces with directories, and their targets."""
-    paths = (Path(destination, entry.path) for entry in entries if stat.S_ISDIR(entry.mode))
-    links: dict[Path, str] = {}
-    for path in paths:  # parents come first
-        if path.is_symlink() and not any(parent in links for parent in path.parents):
-            links[path] = os.readlink(path)  # noqa: PTH115 - Python 3.8
-    return {str(path): target for path, target in links.items()}
-
-
-def prepare(destination: str, entries: Sequence[Entry], *, single: bool) -> list[Missing]:
-    """Create the directories and links. For a `single` file, `destination` may be its new name."""
+    Returns:
+        the files' targets, and the links that files or directories replace, with their targets.
+    """
     root = Path(destination).absolute()
-    names_directory = destination.endswith(("/", "/.")) or root.is_dir()
+    names_directory = destination.rpartition("/")[2] in ("", ".", "..") or root.is_dir()
     if single and len(entries) == 1 and stat.S_ISREG(entries[0].mode) and not names_directory:
+        _reject_unless_replaceable(root)
+        root = root.resolve() if root.is_file() else root  # write through a link
         root, entries = root.parent, [entries[0]._replace(path=root.name)]
     elif single and not entries:  # it was excluded
-        return []
+        return [], {}
     if os.path.lexists(root) and not root.is_dir():
         raise OSError(errno.ENOTDIR, os.strerror(errno.ENOTDIR), str(root))
     root.mkdir(parents=True, exist_ok=True)
     root = root.resolve()
-    _create_tree(root, entries)
-    missing = []
-    for position, entry in enumerate(entries):
-        target = root / entry.path
-        if stat.S_ISREG(entry.mode) and not _is_current(target, entry):
-            partial = _get_partial_path(target, entry)
-            offset = partial.lstat().st_size if partial.exists() else 0
-            missing.append(Missing(position, str(target), min(offset, entry.size)))
-    _delete_outdated_parts([_get_partial_path(Path(file.target), entries[file.position]) for file in missing])
-    return missing
+    _reject_aliases(root, entries)
+    links = _create_tree(root, entries)
+    files = {index: entry for index, entry in enumerate(entries) if stat.S_ISREG(entry.mode)}
+    targets = [_find_target(index, root / entry.path, entry) for index, entry in files.items()]
+    _delete_outdated_parts([_get_partial_path(root / entry.path, entry) for entry in files.values()])
+    return targets, links
 
 
-def _create_tree(root: Path, entries: Sequence[Entry]) -> None:
-    directories = [entry for entry in entries if stat.S_ISDIR(entry.mode)]
-    for entry in directories:
-        if (root / entry.path).is_symlink():  # an earlier copy may have left it, pointing anywhere
-            (root / entry.path).unlink()
-        (root / entry.path).mkdir(entry.mode & 0o777 | 0o700, exist_ok=True)
+def _reject_unless_replaceable(path: Path) -> None:
+    if path.is_dir():  # also a link, which rsync would write through
+        raise OSError(errno.EISDIR, "A file cannot replace this directory", str(path))
+    if path.exists() and not path.is_file():
+        raise OSError(errno.EINVAL, "A file cannot replace this device, socket or named pipe", str(path))
+
+
+def _reject_aliases(root: Path, entries: Sequence[Entry]) -> None:
+    """Reject two names that the destination's file system treats as one, as on macOS."""
+    seen: dict[str, Entry] = {}
+    for entry in entries:
+        other = seen.setdefault(unicodedata.normalize("NFD", entry.path).casefold(), entry)
+        if other is not entry and not (stat.S_ISDIR(entry.mode) and stat.S_ISDIR(other.mode)):
+            with tempfile.TemporaryDirectory(prefix=_PARTIAL, dir=root) as probe:
+                Path(probe, other.path).mkdir(parents=True)
+                if Path(probe, entry.path).exists():
+                    problem = f"It would replace {other.path}, because the destination ignores case"
+                    raise OSError(errno.EEXIST, problem, entry.path)
+
+
+def _create_tree(root: Path, entries: Sequence[Entry]) -> dict[str, str]:
+    links = {}
+    for entry in entries:
+        path = root / entry.path
+        if not entry.link and path.is_symlink():
+            links[str(path)] = os.readlink(path)  # noqa: PTH115 - Python 3.8
+        if stat.S_ISDIR(entry.mode):
+            if str(path) in links:  # an earlier copy may have left it, pointing anywhere
+                path.unlink()
+            path.mkdir(_choose_mode(path, entry) | 0o700, exist_ok=True)
     for entry in entries:
         if entry.link:
             _create_link(root / entry.path, entry.link)
+    return links
+
+
+def _choose_mode(path: Path, entry: Entry) -> int:
+    """Return the mode to create `path` with, which the umask or a default ACL then restricts.
+
+    In a group's directory, the group may write whatever it may read, so private files stay private.
+    """
+    is_shared = entry.mode & stat.S_IRGRP and path.parent.stat().st_mode & _SHARED == _SHARED
+    return entry.mode & 0o777 | (stat.S_IWGRP if is_shared and entry.mode & stat.S_IWUSR else 0)
 
 
 def _create_link(path: Path, link: str) -> None:
@@ -134,16 +143,22 @@ def _create_link(path: Path, link: str) -> None:
     path.symlink_to(link)
 
 
-def _is_current(target: Path, entry: Entry) -> bool:
-    if not os.path.lexists(target):
-        return False
-    info = target.lstat()
-    if target.is_dir():  # also a link, which rsync would write through
-        raise OSError(errno.EISDIR, "A file cannot replace this directory", str(target))
+def _find_target(position: int, path: Path, entry: Entry) -> Target:
+    _reject_unless_replaceable(path)
+    is_new = path.is_symlink() or not path.exists()
+    target = Target(position, str(path), _choose_mode(path, entry) if is_new else entry.mode & 0o777)
+    partial = _get_partial_path(path, entry)
+    if partial.exists():
+        return target._replace(held=str(partial), offset=min(partial.lstat().st_size, entry.size))
+    if not is_new and _looks_current(path.stat(), entry):
+        return target._replace(held=str(path), offset=entry.size)
+    return target
+
+
+def _looks_current(info: os.stat_result, entry: Entry) -> bool:
     # Some file systems, and older versions of rsync, keep only whole seconds.
     same_time = info.st_mtime_ns in (entry.mtime, entry.mtime - entry.mtime % _NANOSECONDS)
-    same_kind = stat.S_ISREG(info.st_mode) and not (info.st_mode ^ entry.mode) & stat.S_IXUSR
-    return same_kind and same_time and info.st_size == entry.size
+    return same_time and info.st_size == entry.size and not (info.st_mode ^ entry.mode) & stat.S_IXUSR
 
 
 def _get_partial_path(target: Path, entry: Entry) -> Path:
@@ -160,43 +175,41 @@ def _delete_outdated_parts(current: Sequence[Path]) -> None:
                 path.unlink()
 
 
-def send(ranges: Sequence[Any], stream: IO[bytes]) -> None:
-    """Write each ``(path, start, end)`` in the format of `receive_chunks`."""
-    for path, start, end in ranges:
-        with Path(path).open("rb") as file:
-            file.seek(start)
-            for offset in range(start, end, CHUNK):
-                size = min(CHUNK, end - offset)
-                if len(data := file.read(size)) < size:
-                    raise OSError(errno.EIO, "The file shrank during the copy", path)
-                stream.write(b"\0" + data)
-
-
-def receive(files: Sequence[Any], stream: IO[bytes]) -> None:
-    """Read each ``(target, offset, entry)``. A file replaces its target only when it is complete."""
-    for name, offset, fields in files:
-        target, entry = Path(name), Entry(*fields)
-        partial = _get_partial_path(target, entry)
+def receive(files: Sequence[tuple[Target, Entry]], stream: IO[bytes]) -> dict[str, str]:
+    """Read the files, and return why the sender skipped any, by their entries' paths."""
+    skipped = {}
+    for target, entry in files:
+        partial = _get_partial_path(Path(target.path), entry)
         try:
-            flags = os.O_WRONLY | os.O_CREAT | os.O_NOFOLLOW
-            with os.fdopen(os.open(partial, flags, entry.mode & 0o777 | 0o600), "wb") as file:
-                file.seek(offset)  # an interrupted receiver may still be writing the same bytes
-                receive_chunks(stream, file, entry.size - offset)
-            if target.is_file() and not target.is_symlink():  # a private file stays private
-                mode = target.stat().st_mode & 0o666
-                partial.chmod(mode | (mode & 0o444) >> 2 if entry.mode & 0o111 else mode)
-            os.utime(partial, ns=(entry.mtime, entry.mtime))
-            partial.replace(target)
+            try:
+                _receive_file(partial, target, entry, stream)
+            except SkippedError as error:
+                skipped[entry.path] = str(error)
+                partial.unlink()
         except OSError as error:
-            raise OSError(error.errno, error.strerror, name) from error
+            raise OSError(error.errno, error.strerror, target.path) from error
+    return skipped
+
+
+def _receive_file(partial: Path, target: Target, entry: Entry, stream: IO[bytes]) -> None:
+    """Write to `partial`, which replaces the target only when it is complete."""
+    path = Path(target.path)
+    if not target.offset:  # it may hold other contents
+        partial.unlink(missing_ok=True)
+    flags = os.O_WRONLY | os.O_NOFOLLOW | (0 if target.offset else os.O_CREAT)
+    with os.fdopen(os.open(partial, flags, target.mode | 0o600), "wb") as file:
+        file.seek(target.offset)  # an interrupted receiver may still be writing the same bytes
+        receive_chunks(stream, file, entry.size - target.offset)
+        file.truncate()
+    if path.is_file() and not path.is_symlink():  # a private file stays private
+        mode = path.stat().st_mode & 0o666
+        partial.chmod(mode | (mode & 0o444) >> 2 if entry.mode & 0o111 else mode)
+    os.utime(partial, ns=(entry.mtime, entry.mtime))
+    partial.replace(path)
 
 
 def describe_error(error: OSError) -> str:
     return f"{error.filename}: {error.strerror}" if error.filename else str(error)
-
-
-def _expand(source: str) -> list[str]:
-    return [source] if os.path.lexists(source) else sorted(glob.glob(source)) or [source]  # noqa: PTH207
 
 
 def _reply(**fields: Any) -> None:
@@ -204,24 +217,24 @@ def _reply(**fields: Any) -> None:
 
 
 def _serve(verb: str, args: Any) -> None:
+    expander = Expander({name: os.environ.get(name, "") for name in VARIABLES})
     if verb == "list":
         selection = Selection([Rule(*rule) for rule in args["rules"]])
-        sources = [path for source in args["sources"] for path in _expand(source)]
-        listing = list_sources(sources, selection)
-        _reply(
-            listing=listing, omissions=selection.omissions, single=is_single_file(sources), rsync=has_rsync()
-        )
+        entries, omissions, single = list_sources(args["sources"], selection, expander, again=args["again"])
+        listing = [(base, entry) for entry, base in entries.items()]
+        _reply(listing=listing, omissions=omissions, single=single, rsync=has_rsync())
     elif verb == "prepare":
-        entries = [Entry(*entry) for entry in args["entries"]]
-        links = find_links_in_the_way(args["destination"], entries)
-        missing = prepare(args["destination"], entries, single=args["single"])
-        _reply(missing=missing, links=links, rsync=has_rsync())
+        destination = expander.expand_destination(args["destination"])
+        targets, links = prepare(destination, [*map(Entry._make, args["entries"])], single=args["single"])
+        _reply(targets=targets, links=links, rsync=has_rsync())
+    elif verb == "hash":
+        _reply(digests=hash_files(args["files"]))
     elif verb == "send":
         _reply()
-        send(args["ranges"], sys.stdout.buffer)
+        send_files(args["ranges"], sys.stdout.buffer)
     else:
-        receive(args["files"], sys.stdin.buffer)
-        _reply()
+        files = [(Target(*target), Entry(*entry)) for target, entry in args["files"]]
+        _reply(skipped=receive(files, sys.stdin.buffer))
 
 
 if __name__ == "__main__":
@@ -231,6 +244,8 @@ if __name__ == "__main__":
         _serve(*json.loads(sys.stdin.buffer.readline()))
     except EOFError:
         sys.exit("The data ended early")
+    except SpellingError as problem:
+        _reply(rejected=str(problem))
     except OSError as failure:
         _reply(rsync=has_rsync())
         sys.exit(describe_error(failure))

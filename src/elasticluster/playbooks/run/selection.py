@@ -11,7 +11,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from elasticluster.playbooks.run.tree import Entry, is_special, scan
+from elasticluster.playbooks.run.tree import Entry, has_vanished, is_special, scan
 
 
 class Rule(NamedTuple):
@@ -30,12 +30,23 @@ class Rule(NamedTuple):
 
 
 class Omissions(NamedTuple):
-    """The patterns that matched nothing, and the paths that are not copied as they are."""
+    """The paths that are not copied as they are.
+
+    Attributes:
+        unused: the ``--exclude`` patterns that matched nothing.
+        shadowed: paths that a source would match, if it did not name a file literally.
+        unsearched: unreadable directories in which a source pattern may have matches.
+        unreadable: the reason, by path.
+    """
 
     unused: list[str]
     excluded: list[str]
     special: list[str]
     broken_links: list[str]
+    shadowed: list[str]
+    unsearched: list[str]
+    vanished: list[str]
+    unreadable: dict[str, str]
 
 
 class Selection:
@@ -46,7 +57,8 @@ class Selection:
 
     def __init__(self, rules: Sequence[Rule], is_ignored: Callable[[Path, Path], bool] | None = None) -> None:
         self._rules, self._is_ignored = rules, is_ignored
-        self.omissions = Omissions([*dict.fromkeys(rule.pattern for rule in rules)], [], [], [])
+        patterns = [*dict.fromkeys(rule.pattern for rule in rules)]
+        self.omissions = Omissions(patterns, [], [], [], [], [], [], {})
 
     def excludes(self, name: Path, path: Path, root: Path | None = None) -> bool:
         """Return whether to skip `path`, which patterns know as `name`. A named source has no `root`."""
@@ -66,16 +78,15 @@ class Selection:
 
     def scan(self, root: Path, prefix: str = "") -> list[Entry]:
         """List the files in `root`. Patterns and omissions see their paths below `prefix`."""
-        entries = []
-        for entry in scan(
-            root, follow=True, skip=lambda name: self.excludes(prefix / name, root / name, root)
-        ):
-            if is_special(entry):
-                self.omissions.special.append(str(Path(prefix, entry.path)))
-                continue
-            if stat.S_ISREG(entry.mode):
-                require_readable(root / entry.path)
-            entries.append(entry)
+        found = scan(
+            root,
+            follow=True,
+            skip=lambda name: self.excludes(prefix / name, root / name, root),
+            on_error=lambda name, error: self.record_error(root / name, str(prefix / name), error),
+        )
+        entries = [
+            entry for entry in found if self.accepts(entry, root / entry.path, str(Path(prefix, entry.path)))
+        ]
         real_root, names = root.resolve(), {".", *(entry.path for entry in entries)}
         self.omissions.broken_links.extend(
             str(Path(prefix, entry.path))
@@ -84,7 +95,19 @@ class Selection:
         )
         return entries
 
+    def accepts(self, entry: Entry, path: Path, name: str) -> bool:
+        """Return whether an entry can be copied, and record the reason if not."""
+        if is_special(entry):
+            self.omissions.special.append(name)
+        elif stat.S_ISREG(entry.mode) and not os.access(path, os.R_OK):
+            code = errno.EACCES if os.path.lexists(path) else errno.ENOENT
+            self.record_error(path, name, OSError(code, os.strerror(code)))
+        else:
+            return True
+        return False
 
-def require_readable(path: Path) -> None:
-    if not os.access(path, os.R_OK):
-        raise OSError(errno.EACCES, os.strerror(errno.EACCES), str(path))
+    def record_error(self, path: Path, name: str, error: OSError) -> None:
+        if has_vanished(error):
+            self.omissions.vanished.append(name)
+        else:
+            self.omissions.unreadable[str(path)] = str(error.strerror)

@@ -3,17 +3,20 @@
 
 from __future__ import annotations
 
+import contextlib
+import errno
 import hashlib
 import json
 import os
 import stat
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
 from elasticluster.playbooks.nodelib import run
-from elasticluster.playbooks.run.tree import CHUNK, Entry, copy_bytes, scan
+from elasticluster.playbooks.run.tree import Entry, SkippedError, hash_files, receive_chunks, scan, send_files
 
 
 def digest(value: object) -> str:
@@ -32,7 +35,13 @@ class WorkingDirectory:
     def list_fingerprints(self) -> dict[str, list[Any]]:
         return {entry.path: self._fingerprint(entry) for entry in scan(self._path)}
 
-    def receive(self, entries: list[Any]) -> None:
+    def receive(self, entries: list[Any], stale: Sequence[str] = ()) -> None:
+        """Store the entries. First delete an earlier attempt's `stale` paths, which list parents first."""
+        for path in (self._path / name for name in reversed(stale)):
+            if path.is_dir() and not path.is_symlink():
+                path.rmdir()
+            else:
+                path.unlink(missing_ok=True)
         for entry in map(Entry._make, entries):
             path = self._path / entry.path
             if stat.S_ISDIR(entry.mode):
@@ -42,8 +51,12 @@ class WorkingDirectory:
             if entry.link:
                 path.symlink_to(entry.link)
                 continue
-            with path.open("wb") as file:
-                copy_bytes(sys.stdin.buffer, file, entry.size, entry.path)
+            try:
+                with path.open("wb") as file:
+                    receive_chunks(sys.stdin.buffer, file, entry.size)
+            except SkippedError:  # the sender reports it
+                path.unlink()
+                continue
             path.chmod(stat.S_IMODE(entry.mode))
             os.utime(path, ns=(entry.mtime, entry.mtime))
 
@@ -51,45 +64,56 @@ class WorkingDirectory:
         unreadable = ("!", "-type", "l", "(", "!", "-readable", "-o", "-type", "d", "!", "-executable", ")")
         repair = 'chmod u+rX "$0" || sudo -n chmod a+rX "$0"'  # the run's directory is private
         run("find", str(self._path), *unreadable, "-exec", "sh", "-c", repair, "{}", ";", timeout=600)
-        entries = self._find_changes()
-        return {"entries": entries, "digest": digest(entries)}
+        unreadable_results: dict[str, str] = {}
+        entries = self._find_changes(unreadable_results)
+        return {"entries": entries, "digest": self._digest(entries), "unreadable": unreadable_results}
 
     def has_changed(self, fetched: str) -> bool:
         """Return whether the results differ from those for which `list_changes` gave the digest `fetched`."""
-        return self._path.exists() and digest(self._find_changes()) != fetched
+        return self._path.exists() and self._digest(self._find_changes({})) != fetched
 
     def hash(self, files: list[Any]) -> list[str]:
-        return [hashlib.sha256((self._path / path).read_bytes()[:size]).hexdigest() for path, size in files]
+        return hash_files((self._path / path, size) for path, size in files)
 
     def send(self, ranges: list[Any]) -> None:
-        for path, start, end in ranges:
-            with (self._path / path).open("rb") as file:
-                file.seek(start)
-                for offset in range(start, end, CHUNK):
-                    size = min(CHUNK, end - offset)
-                    if len(data := file.read(size)) < size:
-                        raise EOFError(f"{path} shrank while it was being fetched")
-                    sys.stdout.buffer.write(b"\0" + data)
+        send_files(((self._path / path, start, size) for path, start, size in ranges), sys.stdout.buffer)
 
-    def _find_changes(self) -> list[Entry]:
+    def _digest(self, entries: Sequence[Entry]) -> str:
+        return digest([[entry.path, self._fingerprint(entry)] for entry in entries])
+
+    def _find_changes(self, unreadable: dict[str, str]) -> list[Entry]:
         baseline, entries = json.loads(self._baseline.read_text()) if self._baseline.exists() else {}, []
         for entry in scan(self._path):
             if baseline.get(entry.path) != self._fingerprint(entry):
-                entries += (list(self._scan_link(entry)) if entry.link else []) or [entry]
+                entries += (list(self._scan_link(entry, unreadable)) if entry.link else []) or [entry]
         return entries
 
-    def _scan_link(self, link: Entry) -> Iterator[Entry]:
+    def _scan_link(self, link: Entry, unreadable: dict[str, str]) -> Iterator[Entry]:
         """List the files written since submission behind a link that leaves the working directory."""
         start, since = self._path / link.path, self._baseline.stat().st_mtime_ns
         real = Path(os.path.realpath(start))
         if self._path in (real, *real.parents) or real in self._path.parents:
             return
-        for path in (start, *(Path(parent, name) for parent, _, names in os.walk(start) for name in names)):
-            if os.access(path, os.R_OK) and path.is_file() and (info := path.stat()).st_ctime_ns >= since:
-                yield Entry(
-                    str(path.relative_to(self._path)), info.st_mode, info.st_size, info.st_mtime_ns, ""
-                )
+        walk = os.walk(start)
+        for path in (
+            start,
+            *(Path(parent, name) for parent, *lists in walk for name in sorted(chain(*lists))),
+        ):
+            try:
+                info = path.stat()
+            except OSError:  # a broken link, or a file that has vanished
+                continue
+            is_file, name = stat.S_ISREG(info.st_mode), str(path.relative_to(self._path))
+            if info.st_ctime_ns < since or not (is_file or stat.S_ISDIR(info.st_mode)):
+                continue
+            if not os.access(path, os.R_OK if is_file else os.R_OK | os.X_OK):
+                unreadable[os.path.realpath(path)] = os.strerror(errno.EACCES)
+            elif is_file:
+                yield Entry(name, info.st_mode, info.st_size, info.st_mtime_ns, "")
 
     def _fingerprint(self, entry: Entry) -> list[Any]:
-        changed = (self._path / entry.path).lstat().st_ctime_ns if stat.S_ISREG(entry.mode) else 0
-        return [*entry[1:], changed]  # unlike mtime, ctime also reveals `cp -p`
+        changed = 0  # unlike mtime, ctime also reveals `cp -p`
+        if stat.S_ISREG(entry.mode):
+            with contextlib.suppress(OSError):  # it has vanished
+                changed = (self._path / entry.path).stat().st_ctime_ns
+        return [*entry[1:], changed]

@@ -1,0 +1,74 @@
+"""Copy files through an OpenSSH server on this host."""
+
+import os
+import shutil
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+
+from elasticluster._util.remote import build_script_argv
+from elasticluster.cluster._copy import copy_files
+from elasticluster.playbooks.run import copier
+from elasticluster.ssh import copy
+
+
+class Copy:
+    """Copies paths in the current directory, in one direction."""
+
+    def __init__(self, server, *, upload, rsync):
+        Path("known_hosts").write_text(f"compute001 {server.host_key}\n")
+        self.upload, self.rsync, self.events = upload, rsync, []
+        node = SimpleNamespace(preferred_ip="127.0.0.1", ssh_target=server.target)
+        self.cluster = SimpleNamespace(
+            get_ssh_to_node=lambda _: node,
+            known_hosts_file=str(Path("known_hosts").resolve()),
+            listener=self.events.append,
+        )
+
+    def __call__(self, *paths, exclude=()):
+        return self.as_typed(*(f"{Path.cwd()}/{path}" for path in paths), exclude=exclude)
+
+    def as_typed(self, *paths, exclude=()):
+        self.events.clear()
+        return copy_files(self.cluster, paths[:-1], paths[-1], upload=self.upload, exclude=exclude)
+
+    def read(self, kind):
+        return "\n".join(event.text for event in self.events if isinstance(event, kind))
+
+
+def start_copying(mode, server, home, monkeypatch):
+    """Return a `Copy` for which `home` is the current directory and the home directory of both ends."""
+    direction, tool = mode.split()
+    monkeypatch.chdir(home)
+    monkeypatch.setenv("HOME", str(home))
+    monkeypatch.setenv("USER", server.user)
+    if tool == "stream":
+        monkeypatch.setattr(copier, "has_rsync", lambda: False)
+    prefix = ["env", f"HOME={home}"]
+    if os.getuid() == 0:  # the node's end must not bypass permissions
+        prefix += [shutil.which("setpriv"), "--bounding-set=-dac_override,-dac_read_search"]
+    monkeypatch.setattr(
+        copy, "build_script_argv", lambda path: [*prefix, *build_script_argv(path, isolated=False)]
+    )
+    return Copy(server, upload=direction == "upload", rsync=tool == "rsync")
+
+
+def over(*modes):
+    marks = {"rsync": [pytest.mark.requires("rsync")], "stream": []}
+    params = [pytest.param(mode, marks=marks[mode.split()[1]]) for mode in modes]
+    return pytest.mark.parametrize("copy", params, indirect=True)
+
+
+every_way = over("upload rsync", "upload stream", "download rsync", "download stream")
+both_directions = over("upload stream", "download stream")
+
+
+def create(*names):
+    for name in names:
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_bytes(os.fsencode(name))
+
+
+def list_files(root):
+    return {str(path.relative_to(root)) for path in Path(root).rglob("*") if not path.is_dir()}
