@@ -31,6 +31,7 @@ from elasticluster.cli.migrate import MigrateClusters
 from elasticluster.cli.orphans import Adopt, Gc
 from elasticluster.cli.pages import OpenPage
 from elasticluster.cli.remote import SftpFrontend, SshFrontend
+from elasticluster.cli.repeats import StoreOption
 from elasticluster.cli.resize import RemoveNode, Resize
 from elasticluster.cli.run import RunJob
 from elasticluster.cli.signals import Interruptions
@@ -217,6 +218,10 @@ def _get_help_formatter() -> Any:
 
 class _Parser(StableAbbreviationParser):
     """A parser that propagates errors when writing help text, instead of ignoring them like argparse."""
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.register("action", None, StoreOption)
 
     def _print_message(self, message: str, file: Any = None) -> None:
         if message and file is sys.stdout:
