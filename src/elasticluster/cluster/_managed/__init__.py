@@ -9,7 +9,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from elasticluster.cluster._locks import lock_autoscaler
+from elasticluster.cluster._mirror.installed import keep_installed
 from elasticluster.engine.managed.placement import runs_on_frontend
+from elasticluster.exceptions import ClusterLocked
 from elasticluster.model import ClusterRecord, Report, Verdict
 
 if TYPE_CHECKING:
@@ -50,12 +52,24 @@ def guard(context: Context) -> Context:
 
 def finish(cluster: StoredCluster, report: Report, options: StartOptions) -> Report:
     """Call :func:`reconcile` if a start or setup has left the cluster working; return the updated report."""
-    if not (cluster.record.autoscaler and options.configure):
+    if not cluster.record.autoscaler:
         return report
-    if report.verdict not in (Verdict.NOT_READY, Verdict.NOT_CONFIGURED):
+    if not options.configure:
+        renew(cluster)
+    elif report.verdict not in (Verdict.NOT_READY, Verdict.NOT_CONFIGURED):
         reconcile(cluster)
+    elif cluster.record.stored_on:
+        _drop_unstored_edits(cluster)
     cluster.report = replace(report, cluster=cluster.record)
     return cluster.report
+
+
+def _drop_unstored_edits(cluster: StoredCluster) -> None:
+    """Undo the edits that waited for an installation, which would otherwise count as unsaved changes."""
+    record = keep_installed(cluster.record, cluster._store.load(cluster.name))
+    if record.setup != cluster.record.setup and "setup" not in cluster._supplied:
+        cluster._setup_provider = None
+    cluster._adopt(record)
 
 
 def reconcile(cluster: StoredCluster) -> None:
@@ -78,6 +92,19 @@ def reconcile(cluster: StoredCluster) -> None:
             if not installed or Installation(cluster).remove():
                 cluster._amend(autoscaler=None)
                 cluster._store.save(cluster.record)
+
+
+def upgrade(cluster: StoredCluster) -> None:
+    """Restart a background autoscaler that cannot read this release's record. The caller has the lock."""
+    record = cluster.record
+    if record.autoscaler and not record.stored_on:
+        try:
+            cluster._store.check_upgrade(record)
+        except ClusterLocked:
+            from elasticluster.cluster._managed import local
+
+            if local.LocalService(cluster).read_report():
+                local.ensure(cluster)
 
 
 def renew(cluster: StoredCluster) -> None:

@@ -81,7 +81,7 @@ class Workflow(ABC, Generic[_PlanT]):
     @cached_property
     def edits(self) -> Edits:
         """The cluster's differences from its template."""
-        return plan_edits(self.cluster, self._template_source, self.scope)
+        return plan_edits(self.cluster, self._template_source, self.scope, full_setup=self._is_full_setup)
 
     @property
     def _template_source(self) -> TemplateSource | None:
@@ -93,11 +93,14 @@ class Workflow(ABC, Generic[_PlanT]):
         chosen = self.options.stop_on_failure
         return self.edits.draft.record.start_failure == "stop" if chosen is None else chosen
 
-    def report_edits(self) -> EditReport:
+    @property
+    def _is_full_setup(self) -> bool:
         from elasticluster.setup.arguments import has_filters
 
-        full_setup = self.options.configure and not has_filters(self.options.extra_args)
-        return EditReport(self.edits, self.scope, full_setup=full_setup)
+        return self.options.configure and not (self.scope.resizes or has_filters(self.options.extra_args))
+
+    def report_edits(self) -> EditReport:
+        return EditReport(self.edits, self.scope, full_setup=self._is_full_setup)
 
     @abstractmethod
     def plan(self, *, dry_run: bool = False) -> _PlanT:

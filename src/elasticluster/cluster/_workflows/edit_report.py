@@ -24,7 +24,7 @@ class EditReport:
     """Sorts a cluster's template edits into applied and skipped ones.
 
     Args:
-        full_setup: whether the workflow runs every setup task.
+        full_setup: whether the workflow runs every setup task on all nodes.
 
     Attributes:
         applied: a line for each edit that the workflow applies.
@@ -34,14 +34,14 @@ class EditReport:
     def __init__(self, edits: Edits, scope: Scope, *, full_setup: bool) -> None:
         self.applied: list[str] = []
         self.skipped: dict[Remedy | None, list[str]] = {}
-        self._edits, self._scope = edits, scope
+        self._edits, self._scope, self._full_setup = edits, scope, full_setup
         self._record = record = edits.draft.record
         self._needs_setup = {key: f"{key}: changed" for key in record.pending_edits if edits.template}
         for edit in edits.differences:
             self._add(edit)
         setup = ("resume" if record.paused else "setup", record.name)
         for line in self._needs_setup.values():
-            if full_setup and not scope.resizes and not (record.paused and scope is Scope.SETUP):
+            if full_setup and not (record.paused and scope is Scope.SETUP):
                 self.applied.append(line)
             else:
                 self._skip(line, Remedy("To apply to all nodes", (setup,)))
@@ -71,7 +71,7 @@ class EditReport:
         elif edit.fate is Disposition.KEPT:
             self._skip(line, self._suggest_replacement(edit.made_of))
         elif edit.fate is Disposition.SET_UP:
-            self._needs_setup[edit.subject] = line
+            self._add_pending(edit, line)
         elif (
             self._scope is Scope.NOTHING
             or (self._scope is Scope.SETUP and edit.subject == "ssh_from")
@@ -80,6 +80,15 @@ class EditReport:
             self._skip(line, Remedy("To apply", (self._bring_up,)))
         else:
             self.applied.append(line)
+
+    def _add_pending(self, edit: Difference, line: str) -> None:
+        """Add an edit that needs a setup. The autoscaler and `resize` follow a new maximum even before."""
+        maximums = {f"{kind}_nodes_max": str(item.maximum) for kind, item in self._record.elastic.items()}
+        is_stored = maximums.get(edit.subject) == edit.wanted and self._scope is not Scope.NOTHING
+        if is_stored and not self._full_setup:
+            self.applied.append(line)
+            line = _format_edit(f"{edit.subject} in the scheduler", edit.stored, edit.wanted)
+        self._needs_setup[edit.subject] = line
 
     def _add_volumes(self) -> None:
         for message in self._edits.rejected_volumes:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._mirror.installed import keep_installed
 from elasticluster.cluster._stored import StoredCluster
 from elasticluster.config import clouds
 from elasticluster.config.differences import (
@@ -19,6 +20,7 @@ from elasticluster.config.differences import (
 )
 from elasticluster.config.source import TemplateSource
 from elasticluster.config.template import Template
+from elasticluster.engine.inspection.summary import was_set_up
 from elasticluster.engine.start import read_start_plan
 from elasticluster.engine.volumes.attach import merge_volumes
 from elasticluster.model import ClusterRecord, NodeSpec, VolumeSpec
@@ -57,8 +59,13 @@ class Edits:
     """The template's node specs, which kinds without instances use instead of their stored ones."""
 
 
-def plan_edits(cluster: StoredCluster, creator: TemplateSource | None, scope: Scope) -> Edits:
+def plan_edits(
+    cluster: StoredCluster, creator: TemplateSource | None, scope: Scope, *, full_setup: bool = True
+) -> Edits:
     """Compare a cluster with its template, without changing either.
+
+    Args:
+        full_setup: whether the workflow runs every setup task. A resize never does on all nodes.
 
     Raises:
         ConfigurationError: the template is invalid.
@@ -68,16 +75,22 @@ def plan_edits(cluster: StoredCluster, creator: TemplateSource | None, scope: Sc
     if creator is None or record.template not in creator.configuration.template_names():
         return Edits(draft=Draft(cluster))
     template = _keep_idle_limit(record, creator.load_template(record.template))
-    draft = draft_from_template(cluster, template)
-    if scope.resizes:  # only a setup installs or removes the service
-        draft = draft.with_record(replace(draft.record, autoscaler=record.autoscaler))
+    clouds.reject_cloud_change(record, template.cloud)
+    merged = merge_template(record, template)
+    kept = merged if full_setup and not scope.resizes else _defer_edits(merged, record, scope)
+    draft = Draft(cluster, kept, template.cloud)
     secrets = {*clouds.secret_names(template.cloud), *creator.configuration.secret_names(template.name)}
     found = differences(record, template, secrets)
-    specs = {kind: nodes.spec for kind, nodes in template.kinds.items()}
+    found += (*_find_autoscaler_edit(found, record, template),)
+    if kept != merged:
+        deferred = {edit.subject for edit in differences(kept, template) if edit.fate is Disposition.APPLIED}
+        found = tuple(replace(d, fate=Disposition.SET_UP) if d.subject in deferred else d for d in found)
+    old = {kind: item.spec for kind, item in kept.elastic.items() if item != merged.elastic.get(kind)}
+    specs = {kind: nodes.spec for kind, nodes in template.kinds.items()} | old
     if scope is not Scope.CLUSTER:
         found = refine_differences(found, specs)
     elif any(edit.made_of for edit in found) and any(node.requested for node in record.nodes):
-        found = refine_differences(found, read_start_plan(draft.record, draft.context(), specs).kinds_there)
+        found = refine_differences(found, {*read_start_plan(kept, draft.context(), specs).kinds_there, *old})
     edits = Edits(draft=draft, template=template, differences=found, specs=specs)
     if any(edit.subject == VOLUMES for edit in found):
         edits = _merge_volumes(edits, template, scope)
@@ -92,11 +105,40 @@ def draft_from_template(cluster: StoredCluster, template: Template) -> Draft:
     return Draft(cluster, merge_template(cluster.record, template), template.cloud)
 
 
+def _defer_edits(merged: ClusterRecord, stored: ClusterRecord, scope: Scope) -> ClusterRecord:
+    """Leave out the edits with which new workers could not launch or join before a full setup."""
+    if stored.stored_on:
+        return keep_installed(merged, stored)
+    if was_set_up(stored):  # the scheduler has the size of each kind's workers
+        elastic = {
+            kind: replace(scaling, spec=stored.elastic.get(kind, scaling).spec)
+            for kind, scaling in merged.elastic.items()
+        }
+        merged = replace(merged, elastic=elastic)
+    # Only a setup installs or removes the service.
+    return replace(merged, autoscaler=stored.autoscaler) if scope.resizes else merged
+
+
+def _find_autoscaler_edit(
+    found: Sequence[Difference], record: ClusterRecord, template: Template
+) -> Iterator[Difference]:
+    """Yield a difference if the autoscaler's own copy of the cloud settings is now outdated."""
+    keys = {*record.cloud.args, *template.cloud.args} - {"ssh_from"}  # it never changes the firewall
+    if record.stored_on and (edited := [edit.subject for edit in found if edit.subject in keys]):
+        yield Difference(
+            subject="cloud settings of the autoscaler",
+            stored="previous",
+            wanted=f"new {', '.join(edited)}",
+            fate=Disposition.SET_UP,
+        )
+
+
 def _keep_idle_limit(record: ClusterRecord, template: Template) -> Template:
     """Keep the idle limit that `run` sets if the template has none."""
     if template.limits.pause_when_idle or not any(run.owns_cluster for run in record.runs):
         return template
-    return replace(template, limits=replace(template.limits, pause_when_idle=record.limits.pause_when_idle))
+    idle, is_default = record.limits.pause_when_idle, record.limits.default_idle
+    return replace(template, limits=replace(template.limits, pause_when_idle=idle, default_idle=is_default))
 
 
 def _merge_volumes(edits: Edits, template: Template, scope: Scope) -> Edits:

@@ -77,6 +77,9 @@ class CloudClient(ABC, Generic[A]):
 
     login_hint = ""
 
+    denial_hint = ""
+    """If set, replaces the hint of every :class:`CredentialsError` from the API."""
+
     def __init__(self, patience: float = 75, clock: Clock | None = None) -> None:
         self.patience = patience
         self.clock = clock or SystemClock()
@@ -142,7 +145,10 @@ class CloudClient(ABC, Generic[A]):
         except ElastiClusterError:
             raise
         except self.get_sdk_errors() as exc:
-            raise self.translate(exc, action, default) from exc
+            error = self.translate(exc, action, default)
+            if self.denial_hint and isinstance(error, CredentialsError):
+                error.hint = self.denial_hint
+            raise error from exc
         except Exception as exc:
             modules = [frame.f_globals.get("__name__", "") for frame, _ in walk_tb(exc.__traceback__)]
             if not any(module.startswith(self.sdk_modules) for module in modules):

@@ -56,6 +56,10 @@ CONSOLE_LINES = 200
 USABLE_PERCENT = 95
 """Estimated share of an instance's memory that is left after firmware and kernel reservations."""
 _STARTING_STATES = (InstanceState.PENDING, InstanceState.STOPPED)  # resuming instances may show as stopped
+_AUTOSCALER_HINT = (
+    "The autoscaler's identity has expired, was deleted, or does not allow this call. "
+    "`elasticluster setup CLUSTER` renews it, and reports any rights that an administrator must grant."
+)
 _CONTROL_RE = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]|\r")  # ANSI escapes and carriage returns
 
 
@@ -92,6 +96,8 @@ class CommonCloudProvider(AbstractCloudProvider):
         super().__init__(**config)
         self._cloud = cloud
         self._launch_only = bool(config.get("launch_only"))
+        if self._launch_only:
+            cloud.denial_hint = _AUTOSCALER_HINT
         self._recorded: dict[str, Tags] = {}
         self._machines = InstanceTracker(
             cloud, self._describe, self._recorded, self.listing_lag, untagged=self.untagged

@@ -101,7 +101,10 @@ class Identities:
             raise
 
     def ensure(self, cluster: ClusterRecord, frontend: NodeRecord) -> Identity:
-        """Bring the policy up to date, and make the identity available on the frontend only."""
+        """Bring the policy up to date, and make the identity available on the frontend only.
+
+        An installed autoscaler keeps its rights until :meth:`retire`, because its upgrade may yet fail.
+        """
         given = _get_given(cluster)
         name = given or get_role_name(cluster.uuid)
         if not given:
@@ -111,6 +114,11 @@ class Identities:
             if not self._has_profile(instance, name):
                 self.roles.attach(instance["InstanceId"], name)
         return Identity(name=name, owned=not given)
+
+    def retire(self, cluster: ClusterRecord) -> None:
+        """Revoke the rights that only the autoscaler's previous settings needed."""
+        if not _get_given(cluster):
+            self.roles.replace_policy(cluster.uuid, self.build_policy(cluster))
 
     def _has_profile(self, instance: Mapping[str, Any], profile: str) -> bool:
         """Compare IDs too: an instance stays associated with a deleted profile, not with its replacement."""
@@ -249,7 +257,7 @@ class Identities:
     def _write_role(self, cluster: ClusterRecord) -> None:
         policy = self.build_policy(cluster)
         with self._advising(cluster):
-            self.roles.ensure(build_cluster_tags(cluster), policy)
+            self.roles.ensure(build_cluster_tags(cluster), policy, pending=bool(cluster.stored_on))
 
     def _set_metadata(self, instance: Mapping[str, Any], wanted: Mapping[str, Any]) -> None:
         if not wanted.items() <= instance.get("MetadataOptions", {}).items():

@@ -209,6 +209,9 @@ class BotoCloudProvider(BatchCloudProvider):
         )
         return AutoscalerAccess(identity=identity, cloud=cloud)
 
+    def retire_secrets(self, cluster: ClusterRecord) -> None:
+        self._identities.retire(cluster)
+
     def check_launch_access(self, cluster: ClusterRecord, requests: Sequence[InstanceRequest]) -> None:
         self._prepared.setdefault(cluster.uuid, cluster)  # selects the zones that a real launch would
         for request in requests:

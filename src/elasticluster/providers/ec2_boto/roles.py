@@ -21,7 +21,7 @@ from elasticluster.providers.ec2_boto.policy import build_trust_policy
 
 ROLE = "IAM role"
 
-_POLICY = "autoscaler"
+_POLICY, _PENDING_POLICY = "autoscaler", "autoscaler-pending"
 _NOT_IN_TAGS_RE = re.compile(r"[^\w .:/=+@-]")  # IAM accepts fewer characters than EC2
 _ATTACHED = ("associating", "associated")
 
@@ -70,8 +70,11 @@ class Roles:
         found = [Resource(type=ROLE, id=role["RoleName"], tags=to_tags(get_tags(role))) for role in roles]
         return [role for role in found if is_owned(role.tags.uuid, None)]
 
-    def ensure(self, tags: Tags, policy: Mapping[str, Json]) -> None:
-        """Create whatever is missing of a cluster's role and instance profile, and set the role's policy."""
+    def ensure(self, tags: Tags, policy: Mapping[str, Json], *, pending: bool = False) -> None:
+        """Create whatever is missing of a cluster's role and instance profile, and set the role's policy.
+
+        A `pending` policy applies in addition to the current one, until :meth:`replace_policy` is called.
+        """
         name = get_role_name(tags.uuid)
         pairs = (self._cloud.tags | to_strings(tags)).items()
         options = {
@@ -85,13 +88,7 @@ class Roles:
                 name,
                 lambda iam: iam.create_role(RoleName=name, AssumeRolePolicyDocument=trust, **options),
             )
-        self._create(
-            "set policy of role",
-            name,
-            lambda iam: iam.put_role_policy(
-                RoleName=name, PolicyName=_POLICY, PolicyDocument=json.dumps(policy)
-            ),
-        )
+        self._put_policy(name, _PENDING_POLICY if pending else _POLICY, policy)
         profile = self.find_profile(name)
         if not profile:
             self._create(
@@ -104,6 +101,29 @@ class Roles:
                 "add role to instance profile",
                 name,
                 lambda iam: iam.add_role_to_instance_profile(InstanceProfileName=name, RoleName=name),
+            )
+
+    def replace_policy(self, cluster: str, policy: Mapping[str, Json]) -> None:
+        """Make a policy the only one of a cluster's role."""
+        name = get_role_name(cluster)
+        self._put_policy(name, _POLICY, policy)
+        self._delete_policy(name, _PENDING_POLICY)
+
+    def _put_policy(self, role: str, name: str, policy: Mapping[str, Json]) -> None:
+        self._create(
+            "set policy of role",
+            role,
+            lambda iam: iam.put_role_policy(
+                RoleName=role, PolicyName=name, PolicyDocument=json.dumps(policy)
+            ),
+        )
+
+    def _delete_policy(self, role: str, name: str) -> None:
+        with errors.ignore_missing():
+            self._call(
+                "delete policy of role",
+                role,
+                lambda iam: iam.delete_role_policy(RoleName=role, PolicyName=name),
             )
 
     def delete(self, cluster: str) -> None:
@@ -123,11 +143,13 @@ class Roles:
             steps["delete instance profile"] = lambda iam: iam.delete_instance_profile(
                 InstanceProfileName=name
             )
-        steps["delete policy of role"] = lambda iam: iam.delete_role_policy(RoleName=name, PolicyName=_POLICY)
-        steps["delete role"] = lambda iam: iam.delete_role(RoleName=name)
         for action, step in steps.items():
             with errors.ignore_missing():
                 self._call(action, name, step)
+        for policy in (_PENDING_POLICY, _POLICY):
+            self._delete_policy(name, policy)
+        with errors.ignore_missing():
+            self._call("delete role", name, lambda iam: iam.delete_role(RoleName=name))
 
     def attach(self, instance_id: str, profile: str) -> None:
         """Replace an instance's profile, or remove it if `profile` is empty."""

@@ -42,10 +42,6 @@ SINGLE_GROUP_POLICY = (2, 64)
 VOLUME_TYPE = (2, 67)
 
 _LOG_IN = Action("log in to cloud", "log in to the cloud")
-_RENEW_HINT = (
-    "The autoscaler's credential has expired, was deleted, or has no access rule for this call. "
-    "`elasticluster setup` replaces it."
-)
 _URL_RE = re.compile(r"https?://[^/]", re.IGNORECASE)
 
 
@@ -101,8 +97,8 @@ class Cloud(CloudClient["Connection"]):
         ):
             return self.connection_error(exc, action, self._url)
         error = translate(exc, self._url, action, default)
-        if get_http_status(exc) == UNAUTHORIZED and (self._entry or self._section.get("launch_only")):
-            return CredentialsError(error.message, hint="" if self._entry else _RENEW_HINT)
+        if get_http_status(exc) == UNAUTHORIZED and (self._entry or self.denial_hint):
+            return CredentialsError(error.message)
         return error
 
     def supports(self, microversion: tuple[int, int]) -> bool:

@@ -161,7 +161,7 @@ class Identities:
     def _issue(self, cluster: ClusterRecord, catalog: Catalog, expires: float) -> Credential:
         """Create a credential and check that the services accept it."""
         services = _list_services(cluster, catalog)
-        rules = self._build_rules(services) if self._has_rules else []
+        rules = self._build_rules() if self._has_rules else []
         credential = self._credentials.create(build_cluster_tags(cluster), expires, rules)
         with ExitStack() as on_error:
             on_error.callback(self._credentials.discard, credential)
@@ -197,10 +197,12 @@ class Identities:
             raise CredentialsError(
                 f"{_describe_refusal(refused)} the credential (HTTP 401).",
                 hint="Create it with these access rules or, if the cloud rejects them, with none: "
-                f"{json.dumps(self._build_rules(services))}",
+                f"{json.dumps(self._build_rules())}",
             )
 
-    def _build_rules(self, services: Sequence[str]) -> list[dict[str, str]]:
+    def _build_rules(self) -> list[dict[str, str]]:
+        """Always allow reading volumes, so that no template edit outdates the rules."""
+        services = access_rules.list_services(volumes=True)
         catalog = self._cloud.get_token().service_catalog.catalog
         return access_rules.build_rules(services, [service["type"] for service in catalog])
 

@@ -208,6 +208,23 @@ def test_autoscaler_iam_policy_is_updated_after_the_template_is_edited(managed):
     cluster.work()
 
 
+def test_installed_autoscaler_keeps_its_rights_until_its_upgrade_is_complete(ec2, managed):
+    cluster = managed().start()
+    cluster.record, installed = replace(cluster.record, stored_on="frontend001"), cluster.request()
+    cluster.edit_workers(flavor="c5.large")
+    cluster.ensure()
+    provider = cluster.on_frontend()
+    provider.check_launch_access(cluster.record, [installed, cluster.request()])
+    cluster.provider.retire_secrets(cluster.record)
+    cluster.check_access(provider)
+    with pytest.raises(CredentialsError, match="ec2:RunInstances") as denial:
+        provider.check_launch_access(cluster.record, [installed])
+    assert "`elasticluster setup" in denial.value.hint
+    cluster.ensure()
+    cluster.stop()
+    assert not list_identities(ec2)
+
+
 @pytest.mark.full
 def test_autoscaler_keeps_launching_the_original_image_after_a_newer_image_appears(ec2, managed):
     client = ec2.client()

@@ -2,17 +2,21 @@
 
 import json
 import os
+import signal
 import subprocess
 import sys
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from types import SimpleNamespace
 
 import pytest
+from tests.simulation.world import create_world
 
 from elasticluster.cluster import Cluster
 from elasticluster.cluster._managed.local import LocalService
 from elasticluster.cluster._managed.report import RoundReport, locate_report
+from elasticluster.model import ManagedAutoscaler
 from elasticluster.repository import JsonRepository
+from elasticluster.state import codec
 from elasticluster.state.clients import name_autoscaler_lock
 
 HOLDER = """
@@ -42,3 +46,22 @@ def test_local_autoscaler_is_recognized_regardless_of_the_host_name(
         if renamed:
             monkeypatch.setattr(os, "uname", lambda: SimpleNamespace(nodename="laptop.cafe"))
         assert bool(LocalService(cluster).read_report()) is is_ours
+
+
+@pytest.mark.integration
+def test_autoscaler_of_an_earlier_release_is_replaced_before_the_record_is_upgraded(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"] |= {"compute_nodes_max": 2}
+        world.ok("start a")
+        cluster = world.creator().load_cluster("a")
+        path, record = world.storage() / "a.json", replace(cluster.record, autoscaler=ManagedAutoscaler())
+        path.write_text(json.dumps(json.loads(path.read_text()) | codec.encode(record, 5)))
+        argv = [sys.executable, "-c", HOLDER, world.storage(), name_autoscaler_lock(record), "{}"]
+        with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+            assert process.stdout.readline()
+            locate_report(cluster).write_text(json.dumps(asdict(RoundReport(pid=process.pid))))
+            try:
+                assert "Restarted the autoscaler" in world.ok("pause a --yes")
+                assert process.wait() == -signal.SIGTERM
+            finally:
+                LocalService(cluster).stop()
