@@ -17,10 +17,12 @@ from elasticluster._util.money import format_amount
 from elasticluster._util.remote import encode_command, isolate
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._costs import forecast_cost
+from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._history.sanitize import find_secrets, mask
+from elasticluster.engine.events import Warned
 from elasticluster.engine.operation import Context
 from elasticluster.engine.scaling.observe import Round
-from elasticluster.exceptions import StateError
+from elasticluster.exceptions import ElastiClusterError, StateError
 from elasticluster.model import SET_UP, ClusterRecord, Json, NodeRecord, NodeState
 from elasticluster.naming import printable
 from elasticluster.state.history import History, LogEvent
@@ -56,15 +58,24 @@ class _State:
 
 
 class Publisher:
-    """Publishes from a background thread, so that it can neither delay nor fail a round."""
+    """Publishes from a background thread, so that it can neither delay nor fail a round.
+
+    The next round reports a failure, unless the cluster as a whole was out of reach.
+    """
 
     def __init__(self) -> None:
         self._state: _State | None = None
+        self._failure = self._reported = ""
         self._updated = threading.Event()
         self._thread: threading.Thread | None = None
 
     def report_round(self, cluster: Cluster, planned: Round) -> None:
-        plan = planned.plan
+        plan, failure = planned.plan, self._failure
+        if failure and failure != self._reported and not plan.suspended:
+            warning = Warned(f"Cannot update the dashboard: {failure}")
+            Recorder(cluster).record_condition(warning)
+            cluster.listener(warning)
+        self._reported = failure
         activity = Activity.CHANGING if plan.decisions else Activity.WATCHING
         self._state = _State(
             cluster=cluster,
@@ -103,8 +114,12 @@ class Publisher:
                 if node and (content != sent or time.monotonic() >= due):
                     _send(state.planned, node, report)
                     sent, due = content, time.monotonic() + _REFRESH
-            except Exception:  # noqa: BLE001 - a third-party repository may raise anything
+                self._failure = ""
+            except Exception as error:  # noqa: BLE001 - a third-party repository may raise anything
                 _log.debug("Cannot update the dashboard", exc_info=True)
+                expected = state.activity in (Activity.SUSPENDED, Activity.FAILING)
+                reason = error.message if isinstance(error, ElastiClusterError) else type(error).__name__
+                sent, self._failure = None, "" if expected else reason
             if state.activity is Activity.STOPPED:
                 return
             rest = _REFRESH_DURING_CHANGE if state.activity is Activity.CHANGING else _REFRESH
@@ -136,7 +151,7 @@ def _prepare(state: _State) -> tuple[str, dict[str, Json]]:
 
 
 def _send(planned: Round, node: str, report: Json) -> None:
-    script = f'printf %s "$1" >{FILE}.$$ && mv {FILE}.$$ {FILE} || rm -f {FILE}.$$'
+    script = f'printf %s "$1" >{FILE}.$$ && mv {FILE}.$$ {FILE} || {{ rm -f {FILE}.$$; exit 1; }}'
     text = json.dumps(report, ensure_ascii=False, separators=(",", ":"))
     planned.ask(node, encode_command(isolate(["sh", "-c", script, "sh", text]), root=True))
 
