@@ -62,6 +62,7 @@ def status_data(status: Status) -> dict[str, Any]:
         "state": status.state,
         "healthy": status.healthy,
         "problems": [*status.problems],
+        "warnings": [*status.warnings],
         "last_activity": activity,
         "paused_by": status.paused_by or None,
         "cost": _cost_to_json(status.cost) if status.cost else None,
@@ -69,6 +70,10 @@ def status_data(status: Status) -> dict[str, Any]:
         "autoscaling": None,  # the command fills it in for an elastic cluster
         "cloud_error": status.silent.message if status.silent else None,
         "nodes": [_node_status_to_json(node, known=status.silent is None) for node in status.nodes],
+        "other_instances": [
+            {"id": item.id, "kind": item.tags.kind, "state": str(item.state)}
+            for item in status.other_instances
+        ],
         "scheduler": _queues_to_json(status.scheduler) if status.scheduler else None,
         "systems": [
             {

@@ -13,6 +13,7 @@ from elasticluster.cli.start import frontend_name
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
+    from elasticluster.model import ClusterRecord
 
 
 class ListClusters(Command):
@@ -44,6 +45,7 @@ class ListNodes(Command):
     help = "List a cluster's nodes and their addresses."
     description = "Show the last known state of a cluster's nodes."
     example = "elasticluster list-nodes slurm"
+    needs_current_record = False  # `read_nodes` reads the frontend's record
 
     def add_arguments(self, parser: Any) -> None:
         parser.add_argument("cluster", help="Name of the cluster.")
@@ -58,20 +60,26 @@ class ListNodes(Command):
         parser.add_argument("--json", "--pretty-json", action="store_true", help="Print JSON.")
 
     def execute(self) -> int:
+        from elasticluster.cluster._status import read_nodes
+
         cluster = self.load(self.params.cluster)
         if self.params.update:
             cluster.update()
+        view = read_nodes(cluster)
+        if view.stale:
+            say(f"WARNING: {view.stale[0].upper()}{view.stale[1:]}.")
+        for text in view.warnings:
+            say(f"WARNING: {text}")
         if self.params.json:
-            print_json(self._to_json(cluster))
+            print_json(self._to_json(cluster, view.record))
         elif self.params.timings:
             print(_format_timings(cluster))
         else:
-            print(render.format_summary(cluster.record, frontend_name(cluster), self.line))
-            print(render.format_node_list(cluster.record))
+            print(render.format_summary(view.record, frontend_name(cluster), self.line))
+            print(render.format_node_list(view.record))
         return 0
 
-    def _to_json(self, cluster: Cluster) -> dict[str, Any]:
-        record = cluster.record
+    def _to_json(self, cluster: Cluster, record: ClusterRecord) -> dict[str, Any]:
         data = cluster_data(record, self.read_state(record)) | {
             "nodes": [node_data(node) for node in record.nodes]
         }

@@ -30,6 +30,7 @@ def format_problems(row: Row) -> str:
 def _format_row(row: Row) -> list[str]:
     record, cost, deadline = row.record, row.cost, row.deadline
     running, pending = row.jobs or ("-", 0)
+    bound = "≥" if cost.spent is not None and cost.accuracy == "at least" else ""
     return [
         record.name,
         row.state or "checking…",
@@ -37,7 +38,7 @@ def _format_row(row: Row) -> list[str]:
         f"{'?' if row.working_nodes is None else row.working_nodes}/{row.size}",
         f"{running}+{pending}" if pending else str(running),
         format_age(record),
-        format_amount(cost.spent, cost.currency) if has_cost(record) else "-",
+        bound + format_amount(cost.spent, cost.currency) if has_cost(record) else "-",
         format_short_duration(deadline - time.time()) if deadline else "-",
     ]
 
@@ -53,7 +54,9 @@ def row_data(row: Row) -> dict[str, Any]:
         "pending_jobs": pending,
         "created": row.record.created or None,
         "spent": row.cost.spent,
+        "accuracy": row.cost.accuracy,
         "currency": row.cost.currency or None,
         "deadline": row.deadline,
         "problems": [*row.problems],
+        "warnings": [*row.warnings],
     }

@@ -93,6 +93,7 @@ class ShowStatus(Command):
 
         yield from (f"WARNING: {text}" for text in warnings)
         for row in rows:
+            yield from (f"WARNING: {text}" for text in row.warnings)
             if row.problems:
                 yield f"{format_problems(row)}\n  For details: {self.line('status', row.record.name)}"
 
@@ -105,7 +106,8 @@ class ShowStatus(Command):
                 status = cluster.status()
                 lines = [
                     format_status(status),
-                    *format_scaling(self, cluster.record, read_scaling(cluster, status), status.service),
+                    *format_scaling(self, status.cluster, read_scaling(cluster, status), status.service),
+                    *(f"WARNING: {text}" for text in status.warnings),
                 ]
                 draw("\n".join([*lines, str(status.silent or "")]).strip())
                 time.sleep(WATCH_INTERVAL)
@@ -117,11 +119,13 @@ class ShowStatus(Command):
         status = cluster.status()
         scaling = read_scaling(cluster, status)
         if self.params.json:
-            print_json(status_data(status) | scaling_data(cluster.record, scaling, status.service))
+            print_json(status_data(status) | scaling_data(status.cluster, scaling, status.service))
         else:
-            lines = format_scaling(self, cluster.record, scaling, status.service)
+            lines = format_scaling(self, status.cluster, scaling, status.service)
             print(format_status(status), *lines, sep="\n", flush=True)
             print_unfinished_runs(self, cluster.record)
+        for text in status.warnings:
+            say(f"WARNING: {text}")
         if status.silent:
             say(f"WARNING: Could not query the cloud: {status.silent}")
             return status.silent.exit_code
@@ -135,7 +139,7 @@ class ShowStatus(Command):
 
         Nothing is suggested for problems that require a scheduler administrator.
         """
-        if status.operation:
+        if status.operation or status.changed_by:
             say(self.suggest_watching(status.cluster.name))
             return
         if status.paused_by:
@@ -148,9 +152,11 @@ class ShowStatus(Command):
             self.suggest_firewall_update(status.cluster)
         if status.limit_problems or not status.nodes or any(not node.reachable for node in faulty):
             say(f"To bring it up: {self.bring_up(status.cluster)}")
+            if status.stale and not status.cluster.paused:
+                say(f"To destroy what is left of it, with its data: {self.line('stop', status.cluster.name)}")
         elif status.silent_systems or any(node.node.state not in SET_UP for node in faulty):
             say(f"To set it up again: {self.line('setup', status.cluster.name)}")
-        elif status.service_fault:
+        elif status.service_fault or (status.cluster.stored_on and status.scaling and status.scaling.faults):
             say(f"To restart the autoscaler and renew its access: {self.line('setup', status.cluster.name)}")
 
     def how_to_go_on(self) -> str:
@@ -187,14 +193,21 @@ def format_status(status: Status) -> str:
     elif not status.systems and not status.operation:
         why = "has no scheduler managed by ElastiCluster" if status.was_set_up else "was never set up"
         lines += [f"No scheduler status: the cluster {why}.", ""]
-    notes = [note for system in status.systems for note in system.notes]
-    notes += [
-        f"{entry.node.name} is in service again after an earlier failure ({entry.node.failure})."
-        for entry in status.nodes
-        if entry.node.failure and entry.node.usable and not entry.problem
-    ]
+    notes = [*_list_notes(status)]
     lines += [*notes, ""] if notes else []
     return "\n".join([*lines, *_format_conclusion(status)])
+
+
+def _list_notes(status: Status) -> Iterator[str]:
+    yield from (note for system in status.systems for note in system.notes)
+    for entry in status.nodes:
+        node = entry.node
+        if node.failure and node.usable and not entry.problem:
+            yield f"{node.name} is in service again after an earlier failure ({node.failure})."
+        if status.stale and node.kind in status.cluster.elastic and node.instance_id and not node.host_keys:
+            yield printable(f"{node.name} is instance {node.instance_id}, which was found by its tags.")
+    for item in status.other_instances:
+        yield printable(f"Instance {item.id} ({item.state}) has the cluster's tag, but belongs to no node.")
 
 
 def _format_activity(status: Status) -> list[str]:
@@ -217,8 +230,11 @@ def _format_conclusion(status: Status) -> list[str]:
     if state is ClusterState.PAUSED:
         broken = [e for e in status.nodes if e.problem and e.instance_state is not InstanceState.STOPPED]
         return [f"{subject} is paused.", *(f"  {e.node.name}: {e.problem}" for e in broken), *stale]
+    managed = state is ClusterState.RESIZING and status.service and status.service.works_remotely
+    actor = "The autoscaler or another command" if managed else "Another command"
     return [
-        *([f"Another command is {state} this cluster."] if status.operation else []),
+        *([f"{actor} is {state} this cluster."] if status.operation else []),
+        *([f"Another command is changing this cluster: {status.changed_by}."] if status.changed_by else []),
         f"{subject} is {'healthy.' if status.healthy else 'not healthy:'}",
         *(f"  {problem}" for problem in status.problems),
     ]

@@ -22,8 +22,9 @@ from elasticluster.cluster._workflows.hosts import find_further_changes
 from elasticluster.engine import resize, start, stop
 from elasticluster.engine.configure import StartOptions, make_setup_job
 from elasticluster.engine.images.bake import Baked, Kept, bake_images, list_baked
+from elasticluster.engine.images.cache import destroy_leftover_builders
 from elasticluster.engine.inspection.live import find_running_instances
-from elasticluster.engine.inspection.status import Status, read_status
+from elasticluster.engine.inspection.status import Status
 from elasticluster.engine.limits.deadlines import parse_lifetime
 from elasticluster.engine.limits.enforce import extend_lifetime
 from elasticluster.engine.limits.ledger import Cost
@@ -63,6 +64,13 @@ class ClusterOperations(StoredCluster):
         with super()._traced(action, nodes):
             yield
             checkpoint(self)
+
+    @contextlib.contextmanager
+    def _recorded(self, action: str, nodes: Collection[str] = ()) -> Iterator[Recorder]:
+        with super()._recorded(action, nodes) as recorder:
+            if action != "stop":
+                _managed.upgrade(self)
+            yield recorder
 
     def _add(self, spec: NodeSpec, *names: str) -> None:
         taken = {node.name for node in self.record.nodes}
@@ -129,6 +137,7 @@ class ClusterOperations(StoredCluster):
                 self._adopt(self._stored or self.record.without(names))  # rejected nodes are not kept
                 raise
             self._adopt_report(report)
+            _managed.renew(self)  # the template may have a longer lifetime
             self._amend(volumes=volumes)
             return report
 
@@ -197,6 +206,7 @@ class ClusterOperations(StoredCluster):
             failures = stop.stop_cluster(
                 record, context, force=force, wait=wait, recorder=collector, remote=Mirror(self)
             )
+            destroy_leftover_builders(record, context)
             if not failures or force:
                 nodes = (without_instance(node.record) for node in self.get_all_nodes())
                 self._adopt(replace(self.record, nodes=tuple(nodes), ready=False, cloud_account=""))
@@ -249,11 +259,9 @@ class ClusterOperations(StoredCluster):
 
         This is read-only and does not lock the cluster.
         """
-        from elasticluster.cluster._managed.control import add_service_status
+        from elasticluster.cluster._status import check_cluster
 
-        stale = self._sync()
-        status = read_status(as_outdated(self.record) if stale else self.record, self._context())
-        return add_service_status(self, replace(status, stale=stale))
+        return check_cluster(self)
 
     def estimate_cost(self) -> Cost:
         """Estimate the hourly and total cost of the instances, without locking the cluster."""
@@ -288,6 +296,7 @@ class ClusterOperations(StoredCluster):
     def update(self) -> None:
         """Refresh all node addresses with a single cloud query."""
         with self._locked(), Mirror(self).admit("update"):
+            _managed.upgrade(self)
             self._adopt(start.refresh_cluster(self.record, self._context()))
 
     def launch(self, names: Collection[str]) -> None:

@@ -9,6 +9,7 @@ from contextvars import copy_context
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from elasticluster.cluster._mirror.exchange import as_outdated
 from elasticluster.engine.inspection.summary import ClusterState, get_deadline
 from elasticluster.engine.limits.ledger import Cost, estimate_cost
 from elasticluster.exceptions import ElastiClusterError
@@ -32,6 +33,10 @@ class Row:
     state: ClusterState | None = None
     status: Status | None = None
     problems: Sequence[str] = ()
+
+    @property
+    def warnings(self) -> Sequence[str]:
+        return self.status.warnings if self.status else ()
 
     @property
     def size(self) -> int:
@@ -58,9 +63,9 @@ class Row:
 
     @property
     def cost(self) -> Cost:
-        return (
-            self.status.cost if self.status and self.status.cost else estimate_cost(self.record, time.time())
-        )
+        if self.status and self.status.cost:
+            return self.status.cost
+        return estimate_cost(as_outdated(self.record) if self.record.stored_on else self.record, time.time())
 
 
 class _Monitor:

@@ -64,6 +64,7 @@ class StoredCluster(ClusterView):
     _default_repository: Repository | None = None
     _recorder: Recorder | None = None  # of the operation in progress
     _stored: ClusterRecord | None
+    _remote: ClusterRecord | None = None  # as last read from the frontend; untrusted
     _running: tuple[float, frozenset[str]] | None  # when the instances were last listed, and their IDs
 
     def _initialize(self, record: ClusterRecord, repository: Repository | None) -> None:
@@ -89,7 +90,10 @@ class StoredCluster(ClusterView):
 
     def _pull(self, *, jobs: bool = False) -> str:
         """If the record is on the frontend, update its mirror; return a warning if that fails."""
-        return Mirror(self).refresh(jobs=jobs) if self._base.stored_on else ""
+        mirror = Mirror(self)
+        warning = mirror.refresh(jobs=jobs) if self._base.stored_on else ""
+        self._remote = mirror.remote
+        return warning
 
     def _sync(self, *, jobs: bool = False) -> str:
         """Like :meth:`_pull`, but also update this object, unless it is in use or has unsaved changes."""
@@ -184,8 +188,8 @@ class StoredCluster(ClusterView):
         recorder = Recorder(self, "scaling" if scaling else "command")
         with (
             self._locked(),
-            Mirror(self).admit(action),
-            contextlib.nullcontext() if scaling else recorder.command(action, nodes),
+            Mirror(self).admit(action) as admitted,
+            contextlib.nullcontext() if scaling else recorder.command(admitted or action, nodes),
         ):
             outer, self._recorder = self._recorder, recorder
             try:
@@ -211,7 +215,7 @@ class StoredCluster(ClusterView):
                     write_known_hosts(before, self.known_hosts_file)
             if not self._base.owner:
                 self._base = replace(self._base, owner=self.repository.owner)
-            if self._base.volumes:
+            if self._base.volumes or not before:  # a laptop's host name can change with the network
                 self.repository.pin_owner(self._base.owner)
             try:
                 yield

@@ -58,8 +58,8 @@ class Server:
 
     def _dispatch(self, request: Json) -> Json:
         match request:
-            case {"do": "ping"}:
-                return {}
+            case {"do": "ping" | "holder" as action}:
+                return self._find_holder() if action == "holder" else {}
             case {"do": "lock", "name": str(name), "holder": dict(holder)}:
                 return self._lock(name, holder)
             case {"do": "read"}:
@@ -85,6 +85,14 @@ class Server:
             return {"holder": error.holder, "autoscaler": self._has_turn}
         self._name = name
         return {"name": name}
+
+    def _find_holder(self) -> Json:
+        """Name the client that has the lock, if any. Clients retry it, so testing it fails no command."""
+        try:
+            with self._store.lock(_CLIENT_LOCK):
+                return {}
+        except ClusterLocked as error:
+            return {"holder": error.holder}
 
     def _load(self) -> ClusterRecord | None:
         return next(map(self._store.load, self._store.names()), None)

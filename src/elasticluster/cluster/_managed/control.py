@@ -15,7 +15,6 @@ from elasticluster.cluster._managed.local import LocalService
 from elasticluster.cluster._managed.report import RoundReport, name_report
 from elasticluster.cluster._stored import StoredCluster
 from elasticluster.engine.events import Warned
-from elasticluster.engine.inspection.status import Status
 from elasticluster.engine.scaling.service import ServiceState, ServiceStatus, find_early_expiry, is_managed
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ClusterNotFound, ElastiClusterError, ReadinessError
@@ -119,8 +118,8 @@ def find_service(cluster: StoredCluster) -> Service:
     return FrontendService(cluster, node) if node else LocalService(cluster)
 
 
-def read_service_status(cluster: StoredCluster) -> ServiceStatus | None:
-    """Query a cluster's managed autoscaler, or return None if it has none."""
+def read_service_status(cluster: StoredCluster, *, reachable: bool = True) -> ServiceStatus | None:
+    """Query a cluster's managed autoscaler if its node is `reachable`. Return None if it has none."""
     record = cluster.record
     if not (record.autoscaler and is_managed(record)):
         return None
@@ -130,6 +129,10 @@ def read_service_status(cluster: StoredCluster) -> ServiceStatus | None:
         identity=record.autoscaler.identity,
         expires_in=find_early_expiry(record, cluster._context().wall_time()),
     )
+    if not reachable:
+        return replace(
+            status, state=ServiceState.UNKNOWN, error=f"Cannot reach the autoscaler on {status.node}."
+        )
     try:
         report = find_service(cluster).read_report()
     except ReadinessError as error:
@@ -140,10 +143,6 @@ def read_service_status(cluster: StoredCluster) -> ServiceStatus | None:
     failing = report.error and report.failures >= _MAX_FAILURES
     error_text = report.error if report.failures else ""
     return replace(status, state=ServiceState.FAILING if failing else state, error=error_text)
-
-
-def add_service_status(cluster: StoredCluster, status: Status) -> Status:
-    return replace(status, service=read_service_status(cluster))
 
 
 def require_running(cluster: StoredCluster) -> RoundReport:

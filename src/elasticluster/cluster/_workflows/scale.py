@@ -6,8 +6,9 @@ import contextlib
 from collections.abc import Collection, Iterator, Sequence
 
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._managed.control import read_service_status
 from elasticluster.cluster._usage.collect import save_usage
-from elasticluster.engine.inspection.summary import read_state
+from elasticluster.engine.inspection.summary import ClusterState, read_state
 from elasticluster.engine.scaling.apply import apply_round
 from elasticluster.engine.scaling.observe import QueueCheck, Round, check_queue, plan_round
 from elasticluster.engine.stop import pause_cluster_nodes
@@ -31,6 +32,9 @@ class Scale:
         self.cluster.reload()
         record, context = self.cluster.record, self.cluster._context()
         state = read_state(record, context.store)
+        service = read_service_status(self.cluster) if record.stored_on else None
+        if service and service.works_remotely and not state.in_progress:
+            state = ClusterState.RESIZING
         return plan_round(
             record, context, reset_timers=reset_timers, state=state, pausing=pausing, check=check
         )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.inspection.summary import ClusterState, read_state
@@ -23,6 +23,7 @@ from elasticluster.engine.plan import plan_start
 from elasticluster.engine.scaling.health import ScalingHealth, read_scaling_health
 from elasticluster.engine.scaling.service import ServiceStatus
 from elasticluster.engine.ssh_targets import build_ssh_target, build_ssh_targets
+from elasticluster.engine.sweep import adopt_workers
 from elasticluster.exceptions import CloudProviderError, KeypairError, ReadinessError
 from elasticluster.model import (
     OUT_OF_USE,
@@ -36,9 +37,12 @@ from elasticluster.model import (
     NodeState,
     ProbeResult,
 )
+from elasticluster.naming import format_names
 
 QUERY_TIMEOUT = 60
 """Timeout for a service's status command, in seconds. It may have to observe lost jobs twice."""
+
+_ALIVE = (InstanceState.PENDING, InstanceState.RUNNING)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,16 +71,19 @@ class Status:
     """The live status of a cluster.
 
     Attributes:
-        cluster: the stored record.
+        cluster: the stored record, with the limits in force and any workers that a stale copy lacks.
         nodes: the status of each node, in stored order.
         systems: the services that report a status; empty if the cluster was never set up.
         silent: the error from the cloud query, or None if it succeeded.
         cost: the estimated cost of the instances.
-        operation: what another command on this computer is doing to the cluster, if anything.
+        operation: what an autoscaler, or another command on this computer, is doing to the cluster.
+        changed_by: the command on another computer that is changing an unhealthy cluster, if any.
         scaling: the health of the elastic node kinds; None if there are none.
         activity: the last use that postponed an idle pause, if known.
         service: the managed autoscaler's status; None if the cluster has none.
         stale: why the record on the frontend could not be read, and the age of the copy used instead.
+        other_instances: the instances that have the cluster's tag, but belong to none of its nodes.
+        warnings: what the user should know, although it does not make the cluster unhealthy.
     """
 
     cluster: ClusterRecord
@@ -90,6 +97,9 @@ class Status:
     activity: Activity | None = None
     service: ServiceStatus | None = None
     stale: str = ""
+    changed_by: str = ""
+    other_instances: tuple[Instance, ...] = ()
+    warnings: tuple[str, ...] = ()
 
     @property
     def state(self) -> ClusterState:
@@ -136,6 +146,14 @@ class Status:
         return self.service.fault if self.service and expected else ""
 
     @property
+    def stranded_workers(self) -> tuple[str, ...]:
+        """The elastic workers that are running, although the instance with their autoscaler is not."""
+        running = [item.node for item in self.nodes if item.instance_state in _ALIVE]
+        if self.cluster.stored_on in ("", *(node.name for node in running)) or self.operation:
+            return ()
+        return tuple(node.name for node in running if node.kind in self.cluster.elastic)
+
+    @property
     def problems(self) -> tuple[str, ...]:
         """One line for each problem with the cloud, a service, a partition or a node."""
         return tuple(self._iter_problems())
@@ -144,6 +162,11 @@ class Status:
         if self.silent:
             yield "the state of its instances is unknown"
         yield from self.limit_problems
+        if self.stranded_workers:
+            yield (
+                f"{self.cluster.stored_on} is down, so nothing removes these running workers: "
+                f"{format_names(self.stranded_workers)}"
+            )
         if self.stale:
             yield self.stale
         if not self.nodes:
@@ -159,32 +182,84 @@ class Status:
         yield from (f"{item.node.name}: {item.problem}" for item in self.faulty_nodes)
 
 
-def read_status(cluster: ClusterRecord, context: Context) -> Status:
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Inventory:
+    """A record that has been reconciled with the cloud's listing.
+
+    Attributes:
+        instances: by node name.
+        others: the instances that belong to no node.
+        error: why there is no listing.
+    """
+
+    cluster: ClusterRecord
+    instances: Mapping[str, Instance] = field(default_factory=dict)
+    others: tuple[Instance, ...] = ()
+    error: CloudProviderError | None = None
+
+
+def read_inventory(cluster: ClusterRecord, context: Context, *, outdated: bool = False) -> Inventory:
+    """List the instances. An `outdated` record gets the workers that exist now, instead of its own."""
+    try:
+        listing = list_cluster_instances(cluster, context.provider)
+    except CloudProviderError as error:
+        return Inventory(cluster=assume_running(cluster), error=error)
+    if outdated:
+        cluster = adopt_workers(cluster, listing, context.wall_time())
+    cluster = apply_power_offs(cluster, context, plan_start(cluster, listing).present)
+    by_id = {instance.id: instance for instance in listing}
+    recorded = {node.name: by_id[node.instance_id] for node in cluster.nodes if node.instance_id in by_id}
+    plan = plan_start(cluster, listing)
+    if outdated:
+        exists = {*plan.present, *(name for name, item in recorded.items() if item.state in _ALIVE)}
+        nodes = (node for node in cluster.nodes if node.kind not in cluster.elastic or node.name in exists)
+        cluster = replace(cluster, nodes=tuple(nodes))
+    others = tuple(instance for instance in plan.unmatched if instance not in recorded.values())
+    return Inventory(cluster=cluster, instances={**plan.present, **recorded}, others=others)
+
+
+def read_status(
+    cluster: ClusterRecord, context: Context, *, stale: str = "", service: ServiceStatus | None = None
+) -> Status:
+    """Check a cluster. See :class:`Status` for `stale` and `service`."""
     stored, stored_state = cluster, read_state(cluster, context.store)
-    instances, cloud_error = _query_instances(cluster, context)
-    cluster = assume_running(cluster) if cloud_error else apply_power_offs(cluster, context, instances)
+    inventory = read_inventory(cluster, context, outdated=bool(stale))
+    cluster, instances, cloud_error = inventory.cluster, inventory.instances, inventory.error
+    # Only the frontend has the host keys and the state of workers that were not ready when it was last read.
+    unknown = {n.name for n in cluster.nodes if stale and n.kind in cluster.elastic and n.state not in SET_UP}
     nodes = [_with_current_address(node, instances.get(node.name)) for node in cluster.nodes]
     current = replace(cluster, nodes=tuple(nodes))
-    probed = _probe(
-        current, context, [node for node in nodes if _is_expected_up(node, instances, cloud_error)]
-    )
+    expected = (node for node in nodes if _is_expected_up(node, instances, cloud_error))
+    probed = _probe(current, context, [node for node in expected if node.name not in unknown])
     systems, controllers = _query_systems(current, context, probed)
     serving = _find_serving(systems, controllers)
-    nodes = [_with_current_state(node, probed.get(node.name), serving=node.name in serving) for node in nodes]
-    coordinator = probed.get(cluster.timers.coordinator)
-    elastic = stored.elastic and not cloud_error
-    scaling = read_scaling_health(stored, context, stored_state) if elastic else None
+    nodes = [
+        node
+        if node.name in unknown
+        else _with_current_state(node, probed.get(node.name), serving=node.name in serving)
+        for node in nodes
+    ]
+    coordinator, frontend = probed.get(cluster.timers.coordinator), probed.get(cluster.stored_on)
+    scaling, managed = None, bool(service and service.works_remotely)
+    if stale and not cluster.paused and (frontend is None or frontend.failure):
+        scaling = ScalingHealth()  # asking the scheduler would only time out again
+    elif stored.elastic and not cloud_error:
+        scaling = read_scaling_health(cluster if stale else stored, context, stored_state, managed=managed)
     changing = scaling.in_transition if scaling else frozenset()
+    resizing = managed and scaling and (scaling.plan.launching or scaling.plan.leaving)
     statuses = (
         _build_node_status(
             node, instances.get(node.name), probed.get(node.name), systems, known=cloud_error is None
         )
         for node in nodes
     )
+    excused = changing | {name for name in unknown if name in instances and instances[name].state in _ALIVE}
     return Status(
         cluster=cluster,
         nodes=tuple(
-            replace(item, problem="", in_transition=True) if item.node.name in changing else item
+            replace(item, problem="", in_transition=item.node.name in changing)
+            if item.node.name in excused
+            else item
             for item in statuses
         ),
         systems=systems,
@@ -196,22 +271,13 @@ def read_status(cluster: ClusterRecord, context: Context) -> Status:
             *find_price_problems(cluster, context.provider),
         ),
         cost=estimate_cost(cluster, context.wall_time()),
-        operation=stored_state if stored_state.in_progress else None,
+        operation=stored_state if stored_state.in_progress else ClusterState.RESIZING if resizing else None,
         scaling=scaling,
         activity=read_activity(current, context) if coordinator and not coordinator.failure else None,
+        service=service,
+        stale=stale,
+        other_instances=inventory.others,
     )
-
-
-def _query_instances(
-    cluster: ClusterRecord, context: Context
-) -> tuple[Mapping[str, Instance], CloudProviderError | None]:
-    try:
-        listing = list_cluster_instances(cluster, context.provider)
-    except CloudProviderError as error:
-        return {}, error
-    by_id = {instance.id: instance for instance in listing}
-    recorded = {node.name: by_id[node.instance_id] for node in cluster.nodes if node.instance_id in by_id}
-    return {**plan_start(cluster, listing).present, **recorded}, None
 
 
 def _with_current_address(node: NodeRecord, instance: Instance | None) -> NodeRecord:

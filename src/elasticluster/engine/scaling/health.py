@@ -35,11 +35,20 @@ class ScalingHealth:
     in_transition: frozenset[str] = frozenset()
 
 
-def read_scaling_health(cluster: ClusterRecord, context: Context, state: ClusterState) -> ScalingHealth:
-    """Check the elastic kinds. `state` must be as old as the record, since a change may have ended since."""
+def read_scaling_health(
+    cluster: ClusterRecord, context: Context, state: ClusterState, *, managed: bool = False
+) -> ScalingHealth:
+    """Check the elastic kinds.
+
+    Args:
+        state: must be as old as the record, since a change may have ended since.
+        managed: whether an autoscaler works on the frontend. Any unfinished launch or removal is then either
+            its current round, or the next one.
+    """
     state = state if state.in_progress else read_state(cluster, context.store)
+    assumed = ClusterState.RESIZING if managed and not state.in_progress else state
     try:
-        planned = plan_round(cluster, context, state=state)
+        planned = plan_round(cluster, context, state=assumed)
     except ElastiClusterError as error:
         has_queue = was_set_up(cluster) and not isinstance(error, UnsupportedError)
         fault = f"cannot autoscale: {error.message}"

@@ -41,6 +41,11 @@ class ServiceStatus:
         return self.state not in (ServiceState.STOPPED, ServiceState.UNKNOWN)
 
     @property
+    def works_remotely(self) -> bool:
+        """Whether it works on a node. This computer cannot see its rounds, so one may be in progress."""
+        return bool(self.node) and self.running and not self.fault
+
+    @property
     def fault(self) -> str:
         """Why it cannot add or remove workers, or an empty string."""
         if self.expires_in is not None and self.expires_in <= 0:
