@@ -95,7 +95,7 @@ def test_status_logs_and_usage_report_what_the_frontend_did_while_the_client_was
 def test_stop_deletes_everything_and_keeps_the_frontends_history(site, sample):
     leave_pending_upload(site.machine("compute001"))
     assert "/results/only-copy" in site.ok("stop a --yes --force")
-    assert not (site.instances or MemoryProvider.service.identities or site.world.records())
+    assert site.instances == MemoryProvider.service.identities == site.world.records() == {}
     assert_history_is_complete(site, sample)
     assert read_usage(site)["cost"] == pytest.approx(SPENT, abs=0.01)
 
