@@ -78,7 +78,6 @@ def test_sdist_contains_development_files(built: Path) -> None:
         held = {Path(*Path(name).parts[1:]).as_posix() for name in archive.getnames()}
     folders = (".ci", "benchmarks", "docs", "scripts", "src", "tests")
     paths = [path for folder in folders for path in (ROOT / folder).rglob("*") if path.is_file()]
-    paths = [path for path in paths if not path.match("tests-full-*.json")]
     needed = {path.relative_to(ROOT).as_posix() for path in paths if not GENERATED & set(path.parts)}
     files = {
         ".ansible-lint",

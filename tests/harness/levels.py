@@ -77,6 +77,11 @@ GROUPS = [
 DEFAULT_GROUPS = {"unit", "smoke", "released", "contract", "scenario"}
 FULL_ONLY_GROUPS = {"matlab", "ganglia", "software", "clients", "openpbs", "postgres"}
 
+# A full run records `scripts/lint` like a group.
+STATIC_CHECKS = "lint"
+# A full run notices the documents that the test process opens. These groups list them or use subprocesses.
+READ_EVERY_DOCUMENT = {STATIC_CHECKS, "docs", "packaging"}
+
 # The tests that need each entry of `prerequisites.PREREQUISITES`, besides those marked `requires`.
 REQUIRES = {
     "docker": ["e2e/*", "marker:e2e"],

@@ -1,0 +1,195 @@
+# ruff: noqa: T201 - a program
+"""Run the groups of the full level that have not passed on this tree. Use `scripts/test --full`."""
+
+from __future__ import annotations
+
+import argparse
+import fcntl
+import json
+import os
+import shutil
+import signal
+import subprocess
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+from typing import IO
+
+from tests.harness.attempts import (
+    FAILED,
+    PASSED,
+    SKIPPED,
+    Attempt,
+    Group,
+    describe_conditions,
+    load_attempts,
+    write_atomically,
+)
+from tests.harness.full_summary import format_result, format_summary
+from tests.harness.levels import LEVELS, STATIC_CHECKS, get_lowest_level
+from tests.harness.tree import RESULT, Tree
+
+STATE = Path("build/full")
+_PYTEST = (sys.executable, "-m", "pytest", "-p", "tests.harness.recorder", "--level=full")
+_ALL_SKIPPED = 5  # pytest's exit code; see `summary`
+_LOG_TAIL = 30  # lines
+
+
+class StoppedError(Exception):
+    """The run cannot continue."""
+
+    def __init__(self, message: str, exit_code: int = 1) -> None:
+        super().__init__(message)
+        self.exit_code = exit_code
+
+
+class FullRun:
+    """Runs each group in its own process, so that its result depends on no other group.
+
+    Args:
+        lock: an open file that the children inherit, so that an orphaned one excludes a new run.
+        without: the prerequisites to do without.
+    """
+
+    def __init__(self, lock: IO[str], without: Sequence[str]) -> None:
+        self._lock, self._without = lock, without
+        self._child: subprocess.Popen[bytes] | None = None
+        self._signal = 0
+        self._tree = Tree.read(Path())
+        self._plan = {STATIC_CHECKS: {}, **_collect()}
+        self._conditions = {
+            name: describe_conditions({need for needs in tests.values() for need in needs}, without)
+            for name, tests in self._plan.items()
+        }
+
+    def run(self, names: Sequence[str], temporary: Path) -> bool:
+        """Run the named groups or all of them, print the summary, and return whether they have passed."""
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+            signal.signal(number, self._interrupt)
+        try:
+            selected = [group for group in self._summarize() if group.name in names or not names]
+            for index, group in enumerate(sorted(selected, key=_rank)):
+                if group.outcome != PASSED:
+                    self._run_group(group, temporary / str(index))
+                    self._summarize()
+        finally:
+            groups = self._summarize()
+            print(f"\n{(STATE / 'summary.txt').read_text()}\nThis summary is in {STATE / 'summary.txt'}.")
+        if all(group.outcome in (PASSED, SKIPPED) for group in groups):
+            Path(RESULT).parent.mkdir(parents=True, exist_ok=True)
+            write_atomically(Path(RESULT), format_result(groups, self._tree))
+            print(f"No group has failed or is still to be run. The result is in {RESULT}.")
+        outcomes = {group.outcome for group in groups if group.name in names or not names}
+        return outcomes - {SKIPPED} == {PASSED}
+
+    def _summarize(self) -> list[Group]:
+        groups = []
+        for name, tests in self._plan.items():
+            attempts, conditions = load_attempts(STATE / name), self._conditions[name]
+            groups.append(Group(name, tests, [a for a in attempts if a.applies_to(self._tree, conditions)]))
+        write_atomically(STATE / "summary.txt", format_summary(groups, self._tree))
+        return groups
+
+    def _run_group(self, group: Group, temporary: Path) -> None:
+        self._check_continuation()
+        attempt = Attempt.begin(STATE / group.name, self._tree, self._conditions[group.name])
+        print(f"Running {group.name}; its log is {attempt.log}", flush=True)
+        temporary.mkdir()
+        temporary.chmod(0o755)  # PostgreSQL runs as another user
+        exit_code = self._execute(self._build_command(group, attempt, temporary), attempt, temporary)
+        self._check_continuation()
+        if exit_code == _ALL_SKIPPED:
+            attempt.read_events()
+            exit_code = 0 if attempt.outcomes else exit_code
+        residue = self._execute(["scripts/residue", str(temporary)], attempt, temporary)
+        self._check_continuation()
+        attempt.exit_code = exit_code or residue
+        attempt.save()
+        if attempt.exit_code:
+            print(*attempt.log.read_text(errors="replace").splitlines()[-_LOG_TAIL:], sep="\n", flush=True)
+        else:
+            shutil.rmtree(temporary, ignore_errors=True)
+
+    def _build_command(self, group: Group, attempt: Attempt, temporary: Path) -> list[str]:
+        if group.name == STATIC_CHECKS:
+            return ["scripts/lint"]
+        return [
+            *_PYTEST,
+            *("-v", "--durations=15", f"--group={group.name}", f"--basetemp={temporary}/run"),
+            f"--write-events={attempt.events}",
+            f"--junitxml={attempt.directory}/junit.xml",
+            *(f"--without={name}" for name in self._without),
+            # Other groups' modules would take time to import, and may read other documents.
+            *dict.fromkeys(test.partition("::")[0] for test in group.tests),
+        ]
+
+    def _execute(self, command: list[str], attempt: Attempt, temporary: Path) -> int:
+        with attempt.log.open("a") as log:
+            self._child = subprocess.Popen(
+                command,
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=log,
+                env=os.environ | {"TMPDIR": str(temporary)},
+                pass_fds=[self._lock.fileno()] if command[0] == sys.executable else [],
+            )
+            return self._child.wait()
+
+    def _interrupt(self, number: int, _frame: object) -> None:
+        """Let pytest clean up. A terminal's SIGINT has reached it already, and a second would abort that."""
+        self._signal = number
+        if self._child and number != signal.SIGINT:
+            self._child.send_signal(signal.SIGINT)
+
+    def _check_continuation(self) -> None:
+        tested, self._tree = self._tree, Tree.read(Path())
+        if self._signal:
+            raise StoppedError("Interrupted. To continue, run the same command again.", 128 + self._signal)
+        if self._tree.code != tested.code:
+            raise StoppedError("The code changed during the run. To test it, run the same command again.")
+
+
+def _collect() -> dict[str, dict[str, list[str]]]:
+    """Return each test's prerequisites, by group and node ID."""
+    plan = STATE / "plan.json"
+    command = [*_PYTEST, "--collect-only", "-qq", f"--write-plan={plan}"]
+    done = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+    if done.returncode:
+        raise StoppedError(f"{done.stdout}The tests cannot be collected.")
+    return dict(sorted(json.loads(plan.read_text()).items()))
+
+
+def _rank(group: Group) -> tuple[bool, int]:
+    """Quick groups go first. Failed ones go last, or repeated interruptions could starve the others."""
+    level = LEVELS[0] if group.name == STATIC_CHECKS else get_lowest_level(group.name)
+    return group.outcome == FAILED, LEVELS.index(level)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    names = {"action": "extend", "type": lambda text: text.split(","), "default": []}
+    parser.add_argument("temporary", type=Path, help="an empty directory with a short path")
+    parser.add_argument("--group", help="run only these groups", **names)
+    parser.add_argument("--without", help="skip the tests that need these prerequisites", **names)
+    options = parser.parse_args()
+    STATE.mkdir(parents=True, exist_ok=True)
+    with (STATE / "lock").open("w") as lock:
+        try:
+            _acquire(lock)
+            return 0 if FullRun(lock, options.without).run(options.group, options.temporary) else 1
+        except StoppedError as error:
+            print(error, file=sys.stderr)
+            return error.exit_code
+        except KeyboardInterrupt:
+            return 128 + signal.SIGINT
+
+
+def _acquire(lock: IO[str]) -> None:
+    try:
+        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        raise StoppedError(f"Another full run, or a test process of one, holds {lock.name}.") from None
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,57 @@
+"""Identify the files that a test result applies to. Git is not needed, and committing changes nothing."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+RESULT = "benchmarks/results/tests-full.json"  # it describes the tree, so it is not part of it
+
+_DIRECTORIES = (".ci", ".github", "benchmarks", "docs", "examples", "scripts", "src", "tests")
+_FILES = ("*.md", "*.toml", ".ansible-lint", ".pre-commit-config.yaml", "LICENSE", "requirements*.txt")
+_GENERATED = ("__pycache__", "*.egg-info", ".*_cache", ".ansible", ".hypothesis", ".*.sw?", "*~")
+_DOCUMENTS = ("*.md", "docs/*", "benchmarks/results/*")
+
+
+def is_document(path: str) -> bool:
+    return any(fnmatchcase(path, pattern) for pattern in _DOCUMENTS)
+
+
+@dataclass(frozen=True)
+class Tree:
+    """One digest for all code, and one for each document, by its path from the root."""
+
+    code: str
+    documents: Mapping[str, str]
+
+    @classmethod
+    def read(cls, root: Path) -> Tree:
+        files = {path.relative_to(root).as_posix(): _digest_file(path) for path in _list_files(root)}
+        files.pop(RESULT, None)
+        code = sorted(item for item in files.items() if not is_document(item[0]))
+        documents = {name: digest for name, digest in sorted(files.items()) if is_document(name)}
+        return cls(_digest(repr(code).encode()), documents)
+
+
+def _list_files(root: Path) -> Iterator[Path]:
+    def keep(name: str) -> bool:
+        return not any(fnmatchcase(name, pattern) for pattern in _GENERATED)
+
+    for pattern in _FILES:
+        yield from root.glob(pattern)
+    for top in _DIRECTORIES:
+        for directory, names, files in os.walk(root / top):
+            names[:] = filter(keep, names)
+            yield from filter(Path.is_file, (Path(directory, name) for name in files if keep(name)))
+
+
+def _digest_file(path: Path) -> str:
+    return _digest(bytes([os.access(path, os.X_OK)]) + path.read_bytes())
+
+
+def _digest(data: bytes) -> str:
+    return hashlib.sha256(data).hexdigest()[:16]

@@ -1,0 +1,164 @@
+"""A full run can be resumed, checked on a miniature suite."""
+
+import fcntl
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+
+import pytest
+from tests.harness.tree import RESULT, Tree
+from tests.support.paths import ROOT
+
+HEADER = """import os, pathlib, signal, time, pytest
+def act(name):
+    '''Do what the file build/NAME says, once.'''
+    path = pathlib.Path("build", name)
+    if path.exists():
+        code = path.read_text()
+        path.unlink()
+        exec(code)
+"""
+SUITE = {
+    "pytest.ini": "[pytest]\naddopts = -p pytest_timeout -p tests.harness.plugin --import-mode=importlib",
+    "docs/read.md": "one",
+    "docs/other.md": "one",
+    "scripts/lint": "#!/bin/sh\n[ ! -e build/lint ]",
+    "scripts/residue": '#!/bin/sh\n! ls "$1"/elasticluster-*',
+    "src/product.py": "",
+    "tests/contract/test_a.py": f"{HEADER}def test_first(): act('first')\ndef test_second(): act('second')",
+    "tests/unit/test_b.py": (
+        f"{HEADER}PAGE = pathlib.Path('docs/read.md').read_text()\ndef test_page(): act('page')\n"
+        "@pytest.mark.requires('registry')\ndef test_download(): pass"
+    ),
+}
+FIRST, SECOND = (f"tests/contract/test_a.py::test_{name}" for name in ("first", "second"))
+
+
+class Checkout:
+    def __init__(self, root):
+        self.root = root
+        self.write(SUITE)
+
+    def write(self, files):
+        for name, text in files.items():
+            path = self.root / name
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text(f"{text}\n")
+            path.chmod(0o755)
+
+    def run(self, *arguments, exit_code=0):
+        """Return the groups that were run."""
+        done = subprocess.run(
+            [sys.executable, "-m", "tests.harness.full", tempfile.mkdtemp(dir=self.root), *arguments],
+            cwd=self.root,
+            env=os.environ | {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
+            capture_output=True,
+            text=True,
+            check=False,
+        )
+        self.output = done.stdout + done.stderr
+        assert done.returncode == exit_code, self.output
+        return re.findall(r"(?m)^Running (\w+);", done.stdout)
+
+    @property
+    def summary(self):
+        return (self.root / "build/full/summary.txt").read_text()
+
+    @property
+    def groups(self):
+        rows = re.findall(r"(?m)^(Passed|Failed|Skipped|Not yet run): +(.+)", self.summary)
+        return {outcome: names for outcome, names in rows if names != "none"}
+
+    @property
+    def result(self):
+        path = self.root / RESULT
+        return json.loads(path.read_text())["groups"] if path.exists() else None
+
+
+@pytest.fixture
+def checkout(tmp_path):
+    return Checkout(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("name", "exit_code"), [("SIGTERM", 143), pytest.param("SIGKILL", -9, marks=pytest.mark.full)]
+)
+def test_interrupted_run_continues_with_the_groups_that_have_not_passed(checkout, name, exit_code):
+    kill_self = "os.kill(os.getpid(), 9)" if name == "SIGKILL" else "time.sleep(200)"
+    checkout.write({"build/page": f"os.kill(os.getppid(), signal.{name}); {kill_self}"})
+    assert checkout.run(exit_code=exit_code) == ["lint", "contract", "unit"]
+    assert checkout.groups == {"Passed": "lint, contract", "Not yet run": "unit"}
+    assert checkout.result is None
+    with (checkout.root / "build/full/lock").open() as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # waits for an orphaned pytest
+        assert checkout.run(exit_code=1) == []
+
+    assert checkout.run() == ["unit"]
+    assert checkout.result["contract"]["passed"] == [FIRST, SECOND]
+    assert "rerun" not in checkout.summary
+
+
+def test_change_invalidates_only_the_groups_that_depend_on_it(checkout):
+    checkout.run()
+    checkout.write({"docs/other.md": "two"})
+    assert checkout.run() == ["lint"]
+    checkout.write({"docs/read.md": "two"})
+    assert checkout.run() == ["lint", "unit"]
+    checkout.write({"src/product.py": "# new"})
+    assert checkout.run("--group=lint") == ["lint"]
+    assert checkout.groups == {"Passed": "lint", "Not yet run": "contract, unit"}
+
+
+def test_summary_names_failed_skipped_and_flaky_tests(checkout):
+    checkout.write({"build/first": "assert False", "build/second": "os._exit(1)"})
+    checkout.run("--without=registry", exit_code=1)
+    assert checkout.groups == {"Passed": "lint, unit", "Failed": "contract"}
+    assert f"build/full/contract/1/log)\n    {FIRST}\n    {SECOND}\n" in checkout.summary
+    assert "test_download: needs registry" in checkout.summary
+    assert checkout.result is None
+
+    assert checkout.run() == ["unit", "contract"]  # the skipped test can now run
+    assert f"{FIRST} (log: build/full/contract/1/log)" in checkout.summary.partition("only on a rerun")[2]
+    assert checkout.result["contract"]["passed_only_on_rerun"] == [FIRST, SECOND]
+    assert checkout.result["unit"]["skipped"] == {}
+
+
+@pytest.mark.full
+def test_group_does_not_pass_if_it_leaves_files_or_skips_every_test(checkout):
+    leave = "pathlib.Path(os.environ['TMPDIR'], 'elasticluster-left').touch()"
+    skip = "pytest.skip('no license')"
+    checkout.write({"build/lint": "", "build/page": leave, "build/first": skip, "build/second": skip})
+    checkout.run(exit_code=1)
+    assert checkout.groups == {"Failed": "lint, unit", "Skipped": "contract"}
+
+
+@pytest.mark.full
+def test_run_stops_if_the_code_changes_and_the_result_does_not_count(checkout):
+    checkout.write({"build/first": "pathlib.Path('src/product.py').write_text('# new')"})
+    assert checkout.run(exit_code=1) == ["lint", "contract"]
+    assert "code changed" in checkout.output
+    assert checkout.groups == {"Not yet run": "lint, contract, unit"}
+
+
+@pytest.mark.parametrize(
+    ("path", "changed"),
+    [
+        ("src/roles/README.md", "documents"),
+        ("tests/unit/sample.txt", "code"),
+        ("requirements-dev.txt", "code"),
+        ("README.md", "documents"),
+        ("docs/images/new.png", "documents"),
+        ("benchmarks/results/history.json", "documents"),
+        (RESULT, None),
+        ("nohup.out", None),
+        ("src/__pycache__/product.pyc", None),
+    ],
+)
+def test_file_counts_as_code_or_as_a_document(checkout, path, changed):
+    before = vars(Tree.read(checkout.root))
+    checkout.write({path: "new"})
+    after = vars(Tree.read(checkout.root))
+    assert [part for part in before if before[part] != after[part]] == ([changed] if changed else [])
