@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
 from typing import Any
 
 from elasticluster.exceptions import (
@@ -328,8 +329,19 @@ def to_machine(instance: Mapping[str, Any]) -> Machine:
         address_from="vpc" if PUBLIC_IP_TAG in tags else "",
         pausable=instance.get("InstanceLifecycle") != "spot",
         image=tags.get(IMAGE, ""),
+        started_at=instance["LaunchTime"].timestamp() if "LaunchTime" in instance else 0,
+        stopped_at=_get_stop_time(instance),
         market=_get_market(instance),
     )
+
+
+def _get_stop_time(instance: Mapping[str, Any]) -> float:
+    """Read the time from a reason such as ``User initiated (2026-03-02 09:15:40 GMT)``, or return 0."""
+    time = str(instance.get("StateTransitionReason", "")).rpartition("(")[2]
+    try:
+        return datetime.strptime(time, "%Y-%m-%d %H:%M:%S GMT)").replace(tzinfo=UTC).timestamp()
+    except ValueError:
+        return 0
 
 
 def _get_market(instance: Mapping[str, Any]) -> str:

@@ -297,7 +297,7 @@ def to_machine(instance: ApiResource) -> Machine:
     network: ApiResource = next(iter(instance.get("networkInterfaces", ())), {})
     access: ApiResource = next(iter(network.get("accessConfigs", ())), {})
     state = _STATES.get(str(instance["status"]), InstanceState.PENDING)
-    stopped = instance.get("lastStopTimestamp")
+    started, stopped = instance.get("lastStartTimestamp"), instance.get("lastStopTimestamp")
     zone, flavor = (str(instance[key]).rpartition("/")[2] for key in ("zone", "machineType"))
     return Machine(
         id=str(instance["name"]),
@@ -311,6 +311,7 @@ def to_machine(instance: ApiResource) -> Machine:
         zone=zone,
         flavor=flavor,
         image=raw_tags.get(IMAGE, ""),
+        started_at=datetime.fromisoformat(started).timestamp() if started else 0,
         stopped_at=datetime.fromisoformat(stopped).timestamp() if stopped else 0,
         market=_get_market(instance),
     )

@@ -121,7 +121,16 @@ def to_machine(server: Any) -> Machine:
         reason=_get_reason(server, state),
         address_from=str(metadata.get(FLOATING_NETWORK_KEY) or ""),
         image=str(metadata.get(IMAGE) or ""),
+        started_at=_get_start_time(server),
     )
+
+
+def _get_start_time(server: Any) -> float:
+    """Return when a server was launched or last unshelved. Nova gives the time in UTC, without a zone."""
+    try:
+        return datetime.fromisoformat(server.launched_at).replace(tzinfo=UTC).timestamp()
+    except (AttributeError, TypeError, ValueError):
+        return 0
 
 
 def _get_launch_index(server: Any) -> int:
