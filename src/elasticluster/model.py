@@ -388,6 +388,7 @@ class Uptime:
         incomplete: whether nodes ran while nothing was counted.
         upper_bound: whether `seconds` includes an interval whose exact end is unknown.
         assumed: the part of `seconds` during which the nodes may not have been running.
+        settled: when counting last stopped for a node. A later start of such a node is not in `seconds`.
     """
 
     began: float
@@ -396,6 +397,7 @@ class Uptime:
     incomplete: bool = False
     upper_bound: bool = False
     assumed: float = 0.0
+    settled: float = 0.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from typing import TypeVar
 
 from elasticluster.cluster import Cluster
-from elasticluster.cluster._usage.totals import close_totals
+from elasticluster.cluster._usage.totals import close_totals, restore_ledger
 from elasticluster.conf import Creator
 from elasticluster.config.clouds import cloud_account, cloud_location
 from elasticluster.config.scan import scan_clouds
@@ -19,7 +19,7 @@ from elasticluster.engine.images.selection import list_all_images
 from elasticluster.engine.orphans import Orphan
 from elasticluster.exceptions import ClusterConflict, ClusterNotFound, ElastiClusterError, KeypairError
 from elasticluster.images import bake_name
-from elasticluster.model import ClusterRecord, ComponentRef, InstanceState, PreparedImage
+from elasticluster.model import ClusterRecord, ComponentRef, PreparedImage
 from elasticluster.naming import printable
 from elasticluster.providers import AbstractCloudProvider
 
@@ -149,9 +149,9 @@ def remove(creator: Creator, found: Found) -> Mapping[str, str]:
         raise ClusterConflict(f"Cluster '{tags.name}' ({tags.uuid}) was not deleted: it now has a record.")
     errors = orphans.remove(found.orphan, found.provider)
     if not errors:
-        running = sum(instance.state is not InstanceState.STOPPED for instance in found.orphan.instances)
         with contextlib.suppress(ElastiClusterError):  # it may have no history on this computer
-            close_totals(creator.create_repository().histories.find(f"@{tags.uuid}"), time.time(), running)
+            history = creator.create_repository().histories.find(f"@{tags.uuid}")
+            close_totals(history, time.time(), found.orphan.instances)
     return errors
 
 
@@ -185,6 +185,7 @@ def adopt(creator: Creator, found: Found, template: str = "", name: str = "") ->
         )
     specs = creator.node_specs(candidate.template)
     record = orphans.rebuild(found.orphan, replace(candidate.record, nodes=()), specs)
+    record = replace(record, ledger=restore_ledger(repository.histories.of(record)))
     record = with_account(record, candidate.cloud_provider)
     cluster = Cluster.from_record(record, repository)
     cluster.describe(

@@ -67,7 +67,7 @@ def normalize(record):
     login = replace(record.login, user_key_private="", user_key_public="")
     secrets = dict.fromkeys(record.secrets)
     if uptime := record.ledger.uptime:
-        uptime = replace(uptime, began=0, since=dict.fromkeys(uptime.since), seconds=0)
+        uptime = replace(uptime, began=0, since=dict.fromkeys(uptime.since), seconds=0, settled=0)
         record = replace(record, ledger=replace(record.ledger, uptime=uptime))
     return replace(record, uuid="", owner="", created=0, secrets=secrets, nodes=nodes, login=login)
 

@@ -95,7 +95,11 @@ def format_spent(cluster: ClusterRecord, cost: Cost | None) -> list[str]:
         return []
     if cost is None or cost.spent is None:
         return ["Cost so far:      unknown"]
-    return [f"Cost so far:      {cost.accuracy} {format_amount(cost.spent, cost.currency)} (instances only)"]
+    lines = [f"Cost so far:      {cost.accuracy} {format_amount(cost.spent, cost.currency)} (instances only)"]
+    if round(cost.unconfirmed, 2):
+        amount = format_amount(cost.unconfirmed, cost.currency)
+        lines.append(f"Not included:     up to {amount} for instances that stopped at an unknown time")
+    return lines
 
 
 def format_limits(cluster: ClusterRecord, *, idle: bool = True) -> list[str]:

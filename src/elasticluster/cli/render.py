@@ -17,6 +17,7 @@ from elasticluster.model import OUT_OF_USE, ClusterRecord, NodeRecord, NodeSpec,
 from elasticluster.naming import format_names, printable
 
 if TYPE_CHECKING:
+    from elasticluster.cluster._mirror.client import HistoryLoss
     from elasticluster.config.configuration import TemplateSummary
     from elasticluster.engine.plan import StartPlan, StopPlan
     from elasticluster.engine.removal.losses import StopImpact
@@ -242,7 +243,11 @@ def format_stop_plan(cluster: ClusterRecord, plan: StopPlan, impact: Sequence[st
 
 
 def format_stop_impact(
-    cluster: ClusterRecord, impact: StopImpact, jobs: Mapping[str, str] | None, command: Callable[..., str]
+    cluster: ClusterRecord,
+    impact: StopImpact,
+    jobs: Mapping[str, str] | None,
+    command: Callable[..., str],
+    history_loss: HistoryLoss | None = None,
 ) -> list[str]:
     """Return lines that describe what `stop` will delete and what it will keep.
 
@@ -262,11 +267,18 @@ def format_stop_impact(
         lines.append(f"  baked images ({len(impact.images)}); to delete them: {delete}")
     lines += [f"This list may be incomplete: {error}" for error in impact.errors]
     if not cluster.bake and any(node.instance_id for node in cluster.nodes):
-        lines.append(
-            f"Node-hours, cost and a list of the jobs are saved for: {command('usage', cluster.name)}"
-        )
+        lines += _format_history(cluster, history_loss, command)
         lines.append(f"To shut the nodes down and keep their disks instead: {command('pause', cluster.name)}")
     return lines
+
+
+def _format_history(
+    cluster: ClusterRecord, loss: HistoryLoss | None, command: Callable[..., str]
+) -> list[str]:
+    if loss is None:
+        return [f"Node-hours, cost and a list of the jobs are saved for: {command('usage', cluster.name)}"]
+    lines = [f"The history of recent scaling, jobs and cost will be lost, because {loss.reason}."]
+    return lines + [f"To save that history first: {command('resume', cluster.name)}"] * loss.recoverable
 
 
 def format_losses(losses: Mapping[str, str]) -> list[str]:

@@ -26,7 +26,7 @@ from elasticluster.engine.launch.create import create
 from elasticluster.engine.launch.preflight import run_preflight
 from elasticluster.engine.launch.rollback import delete_record, rollback
 from elasticluster.engine.limits.enforce import arm_timers, check_limits, commit_limits, preview_limits
-from elasticluster.engine.limits.observe import apply_power_offs
+from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.managed import identity
 from elasticluster.engine.managed.placement import check_frontend
 from elasticluster.engine.operation import Context, Operation, update_from_instance
@@ -138,18 +138,20 @@ def _destroy_duplicates(operation: Operation, tokens: Collection[str], known: Co
 
 
 def _observe_instances(operation: Operation) -> Sequence[Instance]:
-    """List the cluster's instances, and update the in-memory record for any that have powered off."""
+    """List the cluster's instances, and reconcile the in-memory record with them."""
     cluster, context = operation.cluster, operation.context
     listing = list_cluster_instances(cluster, context.provider, strict=True)
-    if cluster.ledger.meters:
-        operation.cluster = apply_power_offs(cluster, context, plan_start(cluster, listing).present)
+    operation.cluster = reconcile(cluster, context, listing)
     return listing
 
 
-def _plan_operation(operation: Operation, specs: Mapping[str, NodeSpec] | None = None) -> StartPlan:
+def _plan_operation(
+    operation: Operation, specs: Mapping[str, NodeSpec] | None = None, *, dry_run: bool = False
+) -> StartPlan:
     listing = _observe_instances(operation)
-    if operation.starting:
+    if operation.starting and not dry_run:
         record_lost_instances(operation.cluster, operation.context, listing)
+    if operation.starting:
         operation.cluster = restore_floor(operation.cluster, listing)
     return plan_start(operation.cluster, listing, specs or {})
 
@@ -229,7 +231,7 @@ def check_start(
     """Run the preflight checks of :func:`bring_up_nodes` without fetching images or changing anything."""
     operation = Operation.begin(cluster, context, only)
     operation.starting = only is None
-    plan = restrict_plan(_plan_operation(operation, specs), only, operation.cluster)
+    plan = restrict_plan(_plan_operation(operation, specs, dry_run=True), only, operation.cluster)
     plan, requests = run_preflight(operation, plan, key)
     check_images(requests, context)
     return replace(plan, forecast=preview_limits(operation, plan))

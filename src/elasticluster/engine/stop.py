@@ -11,12 +11,14 @@ from elasticluster.engine.events import Phase
 from elasticluster.engine.hosts.claims import reject_pause, warn_still_claimed
 from elasticluster.engine.launch.connect import write_known_hosts
 from elasticluster.engine.limits.enforce import relax_budget
-from elasticluster.engine.limits.observe import read_power_offs
+from elasticluster.engine.limits.ledger import as_incomplete
+from elasticluster.engine.limits.reconcile import reconcile, record_stops
+from elasticluster.engine.limits.sightings import BILLED
 from elasticluster.engine.managed import identity
 from elasticluster.engine.operation import Context, Operation, reject_bake_cluster
 from elasticluster.engine.plan import StopPlan, find_instance_ids, plan_start, plan_stop
 from elasticluster.engine.storage.uploads import flush_before_shutdown
-from elasticluster.engine.sweep import adopt_workers, destroy_all, pause_all
+from elasticluster.engine.sweep import destroy_all, pause_all
 from elasticluster.engine.volumes.attach import flush_volumes
 from elasticluster.engine.wait import wait_until
 from elasticluster.exceptions import CloudProviderError, CredentialsError, InstanceError
@@ -35,17 +37,21 @@ class Recorder(Protocol):
     def observe(self, cluster: ClusterRecord, listing: Sequence[Instance] | None) -> None:
         """Take note of the cluster's instances, or of None if the cloud did not list them."""
 
+    def log_losses(self, *, stopping: bool) -> None:
+        """Log the nodes that the last observation found dead."""
+
     def save_jobs(self, *, ending: bool) -> None:
         """Save the jobs; `ending` means that the running ones are about to be killed."""
 
-    def save_totals(self) -> None:
-        """Save the final node-hours and cost, before the record is deleted."""
+    def save_totals(self, *, complete: bool) -> None:
+        """Save the final node-hours and cost; `complete` means that no instance can be left."""
 
 
 class _NoRecorder:
     def observe(self, cluster: ClusterRecord, listing: Sequence[Instance] | None) -> None: ...
     def save_jobs(self, *, ending: bool) -> None: ...
-    def save_totals(self) -> None: ...
+    def log_losses(self, *, stopping: bool) -> None: ...
+    def save_totals(self, *, complete: bool) -> None: ...
 
 
 class RemoteRecord(Protocol):
@@ -54,6 +60,10 @@ class RemoteRecord(Protocol):
     @property
     def is_writable(self) -> bool:
         """Whether the last write reached the frontend, so that its autoscaler knows about it."""
+
+    @property
+    def unread_history(self) -> str:
+        """Why the frontend's latest events and jobs could not be copied, or an empty string."""
 
     def detach(self) -> None:
         """Close the connection; later writes change only the mirror."""
@@ -89,7 +99,7 @@ def stop_cluster(
         # With credentials of another account, every instance looks deleted.
         recorder.observe(cluster, None)
         recorder.save_jobs(ending=False)
-        recorder.save_totals()
+        recorder.save_totals(complete=False)
         context.store.delete(cluster.name)
         return {"machines": mismatch.message}
     except CloudProviderError:  # with `force`, continue and report whatever cannot be destroyed
@@ -99,7 +109,7 @@ def stop_cluster(
     flush_volumes(operation, cluster.home_server or "")
     flush_before_shutdown(operation, {node.name for node in cluster.nodes}, "These changes are lost.")
     instances, errors = _find_instances_to_destroy(operation, recorder, force=force)
-    recorder.save_jobs(ending=True)
+    _save_history(operation, recorder, remote)
     names = {node.instance_id: node.name for node in cluster.nodes if node.instance_id}
     with operation.phase(Phase.STOP, len(instances)):
         failures = _stop_instances(operation, instances, force=force)
@@ -107,9 +117,11 @@ def stop_cluster(
             error = failures.get(instance)
             operation.done(Phase.STOP, names.get(instance, instance), str(error) if error else "")
         destroyed = [instance for instance in instances if instance not in failures]
+        record_stops(context, destroyed)
         timed_out: dict[str, CloudProviderError] = {**_wait_until_gone(operation, destroyed)} if wait else {}
         timed_out |= _sweep(operation, failures)
     errors |= {names.get(i, i): str(reason) for i, reason in (*failures.items(), *timed_out.items())}
+    complete = not errors
     if force:
         warn_still_claimed(operation, errors)
     if not errors or force:
@@ -117,9 +129,17 @@ def stop_cluster(
     if remote and not remote.is_writable:  # its autoscaler was free to launch until its identity was deleted
         errors |= {instance: str(error) for instance, error in _sweep(operation, errors).items()}
     if not errors or force:
-        recorder.save_totals()
+        recorder.save_totals(complete=complete)
         context.store.delete(cluster.name)
     return errors
+
+
+def _save_history(operation: Operation, recorder: Recorder, remote: RemoteRecord | None) -> None:
+    recorder.log_losses(stopping=True)
+    recorder.save_jobs(ending=True)
+    if remote and (reason := remote.unread_history):
+        frontend = operation.cluster.stored_on
+        operation.warn(f"Could not save the latest events, jobs and cost from {frontend}: {reason}.")
 
 
 def _sweep(operation: Operation, failures: Collection[str]) -> dict[str, CloudProviderError]:
@@ -154,13 +174,16 @@ def _stop_instances(
 def destroy_nodes(
     cluster: ClusterRecord, context: Context, names: Collection[str], *, wait: bool = False
 ) -> ClusterRecord:
-    operation = Operation(cluster, context)
+    listing = list_cluster_instances(cluster, context.provider, strict=True)
+    operation = Operation(reconcile(cluster, context, listing), context)
     operation.save()
-    instances = _get_instance_ids(cluster, context, names)
+    instances = {name: id_ for name, id_ in find_instance_ids(cluster, names, listing).items() if id_}
     flush_before_shutdown(operation, instances, "These changes are lost.")
     failures = dict(context.provider.stop_instances(list(instances.values())))
     destroyed = [operation.node(name) for name, instance in instances.items() if instance not in failures]
-    operation.update(NodeRecord(name=node.name, spec=node.spec) for node in destroyed if node.staying)
+    record_stops(context, (instances[node.name] for node in destroyed))
+    reset = (NodeRecord(name=node.name, spec=node.spec) for node in destroyed if node.staying)
+    operation.cluster = operation.cluster.with_nodes(*reset)  # saved together with their cost
     operation.remove([node.name for node in destroyed if not node.staying])
     if wait:
         failures |= _wait_until_gone(operation, [i for i in instances.values() if i not in failures])
@@ -182,14 +205,15 @@ def pause_cluster_nodes(
     """
     reject_bake_cluster(cluster)
     reject_pause(cluster)
-    operation = Operation(replace(read_power_offs(cluster, context), ready=False), context)
     listing = list_cluster_instances(cluster, context.provider, strict=True)
+    operation = Operation(replace(reconcile(cluster, context, listing), ready=False), context)
     finish_removal(operation, plan_start(cluster, listing).leaving)
     staying = [node.name for node in operation.cluster.nodes if node.staying and node.name in names]
     instances = _find_instances_to_pause(operation, staying)
     whole = len(staying) == sum(node.staying for node in operation.cluster.nodes)
     if recorder and whole:
         recorder.observe(operation.cluster, listing)
+        recorder.log_losses(stopping=False)
         recorder.save_jobs(ending=True)
     flush_before_shutdown(operation, instances, "The upload continues after `resume`.")
     before = [operation.node(name) for name in instances]
@@ -232,12 +256,20 @@ def _pause_with_frontend(
     else:
         remote.detach()
         failures = {**provider.pause_instances([frontend])}
+        record_stops(context, {frontend} - failures.keys())
         failures |= pause_all(provider, cluster.uuid, context.clock, cluster.start_timeout)
         listing = list_cluster_instances(cluster, provider)
-        operation.cluster = adopt_workers(cluster, listing, context.wall_time())
+        listing = [i if i.id in failures else _as_stopped(i) for i in listing]  # a listing can lag
+        record_stops(context, {item.id for item in listing} - failures.keys())
+        operation.cluster = as_incomplete(reconcile(cluster, context, listing, adopt=True))
+        operation.update(node for node in before if instances[node.name] in failures)
         operation.save()
     _record_pause(operation, before, instances, failures)
     return failures
+
+
+def _as_stopped(instance: Instance) -> Instance:
+    return replace(instance, state=InstanceState.STOPPED) if instance.state in BILLED else instance
 
 
 def _record_pause(
@@ -246,6 +278,7 @@ def _record_pause(
     instances: Mapping[str, str],
     failures: Collection[str],
 ) -> None:
+    record_stops(operation.context, (id_ for id_ in instances.values() if id_ not in failures))
     operation.update(node for node in before if instances.get(node.name) in failures)
     operation.update(
         replace(operation.node(name), public_ip=None, private_ip=None)
@@ -297,6 +330,7 @@ def delete_nodes(operation: Operation, instances: Mapping[str, str]) -> dict[str
 def destroy_instances(operation: Operation, instances: Mapping[str, str]) -> dict[str, str]:
     """Destroy instances, given their IDs by node name; return the errors by node name."""
     failed = operation.context.provider.stop_instances([*filter(None, instances.values())])
+    record_stops(operation.context, (id_ for id_ in instances.values() if id_ not in failed))
     return {name: str(failed[instance]) for name, instance in instances.items() if instance in failed}
 
 
@@ -352,12 +386,6 @@ def _wait_until_gone(operation: Operation, ids: Collection[str]) -> dict[str, In
 
     wait_until(all_gone, timeout=timeout, interval=context.polling_interval, clock=context.clock)
     return {instance: InstanceError(f"still listed after {timeout:g} s") for instance in remaining}
-
-
-def _get_instance_ids(cluster: ClusterRecord, context: Context, names: Collection[str]) -> dict[str, str]:
-    listing = list_cluster_instances(cluster, context.provider, strict=True)
-    instances = find_instance_ids(cluster, names, listing)
-    return {name: instance for name, instance in instances.items() if instance}
 
 
 def _release(operation: Operation) -> dict[str, str]:

@@ -6,11 +6,9 @@ therefore proves nothing: a sweep ends when two, a consistency window apart, nee
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 
-from elasticluster.engine.limits.ledger import open_meters
-from elasticluster.engine.limits.uptime import start_clocks
 from elasticluster.engine.operation import update_from_instance
 from elasticluster.engine.plan import plan_start
 from elasticluster.engine.ports import Clock, CloudProvider
@@ -45,13 +43,16 @@ def destroy_all(provider: CloudProvider, uuid: str, clock: Clock, timeout: float
     return errors | {instance: InstanceError(f"still listed after {timeout:g} s") for instance in remaining}
 
 
-def pause_all(provider: CloudProvider, uuid: str, clock: Clock, timeout: float = TIMEOUT) -> _Errors:
-    """Stop every instance that has a cluster's UUID, once it is running; return the errors by instance ID."""
+def pause_all(
+    provider: CloudProvider, uuid: str, clock: Clock, timeout: float = TIMEOUT, only: Collection[str] = ()
+) -> _Errors:
+    """Stop a cluster's instances, or `only` some, once they are running; return the errors by instance ID."""
     errors: _Errors = {}
     paused: set[str] = set()
 
     def pause(listing: Sequence[Instance]) -> list[str]:
-        states = {item.id: item.state for item in listing if item.id not in paused}
+        wanted = (item for item in listing if not only or item.id in only)
+        states = {item.id: item.state for item in wanted if item.id not in paused}
         if running := [instance for instance, state in states.items() if state is InstanceState.RUNNING]:
             errors.update(provider.pause_instances(running))
             paused.update(running)
@@ -79,8 +80,8 @@ def _sweep(
         clock.sleep(window if was_quiet else provider.polling_interval)
 
 
-def adopt_workers(cluster: ClusterRecord, listing: Sequence[Instance], now: float) -> ClusterRecord:
-    """Return an outdated record with a node for each tagged elastic worker that it lacks."""
+def adopt_workers(cluster: ClusterRecord, listing: Sequence[Instance], _now: float = 0) -> ClusterRecord:
+    """Return a record with a node for each tagged elastic worker that it lacks; see :func:`.reconcile`."""
     plan = plan_start(cluster, listing)
     unknown = [
         item
@@ -93,13 +94,7 @@ def adopt_workers(cluster: ClusterRecord, listing: Sequence[Instance], now: floa
     names = _name_workers(unknown, {node.name for node in cluster.nodes} - gone)
     adopted = [_build_node(cluster, names[item.id], item) for item in unknown]
     kept = (node for node in cluster.nodes if node.name not in names.values())
-    cluster = replace(cluster, nodes=(*kept, *adopted))
-    running = [node.name for node in adopted if node.state is not NodeState.PAUSED]
-    if not adopted:
-        return cluster
-    cluster = (open_meters if cluster.ledger.meters else start_clocks)(cluster, running, now)
-    uptime = cluster.ledger.uptime and replace(cluster.ledger.uptime, incomplete=True)
-    return replace(cluster, ledger=replace(cluster.ledger, incomplete=True, uptime=uptime))
+    return replace(cluster, nodes=(*kept, *adopted))
 
 
 def _name_workers(instances: Sequence[Instance], taken: set[str]) -> Mapping[str, str]:

@@ -24,6 +24,8 @@ def sync_history(creator: Creator, history: History, warn: Callable[[str], None]
         cluster = creator.load_cluster(history.name)
         if stale := cluster._sync():  # noqa: SLF001
             warn(stale)
+        elif reason := history.check_writable():
+            warn(f"the events on the frontend cannot be copied: {reason}")
     except ElastiClusterError as error:
         warn(f"the history may lack recent events: {error.message.removesuffix('.')}")
         return None

@@ -123,7 +123,8 @@ def _list_version_6_fields(cluster: dict[str, Json]) -> Iterator[tuple[dict[str,
     yield from ((limits, {"default_idle": False}) for limits in find(cluster, "limits"))
     for ledger in find(cluster, "ledger"):
         yield ledger, {"assumed": assume(ledger, "spent"), "uncharged": 0}
-        yield from ((uptime, {"assumed": assume(uptime, "seconds")}) for uptime in find(ledger, "uptime"))
+        for uptime in find(ledger, "uptime"):
+            yield uptime, {"assumed": assume(uptime, "seconds"), "settled": 0}
 
 
 def _to_version_6(cluster: dict[str, Json]) -> dict[str, Json]:

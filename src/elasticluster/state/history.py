@@ -47,6 +47,7 @@ MAX_TOTAL_SIZE = 512 * _MIB  # of all stopped clusters
 MAX_DAYS = 90  # since a stopped cluster's last event
 
 _HEADER = "cluster.json"
+_PROBE = ".probe"
 _SEGMENT = re.compile(r"events-([0-9]+)\.jsonl")
 _FILE_NAME = re.compile(rf"({EVIDENCE}/)?\w[\w.+-]*")
 _LAST_TIME = 2**37  # later than any real event, and within the range of `datetime`
@@ -133,6 +134,16 @@ class History:
 
         return self._try_write(append)
 
+    def check_writable(self) -> str:
+        """Return why events cannot be logged, or an empty string."""
+
+        def probe() -> None:
+            self._append(b"")
+            write_private(self.path / _PROBE, b"\n")
+            (self.path / _PROBE).unlink()
+
+        return self._write_locked(probe)
+
     def read_after(self, position: Sequence[int]) -> tuple[bytes, Sequence[int]]:
         """Return the next complete lines of the log and the position after them; start at ``(0, 0, 0)``."""
         try:
@@ -148,17 +159,18 @@ class History:
         return b"", (log, segment, offset)
 
     def events(self, *, node: str | None = None, follow: bool = False) -> Iterator[LogEvent]:
-        """Yield the events in the order in which they were logged, skipping damaged lines.
+        """Yield the events in order of time, skipping damaged lines.
 
         Args:
             node: yield only the events about the nodes that have had this name.
-            follow: wait for new events until the cluster is stopped.
+            follow: wait for new events until the cluster is stopped. They are yielded as they arrive.
 
         Raises:
             StateError: the history is unreadable, or was written by a newer version.
         """
         self._check_version()
-        events = filter(None, map(decode_event, self._read_lines(follow=follow)))
+        batches = (filter(None, map(decode_event, lines)) for lines in self._read_batches(follow=follow))
+        events = (event for batch in batches for event in sorted(batch, key=lambda event: event.time))
         return (event for event in events if node is None or node in event.nodes)
 
     def recent(self, count: int) -> list[LogEvent]:
@@ -219,7 +231,7 @@ class History:
         matches = (_SEGMENT.fullmatch(path.name) for path in _list(self.path))
         return sorted(int(match[1]) for match in matches if match)
 
-    def _read_lines(self, *, follow: bool) -> Iterator[bytes]:
+    def _read_batches(self, *, follow: bool) -> Iterator[list[bytes]]:
         offsets: dict[int, int] = {}
         remaining = 2 if follow else 1  # `stop` logs its result just after deleting the record
         while True:
@@ -227,12 +239,14 @@ class History:
                 remaining -= 1
             if not self.path.exists():  # it was removed, and may begin again
                 offsets.clear()
+            lines = []
             for number in self._segments():
                 data = self._read_from(number, offsets.get(number, 0))
                 if remaining:  # the last line may be incomplete
                     data = data[: data.rfind(b"\n") + 1]
                 offsets[number] = offsets.get(number, 0) + len(data)
-                yield from data.splitlines()
+                lines += data.splitlines()
+            yield lines
             if not remaining:
                 return
             time.sleep(_FOLLOW_INTERVAL)
@@ -254,7 +268,10 @@ class History:
         return header
 
     def _try_write(self, write: Callable[[], None]) -> bool:
-        """Call `write` while excluding other writers, and return whether it succeeded."""
+        return not self._write_locked(write)
+
+    def _write_locked(self, write: Callable[[], None]) -> str:
+        """Call `write` while excluding other writers, and return why it failed, or an empty string."""
         header = {"version": VERSION} | {
             key: getattr(self, key) for key in ("uuid", "name", "template", "created")
         }
@@ -266,8 +283,8 @@ class History:
                 write()
         except (OSError, StateError) as error:
             _log.debug("Cannot write the history of cluster '%s': %s", self.name, error)
-            return False
-        return True
+            return error.message.rstrip(".") if isinstance(error, StateError) else str(error)
+        return ""
 
     def _append(self, line: bytes) -> None:
         number = max(self._segments(), default=1)

@@ -7,7 +7,7 @@ import hashlib
 import json
 import logging
 import time
-from collections import defaultdict, deque
+from collections import Counter, defaultdict, deque
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from functools import cached_property
@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any, Protocol
 
 from elasticluster._util.parsing import format_duration
+from elasticluster.cluster._history.losses import find_logged_losses
 from elasticluster.cluster._history.sanitize import describe_record, encode_text, find_secrets, mask
 from elasticluster.cluster._view import Repository
 from elasticluster.engine.events import (
@@ -45,6 +46,8 @@ _SUBJECTS = {"resize": "adding", "remove": "removing", "launch": "launching", "d
 _LEVELS = {Verdict.PARTLY_READY: "warning", Verdict.NOT_READY: "error"}
 
 _log = logging.getLogger("elasticluster")
+_unlogged: Counter[Path] = Counter()
+"""The number of events that this process has failed to log since its last success, by history."""
 
 
 class _Cluster(Protocol):
@@ -88,6 +91,7 @@ class Recorder(EventLog):
         self._held: list[LogEvent] | None = None
         self._tasks: defaultdict[str, deque[TaskDone]] = defaultdict(lambda: deque(maxlen=_MAX_TASKS))
         self._examined: set[str | None] = set()
+        self._has_warned = False
 
     @contextlib.contextmanager
     def command(self, action: str, nodes: Collection[str] = ()) -> Iterator[None]:
@@ -145,6 +149,24 @@ class Recorder(EventLog):
             if not (once and any(event.details.get("key") == once for event in self._read_recent())):
                 self._append(kind, message, level, nodes, {"key": once} if once else {})
 
+    def record_pause(self, message: str, paused_at: float, key: str) -> None:
+        with _never_fail():
+            if self.enabled and not any(event.details.get("key") == key for event in self._read_recent()):
+                now = time.time()
+                self._write(
+                    LogEvent(min(paused_at or now, now), "limit", message, "warning", (), {"key": key})
+                )
+
+    def read_file(self, name: str) -> bytes:
+        with _never_fail():
+            return self._cluster.history.read(name) or b""
+        return b""
+
+    def write_file(self, name: str, data: bytes) -> None:
+        with _never_fail():
+            if self.enabled and self._held is None:
+                self._cluster.history.write(name, data)
+
     def record_condition(self, event: Event) -> None:
         """Log what holds up the autoscaler, unless it has been logged since the last decision."""
         if not isinstance(event, Notice | Warned):
@@ -165,6 +187,7 @@ class Recorder(EventLog):
         with _never_fail():
             if node.failure:
                 return any(self._cluster.history.path.glob(_name_evidence(node, "*")))
+            return node.instance_id in self._logged_losses
         return False
 
     def record_failure(self, node: NodeRecord, message: str, logs: Mapping[str, str] | None) -> None:
@@ -215,6 +238,10 @@ class Recorder(EventLog):
                 secrets |= find_secrets(cluster._load() or cluster._base, cluster.cloud_access)
         return secrets
 
+    @cached_property
+    def _logged_losses(self) -> set[str]:
+        return find_logged_losses(self._cluster.history)
+
     def _save_evidence(self, node: NodeRecord, message: str, logs: Mapping[str, str]) -> dict[str, str]:
         tasks = (
             f"{task.status}: {task.task}\n{task.output or task.message}".strip()
@@ -249,7 +276,18 @@ class Recorder(EventLog):
                 self._write(event)
 
     def _write(self, event: LogEvent) -> None:
-        self._cluster.history.append(replace(event, message=mask(event.message, self._secrets)))
+        history = self._cluster.history
+        if history.append(replace(event, message=mask(event.message, self._secrets))):
+            if count := _unlogged.pop(history.path, 0):
+                text = (
+                    f"The history could not be written for a while. Events missing before this one: {count}"
+                )
+                history.append(LogEvent(time.time(), self._kind, text, "warning"))
+            return
+        _unlogged[history.path] += 1
+        if not self._has_warned:
+            self._has_warned, reason = True, history.check_writable() or "the write failed"
+            self._cluster.listener(Warned(f"Cannot write the history, so `logs` will lack events: {reason}."))
 
     def _release(self) -> None:
         held, self._held = self._held, None

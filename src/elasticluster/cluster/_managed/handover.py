@@ -2,16 +2,21 @@
 
 from __future__ import annotations
 
+import contextlib
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from elasticluster.cluster._mirror.client import Mirror
-from elasticluster.cluster._mirror.exchange import as_authoritative
-from elasticluster.cluster._mirror.link import Obstacle
+from elasticluster.cluster._mirror.exchange import accept, as_authoritative
+from elasticluster.cluster._mirror.history import copy_history
+from elasticluster.cluster._mirror.link import Obstacle, open_session, read_record
 from elasticluster.engine.account import list_cluster_instances
-from elasticluster.engine.sweep import adopt_workers
+from elasticluster.engine.limits.enforce import relax_budget
+from elasticluster.engine.limits.ledger import continue_ledger
+from elasticluster.engine.limits.reconcile import reconcile
+from elasticluster.engine.operation import Operation
 from elasticluster.exceptions import StateError
-from elasticluster.model import NodeRecord
+from elasticluster.model import ClusterRecord, NodeRecord
 
 if TYPE_CHECKING:
     from elasticluster.cluster._stored import StoredCluster
@@ -29,15 +34,32 @@ def hand_over(cluster: StoredCluster, node: NodeRecord) -> None:
             raise StateError(f"Cluster '{cluster.name}' has no managed autoscaler.")
         if mirror.link.obstacle:
             raise mirror.link.build_error(record)
-        if record.adopted and not record.stored_on:  # the lost record's autoscaler may have launched workers
-            context = cluster._context()
-            record = adopt_workers(
-                record, list_cluster_instances(record, context.provider), context.wall_time()
-            )
+        if record.adopted and not record.stored_on:
+            record = _recover(cluster, node)
         record = replace(record, stored_on=node.name)
         mirror.link.upload(record)
         cluster._adopt(record)
         mirror.catch_up()
+
+
+def _recover(cluster: StoredCluster, node: NodeRecord) -> ClusterRecord:
+    """Return an adopted record with the workers and the spending that only the frontend's record has."""
+    context = cluster._context()
+    listing = list_cluster_instances(cluster.record, context.provider)
+    record = reconcile(cluster.record, context, listing, adopt=True)
+    mirror = replace(record, stored_on=node.name)
+    try:
+        with contextlib.closing(open_session(cluster.repository.store, mirror)) as session:
+            remote = read_record(session)
+            copy_history(session, cluster.history)
+        earlier = remote and reconcile(accept(mirror, remote), context, listing, adopt=True)
+    except StateError:  # the totals remain lower bounds
+        return record
+    operation = Operation(continue_ledger(record, earlier or record, context.wall_time()), context)
+    if operation.cluster != record:
+        operation.note(f"Recovered the cluster's earlier node-hours and spending from {node.name}.")
+        relax_budget(operation)
+    return operation.cluster
 
 
 def take_back(cluster: StoredCluster) -> None:

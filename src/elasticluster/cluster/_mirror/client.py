@@ -5,29 +5,26 @@ from __future__ import annotations
 import contextlib
 import threading
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
-from typing import Protocol, Self
+from typing import NamedTuple, Protocol, Self
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.parsing import format_duration
 from elasticluster.cluster._mirror import exchange
-from elasticluster.cluster._mirror.exchange import as_authoritative, get_frontend
+from elasticluster.cluster._mirror.exchange import as_authoritative, as_outdated, get_frontend
 from elasticluster.cluster._mirror.history import copy_history, mark_final, read_progress
 from elasticluster.cluster._mirror.link import Link, Obstacle, find_link, open_session, read_record
 from elasticluster.cluster._mirror.session import BrokenError, DisconnectedError, RefusedError, Session
+from elasticluster.cluster._mirror.wake import Wake
 from elasticluster.cluster._view import Repository
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Listener, Notice, Warned, ignore
-from elasticluster.engine.limits.ledger import open_meters
-from elasticluster.engine.limits.observe import apply_power_offs
-from elasticluster.engine.limits.uptime import get_uptime, stop_idle_clocks
+from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.managed import identity
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
-from elasticluster.engine.ssh_targets import login_node
 from elasticluster.engine.start import check_start
-from elasticluster.engine.sweep import adopt_workers
 from elasticluster.engine.wait import wait_until
 from elasticluster.exceptions import (
     ClusterError,
@@ -70,12 +67,20 @@ class _Cluster(Protocol):
     def _adopt(self, record: ClusterRecord) -> Self: ...
 
 
+class HistoryLoss(NamedTuple):
+    """Why the frontend's history cannot be copied, and whether its instance still exists."""
+
+    reason: str
+    recoverable: bool
+
+
 class Mirror:
     """The mirror of one cluster's record."""
 
     def __init__(self, cluster: _Cluster) -> None:
         self._cluster, self._store = cluster, cluster.repository.store
         self.remote: ClusterRecord | None = None  # as last read by `refresh`; untrusted
+        self._woken: Wake | None = None
 
     @property
     def link(self) -> Link | None:
@@ -132,25 +137,53 @@ class Mirror:
             copy_history(link.session, self._cluster.history, jobs=jobs)
 
     @contextlib.contextmanager
-    def admit(self, action: str) -> Iterator[None]:
-        """Prepare a locked cluster for an operation, or raise an error if that needs the frontend."""
+    def admit(self, action: str) -> Iterator[str]:
+        """Prepare a locked cluster for an operation, or raise an error if that needs the frontend.
+
+        Yields the operation's name, which is ``resume`` if the frontend turns out to be paused.
+        """
         link = self.link
         if not (link and link.is_remote):
-            yield
+            yield action
             return
-        if action not in _INDEPENDENT:
-            self._prepare(link, action)
-        elif action != "update":
-            self.catch_up(jobs=True)
+        with self._pausing_on_failure(link, lambda: True):
+            if action not in _INDEPENDENT:
+                self._prepare(link, action)
+            elif action != "update":
+                self.catch_up(jobs=True)
         optional, link.optional = link.optional, action in _INDEPENDENT
+        before = self._load() if self._woken else None
+        with self._pausing_on_failure(link, lambda: self._load() == before):
+            try:
+                yield "resume" if self._woken else action
+            except ElastiClusterError:
+                if not link.optional:  # losing the lock ends Ansible, whose error would hide the cause
+                    link.require_lock()
+                raise
+            finally:
+                link.optional = optional
+
+    @contextlib.contextmanager
+    def _pausing_on_failure(self, link: Link, is_unrecorded: Callable[[], bool]) -> Iterator[None]:
+        """Undo a wake-up if the block fails while the record does not show it."""
         try:
             yield
-        except ElastiClusterError:
-            if not link.optional:  # losing the lock ends Ansible, whose error would hide the cause
-                link.require_lock()
+        except ClusterLocked:  # another client is resuming it
             raise
-        finally:
-            link.optional = optional
+        except BaseException as error:
+            if (wake := self._woken) and is_unrecorded():
+                link.disconnect("it is paused")
+                mirror, warning = wake.undo()
+                with contextlib.suppress(StateError):
+                    if self._load():
+                        self._store.save(mirror)
+                        if wake.has_record and not warning:
+                            mark_final(self._cluster.history)
+                if warning and isinstance(error, ElastiClusterError):
+                    error.hint = f"{error.hint}\n{warning}".lstrip()
+                elif warning:
+                    self._cluster.listener(Warned(warning))
+            raise
 
     def check_start(self) -> None:
         """For a dry run, raise the error with which :meth:`admit` would reject a start."""
@@ -175,6 +208,23 @@ class Mirror:
     def is_writable(self) -> bool:
         """Whether the last write reached the authoritative record."""
         return not (self.link and self.link.obstacle)
+
+    @property
+    def unread_history(self) -> str:
+        """With the cluster locked, why the frontend's history could not be copied, or an empty string."""
+        link = self.link
+        unread = link and link.obstacle not in (None, Obstacle.BUSY) and self._describe_age(link.reason)
+        return link.reason if link and unread else ""
+
+    def find_history_loss(self) -> HistoryLoss | None:
+        """Copy the frontend's history, or return why `stop` would lose it."""
+        if not (reason := self.refresh(jobs=True)):
+            return None
+        record = self._cluster.record
+        with contextlib.suppress(ElastiClusterError):
+            listing = list_cluster_instances(record, self._cluster._context().provider)
+            return HistoryLoss(reason, record.stored_on in plan_start(record, listing).present)
+        return HistoryLoss(reason, recoverable=True)
 
     def detach(self) -> None:
         """Close the connection before the frontend is paused, which would leave it hanging."""
@@ -221,7 +271,9 @@ class Mirror:
             "Its autoscaler is off until a `setup` or `start` succeeds."
         )
         cluster.listener(Notice(text) if link.obstacle is Obstacle.OLDER else Warned(text))
-        stored = as_authoritative(adopt_workers(self._store.load(cluster.name), listing, context.wall_time()))
+        mirror = self._store.load(cluster.name)
+        mirror = mirror if link.obstacle is Obstacle.OLDER else as_outdated(mirror)
+        stored = as_authoritative(reconcile(mirror, context, listing, adopt=True))
         link.reclaim(stored)
         self._rebase(stored)
 
@@ -285,48 +337,32 @@ class Mirror:
         cluster, context = self._cluster, self._cluster._context()
         record = cluster.record
         cluster.listener(
-            Warned("The frontend's instance is gone. Continuing from this computer's copy of the record.")
+            Warned(
+                "The frontend's instance is gone. Continuing from this computer's copy of the record, "
+                "which lacks any scaling and spending since it was last updated."
+            )
         )
-        promoted = as_authoritative(adopt_workers(record, listing, context.wall_time()))
+        promoted = as_authoritative(reconcile(as_outdated(record), context, listing, adopt=True))
         autoscaler = promoted.autoscaler and replace(promoted.autoscaler, node="", version="")
         link.forget()
         cluster._adopt(replace(promoted, autoscaler=autoscaler))  # saved once the preflight has passed
 
     def _wake(self, link: Link, listing: Sequence[Instance]) -> None:
         """Start the frontend and its gateway, and continue from its record."""
-        cluster, context = self._cluster, self._cluster._context()
+        cluster = self._cluster
         mirror = self._store.load(cluster.name)
-        present = plan_start(mirror, listing).present
-        names = {node.name for node in (get_frontend(mirror), login_node(mirror)) if node} & present.keys()
-        stopped = [present[name].id for name in sorted(names) if present[name].state is InstanceState.STOPPED]
-        cluster.listener(Notice(f"Starting {' and '.join(sorted(names))} to read the cluster's record …"))
-        for error in context.provider.resume_instances(stopped).values() if stopped else ():
-            raise error
-        try:
-            if not self._reconnect(link, mirror, mirror.start_timeout):
-                raise link.build_error(mirror)
-            self._resume_from(link, listing, names)
-        except ClusterLocked:  # another client is resuming it
-            raise
-        except ElastiClusterError:
-            link.disconnect("it is paused")
-            if stopped and not context.provider.pause_instances(stopped) and mirror.paused:
-                self._store.save(mirror)
-            raise
-
-    def _resume_from(self, link: Link, listing: Sequence[Instance], woken: set[str]) -> None:
-        """Record what `listing` showed before the frontend was started, which hides when it stopped."""
-        cluster, context = self._cluster, self._cluster._context()
+        self._woken = wake = Wake(mirror, cluster._context(), listing)
+        cluster.listener(Notice(f"Starting {' and '.join(wake.names)} to read the cluster's record …"))
+        wake.start()
+        if not self._reconnect(link, mirror, mirror.start_timeout):
+            raise link.build_error(mirror)
         self._store.save(located := self._locate(self._store.load(cluster.name)))
-        self._rebase(located)
-        self.catch_up()
-        present: Mapping[str, Instance] = plan_start(cluster.record, listing).present
-        record = apply_power_offs(cluster.record, context, present)
-        record = stop_idle_clocks(record, present, get_uptime(record).since, context.wall_time())
-        if record.ledger.spent:  # otherwise, `resume` would find nodes that have run unmetered
-            record = open_meters(record, woken, context.wall_time())
-        nodes = (node for node in located.nodes if node.name in woken)
-        cluster._adopt(record.with_nodes(*(replace(node, state=NodeState.CREATING) for node in nodes)))
+        self.catch_up(jobs=True)
+        record = wake.merge(located, is_current=not link.obstacle)
+        if link.obstacle:  # it may be taken over
+            self._store.save(located := record)
+        self._rebase(record)
+        cluster._stored = located
         if not link.obstacle:
             self._run_preflight()
 

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import fields, replace
 
 from elasticluster.config.masking import drop_secrets
+from elasticluster.engine.limits.ledger import as_incomplete
 from elasticluster.exceptions import StateError
 from elasticluster.model import (
     ClusterRecord,
@@ -68,8 +69,7 @@ def as_authoritative(record: ClusterRecord) -> ClusterRecord:
 
 def as_outdated(mirror: ClusterRecord) -> ClusterRecord:
     """Mark a mirror's totals as incomplete, because it may not know of every worker that has run."""
-    uptime = mirror.ledger.uptime and replace(mirror.ledger.uptime, incomplete=True)
-    return replace(mirror, ledger=replace(mirror.ledger, incomplete=True, uptime=uptime))
+    return as_incomplete(mirror)
 
 
 def prepare_upload(record: ClusterRecord, name: str) -> ClusterRecord:

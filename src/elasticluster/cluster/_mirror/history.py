@@ -9,13 +9,16 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from elasticluster.cluster._history.losses import find_logged_losses, is_loss
 from elasticluster.cluster._mirror.session import Session
 from elasticluster.cluster._usage.jobs import JOBS_FILE, decode_jobs, load_jobs, store_jobs
+from elasticluster.engine.limits import sightings
 from elasticluster.exceptions import StateError
 from elasticluster.naming import printable
 from elasticluster.state.history import EVIDENCE, MAX_SEGMENTS, History, LogEvent, decode_event
 
 _FILE = "frontend.json"
+_WINDOW = 200  # events that are searched for a duplicate
 _EVIDENCE_RE = re.compile(rf"{EVIDENCE}/\w[\w.+-]{{0,200}}")
 _TEXT_DETAILS = ("action", "outcome", "key", "instance_id", "evidence")
 
@@ -51,16 +54,26 @@ def copy_history(session: Session, history: History, *, jobs: bool = False) -> N
         for _ in range(MAX_SEGMENTS + 1):
             if not _copy_segment(session, history):
                 break
+        if data := _read_file(session, sightings.FILE):
+            ours = sightings.Sightings(history.read(sightings.FILE))
+            ours.merge(sightings.Sightings(data.encode(errors="replace")))
+            if ours.changed:
+                history.write(sightings.FILE, ours.encode())
         if jobs and (data := _read_file(session, JOBS_FILE)):
             store_jobs(history, load_jobs(history).include(decode_jobs(data.encode(errors="replace"))))
 
 
 def _copy_segment(session: Session, history: History) -> bool:
     """Return whether there may be more events."""
-    match session.request("events", after=read_progress(history).position):
+    reply = session.request("events", after=read_progress(history).position)
+    if isinstance(reason := reply.get("unwritable"), str) and reason:
+        text = f"The autoscaler cannot write its history, so events may be missing: {printable(reason[:300])}"
+        if text not in (event.message for event in history.recent(_WINDOW)):
+            history.append(LogEvent(time.time(), "scaling", text, "warning"))
+    match reply:
         case {"events": str(lines), "position": [int(), int(), int()] as position}:
             decoded = filter(None, map(decode_event, lines.encode(errors="replace").splitlines()))
-            events = [*map(_sanitize, decoded)]
+            events = _drop_known(history, [*map(_sanitize, decoded)])
         case _:
             return False
     for event in events:
@@ -69,6 +82,20 @@ def _copy_segment(session: Session, history: History) -> bool:
     if history.merge(events):
         history.write(_FILE, json.dumps([*position, time.time()]).encode())
     return bool(lines)
+
+
+def _drop_known(history: History, events: list[LogEvent]) -> list[LogEvent]:
+    """Leave out the pauses and losses that this computer has noticed and logged too."""
+    if not any(event.kind in ("limit", "node") for event in events):
+        return events
+    pauses = {event.details.get("key") for event in history.recent(_WINDOW) if event.kind == "limit"} - {None}
+    losses = find_logged_losses(history)
+    return [
+        event
+        for event in events
+        if not (event.kind == "limit" and event.details.get("key") in pauses)
+        and not (is_loss(event) and event.details["instance_id"] in losses)
+    ]
 
 
 def _sanitize(event: LogEvent) -> LogEvent:

@@ -11,13 +11,14 @@ from contextvars import copy_context
 from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
+from elasticluster.cluster._history.losses import log_lost_nodes
 from elasticluster.cluster._usage.jobs import SavedJobs, decode_jobs, read_jobs, store_jobs
 from elasticluster.cluster._usage.totals import Totals, compute_totals, load_totals, store_totals
 from elasticluster.engine.events import Warned
 from elasticluster.engine.inspection.jobs import JobReport, JobSource
 from elasticluster.engine.inspection.live import may_have_services
-from elasticluster.engine.limits.observe import apply_power_offs, assume_running
-from elasticluster.engine.limits.uptime import get_uptime, stop_idle_clocks
+from elasticluster.engine.limits.ledger import as_incomplete
+from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -52,15 +53,15 @@ class Collector:
     def __init__(self, history: History, cluster: ClusterRecord, context: Context) -> None:
         self.cluster, self._history, self._context = cluster, history, context
         self._off = {node.name for node in cluster.nodes if node.state is NodeState.PAUSED}
+        self._listing: Sequence[Instance] | None = None
 
     def observe(self, cluster: ClusterRecord, listing: Sequence[Instance] | None) -> None:
-        self.cluster = assume_running(cluster)
-        if listing is None:
-            return
+        self.cluster, self._listing = as_incomplete(cluster), listing  # in case of an error
         with self._warn_on_error("node-hours and cost"):
-            present = plan_start(cluster, listing).present
-            live = apply_power_offs(cluster, self._context, present) if cluster.ledger.meters else cluster
-            live = stop_idle_clocks(live, present, get_uptime(live).since, self._context.wall_time())
+            self.cluster = live = reconcile(cluster, self._context, listing, adopt=True)
+            if listing is None:
+                return
+            present = plan_start(live, listing).present
             running = {
                 name: item for name, item in present.items() if item.state is not InstanceState.STOPPED
             }
@@ -74,6 +75,11 @@ class Collector:
             )
             self._off = {node.name for node in live.nodes if not node.untagged} - running.keys()
 
+    def log_losses(self, *, stopping: bool) -> None:
+        with self._warn_on_error("logs of the lost nodes"):
+            if self._listing is not None:
+                log_lost_nodes(self._history, self.cluster, self._context, self._listing, stopping=stopping)
+
     def save_jobs(self, *, ending: bool) -> None:
         """Save the jobs without holding up a `stop` or `pause`, and warn if some are lost."""
         with self._warn_on_error("jobs"):
@@ -83,9 +89,10 @@ class Collector:
                 if query.error and query.is_outdated(totals.last_running if totals else 0):
                     self._context.tell(Warned(f"Could not save the latest {name} jobs: {query.error}"))
 
-    def save_totals(self) -> None:
+    def save_totals(self, *, complete: bool) -> None:
         with self._warn_on_error("node-hours and cost"):
             if any(node.requested for node in self.cluster.nodes) or self.cluster.ledger.uptime:
+                self.cluster = self.cluster if complete else as_incomplete(self.cluster)
                 store_totals(self._history, self.compute_totals(final=True))
 
     def compute_totals(self, *, final: bool = False) -> Totals:

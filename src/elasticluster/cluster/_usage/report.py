@@ -8,13 +8,15 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from elasticluster._util.money import format_amount
 from elasticluster.cluster._mirror.exchange import as_outdated
 from elasticluster.cluster._usage.collect import Collector, call_with_timeout, describe_error
 from elasticluster.cluster._usage.jobs import Query, SavedJobs, load_jobs
 from elasticluster.cluster._usage.totals import Totals, compute_totals, load_totals, store_totals
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.inspection.jobs import Job as Job  # noqa: PLC0414 - part of the API
-from elasticluster.engine.limits.observe import assume_running
+from elasticluster.engine.limits import sightings
+from elasticluster.engine.limits.reconcile import assume_running
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord
 from elasticluster.state.history import History
@@ -108,7 +110,9 @@ def read_usage(cluster: StoredCluster) -> Usage:
 
 
 def summarize_stored(history: History, record: ClusterRecord, error: ElastiClusterError) -> Usage:
-    totals = compute_totals(assume_running(record), time.time(), load_totals(history))
+    now, seen = time.time(), sightings.Sightings(history.read(sightings.FILE))
+    record = assume_running(as_outdated(record) if record.stored_on else record, seen, now)
+    totals = compute_totals(record, now, load_totals(history))
     missing = [f"The latest jobs and any power-offs: {describe_error(error)}"]
     return _summarize(history, "paused" if record.paused else "running", totals, load_jobs(history), missing)
 
@@ -133,7 +137,7 @@ def _summarize(
         job._replace(state="unknown") if job.system in uncertain.get(job.state, ()) else job
         for job in saved.jobs
     )
-    partial = state == "stopped" and not totals.final
+    totals = totals.as_lower_bound() if state == "stopped" and not totals.final else totals
     return Usage(
         name=history.name,
         uuid=history.uuid,
@@ -143,9 +147,9 @@ def _summarize(
         created=history.created,
         stopped=totals.time if state == "stopped" and totals.final else None,
         node_hours=totals.node_hours,
-        node_hours_accuracy="at least" if partial else totals.node_hours_accuracy,
+        node_hours_accuracy=totals.node_hours_accuracy,
         cost=totals.cost,
-        cost_accuracy="at least" if partial else totals.cost_accuracy,
+        cost_accuracy=totals.cost_accuracy,
         currency=totals.currency,
         users=sum_by_user(jobs),
         jobs=jobs,
@@ -161,9 +165,16 @@ def _has_gap(query: Query, totals: Totals, state: str) -> bool:
 def _explain_totals(totals: Totals) -> Iterator[str]:
     if not totals.counted:
         yield (
-            "Some node-hours: the cluster was adopted, the record on its frontend could not be read, "
-            "or an earlier release did not count them"
+            "Some node-hours and their cost: instances ran that this computer did not count. The record was "
+            "lost or unreadable, or they were started outside ElastiCluster or by an earlier release"
         )
+    elif totals.cost is not None and totals.cost_accuracy == "at least" != totals.node_hours_accuracy:
+        yield "Some of the cost: nodes ran without a correct price, or may have been billed while powered off"
+    labels = (totals.node_hours_accuracy, totals.cost_accuracy if totals.assumed_cost else "")
+    if totals.assumed_node_hours and "at least" in labels:
+        cost = f" ({format_amount(totals.assumed_cost, totals.currency)})" if totals.assumed_cost else ""
+        hours = format_amount(totals.assumed_node_hours)
+        yield f"Up to {hours} node-hours{cost} of instances that stopped at an unknown time"
     if totals.billed and totals.cost is None:
         yield "The cost: its nodes have no price (see `hourly_cost`)"
 

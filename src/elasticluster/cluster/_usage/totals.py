@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from dataclasses import asdict, dataclass, fields, replace
+from typing import Self
 
 from elasticluster.cluster._costs import has_cost
-from elasticluster.engine.limits.ledger import HOUR, describe_accuracy, estimate_cost
+from elasticluster.engine.limits.ledger import HOUR, as_incomplete, describe_accuracy, estimate_cost
+from elasticluster.engine.limits.sightings import BILLED, LAUNCH_TIME
 from elasticluster.engine.limits.uptime import get_uptime
-from elasticluster.model import ClusterRecord
+from elasticluster.model import ClusterRecord, Instance, Ledger, Uptime
 from elasticluster.state.history import History
 
 _FILE = "usage.json"
@@ -29,6 +32,11 @@ class Totals:
         hourly: the rate of the running nodes.
         earlier_node_hours: the part of `node_hours` from before the record was recreated with the same UUID.
         earlier_cost: the same for `cost`.
+        earlier_incomplete: whether those parts are lower bounds.
+        assumed_node_hours: the time during which nodes may not have been running. An upper bound includes it,
+            and a lower bound does not.
+        assumed_cost: the same for `cost`.
+        unattended: whether an autoscaler on the frontend can change the cluster without this history knowing.
     """
 
     time: float
@@ -46,19 +54,41 @@ class Totals:
     hourly: float | None = None
     earlier_node_hours: float = 0
     earlier_cost: float = 0
+    earlier_incomplete: bool = False
+    assumed_node_hours: float = 0
+    assumed_cost: float = 0
+    unattended: bool = False
+
+    def as_lower_bound(self) -> Self:
+        totals = self
+        if self.node_hours and self.node_hours_accuracy == "at most":
+            totals = replace(totals, node_hours=max(self.node_hours - self.assumed_node_hours, 0))
+        if self.cost and self.cost_accuracy == "at most":
+            totals = replace(totals, cost=max(self.cost - self.assumed_cost, 0))
+        return replace(totals, node_hours_accuracy="at least", cost_accuracy="at least")
 
 
 def compute_totals(
     cluster: ClusterRecord, now: float, stored: Totals | None, *, final: bool = False
 ) -> Totals:
     """Return the totals according to a record, continuing from the `stored` ones."""
-    uptime, cost = get_uptime(cluster), estimate_cost(cluster, now)
+    uptime = get_uptime(cluster)
     stored = stored or Totals(time=now, began=uptime.began)
     if stored.began == uptime.began and stored.final and final:  # stopped twice
         return stored
     if stored.began != uptime.began:
-        stored = replace(stored, earlier_node_hours=stored.node_hours or 0, earlier_cost=stored.cost or 0)
+        is_exact = stored.final and stored.node_hours_accuracy == stored.cost_accuracy == "about"
+        stored = stored.as_lower_bound()
+        stored = replace(
+            stored,
+            earlier_node_hours=stored.node_hours or 0,
+            earlier_cost=stored.cost or 0,
+            earlier_incomplete=not is_exact,
+        )
+    cluster = as_incomplete(cluster) if stored.earlier_incomplete else cluster
+    uptime, cost = get_uptime(cluster), estimate_cost(cluster, now)
     hours = (uptime.seconds + sum(max(now - since, 0) for since in uptime.since.values())) / HOUR
+    hours = max(hours - uptime.assumed / HOUR, 0) if uptime.incomplete else hours
     hours += stored.earlier_node_hours
     billed = has_cost(cluster)
     return replace(
@@ -69,37 +99,50 @@ def compute_totals(
         last_running=now if uptime.since and not final else stored.last_running,
         nodes=len(uptime.since),
         counted=not uptime.incomplete,
-        node_hours=hours if hours or not uptime.incomplete else None,
+        node_hours=hours if hours * HOUR >= 1 or uptime.assumed or not uptime.incomplete else None,
         node_hours_accuracy=describe_accuracy(uptime),
         billed=billed,
         cost=cost.spent + stored.earlier_cost if billed and cost.spent is not None else None,
         cost_accuracy=cost.accuracy,
         currency=cost.currency,
         hourly=cost.hourly,
+        assumed_node_hours=uptime.assumed / HOUR,
+        assumed_cost=cluster.ledger.assumed,
+        unattended=bool(cluster.stored_on),
     )
 
 
-def close_totals(history: History, now: float, running: int) -> None:
-    """Complete the totals of a cluster that is destroyed without its record, with `running` nodes left.
-
-    Those nodes are assumed to have run since the totals were last saved.
-    """
+def close_totals(history: History, now: float, instances: Sequence[Instance]) -> None:
+    """Complete the totals of a cluster that is destroyed without its record, given its last instances."""
     stored = load_totals(history)
     if stored is None or stored.final:
         return
+    starts = [item.started_at for item in instances if item.state in BILLED]
+    unchanged = len(starts) == stored.nodes and all(start < stored.time + LAUNCH_TIME for start in starts)
+    if stored.unattended or not unchanged:
+        stored = stored.as_lower_bound()
     hours = max(now - stored.time, 0) / HOUR
-    accuracy = "about" if running >= stored.nodes else "at least"
-    rate = (stored.hourly or 0) * min(running / (stored.nodes or 1), 1)
+    node_hours = sum(max(now - max(start, stored.time), 0) for start in starts) / HOUR
     closed = replace(
         stored,
         time=now,
         final=True,
-        node_hours=(stored.node_hours or 0) + running * hours,
-        node_hours_accuracy=accuracy if stored.node_hours_accuracy == "about" else stored.node_hours_accuracy,
-        cost=None if stored.cost is None else stored.cost + rate * hours,
-        cost_accuracy=accuracy if stored.cost_accuracy == "about" else stored.cost_accuracy,
+        counted=stored.counted and stored.node_hours_accuracy != "at least",
+        node_hours=(stored.node_hours or 0) + (node_hours if unchanged or all(starts) else 0),
+        cost=None if stored.cost is None else stored.cost + (stored.hourly or 0) * hours * unchanged,
     )
     store_totals(history, closed)
+
+
+def restore_ledger(history: History) -> Ledger:
+    """Return what is known about a cluster whose record has been lost, so that its budget is not reset."""
+    stored = load_totals(history)
+    if stored is None or stored.final:
+        return Ledger(incomplete=True)
+    known = stored.as_lower_bound()
+    seconds = max((known.node_hours or 0) - known.earlier_node_hours, 0) * HOUR
+    uptime = Uptime(began=known.began, seconds=seconds, incomplete=True, settled=known.time)
+    return Ledger(spent=max((known.cost or 0) - known.earlier_cost, 0), incomplete=True, uptime=uptime)
 
 
 def load_totals(history: History) -> Totals | None:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration, parse_duration
-from elasticluster.engine.limits.ledger import HOUR, estimate_cost, sum_unconfirmed
+from elasticluster.engine.limits.ledger import HOUR, estimate_cost, sum_charged
 from elasticluster.exceptions import LimitError, UsageError
 from elasticluster.model import ClusterRecord
 
@@ -80,7 +80,7 @@ def plan_budget(cluster: ClusterRecord, now: float) -> ClusterRecord:
     if budget and cost.hourly is None:
         return cluster
     if budget and cost.hourly:
-        remaining = budget - (cost.spent or 0) + sum_unconfirmed(cluster)
+        remaining = budget - sum_charged(cluster, now)
         deadline = now + min(max(remaining, 0) / cost.hourly * HOUR, _HORIZON)
     return replace(cluster, timers=replace(cluster.timers, budget_deadline=deadline))
 
@@ -89,14 +89,15 @@ def check_budget(cluster: ClusterRecord, now: float, *, growing: bool = False) -
     deadline, required = cluster.timers.budget_deadline, _GROWTH_SECONDS if growing else MIN_SECONDS
     if deadline is None or deadline >= now + required:
         return
-    cost = estimate_cost(cluster, now)
+    cost, charged = estimate_cost(cluster, now), format_amount(sum_charged(cluster, now))
+    accuracy = cost.accuracy if charged == format_amount(cost.spent) else "about"
     rate = f"{format_amount(cost.hourly, cost.currency)} per hour"
     problem = (
         f"would last less than {format_duration(required)} at {rate}" if deadline > now else "is exhausted"
     )
     raise LimitError(
-        f"The budget of cluster '{cluster.name}' {problem}. It has spent {cost.accuracy} "
-        f"{format_amount(cost.spent or 0)} of {format_amount(cluster.limits.budget, cost.currency)}.",
+        f"The budget of cluster '{cluster.name}' {problem}. It has spent {accuracy} "
+        f"{charged} of {format_amount(cluster.limits.budget, cost.currency)}.",
         hint=f"Raise `budget` in [cluster/{cluster.template}] (restore that template if it is missing), "
         f"then run: {suggest_start(cluster.template, cluster.name)}",
     )

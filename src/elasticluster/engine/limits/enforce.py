@@ -21,9 +21,11 @@ from elasticluster.engine.limits.ledger import (
     estimate_cost,
     open_meters,
     settle,
+    sum_charged,
 )
-from elasticluster.engine.limits.observe import apply_power_offs
+from elasticluster.engine.limits.power_off import read_power_off_time
 from elasticluster.engine.limits.prices import has_prices
+from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.limits.uptime import count_plan
 from elasticluster.engine.operation import Context, Operation, with_address
 from elasticluster.engine.plan import StartPlan, plan_start
@@ -56,6 +58,12 @@ def check_limits(operation: Operation, plan: StartPlan) -> ClusterRecord:
     if has_limits(cluster) and (operation.starting or not operation.cluster.timers.coordinator):
         for line in checks.describe_effects(cluster, context.provider):
             operation.note(line)
+    if operation.starting and cluster.limits.budget and cluster.ledger.incomplete:
+        operation.warn(
+            f"Some of this cluster's spending is unknown. Only "
+            f"{format_amount(sum_charged(cluster, context.wall_time()))} counts against its budget of "
+            f"{format_amount(cluster.limits.budget)}; check your cloud's bill for the rest."
+        )
     return cluster
 
 
@@ -113,7 +121,8 @@ def arm_timers(operation: Operation, only: Collection[str] | None = None) -> Non
     coordinator = cluster.node(cluster.timers.coordinator)
     unconfirmed = cluster.unconfirmed_intervals
     if unconfirmed and coordinator and coordinator.usable:
-        cluster = confirm_pause(cluster, timers.read_power_off_time(cluster, operation.context, coordinator))
+        paused_at = read_power_off_time(cluster, operation.context, coordinator)
+        cluster = cluster if paused_at is None else confirm_pause(cluster, paused_at)
     operation.cluster = cluster = plan_budget(cluster, now)
     if not has_limits(cluster):
         _disarm_timers(operation)
@@ -180,8 +189,8 @@ def extend_lifetime(
     if cluster.timers.expires is None:
         raise UsageError(f"Cluster '{cluster.name}' has no lifetime to extend.", hint=f"To set one: {resume}")
     expires = max(cluster.timers.expires, context.wall_time()) + seconds
-    instances = plan_start(cluster, list_cluster_instances(cluster, context.provider, strict=True)).present
-    cluster = apply_power_offs(cluster, context, instances)
+    listing = list_cluster_instances(cluster, context.provider, strict=True)
+    cluster, instances = reconcile(cluster, context, listing), plan_start(cluster, listing).present
     running = {name: item for name, item in instances.items() if item.state is InstanceState.RUNNING}
     live = cluster.with_nodes(*(with_address(n, running[n.name]) for n in cluster.nodes if n.name in running))
     coordinator = timers.get_coordinator(live)

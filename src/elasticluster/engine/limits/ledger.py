@@ -2,10 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 
-from elasticluster.engine.limits.uptime import adjust_uptime, get_uptime, start_clocks, stop_clocks
+from elasticluster.engine.limits.uptime import (
+    adjust_uptime,
+    get_uptime,
+    mark_settled,
+    start_clocks,
+    stop_clocks,
+)
 from elasticluster.model import ClusterRecord, Ledger, Meter, NodeSpec, NodeState, Price, Uptime
 
 HOUR = 3600
@@ -23,6 +29,7 @@ class Cost:
         currency: currency code, or empty if all prices are configured.
         unpriced: the node kinds that have no price.
         prices: the distinct prices that the estimate is based on.
+        unconfirmed: what a lower bound leaves out, for instances that stopped at an unknown time.
     """
 
     hourly: float | None
@@ -32,6 +39,7 @@ class Cost:
     currency: str
     unpriced: tuple[str, ...]
     prices: tuple[Price, ...] = ()
+    unconfirmed: float = 0.0
 
 
 def get_price_key(spec: NodeSpec) -> str:
@@ -54,7 +62,7 @@ def open_meters(cluster: ClusterRecord, names: Iterable[str], now: float) -> Clu
     If a node had no price until now, its new price also applies to the time it has already run.
     """
     names = {*names, *cluster.ledger.meters}
-    uptime = start_clocks(cluster, names, now).ledger.uptime
+    uptime = start_clocks(cluster, dict.fromkeys(names, now), now).ledger.uptime
     rates = {node.name: _get_rate(cluster, node.spec) for node in cluster.nodes if node.name in names}
     repriced = (
         name for name, meter in cluster.ledger.meters.items() if meter.hourly not in (None, rates.get(name))
@@ -66,32 +74,91 @@ def open_meters(cluster: ClusterRecord, names: Iterable[str], now: float) -> Clu
     return replace(cluster, ledger=replace(ledger, meters=meters, uptime=uptime))
 
 
-def close_meters(cluster: ClusterRecord, ends: Mapping[str, float], *, exact: bool = True) -> ClusterRecord:
-    """Stop tracking the cost of some nodes, and add their accrued cost to the total spent.
+def get_starts(cluster: ClusterRecord) -> dict[str, float]:
+    """Map each node that is counted as running to the time from which it has not been accounted for."""
+    return {**get_uptime(cluster).since, **{name: item.since for name, item in cluster.ledger.meters.items()}}
 
-    `ends` maps each node name to the time at which the node stopped.
+
+def start_counting(cluster: ClusterRecord, starts: Mapping[str, float]) -> ClusterRecord:
+    """Count the time of nodes that have been found running, and their cost if the cluster tracks one."""
+    ledger = start_clocks(cluster, starts, cluster.created).ledger
+    if ledger.meters or ledger.prices or cluster.limits.hourly_costs or cluster.timers.coordinator:
+        nodes = (node for node in cluster.nodes if node.name in starts)
+        meters = {n.name: Meter(since=starts[n.name], hourly=_get_rate(cluster, n.spec)) for n in nodes}
+        ledger = replace(ledger, meters={**meters, **ledger.meters})
+    return replace(cluster, ledger=ledger)
+
+
+def restart_meters(
+    cluster: ClusterRecord, before: ClusterRecord, starts: Mapping[str, float]
+) -> ClusterRecord:
+    """Count again for nodes that were counted in `before`, at the same rates."""
+    if not starts:
+        return cluster
+    ledger, earlier = start_clocks(cluster, starts, cluster.created).ledger, before.ledger.meters
+    meters = {name: replace(earlier[name], since=time) for name, time in starts.items() if name in earlier}
+    return replace(cluster, ledger=replace(ledger, meters={**ledger.meters, **meters}))
+
+
+def close_meters(
+    cluster: ClusterRecord,
+    ends: Mapping[str, float],
+    assumed: Mapping[str, float] | None = None,
+    *,
+    charged: Collection[str] = (),
+) -> ClusterRecord:
+    """Stop counting for some nodes, and add their accrued cost to the total spent.
+
+    Args:
+        ends: the time at which each node stopped, by name.
+        assumed: the seconds before that during which it may have been off already.
+        charged: the nodes whose assumed time counts against the budget.
     """
     if not ends:
         return cluster
-    ledger = stop_clocks(cluster, ends, exact=exact).ledger
-    closed = [
-        (ledger.meters[name].hourly, max(end - ledger.meters[name].since, 0)) for name, end in ends.items()
-    ]
+    assumed = assumed or {}
+    ledger = stop_clocks(cluster, ends, sum(assumed.values())).ledger
+    meters = {name: meter for name, meter in ledger.meters.items() if name in ends}
+    seconds = {name: max(ends[name] - meter.since, 0) for name, meter in meters.items()}
+
+    def price(durations: Mapping[str, float]) -> float:
+        return sum((meter.hourly or 0) * durations.get(name, 0) / HOUR for name, meter in meters.items())
+
     ledger = replace(
         ledger,
         meters={name: meter for name, meter in ledger.meters.items() if name not in ends},
-        spent=ledger.spent + sum((rate or 0) * seconds / HOUR for rate, seconds in closed),
-        incomplete=ledger.incomplete or any(rate is None and seconds for rate, seconds in closed),
-        upper_bound=ledger.upper_bound or not exact,
+        spent=ledger.spent + price(seconds),
+        incomplete=ledger.incomplete or any(m.hourly is None and seconds[n] for n, m in meters.items()),
+        upper_bound=ledger.upper_bound or price(assumed) > 0,
+        assumed=ledger.assumed + price(assumed),
+        uncharged=ledger.uncharged + price({n: time for n, time in assumed.items() if n not in charged}),
     )
     return replace(cluster, ledger=ledger)
 
 
+def continue_ledger(cluster: ClusterRecord, other: ClusterRecord, now: float) -> ClusterRecord:
+    """Return the record with the totals of another record of the same cluster, if that has counted more."""
+    ours, theirs = (close_meters(item, dict.fromkeys(get_starts(item), now)) for item in (cluster, other))
+    if get_uptime(theirs).seconds <= get_uptime(ours).seconds:
+        return cluster
+    uptime = replace(get_uptime(theirs), began=get_uptime(ours).began)
+    ledger = replace(confirm_pause(theirs, 0).ledger, prices=cluster.ledger.prices, uptime=uptime)
+    return restart_meters(replace(cluster, ledger=ledger), cluster, dict.fromkeys(get_starts(cluster), now))
+
+
+def as_incomplete(cluster: ClusterRecord) -> ClusterRecord:
+    """Mark the totals as lower bounds, because instances may have run that they do not include."""
+    uptime = replace(get_uptime(cluster), incomplete=True)
+    return replace(cluster, ledger=replace(cluster.ledger, incomplete=True, uptime=uptime))
+
+
 def settle(cluster: ClusterRecord, now: float) -> ClusterRecord:
     """Stop tracking the cost and uptime of nodes that are recorded as removed, paused or never created."""
+    running = get_starts(cluster).keys()
     starts = {name: meter.since for name, meter in cluster.ledger.meters.items()}
     cluster = close_meters(cluster, _find_ends(cluster, starts, now))
-    return stop_clocks(cluster, _find_ends(cluster, get_uptime(cluster).since, now))
+    cluster = stop_clocks(cluster, _find_ends(cluster, get_uptime(cluster).since, now))
+    return cluster if get_starts(cluster).keys() == running else mark_settled(cluster, now)
 
 
 def _find_ends(cluster: ClusterRecord, starts: Mapping[str, float], now: float) -> dict[str, float]:
@@ -105,22 +172,30 @@ def _find_ends(cluster: ClusterRecord, starts: Mapping[str, float], now: float) 
     return ends
 
 
-def sum_unconfirmed(cluster: ClusterRecord, after: float = 0) -> float:
+def _sum_unconfirmed(cluster: ClusterRecord, after: float = 0) -> float:
     intervals = cluster.unconfirmed_intervals
     return float(sum(item.hourly * max(item.end - max(item.start, after), 0) / HOUR for item in intervals))
 
 
-def confirm_pause(cluster: ClusterRecord, paused_at: float) -> ClusterRecord:
-    """Correct the total spent, now that the cluster is known to have paused at `paused_at`.
+def sum_charged(cluster: ClusterRecord, now: float) -> float:
+    """Return the amount that counts against the budget."""
+    total = close_meters(cluster, dict.fromkeys(cluster.ledger.meters, now)).ledger
+    return total.spent - total.uncharged - _sum_unconfirmed(cluster)
 
-    Any cost assumed after that time is subtracted. A timestamp left over from an earlier pause is ignored.
+
+def confirm_pause(cluster: ClusterRecord, paused_at: float) -> ClusterRecord:
+    """Correct the totals, given the time at which a limit last powered the coordinator off.
+
+    If that was before the unconfirmed time, something else stopped the cluster, and that time stays unknown.
     """
-    valid = any(item.start < paused_at for item in cluster.unconfirmed_intervals)
-    spent = cluster.ledger.spent - (sum_unconfirmed(cluster, paused_at) if valid else 0)
-    if valid:
-        assumed = (max(item.end - max(item.start, paused_at), 0) for item in cluster.unconfirmed_intervals)
-        cluster = adjust_uptime(cluster, -sum(assumed))
-    return replace(cluster, unconfirmed_intervals=(), ledger=replace(cluster.ledger, spent=spent))
+    ledger, intervals = cluster.ledger, cluster.unconfirmed_intervals
+    if any(item.start < paused_at for item in intervals):
+        seconds = sum(max(item.end - max(item.start, paused_at), 0) for item in intervals)
+        ledger, cost = adjust_uptime(cluster, -seconds, -seconds).ledger, _sum_unconfirmed(cluster, paused_at)
+        ledger = replace(ledger, spent=ledger.spent - cost, assumed=max(ledger.assumed - cost, 0))
+    else:
+        ledger = replace(ledger, uncharged=ledger.uncharged + _sum_unconfirmed(cluster))
+    return replace(cluster, unconfirmed_intervals=(), ledger=ledger)
 
 
 def estimate_cost(cluster: ClusterRecord, now: float) -> Cost:
@@ -130,20 +205,22 @@ def estimate_cost(cluster: ClusterRecord, now: float) -> Cost:
     largest = [node.spec for node in cluster.nodes]
     for kind, scaling in cluster.elastic.items():
         largest += [scaling.spec] * (scaling.maximum - len(cluster.of_kind(kind)))
+    unconfirmed = min(total.assumed, total.spent) if total.incomplete else 0
     return Cost(
         hourly=_sum_rates(meter.hourly for meter in meters.values()) if prices else None,
         hourly_at_maximum=_sum_rates(_get_rate(cluster, spec) for spec in largest),
-        spent=total.spent if total.spent or not (unpriced or total.incomplete) else None,
+        spent=total.spent - unconfirmed if total.spent or not (unpriced or total.incomplete) else None,
         accuracy=describe_accuracy(total),
         currency=max((price.currency for price in prices), default=""),
         unpriced=unpriced,
         prices=tuple(dict.fromkeys(prices)),
+        unconfirmed=unconfirmed,
     )
 
 
 def describe_accuracy(total: Ledger | Uptime) -> str:
-    bounds = {(True, False): "at least", (False, True): "at most"}
-    return bounds.get((total.incomplete, total.upper_bound), "about")
+    """Return a total's label. An incomplete total must be reported without its assumed part."""
+    return "at least" if total.incomplete else "at most" if total.upper_bound else "about"
 
 
 def _get_rate(cluster: ClusterRecord, spec: NodeSpec) -> float | None:

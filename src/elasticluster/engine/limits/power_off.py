@@ -1,0 +1,81 @@
+"""Work out whether a limit powered a cluster off while no command was running, and when."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+from time import gmtime, strftime
+from typing import NamedTuple
+
+from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster.engine.limits.deadlines import list_deadlines
+from elasticluster.engine.limits.sightings import BILLED, PRECISION, Span
+from elasticluster.engine.limits.uptime import get_uptime
+from elasticluster.engine.operation import Context
+from elasticluster.engine.ssh_targets import build_ssh_target
+from elasticluster.exceptions import CloudProviderError, ReadinessError
+from elasticluster.model import ClusterRecord, Instance, NodeRecord, NodeState
+
+SHUTDOWN_SECONDS = 600
+"""Seconds after a deadline within which the nodes must be off."""
+
+_MARKER_RE = re.compile(r"elasticluster-power-off (lifetime|budget|idle) ([0-9]{1,12})\b")
+_READ_TIME = "cat /var/lib/elasticluster-limits/powered-off 2>/dev/null || echo 0"
+_TIMEOUT = 30  # seconds
+
+
+class PowerOff(NamedTuple):
+    """The limit that paused a cluster, or an empty string, and the time, or 0 if that is unknown."""
+
+    reason: str = ""
+    time: float = 0
+
+
+def explain_power_off(
+    cluster: ClusterRecord, context: Context, witness: Instance | None, span: Span, reported: float | None
+) -> PowerOff:
+    """Explain why some nodes are off.
+
+    Args:
+        witness: the instance to judge by, and `span` its latest running time.
+        reported: the result of :func:`read_power_off_time`, if the coordinator has been asked.
+    """
+    coordinator, now = cluster.node(cluster.timers.coordinator), context.wall_time()
+    meter, deadlines = cluster.ledger.meters.get(cluster.timers.coordinator), list_deadlines(cluster)
+    if not (coordinator and meter and witness):
+        return PowerOff(cluster.paused_by)
+    if witness.state in BILLED:  # it powers off last, unless the limit has failed
+        due = [(time, key) for time, key in deadlines if time <= now]
+        return PowerOff(due[0][1] if due and now <= due[0][0] + SHUTDOWN_SECONDS else "")
+    booted = max(meter.since, span.start)
+    with contextlib.suppress(CloudProviderError):
+        for reason, time in _MARKER_RE.findall(context.provider.console_output(witness.id))[-1:]:
+            if int(time) > booted:
+                return PowerOff(reason, min(int(time), now))
+    if coordinator.state is NodeState.PAUSED or (reported is not None and reported <= booted):
+        return PowerOff(cluster.paused_by)
+    stopped_at = min(reported or (span.off if span.off - span.seen <= PRECISION else 0), now)
+    passed = [key for time, key in deadlines if time <= (stopped_at or span.off or now)]
+    if cluster.limits.pause_when_idle and (not passed or (passed[0] == "budget" and not stopped_at)):
+        return PowerOff("idle" if reported else "probably idle", stopped_at)
+    return PowerOff(passed[0], stopped_at) if passed else PowerOff()
+
+
+def log_power_off(cluster: ClusterRecord, context: Context, power_off: PowerOff) -> None:
+    """Log a pause once, although every command and autoscaler observes it until one stores it."""
+    since = get_uptime(cluster).since.get(cluster.timers.coordinator)
+    guessed = cluster.stored_on and not power_off.time  # another computer may have paused it
+    if power_off.reason and since is not None and not guessed:
+        when = strftime(" at %Y-%m-%d %H:%M UTC", gmtime(power_off.time)) if power_off.time else ""
+        message = f"The cluster reached a limit and paused itself{when}: {power_off.reason}"
+        context.log.record_pause(message, power_off.time, f"pause {since:.0f}")
+
+
+def read_power_off_time(cluster: ClusterRecord, context: Context, node: NodeRecord) -> float | None:
+    """Return when a limit last powered a node off, 0 if none has, or None if the node does not answer."""
+    command = encode_command(isolate(["sh", "-c", _READ_TIME]), root=True)
+    try:
+        target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
+        return min(int(extract_output(context.prober.output(target, command, _TIMEOUT))), context.wall_time())
+    except (ReadinessError, ValueError):
+        return None

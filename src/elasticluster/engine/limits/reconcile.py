@@ -1,0 +1,244 @@
+"""Bring a cluster's ledger into line with the instances on the cloud.
+
+Time after an instance was last seen running is only assumed. It is left out of a lower bound, and is not
+charged to the budget unless a limit explains why the instance is off.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+from functools import cached_property
+
+from elasticluster.engine.limits.deadlines import SERVER_DELAY, list_deadlines
+from elasticluster.engine.limits.ledger import (
+    as_incomplete,
+    close_meters,
+    confirm_pause,
+    get_starts,
+    restart_meters,
+    start_counting,
+)
+from elasticluster.engine.limits.power_off import PowerOff, explain_power_off, log_power_off
+from elasticluster.engine.limits.sightings import BILLED, FILE, LAUNCH_TIME, PRECISION, Sightings
+from elasticluster.engine.limits.uptime import get_uptime, mark_settled
+from elasticluster.engine.operation import Context
+from elasticluster.engine.plan import find_instance_ids
+from elasticluster.engine.sweep import adopt_workers
+from elasticluster.model import ClusterRecord, Instance, InstanceState, Interval, NodeRecord, NodeState
+
+
+def reconcile(
+    cluster: ClusterRecord,
+    context: Context,
+    listing: Sequence[Instance] | None,
+    *,
+    adopt: bool = False,
+    powered_off: float | None = None,
+) -> ClusterRecord:
+    """Return the record with meters for exactly the running nodes, and with any pause by a limit.
+
+    Args:
+        listing: the cluster's instances, or None if the cloud did not answer.
+        adopt: add a node for each elastic worker that the record lacks.
+        powered_off: the result of :func:`.read_power_off_time`, if the coordinator has been asked.
+    """
+    sightings = Sightings(context.log.read_file(FILE))
+    if listing is None:
+        return assume_running(cluster, sightings, context.wall_time())
+    reconciler = _Reconciler(cluster, context, listing, sightings, powered_off)
+    sightings.keep({*(item.id for item in listing), *(node.instance_id for node in cluster.nodes)})
+    cluster = reconciler.update(cluster)
+    if adopt and (adopted := adopt_workers(cluster, listing)) != cluster:
+        known = {node.instance_id for node in cluster.nodes}
+        cluster = reconciler.update(adopted, {n.name for n in adopted.nodes if n.instance_id not in known})
+    if sightings.changed:
+        context.log.write_file(FILE, sightings.encode())
+    return as_incomplete(cluster) if reconciler.has_gap(cluster) else cluster
+
+
+def assume_running(cluster: ClusterRecord, sightings: Sightings, now: float) -> ClusterRecord:
+    """Return the record on the assumption that its nodes have kept running since they were last seen."""
+    starts, assumed = get_starts(cluster), {}
+    for node in cluster.nodes:
+        if node.name in starts:
+            most, fewest = sightings.measure(node.instance_id or "", starts[node.name], now)
+            assumed[node.name] = most - fewest
+    ends = dict.fromkeys(assumed, now)
+    return restart_meters(close_meters(cluster, ends, assumed), cluster, ends)
+
+
+def record_stops(context: Context, ids: Iterable[str], *, started: float = 0) -> None:
+    """Take note of instances that have just been paused or destroyed, in case the record never learns it.
+
+    Args:
+        started: when they were started, if no ledger has counted that.
+    """
+    sightings = Sightings(context.log.read_file(FILE))
+    if started:
+        sightings.add_run(ids, started, context.wall_time())
+    else:
+        sightings.confirm_stop(ids, context.wall_time())
+    if sightings.changed:
+        context.log.write_file(FILE, sightings.encode())
+
+
+class _Reconciler:
+    """Compares a record with one listing."""
+
+    def __init__(
+        self,
+        cluster: ClusterRecord,
+        context: Context,
+        listing: Sequence[Instance],
+        sightings: Sightings,
+        powered_off: float | None,
+    ) -> None:
+        self._original, self._context, self._now = cluster, context, context.wall_time()
+        self._listing = {item.id: item for item in listing if item.state is not InstanceState.TERMINATED}
+        self._sightings, self._powered_off = sightings, powered_off
+        self._recorded = {node.instance_id for node in cluster.nodes}
+        self._ids: dict[str, str] = {}
+
+    def update(self, cluster: ClusterRecord, adopted: Collection[str] = ()) -> ClusterRecord:
+        self._ids = find_instance_ids(cluster, {node.name for node in cluster.nodes}, self._listing.values())
+        cluster = self._open_missing(cluster, adopted)
+        starts = get_starts(cluster)
+        nodes = [n for n in cluster.nodes if n.name in starts and (self._find(n.name) or not n.untagged)]
+        for node in nodes:
+            if key := self._ids[node.name]:
+                self._sightings.observe(key, self._find(node.name), starts[node.name], self._now)
+        off = [node for node in nodes if not self._is_in(node.name, *BILLED)]
+        cluster = self._skip_interruptions(cluster, {n.name for n in nodes} - {n.name for n in off})
+        return self._close(cluster, off) if off else cluster
+
+    def has_gap(self, cluster: ClusterRecord) -> bool:
+        """Return whether instances may have run that the record does not know of."""
+        if cluster.stored_on and not self._find(cluster.stored_on):
+            return True
+        return any(
+            item.state is not InstanceState.ERROR
+            and not self._sightings.last(key).off  # a listing can lag behind a removal
+            for key in self._listing.keys() - self._ids.values()
+            if (item := self._listing[key])
+        )
+
+    def _find(self, name: str) -> Instance | None:
+        return self._listing.get(self._ids.get(name, ""))
+
+    def _is_in(self, name: str, *states: InstanceState) -> bool:
+        return bool((instance := self._find(name)) and instance.state in states)
+
+    def _open_missing(self, cluster: ClusterRecord, adopted: Collection[str]) -> ClusterRecord:
+        """Start counting for the nodes that have run without a meter, from their start if it is known."""
+        counted, settled = get_starts(cluster), get_uptime(self._original).settled
+        starts, found = {}, []
+        for node in cluster.nodes:
+            if node.name in counted or not (instance := self._find(node.name)):
+                continue
+            if is_new := node.name in adopted or not node.instance_id:
+                self._sightings.observe(instance.id, instance, 0, self._now)
+                started = self._sightings.first(instance.id).start
+            else:
+                started = instance.started_at if 0 < settled < instance.started_at - PRECISION else 0
+            stopping = node.state is NodeState.PAUSED and instance.state is InstanceState.PENDING
+            if started or (instance.state in BILLED and not stopping):
+                starts[node.name] = min(started or self._now, self._now)
+            if is_new or node.name in starts:
+                found.append(replace(node, instance_id=instance.id))
+        if not found:
+            return cluster
+        if cluster.timers.coordinator in starts and self._is_in(cluster.timers.coordinator, *BILLED):
+            cluster = replace(cluster, paused_by="")
+        if not all(self._is_known_run(node.name) for node in found):
+            cluster = as_incomplete(cluster)
+        return start_counting(cluster.with_nodes(*found), starts)
+
+    def _is_known_run(self, name: str) -> bool:
+        """Return whether both ends of a paused node's last run are known, as after a failed `resume`."""
+        instance, span = self._find(name), self._sightings.last(self._ids[name])
+        if not (instance and instance.state is InstanceState.STOPPED and instance.id in self._recorded):
+            return False
+        return span.seen == span.off and span.start - PRECISION < instance.started_at < span.off + PRECISION
+
+    def _skip_interruptions(self, cluster: ClusterRecord, running: Collection[str]) -> ClusterRecord:
+        """Account for the nodes that have been stopped and started again since their meters started."""
+        starts, ends, assumed, restarts = get_starts(cluster), {}, {}, {}
+        for name in running:
+            key, since = self._ids[name], starts[name]
+            if (restart := self._sightings.last(key).start) > since + LAUNCH_TIME:
+                most, fewest = self._sightings.measure(key, since, restart)
+                ends[name], assumed[name], restarts[name] = since + most, most - fewest, restart
+        return restart_meters(close_meters(cluster, ends, assumed), cluster, restarts)
+
+    @cached_property
+    def _power_off(self) -> PowerOff:
+        """Ask the coordinator's instance or, if that is gone, any other that has stopped."""
+        cluster = self._original
+        stopped = (node.name for node in cluster.nodes if self._is_in(node.name, InstanceState.STOPPED))
+        coordinator = cluster.timers.coordinator
+        witness = self._find(coordinator) or self._find(next(stopped, ""))
+        span = self._sightings.last(witness.id if witness else "")
+        power_off = explain_power_off(cluster, self._context, witness, span, self._powered_off)
+        log_power_off(cluster, self._context, power_off)
+        return power_off
+
+    def _close(self, cluster: ClusterRecord, nodes: Sequence[NodeRecord]) -> ClusterRecord:
+        reason, paused_at = self._power_off
+        stopped = [node for node in nodes if self._is_in(node.name, InstanceState.STOPPED)]
+        if paused_at:
+            self._sightings.confirm_stop((self._ids[node.name] for node in stopped), paused_at)
+        starts, ends, assumed = get_starts(cluster), {}, {}
+        for node in nodes:
+            key, since = self._ids[node.name], starts[node.name]
+            end = self._find_end(node, since)
+            if not cluster.stored_on:  # a mirror's deadlines may be outdated
+                self._sightings.limit(key, end)
+            most, fewest = self._sightings.measure(key, since, end)
+            ends[node.name], assumed[node.name] = since + most, most - fewest
+        explained = {node.name for node in nodes if self._is_explained(node)}
+        if reason and cluster.limits.pause_when_idle and assumed.get(cluster.timers.coordinator):
+            rates = {name: meter.hourly or 0 for name, meter in cluster.ledger.meters.items()}
+            intervals = (
+                Interval(start=ends[name] - assumed[name], end=ends[name], hourly=rates.get(name, 0))
+                for name in sorted(explained)
+            )
+            cluster = replace(confirm_pause(cluster, 0), unconfirmed_intervals=(*intervals,))
+        cluster = mark_settled(close_meters(cluster, ends, assumed, charged=explained), self._now)
+        if self._bills_stopped and any(node.state is not NodeState.PAUSED for node in stopped):
+            cluster = replace(cluster, ledger=replace(cluster.ledger, incomplete=True))
+        cluster = cluster.with_nodes(*(replace(node, instance_id=self._ids[node.name]) for node in stopped))
+        return replace(mark_paused(cluster, stopped), paused_by=reason) if reason else cluster
+
+    def _is_explained(self, node: NodeRecord) -> bool:
+        """Return whether a limit is the likely reason why a node is off."""
+        cluster, (reason, time), key = self._original, self._power_off, self._ids[node.name]
+        time = next((deadline for deadline, limit in list_deadlines(cluster) if limit == reason), time)
+        if not (reason and key) or self._sightings.last(key).off < time - SERVER_DELAY - PRECISION:
+            return False
+        terminates = node.kind in cluster.elastic or node.market == "spot"  # when it powers off
+        return bool(self._find(node.name) or (terminates and self._find(cluster.timers.coordinator)))
+
+    def _find_end(self, node: NodeRecord, since: float) -> float:
+        """Return the latest time at which a node that is off can have been running."""
+        if not (node.requested or self._ids[node.name]):
+            return since
+        (reason, paused_at), span = self._power_off, self._sightings.last(self._ids[node.name])
+        end = span.off or self._now
+        if not reason or node.name in self._original.undelivered_limits:
+            return end
+        bounds = (paused_at, *(time + SERVER_DELAY for time, _ in list_deadlines(self._original)))
+        return min([end, *(time for time in bounds if time >= max(since, span.seen))])
+
+    @property
+    def _bills_stopped(self) -> bool:
+        """Whether a node that has powered off may still be billed. A managed autoscaler prevents that."""
+        capabilities = getattr(self._context.provider, "capabilities", None)
+        return bool(getattr(capabilities, "bills_stopped", False)) and not self._original.autoscaler
+
+
+def mark_paused(cluster: ClusterRecord, nodes: Iterable[NodeRecord]) -> ClusterRecord:
+    current = filter(None, (cluster.node(node.name) for node in nodes if node.staying))
+    return cluster.with_nodes(
+        *(replace(n, state=NodeState.PAUSED, failure=None, public_ip=None, private_ip=None) for n in current)
+    )
