@@ -62,3 +62,52 @@ def test_vanished_job_is_reported_as_failed():
     tree = build_tree({"parents": ["1"], "directory": WORK})
     tree.update([])
     assert (tree.list_unfinished(CERTAIN), len(tree.summarize()["failed"])) == ([], 1)
+
+
+RUNNING, ENDED_AT_50 = {"state": "running"}, {"state": "finished", "ended": 50}
+
+
+@pytest.mark.parametrize(
+    ("before", "script", "cancelled_at", "is_failure"),
+    [
+        (None, RUNNING, 40, False),
+        (None, ENDED_AT_50, 50, False),
+        (ENDED_AT_50, ENDED_AT_50, 40, False),
+        (RUNNING, ENDED_AT_50, 51, True),
+        (RUNNING, RUNNING, None, True),  # it failed, or another user cancelled it
+        (RUNNING, ENDED_AT_50, 0, False),  # the time is unknown
+        (ENDED_AT_50, ENDED_AT_50, 0, True),
+    ],
+)
+def test_cancelled_job_is_no_failure_if_the_script_that_submitted_it_was_running(
+    before, script, cancelled_at, is_failure
+):
+    tree, job = JobTree(Path(WORK), "1", {}), {"id": "2", "parents": ["1"], "directory": WORK}
+    if before:
+        tree.update([{"id": "1", **before}, {**job, "state": "running"}])
+    ending = {"state": "finished", "error": "CANCELLED", "cancelled_at": cancelled_at}
+    for _ in range(2):
+        tree.update([{"id": "1", **script}, {**job, **ending}])
+    assert bool(tree.summarize()["failed"]) == is_failure
+
+
+@pytest.mark.parametrize(("parent", "is_failure"), [("2", False), ("1", True)])
+def test_cancellation_is_attributed_to_a_running_ancestor_but_not_to_a_sibling(parent, is_failure):
+    tree = JobTree(Path(WORK), "1", {})
+    cancelled = {
+        "id": "3",
+        "parents": [parent],
+        "state": "finished",
+        "error": "CANCELLED",
+        "cancelled_at": 60,
+    }
+    tree.update([{"id": "1", **ENDED_AT_50}, {"id": "2", "parents": ["1"], **RUNNING}, cancelled])
+    assert bool(tree.summarize()["failed"]) == is_failure
+
+
+def test_cancelling_an_array_does_not_hide_a_task_that_had_failed():
+    tree = build_tree({"parents": ["1"], "state": "running", "error": "exit code 3"})
+    tree.update(
+        [{"id": "1", **RUNNING}, {"id": "2", "state": "finished", "error": "gone", "cancelled_at": 9}]
+    )
+    assert [job["error"] for job in tree.summarize()["failed"]] == ["exit code 3"]

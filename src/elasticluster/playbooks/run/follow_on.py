@@ -38,18 +38,32 @@ class JobTree:
     def update(self, listing: list[Job]) -> None:
         """Merge a listing, in which parents precede the jobs that they submitted."""
         listed = {job["id"] for job in listing}
+        over = {job["id"] for job in self.jobs.values() if job["state"] == "finished"}
         for job in self.jobs.values():
             if job["id"] not in listed and job["state"] != "finished":
                 job.update(state="finished", error=job["error"] or _FORGOTTEN)
         for seen in listing:
             job = self.jobs[seen["id"]] = self.jobs.get(seen["id"]) or self._admit(seen)
             earlier = "" if job["state"] == "finished" else job["error"]  # of a task that is now forgotten
-            job.update(
-                state=seen["state"], after=seen.get("after", []), error=earlier or seen.get("error", "")
-            )
-            job["started"] |= job["state"] == "running" or (
-                job["state"] == "finished" and not job["cancelled"]
-            )
+            job["dismissed"] = self._was_dismissed(job, seen.get("cancelled_at"), over)
+            error = earlier or ("" if job["dismissed"] else seen.get("error", ""))
+            job.update(state=seen["state"], after=seen.get("after", []), error=error, ended=seen.get("ended"))
+            may_have_run = job["state"] == "finished" and not job["cancelled"] and seen.get("started", True)
+            job["started"] |= job["state"] == "running" or may_have_run
+
+    def _was_dismissed(self, job: Job, cancelled_at: int | None, over: set[str]) -> bool:
+        """Return whether a job was cancelled by the run's script, or by the job that submitted it.
+
+        Schedulers record only the user, so it counts if that user cancelled it while such a script ran.
+        Without the times, that script must not be in `over`, the jobs that the previous query found ended.
+        """
+        if cancelled_at is None or job["id"] == self._first:
+            return False
+        scripts = (self.jobs[other] for other in (self._first, *job.get("parents", [])) if other in self.jobs)
+        return job.get("dismissed", False) or any(
+            cancelled_at <= other["ended"] if cancelled_at and other.get("ended") else other["id"] not in over
+            for other in scripts
+        )
 
     def _admit(self, seen: Job) -> Job:
         parents = {self._get_origin(parent) for parent in seen.get("parents", [])}
@@ -72,6 +86,7 @@ class JobTree:
             "name": seen.get("name", ""),
             "directory": directory,
             "origin": origin,
+            "parents": [] if seen.get("missed") else seen.get("parents", []),
             "state": "queued",
             "error": "",
             "started": False,

@@ -9,6 +9,7 @@ import os
 import pwd
 import re
 import sys
+import time
 from collections.abc import Callable, Collection
 from functools import lru_cache
 from pathlib import Path
@@ -30,6 +31,13 @@ from elasticluster.playbooks.roles.gridengine.files.query import (
 from elasticluster.playbooks.roles.gridengine.files.submission import describe, submit
 
 PROGRAMS = Path("/usr/lib/gridengine")
+MESSAGES = Path("/var/spool/gridengine/qmaster/messages")
+DELETION_RE = re.compile(
+    r"(\d\d/\d\d/\d{4} \d\d:\d\d:\d\d)[^|]*\|.*\|[IW]\|(\S+) "
+    r"(?:has deleted|has registered the|forced the deletion of) "
+    r"job(?:-array tasks?)? (?:\S+ of job )?(\d+)"
+)
+CLOCK_SKEW = 1  # seconds between the master, which logs deletions, and the workers, which time the jobs
 PARENT_RE = re.compile(r"/(\d+)\.\d+\.[^/:]+(?=:|$)")  # a job's $TMPDIR, which is on its $PATH
 
 
@@ -134,6 +142,34 @@ def describe_failure(job: str, records: list[Record]) -> str:
     return ""
 
 
+@lru_cache(maxsize=None)  # noqa: UP033 - Python 3.8
+def read_deletions() -> dict[str, tuple[str, int]]:
+    """Return who last deleted each job, and when. qmaster logs that only with ``loglevel log_info``."""
+    lines = run("grep", "-aF", "delet", str(MESSAGES), timeout=60).stdout
+    return {
+        job: (user, int(time.mktime(time.strptime(when, "%m/%d/%Y %H:%M:%S"))))
+        for when, user, job in DELETION_RE.findall(lines)
+    }
+
+
+def describe_end(job: str, records: list[Record]) -> dict[str, Any]:
+    """Describe how a job ended. The accounting file shows a deletion like any other fatal signal."""
+    end: dict[str, Any] = {"state": "finished", "error": describe_failure(job, records)}
+    end.update(started=bool(records), ended=max((record.ended + CLOCK_SKEW for record in records), default=0))
+    if not end["error"]:
+        return end
+    me = pwd.getpwuid(os.getuid()).pw_name
+    user, deleted = read_deletions().get(job, ("" if records else me, 0))
+    others = [
+        record for record in records if record.failed != SIGNALLED or record.ended + CLOCK_SKEW < deleted
+    ]
+    if others and (error := describe_failure(job, others)):
+        return {**end, "error": error}
+    if user and user != me:
+        return {**end, "error": f"it was deleted by {user}"}
+    return {**end, "error": "it was deleted", "cancelled_at": deleted} if user else end
+
+
 def infer_origin(
     job: str, accounting: dict[str, list[Record]], running: set[str], work: Path
 ) -> dict[str, Any]:
@@ -190,7 +226,7 @@ def report_jobs(first: str) -> None:
         # qstat lists only the last 100 finished jobs.
         older = {job for job in accounting if int(job) < max(map(int, recent), default=0)}
         for job in (older | recent | unfinished) - finished - queue.keys():
-            jobs[job] = {"state": "finished", "error": describe_failure(job, accounting.get(job, []))}
+            jobs[job] = describe_end(job, accounting.get(job, []))
         for job in (jobs.keys() & accounting.keys()) - unfinished - origins.keys():
             origins[job] = infer_origin(job, accounting, running, Path(known["directory"]))
     listing = [{"id": job, **jobs[job], **origins.get(job, {})} for job in sorted(jobs, key=int)]

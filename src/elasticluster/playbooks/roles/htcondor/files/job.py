@@ -5,6 +5,8 @@ from __future__ import annotations
 
 import json
 import os
+import pwd
+import re
 import sys
 import time
 from collections.abc import Callable
@@ -23,7 +25,7 @@ REASON = (
 TAG = "ElasticlusterRun"
 ATTRIBUTES = (
     f"ClusterId,JobStatus,JobUniverse,Cmd,Iwd,{TAG},DAGManJobId,DeferralTime,ExitCode,ExitSignal,"
-    "ExitBySignal,RemoveReason"
+    "ExitBySignal,RemoveReason,EnteredCurrentStatus,JobStartDate"
 )
 CLOCK_SKEW = 600  # seconds
 ON_MASTER = (7, 12)  # the scheduler and local universes
@@ -95,6 +97,18 @@ def describe_failure(task: dict[str, Any]) -> str:
     return f"exit code {task['ExitCode']}" if task.get("ExitCode") else ""
 
 
+def describe_end(ended: Ads) -> dict[str, Any]:
+    """Return the error of a job's ended tasks, and when the user removed them if that is the only error."""
+    failed = [task for task in ended if describe_failure(task)]
+    by_user = re.compile(rf"via condor_rm \(by user {re.escape(pwd.getpwuid(os.getuid()).pw_name)}[@)]")
+    if others := [task for task in failed if not by_user.match(task.get("RemoveReason", ""))]:
+        return {"error": describe_failure(others[0])}
+    if failed:
+        removed = max(task.get("EnteredCurrentStatus", 0) for task in failed)
+        return {"error": describe_failure(failed[0]), "cancelled_at": removed}
+    return {"error": ""}
+
+
 def query_ads(*command: str, constraint: str) -> dict[str, Ads]:
     options = (
         "-json",
@@ -128,7 +142,8 @@ def report_jobs(first: str) -> None:
             classify(unfinished, busy=busy) if unfinished else "queued" if job in factories else "finished"
         )
         nodes = sorted({str(ad["ClusterId"]) for ad in ads if str(ad.get("DAGManJobId")) == job})
-        ended = (task for task in tasks if task["JobStatus"] in (COMPLETED, REMOVED))
+        ended = [task for task in tasks if task["JobStatus"] in (COMPLETED, REMOVED)]
+        last = max((task.get("EnteredCurrentStatus", 0) for task in ended), default=0)
         directories = {task["Iwd"] for task in tasks}
         outside = (path for path in directories if not f"{path}/".startswith(f"{known['directory']}/"))
         jobs.append(
@@ -138,7 +153,9 @@ def report_jobs(first: str) -> None:
                 "tag": tasks[0].get(TAG, ""),
                 "after": nodes,
                 "state": "queued" if nodes and state == "running" else state,  # DAGMan only waits for them
-                "error": next(filter(None, map(describe_failure, ended)), ""),
+                **describe_end(ended),
+                "started": any("JobStartDate" in task or task["JobStatus"] == COMPLETED for task in tasks),
+                "ended": last if state == "finished" else 0,
                 "directory": next(outside, tasks[0]["Iwd"]),
                 "parents": [str(tasks[0].get("DAGManJobId", ""))],
             }

@@ -116,9 +116,35 @@ def guess_parents(job: Fields, rows: list[Fields]) -> list[str]:
 
 
 def find_failure(tasks: list[Fields]) -> Fields | None:
-    """Return the first failed task. An unneeded error handler that Slurm has cancelled did not fail."""
-    ran = (task for task in tasks if task["Reason"] != "DependencyNeverSatisfied")
-    return next((task for task in ran if task["State"] in {"FAILED", *KILLED}), None)
+    """Return the first failed task, or else the last to be cancelled.
+
+    An unneeded error handler that Slurm has cancelled did not fail.
+    """
+    ran = [task for task in tasks if task["Reason"] != "DependencyNeverSatisfied"]
+    failed = (task for task in ran if task["State"] in {"FAILED", *KILLED} - {"CANCELLED"})
+    return next(failed, None) or max((t for t in ran if t["State"] == "CANCELLED"), key=get_end, default=None)
+
+
+def get_end(task: Fields) -> int:
+    return int(task["EndTime"]) if task["EndTime"].isdigit() else 0
+
+
+@functools.lru_cache(maxsize=None)  # noqa: UP033 - Python 3.8
+def list_cancelled_by_others() -> set[str]:
+    """Return the jobs that another user last asked to signal. Without accounting, only the log shows that."""
+    log = query_config().get("SlurmctldLogFile", "")
+    lines = run(*SUDO, "grep", "-aF", "REQUEST_KILL_JOB", log, timeout=60).stdout
+    requests = dict(re.findall(r"REQUEST_KILL_JOB JobId=(\d+)\S* uid (\d+)", lines))
+    return {job for job, uid in requests.items() if int(uid) != os.getuid()}
+
+
+def describe_end(job: str, tasks: list[Fields], failed: Fields | None) -> dict[str, Any]:
+    fields: dict[str, Any] = {"started": any(task["BatchHost"] not in ("", "n/a") for task in tasks)}
+    if all(task["State"] in ENDED for task in tasks):
+        fields["ended"] = max(map(get_end, tasks))
+    if failed and failed["State"] == "CANCELLED" and job not in list_cancelled_by_others():
+        fields["cancelled_at"] = get_end(failed)
+    return fields
 
 
 def explain_launch(task: Fields) -> str:
@@ -184,6 +210,7 @@ def report_jobs(first: str) -> None:
                 "parents": [arrays.get(parent, parent) for parent in parents.get(job, guessed)],
                 "missed": bool(guessed),
                 "after": sorted(set(after)),
+                **describe_end(job, tasks, failed),
             }
         )
     report(jobs=jobs)
