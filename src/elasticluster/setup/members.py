@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
@@ -12,7 +13,7 @@ from elasticluster.engine.events import Listener, Notice, Warned, ignore
 from elasticluster.engine.inspection.systems import BATCH, HOME, StoredData
 from elasticluster.engine.ports import Clock, SetupJob
 from elasticluster.exceptions import SetupProviderError
-from elasticluster.model import ClusterRecord, Failure, Json, Layer, SetupResult
+from elasticluster.model import ClusterRecord, Failure, Json, Layer, NodeState, SetupResult
 from elasticluster.setup.home import find_home_server
 from elasticluster.setup.inventory import get_active_nodes, get_nodes_to_notify, group_members
 from elasticluster.setup.runner import PlaybookRun, play, set_up
@@ -143,9 +144,13 @@ def _drain(settings: Settings, job: SetupJob, emit: Listener, clock: Clock) -> M
     last_response = clock.now()
     next_reminder = 0.0
     seconds = 0 if job.wait_for_jobs else _GRACE_SECONDS
+    dead: set[str] = set()
     while True:
         try:
-            working, refused = _query_systems(settings, job, LEAVE, seconds)
+            working, refused = _query_systems(settings, _mark_down(job, dead), LEAVE, seconds)
+            if job.wait_for_jobs and not refused and working.keys() - dead:
+                dead |= _end_dead_jobs(settings, job, working, dead, emit)
+            working = {name: work for name, work in working.items() if name not in dead}
         except SetupProviderError as error:
             if not reported or clock.now() - last_response > _SILENCE_TIMEOUT:
                 raise
@@ -158,6 +163,28 @@ def _drain(settings: Settings, job: SetupJob, emit: Listener, clock: Clock) -> M
         if working != reported or last_response >= next_reminder:
             emit(Notice(_format_wait_notice(working)))
             reported, next_reminder, seconds = working, last_response + _REMINDER_INTERVAL, _POLL_SECONDS
+
+
+def _end_dead_jobs(
+    settings: Settings, job: SetupJob, working: Mapping[str, str], known: Collection[str], emit: Listener
+) -> set[str]:
+    """End the jobs on the nodes that have died, and return those nodes.
+
+    A scheduler may take minutes to notice, or wait forever. Nodes that hold data are left to their systems,
+    which may be restoring that data from other copies.
+    """
+    dead = {*job.find_dead()}.intersection(working).difference(known, _find_data_nodes(settings, job))
+    for name in sorted(dead):
+        emit(Notice(f"Not waiting for {working[name]} on {name}, whose instance is gone or stopped."))
+    if dead:
+        ending = replace(_mark_down(job, dead), leaving=(*sorted(dead),), wait_for_jobs=False)
+        _query_systems(settings, ending, LEAVE)
+    return dead
+
+
+def _mark_down(job: SetupJob, names: Collection[str]) -> SetupJob:
+    nodes = (replace(node, state=NodeState.DOWN) for node in job.cluster.nodes if node.name in names)
+    return replace(job, cluster=job.cluster.with_nodes(*nodes))
 
 
 def _format_wait_notice(working: Mapping[str, str]) -> str:

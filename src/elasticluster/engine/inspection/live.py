@@ -15,7 +15,7 @@ from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import find_instance_ids
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.ssh_targets import build_ssh_targets
-from elasticluster.exceptions import KeypairError
+from elasticluster.exceptions import CloudProviderError, KeypairError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
 
 log = logging.getLogger("elasticluster")
@@ -64,6 +64,18 @@ def read_live_state(cluster: ClusterRecord, context: Context) -> LiveState:
         existing=existing,
         running=existing - stopped,
     )
+
+
+def find_dead_nodes(cluster: ClusterRecord, context: Context) -> set[str]:
+    """Return the nodes whose instance is gone or stopped. If the cloud does not answer, none are known."""
+    try:
+        listing = list_cluster_instances(cluster, context.provider, strict=True)
+    except CloudProviderError:
+        return set()
+    dead = (InstanceState.STOPPED, InstanceState.TERMINATED)
+    alive = {instance.id for instance in listing if instance.state not in dead}
+    nodes = (node for node in cluster.nodes if node.staying and node.instance_id and not node.untagged)
+    return {node.name for node in nodes if node.instance_id not in alive}
 
 
 def find_running_instances(
