@@ -306,19 +306,19 @@ def test_context_manager_pauses_a_busy_cluster_and_suggests_next_commands(world,
 
 
 @pytest.mark.parametrize(
-    ("answer", "reason"),
+    ("answer", "reason", "states"),
     [
-        ({"partitions": (Partition(name="main", state="up", pending=1),)}, "unfinished jobs"),
-        ({"error": "connection refused"}, "connection refused"),
-        ({"notes": ("Held jobs (see condor_q -allusers -hold): 1",)}, "Held jobs"),
+        ({"partitions": (Partition(name="main", state="up", pending=1),)}, "unfinished jobs", PAUSED),
+        ({"error": "connection refused"}, "connection refused", RUNNING),
+        ({"notes": ("Held jobs (see condor_q -allusers -hold): 1",)}, "Held jobs", PAUSED),
     ],
 )
-def test_context_manager_pauses_the_cluster_if_jobs_are_queued_or_the_scheduler_is_down(
-    world, monkeypatch, answer, reason
+def test_context_manager_keeps_the_cluster_if_jobs_are_queued_or_the_scheduler_is_down(
+    world, monkeypatch, answer, reason, states
 ):
     with pytest.warns(ClusterKeptWarning, match=reason), elasticluster.start("a"):
         report_status(monkeypatch, answer)
-    assert list_states(world) == PAUSED
+    assert list_states(world) == states
 
 
 def test_context_manager_pauses_a_busy_cluster_even_if_its_scheduler_has_no_queues(world, monkeypatch):

@@ -1,19 +1,15 @@
 """Scratch space and buckets through the command line, on the test clouds with simulated nodes."""
 
-import base64
 import json
 import os
 
 import pytest
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
+from tests.support.flushes import PENDING, SECRET, add_bucket, write_key
 
 from elasticluster.engine.storage.ports import LocalDisks
 from elasticluster.exceptions import ReadinessError
-from elasticluster.ssh.probe import ParamikoProber
-
-SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0"  # noqa: S105
-PENDING = "'/results/out' not uploaded: bucket s3:results denied writing"
 
 
 @pytest.fixture
@@ -31,12 +27,6 @@ def edit(world, **keys):
     world.config["cluster/a"] |= keys
 
 
-def write_key(world, key_id="AKIABUCKETS"):
-    path = world.directory / "bucket.key"
-    path.write_text(f"aws_access_key_id={key_id}\naws_secret_access_key={SECRET}\n")
-    return path
-
-
 def assert_rejected_early(world, code, *values):
     for command in ("start a --dry-run", "start a"):
         result = world.run(command)
@@ -46,20 +36,10 @@ def assert_rejected_early(world, code, *values):
 
 
 @pytest.fixture
-def uploads(world, monkeypatch):
+def uploads(world):
     """Start a cluster with a bucket, and return each node's answers to a flush; the last one repeats."""
-    answers, output = {}, ParamikoProber.output
-
-    def answer(prober, target, command, seconds):
-        if b" flush " not in base64.b64decode(command.split()[-1]):
-            return output(prober, target, command, seconds)
-        rounds = answers.get(target.name, [""])
-        if isinstance(result := rounds.pop(0) if len(rounds) > 1 else rounds[0], Exception):
-            raise result
-        return result
-
-    monkeypatch.setattr(ParamikoProber, "output", answer)
-    edit(world, buckets="s3:results:/results", bucket_key_file=write_key(world), compute_nodes=2)
+    answers = add_bucket(world)
+    edit(world, compute_nodes=2)
     world.ok("start a")
     return answers
 
@@ -174,11 +154,6 @@ def test_discarding_pending_uploads_is_reported(world, uploads):
     uploads["compute001"] = [f"failed {PENDING}"]
     assert PENDING in world.ok("remove-node --yes --discard-data a compute001")
     assert "compute001" not in list_nodes(world)
-
-
-def test_unreachable_node_is_removed_with_a_warning(world, uploads):
-    uploads["compute001"] = [ReadinessError("timed out")]
-    assert "Cannot tell whether compute001" in world.ok("remove-node --yes a compute001")
 
 
 @pytest.mark.parametrize(("command", "consequence"), [("stop", "are lost"), ("pause", "after `resume`")])

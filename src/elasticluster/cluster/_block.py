@@ -3,20 +3,15 @@
 from __future__ import annotations
 
 import contextlib
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
 from elasticluster._util.hints import CommandLine, use_options
+from elasticluster.cluster._cleanup import Losses, find_losses, find_unfinished_jobs, is_paused, keep
 from elasticluster.cluster._operations import ClusterOperations
 from elasticluster.cluster._workflows.lock import lock_cluster
-from elasticluster.engine.inspection.systems import BATCH
-from elasticluster.engine.limits.checks import describe_unsafe_power_off
-from elasticluster.engine.limits.deadlines import MIN_SECONDS
-from elasticluster.engine.wait import SystemClock, wait_until
-from elasticluster.exceptions import ClusterNotFound, ElastiClusterError
+from elasticluster.engine.storage.scratch import is_below, list_scratch_mounts
+from elasticluster.exceptions import ClusterNotFound
 from elasticluster.model import ClusterRecord
-
-_SETTLE_TIMEOUT = 15  # seconds; schedulers list a job for a moment after it has ended
-_SETTLE_INTERVAL = 3  # seconds
 
 
 class ClusterKeptWarning(UserWarning):
@@ -56,19 +51,17 @@ def leave(cluster: ClusterOperations, block: Block) -> str:
             stack.enter_context(lock_cluster(cluster))
         except ClusterNotFound:  # it was stopped in the block, or never started
             return ""
-        if not block.created:
-            reason = "it existed before"
-            if block.resumed and not _find_work(cluster):
-                _pause(cluster)
-        elif reason := _find_unsaved_results(cluster, block) or _find_work(cluster):
-            reason += _pause(cluster)
-        else:
+        ends = block.created or block.resumed
+        losses = _check(cluster, block) if ends else Losses()
+        if block.created and not losses:
             cluster.stop()
             return ""
-    state = "is paused" if _is_paused(cluster.record) else "is still running"
+        reasons = filter(None, ("" if block.created else "it existed before", str(losses)))
+        details = keep(cluster, losses, pause=ends and (block.created or not losses.jobs.description))
+    state = "is paused" if is_paused(cluster.record) else "is still running"
     return (
-        f"Cluster '{cluster.name}' {state}. It was not destroyed, because {reason}.\n"
-        f"{suggest_next_steps(cluster.record, block)}"
+        f"Cluster '{cluster.name}' {state}. It was not destroyed, because {'; '.join(reasons)}.\n"
+        f"{' '.join(details)}\n{suggest_next_steps(cluster.record, block)}"
     )
 
 
@@ -86,55 +79,19 @@ def suggest_next_steps(cluster: ClusterRecord, block: Block) -> str:
 
 def _find_unsaved_results(cluster: ClusterOperations, block: Block) -> str:
     if block.failed_downloads:
-        return f"the download of {', '.join(sorted(path for _, path in block.failed_downloads))} failed"
+        paths = ", ".join(sorted(path for _, path in block.failed_downloads))
+        return f"the download of {paths} failed or was incomplete"
     if block.missed_results:
         return "a run could not get the results of all its follow-on jobs"
     return "it has an unfinished run" if cluster.record.runs else ""
 
 
-def _find_work(cluster: ClusterOperations) -> str:
-    """Describe the cluster's unfinished jobs, or why they are unknown. Empty if there are none."""
-    if _is_paused(cluster.record):
-        return "its jobs cannot be queried while it is paused"
-    reason = ""
-
-    def is_idle() -> bool:
-        nonlocal reason
-        try:
-            reason = _query_jobs(cluster)
-        except ElastiClusterError as error:
-            reason = f"its jobs cannot be queried: {error.message.rstrip('.')}"
-        return not reason
-
-    wait_until(is_idle, timeout=_SETTLE_TIMEOUT, interval=_SETTLE_INTERVAL, clock=SystemClock())
-    return reason
-
-
-def _query_jobs(cluster: ClusterOperations) -> str:
-    for system in cluster.status().systems:
-        if system.error:
-            return f"the jobs of {system.name} cannot be queried: {system.error.rstrip('.')}"
-        if any(queue.running or queue.pending for queue in system.partitions):
-            return f"{system.name} has unfinished jobs"
-        if system.kind == BATCH and system.notes:  # such as held jobs, which no queue counts
-            return f"{system.name} has unfinished jobs ({'; '.join(system.notes)})"
-    busy = cluster.at_work()  # some systems report no queues
-    return ", ".join(f"{node} is running {work}" for node, work in busy.items())
-
-
-def _pause(cluster: ClusterOperations) -> str:
-    """Pause the cluster if that is possible and deletes no data. Otherwise, return a clause that says so."""
-    if _is_paused(cluster.record):
-        return ""
-    if cluster.record.uses_existing_hosts:
-        return ". Existing hosts cannot be paused"
-    context = cluster._context()
-    limited = replace(cluster.record, limits=replace(cluster.record.limits, pause_when_idle=MIN_SECONDS))
-    if describe_unsafe_power_off(limited, context.provider, context.setup):
-        return ". It cannot be paused safely"
-    cluster.pause_nodes([node.name for node in cluster.get_all_nodes()])
-    return ". Pausing it ended any running jobs"
-
-
-def _is_paused(cluster: ClusterRecord) -> bool:
-    return cluster.paused and not any(node.usable for node in cluster.nodes)
+def _check(cluster: ClusterOperations, block: Block) -> Losses:
+    paths = sorted({path for _, path in block.failed_downloads})
+    mounts = list_scratch_mounts(cluster.record)
+    # A download may have failed because of a typo, and an unfinished run may have written anywhere.
+    paths += [
+        mount for mount in mounts if cluster.record.runs or any(is_below(path, mount) for path in paths)
+    ]
+    results = _find_unsaved_results(cluster, block)
+    return find_losses(cluster, find_unfinished_jobs(cluster), results=results, paths=paths)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from elasticluster._util.hints import CommandLine, suggest_start
@@ -18,11 +18,12 @@ from elasticluster.engine.configure import (
 from elasticluster.engine.events import Phase
 from elasticluster.engine.evidence import record_lost_instances
 from elasticluster.engine.hosts.claims import back_up_hosts, warn_still_claimed
-from elasticluster.engine.inspection.live import read_live_state
+from elasticluster.engine.inspection.live import find_dead_nodes, read_live_state
 from elasticluster.engine.inspection.status import read_status
 from elasticluster.engine.launch.connect import write_known_hosts
 from elasticluster.engine.launch.rollback import rollback_instances
-from elasticluster.engine.operation import Context, Operation
+from elasticluster.engine.limits.reconcile import reconcile
+from elasticluster.engine.operation import Context, Operation, with_address
 from elasticluster.engine.plan import plan_start
 from elasticluster.engine.removal.checks import (
     FORCE_HINT,
@@ -34,10 +35,11 @@ from elasticluster.engine.removal.checks import (
     plan_removal,
 )
 from elasticluster.engine.removal.losses import describe_data, find_data
-from elasticluster.engine.scaling.kinds import check_bounds
+from elasticluster.engine.removal.unsaved import Unsaved, format_kept_hint, has_reported_uploads, select_kept
+from elasticluster.engine.scaling.kinds import check_bounds, get_history, with_history
+from elasticluster.engine.ssh_targets import build_ssh_targets
 from elasticluster.engine.start import bring_up_nodes, refresh_addresses
 from elasticluster.engine.stop import delete_nodes
-from elasticluster.engine.storage.uploads import flush_before_removal, format_unflushed_hint
 from elasticluster.engine.volumes.attach import flush_volumes
 from elasticluster.exceptions import (
     ClusterError,
@@ -46,7 +48,16 @@ from elasticluster.exceptions import (
     KeypairError,
     SetupProviderError,
 )
-from elasticluster.model import SET_UP, ClusterRecord, NodeRecord, NodeState, Report, Verdict
+from elasticluster.model import (
+    SET_UP,
+    ClusterRecord,
+    Instance,
+    InstanceState,
+    NodeRecord,
+    NodeState,
+    Report,
+    Verdict,
+)
 
 __all__ = ["ShrinkOptions", "add_nodes", "check_quorum", "choose_nodes", "reject_paused", "remove_nodes"]
 
@@ -87,17 +98,25 @@ def add_nodes(
 
 
 def remove_nodes(
-    cluster: ClusterRecord, context: Context, names: Collection[str], options: ShrinkOptions
+    cluster: ClusterRecord,
+    context: Context,
+    names: Collection[str],
+    options: ShrinkOptions,
+    *,
+    checked: bool = False,
 ) -> ClusterRecord:
     """Drain nodes, destroy their instances and delete their records.
 
     A drained node is stored as leaving before it is destroyed, so that the next `start` can finish an
     interrupted removal.
 
+    Args:
+        checked: whether the nodes accept no jobs and have already passed :func:`.select_kept`.
+
     Raises:
         ClusterConflict: this is a temporary bake cluster.
         NodeNotFound: a node name is unknown.
-        ClusterError: a node is essential, or could not be drained or destroyed; the message lists them.
+        ClusterError: a node is essential, holds unsaved data, or could not be drained or destroyed.
     """
     plan = plan_removal(cluster, context, names, options, defer_refusals=True)
     operation = Operation(cluster, context)
@@ -105,7 +124,7 @@ def remove_nodes(
     losses = plan.losses
     if plan.drain_from:
         staying = [node.name for node in cluster.nodes if node.name in names and node.staying]
-        failures, losses = _drain(operation, plan.drain_from, staying, options)
+        failures, losses = _drain(operation, plan.drain_from, staying, options, has_running=plan.has_running)
     for name, reason in losses.items():
         operation.warn(f"Deleting the data on {name}: {reason}.")
     if losses:
@@ -114,8 +133,10 @@ def remove_nodes(
     if not leaving:
         _raise_failures(cluster, failures, {}, {})
     instances = list_cluster_instances(cluster, context.provider, strict=True)
-    unflushed = flush_before_removal(operation, leaving, instances, discard=options.discard_data)
-    leaving = [node for node in leaving if node.name not in unflushed]
+    operation.cluster = reconcile(operation.cluster, context, instances)
+    kept = {} if checked else _select_kept(operation, leaving, instances, options)
+    _hand_over(operation, kept if plan.drain_from else ())
+    leaving = [operation.node(node.name) for node in leaving if node.name not in kept]
     record_lost_instances(cluster, context, instances, {node.name for node in leaving})
     server = (cluster.home_server or cluster.nodes[0].name) if leaving else ""
     if any(node.name == server for node in leaving):
@@ -132,7 +153,7 @@ def remove_nodes(
         operation.remove(errors)
         errors = {}
     write_known_hosts(operation)
-    _raise_failures(cluster, failures, errors, unflushed)
+    _raise_failures(operation.cluster if kept else cluster, failures, errors, kept)
     return operation.cluster
 
 
@@ -204,8 +225,46 @@ def _assume_reachable(cluster: ClusterRecord, names: Collection[str]) -> Cluster
     return cluster.with_nodes(*(replace(node, state=NodeState.REACHABLE) for node in nodes))
 
 
+def _select_kept(
+    operation: Operation, nodes: Sequence[NodeRecord], listing: Sequence[Instance], options: ShrinkOptions
+) -> Mapping[str, Unsaved]:
+    """Check the drained nodes. One that cannot be asked is removed only if other evidence shows it dead."""
+    cluster, context = operation.cluster, operation.context
+    if not cluster.node_storage:
+        return {}
+    running = {instance.id: instance for instance in listing if instance.state is InstanceState.RUNNING}
+    # If nothing runs, a limit may have paused the cluster.
+    candidates = [node for node in nodes if running and node.host_keys and not has_reported_uploads(node)]
+    dead = [node.name for node in candidates if node.instance_id not in running]
+    suspects = [
+        with_address(node, running[node.instance_id])
+        for node in candidates
+        if node.instance_id in running and (options.force or not node.usable)
+    ]
+    if suspects := [node for node in suspects if node.address]:
+        results = context.prober.probe(build_ssh_targets(cluster, suspects, context.store.key_pair(cluster)))
+        dead += [name for name, result in results.items() if result.failure]
+    names = [node.name for node in nodes]
+    return select_kept(operation, names, listing, dead=dead, discard=options.discard_data)
+
+
+def _hand_over(operation: Operation, names: Collection[str]) -> None:
+    """Let an autoscaler finish removing drained workers, which it would otherwise take for missing ones."""
+    for node in map(operation.node, names):
+        if node.kind in operation.cluster.elastic and node.instance_id:
+            history = get_history(operation.cluster, node.kind)
+            history = replace(history, leaving=[*history.leaving, node.instance_id])
+            operation.cluster = with_history(operation.cluster, {node.kind: history})
+            operation.save()
+
+
 def _drain(
-    operation: Operation, live: ClusterRecord, names: Collection[str], options: ShrinkOptions
+    operation: Operation,
+    live: ClusterRecord,
+    names: Collection[str],
+    options: ShrinkOptions,
+    *,
+    has_running: bool,
 ) -> tuple[Mapping[str, str], Mapping[str, str]]:
     """Remove nodes from the cluster's services.
 
@@ -216,7 +275,13 @@ def _drain(
     try:
         _back_up_remaining(live, context, names)
         job = make_setup_job(live, context, StartOptions(verbosity=options.verbosity))
-        job = replace(job, leaving=tuple(names), wait_for_jobs=not options.force)
+        moves_data = not all({*data.nodes}.isdisjoint(names) for data in find_data(live, context))
+        job = replace(
+            job,
+            leaving=tuple(names),
+            wait_for_jobs=not options.force and (has_running or moves_data),
+            find_dead=lambda: find_dead_nodes(live, context).intersection(names),
+        )
         with operation.phase(Phase.LEAVE, len(names)):
             result = context.setup.leave(job, operation.tell)
             failures = {name: str(failure) for name, failure in result.failures.items()}
@@ -273,19 +338,19 @@ def _raise_failures(
     cluster: ClusterRecord,
     failures: Mapping[str, str],
     destroy_errors: Mapping[str, str],
-    unflushed: Mapping[str, str],
+    kept: Mapping[str, Unsaved],
 ) -> None:
     lines = [f"  {name} could not be drained: {reason}" for name, reason in failures.items()]
     verb = "released" if cluster.uses_existing_hosts else "destroyed"
     lines += [f"  {name} could not be {verb}: {reason}" for name, reason in destroy_errors.items()]
-    if lines or unflushed:
+    if lines or kept:
         hints = [FORCE_HINT] if failures and not destroy_errors else []
         retry = f"To retry, run `{suggest_start(cluster.template, cluster.name)}`."
         if cluster.uses_existing_hosts:
             retry += " To give up on a host that is gone for good, add `--force` to `remove-node`."
         hints += [retry] if destroy_errors else []
-        hints += [format_unflushed_hint(cluster, unflushed)] if unflushed else []
-        lines += [f"  {name} was kept: {reason}" for name, reason in unflushed.items()]
+        hints += [format_kept_hint(cluster, kept)] if kept else []
+        lines += [f"  {name} was kept: {reason}" for name, reason in kept.items()]
         raise ClusterError(
             "\n".join([f"Could not remove some nodes from cluster '{cluster.name}':", *lines]),
             hint="\n".join(hints),

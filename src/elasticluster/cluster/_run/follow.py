@@ -32,6 +32,7 @@ _FOLLOW_ON_DELAY = 2.5  # seconds
 _MAX_LISTED = 10  # jobs per kind of warning
 _TIMEOUTS = {"blocked": 10, "stalled": 120, "unknown": OUTAGE_TIMEOUT}
 """Seconds that a job may stay in each state."""
+_NO_JOBS: Json = {"error": "", "failed": [], "outside": []}
 _LABELS = {
     "running": "is running",
     "queued": "is queued",
@@ -52,7 +53,12 @@ class Outcome:
 
 
 class Follower:
-    """Waits for a run's job, and then for the follow-on jobs that it has submitted."""
+    """Waits for a run's job, and then for the follow-on jobs that it has submitted.
+
+    Attributes:
+        outside: the other directories in which jobs ran, once :meth:`wait` has returned. One that is
+            unknown is an empty string.
+    """
 
     def __init__(
         self,
@@ -60,9 +66,12 @@ class Follower:
         stdout: Writer | None = None,
         stderr: Writer | None = None,
         reload: Callable[[], Cluster] | None = None,
+        while_running: Callable[[], None] = lambda: None,
     ) -> None:
         self._remote, self._clock, self._reload = remote, remote.clock, reload
+        self._while_running = while_running
         self._writers = {"out": stdout, "err": stderr}
+        self.outside: list[str] | None = None
         self._offsets: dict[str, int] = {}
         self._state, self._since = "", 0.0
         self._progress: object = None
@@ -92,9 +101,11 @@ class Follower:
             reply = self._wait_for_job(stack)
             if not cancelled_by_user:
                 self._cancel_deadline = math.inf
-            cause, warnings = self._wait_for_follow_on(stack) if reply.get("lists_jobs") else ("", [])
-        exit_code, error = self._summarize(reply["outcome"], cause)
-        if outside := [*map(flatten, reply["outcome"].get("outside", ()))]:
+            tree, stuck = self._wait_for_follow_on(stack) if reply.get("lists_jobs") else (_NO_JOBS, [])
+        exit_code, error = self._summarize(reply["outcome"], flatten(tree["error"]))
+        warnings, directories = [*_describe_follow_on(tree), *stuck], reply["outcome"].get("outside", ())
+        self.outside = [*dict.fromkeys((*directories, *(job["directory"] for job in tree["outside"])))]
+        if outside := [*map(flatten, directories)]:
             warnings.insert(0, f"The job ran in {format_names(outside)}, whose files are not fetched.")
         return Outcome(exit_code=exit_code, error=error, warnings=warnings)
 
@@ -119,8 +130,8 @@ class Follower:
                 self._scale(stack)
                 self._clock.sleep(_POLL_DELAY)
 
-    def _wait_for_follow_on(self, stack: contextlib.ExitStack) -> tuple[str, list[str]]:
-        """Return the scheduler's account of the job's failure, and the warnings about its follow-on jobs."""
+    def _wait_for_follow_on(self, stack: contextlib.ExitStack) -> tuple[Json, list[str]]:
+        """Return the agent's last reply, and a warning if some follow-on jobs cannot start."""
         announced: set[str] = set()
         while True:
             reply = self._remote.call("follow_on", cancel=self._cancelled)
@@ -131,7 +142,7 @@ class Follower:
                     self._report_once(
                         f"Not cancelling {_format_jobs(spared)}, which may not belong to this run."
                     )
-                return flatten(reply["error"]), [*_describe_follow_on(reply)]
+                return reply, []
             if new := [job for job in jobs if job not in announced]:
                 announced.update(new)
                 action = "Cancelling" if self._cancelled else "Waiting for"
@@ -140,7 +151,7 @@ class Follower:
                 first = flatten(state["id"])
                 stuck = f"Follow-on {_format_jobs(jobs)} cannot start and stayed in the queue."
                 cause = f"Reason: {obstacle}" if jobs == [first] else f"Job {first}: {obstacle}"
-                return flatten(reply["error"]), [*_describe_follow_on(reply), f"{stuck} {cause}"]
+                return reply, [f"{stuck} {cause}"]
             for _ in range(round(_FOLLOW_ON_DELAY / _POLL_DELAY)):
                 self._scale(stack)
                 self._clock.sleep(_POLL_DELAY)
@@ -178,6 +189,8 @@ class Follower:
         now = self._clock.now()
         if now > self._cancel_deadline:
             raise ReadinessError(f"The job has not ended {OUTAGE_TIMEOUT} s after it was cancelled.")
+        if self._state == "running":
+            self._while_running()
         rebooting = state.get("nodes_down") and not self._scaler
         timeout = OUTAGE_TIMEOUT if rebooting else _TIMEOUTS.get(self._state, math.inf)
         if self._cancelled or now - self._since < timeout:
@@ -187,7 +200,8 @@ class Follower:
         if self._scaler and self._state == "stalled":
             self._require_working_service()
             plan = self._scaler.status().plan
-            stuck = plan.waiting and not (plan.expects_nodes(time.time()) or plan.discard or plan.reopen)
+            makes_room = plan.discard.keys() - plan.kept or plan.reopen
+            stuck = plan.waiting and not (plan.expects_nodes(time.time()) or makes_room)
             # Check twice, because the scheduler may not have used a node that has just joined.
             self._stuck_checks = self._stuck_checks + 1 if stuck else 0
             if self._stuck_checks <= 1:

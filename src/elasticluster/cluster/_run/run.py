@@ -14,15 +14,32 @@ from typing import Any, Self
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster import _managed
 from elasticluster.cluster._autoscaler import Autoscaler
+from elasticluster.cluster._cleanup import (
+    Jobs,
+    Losses,
+    can_pause,
+    find_losses,
+    find_running_jobs,
+    guard_against_limits,
+    is_paused,
+)
+from elasticluster.cluster._cleanup import keep as keep_cluster
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._managed.control import read_service_status
 from elasticluster.cluster._run.follow import Follower, Writer
-from elasticluster.cluster._run.inputs import check_results, list_upload, read_script
+from elasticluster.cluster._run.inputs import (
+    check_results,
+    list_upload,
+    read_script,
+    resolve_path,
+    resolve_uploads,
+)
 from elasticluster.cluster._run.record import list_runs, lock_run, store_run
 from elasticluster.cluster._run.remote import Remote, flatten
 from elasticluster.cluster._run.transfer import fetch_results, upload_input
+from elasticluster.cluster._run.workers import WorkerLostError, WorkerWatch
 from elasticluster.cluster._workflows.base import Plan
 from elasticluster.cluster._workflows.hosts import HostChanges
 from elasticluster.cluster._workflows.lock import lock_cluster
@@ -31,8 +48,8 @@ from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.hosts.claims import format_stop_hint
 from elasticluster.engine.hosts.footprint import HostProvider
 from elasticluster.engine.inspection.status import was_set_up
-from elasticluster.engine.limits.checks import describe_unsafe_power_off
 from elasticluster.engine.scaling.service import ServiceState, is_managed
+from elasticluster.engine.storage.scratch import list_scratch_mounts
 from elasticluster.exceptions import (
     ClusterError,
     ClusterLocked,
@@ -58,7 +75,8 @@ class RunResult:
         error: why the job did not run to completion, or empty.
         directory: where the results are. It is created only if there are any.
         warnings: messages about jobs that ran outside the working directory, and about follow-on jobs that
-            failed or cannot start. If there are any, a cluster that the run created is paused, not destroyed.
+            failed or cannot start, and uploads that a bucket refuses. If there are any, a cluster that the
+            run created is not destroyed.
     """
 
     exit_code: int
@@ -87,7 +105,9 @@ class Run:
         self._record = record
         self._remote = Remote(cluster, record.name)
         self._follower: Follower | None = None
-        self._stored = stored
+        self._stored, self._is_attached = stored, stored
+        self._outside: list[str] | None = None
+        self._refusals: list[str] = []
         self._connected = self._submitted = self._fetching = self._finished = False
         self._depth = 0
         self._stack = contextlib.ExitStack()
@@ -99,7 +119,7 @@ class Run:
         script: str | Path,
         args: Sequence[str] = (),
         *,
-        upload: str | Path | None = None,
+        upload: str | os.PathLike[str] | Sequence[str | os.PathLike[str]] | None = None,
         exclude: Sequence[str] = (),
         results: str | Path | None = None,
         keep: bool = False,
@@ -110,7 +130,7 @@ class Run:
             cluster: a new cluster, which the run starts and destroys, or a running one, which it leaves.
             script: path of the job script.
             args: the script's arguments.
-            upload: directory whose contents are copied to the job's working directory.
+            upload: one or more directories whose contents are copied to the job's working directory.
             exclude: patterns in ``.gitignore`` syntax for the files that are not uploaded.
             results: directory for the files that the job creates or changes; ``results/NAME`` by default.
             keep: keep the cluster and the job's working directory.
@@ -121,8 +141,9 @@ class Run:
         """
         if isinstance(args, str) or any("\0" in str(arg) for arg in args):
             raise UsageError(f"Invalid script arguments {args!r}; expected a list of strings.")
-        if "" in (upload, results):
-            raise UsageError("The upload and results directories cannot be empty strings.")
+        if results == "":
+            raise UsageError("The results directory cannot be an empty string.")
+        uploads = resolve_uploads(upload)
         if not shutil.which("ssh"):
             raise UnsupportedError("Cannot find `ssh`.", hint="Install the OpenSSH client.")
         is_new = Start(cluster).created
@@ -130,11 +151,12 @@ class Run:
         record = RunRecord(
             name=name,
             phase="start" if is_new else "upload",
-            script=str(Path(_resolve(Path(script).parent), Path(script).name)),
+            script=str(Path(resolve_path(Path(script).parent), Path(script).name)),
             args=[*map(str, args)],
-            upload=_resolve(upload) if upload else "",
+            upload=uploads[0] if uploads else "",
+            extra_uploads=uploads[1:],
             exclude=[exclude] if isinstance(exclude, str) else [*exclude],
-            results=_resolve(results or Path("results", name)),
+            results=resolve_path(results or Path("results", name)),
             owns_cluster=is_new,
             keep=keep,
         )
@@ -162,7 +184,8 @@ class Run:
             raise UsageError(f"Cluster `{cluster.name}` has {problem}.", hint="\n".join(hints))
         record = replace(matches[0], keep=keep or matches[0].keep)
         if record.phase not in ("clean", "stop"):  # otherwise, the results have been fetched
-            record = replace(record, results=_resolve(results or record.results))
+            if results and str(results) != record.results:  # a stored path is not expanded again
+                record = replace(record, results=resolve_path(results))
             check_results(record.results)
         return cls(cluster, record, stored=True)
 
@@ -257,11 +280,14 @@ class Run:
             stderr: the same for its standard error.
 
         Raises:
-            ElastiClusterError: a step failed. A cluster that may hold results is never destroyed.
+            ElastiClusterError: a step failed, or the run's own cluster has pending uploads or unknown jobs.
+                A cluster that may hold results is never destroyed.
         """
         with self:
             self.submit(scale=False)
-            self._follower = Follower(self._remote, stdout, stderr, self._reload)
+            self._follower = Follower(
+                self._remote, stdout, stderr, self._reload, WorkerWatch(self._remote).check
+            )
             with self._add_hints():
                 return self._finish(self._follower)
 
@@ -273,7 +299,7 @@ class Run:
         with self, self._add_hints():
             follower = self._follower or Follower(self._remote)
             if self._fetching:
-                self._pause()
+                self._protect()
                 raise ClusterError("The results have not been fetched completely.")
             if self._record.phase in ("start", "upload"):
                 self._abandon(_CANCELLED)
@@ -318,7 +344,7 @@ class Run:
         """Start a new cluster, whose first record already includes this run and an idle limit."""
         plan = self._plan or Start(self.cluster).plan()
         record = replace(plan.draft.record, runs=(self._record,))
-        if self._can_pause():
+        if can_pause(self.cluster):
             record = _with_idle_limit(record)
         elif not isinstance(self.cluster.cloud_provider, HostProvider):
             self._warn("This cluster cannot pause when idle, so it is billed until it is destroyed.")
@@ -334,12 +360,6 @@ class Run:
             return workflow.apply(plan)
         finally:
             self.log_path = workflow.log_path
-
-    def _can_pause(self) -> bool:
-        context = Draft(self.cluster).context()
-        return not describe_unsafe_power_off(
-            _with_idle_limit(self.cluster.record), context.provider, context.setup
-        )
 
     def _reload(self) -> Cluster:
         """Return the cluster with its current credentials. A broken configuration does not end the run."""
@@ -404,12 +424,17 @@ class Run:
 
     def _finish(self, follower: Follower) -> RunResult:
         if self._record.phase == "job":
-            outcome = follower.wait()
+            with self._protect_on(WorkerLostError):
+                outcome = follower.wait()
             level = "error" if outcome.error or outcome.exit_code else "info"
             self._log(outcome.error or f"the job exited with {outcome.exit_code}", level)
+            self._outside = follower.outside
             self._reload()
-            self._save(phase="clean", **asdict(outcome), fetched=self._fetch())
+            with self._protect_on(ElastiClusterError):
+                fetched = self._fetch()
+            self._save(phase="clean", **asdict(outcome), fetched=fetched)
         record = self._record
+        self.cluster._block.missed_results |= bool(record.warnings)
         for warning in () if self._finished else record.warnings:
             self._warn(warning)
         self._clean_up()
@@ -417,7 +442,7 @@ class Run:
             exit_code=record.exit_code,
             error=record.error,
             directory=Path(record.results),
-            warnings=(*record.warnings,),
+            warnings=(*record.warnings, *self._refusals),
         )
 
     def _abandon_after_error(self) -> None:
@@ -433,22 +458,15 @@ class Run:
         if not self._is_pending():
             self._finished = True
         else:
-            others = 0
-            if self._record.phase == "upload":
-                with contextlib.suppress(ElastiClusterError):  # the master may be unreachable
-                    others = self._remote.request("clean", {"keep": self._record.keep})["others"]
-            self._release(other_jobs=others)
+            jobs = self._query_jobs(keep=self._record.keep)[0] if self._record.phase == "upload" else Jobs()
+            # Nobody has used a cluster that is still starting, or that this process has just started.
+            is_unused = self._record.phase == "start" or not self._is_attached
+            self._release(Jobs() if is_unused and not jobs.is_known else jobs, is_unused=is_unused)
         self._clean_up()
 
     def _fetch(self) -> str:
         self._fetching = True
-        try:
-            digest = self._remote.retry(
-                lambda: fetch_results(self._remote, self._record, self.cluster.listener)
-            )
-        except ElastiClusterError:
-            self._pause()
-            raise
+        digest = self._remote.retry(lambda: fetch_results(self._remote, self._record, self.cluster.listener))
         self._fetching = False
         return digest
 
@@ -474,7 +492,9 @@ class Run:
     def _clean_up(self) -> None:
         cluster = self.cluster
         if self._record.phase == "clean" and not self._finished:
-            self._release(other_jobs=self._delete_directory())
+            with self._protect_on(ElastiClusterError):
+                others = self._delete_directory()
+            self._release(_count_jobs(others))
         if self._record.phase == "stop" and not self._finished:
             with contextlib.suppress(ClusterNotFound), lock_cluster(cluster):
                 cluster.stop()
@@ -482,21 +502,28 @@ class Run:
             outcome = "stopped" if cluster.record.uses_existing_hosts else "destroyed"
             self._tell(f"Cluster `{cluster.name}` was {outcome}.")
 
-    def _release(self, *, other_jobs: int) -> None:
-        """Mark the cluster for destruction, or remove the run from a cluster that stays."""
+    def _release(self, jobs: Jobs, *, is_unused: bool = False) -> None:
+        """Mark the cluster for destruction, or remove the run from a cluster that stays.
+
+        Raises:
+            ClusterError: the cluster was kept for a reason that can pass, so the run is not finished.
+        """
         cluster, record = self.cluster, self._record
+        ends = record.owns_cluster and not record.keep
         with lock_cluster(cluster):
-            if record.owns_cluster and not record.keep:
-                if other_jobs or len(list_runs(cluster.record)) > 1:
-                    self._warn("Other jobs or runs are still using the cluster, so it keeps running.")
-                elif record.warnings:
-                    self._tell("Keeping the cluster, so that you can check the jobs and their files.")
-                    self._pause()
-                else:
-                    self._save(phase="stop")
-                    return
+            results = "you may want to check the jobs and their files" if record.warnings else ""
+            losses = self._find_losses(jobs, results, ends=ends, is_unused=is_unused)
+            if ends and not losses:
+                self._save(phase="stop")
+                return
+            lines = self._keep(losses) if ends else guard_against_limits(cluster, losses)
+            if ends and (not losses.jobs.is_known or (losses.uploads and not losses.jobs.description)):
+                raise ClusterError(" ".join(lines))
             store_run(cluster, record, delete=True)
         self._finished = True
+        self._refusals = [f"{name}: {uploads}" for name, uploads in losses.uploads.items()]
+        for line in filter(None, [*(() if ends else self._refusals), " ".join(lines)]):
+            self._warn(line)
         if cluster.record.paused:
             self._tell(f"The cluster is paused. To resume it: {CommandLine('resume', cluster.name)}")
             self._tell(format_stop_hint(cluster.record))
@@ -506,24 +533,60 @@ class Run:
         if cluster.record.elastic and not (is_managed(cluster.record) or Autoscaler(cluster).running):
             self._tell(f"To remove idle workers: {CommandLine('autoscale', cluster.name)}")
 
-    def _pause(self) -> None:
-        """Pause the run's own cluster, unless that would end jobs or lose data."""
+    def _find_losses(
+        self, jobs: Jobs, results: str, *, ends: bool, is_unused: bool = False, paths: Sequence[str] = ()
+    ) -> Losses:
+        """Run the check for a shutdown, given the other jobs that the run's own scheduler has."""
+        cluster = self.cluster
+        if not jobs.description and len(list_runs(cluster.record)) > 1:
+            jobs = Jobs("it has other unfinished runs")
+        if is_unused:
+            return Losses(jobs=jobs)
+        if ends and not jobs.description:
+            jobs = find_running_jobs(cluster)
+        outside = self._outside if self._outside is not None else [""] * bool(results)  # after attaching
+        paths = [
+            *paths,
+            *filter(None, outside),
+            *(list_scratch_mounts(cluster.record) if "" in outside else ()),
+        ]
+        return find_losses(cluster, jobs, results=results, paths=paths, wait=ends)
+
+    def _keep(self, losses: Losses) -> list[str]:
+        self._connected = False  # it may be paused
+        details = keep_cluster(self.cluster, losses)
+        return [f"Cluster `{self.cluster.name}` was not destroyed, because {losses}.", *details]
+
+    @contextlib.contextmanager
+    def _protect_on(self, error: type[Exception]) -> Iterator[None]:
+        try:
+            yield
+        except error:
+            self._protect()
+            raise
+
+    def _protect(self) -> None:
+        """Keep the results of a run that cannot finish. Its own cluster is paused if that loses nothing."""
         cluster, self._fetching = self.cluster, False
-        if not self._record.owns_cluster:
-            return
         try:
             with lock_cluster(cluster):
-                if self._can_pause() and not self._has_other_work():
-                    self._connected = False
-                    cluster.pause()
+                if is_paused(cluster.record):
+                    return
+                ends = self._record.owns_cluster
+                jobs, directories = self._query_jobs(keep=True) if ends else (Jobs(), [])
+                losses = self._find_losses(jobs, "the run has not finished", ends=ends, paths=directories)
+                if lines := self._keep(losses) if ends else guard_against_limits(cluster, losses):
+                    self._warn(" ".join(lines))
         except ElastiClusterError as error:
-            self._warn(f"Could not pause the cluster: {error.message}")
+            self._warn(f"Could not protect the results on the cluster: {error.message}")
 
-    def _has_other_work(self) -> bool:
-        with contextlib.suppress(ElastiClusterError):
-            if self._remote.request("clean", {"keep": True})["others"]:
-                return True
-        return len(list_runs(self.cluster.record)) > 1
+    def _query_jobs(self, *, keep: bool) -> tuple[Jobs, list[str]]:
+        """Return the other jobs, and the run's directory if the master answers."""
+        try:
+            reply = self._remote.request("clean", {"keep": keep})
+        except ElastiClusterError as error:
+            return Jobs.unknown(error.message), []
+        return _count_jobs(reply["others"]), [reply["directory"]]
 
     def describe_next_steps(self) -> str:
         """Return instructions for continuing the run, or an empty string if nothing is left to do."""
@@ -575,10 +638,11 @@ def generate_name(prefix: str) -> str:
     return f"{prefix[:80]}-run-{secrets.token_hex(3)}"
 
 
-def _resolve(path: str | Path) -> str:
-    return os.path.realpath(os.path.expanduser(path))  # noqa: PTH111 - Path raises for names such as `~draft`
-
-
 def _with_idle_limit(cluster: ClusterRecord) -> ClusterRecord:
-    seconds = cluster.limits.pause_when_idle or _IDLE_SECONDS
-    return replace(cluster, limits=replace(cluster.limits, pause_when_idle=seconds))
+    if cluster.limits.pause_when_idle:
+        return cluster
+    return replace(cluster, limits=replace(cluster.limits, pause_when_idle=_IDLE_SECONDS, default_idle=True))
+
+
+def _count_jobs(others: int) -> Jobs:
+    return Jobs("its queue is not empty" if others else "")

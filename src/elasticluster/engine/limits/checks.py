@@ -15,8 +15,9 @@ from elasticluster.engine.limits.ports import LocalDiskSource, PowerOffDescriber
 from elasticluster.engine.limits.prices import find_underpriced
 from elasticluster.engine.ports import SetupJob, SetupProvider
 from elasticluster.engine.removal.losses import describe_data
+from elasticluster.engine.removal.unsaved import Unsaved
 from elasticluster.engine.ssh_targets import login_node
-from elasticluster.engine.storage.checks import describe_scratch_loss
+from elasticluster.engine.storage.checks import describe_scratch_loss, erases_scratch
 from elasticluster.engine.volumes.attach import get_volume_specs
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, KeyPair, Limits, NodeSpec
@@ -90,6 +91,11 @@ def describe_unsafe_power_off(cluster: ClusterRecord, provider: object, setup: S
                 f"the cluster with {effect.remedy} in [cluster/{cluster.template}/{node.kind}]"
             )
     return ""
+
+
+def is_lost_at_power_off(provider: object, spec: NodeSpec, unsaved: Unsaved) -> bool:
+    """Return whether a node's unsaved data would not survive a pause. Uploads wait on its boot disk."""
+    return bool(_get_effect(provider, spec).loss or (unsaved.paths and erases_scratch(provider)))
 
 
 def describe_effects(cluster: ClusterRecord, provider: object) -> Iterator[str]:

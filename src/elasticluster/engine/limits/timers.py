@@ -12,7 +12,7 @@ from pathlib import Path
 
 from elasticluster._compat.power_off import UNDECLARED_RULES
 from elasticluster._util.pool import run_all
-from elasticluster._util.remote import build_script_argv, encode_command, extract_output, isolate
+from elasticluster._util.remote import build_script_argv, encode_command, isolate
 from elasticluster.engine.limits.deadlines import SERVER_DELAY, WORKER_DELAY, has_limits, list_deadlines
 from elasticluster.engine.limits.ports import PowerOffRules, PowerOffRuleSource, Probe, ProbeSource
 from elasticluster.engine.operation import Context, Operation
@@ -87,16 +87,6 @@ def send_deadlines(cluster: ClusterRecord, context: Context, nodes: Sequence[Nod
 
 def remove_timers(cluster: ClusterRecord, context: Context, nodes: Sequence[NodeRecord]) -> dict[str, str]:
     return run_as_root(cluster, context, nodes, lambda _: build_script_argv(_SCRIPTS / "remove.sh"))
-
-
-def read_power_off_time(cluster: ClusterRecord, context: Context, node: NodeRecord) -> float:
-    """Return when a node last powered itself off, or 0 if that is unknown."""
-    command = encode_command(isolate(["cat", "/var/lib/elasticluster-limits/powered-off"]), root=True)
-    try:
-        target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
-        return int(extract_output(context.prober.output(target, command, _TIMEOUT)))
-    except (ReadinessError, ValueError):
-        return 0
 
 
 def get_coordinator(cluster: ClusterRecord) -> NodeRecord | None:

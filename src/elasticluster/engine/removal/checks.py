@@ -10,8 +10,9 @@ from elasticluster.engine.configure import StartOptions, make_setup_job
 from elasticluster.engine.hosts.claims import format_stop_hint
 from elasticluster.engine.inspection.live import LiveState, may_have_services, read_live_state
 from elasticluster.engine.inspection.systems import StoredData
-from elasticluster.engine.operation import Context, reject_bake_cluster
+from elasticluster.engine.operation import Context, Operation, reject_bake_cluster
 from elasticluster.engine.removal.losses import describe_data, find_data
+from elasticluster.engine.removal.unsaved import check_nodes, format_kept_hint
 from elasticluster.exceptions import (
     ClusterError,
     ConfigurationError,
@@ -20,7 +21,7 @@ from elasticluster.exceptions import (
     NodeNotFound,
     SetupProviderError,
 )
-from elasticluster.model import ClusterRecord, NodeRecord
+from elasticluster.model import ClusterRecord, NodeRecord, NodeState
 from elasticluster.naming import format_names as format_names  # noqa: PLC0414 - re-exported
 
 FORCE_HINT = "`--force` removes nodes without waiting for their jobs, which are lost."
@@ -51,10 +52,12 @@ class RemovalPlan:
     Attributes:
         drain_from: the live cluster state to use for draining, or None to skip draining.
         losses: why data is lost, by node name; empty without ``discard_data``.
+        has_running: whether any of the nodes may be running, and so have jobs to wait for.
     """
 
     drain_from: ClusterRecord | None = None
     losses: Mapping[str, str] = field(default_factory=dict)
+    has_running: bool = True
 
 
 def plan_removal(
@@ -88,6 +91,8 @@ def plan_removal(
         return RemovalPlan()
     live = read_live_state(cluster, context)
     drain = options.configure and bool(live.running)
+    if not options.discard_data:
+        _reject_paused_with_data(cluster, context, live.existing.intersection(names) - live.running)
     losses = _find_losses(live, held, names, options)
     should_query = not defer_refusals if drain else bool(live.running) and not options.discard_data
     if should_query and not losses:
@@ -96,7 +101,22 @@ def plan_removal(
     if losses:
         losses = add_undrained(losses, held, [name for name in names if name in live.existing])
         check_data_loss(cluster, context, names, options, losses)
-    return RemovalPlan(drain_from=live.cluster if drain and not losses else None, losses=losses)
+    return RemovalPlan(
+        drain_from=live.cluster if drain and not losses else None,
+        losses=losses,
+        has_running=not live.running.isdisjoint(names),
+    )
+
+
+def _reject_paused_with_data(cluster: ClusterRecord, context: Context, stopped: Collection[str]) -> None:
+    """Running nodes are asked once they are drained, but a dry run can know about paused ones."""
+    paused = [node.name for node in cluster.nodes if node.name in stopped and node.state is NodeState.PAUSED]
+    if findings := check_nodes(Operation(cluster, context), paused, None):
+        lines = "".join(f"\n  {name}: {unsaved}" for name, unsaved in findings.items())
+        raise ClusterError(
+            f"Removing these nodes from cluster '{cluster.name}' could lose data:{lines}",
+            hint=format_kept_hint(cluster, findings),
+        )
 
 
 def _reject_releasing_home_server(cluster: ClusterRecord, names: Collection[str]) -> None:
@@ -152,7 +172,7 @@ def check_data_loss(
 
 
 def find_busy_nodes(cluster: ClusterRecord, context: Context) -> Mapping[str, str]:
-    """Map each busy node to its jobs.
+    """Map each busy node to its jobs, except for the jobs that have died with their instance.
 
     Raises:
         SetupProviderError: the services cannot be queried.
@@ -163,7 +183,7 @@ def find_busy_nodes(cluster: ClusterRecord, context: Context) -> Mapping[str, st
     if not live.running:
         return {}
     try:
-        return context.setup.busy(make_setup_job(live.cluster, context, StartOptions()), context.tell)
+        busy = context.setup.busy(make_setup_job(live.cluster, context, StartOptions()), context.tell)
     except KeypairError as error:
         raise SetupProviderError(
             f"Cannot query the services of cluster '{cluster.name}': {error.message}", hint=FORCE_HINT
@@ -171,6 +191,8 @@ def find_busy_nodes(cluster: ClusterRecord, context: Context) -> Mapping[str, st
     except SetupProviderError as error:
         error.hint = f"{error.hint}\n{FORCE_HINT}".strip()
         raise
+    dead = {node.name for node in cluster.nodes if node.staying and node.instance_id} - live.running
+    return {name: jobs for name, jobs in busy.items() if name not in dead}
 
 
 def reject_essential_removal(

@@ -12,7 +12,10 @@ from typing import Self
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.evidence import record_failures, record_losses
-from elasticluster.engine.operation import Context
+from elasticluster.engine.limits.checks import is_lost_at_power_off
+from elasticluster.engine.limits.timers import resume_idle_detection
+from elasticluster.engine.operation import Context, Operation
+from elasticluster.engine.removal.unsaved import format_kept_hint, get_unsaved, select_kept
 from elasticluster.engine.resize import ShrinkOptions, add_nodes, remove_nodes
 from elasticluster.engine.scaling.health import filter_above_floor
 from elasticluster.engine.scaling.kinds import get_history, with_history
@@ -20,14 +23,16 @@ from elasticluster.engine.scaling.observe import Round, plan_round
 from elasticluster.engine.scaling.planner import Growth, ScalePlan, plan_batch
 from elasticluster.exceptions import (
     CapacityError,
+    ClusterError,
     ElastiClusterError,
     LimitError,
     QuotaError,
     ReadinessError,
 )
-from elasticluster.model import SET_UP, ClusterRecord, Layer
+from elasticluster.model import SET_UP, ClusterRecord, Layer, NodeState
 
 _HEARTBEAT_INTERVAL = 60  # seconds
+_UPLOAD_WAIT = 30  # seconds; queued jobs wait meanwhile, and the next round asks again
 
 
 def apply_round(cluster: ClusterRecord, context: Context, planned: Round) -> list[ElastiClusterError]:
@@ -122,7 +127,9 @@ class _Executor:
         If a scheduler call fails, the round is aborted.
         """
         plan, context, cluster = planned.plan, self._context, self.load()
-        record_losses(cluster, context, plan.broken)
+        record_losses(
+            cluster, context, {name: why for name, why in plan.broken.items() if name not in plan.kept}
+        )
         self._announce(replace(plan, add={}, join=[]))
         if plan.reopen:
             context.setup.reopen_nodes(cluster, planned.ask, plan.reopen)
@@ -131,11 +138,35 @@ class _Executor:
             self._tell(f"Keep {name}: the scheduler has not confirmed that it is empty", [name])
         cluster = with_history(cluster, plan.history)
         context.store.save(cluster)
-        if names := [*plan.discard, *closed]:
+        due = [
+            name for name in (*plan.discard, *closed) if not (plan.add and name in plan.kept)
+        ]  # jobs first
+        if names := due and self._omit_kept(planned, due):
+            cluster = self.load()
             joined = any(node.host_keys for node in cluster.nodes if node.name in names)
             with self._heartbeat.report_transition(cluster, names, "leaving"), self.collect_errors():
-                remove_nodes(cluster, context, names, ShrinkOptions(configure=joined, force=True))
+                remove_nodes(
+                    cluster, context, names, ShrinkOptions(configure=joined, force=True), checked=True
+                )
                 self._tell(f"Removed {', '.join(names)}", names)
+
+    def _omit_kept(self, planned: Round, names: Collection[str]) -> list[str]:
+        """Return the nodes that hold no unsaved data. The others stay closed, and can be reopened."""
+        operation = Operation(self.load(), self._context)
+        leaving = [node.name for node in operation.cluster.nodes if node.state is NodeState.LEAVING]
+        dead = [*planned.plan.dead, *leaving]
+        known = [name for name in names if get_unsaved(operation.node(name))]
+        kept = select_kept(operation, names, planned.instances, dead=dead, wait=_UPLOAD_WAIT)
+        if new := [name for name in kept if name not in known]:  # later rounds list them as problems
+            lines = "".join(f"\n  {name} was kept: {kept[name]}" for name in new)
+            hint = format_kept_hint(operation.cluster, new, retried=True)
+            message = f"Could not remove some nodes from cluster '{self._name}':{lines}"
+            self.errors.append(ClusterError(message, hint=hint))
+        provider = self._context.provider
+        endangered = (is_lost_at_power_off(provider, operation.node(name).spec, kept[name]) for name in kept)
+        if operation.cluster.limits.default_idle and any(endangered):
+            resume_idle_detection(operation)  # restarts the idle time, so each round suspends the limit
+        return [name for name in names if name not in kept]
 
     def requeue_lost_jobs(self, planned: Round) -> None:
         if planned.plan.lost:
@@ -144,11 +175,12 @@ class _Executor:
                     self._tell(line)
 
     def grow(self, plan: ScalePlan) -> None:
-        stuck = Counter(node.kind for node in self.load().nodes if node.name in plan.discard)
+        expected = plan.discard.keys() - plan.kept  # to be gone, but they still count towards the maximum
+        stuck = Counter(node.kind for node in self.load().nodes if node.name in expected)
         add = {
-            kind: replace(growth, count=growth.count - stuck[kind])
+            kind: replace(growth, count=count)
             for kind, growth in plan.add.items()
-            if growth.count > stuck[kind]
+            if (count := min(growth.count, growth.count + growth.spare - stuck[kind])) > 0
         }
         self._announce(ScalePlan(add=add, join=plan.join))
         if plan.join:

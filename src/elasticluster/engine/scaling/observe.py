@@ -14,9 +14,10 @@ from elasticluster.engine.configure import get_node_size
 from elasticluster.engine.inspection.summary import ClusterState, was_set_up
 from elasticluster.engine.inspection.systems import Ask
 from elasticluster.engine.limits.activity import is_powering_off
-from elasticluster.engine.limits.observe import apply_power_offs
+from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
+from elasticluster.engine.removal.unsaved import get_unsaved
 from elasticluster.engine.scaling.demand import Availability, Demand, QueueFiles, Size
 from elasticluster.engine.scaling.kinds import get_history, with_history
 from elasticluster.engine.scaling.planner import ScalePlan, plan_scale
@@ -129,7 +130,7 @@ def plan_round(
     def ask(name: str, command: str) -> str:
         return context.prober.output(_build_target(live, context, name), command, _SCRIPT_TIMEOUT)
 
-    if present and apply_power_offs(cluster, context, present).paused_by:
+    if present and reconcile(cluster, context, instances).paused_by:
         reason = f"the cluster has powered itself off. To restart it: {CommandLine('resume', cluster.name)}"
         off = tuple(name for name, item in present.items() if item.state is InstanceState.STOPPED)
         finished = cluster.timers.coordinator in off  # it powers off after the workers
@@ -247,10 +248,15 @@ def _get_flavor_size(context: Context, spec: NodeSpec) -> Size:
 def _find_unreachable(cluster: ClusterRecord, context: Context, demands: Sequence[Demand]) -> set[str]:
     """Probe the workers that the scheduler has lost contact with; return the names of those that are down.
 
-    The SSH probe is needed because such workers may still be running jobs.
+    The SSH probe is needed because such workers may still be running jobs. Workers that are kept for their
+    data are probed too, because the scheduler reports them as closed even if they are down.
     """
     loads = (item for demand in demands for item in demand.nodes.items())
     known = {name for name, load in loads if not (load.busy and load.state is Availability.DOWN)}
+    closed = {
+        name for demand in demands for name, load in demand.nodes.items() if load.state is Availability.CLOSED
+    }
+    known -= {node.name for node in cluster.nodes if node.name in closed and get_unsaved(node)}
     workers = (node for node in cluster.nodes if node.kind in cluster.elastic and node.name not in known)
     nodes = [node for node in workers if node.address and node.host_keys]
     if not nodes:

@@ -84,6 +84,7 @@ class Packer:
         reserved: names of the existing nodes that a queued job needs.
         gathered: job IDs by node name, for nodes reserved for a job that is also waiting for busy nodes.
         added: the number of new nodes by kind.
+        exhausted: the kinds that a waiting job could use, if they had room for it or could grow.
         triggers: by kind, the IDs of the jobs that caused nodes to be added.
     """
 
@@ -92,6 +93,7 @@ class Packer:
         self.reserved: set[str] = set()
         self.gathered: dict[str, str] = {}
         self.added: Counter[str] = Counter()
+        self.exhausted: set[str] = set()
         self.triggers: dict[str, list[str]] = {}
         ordered = sorted(pools, key=lambda pool: (bool(pool.blocked), pool.size))
         self._pools = {pool.kind: pool for pool in ordered}
@@ -123,6 +125,7 @@ class Packer:
                 self._too_much_memory[shape] = job.memory_mb
         if remaining:
             self.add_waiting(job, remaining, self._explain(job, pools))
+            self.exhausted.update(kinds if self._could_run(job, pools) else ())
 
     def _select_pools(self, job: JobGroup) -> list[Pool]:
         """Return the pools from which nodes may be added for a job.
@@ -170,6 +173,8 @@ class Packer:
         """
         node.allocate(job, parts)
         blocked = "" if node in self._open else self._pools[node.kind].blocked
+        if blocked:
+            self.exhausted.add(node.kind)
         if node.name:
             self.reserved.add(node.name)
         elif node not in self._open and not blocked:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster.engine.plan import find_instance_ids
+from elasticluster.engine.removal.unsaved import format_kept_hint, get_unsaved
 from elasticluster.engine.scaling.demand import Availability, Demand, NodeLoad, Size, WaitingJobs
 from elasticluster.engine.scaling.kinds import get_history, with_history, with_new_nodes
 from elasticluster.engine.scaling.packing import Bin, Packer, Pool
@@ -32,16 +33,21 @@ _DISPATCH_TIME = 60  # seconds within which a scheduler normally starts a job on
 _RESERVATION_TIMEOUT = 900  # seconds that an idle node is kept for a job that does not start
 _PROBATION = 900  # seconds after which the loss of a working instance is no longer blamed on its launch
 _LOSS_HOURS = 6  # how long a lost worker counts towards the back-off
+_INTERRUPTED = "its removal was interrupted"
 _JOINING = frozenset({NodeState.CREATING, NodeState.RUNNING, NodeState.REACHABLE})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Growth:
-    """The number of nodes to add to one kind, and the IDs of the jobs that need them."""
+    """The number of nodes to add to one kind, and the IDs of the jobs that need them.
+
+    `spare` is how many more the maximum allows, once the round's dead nodes have been removed.
+    """
 
     count: int
     reason: str
     jobs: tuple[str, ...] = ()
+    spare: int = field(default=0, compare=False)
 
 
 @dataclass(slots=True, kw_only=True)
@@ -54,7 +60,8 @@ class ScalePlan:
         retire: reasons by node name, for nodes to remove once the scheduler confirms that they are empty.
         discard: reasons by node name, for dead nodes to remove unconditionally.
         broken: the nodes in `retire` and `discard` that have failed or been lost.
-        reopen: nodes on which an interrupted removal left scheduling disabled.
+        kept: the nodes in `retire` and `discard` that held unsaved data, and are only checked again.
+        reopen: nodes on which an unfinished removal left scheduling disabled.
         lost: IDs of running jobs that their workers do not know, to requeue if that is confirmed.
         waiting: queued jobs that get no new node.
         problems: conditions that hold up scaling.
@@ -70,6 +77,7 @@ class ScalePlan:
     retire: dict[str, str] = field(default_factory=dict)
     discard: dict[str, str] = field(default_factory=dict)
     broken: dict[str, str] = field(default_factory=dict)
+    kept: list[str] = field(default_factory=list)
     reopen: list[str] = field(default_factory=list)
     lost: list[str] = field(default_factory=list)
     waiting: list[WaitingJobs] = field(default_factory=list)
@@ -83,19 +91,25 @@ class ScalePlan:
     @property
     def decisions(self) -> list[str]:
         """A one-line description of each planned change and the reason for it."""
+        removals = (item for item in (self.discard | self.retire).items() if item[0] not in self.kept)
         return [
             *(
                 f"Check job {job} and requeue it if it is lost: its worker does not know it"
                 for job in self.lost
             ),
-            *(f"Reopen {name}: its removal was interrupted" for name in self.reopen),
-            *(f"Remove {name}: {reason}" for name, reason in (self.discard | self.retire).items()),
+            *(f"Reopen {name}: its removal did not finish" for name in self.reopen),
+            *(f"Remove {name}: {reason}" for name, reason in removals),
             *(f"Set up {name}: its launch was interrupted" for name in self.join),
             *(
                 f"Add {growth.count} {kind} node{'s' if growth.count > 1 else ''}: {growth.reason}"
                 for kind, growth in self.add.items()
             ),
         ]
+
+    @property
+    def dead(self) -> list[str]:
+        """The nodes that are removed even if they cannot be asked for unsaved data."""
+        return [name for name, reason in self.broken.items() if reason != _INTERRUPTED]
 
     def expects_nodes(self, now: float) -> bool:
         """Return whether nodes are being added, or a failed launch is still likely to succeed on a retry."""
@@ -199,7 +213,7 @@ def _find_leaving(cluster: ClusterRecord, demands: Sequence[Demand]) -> Iterator
         for node in cluster.of_kind(kind):
             load = loads.get(node.name)
             closed = load.state is Availability.CLOSED if load else node.instance_id in chosen
-            if closed or node.state is NodeState.LEAVING:
+            if (closed and not get_unsaved(node)) or node.state is NodeState.LEAVING:
                 yield node.name
 
 
@@ -242,8 +256,9 @@ class _KindPlanner:
         self._trials = {name: time for name, time in self._history.trials.items() if name in self._nodes}
         self._timers: dict[str, float] = {}
         self._working: dict[str, NodeLoad] = {}
+        self._kept: dict[str, NodeLoad | None] = {}
         self._joining: list[str] = []
-        self._below_floor = 0
+        self._below_floor = self._headroom = 0
         self._blocked_reason = f"{kind} nodes cannot be added now"
 
     def remove_broken(
@@ -258,11 +273,15 @@ class _KindPlanner:
                 self._joining.append(name)
             elif reason := _explain_loss(node, instances.get(name), load):
                 self._plan.discard[name] = broken[name] = reason
-            elif reason := self._explain_fault(
+            elif reason := self._explain_unreachable(node, unreachable) or self._explain_fault(
                 node, timeout=silent.get(name), reachable=name not in unreachable
             ):
                 removals = self._plan.retire if load and not load.busy else self._plan.discard
                 removals[name] = broken[name] = reason
+                if get_unsaved(node) and name not in unreachable:
+                    self._kept[name] = load
+            elif get_unsaved(node) and load and load.state is Availability.CLOSED and not load.busy:
+                self._plan.retire[name], self._kept[name] = "its data has been saved", load
             elif node.state in _JOINING:
                 self._joining.append(name)
             elif load and load.available:
@@ -290,8 +309,8 @@ class _KindPlanner:
         return history.stuck
 
     def build_pool(self, strays: int) -> Pool:
-        remaining = len(self._nodes.keys() - self._plan.discard.keys())
-        headroom = max(0, self._limits.maximum - remaining - strays)
+        remaining = len(self._nodes.keys() - (self._plan.discard.keys() - self._kept.keys()))
+        self._headroom = headroom = max(0, self._limits.maximum - remaining - strays)
         if blocked := self._explain_block():
             self._plan.problems.append(blocked)
         else:
@@ -318,6 +337,7 @@ class _KindPlanner:
 
     def finish(self, packer: Packer) -> None:
         plan = self._plan
+        self._review_kept(packer)
         self._retire_idle(packer)
         self._retire_surplus()
         closed = (name for name, load in self._working.items() if load.state is Availability.CLOSED)
@@ -329,28 +349,61 @@ class _KindPlanner:
             jobs = tuple(dict.fromkeys(packer.triggers.get(self.kind, ())))
             reasons = [f"the floor is {self._limits.floor}"] if self._below_floor else []
             reasons += [f"no room for queued jobs such as {format_names(jobs)}"] if jobs else []
-            plan.add[self.kind] = Growth(count=count, reason="; ".join(reasons), jobs=jobs)
+            plan.add[self.kind] = Growth(
+                count=count, reason="; ".join(reasons), jobs=jobs, spare=self._headroom - count
+            )
         removed = (node for name, node in self._nodes.items() if name in plan.retire or name in plan.discard)
         leaving = [node.instance_id for node in removed if node.instance_id]
         plan.history[self.kind] = replace(
             self._history, timers=self._timers, trials=self._trials, leaving=leaving
         )
 
+    def _review_kept(self, packer: Packer) -> None:
+        """Report the workers that hold unsaved data, and reopen them if jobs can get no others.
+
+        New workers are preferred, because a fault of the worker itself may be why its uploads fail.
+        """
+        plan, is_needed = self._plan, self.kind in packer.exhausted
+        for name, load in self._kept.items():
+            if is_needed and load and name not in plan.broken:
+                del plan.retire[name]
+                plan.reopen.append(name)
+                continue
+            plan.kept.append(name)
+            hint = format_kept_hint(self._cluster, [name], retried=True).replace("\n", " ")
+            plan.problems.append(f"{name} is kept: {get_unsaved(self._nodes[name])}. {hint}")
+        stuck = [name for name in self._kept if name in plan.kept]
+        if (
+            is_needed
+            and stuck
+            and not (self._working or self._joining or plan.reopen or packer.added[self.kind])
+        ):
+            plan.faults.append(
+                f"queued jobs need {self.kind} nodes, but these cannot be replaced: {format_names(stuck)}"
+            )
+
     def _report_failing_launches(self, packer: Packer) -> None:
         """Report a fault if jobs are waiting for this kind, from a failed launch until one succeeds."""
         history = self._history
-        blocked = any(self._blocked_reason in jobs.reason for jobs in packer.waiting)
+        blocked = any(jobs.reason == self._blocked_reason for jobs in packer.waiting)
         retrying = history.retries and (packer.added[self.kind] or (self._joining and self._demand.jobs))
         if blocked or retrying:
             self._plan.faults.append(
                 f"queued jobs need {self.kind} nodes, but adding them failed: {history.error}"
             )
 
+    def _explain_unreachable(self, node: NodeRecord, unreachable: Collection[str]) -> str:
+        """Return the reason to give up on a worker that was kept for its data, or an empty string."""
+        load = self._demand.nodes.get(node.name)
+        is_silent = get_unsaved(node) and node.name in unreachable and not (load and load.busy)
+        is_lost = is_silent and self._measure("unreachable", node.name) >= _SILENCE_TIMEOUT
+        return f"unreachable for {_SILENCE_TIMEOUT} s" if is_lost else ""
+
     def _explain_fault(self, node: NodeRecord, *, timeout: float | None, reachable: bool) -> str:
         """Return the reason to replace a node whose instance is alive, or an empty string to keep it."""
         load = self._demand.nodes.get(node.name)
         if not load and node.instance_id in self._history.leaving:
-            return "its removal was interrupted"
+            return _INTERRUPTED
         if load and (load.state is Availability.DRAINED or (load.busy and reachable)):
             return ""
         if not (load and load.busy) and self._is_unfinished(node):
@@ -504,7 +557,7 @@ class _KindPlanner:
 def _explain_loss(node: NodeRecord, instance: Instance | None, load: NodeLoad | None) -> str:
     """Return the reason a node can no longer run jobs, or an empty string if it still might."""
     if node.state is NodeState.LEAVING:
-        return "its removal was interrupted"
+        return _INTERRUPTED
     if instance is None:
         reason = "its instance is gone" if node.instance_id else "it has no instance"
     elif instance.state is InstanceState.STOPPED:

@@ -27,10 +27,15 @@ def get_local_disks(provider: object) -> LocalDisks:
     return provider.local_disks if isinstance(provider, ScratchProvider) else LocalDisks()
 
 
+def erases_scratch(provider: object) -> bool:
+    """Return whether scratch space is on disks that do not survive a shutdown."""
+    return get_local_disks(provider) != LocalDisks()
+
+
 def describe_scratch_loss(cluster: ClusterRecord, provider: object) -> Iterator[str]:
     """Yield a sentence for each node kind whose scratch space does not survive a shutdown."""
     for kind, storage in cluster.node_storage.items():
-        if storage.scratch and get_local_disks(provider) != LocalDisks():
+        if storage.scratch and erases_scratch(provider):
             yield f"Expect {storage.scratch} on {kind} nodes to be erased when they are shut down."
 
 

@@ -1,0 +1,236 @@
+"""What ending a whole cluster would lose, and how to keep it instead. Used by `run` and ``with``.
+
+The caller holds the cluster's lock. Whatever cannot be queried counts as present.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from elasticluster.cluster._operations import ClusterOperations
+from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.inspection.jobs import UNFINISHED, JobSource
+from elasticluster.engine.inspection.systems import BATCH
+from elasticluster.engine.limits.checks import describe_unsafe_power_off, is_lost_at_power_off
+from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
+from elasticluster.engine.limits.enforce import arm_timers
+from elasticluster.engine.operation import Operation
+from elasticluster.engine.removal.unsaved import Unsaved, check_nodes, describe_cost, store_findings
+from elasticluster.engine.ssh_targets import build_ssh_target
+from elasticluster.engine.storage.checks import describe_scratch_loss
+from elasticluster.engine.storage.uploads import UPLOAD_SECONDS
+from elasticluster.engine.wait import SystemClock, wait_until
+from elasticluster.exceptions import ElastiClusterError, ReadinessError
+from elasticluster.model import ClusterRecord
+from elasticluster.naming import format_names, printable
+
+_SETTLE_TIMEOUT = 15  # seconds; schedulers list a job for a moment after it has ended
+_SETTLE_INTERVAL = 3  # seconds
+_QUERY_TIMEOUT = 60  # seconds
+_MAX_LISTED = 5  # nodes
+
+
+@dataclass(frozen=True, slots=True)
+class Jobs:
+    """A cluster's unfinished jobs.
+
+    Attributes:
+        description: a clause that describes them, or why they are unknown; empty if there are none.
+        may_end: whether they belong to the caller, who accepts that a pause ends them.
+    """
+
+    description: str = ""
+    is_known: bool = True
+    may_end: bool = False
+
+    @classmethod
+    def unknown(cls, reason: str, subject: str = "its jobs") -> Jobs:
+        return cls(f"{subject} cannot be queried: {reason.rstrip('.')}", is_known=False)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Losses:
+    """Everything that destroying a cluster would lose. It is false if that is nothing.
+
+    Attributes:
+        results: a clause about the results that have not been fetched.
+        nodes: the data that only one node holds, by node name.
+    """
+
+    results: str = ""
+    jobs: Jobs = field(default_factory=Jobs)
+    nodes: Mapping[str, Unsaved] = field(default_factory=dict)
+
+    def __bool__(self) -> bool:
+        return bool(self.results or self.jobs.description or self.nodes)
+
+    def __str__(self) -> str:
+        nodes = [f"{name} may hold unsaved data: {unsaved}" for name, unsaved in self.nodes.items()]
+        if rest := [*self.nodes][_MAX_LISTED:]:
+            nodes[_MAX_LISTED:] = [f"so may {format_names(rest)}"]
+        return "; ".join(filter(None, (self.results, self.jobs.description, *nodes)))
+
+    @property
+    def uploads(self) -> dict[str, str]:
+        return {name: unsaved.uploads for name, unsaved in self.nodes.items() if unsaved.uploads}
+
+
+def find_losses(
+    cluster: ClusterOperations, jobs: Jobs, *, results: str = "", paths: Sequence[str] = (), wait: bool = True
+) -> Losses:
+    """Add the data on a cluster's nodes to what the caller knows.
+
+    Args:
+        paths: where the unfetched `results` are.
+        wait: whether to wait for uploads, because the cluster is about to be shut down.
+    """
+    record = cluster.record
+    if not record.node_storage:
+        return Losses(results=results, jobs=jobs)
+    operation, names = Operation(record, cluster._context()), [node.name for node in record.nodes]
+    try:
+        listing = list_cluster_instances(record, operation.context.provider, strict=True)
+    except ElastiClusterError:
+        listing = None
+    stays_on = not wait or (jobs.description and not jobs.may_end)
+    nodes = check_nodes(operation, names, listing, wait=0 if stays_on else UPLOAD_SECONDS, paths=paths)
+    store_findings(operation, names, nodes)
+    cluster.reload()
+    return Losses(results=results, jobs=jobs, nodes=nodes)
+
+
+def find_running_jobs(cluster: ClusterOperations) -> Jobs:
+    """Ask every system for the jobs that it is running."""
+    return _settle(lambda: _query_running(cluster))
+
+
+def find_unfinished_jobs(cluster: ClusterOperations) -> Jobs:
+    """Ask every system for its running and queued jobs. Those of the login user are the caller's."""
+    if is_paused(cluster.record):
+        return Jobs("its jobs cannot be queried while it is paused", is_known=False)
+    jobs = _settle(lambda: _query_queues(cluster) or _query_running(cluster))
+    return _check_owners(cluster, jobs) if jobs.description and jobs.is_known else jobs
+
+
+def keep(cluster: ClusterOperations, losses: Losses, *, pause: bool = True) -> list[str]:
+    """Pause a cluster if that loses nothing, and return sentences about its state and cost."""
+    record, provider = cluster.record, cluster.cloud_provider
+    cost = f"Cost of running it: {describe_cost(record, record.nodes)}."
+    paused = f"Its disks may still be billed. {cost}"
+    if is_paused(record):
+        return [paused]
+    obstacle = _explain_running(cluster, losses) if pause else ""
+    if pause and not obstacle:
+        cluster.pause_nodes([node.name for node in cluster.get_all_nodes()])
+        ended = ["Pausing it ended any running jobs."] if losses.jobs.description else []
+        return [*ended, *describe_scratch_loss(record, provider), paused]
+    return [*filter(None, [obstacle]), *guard_against_limits(cluster, losses), cost]
+
+
+def guard_against_limits(cluster: ClusterOperations, losses: Losses) -> list[str]:
+    """Suspend the default idle limit if powering off would lose data, and return sentences about that."""
+    record, lines = cluster.record, []
+    if not _find_endangered(cluster, losses):
+        return []
+    if record.limits.default_idle and record.limits.pause_when_idle:
+        limits = replace(record.limits, pause_when_idle=None, default_idle=False)
+        operation = Operation(replace(record, limits=limits), cluster._context())
+        try:
+            arm_timers(operation)
+            operation.save()
+            lines.append("Its default idle limit is suspended, so it stays on until you stop it.")
+        except ElastiClusterError as error:
+            lines.append(f"Its default idle limit could not be suspended, and would lose that data: {error}")
+        cluster.reload()
+    if has_limits(replace(record, limits=cluster.record.limits)) and not cluster.record.limits.default_idle:
+        lines.append("The limits that you set still apply, and that data is lost when they power it off.")
+    return lines
+
+
+def is_paused(cluster: ClusterRecord) -> bool:
+    return cluster.paused and not any(node.usable for node in cluster.nodes)
+
+
+def can_pause(cluster: ClusterOperations) -> bool:
+    """Return whether a cluster's ``/home`` and services survive a pause."""
+    context, record = cluster._context(), cluster.record
+    limited = replace(record, limits=replace(record.limits, pause_when_idle=MIN_SECONDS))
+    return not describe_unsafe_power_off(limited, context.provider, context.setup)
+
+
+def _explain_running(cluster: ClusterOperations, losses: Losses) -> str:
+    record, jobs = cluster.record, losses.jobs
+    if record.uses_existing_hosts or not can_pause(cluster):
+        return (
+            "Existing hosts cannot be paused."
+            if record.uses_existing_hosts
+            else "It cannot be paused safely."
+        )
+    if names := _find_endangered(cluster, losses):
+        return f"It was not paused, because that would erase the data on {format_names(names)}."
+    if not jobs.is_known:
+        return "It keeps running, because a pause could end jobs."
+    if jobs.description and not jobs.may_end:
+        return "Other jobs or runs are still using the cluster, so it keeps running."
+    if jobs.description and any(describe_scratch_loss(record, cluster.cloud_provider)):
+        return "It was not paused, because that would erase the jobs' scratch space."
+    return ""
+
+
+def _find_endangered(cluster: ClusterOperations, losses: Losses) -> list[str]:
+    nodes = (node for node in cluster.record.nodes if node.name in losses.nodes)
+    provider = cluster.cloud_provider
+    return [node.name for node in nodes if is_lost_at_power_off(provider, node.spec, losses.nodes[node.name])]
+
+
+def _settle(query: Callable[[], Jobs]) -> Jobs:
+    jobs = Jobs()
+
+    def is_idle() -> bool:
+        nonlocal jobs
+        try:
+            jobs = query()
+        except ElastiClusterError as error:
+            jobs = Jobs.unknown(error.message)
+        return not jobs.description
+
+    wait_until(is_idle, timeout=_SETTLE_TIMEOUT, interval=_SETTLE_INTERVAL, clock=SystemClock())
+    return jobs
+
+
+def _query_queues(cluster: ClusterOperations) -> Jobs | None:
+    systems = cluster.status().systems
+    for system in systems:
+        if system.error:
+            return Jobs.unknown(system.error, f"the jobs of {system.name}")
+    for system in systems:
+        if any(queue.running or queue.pending for queue in system.partitions):
+            return Jobs(f"{system.name} has unfinished jobs")
+        if system.kind == BATCH and system.notes:  # such as held jobs, which no queue counts
+            return Jobs(f"{system.name} has unfinished jobs ({'; '.join(system.notes)})")
+    return None
+
+
+def _query_running(cluster: ClusterOperations) -> Jobs:
+    return Jobs(", ".join(f"{node} is running {work}" for node, work in cluster.at_work().items()))
+
+
+def _check_owners(cluster: ClusterOperations, jobs: Jobs) -> Jobs:
+    record, context = cluster.record, cluster._context()
+
+    def ask(name: str, command: str) -> str:
+        node = record.node(name)
+        if node is None or not (node.address and node.host_keys):
+            raise ReadinessError(f"node {name} is not running")
+        target = build_ssh_target(record, node, context.store.key_pair(record))
+        return context.prober.output(target, command, _QUERY_TIMEOUT)
+
+    setup = context.setup
+    reports = setup.report_jobs(record, ask, {}, _QUERY_TIMEOUT / 2) if isinstance(setup, JobSource) else ()
+    if error := next((report.error for report in reports if report.error), ""):
+        return Jobs(f"{jobs.description}, whose owners are unknown: {error}", is_known=False)
+    owners = {job.user for report in reports for job in report.jobs if job.state in UNFINISHED}
+    if others := sorted(map(printable, owners - {node.spec.image_user for node in record.nodes})):
+        return Jobs(f"{jobs.description}, including those of {format_names(others)}")
+    return replace(jobs, may_end=True)

@@ -1,0 +1,230 @@
+"""The one check for the data that only a node holds: pending bucket uploads, and results in scratch space.
+
+A cleanup that we start ourselves keeps the nodes that :func:`check_nodes` returns. `pause` and `stop` only
+report them. The findings are stored with each node, because a paused node cannot be asked.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from elasticluster._util.hints import CommandLine
+from elasticluster._util.money import format_amount
+from elasticluster._util.pool import run_all
+from elasticluster.engine.limits.ledger import get_price
+from elasticluster.engine.operation import Operation, with_address
+from elasticluster.engine.plan import find_instance_ids
+from elasticluster.engine.storage.checks import erases_scratch
+from elasticluster.engine.storage.scratch import find_in_scratch, get_scratch
+from elasticluster.engine.storage.uploads import (
+    MAX_PARALLEL,
+    UPLOAD_SECONDS,
+    Uploads,
+    flush_nodes,
+    has_writable_bucket,
+)
+from elasticluster.exceptions import KeypairError, ReadinessError
+from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
+from elasticluster.naming import format_names, printable
+
+_UNKNOWN = "cannot tell whether it has pending uploads"
+_THEN = ", and then: "
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Unsaved:
+    """The data that destroying a node would lose.
+
+    Attributes:
+        uploads: its pending uploads, or why they are unknown.
+        paths: the paths that lead, or may lead, to results in its scratch space.
+        confirmed: whether the node has just reported any of this itself.
+    """
+
+    uploads: str = ""
+    paths: tuple[str, ...] = ()
+    confirmed: bool = False
+
+    def __bool__(self) -> bool:
+        return bool(self.uploads or self.paths)
+
+    def __str__(self) -> str:
+        results = f"its scratch space has unsaved results ({printable(format_names(self.paths))})"
+        return "; ".join(filter(None, (self.uploads, results if self.paths else "")))
+
+
+def get_unsaved(node: NodeRecord) -> Unsaved:
+    """Return the findings of the node's last check."""
+    return Unsaved(uploads=node.pending_uploads, paths=node.unsaved_paths)
+
+
+def has_reported_uploads(node: NodeRecord) -> bool:
+    """Return whether the node's last check found pending uploads, as opposed to finding out nothing."""
+    return bool(node.pending_uploads) and not node.pending_uploads.startswith(_UNKNOWN)
+
+
+def check_nodes(
+    operation: Operation,
+    names: Collection[str],
+    listing: Sequence[Instance] | None,
+    *,
+    wait: float = UPLOAD_SECONDS,
+    paths: Sequence[str] = (),
+) -> dict[str, Unsaved]:
+    """Return the named nodes that hold unsaved data, or that may hold some and cannot be asked.
+
+    Args:
+        listing: the cluster's instances, or None to rely on the record.
+        wait: seconds to wait for uploads. With 0, for nodes that stay in use, only refused uploads count.
+        paths: results that have not been fetched, besides those that are stored with the nodes.
+    """
+    cluster = operation.cluster
+    if cluster.bake or not cluster.node_storage:
+        return {}
+    running, stopped = _locate(cluster, names, listing)
+    uploads = flush_nodes(operation, running, wait)
+
+    def check(node: NodeRecord) -> Unsaved:
+        if not node.address:  # without a listing, that means that its instance is gone
+            return Unsaved() if listing is None else _check_stopped(cluster, node)
+        flushed = uploads.get(node.name, Uploads())
+        counts = wait or flushed.refused
+        problem = _describe_uploads(cluster, node, flushed) if counts else ""
+        found, answered = _find_results(operation, node, paths)
+        confirmed = (problem and not flushed.error) or (found and answered)
+        return Unsaved(uploads=problem, paths=found, confirmed=bool(confirmed))
+
+    findings = dict(zip((node.name for node in running), run_all(check, running, MAX_PARALLEL), strict=True))
+    findings |= {node.name: _check_stopped(cluster, node) for node in stopped}
+    return {name: unsaved for name, unsaved in findings.items() if unsaved}
+
+
+def store_findings(operation: Operation, names: Collection[str], findings: Mapping[str, Unsaved]) -> None:
+    """Store the result of checking the named nodes."""
+    pairs = ((operation.node(name), findings.get(name, Unsaved())) for name in names)
+    operation.update(
+        replace(node, pending_uploads=new.uploads, unsaved_paths=new.paths) for node, new in pairs
+    )
+
+
+def select_kept(
+    operation: Operation,
+    names: Collection[str],
+    listing: Sequence[Instance],
+    *,
+    dead: Collection[str] = (),
+    discard: bool = False,
+    wait: float = UPLOAD_SECONDS,
+) -> dict[str, Unsaved]:
+    """Check nodes that are about to be destroyed, return those to keep, and warn about the others' data.
+
+    Args:
+        dead: the nodes to keep only if they answer, or a broken node could never be removed.
+        discard: keep none.
+    """
+    findings = check_nodes(operation, names, listing, wait=wait)
+    kept = {name: unsaved for name, unsaved in findings.items() if unsaved.confirmed or name not in dead}
+    kept = {} if discard else kept
+    for name in findings.keys() - kept:
+        operation.warn(f"Deleting the data on {name}: {findings[name]}.")
+    store_findings(operation, names, kept)
+    return kept
+
+
+def report_shutdown(operation: Operation, names: Collection[str], *, pausing: bool = False) -> None:
+    """Flush nodes that are destroyed or paused in any case, and warn about the data that this affects."""
+    cluster = operation.cluster
+    names = [node.name for node in cluster.nodes if node.name in names and node.staying]
+    findings = check_nodes(operation, names, None)
+    erases = not pausing or erases_scratch(operation.context.provider)
+    outcome = "Uploads continue after `resume`." if pausing else "These changes are lost."
+    warnings = defaultdict(list)
+    for name, unsaved in findings.items():
+        if unsaved.uploads:
+            warnings[f"{unsaved.uploads}. {outcome}"].append(name)
+        if unsaved.paths and erases:
+            warnings[f"{Unsaved(paths=unsaved.paths)}. They are lost."].append(name)
+            findings[name] = replace(unsaved, paths=())
+    for text, nodes in warnings.items():
+        operation.warn(f"{format_names(nodes)}: {text}")
+    if pausing:
+        store_findings(operation, names, findings)
+
+
+def describe_cost(cluster: ClusterRecord, nodes: Iterable[NodeRecord]) -> str:
+    """Return what the nodes cost while they run, such as ``about 2.00 USD per hour``."""
+    prices = [get_price(cluster, node.spec) for node in nodes]
+    known = [*filter(None, prices)]
+    if not known:
+        return "unknown"
+    amount = format_amount(sum(price.hourly for price in known), max(price.currency for price in known))
+    return f"{'about' if known == prices else 'at least'} {amount} per hour"
+
+
+def format_kept_hint(cluster: ClusterRecord, names: Collection[str], *, retried: bool = False) -> str:
+    """Return the cost of nodes that were kept, and how to finish. `retried` means that an autoscaler will."""
+    nodes, remove = (
+        [node for node in cluster.nodes if node.name in names],
+        ("remove-node", cluster.name, *names),
+    )
+    lines = [f"Cost of running {format_names([*names])}: {describe_cost(cluster, nodes)}."]
+    if any(node.state is NodeState.PAUSED for node in nodes):
+        lines.append(f"To continue the uploads: {CommandLine('resume', cluster.name)}")
+    steps = ["the uploads have finished"] if any(node.pending_uploads for node in nodes) else []
+    steps += ["you have moved the results"] if any(node.unsaved_paths for node in nodes) else []
+    ending = "the autoscaler finishes the removal." if retried else f"run: {CommandLine(*remove)}"
+    lines.append(f"When {' and '.join(steps) or 'the data is safe'}, {ending}")
+    lines.append(f"To permanently delete that data instead: {CommandLine(*remove, '--discard-data')}")
+    return "\n".join(lines)
+
+
+def _locate(
+    cluster: ClusterRecord, names: Collection[str], listing: Sequence[Instance] | None
+) -> tuple[list[NodeRecord], list[NodeRecord]]:
+    """Return the nodes that may be running, with their current addresses, and those that are stopped."""
+    nodes = [node for node in cluster.nodes if node.name in names and node.host_keys]
+    if listing is None:
+        paused = [node for node in nodes if node.state is NodeState.PAUSED]
+        return [node for node in nodes if node.state is not NodeState.PAUSED], paused
+    instances = {item.id: item for item in listing if item.state is not InstanceState.TERMINATED}
+    ids, running, stopped = find_instance_ids(cluster, names, listing), [], []
+    for node in nodes:
+        instance = instances.get(ids[node.name])
+        if instance and instance.state is InstanceState.STOPPED:
+            stopped.append(node)
+        elif instance or node.untagged:
+            running.append(
+                with_address(node, instance)
+                if instance and (instance.public_ip or instance.private_ip)
+                else node
+            )
+    return running, stopped
+
+
+def _describe_uploads(cluster: ClusterRecord, node: NodeRecord, uploads: Uploads) -> str:
+    if not uploads.error:
+        return uploads.remaining
+    if earlier := uploads.remaining or (has_reported_uploads(node) and node.pending_uploads.split(_THEN)[0]):
+        return f"{earlier}{_THEN}{uploads.error}"
+    return (
+        f"{_UNKNOWN}: {uploads.error}" if node.pending_uploads or has_writable_bucket(cluster, node) else ""
+    )
+
+
+def _find_results(operation: Operation, node: NodeRecord, new: Sequence[str]) -> tuple[tuple[str, ...], bool]:
+    """Return the paths that lead to the node's scratch space, and whether the node has answered."""
+    paths = (*dict.fromkeys((*node.unsaved_paths, *new)),) if get_scratch(operation.cluster, node) else ()
+    try:
+        return paths and find_in_scratch(operation.cluster, operation.context, node, paths), True
+    except (KeypairError, ReadinessError):
+        return paths, False
+
+
+def _check_stopped(cluster: ClusterRecord, node: NodeRecord) -> Unsaved:
+    unsaved = get_unsaved(node)
+    was_flushed = node.state is NodeState.PAUSED and not cluster.paused_by
+    if unsaved.uploads or was_flushed or not has_writable_bucket(cluster, node):
+        return unsaved
+    return replace(unsaved, uploads=f"{_UNKNOWN}: it is not running")

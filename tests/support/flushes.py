@@ -1,0 +1,31 @@
+"""Scripted answers to the query for a node's pending bucket uploads."""
+
+import base64
+
+from elasticluster.ssh.probe import ParamikoProber
+
+SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0"  # noqa: S105
+PENDING = "'/results/out' not uploaded: bucket s3:results denied writing"
+
+
+def write_key(world, key_id="AKIABUCKETS"):
+    path = world.directory / "bucket.key"
+    path.write_text(f"aws_access_key_id={key_id}\naws_secret_access_key={SECRET}\n")
+    return path
+
+
+def add_bucket(world):
+    """Give the template `a` a bucket, and return each node's answers to a flush; the last one repeats."""
+    answers, output = {}, ParamikoProber.output
+
+    def answer(target, command, seconds):
+        if b" flush " not in base64.b64decode(command.split()[-1]):
+            return output(target, command, seconds)
+        rounds = answers.get(target.name, [""])
+        if isinstance(result := rounds.pop(0) if len(rounds) > 1 else rounds[0], Exception):
+            raise result
+        return result
+
+    world._patch.setattr(ParamikoProber, "output", staticmethod(answer))
+    world.config["cluster/a"] |= {"buckets": "s3:results:/results", "bucket_key_file": write_key(world)}
+    return answers
