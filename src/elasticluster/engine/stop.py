@@ -17,7 +17,7 @@ from elasticluster.engine.limits.sightings import BILLED
 from elasticluster.engine.managed import identity
 from elasticluster.engine.operation import Context, Operation, reject_bake_cluster
 from elasticluster.engine.plan import StopPlan, find_instance_ids, plan_start, plan_stop
-from elasticluster.engine.storage.uploads import flush_before_shutdown
+from elasticluster.engine.removal.unsaved import report_shutdown
 from elasticluster.engine.sweep import destroy_all, pause_all
 from elasticluster.engine.volumes.attach import flush_volumes
 from elasticluster.engine.wait import wait_until
@@ -107,7 +107,7 @@ def stop_cluster(
             raise
     warn_about_untracked_instances(operation)
     flush_volumes(operation, cluster.home_server or "")
-    flush_before_shutdown(operation, {node.name for node in cluster.nodes}, "These changes are lost.")
+    report_shutdown(operation, {node.name for node in cluster.nodes})
     instances, errors = _find_instances_to_destroy(operation, recorder, force=force)
     _save_history(operation, recorder, remote)
     names = {node.instance_id: node.name for node in cluster.nodes if node.instance_id}
@@ -178,7 +178,7 @@ def destroy_nodes(
     operation = Operation(reconcile(cluster, context, listing), context)
     operation.save()
     instances = {name: id_ for name, id_ in find_instance_ids(cluster, names, listing).items() if id_}
-    flush_before_shutdown(operation, instances, "These changes are lost.")
+    report_shutdown(operation, instances)
     failures = dict(context.provider.stop_instances(list(instances.values())))
     destroyed = [operation.node(name) for name, instance in instances.items() if instance not in failures]
     record_stops(context, (instances[node.name] for node in destroyed))
@@ -215,7 +215,7 @@ def pause_cluster_nodes(
         recorder.observe(operation.cluster, listing)
         recorder.log_losses(stopping=False)
         recorder.save_jobs(ending=True)
-    flush_before_shutdown(operation, instances, "The upload continues after `resume`.")
+    report_shutdown(operation, instances, pausing=True)
     before = [operation.node(name) for name in instances]
     # Store the state first: some providers need it to distinguish stopped instances from new ones.
     operation.update(replace(node, state=NodeState.PAUSED, failure=None) for node in before)
