@@ -38,6 +38,8 @@ class CopyFiles(Command):
         from elasticluster.cli.progress import print_event
         from elasticluster.cluster._copy import copy_files
 
+        if self.params.output == "-":
+            raise UsageError("`cp` cannot write to standard output.", hint="For a file of that name, use ./-")
         locations = [_parse_location(text) for text in (*self.params.file, self.params.output)]
         cluster = self.load(_find_cluster(locations))
         node = self.entrance(cluster, self.params.node)

@@ -56,7 +56,10 @@ class RunJob(Command):
         parser.add_argument("template", nargs="?", metavar="TEMPLATE", help="Template of the new cluster.")
         parser.add_argument("file", nargs="?", metavar="SCRIPT", help="The job script.")
         parser.add_argument(
-            "--upload", metavar="DIR", help="Copy the contents of DIR to the job's directory."
+            "--upload",
+            action="append",
+            metavar="DIR",
+            help="Copy the contents of DIR to the job's directory; can be repeated.",
         )
         parser.add_argument(
             "--exclude",
@@ -72,6 +75,12 @@ class RunJob(Command):
         mode = parser.add_mutually_exclusive_group()
         mode.add_argument("--on", dest="cluster", help="Use this running cluster, and leave it running.")
         mode.add_argument("--attach", metavar="NAME", help="Continue a detached or interrupted run.")
+
+    def pre_run(self) -> None:
+        if self.params.results == "-":
+            error = UsageError("`--results` needs a directory.", hint="For one of that name, use ./-")
+            error.exit_code = _FAILED
+            raise error
 
     def execute(self) -> int:
         try:

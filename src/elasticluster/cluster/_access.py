@@ -205,11 +205,10 @@ class ClusterAccess(ClusterOperations):
                 result = run.wait(stdout.write, stderr.write)
             except KeyboardInterrupt as interrupt:
                 try:
-                    self._block.missed_results |= bool(run.cancel().warnings)
+                    run.cancel()
                 except ElastiClusterError as error:
                     interrupt.add_note(str(error))
                 raise
-        self._block.missed_results |= bool(result.warnings)
         return JobResult(
             exit_code=result.exit_code,
             error=result.error,

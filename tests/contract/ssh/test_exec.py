@@ -151,3 +151,10 @@ def test_upload_and_download_round_trip(cluster, tmp_path, monkeypatch):
     assert (tmp_path / "copy.csv").read_text() == "c.csv"
     with pytest.raises(ClusterError, match=r"b\.log"):
         cluster.download(tmp_path / "remote/b.log", tmp_path)
+
+
+def test_destination_of_a_list_is_a_directory_whatever_its_length(cluster, tmp_path):
+    (tmp_path / "a.csv").touch()
+    cluster.upload([tmp_path / "a.csv"], tmp_path / "remote")
+    cluster.download([tmp_path / "remote/a.csv"], tmp_path / "back")
+    assert (tmp_path / "back/a.csv").is_file()

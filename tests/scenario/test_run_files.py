@@ -1,0 +1,147 @@
+"""The files of a run are exact, or the run says that they are not. The real agent runs on this host."""
+
+import os
+import shutil
+import sys
+from pathlib import Path
+from unittest.mock import Mock
+
+import pytest
+from tests.simulation.world import create_world
+
+import elasticluster
+from elasticluster._util.remote import build_script_argv
+from elasticluster.cluster import ClusterKeptWarning, _access
+from elasticluster.cluster._run import transfer
+from elasticluster.cluster._run.remote import DisconnectedError, Remote
+from elasticluster.playbooks.run import agent
+from elasticluster.providers.ansible_provider import AnsibleSetupProvider
+
+pytestmark = pytest.mark.requires("linux")
+
+SCHEDULER = """
+import json, subprocess, sys
+if sys.argv[1] == "submit":
+    subprocess.run(sys.argv[2], capture_output=True)
+print(json.dumps({"directives": [], "id": 1, "state": "finished", "directories": []}))
+"""
+
+
+@pytest.fixture
+def world(tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    monkeypatch.chdir(tmp_path)
+    Path("job.py").write_text(SCHEDULER)
+    Path("job.sh").write_text("grep -r --exclude=job.sh . . | sort >../seen; mv ../seen .\n")
+    command = [sys.executable, *build_script_argv(Path(agent.__file__), isolated=False)[1:]]
+    if os.getuid() == 0:  # the agent must not bypass permissions
+        command = [shutil.which("setpriv"), "--bounding-set=-dac_override,-dac_read_search", *command]
+    with create_world("fake", tmp_path) as world:
+        world._patch.setattr(Remote, "_build_command", lambda _: [*command])
+        script = ("frontend001", tmp_path / "job.py")
+        world._patch.setattr(AnsibleSetupProvider, "find_job_script", lambda *_: script)
+        yield world
+
+
+def write(files):
+    """Create files with a fixed time, as an archive does."""
+    for name, text in files.items():
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_text(text)
+        os.utime(name, (10**9, 10**9))
+
+
+def intercept(world, verb, action):
+    """Call `action` with the job's working directory just before the first such request."""
+    request, actions = Remote.request, [action]
+
+    def intercepted(remote, name, *args, **options):
+        if name == verb and actions:
+            actions.pop()(next(Path.home().glob("elasticluster-runs/*/work")))
+        return request(remote, name, *args, **options)
+
+    world._patch.setattr(Remote, "request", intercepted)
+
+
+def test_repeated_upload_option_merges_the_directories(world):
+    write({"code/lib/a": "1", "data/lib/b": "2"})
+    world.ok("run a job.sh --upload code --upload data --upload ./code --results out")
+    assert Path("out/seen").read_text().split() == ["./lib/a:1", "./lib/b:2"]
+
+
+def test_file_in_two_upload_directories_is_rejected_before_the_start(world):
+    write({"code/lib/a": "1", "data/lib/a": "2"})
+    result = world.run("run a job.sh --upload code --upload data")
+    assert (result.code, "code/lib/a" in result.output, "data/lib/a" in result.output) == (255, True, True)
+    assert "Starting" not in result.output
+
+
+def test_resumed_upload_sends_only_other_contents_and_drops_deleted_files(world):
+    def disconnect(_work):
+        write({"in/params": "alpha=2"})
+        shutil.rmtree("in/old")
+        raise DisconnectedError("dropped")
+
+    write({"in/params": "alpha=1", "in/same": "a", "in/old/x": "b"})
+    intercept(world, "install", disconnect)
+    world._patch.setattr("elasticluster.cluster._run.remote._RETRY_DELAY", 0)
+    output = world.ok("run a job.sh --upload in --results out")
+    assert Path("out/seen").read_text().split() == ["./params:alpha=2", "./same:a"]
+    assert "Uploading 1 file (7 " in output
+
+
+def test_files_that_change_during_the_upload_or_the_fetch_are_transferred_or_reported(world):
+    def change_input(_work):
+        Path("in/gone").unlink()
+        Path("in/grows").write_text("longer")
+
+    write({"in/gone": "a", "in/grows": "b"})
+    Path("job.sh").write_text("cp grows final.tmp; echo a >ckpt")
+    intercept(world, "receive", change_input)
+    intercept(
+        world, "send", lambda work: [(work / "ckpt").unlink(), (work / "final.tmp").rename(work / "final")]
+    )
+    output = world.ok("run a job.sh --upload in --results out")
+    assert {path.name: path.read_text() for path in Path("out").iterdir()} == {"final": "longer"}
+    assert all(name in output for name in ("gone", "ckpt"))
+    assert not world.records()
+
+
+@pytest.mark.full
+def test_result_that_is_rewritten_with_the_same_size_and_time_is_fetched_again(world):
+    Path("job.sh").write_text("printf a >result; touch -d @1000000000 result")
+    intercept(world, "clean", lambda work: write({work / "result": "b"}))
+    world.ok("run a job.sh --results out")
+    assert Path("out/result.1").read_text() == "b"
+
+
+@pytest.mark.full
+def test_staged_result_with_other_contents_is_not_resumed(world):
+    def receive_wrong_bytes(_source, target, _count):
+        world._patch.setattr(transfer, "receive_chunks", receive_chunks)
+        target.write(b"b")
+        raise DisconnectedError("dropped")
+
+    receive_chunks = transfer.receive_chunks
+    Path("job.sh").write_text("printf aa >result")
+    world._patch.setattr(transfer, "receive_chunks", receive_wrong_bytes)
+    world._patch.setattr("elasticluster.cluster._run.remote._RETRY_DELAY", 0)
+    world.ok("run a job.sh --results out")
+    assert Path("out/result").read_text() == "aa"
+
+
+def test_unreadable_result_behind_a_link_keeps_the_cluster(world):
+    Path("job.sh").write_text("mkdir ../far; ln -s ../far link; echo a | tee link/a >link/b; chmod 0 link/b")
+    result = world.run("run a job.sh --results out")
+    assert (result.code, "far/b" in result.output) == (255, True), result.output
+    assert Path("out/link/a").exists()
+    assert world.records()
+
+
+def test_incomplete_download_keeps_the_cluster_of_a_with_block(world):
+    world.ok("list")  # writes the configuration
+    world._patch.setattr(_access, "presents_pinned_key", lambda _: True)
+    world._patch.setattr(_access, "copy_files", Mock(return_value=False))
+    with pytest.warns(ClusterKeptWarning, match="download of out"), elasticluster.start("a") as cluster:
+        cluster.download("out")
+    assert world.records()
