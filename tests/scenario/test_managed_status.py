@@ -144,11 +144,13 @@ def test_workers_that_were_removed_before_the_frontend_went_down_are_not_listed(
     assert [node["name"] for node in query(world)[1]["nodes"]] == ["frontend001"]
 
 
-def test_tagged_instance_that_belongs_to_no_node_is_listed(world, managed):
+def test_tagged_instance_that_belongs_to_no_node_is_listed_and_priced(world, managed):
     frontend = managed.cloud.machines[managed.frontend]
-    tags = replace(frontend.tags, kind="storage", node="storage001", batch="other")
+    tags = replace(frontend.tags, kind="compute", node="compute009", batch="other")
     managed.cloud.machines["stray"] = replace(frontend, id="stray", tags=tags)
-    assert query(world)[1]["other_instances"] == [{"id": "stray", "kind": "storage", "state": "running"}]
+    _, data = query(world)
+    assert data["other_instances"] == [{"id": "stray", "kind": "compute", "state": "running"}]
+    assert data["cost"]["hourly"] == 2
     assert "stray" in world.ok("status a")
 
 

@@ -11,6 +11,7 @@ from dataclasses import replace
 from elasticluster._compat.setup_provider import call_cleanup
 from elasticluster.cluster import _managed
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._history.losses import log_status_losses
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._mirror.client import Mirror
 from elasticluster.cluster._mirror.exchange import as_outdated
@@ -261,7 +262,9 @@ class ClusterOperations(StoredCluster):
         """
         from elasticluster.cluster._status import check_cluster
 
-        return check_cluster(self)
+        status = check_cluster(self)
+        log_status_losses(self, status)
+        return status
 
     def estimate_cost(self) -> Cost:
         """Estimate the hourly and total cost of the instances, without locking the cluster."""

@@ -11,7 +11,8 @@ from elasticluster.cluster._mirror.exchange import as_outdated, list_differences
 from elasticluster.cluster._mirror.link import open_session
 from elasticluster.cluster._mirror.session import quote
 from elasticluster.cluster._stored import StoredCluster
-from elasticluster.engine.inspection.status import Status, read_inventory, read_status
+from elasticluster.engine.inspection.inventory import read_inventory
+from elasticluster.engine.inspection.status import Status, read_status
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord
 

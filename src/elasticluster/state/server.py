@@ -67,7 +67,8 @@ class Server:
                 return {"document": record and codec.encode(record)}
             case {"do": "events", "after": [int(), int(), int()] as after}:
                 events, position = self._history.read_after(after)
-                return {"events": events.decode(errors="replace"), "position": position}
+                text, unwritable = events.decode(errors="replace"), self._history.check_writable()
+                return {"events": text, "position": position, "unwritable": unwritable}
             case {"do": "file", "name": str(name)}:
                 return {"text": (self._history.read(name) or b"").decode(errors="replace")}
         return self._write(request)

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 
-from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.inspection.inventory import read_inventory
 from elasticluster.engine.inspection.summary import ClusterState, read_state
 from elasticluster.engine.inspection.summary import was_set_up as was_set_up  # noqa: PLC0414 - re-exported
 from elasticluster.engine.inspection.systems import BATCH, UP, SystemStatus, Worker
@@ -13,17 +13,12 @@ from elasticluster.engine.launch.connect import instance_state_failure, missing_
 from elasticluster.engine.limits.activity import Activity, read_activity
 from elasticluster.engine.limits.checks import find_price_problems
 from elasticluster.engine.limits.ledger import Cost, estimate_cost
-from elasticluster.engine.limits.observe import (
-    apply_power_offs,
-    assume_running,
-    find_limit_problems,
-)
+from elasticluster.engine.limits.observe import find_limit_problems
+from elasticluster.engine.limits.sightings import BILLED
 from elasticluster.engine.operation import Context, with_address
-from elasticluster.engine.plan import plan_start
 from elasticluster.engine.scaling.health import ScalingHealth, read_scaling_health
 from elasticluster.engine.scaling.service import ServiceStatus
 from elasticluster.engine.ssh_targets import build_ssh_target, build_ssh_targets
-from elasticluster.engine.sweep import adopt_workers
 from elasticluster.exceptions import CloudProviderError, KeypairError, ReadinessError
 from elasticluster.model import (
     OUT_OF_USE,
@@ -41,8 +36,6 @@ from elasticluster.naming import format_names
 
 QUERY_TIMEOUT = 60
 """Timeout for a service's status command, in seconds. It may have to observe lost jobs twice."""
-
-_ALIVE = (InstanceState.PENDING, InstanceState.RUNNING)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -148,7 +141,7 @@ class Status:
     @property
     def stranded_workers(self) -> tuple[str, ...]:
         """The elastic workers that are running, although the instance with their autoscaler is not."""
-        running = [item.node for item in self.nodes if item.instance_state in _ALIVE]
+        running = [item.node for item in self.nodes if item.instance_state in BILLED]
         if self.cluster.stored_on in ("", *(node.name for node in running)) or self.operation:
             return ()
         return tuple(node.name for node in running if node.kind in self.cluster.elastic)
@@ -182,42 +175,6 @@ class Status:
         yield from (f"{item.node.name}: {item.problem}" for item in self.faulty_nodes)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Inventory:
-    """A record that has been reconciled with the cloud's listing.
-
-    Attributes:
-        instances: by node name.
-        others: the instances that belong to no node.
-        error: why there is no listing.
-    """
-
-    cluster: ClusterRecord
-    instances: Mapping[str, Instance] = field(default_factory=dict)
-    others: tuple[Instance, ...] = ()
-    error: CloudProviderError | None = None
-
-
-def read_inventory(cluster: ClusterRecord, context: Context, *, outdated: bool = False) -> Inventory:
-    """List the instances. An `outdated` record gets the workers that exist now, instead of its own."""
-    try:
-        listing = list_cluster_instances(cluster, context.provider)
-    except CloudProviderError as error:
-        return Inventory(cluster=assume_running(cluster), error=error)
-    if outdated:
-        cluster = adopt_workers(cluster, listing, context.wall_time())
-    cluster = apply_power_offs(cluster, context, plan_start(cluster, listing).present)
-    by_id = {instance.id: instance for instance in listing}
-    recorded = {node.name: by_id[node.instance_id] for node in cluster.nodes if node.instance_id in by_id}
-    plan = plan_start(cluster, listing)
-    if outdated:
-        exists = {*plan.present, *(name for name, item in recorded.items() if item.state in _ALIVE)}
-        nodes = (node for node in cluster.nodes if node.kind not in cluster.elastic or node.name in exists)
-        cluster = replace(cluster, nodes=tuple(nodes))
-    others = tuple(instance for instance in plan.unmatched if instance not in recorded.values())
-    return Inventory(cluster=cluster, instances={**plan.present, **recorded}, others=others)
-
-
 def read_status(
     cluster: ClusterRecord, context: Context, *, stale: str = "", service: ServiceStatus | None = None
 ) -> Status:
@@ -225,17 +182,15 @@ def read_status(
     stored, stored_state = cluster, read_state(cluster, context.store)
     inventory = read_inventory(cluster, context, outdated=bool(stale))
     cluster, instances, cloud_error = inventory.cluster, inventory.instances, inventory.error
-    # Only the frontend has the host keys and the state of workers that were not ready when it was last read.
-    unknown = {n.name for n in cluster.nodes if stale and n.kind in cluster.elastic and n.state not in SET_UP}
     nodes = [_with_current_address(node, instances.get(node.name)) for node in cluster.nodes]
     current = replace(cluster, nodes=tuple(nodes))
     expected = (node for node in nodes if _is_expected_up(node, instances, cloud_error))
-    probed = _probe(current, context, [node for node in expected if node.name not in unknown])
+    probed = _probe(current, context, [node for node in expected if node.name not in inventory.unknown])
     systems, controllers = _query_systems(current, context, probed)
     serving = _find_serving(systems, controllers)
     nodes = [
         node
-        if node.name in unknown
+        if node.name in inventory.unknown
         else _with_current_state(node, probed.get(node.name), serving=node.name in serving)
         for node in nodes
     ]
@@ -245,20 +200,20 @@ def read_status(
         scaling = ScalingHealth()  # asking the scheduler would only time out again
     elif stored.elastic and not cloud_error:
         scaling = read_scaling_health(cluster if stale else stored, context, stored_state, managed=managed)
+    if managed and scaling and (scaling.plan.launching or scaling.plan.leaving):
+        stored_state = stored_state if stored_state.in_progress else ClusterState.RESIZING
     changing = scaling.in_transition if scaling else frozenset()
-    resizing = managed and scaling and (scaling.plan.launching or scaling.plan.leaving)
     statuses = (
         _build_node_status(
             node, instances.get(node.name), probed.get(node.name), systems, known=cloud_error is None
         )
         for node in nodes
     )
-    excused = changing | {name for name in unknown if name in instances and instances[name].state in _ALIVE}
     return Status(
         cluster=cluster,
         nodes=tuple(
             replace(item, problem="", in_transition=item.node.name in changing)
-            if item.node.name in excused
+            if item.node.name in changing or item.node.name in inventory.unknown
             else item
             for item in statuses
         ),
@@ -271,7 +226,7 @@ def read_status(
             *find_price_problems(cluster, context.provider),
         ),
         cost=estimate_cost(cluster, context.wall_time()),
-        operation=stored_state if stored_state.in_progress else ClusterState.RESIZING if resizing else None,
+        operation=stored_state if stored_state.in_progress else None,
         scaling=scaling,
         activity=read_activity(current, context) if coordinator and not coordinator.failure else None,
         service=service,

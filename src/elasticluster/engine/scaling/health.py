@@ -25,7 +25,7 @@ class ScalingHealth:
         heartbeat_age: seconds since an autoscaler last reached the cloud and the scheduler, if known.
         error: the error message if planning failed, otherwise empty.
         faults: the reasons why queued work cannot run.
-        in_transition: names of the workers above the floor that are joining or leaving.
+        in_transition: names of the workers above the floor that are joining, leaving, or kept only for data.
     """
 
     plan: ScalePlan = field(default_factory=ScalePlan)
@@ -62,7 +62,7 @@ def read_scaling_health(
         plan=plan,
         heartbeat_age=age,
         faults=tuple(faults),
-        in_transition=filter_above_floor(cluster, {*plan.launching, *plan.leaving}),
+        in_transition=filter_above_floor(cluster, {*plan.launching, *plan.leaving, *plan.kept}),
     )
 
 
