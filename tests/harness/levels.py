@@ -6,7 +6,8 @@ A test's own markers set its level. The tables use selectors: ``fixture:NAME``, 
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import functools
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
@@ -135,12 +136,30 @@ class Placement:
         return 300 if self.level == "default" else 900
 
 
+@functools.cache
+def _match_globs(path: str) -> frozenset[str]:
+    tables = (*(selectors for _, selectors in GROUPS), *REQUIRES.values())
+    return frozenset(selector for table in tables for selector in table if fnmatchcase(path, selector))
+
+
+def list_possible_groups(path: str) -> Iterator[str]:
+    """Yield the groups that a file's tests can belong to, without importing it."""
+    for group, selectors in GROUPS:
+        if _match_globs(path).intersection(selectors):
+            yield group
+            return
+        if any(":" in selector for selector in selectors):
+            yield group
+
+
+@functools.cache
 def place_test(path: str, traits: frozenset[str]) -> Placement:
     """Look up a test; `traits` are the fixture, marker and parameter selectors that apply to it."""
 
     def matches(selectors: Iterable[str]) -> bool:
-        return any(selector in traits or fnmatchcase(path, selector) for selector in selectors)
+        return any(selector in traits or selector in globs for selector in selectors)
 
+    globs = _match_globs(path)
     group = next(group for group, selectors in GROUPS if matches(selectors))
     level = next((level for level in ("full", "integration") if f"marker:{level}" in traits), "default")
     # The clouds and shells that a unit test names in its parameters are only data.

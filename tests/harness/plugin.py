@@ -13,7 +13,15 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 import pytest
-from tests.harness.levels import LEVELS, START_FIRST, Placement, get_lowest_level, list_groups, place_test
+from tests.harness.levels import (
+    LEVELS,
+    START_FIRST,
+    Placement,
+    get_lowest_level,
+    list_groups,
+    list_possible_groups,
+    place_test,
+)
 from tests.harness.namespace import can_isolate, count_blocked_connections, isolate_network
 from tests.harness.network import confine_to_loopback
 from tests.harness.prerequisites import PREREQUISITES, explain_missing
@@ -112,6 +120,16 @@ def pytest_collection():
     finally:
         gc.freeze()
         gc.enable()
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Do not import a file that can contain none of the selected tests."""
+    tests = config.rootpath / "tests"
+    if collection_path.match("test_*.py") and collection_path.is_relative_to(tests):
+        possible = list_possible_groups(collection_path.relative_to(tests).as_posix())
+        if {*possible}.isdisjoint(config.option.group or list_groups(_select_level(config))):
+            return True
+    return None
 
 
 @pytest.hookimpl(tryfirst=True)  # before -m and -k deselect anything

@@ -95,21 +95,27 @@ def test_group_and_prerequisite_tables_refer_to_existing_test_files() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "marks", "remedy"),
+    ("name", "marks", "level", "remedy"),
     [
-        ("e2e/test_new.py", "[]", "Mark it `integration`"),
-        ("e2e/test_matlab.py", "pytest.mark.integration", "Mark it `full`"),
-        ("unit/test_new.py", "pytest.mark.integration", "Remove its `integration` marker"),
+        ("e2e/test_new.py", "[]", "integration", "Mark it `integration`"),
+        ("e2e/test_matlab.py", "pytest.mark.integration", "full", "Mark it `full`"),
+        ("unit/test_new.py", "pytest.mark.integration", "default", "Remove its `integration` marker"),
     ],
 )
 def test_level_marker_that_is_invalid_for_the_test_group_is_rejected(
-    run_pytest, tmp_path, name, marks, remedy
+    run_pytest, tmp_path, name, marks, level, remedy
 ) -> None:
     (tmp_path / "tests" / name).write_text(f"import pytest\npytestmark = {marks}\ndef test_new(): pass\n")
-    done = run_pytest("")
+    done = run_pytest(f"--level={level}")
     assert done.returncode == pytest.ExitCode.USAGE_ERROR
     assert f"{name}::test_new" in done.stderr
     assert remedy in done.stderr
+
+
+@pytest.mark.parametrize(("name", "level"), [("e2e", "default"), ("unit", "integration")])
+def test_file_of_another_level_is_not_imported(run_pytest, tmp_path, name, level) -> None:
+    (tmp_path / f"tests/{name}/test_new.py").write_text("raise ImportError\n")
+    assert run_pytest(f"--level={level}").returncode == 0
 
 
 def test_test_modules_and_conftests_are_never_imported() -> None:
