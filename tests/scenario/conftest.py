@@ -1,13 +1,12 @@
 """Fixtures for a cluster with one frontend and two compute nodes on an in-memory cloud."""
 
 import os
-import subprocess
-import sys
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import pytest
 from tests.support.fakes import FakeClock, FakeCloud, FakeNetwork, FakeSetup
+from tests.support.fork_server import run_cli
 
 from elasticluster.cluster import Cluster
 from elasticluster.engine.configure import StartOptions
@@ -117,11 +116,8 @@ def run(home, source_tree):
     home.mkdir()
 
     def run(*args, stdin=""):
-        command = [sys.executable, "-m", "elasticluster", *args]
         environment = os.environ | {"HOME": str(home), "DOCKER_HOST": "unix:///nonexistent/docker.sock"}
-        return subprocess.run(
-            command, env=environment, input=stdin, capture_output=True, text=True, check=False
-        )
+        return run_cli(args, env=environment, stdin=stdin)
 
     return run
 

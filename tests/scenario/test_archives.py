@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.support.fork_server import run_cli
 from tests.support.snapshots import Snapshot
 from tests.support.state.archives import CLUSTER, Place
 
@@ -47,6 +48,8 @@ def run(place: Place, *args: str, **options: Any) -> subprocess.CompletedProcess
     command = [sys.executable, "-m", "elasticluster", *args]
     places = ["-c", str(place.path / "config"), "-s", str(place.storage)]
     environment = os.environ | {"HOME": str(place.path)}
+    if not options:
+        return run_cli([*args, *places], env=environment, cwd=place.path)
     return subprocess.run(
         [*command, *places],
         env=environment,
@@ -55,7 +58,7 @@ def run(place: Place, *args: str, **options: Any) -> subprocess.CompletedProcess
         text=True,
         timeout=60,
         check=False,
-        **({"stdin": subprocess.DEVNULL} | options),
+        **options,
     )
 
 

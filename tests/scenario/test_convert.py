@@ -12,6 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tests.support.fork_server import run_cli
 from tests.support.paths import STATE_SAMPLES
 from tests.support.snapshots import Snapshot
 from tests.support.state.conversion import FORMS, files, node_of, store_version1
@@ -19,6 +20,7 @@ from tests.support.state.conversion import FORMS, files, node_of, store_version1
 from elasticluster.config.default import deploy_default
 from elasticluster.model import ClusterRecord
 from elasticluster.state import formats
+from elasticluster.state.codec import CURRENT_VERSION
 from elasticluster.state.store import DiskStore
 
 Run = Callable[..., "subprocess.CompletedProcess[str]"]
@@ -45,8 +47,7 @@ def run(storage: Path, config: Path) -> Run:
             "HOME": str(storage.parents[1]),
             "DOCKER_HOST": "unix:///nonexistent/docker.sock",
         }
-        command = [sys.executable, "-m", "elasticluster", *args]
-        return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+        return run_cli(args, env=environment)
 
     return run
 
@@ -69,7 +70,7 @@ def test_migrate_previews_and_then_converts_clusters(run: Run, storage: Path, sn
     assert foreseen.stdout == snapshot(
         "paused",
         "paused.json",
-        "5",
+        CURRENT_VERSION,
         "paused.json.original",
         "slurm",
         "slurm.yaml",
@@ -85,7 +86,7 @@ def test_migrate_previews_and_then_converts_clusters(run: Run, storage: Path, sn
         "slurm.known_hosts",
         "slurm.yaml.original",
     ]
-    assert run("migrate", "slurm").stdout == snapshot("slurm", "slurm.json", "5")
+    assert run("migrate", "slurm").stdout == snapshot("slurm", "slurm.json", CURRENT_VERSION)
     assert "compute002\n" in run("list-nodes", "slurm").stdout
 
 
@@ -96,8 +97,8 @@ def test_migrate_continues_past_corrupt_file_and_exits_nonzero(
     (storage / "bad.yaml").write_text("[")
     result = run("migrate", "--to", "pickle")
     assert result.returncode == os.EX_DATAERR
-    assert (
-        result.stdout == "Cluster `slurm` was converted: slurm.json, version 1 -> slurm.pickle, version 5.\n"
+    assert result.stdout == (
+        f"Cluster `slurm` was converted: slurm.json, version 1 -> slurm.pickle, version {CURRENT_VERSION}.\n"
     )
     assert result.stderr == snapshot(f"{storage}/bad.yaml", "YAML")
     assert len(run("list").stderr.splitlines()) == 2
@@ -109,7 +110,7 @@ def test_migrate_uses_configured_storage_type(
 ) -> None:
     store_version1(storage, "json")
     config.write_text(config.read_text() + "\n[storage]\nstorage_type=yaml\n")
-    assert run("migrate").stdout == snapshot("slurm.yaml", 5)
+    assert run("migrate").stdout == snapshot("slurm.yaml", CURRENT_VERSION)
     assert files(storage) == ["slurm.yaml"]
     assert "name:           slurm\n" in run("list").stdout
 

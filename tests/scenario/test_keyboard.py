@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
+from tests.support.fork_server import run_cli
 from tests.support.snapshots import Snapshot
 
 CLOUD = """
@@ -108,15 +109,7 @@ class Desk:
         return [sys.executable, "-m", "elasticluster", *words]
 
     def run(self, *words: str) -> subprocess.CompletedProcess[str]:
-        return subprocess.run(
-            self.command(*words),
-            env=self.environment,
-            cwd=self.home,
-            capture_output=True,
-            stdin=subprocess.DEVNULL,
-            text=True,
-            check=False,
-        )
+        return run_cli(words, env=self.environment, cwd=self.home)
 
     @property
     def machines(self) -> set[str]:

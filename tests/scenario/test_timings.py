@@ -2,11 +2,10 @@
 
 import json
 import os
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
+from tests.support.fork_server import run_cli
 from tests.support.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
@@ -113,9 +112,7 @@ def listed(tmp_path):
     def run(*options, trace=""):
         if trace:
             (tmp_path / ".elasticluster/storage/mine.trace.jsonl").write_text(trace)
-        command = [sys.executable, "-m", "elasticluster", "list-nodes", "mine", *options]
-        environment = os.environ | {"HOME": str(tmp_path)}
-        done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+        done = run_cli(["list-nodes", "mine", *options], env=os.environ | {"HOME": str(tmp_path)})
         return done.returncode, done.stdout
 
     return run
