@@ -22,7 +22,8 @@ from elasticluster.cluster import Autoscaler
 from elasticluster.conf import make_creator
 from elasticluster.state.store import DiskStore
 
-pytestmark = [pytest.mark.e2e, pytest.mark.integration]
+# In CI, `test_managed.py` and `test_autoscaling_template.py` scale real Slurm clusters.
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 CONFIGURATION = """
 [cloud/test]
@@ -172,15 +173,12 @@ def follow_burst(cluster, workload, controller, log):
         time.sleep(2)
 
 
-@pytest.mark.parametrize(
-    "system", [pytest.param(name, marks=() if name == "slurm" else pytest.mark.full) for name in WORKLOADS]
-)
+@pytest.mark.parametrize("system", WORKLOADS)
 def test_cluster_scales_up_and_down_on_containers(system, engine, tmp_path):
     image = load_driver(system).build_image(engine.api)
     run_cycle(tmp_path, system, system, cloud="provider=docker", image=image, flavor="1cpu-1ram")
 
 
-@pytest.mark.full
 def test_cluster_scales_up_and_down_on_ec2(tmp_path):
     with ec2_with_machines("ec-test-autoscale") as server:
         keys = {"provider": "ec2_boto", **account(server)}

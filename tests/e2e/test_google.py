@@ -21,7 +21,8 @@ from tests.clouds.vendor_config import (
     run_first_cluster,
 )
 
-pytestmark = [pytest.mark.e2e, pytest.mark.integration]
+# CI deploys Slurm on EC2, and resizes and stops a cluster on this cloud in `released/test_clouds.py`.
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 TEMPLATE = """
 {cloud}
@@ -79,7 +80,6 @@ def test_template_generated_by_init_runs_a_job_and_leaves_no_resources(google, n
     assert not google.things()
 
 
-@pytest.mark.full
 def test_private_cluster_works_through_iap_tunnel(
     google: GoogleServer, new_user: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:

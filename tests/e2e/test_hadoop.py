@@ -144,6 +144,7 @@ def test_namenode_with_a_custom_directory_is_not_formatted_again(cluster: Any, e
     on(cluster, "frontend001", "HADOOP_USER_NAME=hdfs hdfs dfsadmin -safemode wait")
 
 
+@pytest.mark.full  # `start` has already run a job on each worker
 def test_documented_job_examples_run(cluster: Any) -> None:
     """They cover HDFS, MapReduce and Spark on YARN, submitted from a worker."""
 
@@ -163,6 +164,7 @@ def test_spark_variable_reaches_the_configuration(cluster: Any) -> None:
     assert "spark.driver.maxResultSize 100m\n" in settings
 
 
+@pytest.mark.full
 def test_master_and_worker_web_uis_open_in_a_browser(cluster: Any, tmp_path: Path) -> None:
     """Links on Spark's page work through its one tunnel; Hadoop's workers have pages of their own."""
     listed = cluster.ok("open", "hadoop").splitlines()

@@ -150,6 +150,7 @@ class TestDashboard:
         dashboard.wait_for_charts()
         dashboard.expect("figure:nth-child(n+5) b", "1", "2", "2", "2")  # jobs, then nodes
 
+    @pytest.mark.full
     def test_dashboard_links_show_charts_without_external_requests(self, dashboard: Dashboard) -> None:
         show_all, *links = dashboard.read("a")
         assert {"5m", "7d", "compute001"} <= {*links}
@@ -205,6 +206,7 @@ class TestDashboard:
         dashboard.wait_until(lambda: "<u>queue" in dashboard.read("#queues td"))
         assert dashboard.read("main img, main u") == []
 
+    @pytest.mark.full
     def test_dashboard_marks_stale_data_and_recovers(self, cluster: Any, dashboard: Dashboard) -> None:
         cluster.ssh("sudo systemctl stop prometheus", "ipython")
         dashboard.wait_until(lambda: dashboard.read(".stale #stale:not([hidden])"))

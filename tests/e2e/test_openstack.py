@@ -11,7 +11,8 @@ from tests.clouds.vendor_config import (
     run_first_cluster,
 )
 
-pytestmark = [pytest.mark.e2e, pytest.mark.integration]
+# CI deploys Slurm on EC2, and resizes and stops a cluster on this cloud in `released/test_clouds.py`.
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
 
 CLUSTER = "slurm-on-openstack"
 
@@ -45,7 +46,6 @@ def test_template_generated_by_init_runs_a_job_and_leaves_no_resources(project, 
     assert not project.things()
 
 
-@pytest.mark.full
 def test_bundled_template_runs_job_and_keeps_user_resources(project, owner):
     user = project.connect()
     user.network.create_security_group(name="of-the-user")

@@ -196,8 +196,14 @@ def folder(tmp_path):
         yield Path(made)
 
 
-@pytest.mark.parametrize("tags_each", [True, False], ids=["own tags", "tags of the batch"])
-@pytest.mark.parametrize("command", COMMANDS)
+# A batch's tags do not name the node, which makes recovery harder.
+@pytest.mark.parametrize(
+    ("command", "tags_each"),
+    [
+        *((command, False) for command in COMMANDS),
+        *(pytest.param(c, True, marks=() if c in (start, add_two) else pytest.mark.full) for c in COMMANDS),
+    ],
+)
 def test_crash_at_any_step_leaks_no_instances(folder, new_cluster, command, tags_each):
     points, before, cloud = 0, folder / "before", FakeCloud(tags_each=tags_each)
     record = prepare(cloud, before, new_cluster(), command)

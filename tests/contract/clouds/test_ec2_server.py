@@ -10,7 +10,7 @@ from tests.clouds.ec2.faults import Bucket
 from tests.clouds.ec2.server import DEBIAN
 from tests.support.e2e.custom_playbook import wait_for
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.full  # these test only the test cloud
 
 
 ONE = {"ImageId": DEBIAN, "InstanceType": "t3.micro", "MinCount": 1, "MaxCount": 1}

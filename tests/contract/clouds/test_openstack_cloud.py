@@ -10,7 +10,7 @@ import pytest
 import requests
 from tests.clouds.openstack.cloud import FLAVOR, IMAGE, OpenStackCloud, Project
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.full  # these test only the test cloud
 
 
 @pytest.fixture(scope="module")
