@@ -1,8 +1,7 @@
 """Simulated nodes: their disks, their scheduler, and the outcome of SSH and Ansible on them."""
 
 import base64
-import functools
-import shlex
+import re
 import subprocess
 from collections import defaultdict
 from dataclasses import replace
@@ -41,9 +40,17 @@ def reject_openssh(start_process):
     return start
 
 
-@functools.lru_cache  # commands embed whole scripts, which shlex is slow to split
+def split_words(script):
+    """Undo `shlex.join`. Commands embed whole scripts, for which `shlex.split` is too slow."""
+    words = re.findall(r"""(?:'[^']*'|"[^"]*"|[^\s'"]+)+""", script)
+    return [
+        re.sub(r"""'([^']*)'|"([^"]*)\"""", lambda part: part[1] or part[2] or "", word) for word in words
+    ]
+
+
 def decode_command(command):
-    return tuple(shlex.split(base64.b64decode(command.split()[-1]).decode().split("; status=")[0]))
+    script = base64.b64decode(command.rpartition(" ")[2]).decode()
+    return tuple(split_words(script.rpartition("; status=")[0]))
 
 
 class Nodes:
@@ -116,7 +123,7 @@ class Nodes:
         return SetupResult()
 
     def busy(self, job, tell):
-        if not self._has_controller(job.cluster):
+        if not self.has_controller(job.cluster):
             raise SetupProviderError("the controller is unreachable")
         return {node.name: "job 17" for node in job.cluster.nodes if node.instance_id in self.jobs}
 
@@ -125,7 +132,7 @@ class Nodes:
 
     def leave(self, job, tell):
         self._on_call()
-        if not self._has_controller(job.cluster):
+        if not self.has_controller(job.cluster):
             return SetupResult(error="the controller is unreachable")
         if job.wait_for_jobs:
             self.jobs -= {job.cluster.node(name).instance_id for name in job.leaving}
@@ -134,10 +141,13 @@ class Nodes:
 
     def status(self, cluster, ask):
         status = SystemStatus(name="slurm")
-        if not self._has_controller(cluster):
+        if not self.has_controller(cluster):
             return [replace(status, error="the controller is unreachable")]
         running = sum(node.instance_id in self.jobs for node in cluster.nodes)
         return [replace(status, partitions=(Partition(name="main", state="up", running=running),))]
 
-    def _has_controller(self, cluster):
+    def is_up(self, instance_id):
+        return True
+
+    def has_controller(self, cluster):
         return any(node.usable for node in cluster.of_kind("frontend"))

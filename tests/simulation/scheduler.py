@@ -13,12 +13,13 @@ class Scheduler:
         before_close: called just before nodes are closed, to provoke races.
         mangle: transforms the demand script's output.
         usage: the usage script's output.
+        placements: the instance IDs on which each job was started, by job ID.
     """
 
     def __init__(self, nodes):
         self.workers, self.states, self.queue, self.ignored = {}, {}, [], []
         self.before_close, self.mangle = lambda: None, str
-        self.usage = {"jobs": []}
+        self.usage, self.placements = {"jobs": []}, {}
         self._nodes, self._ids = nodes, itertools.count(101)
 
     def register(self, nodes):
@@ -37,7 +38,9 @@ class Scheduler:
     def dispatch(self):
         for job in [*self.queue]:
             idle = [key for name, key in self.workers.items() if self._is_empty(name, "up")]
+            idle = [*filter(self._nodes.is_up, idle)]
             if len(idle) >= (width := job.get("nodes", 1)):
+                self.placements[job["id"]] = idle[:width]
                 self._nodes.jobs.update(idle[:width])
                 self.queue.remove(job)
 

@@ -1,9 +1,12 @@
 """Runs the real command line in this process, on a test cloud with simulated nodes."""
 
+import contextvars
 import io
 import logging
+import os
 import shlex
 import signal
+import threading
 import time
 from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout
 from dataclasses import dataclass, replace
@@ -24,6 +27,7 @@ from elasticluster.exceptions import ElastiClusterError
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.provider import CommonCloudProvider
 from elasticluster.repository import JsonRepository
+from elasticluster.state import lock
 from elasticluster.state.store import DiskStore
 
 KILLED = -9
@@ -56,7 +60,7 @@ class World:
         self.kind, self.cloud, self.directory = kind, cloud, directory
         self.nodes = Nodes(patch, self.count_side_effect)
         self.frontends = None  # see `frontends.py`
-        self._lifetime = None
+        self._lifetime = self._interruption = None
         if cloud:
             section = {**SECTIONS[kind](cloud), "ssh_from": "127.0.0.1/32"}
         else:
@@ -160,25 +164,49 @@ class World:
         return path
 
     def _execute(self, function, computer, kill_after):
-        config, output = self._write_config(computer), io.StringIO()
+        config = self._write_config(computer)
+        output = io.TextIOWrapper(io.BytesIO(), encoding="utf-8", errors="replace", write_through=True)
         self._lifetime = kill_after
         try:
             with redirect_stdout(output), redirect_stderr(output), _restore_logging():
-                code = function(config)
+                code = contextvars.Context().run(function, config)
         except Killed:
             code = KILLED
         finally:
-            self._lifetime = None
+            self._lifetime = self._interruption = None
         if code - 128 in signal.valid_signals():  # the command caught a signal meant for the test run
             raise KeyboardInterrupt
-        return Result(code, output.getvalue())
+        return Result(code, output.buffer.getvalue().decode(errors="replace"))
 
     def ok(self, command, **options):
         result = self.run(command, **options)
         assert result.code == 0, result.output
         return result.output
 
+    def interrupt(self, after, action):
+        """Call `action` in the middle of the next command, which is killed if it returns true."""
+        self._interruption = [after, action]
+
+    @contextmanager
+    def suspend_command(self):
+        """Let the block run commands like another process, while the current command keeps its locks."""
+        held, state = {**lock._held}, (self._lifetime, self._interruption, os.environ["HOME"])
+        lock._held.clear()
+        self._lifetime = self._interruption = None
+        try:
+            yield
+        finally:
+            lock._held.update(held)
+            self._lifetime, self._interruption, os.environ["HOME"] = state
+
     def count_side_effect(self):
+        if self._interruption and threading.current_thread() is threading.main_thread():
+            self._interruption[0] -= 1
+            if self._interruption[0] < 0:
+                action, self._interruption = self._interruption[1], None
+                with self.suspend_command():
+                    is_killed = action()
+                self._lifetime = 0 if is_killed else self._lifetime
         if self._lifetime is not None:
             self._lifetime -= 1
             if self._lifetime < 0:

@@ -1,0 +1,65 @@
+"""What the cloud would bill, worked out from its own events. This model shares no code with ElastiCluster."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+
+HOUR = 3600
+ROUNDING = 0.03
+SHUTDOWN = 180  # seconds; the nodes of a cluster reach a limit together, but power off one after another
+
+
+@dataclass
+class _Charge:
+    cluster: str
+    instance: str
+    hourly: float
+    start: float
+    end: float | None = None
+
+
+class Bill:
+    """The charges of every cluster, by UUID."""
+
+    def __init__(self, now):
+        self._now, self._charges = now, []
+        self._tolerance, self._obscured = defaultdict(lambda: ROUNDING), set()
+
+    def start(self, cluster, instance, hourly):
+        self._charges.append(_Charge(cluster, instance, hourly, self._now()))
+
+    def stop(self, instance, *, at_limit=False):
+        for charge in self._charges:
+            if charge.instance == instance and charge.end is None:
+                charge.end = self._now()
+                self._tolerance[charge.cluster] += at_limit * charge.hourly * SHUTDOWN / HOUR
+
+    def obscure(self, cluster):
+        """Note that ElastiCluster cannot know exactly when this cluster's instances ran."""
+        self._obscured.add(cluster)
+
+    def total(self, cluster):
+        charges = (charge for charge in self._charges if charge.cluster == cluster)
+        return sum(item.hourly * ((item.end or self._now()) - item.start) / HOUR for item in charges)
+
+    def hourly(self, cluster):
+        return sum(item.hourly for item in self._charges if item.cluster == cluster and item.end is None)
+
+    def check_total(self, cluster, amount, label, *, states_gap):
+        """Check a reported total against its label: ``about``, ``at least`` or ``at most``."""
+        billed, tolerance = self.total(cluster), self._tolerance[cluster]
+        claim = f"reported {label} {amount:.2f}, billed {billed:.2f}"
+        if label == "at most":
+            assert amount >= billed - tolerance, f"an upper bound is below the bill: {claim}"
+        elif label == "at least":
+            assert amount <= billed + tolerance, f"a lower bound is above the bill: {claim}"
+        elif not states_gap:
+            assert abs(amount - billed) <= tolerance, f"a total is wrong, and no gap is stated: {claim}"
+        if cluster not in self._obscured:
+            assert amount <= billed + tolerance, f"time that was not billed is counted: {claim}"
+
+    def check_exhausted(self, cluster, budget):
+        """Check a command's claim that a budget is used up."""
+        billed = self.total(cluster)
+        assert cluster in self._obscured or billed >= budget - self._tolerance[cluster], (
+            f"time that was not billed is charged to the budget: billed {billed:.2f} of {budget}"
+        )

@@ -1,0 +1,164 @@
+"""`run` on simulated nodes: the real agent, in this process, with a simulated scheduler."""
+
+import io
+import json
+import os
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+from unittest import mock
+
+from tests.simulation.data import HOME, JOB, SCRATCH, UPLOAD
+
+from elasticluster.cluster._run.remote import DisconnectedError, Remote
+from elasticluster.exceptions import ClusterError
+from elasticluster.playbooks.run import agent
+
+MAX_POLLS = 8  # of a queued job; then the scheduler reports that it cannot start
+BEHAVIORS = ["", "write_to_bucket", "submit_job_in_scratch", "cancel_own_job", "meet_foreign_job"]
+
+
+@dataclass
+class Script:
+    """The script of the next run. It writes a result, and then does what `behavior` names.
+
+    Attributes:
+        on_poll: called whenever the client asks for the state of the waiting job.
+        on_end: called when the job has ended.
+    """
+
+    results: Path
+    behavior: str = ""
+    exit_code: int = 0
+    on_poll: object = lambda _cluster: None
+    on_end: object = lambda: None
+
+
+class Runs:
+    def __init__(self, site, patch):
+        self.script = None
+        self._site, self._trees, self._record = site, {}, None
+
+        def request(remote, verb, args, *, write=None, read=None):
+            return self._request(remote, verb, args, write, read)
+
+        patch.setattr(Remote, "request", request)
+        patch.setattr(agent.Agent, "_call", lambda *args, **_options: self._call_scheduler(*args))
+        patch.setattr(agent.Agent, "_start_watcher", lambda *_: None)
+        patch.setattr(agent, "read_login_environment", dict)
+        patch.setattr(agent, "WAIT_SECONDS", 0)
+
+    def _request(self, remote, verb, args, write, read):
+        site, node = self._site, remote.cluster.record.node(remote.master)
+        site.world.count_side_effect()
+        if not (node.address and site.answers(node.instance_id)):
+            raise DisconnectedError(f"Lost the connection to {remote.master}: Connection timed out")
+        self._record = remote.cluster.record
+        if verb == "follow":
+            self.script.on_poll(self._record)
+        error = ClusterError if site.now // 1 % 2 else DisconnectedError
+        return site.call(f"node run {verb}", lambda: self._serve(remote, verb, args, write, read), error)
+
+    def _serve(self, remote, verb, args, write, read):
+        stdin, stdout = io.BytesIO(), io.BytesIO()
+        if write:
+            write(stdin)
+        stdin.seek(0)
+        home = self._site.world.directory / "homes" / self._record.node(remote.master).instance_id
+        home.mkdir(parents=True, exist_ok=True)
+        outer = os.environ["HOME"]
+        os.environ["HOME"] = str(home)
+        try:
+            with mock.patch.multiple(sys, stdin=_Stream(stdin), stdout=_Stream(stdout)):
+                server = agent.Agent(remote._header["name"], ["python3"])
+                getattr(server, verb)(**json.loads(json.dumps(args)))
+        except (OSError, EOFError, agent.RequestError) as error:
+            raise ClusterError(f"{remote.master}: {error}") from error
+        finally:
+            os.environ["HOME"] = outer
+        stdout.seek(0)
+        reply = json.loads(stdout.readline().removeprefix(agent.REPLY))
+        if read:
+            read(stdout)
+        return reply
+
+    # The verbs of job.py
+
+    def _call_scheduler(self, server, verb, *args):
+        answer = getattr(self, f"_{verb}")
+        return self._site.call("node scheduler", lambda: answer(server, *args), agent.RequestError)
+
+    @property
+    def _scheduler(self):
+        return self._site.nodes.schedulers[self._record.name]
+
+    def _describe(self, _server):
+        return {"directives": []}
+
+    def _verbs(self, _server):
+        return {"verbs": ["jobs"]}
+
+    def _submit(self, server, _wrapper):
+        self._scheduler.submit()
+        number = self._scheduler.queue[-1]["id"]
+        job = {"id": str(number), "state": "queued", "directory": str(server.work), "polls": 0}
+        self._trees[server.root] = [job]
+        return {"id": number}
+
+    def _state(self, server, _id):
+        job = self._trees[server.root][0]
+        if job["state"] == "queued":
+            self._scheduler.dispatch()
+            job["polls"] += 1
+            if instances := self._scheduler.placements.get(int(job["id"])):
+                self._execute(server, job, instances[0])
+            elif job["polls"] > MAX_POLLS:
+                job["state"] = "blocked"
+        return {"state": job["state"]}
+
+    def _cancel(self, server, *ids):
+        self._scheduler.queue[:] = [job for job in self._scheduler.queue if str(job["id"]) not in ids]
+        for job in self._trees[server.root]:
+            job["state"] = "finished" if job["id"] in ids else job["state"]
+        return {}
+
+    def _list(self, _server):
+        busy = self._site.nodes.jobs.intersection(self._site.list_running(self._record.name))
+        return {"directories": ["/home/colleague"] * (len(busy) + len(self._scheduler.queue))}
+
+    def _jobs(self, server, _first):
+        count = len(self._list(server)["directories"])
+        others = [{"id": f"other{number}", "state": "running"} for number in range(count)]
+        return {"jobs": [*self._trees[server.root], *others]}
+
+    def _execute(self, server, job, worker):
+        site, script = self._site, self.script
+        (server.work / "result").write_text("42\n")
+        status = {"exit_code": script.exit_code, "tasks": 1, "outside": ""}
+        (server.tasks / "0.json").write_text(json.dumps(status))
+        site.data.write(
+            HOME, self._record.node(self._record.home_server).instance_id, script.results / "result"
+        )
+        site.nodes.jobs.discard(worker)
+        job |= {"state": "finished", "ended": int(site.now)}
+        follow_on = {**job, "id": f"{job['id']}0", "parents": [job["id"]]}
+        storage = self._record.node_storage.get("compute")
+        if script.behavior == "write_to_bucket" and storage and storage.buckets:
+            site.data.write(UPLOAD, worker)
+        elif script.behavior == "submit_job_in_scratch" and storage and storage.scratch:
+            self._trees[server.root].append({**follow_on, "directory": f"{storage.scratch}/x"})
+            if not self._record.elastic:  # an elastic worker's local files are deleted with it
+                site.data.write(SCRATCH, worker)
+        elif script.behavior == "cancel_own_job":
+            self._trees[server.root].append(
+                {**follow_on, "error": "Slurm reports CANCELLED", "cancelled_at": job["ended"]}
+            )
+        elif script.behavior == "meet_foreign_job":
+            site.nodes.jobs.add(worker)
+            site.data.write(JOB, worker)
+        script.on_end()
+
+
+@dataclass
+class _Stream:
+    buffer: io.BytesIO

@@ -1,0 +1,58 @@
+"""Make thousands of in-process commands cheap and repeatable, without changing what they decide."""
+
+import functools
+import gettext
+import zlib
+from concurrent.futures import Executor, Future
+
+from elasticluster._util import pool
+from elasticluster.engine.wait import SystemClock
+from elasticluster.setup import bake, image_inputs
+from elasticluster.state.snapshot import Snapshots
+from elasticluster.state.store import DiskStore
+
+# Their results depend only on their arguments, and on files that no sequence changes.
+_PURE = [
+    (gettext, "find"),
+    (zlib, "compress"),
+    (image_inputs, "list_source_files"),
+    (bake, "load_image_inputs"),
+    (bake, "_identify_file"),
+    (Snapshots, "path"),
+]
+
+
+class _InlineExecutor(Executor):
+    """Without threads, a seed determines which call fails."""
+
+    def __init__(self, _workers):
+        pass
+
+    def submit(self, function, *args):
+        future = Future()
+        try:
+            future.set_result(function(*args))
+        except Exception as error:  # noqa: BLE001 - the future raises it
+            future.set_exception(error)
+        return future
+
+
+@functools.cache
+def _cache(function):
+    return functools.lru_cache(maxsize=2048)(function)
+
+
+def apply_shortcuts(patch):
+    for owner, name in _PURE:
+        patch.setattr(owner, name, _cache(getattr(owner, name)))
+    patch.setattr(pool, "ThreadPoolExecutor", _InlineExecutor)
+    sleep, decode, records = SystemClock.sleep, DiskStore._decode, {}
+
+    def decode_once(store, name, snapshot, journal):
+        key = (snapshot.path, snapshot.generation, journal)
+        if key not in records:
+            records[key] = decode(store, name, snapshot, journal)
+        return records[key]
+
+    patch.setattr(DiskStore, "_decode", decode_once)
+    patch.setattr(SystemClock, "sleep", lambda clock, seconds: sleep(clock, seconds * 10))  # fewer retries
