@@ -23,6 +23,8 @@ jobs:
         python: ["3.11", "3.12", "3.13"]
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # tests/released runs the code of earlier releases
       - uses: actions/setup-python@v6
         id: node
         with:

@@ -7,6 +7,7 @@ import re
 import subprocess
 import sys
 import tempfile
+from pathlib import Path
 
 import pytest
 from tests.harness.tree import RESULT, Tree
@@ -39,7 +40,7 @@ FIRST, SECOND = (f"tests/contract/test_a.py::test_{name}" for name in ("first", 
 
 class Checkout:
     def __init__(self, root):
-        self.root = root
+        self.root, self.command = root, None
         self.write(SUITE)
 
     def write(self, files):
@@ -51,10 +52,12 @@ class Checkout:
 
     def run(self, *arguments, exit_code=0):
         """Return the groups that were run."""
+        command = self.command or ["python", "-m", "tests.harness.full", tempfile.mkdtemp(dir=self.root)]
+        path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
         done = subprocess.run(
-            [sys.executable, "-m", "tests.harness.full", tempfile.mkdtemp(dir=self.root), *arguments],
+            [*command, *arguments],
             cwd=self.root,
-            env=os.environ | {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
+            env=os.environ | {"PATH": path, "PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
             capture_output=True,
             text=True,
             check=False,
@@ -141,6 +144,20 @@ def test_run_stops_if_the_code_changes_and_the_result_does_not_count(checkout):
     assert checkout.run(exit_code=1) == ["lint", "contract"]
     assert "code changed" in checkout.output
     assert checkout.groups == {"Not yet run": "lint, contract, unit"}
+
+
+@pytest.mark.full
+def test_script_resumes_unless_its_arguments_select_only_some_tests(checkout):
+    nothing = ["use_venv", "use_ssh", "install_actionlint", "provide", "stop_engine"]
+    library = ['set -euo pipefail; ROOT=$PWD; say() { echo "$*"; }; quietly() { "$@"; }']
+    library += [f"{name}() {{ :; }}" for name in nothing]
+    checkout.write(
+        {"scripts/lib.sh": "\n".join(library), "scripts/test": (ROOT / "scripts/test").read_text()}
+    )
+    checkout.command = ["scripts/test", "--full"]
+    assert checkout.run("unit", "-k", "page") == []
+    assert checkout.run("unit", "--without=root") == ["unit"]
+    assert checkout.run() == ["lint", "contract"]
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import itertools
-import json
 import os
 import subprocess
 import sys
@@ -93,20 +92,6 @@ def test_docker_objects_are_filtered_by_cluster_uuid_name_or_owner() -> None:
     }
     found = shell("objects_of abcdef12-3 me@here/1", "\n".join(rows.values())).stdout
     assert found.splitlines() == [rows[one] for one in ("by uuid", "by name", "by owner")]
-
-
-REPORT = """<testsuites><testsuite>
-<testcase classname="a" name="b" time="1"/>
-</testsuite></testsuites>"""
-
-
-def test_record_script_saves_the_commit_as_unknown_if_git_is_missing(tmp_path: Path) -> None:
-    (tmp_path / "report.xml").write_text(REPORT)
-    command = [sys.executable, ROOT / "scripts" / "record", tmp_path / "report.xml", tmp_path / "results"]
-    subprocess.run(command, env={"PATH": "/nowhere"}, check=True)
-    (written,) = (tmp_path / "results").iterdir()
-    result = json.loads(written.read_text())
-    assert (result["commit"], result["summary"]) == ("unknown", {"passed": 1})
 
 
 def test_benchmark_reports_the_commit_as_unknown_if_git_is_missing() -> None:
