@@ -55,6 +55,7 @@ class System:
     bad_log: str
     queue: str
     delete_all: str
+    delete_workers: str
     header: str = ""
 
 
@@ -70,6 +71,7 @@ SYSTEMS = {
         bad_log="#SBATCH --output=/scratch/someone/%j.out",
         queue="squeue --noheader --format=%j",
         delete_all="scancel --me",
+        delete_workers="scancel --name=worker.sh",
     ),
     "gridengine": System(
         setup="frontend_groups=gridengine_master\ncompute_groups=gridengine_worker\nglobal_var_gridengine_mpi=no",
@@ -81,6 +83,7 @@ SYSTEMS = {
         bad_log="#$ -o /scratch/someone/log",
         queue="qstat | awk 'NR > 2 {print $3}'",
         delete_all="qdel -u debian",
+        delete_workers="qdel worker.sh",
     ),
     "htcondor": System(
         setup="frontend_groups=condor_master\ncompute_groups=condor_worker",
@@ -97,6 +100,7 @@ echo 'PARENT first CHILD second' >>chain.dag; condor_submit_dag chain.dag""",
         bad_log="#CONDOR output = /scratch/someone/log",
         queue="condor_q -af Cmd | sed 's|.*/||'",
         delete_all="condor_rm debian",
+        delete_workers="condor_rm -constraint 'JobUniverse == 5'",
     ),
 }
 
@@ -218,6 +222,14 @@ def check_ctrl_c_cancels_only_the_runs_jobs(user, cluster, system):
     user.ssh("rm -r ready mine.sh elasticluster-runs", cluster)
 
 
+def check_jobs_that_the_script_cancels_are_no_failure(user, cluster, system):
+    submit = f"{system.submit.format('worker.sh')}; {system.held.format('worker.sh')}"
+    script = f"{submit}; until [ -e started ]; do sleep 1; done; {system.delete_workers}"
+    args = write_project(system.header, job=script, worker="touch started; sleep 900")
+    done = user.run("run", "--on", cluster, *args)
+    assert (done.returncode, "WARNING" in done.stderr) == (0, False), done.stderr
+
+
 def check_unusable_log_is_named(user, cluster, system):
     done = user.run("run", "--on", cluster, *write_project(system.bad_log, job="true"))
     assert done.returncode == 255
@@ -262,6 +274,7 @@ CHECKS = [
     check_chains_arrays_and_resubmissions_are_fetched,
     check_problems_are_reported,
     check_ctrl_c_cancels_only_the_runs_jobs,
+    check_jobs_that_the_script_cancels_are_no_failure,
     check_unusable_log_is_named,
 ]
 SLURM_CHECKS = [

@@ -269,6 +269,19 @@ def test_draining_waits_for_running_jobs_and_reports_them_once(
     assert list(last["run"]["children"]["elasticluster_set_up"]["hosts"]) == ["frontend001", "compute002"]
 
 
+def test_draining_ends_the_jobs_of_a_node_that_dies_and_keeps_waiting_for_the_others(
+    job: SetupJob, ansible: Ansible
+) -> None:
+    both = answer("busy compute001 17", "busy compute002 18")
+    settings = ansible.answers(both, both, answer(), both, answer("busy compute001 17"), answer())
+    listings = iter([(), ("compute001",), ("compute001",)])
+    job = replace(job, leaving=("compute001", "compute002"), find_dead=lambda: next(listings))
+    assert leave_services(settings, job, ignore, FakeClock()).error == ""
+    asked = [call["run"]["vars"]["elasticluster_leave"] for call in ansible.calls()[:-1]]
+    assert [request["wait"] for request in asked] == [True, True, False, True, True]
+    assert (asked[2]["nodes"], asked[2]["lost"], asked[3]["lost"]) == (["compute001"],) * 3
+
+
 def test_forced_removal_does_not_wait_for_jobs(job: SetupJob, ansible: Ansible) -> None:
     settings = ansible.answers(answer("busy compute001 17"), answer())
     assert left(job, settings, wait_for_jobs=False) == ("", [])
