@@ -14,6 +14,7 @@ from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._dashboard import Activity, Publisher
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._locks import has_autoscaler, lock_autoscaler
+from elasticluster.cluster._managed.control import read_service_status
 from elasticluster.cluster._queue_watch import QueueWatch
 from elasticluster.cluster._workflows.scale import Scale
 from elasticluster.engine.events import Event, Notice, Warned
@@ -113,6 +114,9 @@ class Autoscaler:
     @property
     def running(self) -> bool:
         """Whether any process is running an autoscaler for the cluster."""
+        if self.cluster.record.stored_on:
+            service = read_service_status(self.cluster)
+            return bool(service and service.running)
         return has_autoscaler(self.cluster.repository.store, self.cluster.record)
 
     def plan(self) -> ScalePlan:
