@@ -137,6 +137,7 @@ def make_unreachable(world, name):
 
 
 @pytest.mark.parametrize("answer", [REFUSED, RESET], ids=["refused", "unknown"])
+@pytest.mark.full
 def test_run_keeps_its_cluster_until_the_uploads_have_finished(world, uploads, answer):
     uploads["compute001"] = [answer]
     result = world.run("run a job.sh --results out")
@@ -158,6 +159,7 @@ def test_run_does_not_power_off_a_node_that_would_lose_its_uploads(world, upload
 
 
 @pytest.mark.parametrize("limit", ["", "30m"], ids=["default limit", "own limit"])
+@pytest.mark.full
 def test_results_in_scratch_space_keep_the_cluster_running_and_suspend_only_the_default_limit(
     world, scratch, limit
 ):
@@ -173,12 +175,24 @@ def test_results_in_scratch_space_keep_the_cluster_running_and_suspend_only_the_
     assert "/scratch/x" in world.ok(f"{result.find_command('stop')} --yes")
 
 
+@pytest.mark.full
 def test_kept_run_suspends_the_default_idle_limit_for_results_in_scratch_space(world, scratch):
     set_scheduler(world, jobs=[IN_SCRATCH])
     assert world.run("run a job.sh --keep").code == 7
     assert get_record(world).limits.pause_when_idle is None
 
 
+@pytest.mark.parametrize("limit", ["", "30m"], ids=["default limit", "own limit"])
+@pytest.mark.full
+def test_detached_run_suspends_only_the_default_idle_limit_for_a_job_in_scratch_space(world, scratch, limit):
+    world.config["cluster/a"]["pause_when_idle"] = limit
+    world._patch.setattr(Remote, "call", call := Mock(return_value={"id": None}))
+    world._patch.setattr(run_module, "upload_input", Mock())
+    elasticluster.Run.create(world.creator().create_cluster("a"), "job.sh").submit()
+    assert call.call_args.kwargs["scratch"] == ([] if limit else ["/scratch"])
+
+
+@pytest.mark.full
 def test_run_pauses_its_cluster_if_the_unfetched_files_are_not_in_scratch_space(world, scratch):
     set_scheduler(world, jobs=[{**IN_SCRATCH, "directory": "/data"}])
     assert (world.run("run a job.sh").code, list_states(world)) == (7, PAUSED)
@@ -193,12 +207,14 @@ def test_run_does_not_pause_after_a_failed_fetch_if_the_jobs_are_unknown(world):
     assert "the controller is down" in squeeze(result.output)
 
 
+@pytest.mark.full
 def test_run_keeps_its_cluster_for_the_jobs_of_another_system(world):
     world._patch.setattr(AnsibleSetupProvider, "busy", lambda *_: {"compute001": "job app-1"})
     result = world.run("run a job.sh")
     assert (result.code, list_states(world), "job app-1" in result.output) == (7, RUNNING, True)
 
 
+@pytest.mark.full
 def test_run_on_an_existing_cluster_warns_about_refused_uploads(world, uploads):
     cluster = elasticluster.start("a")
     uploads |= {"compute001": [REFUSED], "frontend001": ["failed 'x' not uploaded: still open for writing"]}
@@ -206,6 +222,7 @@ def test_run_on_an_existing_cluster_warns_about_refused_uploads(world, uploads):
     assert (PENDING in warning, list_states(world)) == (True, RUNNING)
 
 
+@pytest.mark.full
 def test_run_stops_waiting_for_a_job_whose_only_worker_is_gone(world):
     def lose_worker(_follower, _stack):
         for node in get_record(world).of_kind("compute"):
@@ -246,6 +263,7 @@ def test_with_block_does_not_pause_after_a_failed_download_from_scratch_space(wo
     assert list_states(world) == states
 
 
+@pytest.mark.full
 def test_with_block_does_not_pause_a_resumed_cluster_after_a_failed_download_from_scratch_space(
     world, scratch
 ):
@@ -256,6 +274,7 @@ def test_with_block_does_not_pause_a_resumed_cluster_after_a_failed_download_fro
 
 
 @pytest.mark.parametrize(("user", "states"), [("admin", PAUSED), ("alice", RUNNING)])
+@pytest.mark.full
 def test_with_block_ends_only_the_login_users_jobs(world, user, states):
     with pytest.warns(ClusterKeptWarning, match="unfinished jobs"), elasticluster.start("a") as cluster:
         world.nodes.jobs.add(cluster.nodes["compute"][0].instance_id)
@@ -278,12 +297,14 @@ def test_failed_query_does_not_discard_a_nodes_uploads(world, uploads, then):
     assert not list_workers(world)
 
 
+@pytest.mark.full
 def test_failed_query_is_repeated(world, uploads):
     world.ok("start a")
     uploads["compute001"] = [RESET, ""]
     assert "WARNING" not in world.ok("remove-node --yes a compute001")
 
 
+@pytest.mark.full
 def test_unreachable_node_is_removed_only_with_force(world, uploads):
     world.ok("start a")
     uploads["compute001"] = [RESET]
@@ -292,6 +313,7 @@ def test_unreachable_node_is_removed_only_with_force(world, uploads):
     assert "connection reset" in squeeze(world.ok("remove-node --yes --force a compute001"))
 
 
+@pytest.mark.full
 def test_node_that_is_down_and_unreachable_is_removed_with_a_warning(world, uploads):
     world.ok("start a")
     uploads["compute001"] = [RESET]
@@ -309,7 +331,7 @@ def test_node_that_was_paused_with_pending_uploads_is_kept(world, uploads):
     for option in ("--dry-run", "--yes"):
         result = world.run(f"remove-node {option} a compute001")
         assert (result.code, PENDING in squeeze(result.output)) == (1, True)
-    assert PENDING in squeeze(world.ok("stop --yes a"))
+    assert all(PENDING in squeeze(world.ok(f"stop {option} a")) for option in ("--dry-run", "--yes"))
 
 
 @pytest.mark.parametrize("state", [InstanceState.TERMINATED, InstanceState.STOPPED])
@@ -364,6 +386,7 @@ def test_queued_job_gets_a_worker_although_another_cannot_be_removed(world, uplo
     assert not list_workers(world)
 
 
+@pytest.mark.full
 def test_queued_job_gets_a_worker_although_the_cloud_fails_to_destroy_another(world):
     scaler = Scaler(world)
     world._patch.setattr(MemoryProvider, "_destroy", lambda _, ids: dict.fromkeys(ids, ClusterError("no")))
@@ -373,6 +396,7 @@ def test_queued_job_gets_a_worker_although_the_cloud_fails_to_destroy_another(wo
     assert not scaler.scheduler.queue
 
 
+@pytest.mark.full
 def test_autoscaler_finishes_a_removal_that_was_refused(world, uploads):
     scaler = Scaler(world, maximum=1)
     uploads["compute001"] = [REFUSED]
@@ -398,6 +422,7 @@ def test_worker_whose_uploads_are_unknown_is_kept_until_it_is_unreachable(world,
 
 
 @pytest.mark.parametrize(("answer", "workers"), [(RESET, []), (REFUSED, ["compute001"])])
+@pytest.mark.full
 def test_worker_that_the_scheduler_cannot_use_is_removed_unless_it_reports_uploads(
     world, uploads, answer, workers
 ):
@@ -407,6 +432,7 @@ def test_worker_that_the_scheduler_cannot_use_is_removed_unless_it_reports_uploa
     assert list_workers(world) == workers
 
 
+@pytest.mark.full
 def test_worker_is_kept_while_it_has_results_in_scratch_space(world, scratch):
     scaler = Scaler(world)
     set_scheduler(world, jobs=[IN_SCRATCH])

@@ -472,6 +472,16 @@ def test_failed_chained_job_is_reported_even_after_the_scheduler_purges_it():
     assert Follower(run).wait().warnings == ["Follow-on job 2 failed: exit code 3"]
 
 
+@pytest.mark.parametrize(("directory", "is_held"), [("/scratch/x", True), ("/scratch2", False)])
+def test_watcher_keeps_the_cluster_awake_if_a_job_has_run_in_scratch_space(monkeypatch, directory, is_held):
+    run = LocalRun(set_jobs({"id": "2", "state": "finished", "directory": directory})).submit("true")
+    run.call("clean", keep=True)  # ends its own watcher
+    Path("elasticluster-runs/a/watcher").touch()
+    monkeypatch.setattr(agent, "STAY_AWAKE", ("tee", "awake-until"))
+    agent.Agent("a", ["python3", "job.py"]).watch(["/scratch"])
+    assert Path("awake-until").exists() == is_held
+
+
 def test_cancelling_a_run_keeps_jobs_that_may_not_belong_to_it():
     run = LocalRun(set_jobs({"id": "2", "state": "running"}, {"id": "3", "state": "running", "parents": []}))
     follower = Follower(run.submit("exit 5"))

@@ -5,9 +5,11 @@ The caller holds the cluster's lock. Whatever cannot be queried counts as presen
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._operations import ClusterOperations
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.inspection.jobs import UNFINISHED, JobSource
@@ -21,7 +23,7 @@ from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.engine.storage.checks import describe_scratch_loss
 from elasticluster.engine.storage.uploads import UPLOAD_SECONDS
 from elasticluster.engine.wait import SystemClock, wait_until
-from elasticluster.exceptions import ElastiClusterError, ReadinessError
+from elasticluster.exceptions import ElastiClusterError, LimitError, ReadinessError
 from elasticluster.model import ClusterRecord
 from elasticluster.naming import format_names, printable
 
@@ -94,9 +96,12 @@ def find_losses(
     except ElastiClusterError:
         listing = None
     stays_on = not wait or (jobs.description and not jobs.may_end)
+    started = operation.context.clock.now()
     nodes = check_nodes(operation, names, listing, wait=0 if stays_on else UPLOAD_SECONDS, paths=paths)
     store_findings(operation, names, nodes)
     cluster.reload()
+    if not stays_on and not jobs.description and operation.context.clock.now() - started > _SETTLE_TIMEOUT:
+        jobs = find_running_jobs(cluster)  # some may have started meanwhile
     return Losses(results=results, jobs=jobs, nodes=nodes)
 
 
@@ -122,9 +127,14 @@ def keep(cluster: ClusterOperations, losses: Losses, *, pause: bool = True) -> l
         return [paused]
     obstacle = _explain_running(cluster, losses) if pause else ""
     if pause and not obstacle:
-        cluster.pause_nodes([node.name for node in cluster.get_all_nodes()])
-        ended = ["Pausing it ended any running jobs."] if losses.jobs.description else []
-        return [*ended, *describe_scratch_loss(record, provider), paused]
+        try:
+            cluster.pause_nodes([node.name for node in cluster.get_all_nodes()])
+        except ElastiClusterError as error:
+            cluster.reload()
+            obstacle = f"Could not pause it: {error.message.rstrip('.')}."
+        else:
+            ended = ["Pausing it ended any running jobs."] if losses.jobs.description else []
+            return [*ended, *describe_scratch_loss(record, provider), paused]
     return [*filter(None, [obstacle]), *guard_against_limits(cluster, losses), cost]
 
 
@@ -133,17 +143,11 @@ def guard_against_limits(cluster: ClusterOperations, losses: Losses) -> list[str
     record, lines = cluster.record, []
     if not _find_endangered(cluster, losses):
         return []
-    if record.limits.default_idle and record.limits.pause_when_idle:
-        limits = replace(record.limits, pause_when_idle=None, default_idle=False)
-        operation = Operation(replace(record, limits=limits), cluster._context())
-        try:
-            arm_timers(operation)
-            operation.save()
-            lines.append("Its default idle limit is suspended, so it stays on until you stop it.")
-        except ElastiClusterError as error:
-            lines.append(f"Its default idle limit could not be suspended, and would lose that data: {error}")
+    if record.limits.default_idle:
+        record = replace(record, limits=replace(record.limits, pause_when_idle=None, default_idle=False))
+        lines.append(_apply_suspension(Operation(record, cluster._context())))
         cluster.reload()
-    if has_limits(replace(record, limits=cluster.record.limits)) and not cluster.record.limits.default_idle:
+    if has_limits(record):
         lines.append("The limits that you set still apply, and that data is lost when they power it off.")
     return lines
 
@@ -156,17 +160,27 @@ def can_pause(cluster: ClusterOperations) -> bool:
     """Return whether a cluster's ``/home`` and services survive a pause."""
     context, record = cluster._context(), cluster.record
     limited = replace(record, limits=replace(record.limits, pause_when_idle=MIN_SECONDS))
-    return not describe_unsafe_power_off(limited, context.provider, context.setup)
+    return not record.uses_existing_hosts and not describe_unsafe_power_off(
+        limited, context.provider, context.setup
+    )
+
+
+def _apply_suspension(operation: Operation) -> str:
+    with contextlib.suppress(LimitError):  # it has recorded the nodes that it did not reach
+        arm_timers(operation)
+    operation.save()
+    if missed := operation.cluster.undelivered_limits:
+        return (
+            f"Its default idle limit could not be suspended on {format_names(missed)}, and may still erase "
+            f"that data. To try again, run `{CommandLine('setup', operation.cluster.name)}`."
+        )
+    return "Its default idle limit is suspended, so it stays on until you stop it."
 
 
 def _explain_running(cluster: ClusterOperations, losses: Losses) -> str:
     record, jobs = cluster.record, losses.jobs
-    if record.uses_existing_hosts or not can_pause(cluster):
-        return (
-            "Existing hosts cannot be paused."
-            if record.uses_existing_hosts
-            else "It cannot be paused safely."
-        )
+    if not can_pause(cluster):
+        return f"{'Existing hosts' if record.uses_existing_hosts else 'It'} cannot be paused safely."
     if names := _find_endangered(cluster, losses):
         return f"It was not paused, because that would erase the data on {format_names(names)}."
     if not jobs.is_known:

@@ -49,6 +49,7 @@ from elasticluster.engine.hosts.claims import format_stop_hint
 from elasticluster.engine.hosts.footprint import HostProvider
 from elasticluster.engine.inspection.status import was_set_up
 from elasticluster.engine.scaling.service import ServiceState, is_managed
+from elasticluster.engine.storage.checks import erases_scratch
 from elasticluster.engine.storage.scratch import list_scratch_mounts
 from elasticluster.exceptions import (
     ClusterError,
@@ -253,7 +254,9 @@ class Run:
             if self._record.phase == "upload":
                 self._upload()
             if self._record.phase == "job" and not self._submitted:
-                job = self._remote.call("submit", watcher_label=ENCODED_COMMAND)
+                job = self._remote.call(
+                    "submit", watcher_label=ENCODED_COMMAND, scratch=self._list_fragile_mounts()
+                )
                 if job["id"]:
                     self._submitted = True
                     if job["is_new"]:
@@ -307,6 +310,12 @@ class Run:
                 self._connect()
                 follower.cancel(_CANCELLED)
             return self._finish(follower)
+
+    def _list_fragile_mounts(self) -> list[str]:
+        """Return the scratch space that the default idle limit would erase while no client is attached."""
+        record = self.cluster.record
+        is_ours = record.limits.default_idle and record.timers.coordinator == self._remote.master
+        return list_scratch_mounts(record) if is_ours and erases_scratch(self.cluster.cloud_provider) else []
 
     def _describe_detached_cluster(self) -> None:
         powers_off = self._record.owns_cluster and self.cluster.record.limits.pause_when_idle

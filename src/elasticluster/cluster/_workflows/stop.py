@@ -17,6 +17,7 @@ from elasticluster.engine.operation import reject_bake_cluster
 from elasticluster.engine.plan import StopPlan
 from elasticluster.engine.removal.checks import find_busy_nodes
 from elasticluster.engine.removal.losses import StopImpact
+from elasticluster.engine.removal.unsaved import get_unsaved
 from elasticluster.engine.storage.checks import describe_scratch_loss
 from elasticluster.exceptions import ClusterError, ElastiClusterError, StateError
 from elasticluster.model import NodeState
@@ -48,6 +49,8 @@ class Stop:
 
     def plan(self, *, dry_run: bool = False, list_jobs: bool = False) -> Shutdown:
         cluster = self.cluster
+        if list_jobs:
+            _report_unsaved(cluster)
         return Shutdown(
             instances=cluster.preview_stop() if dry_run else StopPlan(),
             jobs=_find_jobs(cluster) if list_jobs else None,
@@ -85,7 +88,9 @@ class Pause:
         reject_pause(record)
         if dry_run and not any(node.requested for node in record.nodes):
             raise self._no_instances_error()
-        erased = describe_scratch_loss(record, self.cluster.cloud_provider) if record.node_storage else ()
+        erased = [*describe_scratch_loss(record, self.cluster.cloud_provider)] if record.node_storage else []
+        if erased and (list_jobs or dry_run):
+            _report_unsaved(self.cluster)
         jobs = _find_jobs(self.cluster) if list_jobs and self.ends_jobs else None
         return Shutdown(jobs=jobs, erased=tuple(erased))
 
@@ -100,6 +105,13 @@ class Pause:
             f"Cluster '{name}' has no instances to pause.",
             hint=f"To start it again: {CommandLine('resume', name)}",
         )
+
+
+def _report_unsaved(cluster: Cluster) -> None:
+    """Show the findings of the nodes' last check before the user confirms. The shutdown checks again."""
+    for node in cluster.record.nodes:
+        if unsaved := get_unsaved(node):
+            cluster.listener(Warned(f"When {node.name} was last checked, it held unsaved data: {unsaved}."))
 
 
 def _find_jobs(cluster: Cluster) -> Mapping[str, str] | None:

@@ -97,7 +97,7 @@ def check_nodes(
         return Unsaved(uploads=problem, paths=found, confirmed=bool(confirmed))
 
     findings = dict(zip((node.name for node in running), run_all(check, running, MAX_PARALLEL), strict=True))
-    findings |= {node.name: _check_stopped(cluster, node) for node in stopped}
+    findings |= {node.name: _check_stopped(cluster, node) if wait else get_unsaved(node) for node in stopped}
     return {name: unsaved for name, unsaved in findings.items() if unsaved}
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from elasticluster._util.pool import run_all
@@ -11,7 +11,7 @@ from elasticluster._util.remote import encode_command, extract_output, isolate
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import KeypairError, ReadinessError
-from elasticluster.model import OUT_OF_USE, ClusterRecord, NodeRecord, NodeStorage
+from elasticluster.model import ClusterRecord, NodeRecord, NodeStorage
 from elasticluster.naming import format_names, printable
 
 _FLUSH = (
@@ -44,14 +44,6 @@ class Uploads(NamedTuple):
     remaining: str = ""
     refused: bool = False
     error: str = ""
-
-
-def flush_before_shutdown(operation: Operation, names: Collection[str], consequence: str) -> None:
-    """Flush nodes that are stopped or paused in any case, and warn about what remains."""
-    nodes = [node for node in operation.cluster.nodes if node.name in names and node.state not in OUT_OF_USE]
-    for name, uploads in flush_nodes(operation, nodes, UPLOAD_SECONDS).items():
-        if problem := uploads.remaining or uploads.error:
-            operation.warn(f"{name}: {problem}. {consequence}")
 
 
 def has_writable_bucket(cluster: ClusterRecord, node: NodeRecord) -> bool:

@@ -15,7 +15,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -28,6 +28,7 @@ REPLY = b"elasticluster-reply "
 WAIT_SECONDS = 3  # a much longer SSH command would keep an idle cluster from pausing
 WATCH_SECONDS = 10  # between the watcher's queries, unless the role needs them more often
 WATCH_OUTAGE = 3600  # seconds of failed queries after which the watcher exits
+STAY_AWAKE = (*(("sudo", "-n") if os.getuid() else ()), "tee", "/var/lib/elasticluster-limits/awake-until")
 
 
 class RequestError(Exception):
@@ -68,8 +69,11 @@ class Agent:
             self._save("baseline", self._files.list_fingerprints())
         reply(ignored=ignored)
 
-    def submit(self, watcher_label: str = "") -> None:
-        """Submit the job unless that has been done. `watcher_label` goes on the watcher's command line."""
+    def submit(self, watcher_label: str = "", scratch: Sequence[str] = ()) -> None:
+        """Submit the job unless that has been done.
+
+        `watcher_label` goes on the watcher's command line, and `scratch` is passed to :meth:`watch`.
+        """
         with self._lock():
             if is_new := not self._load("job"):
                 (wrapper,) = (self.root / "wrapper").iterdir()
@@ -85,11 +89,14 @@ class Agent:
             job_id = self._load("job").get("id")
         if job_id and self._lists_jobs():
             with contextlib.suppress(OSError):  # the job may have filled the disk
-                self._start_watcher(watcher_label)
+                self._start_watcher(watcher_label, scratch)
         reply(id=job_id, is_new=is_new, directory=str(self.work))
 
-    def watch(self) -> None:
-        """Record the follow-on jobs until they have ended, so that none is missed while no client polls."""
+    def watch(self, scratch: Sequence[str] = ()) -> None:
+        """Record the follow-on jobs until they have ended, so that none is missed while no client polls.
+
+        If a job has run below a mount point in `scratch`, suspend the idle limit until the next setup.
+        """
         answered = time.monotonic()
         while self._watcher.exists() and time.monotonic() < answered + WATCH_OUTAGE:
             started = time.monotonic()
@@ -97,6 +104,8 @@ class Agent:
                 tree = self._update_tree()
                 if self._load("job")["id"] not in {job["id"] for job in tree.list_unfinished(CERTAIN)}:
                     self._track_state()
+                if scratch and self._has_run_in(scratch, tree):
+                    run(*STAY_AWAKE, stdin=f"{2**32}\n")  # each time, because adding nodes resets it
                 if not tree.list_unfinished(CERTAIN, NEARBY):
                     return
                 answered = time.monotonic()
@@ -202,7 +211,12 @@ class Agent:
                 self._try_save("verbs", verbs := self._call("verbs")["verbs"])
         return "jobs" in verbs
 
-    def _start_watcher(self, label: str) -> None:
+    def _has_run_in(self, mounts: Sequence[str], tree: JobTree) -> bool:
+        directories = [job["directory"] for job in tree.summarize()["outside"]]
+        directories += summarize(self.tasks, "")["outside"]
+        return any(f"{path}/".startswith(f"{mount}/") for path in directories for mount in mounts)
+
+    def _start_watcher(self, label: str, scratch: Sequence[str]) -> None:
         """Serve a `watch` request in the background. Its process inherits the lock on the watcher's file."""
         arguments = Path("/proc/self/cmdline").read_bytes().split(b"\0")[1:-1]
         header = {"name": self.root.name, "scheduler": ["python3", *self._scheduler[2:]]}
@@ -211,7 +225,7 @@ class Agent:
                 fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:  # it is running
                 return
-            request.write(json.dumps({**header, "verb": "watch", "args": {}}))
+            request.write(json.dumps({**header, "verb": "watch", "args": {"scratch": scratch}}))
             request.seek(0)
             subprocess.Popen(
                 [sys.executable, *arguments, label],
