@@ -14,10 +14,10 @@ def list_files(directory: Path) -> Iterator[Path]:
 
     Symbolic links are followed, unless they lead back to or above a directory that is being listed.
     """
-    ancestors = {os.fspath(directory): (Path(os.path.realpath(directory)),)}
+    ancestors = {os.fspath(directory): [Path(os.path.realpath(directory))]}
     for parent, names, files in os.walk(directory, followlinks=True):
         visited = ancestors.pop(parent)
         real = {name: Path(os.path.realpath(visited[-1] / name)) for name in sorted({*names} - _IGNORED)}
         names[:] = [name for name in real if not any(path.is_relative_to(real[name]) for path in visited)]
-        ancestors |= {os.path.join(parent, name): (*visited, real[name]) for name in names}  # noqa: PTH118 - as os.walk
+        ancestors |= {os.path.join(parent, name): [*visited, real[name]] for name in names}  # noqa: PTH118 - as os.walk
         yield from (path for name in sorted(files) if (path := Path(parent, name)).is_file())

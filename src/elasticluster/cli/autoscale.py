@@ -209,7 +209,7 @@ def read_scaling(cluster: Cluster, status: Status | None = None) -> ScalingStatu
     from elasticluster.cluster import Autoscaler, ScalingStatus
 
     if status and (health := status.scaling):
-        running = Autoscaler(cluster).running
+        running = (status.service or Autoscaler(cluster)).running
         return ScalingStatus(
             running=running, heartbeat_age=health.heartbeat_age, plan=health.plan, error=health.error
         )
