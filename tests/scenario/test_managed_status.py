@@ -12,6 +12,7 @@ from tests.simulation.world import create_world
 
 from elasticluster.cluster._managed import control
 from elasticluster.cluster._mirror.link import open_session
+from elasticluster.engine.wait import SystemClock
 from elasticluster.model import InstanceState
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.state.store import DiskStore
@@ -67,6 +68,17 @@ def test_cluster_is_healthy_from_any_computer_while_workers_join(world, managed)
     managed.grow(2)
     assert "compute002: its launch is in progress" in outputs[0]
     assert query(world)[1]["state"] == "running"
+
+
+def test_controller_that_restarts_for_a_new_worker_is_not_a_fault(world, managed):
+    def look():
+        managed.scheduler.mangle = lambda _report: "slurmctld is restarting"
+        run_before(world, SystemClock, "sleep", lambda: setattr(managed.scheduler, "mangle", str))
+        return query(world)
+
+    results = run_before(world, AnsibleSetupProvider, "setup", look)
+    managed.grow(1)
+    assert [(code, data["state"]) for code, data in results] == [(0, "resizing")]
 
 
 def scale_down(world, managed):

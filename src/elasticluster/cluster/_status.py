@@ -13,10 +13,12 @@ from elasticluster.cluster._mirror.session import quote
 from elasticluster.cluster._stored import StoredCluster
 from elasticluster.engine.inspection.inventory import read_inventory
 from elasticluster.engine.inspection.status import Status, read_status
+from elasticluster.engine.inspection.summary import ClusterState
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord
 
-_ATTEMPTS = 3
+_RETRIES = 2
+_RESTART_TIME = 3  # seconds
 _MAX_COUNT, _MAX_NUMBER = 2**20, 2**37
 
 
@@ -35,16 +37,24 @@ class View:
 
 
 def check_cluster(cluster: StoredCluster) -> Status:
-    """Return the live status. The check takes seconds, in which an autoscaler can outdate the record."""
+    """Return the live status, checking again if the autoscaler on the frontend may have caused a fault.
+
+    It can remove a worker after the record was read, and restart the controller when one joins or leaves.
+    """
     view = _read_view(cluster)
-    for _ in range(_ATTEMPTS):
-        status = _check_view(cluster, view)
-        if status.healthy or status.silent or view.stale or not view.record.stored_on or view.record.paused:
+    status = _check_view(cluster, view)
+    for _ in range(_RETRIES):
+        if not _is_suspect(status):
             return status
+        if restarting := status.state is ClusterState.RESIZING and not status.faulty_nodes:
+            cluster._context().clock.sleep(_RESTART_TIME)
         checked, view = view, _read_view(cluster)
-        if view.record.nodes == checked.record.nodes:
+        if view.record.nodes == checked.record.nodes and not restarting:
             break
-    return status if status.operation else replace(status, changed_by=_find_other_client(cluster))
+        status = _check_view(cluster, view)
+    if _is_suspect(status) and not status.operation:
+        return replace(status, changed_by=_find_other_client(cluster))
+    return status
 
 
 def read_nodes(cluster: StoredCluster) -> View:
@@ -56,6 +66,12 @@ def read_nodes(cluster: StoredCluster) -> View:
                 view, record=read_inventory(view.record, cluster._context(), outdated=True).cluster
             )
     return view
+
+
+def _is_suspect(status: Status) -> bool:
+    """Return whether a status has faults that a change on a working frontend could explain."""
+    expected = status.healthy or status.silent or status.stale or status.cluster.paused
+    return bool(status.cluster.stored_on) and not expected
 
 
 def _check_view(cluster: StoredCluster, view: View) -> Status:

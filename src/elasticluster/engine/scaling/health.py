@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from elasticluster.engine.inspection.summary import ClusterState, read_state, was_set_up
 from elasticluster.engine.operation import Context
 from elasticluster.engine.scaling.observe import plan_round
-from elasticluster.engine.scaling.planner import ScalePlan
+from elasticluster.engine.scaling.planner import ScalePlan, plan_scale
 from elasticluster.exceptions import ElastiClusterError, UnsupportedError
 from elasticluster.model import SET_UP, ClusterRecord
 
@@ -52,7 +52,13 @@ def read_scaling_health(
     except ElastiClusterError as error:
         has_queue = was_set_up(cluster) and not isinstance(error, UnsupportedError)
         fault = f"cannot autoscale: {error.message}"
-        return ScalingHealth(error=error.message, faults=(fault,) if has_queue else ())
+        recorded = plan_scale(cluster, (), (), context.wall_time(), changing=assumed.in_progress)
+        return ScalingHealth(
+            plan=recorded,
+            error=error.message,
+            faults=(fault,) if has_queue else (),
+            in_transition=filter_above_floor(cluster, {*recorded.launching, *recorded.leaving}),
+        )
     plan, age = planned.plan, planned.read_heartbeat_age()
     faults = [*plan.faults]
     unattended = not state.in_progress and (age is None or age > HEARTBEAT_TIMEOUT)
