@@ -38,6 +38,7 @@ flavor=2cpu-2ram
 frontend_nodes=1
 {nodes}
 """
+GROUP = "global_var_common_groups={lab: {gid: 3000, members: [debian]}}"
 ARGS = ["two words", "it's", '"$HOME"', "", "a,b\nc"]
 ODD_NAME = os.fsdecode(b"-a 'b' \"c\" $d*\n\xff")
 FAILING = """printf '[%s]' "$@"; echo complaint >&2
@@ -230,6 +231,17 @@ def check_copy(user, cluster, _system):
         assert "absent" in missing.stderr
 
 
+def check_copy_to_a_group_directory_and_back(user, cluster, _system):
+    Path("up/sub").mkdir(parents=True)
+    for text in ("alpha=1", "alpha=2"):
+        Path("up/sub/a.csv").write_text(text)
+        os.utime("up/sub/a.csv", (10**9, 10**9))
+        user.ok("cp", "up", f"{cluster}:$HOME/../lab/")
+    assert user.ssh("stat -c %a /home/lab/up/sub /home/lab/up/sub/a.csv", cluster).split() == ["2770", "660"]
+    user.ok("cp", f"{cluster}:~debian/../lab/**/*.csv", "got")
+    assert Path("got/a.csv").read_text() == "alpha=2"
+
+
 def check_copy_resumes(user, cluster, _system):
     data = os.urandom(4_000_000)
     Path("large").write_bytes(data)
@@ -251,7 +263,7 @@ def test_failing_job_returns_output_files_and_exit_code(user, engine):
 @pytest.mark.requires("rsync")
 @pytest.mark.parametrize("scheduler", SYSTEMS)
 def test_cluster_created_for_a_detached_run_accepts_other_runs(user, engine, scheduler):
-    configure(user, engine, scheduler)
+    configure(user, engine, scheduler, setup=GROUP)
     name = user.ok("run", "--detach", "test", *prepare_failing_job(SYSTEMS[scheduler])).strip()
     checks = [
         check_array,
@@ -261,6 +273,7 @@ def test_cluster_created_for_a_detached_run_accepts_other_runs(user, engine, sch
     ]
     if scheduler == "slurm":
         checks += [check_pbs_array_from_python, check_copy, check_copy_resumes]
+        checks += [check_copy_to_a_group_directory_and_back]
     for check in checks:
         with contextlib.chdir(tempfile.mkdtemp(dir=user.home)):
             check(user, name, SYSTEMS[scheduler])

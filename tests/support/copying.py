@@ -60,6 +60,17 @@ def over(*modes):
     return pytest.mark.parametrize("copy", params, indirect=True)
 
 
+def mostly(*modes):
+    """Run a test in these ways by default, and in all four at the full level."""
+    params = []
+    for other in ("upload rsync", "upload stream", "download rsync", "download stream"):
+        marks = [pytest.mark.requires("rsync")] * ("rsync" in other) + [pytest.mark.full] * (
+            other not in modes
+        )
+        params.append(pytest.param(other, marks=marks))
+    return pytest.mark.parametrize("copy", params, indirect=True)
+
+
 every_way = over("upload rsync", "upload stream", "download rsync", "download stream")
 both_directions = over("upload stream", "download stream")
 

@@ -87,27 +87,31 @@ class Copier:
 
     def _copy_until_settled(self, list_entries: Callable[..., Listing], target: str) -> bool:
         """Copy, and list the sources again to find out whether they changed meanwhile."""
-        first = listing = list_entries(again=False)
+        first = listing = list_entries(missing_ok=False)
         report_omissions(first.omissions, self._listener)
-        pending, seen, skipped = first.entries, [*first.omissions.vanished], {}
+        pending, skipped = first.entries, dict.fromkeys(first.omissions.vanished, "")
         done: set[Entry] = set()
         for _ in range(_PASSES):
-            skipped = self._copy_entries(pending, target, single=first.single)
-            done.update(entry for entry in pending if entry.path not in skipped)
-            seen += skipped
-            if self._has_transferred or listing.omissions.vanished:
-                listing = list_entries(again=True)
+            skips = self._copy_entries(pending, target, single=first.single)
+            done.update(entry for entry in pending if entry.path not in skips)
+            skipped.update(skips)
+            if self._has_transferred or skipped:
+                listing = list_entries(missing_ok=not skipped)  # a source may have moved with uncopied files
             if not (pending := {entry: base for entry, base in listing.entries.items() if entry not in done}):
                 break
-        omissions, bases = listing.omissions, {entry.path: base for entry, base in pending.items()}
-        failed = {path: reason for path, reason in skipped.items() if reason and path in bases}
-        changing = [*(path for path in bases if path not in failed), *omissions.vanished]
+        return self._report(listing, {entry.path: base for entry, base in pending.items()}, skipped)
+
+    def _report(self, listing: Listing, pending: Mapping[str, str], skipped: Mapping[str, str]) -> bool:
+        """Report how the copy differs from the last listing, whose `pending` paths it lacks."""
+        omissions = listing.omissions
+        changing = [*(path for path in pending if not skipped.get(path)), *omissions.vanished]
         remaining = {*(entry.path for entry in listing.entries), *changing}
-        vanished = [path for path in dict.fromkeys(seen) if path not in remaining and not skipped.get(path)]
+        vanished = [path for path, reason in skipped.items() if not (reason or path in remaining)]
         report_changes(vanished, changing, self._listener)
         text = "These directories cannot be read, so any matches in them were not copied"
         report_paths(Warned, text, omissions.unsearched, self._listener)
-        if failures := {**omissions.unreadable, **{f"{bases[path]}/{path}": failed[path] for path in failed}}:
+        failed = {f"{base}/{path}": skipped[path] for path, base in pending.items() if skipped.get(path)}
+        if failures := {**omissions.unreadable, **failed}:
             raise _create_error(
                 f"The copy is incomplete. Cannot read {format_failures(failures)}",
                 self._get_exit_code(),
@@ -115,23 +119,24 @@ class Copier:
             )
         if not (self._has_transferred or changing):
             has_files = any(stat.S_ISREG(entry.mode) for entry in listing.entries)
-            self._listener(
-                Notice("All files are up to date." if has_files else "There are no files to copy.")
-            )
+            text = "All files are up to date." if has_files else "There are no files to copy."
+            self._listener(Notice(text))
         return not (changing or omissions.unsearched)
 
     def _list_local(
-        self, sources: Sequence[str], rules: Sequence[Rule], ignore_files: IgnoreFiles, *, again: bool
+        self, sources: Sequence[str], rules: Sequence[Rule], ignore_files: IgnoreFiles, *, missing_ok: bool
     ) -> Listing:
         try:
-            return list_sources(sources, Selection(rules, ignore_files), Expander(os.environ), again=again)
+            return list_sources(
+                sources, Selection(rules, ignore_files), Expander(os.environ), missing_ok=missing_ok
+            )
         except OSError:
             self._has_rsync = copier.has_rsync()
             raise
 
-    def _list_remote(self, sources: Sequence[str], rules: Sequence[Rule], *, again: bool) -> Listing:
+    def _list_remote(self, sources: Sequence[str], rules: Sequence[Rule], *, missing_ok: bool) -> Listing:
         reply = self._request(
-            "list", {"sources": [*map(_strip_home, sources)], "rules": rules, "again": again}
+            "list", {"sources": [*map(_strip_home, sources)], "rules": rules, "missing_ok": missing_ok}
         )
         entries = {Entry(*entry): base for base, entry in reply["listing"]}
         self._validate([*entries])

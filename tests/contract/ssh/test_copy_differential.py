@@ -9,7 +9,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
-from tests.support.copying import every_way, start_copying
+from tests.support.copying import mostly, start_copying
 from tests.support.path_spellings import expand_in_bash, generate_tree, spell_home, spell_source
 
 from elasticluster.exceptions import ClusterError, UsageError
@@ -81,7 +81,7 @@ def copy_with_shell(words, destination):
     return not subprocess.run(["sh"], input=os.fsencode(script), capture_output=True, check=False).returncode
 
 
-@every_way
+@mostly("upload stream", "download rsync")
 @pytest.mark.parametrize(
     ("seed", "count"), [(0, 2), *(pytest.param(seed, 20, marks=pytest.mark.full) for seed in (1, 2))]
 )

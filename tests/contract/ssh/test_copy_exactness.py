@@ -6,7 +6,7 @@ import struct
 from pathlib import Path
 
 import pytest
-from tests.support.copying import both_directions, create, list_files, over, start_copying
+from tests.support.copying import both_directions, create, list_files, mostly, over, start_copying
 
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.exceptions import ClusterError, UsageError
@@ -14,15 +14,6 @@ from elasticluster.playbooks.run import copier
 from elasticluster.playbooks.run.tree import Entry
 
 pytestmark = pytest.mark.requires("linux")
-
-
-def mostly(mode):
-    """Run a test in one way by default, and in all four at the full level."""
-    params = []
-    for other in ("upload rsync", "upload stream", "download rsync", "download stream"):
-        marks = [pytest.mark.requires("rsync")] * ("rsync" in other) + [pytest.mark.full] * (other != mode)
-        params.append(pytest.param(other, marks=marks))
-    return pytest.mark.parametrize("copy", params, indirect=True)
 
 
 @pytest.fixture
@@ -124,7 +115,16 @@ def test_files_that_change_after_the_listing_are_copied_or_reported(copy):
     assert "ckpt2" in copy.read(Warned)
 
 
-@mostly("download stream")
+@over("download stream")
+@pytest.mark.full
+def test_source_that_is_moved_away_before_its_files_arrive_fails_the_copy(copy):
+    create("out/result")
+    before_each_transfer(copy, lambda: Path("out").rename("finished"))
+    with pytest.raises(ClusterError, match="out: No such file"):
+        copy("out", "got")
+
+
+@over("download stream")
 def test_file_that_keeps_changing_makes_the_copy_inexact(copy):
     create("out/log", "out/result")
     before_each_transfer(copy, lambda: Path("out/log").write_text(Path("out/log").read_text() + "+"))

@@ -58,6 +58,7 @@ def test_repeated_setting_is_overridden_with_a_warning_that_omits_its_values(cap
 
 
 @pytest.mark.parametrize(("line", "code"), [("cp a:x -", 2), ("run a job.sh --results -", 255)])
-def test_standard_output_is_rejected_as_a_destination(capsys, line, code):
+def test_standard_output_is_rejected_as_a_destination(capsys, monkeypatch, tmp_path, line, code):
+    monkeypatch.setenv("HOME", str(tmp_path))
     assert main(line.split()) == code
     assert "./-" in capsys.readouterr().err

@@ -220,7 +220,9 @@ def _serve(verb: str, args: Any) -> None:
     expander = Expander({name: os.environ.get(name, "") for name in VARIABLES})
     if verb == "list":
         selection = Selection([Rule(*rule) for rule in args["rules"]])
-        entries, omissions, single = list_sources(args["sources"], selection, expander, again=args["again"])
+        entries, omissions, single = list_sources(
+            args["sources"], selection, expander, missing_ok=args["missing_ok"]
+        )
         listing = [(base, entry) for entry, base in entries.items()]
         _reply(listing=listing, omissions=omissions, single=single, rsync=has_rsync())
     elif verb == "prepare":

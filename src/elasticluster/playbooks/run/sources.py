@@ -28,8 +28,10 @@ class Listing(NamedTuple):
     single: bool
 
 
-def list_sources(sources: Sequence[str], selection: Selection, expander: Expander, *, again: bool) -> Listing:
-    """Expand and list the sources. When they are listed `again`, they may have been deleted."""
+def list_sources(
+    sources: Sequence[str], selection: Selection, expander: Expander, *, missing_ok: bool
+) -> Listing:
+    """Expand and list the sources. Problems below them, or with a wildcard's match, become omissions."""
     is_alone = len(sources) == 1 and not expander.is_pattern(sources[0])
     paths = {path: is_match for source in sources for path, is_match in expander.expand(source)}
     trees = []
@@ -39,7 +41,7 @@ def list_sources(sources: Sequence[str], selection: Selection, expander: Expande
         except OSError as error:
             if is_match:
                 selection.record_error(Path(error.filename or path), Path(path).name, error)
-            elif not (again and has_vanished(error)):
+            elif not (missing_ok and has_vanished(error)):
                 raise
     omissions = selection.omissions
     omissions.unsearched.extend(path or "." for path in expander.unsearched)
