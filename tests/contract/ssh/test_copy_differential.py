@@ -74,7 +74,7 @@ def copy_with_shell(words, destination):
         return False
     is_pattern = re.search(r"[*?[{]", re.sub(r"'[^']*'|\$\{HOME\}", "", words[0]))
     may_rename = len(words) == 1 and not is_pattern and Path(sources[0]).is_file()
-    directory = destination.rpartition("/")[0] if may_rename else destination
+    directory = f"./{destination}".rpartition("/")[0] if may_rename else destination
     script = f"mkdir -p {shlex.quote(directory)}"
     for source in sources:  # one at a time, because `cp` rejects a source that is given twice
         script += f" && {shlex.join(['cp', '-RH', '--', source, destination])}"
