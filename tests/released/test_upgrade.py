@@ -70,7 +70,11 @@ def test_upgrade_moves_internal_state_from_the_extra_dict_to_record_fields(name)
 
 @pytest.mark.parametrize(
     ("commit", "added"),
-    [("d9621d3a", [*ENGINE_KEYS]), ("1d0934b0", ["autoscaler", "stored_on", "node_storage", "open_ports"])],
+    [
+        ("d9621d3a", [*ENGINE_KEYS]),
+        ("1d0934b0", ["autoscaler", "stored_on", "node_storage", "open_ports"]),
+        ("16d80cbb", ["runs", "ledger"]),
+    ],
 )
 def test_records_from_previous_releases_load_without_data_loss(commit, added):
     def is_contained(then, now):
