@@ -220,7 +220,7 @@ def pause_cluster_nodes(
     # Store the state first: some providers need it to distinguish stopped instances from new ones.
     operation.update(replace(node, state=NodeState.PAUSED, failure=None) for node in before)
     with operation.phase(Phase.PAUSE, len(instances)):
-        if remote and cluster.stored_on in instances:
+        if remote and cluster.stored_on in staying:
             failures = _pause_with_frontend(operation, before, instances, remote)
         else:
             failures = {**context.provider.pause_instances(list(instances.values()))}
@@ -245,24 +245,25 @@ def _pause_with_frontend(
 ) -> dict[str, CloudProviderError]:
     """Pause the node with the record last, or first if its autoscaler does not know about the pause."""
     cluster, context = operation.cluster, operation.context
-    frontend, provider = instances[cluster.stored_on], context.provider
+    provider = context.provider
+    frontend = [instance for name, instance in instances.items() if name == cluster.stored_on]  # unless gone
     if remote.is_writable:
-        others = {name: instance for name, instance in instances.items() if instance != frontend}
+        others = {name: instance for name, instance in instances.items() if instance not in frontend}
         failures = {**provider.pause_instances([*others.values()])} if others else {}
         _record_pause(operation, before, others, failures)
         operation.save()
         remote.detach()
-        failures |= provider.pause_instances([frontend])
+        failures |= provider.pause_instances(frontend)
     else:
         remote.detach()
-        failures = {**provider.pause_instances([frontend])}
-        record_stops(context, {frontend} - failures.keys())
+        failures = {**provider.pause_instances(frontend)} if frontend else {}
+        record_stops(context, {*frontend} - failures.keys())
         failures |= pause_all(provider, cluster.uuid, context.clock, cluster.start_timeout)
         listing = list_cluster_instances(cluster, provider)
         listing = [i if i.id in failures else _as_stopped(i) for i in listing]  # a listing can lag
         record_stops(context, {item.id for item in listing} - failures.keys())
         operation.cluster = as_incomplete(reconcile(cluster, context, listing, adopt=True))
-        operation.update(node for node in before if instances[node.name] in failures)
+        operation.update(node for node in before if instances[node.name] in failures)  # still metered
         operation.save()
     _record_pause(operation, before, instances, failures)
     return failures

@@ -158,9 +158,10 @@ class Recorder(EventLog):
                 )
 
     def read_file(self, name: str) -> bytes:
+        data = None
         with _never_fail():
-            return self._cluster.history.read(name) or b""
-        return b""
+            data = self._cluster.history.read(name)
+        return data or b""
 
     def write_file(self, name: str, data: bytes) -> None:
         with _never_fail():
@@ -187,7 +188,8 @@ class Recorder(EventLog):
         with _never_fail():
             if node.failure:
                 return any(self._cluster.history.path.glob(_name_evidence(node, "*")))
-            return node.instance_id in self._logged_losses
+            if node.instance_id in self._logged_losses:
+                return True
         return False
 
     def record_failure(self, node: NodeRecord, message: str, logs: Mapping[str, str] | None) -> None:

@@ -78,7 +78,7 @@ def record_stops(context: Context, ids: Iterable[str], *, started: float = 0) ->
     if started:
         sightings.add_run(ids, started, context.wall_time())
     else:
-        sightings.confirm_stop(ids, context.wall_time())
+        sightings.confirm_stop((key for key in ids if not sightings.last(key).off), context.wall_time())
     if sightings.changed:
         context.log.write_file(FILE, sightings.encode())
 
@@ -116,11 +116,12 @@ class _Reconciler:
         """Return whether instances may have run that the record does not know of."""
         if cluster.stored_on and not self._find(cluster.stored_on):
             return True
+        known = {*self._ids.values()}
         return any(
             item.state is not InstanceState.ERROR
             and not self._sightings.last(key).off  # a listing can lag behind a removal
-            for key in self._listing.keys() - self._ids.values()
-            if (item := self._listing[key])
+            for key, item in self._listing.items()
+            if key not in known
         )
 
     def _find(self, name: str) -> Instance | None:
