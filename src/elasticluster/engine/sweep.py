@@ -80,7 +80,7 @@ def _sweep(
         clock.sleep(window if was_quiet else provider.polling_interval)
 
 
-def adopt_workers(cluster: ClusterRecord, listing: Sequence[Instance], _now: float = 0) -> ClusterRecord:
+def adopt_workers(cluster: ClusterRecord, listing: Sequence[Instance]) -> ClusterRecord:
     """Return a record with a node for each tagged elastic worker that it lacks; see :func:`.reconcile`."""
     plan = plan_start(cluster, listing)
     unknown = [

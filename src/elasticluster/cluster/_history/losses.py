@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Sequence
-from itertools import takewhile
 from typing import TYPE_CHECKING
 
+from elasticluster.cluster._history.recent import read_since_start
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.evidence import record_lost_instances
 from elasticluster.engine.limits.reconcile import reconcile
@@ -14,22 +14,11 @@ from elasticluster.engine.limits.sightings import BILLED
 from elasticluster.engine.operation import Context
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import OUT_OF_USE, ClusterRecord, Instance, InstanceState, NodeState
-from elasticluster.state.history import History, LogEvent
+from elasticluster.state.history import History
 
 if TYPE_CHECKING:
     from elasticluster.cluster._stored import StoredCluster
     from elasticluster.engine.inspection.status import Status
-
-_WINDOW = 2000  # events
-
-
-def is_loss(event: LogEvent) -> bool:
-    return event.kind == "node" and "instance_id" in event.details and " was lost: " in event.message
-
-
-def find_logged_losses(history: History) -> set[str]:
-    """Return the IDs of the instances whose loss has been logged since the cluster was last started."""
-    return {event.details["instance_id"] for event in _read_since_start(history) if is_loss(event)}
 
 
 def log_lost_nodes(
@@ -41,7 +30,7 @@ def log_lost_nodes(
         stopping: whether the caller is a `stop`, whose beginning has been logged.
     """
     alive = {item.id: item.state for item in listing if item.state is not InstanceState.TERMINATED}
-    stops = [event for event in _read_since_start(history) if event.details.get("action") == "stop"]
+    stops = [event for event in read_since_start(history) if event.details.get("action") == "stop"]
     if cluster.paused_by or len(stops) > stopping:  # a limit or another `stop` may have terminated them
         return
     nodes = [node for node in cluster.nodes if node.state is not NodeState.PAUSED and not node.failure]
@@ -66,12 +55,3 @@ def log_status_losses(cluster: StoredCluster, status: Status) -> None:
         if record := cluster._load():  # a removal is recorded first, so the listing must be the older one
             record = reconcile(record, context, listing)
             log_lost_nodes(cluster.history, record, context, listing, stopping=False)
-
-
-def _read_since_start(history: History) -> list[LogEvent]:
-    def is_start(event: LogEvent) -> bool:
-        return (
-            event.details.get("action") in ("start", "resume") and event.details.get("outcome") == "finished"
-        )
-
-    return [*takewhile(lambda event: not is_start(event), reversed(history.recent(_WINDOW)))]

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any, Protocol
 
 from elasticluster._util.parsing import format_duration
-from elasticluster.cluster._history.losses import find_logged_losses
+from elasticluster.cluster._history.recent import find_logged_losses
 from elasticluster.cluster._history.sanitize import describe_record, encode_text, find_secrets, mask
 from elasticluster.cluster._view import Repository
 from elasticluster.engine.events import (

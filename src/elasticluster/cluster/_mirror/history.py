@@ -9,7 +9,7 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from elasticluster.cluster._history.losses import find_logged_losses, is_loss
+from elasticluster.cluster._history.recent import find_logged_losses, is_loss
 from elasticluster.cluster._mirror.session import Session
 from elasticluster.cluster._usage.jobs import JOBS_FILE, decode_jobs, load_jobs, store_jobs
 from elasticluster.engine.limits import sightings

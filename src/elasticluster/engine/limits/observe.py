@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from dataclasses import replace
+from collections.abc import Iterator
 
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.limits.deadlines import list_deadlines
@@ -12,7 +11,7 @@ from elasticluster.engine.limits.power_off import SHUTDOWN_SECONDS
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.operation import Context
 from elasticluster.exceptions import CloudProviderError
-from elasticluster.model import ClusterRecord, Instance
+from elasticluster.model import ClusterRecord
 
 
 def find_limit_problems(cluster: ClusterRecord, now: float) -> Iterator[str]:
@@ -34,13 +33,3 @@ def read_cost(cluster: ClusterRecord, context: Context) -> Cost:
             listing = None
         cluster = reconcile(cluster, context, listing, adopt=True)
     return estimate_cost(cluster, context.wall_time())
-
-
-def apply_power_offs(
-    cluster: ClusterRecord, context: Context, instances: Mapping[str, Instance]
-) -> ClusterRecord:
-    return reconcile(cluster, context, [*instances.values()])
-
-
-def assume_running(cluster: ClusterRecord) -> ClusterRecord:
-    return replace(cluster, ledger=replace(cluster.ledger, upper_bound=bool(cluster.ledger.meters)))

@@ -132,7 +132,7 @@ class _Reconciler:
 
     def _open_missing(self, cluster: ClusterRecord, adopted: Collection[str]) -> ClusterRecord:
         """Start counting for the nodes that have run without a meter, from their start if it is known."""
-        counted, settled = get_starts(cluster), get_uptime(self._original).settled
+        counted, settled = get_starts(cluster), get_uptime(cluster).settled
         starts, found = {}, []
         for node in cluster.nodes:
             if node.name in counted or not (instance := self._find(node.name)):
