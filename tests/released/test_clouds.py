@@ -24,7 +24,8 @@ def remembered(home: Home, account: Account, sample: Path, closed_port: int) -> 
     ids = account.make(then["made"], private.with_name(f"{NAME}.key.pub").read_text())
     cluster = then["stored"]["cluster"]
     cluster["cloud"]["args"] |= account.place
-    cluster["extra"] |= {"cloud_account": account.name} if account.name else {}
+    fields = cluster if "cloud_account" in cluster else cluster["extra"]  # typed since version 4
+    fields |= {"cloud_account": account.name} if account.name else {}
     for node in cluster["nodes"]:
         node["instance_id"] = ids[node["instance_id"]]
         node["public_ip"] = node["private_ip"] = "127.0.0.1"  # the recorded network no longer exists

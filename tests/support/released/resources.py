@@ -22,7 +22,7 @@ from tests.support.released.on_clouds import tagged, texts
 from elasticluster.model import ImageRequest, VolumeSpec
 
 OWNER = "user@laptop/0123abcd"
-VOLUME = "released:1:/data"
+VOLUME = VolumeSpec.parse("released:1:/data")
 Sample = dict[str, Any]
 
 
@@ -125,9 +125,9 @@ def record(name: str) -> Sample:
         afterwards = cleanup.enter_context(contextlib.ExitStack())
         cleanup.callback(orders.undo, provider)
         order = orders.new("released", names=("worker001",))
-        order = replace(order, cluster=replace(order.cluster, owner=OWNER, extra={"volumes": [VOLUME]}))
+        order = replace(order, cluster=replace(order.cluster, owner=OWNER, volumes=(VOLUME,)))
         (instance,) = order.bring_up(provider)
-        volume = provider.ensure_volume(VolumeSpec.parse(VOLUME), OWNER, instance.id)
+        volume = provider.ensure_volume(VOLUME, OWNER, instance.id)
         if name == "docker":
             afterwards.callback(provider.remove_volume, replace(volume, instance=""))
         provider.mark_volume(volume, "formatted")
