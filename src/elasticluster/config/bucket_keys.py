@@ -36,9 +36,11 @@ def read_bucket_key(path: str) -> BucketKey:
     """
     try:
         with Path(path).open("rb") as file:
-            text = normalize_text(file.read(_MAX_SIZE)).decode(errors="replace").strip()
+            text = normalize_text(file.read(_MAX_SIZE)).decode(errors="replace")
     except OSError as error:
         raise ValueError(f"cannot read '{path}': {error.strerror}") from error
+    # Text that was pasted from a web page may have no-break spaces and a code fence.
+    text = re.sub(r"(?m)^ *(```|//).*|^ +| +$", "", text.replace("\xa0", " ")).strip()
     try:
         if text.startswith("{"):
             return _parse_json(text)
@@ -59,11 +61,13 @@ def _build_access_key(settings: Iterable[tuple[str, str]]) -> BucketKey:
     key_id, secret = fields.get("id", ""), fields.get("secret", "")
     if "token" in fields or _TEMPORARY_ID_RE.fullmatch(key_id):
         raise ValueError("holds a temporary key, which would expire while the buckets are mounted")
-    if not (_WORD_RE.fullmatch(key_id) and _WORD_RE.fullmatch(secret)):
-        raise ValueError(
-            "holds no valid key; expected the lines aws_access_key_id=ID and aws_secret_access_key=SECRET, "
-            "the CSV or JSON file in which AWS provides a key, or a service account's JSON key"
-        )
+    for name, value in (("ID", key_id), ("secret", secret)):
+        if not _WORD_RE.fullmatch(value):
+            raise ValueError(
+                f"holds no valid key: its {name} is missing or has invalid characters; expected the lines "
+                "aws_access_key_id=ID and aws_secret_access_key=SECRET, the CSV or JSON file in which AWS "
+                "provides a key, or a service account's JSON key"
+            )
     return BucketKey(service="s3", id=key_id, secret=secret)
 
 
