@@ -53,7 +53,12 @@ print(os.uname().nodename)
 """
 MPI_JOB = """#!/bin/sh
 #$ -N mpi -cwd -pe mpi 2
-timeout -k 5 60 mpirun hostname || true # Open MPI 5 occasionally hangs while exiting
+for attempt in 1 2 3; do
+    timeout -k 5 60 mpirun hostname >mpi.hosts
+    status=$?
+    case $status in 124 | 137) ;; *) break ;; esac # Open MPI 5 occasionally hangs while exiting
+done
+exit $status
 """
 UNTIL_TOLD = "until test -e {0}; do sleep 0.2; done; hostname >{0}.ran"
 
@@ -96,7 +101,7 @@ def test_all_job_types_run(cluster: Any) -> None:
     ssh(cluster, array, stdin=CONCURRENT_TASKS)
     assert sorted(ssh(cluster, "cat array.o*").split()) == ["compute001", "compute002"]
     ssh(cluster, "qsub -sync y", stdin=MPI_JOB)
-    assert sorted(ssh(cluster, "cat mpi.o*").split()) == ["compute001", "compute002"]
+    assert sorted(ssh(cluster, "cat mpi.hosts").split()) == ["compute001", "compute002"]
     assert ssh(cluster, "qrsh -q '*@compute002' hostname").strip() == "compute002"
     account = cluster.ok("ssh", "grid", "-n", "frontend001", "--", "qacct -j array")
     assert re.findall(r"^owner +(\w+)", account, re.MULTILINE) == ["debian", "debian"]
@@ -106,6 +111,16 @@ def test_all_job_types_run(cluster: Any) -> None:
 
 def test_documented_job_examples_run(cluster: Any) -> None:
     run_job_examples("gridengine.md", partial(ssh, cluster))
+
+
+def test_usage_lists_each_task_that_was_deleted_while_queued(cluster: Any) -> None:
+    def list_jobs() -> list[tuple[str, str]]:
+        (usage,) = json.loads(cluster.ok("usage", "grid", "--jobs", "--json"))
+        return [(job["id"], job["state"]) for job in usage["jobs"] if job["name"] == "deleted"]
+
+    number = ssh(cluster, "qsub -terse -h -N deleted -t 1-3", stdin="true").partition(".")[0]
+    ssh(cluster, f"qdel {number}")
+    wait_for(lambda: list_jobs() == [(f"{number}.{task}", "cancelled") for task in (1, 2, 3)])
 
 
 def test_usage_matches_qacct(cluster: Any) -> None:

@@ -43,7 +43,8 @@ FIELDS = "JobID,User,State,ExitCode,Start,CPUTimeRAW,MaxRSS"
 @pytest.fixture
 def user(new_user, engine):
     user = new_user("usage")
-    user.configure(CONFIGURATION.format(image=slurm_image(engine.api)))
+    user.image = slurm_image(engine.api)
+    user.configure(CONFIGURATION.format(image=user.image))
     yield user
     user.run("stop", "--yes", "--force", "slurm")
 
@@ -60,6 +61,31 @@ def sacct(user):
 
 def list_states(user, job):
     return [row["State"] for row in sacct(user) if row["JobID"] == job]
+
+
+def test_usage_lists_each_task_that_was_cancelled_before_it_started(user):
+    user.configure(
+        CONFIGURATION.format(image=user.image)
+        .replace("compute_nodes=0\ncompute_nodes_max=1", "compute_nodes=1")
+        .replace("mpi=no", "mpi=no\nglobal_var_slurm_conf={MinJobAge: 2}")
+    )
+    user.ok("start", "slurm")
+    throttled = submit(user, "alice", "test $SLURM_ARRAY_TASK_ID = 1 || sleep infinity", "--array=1-20%1")
+    held = submit(user, "alice", "true", "--array=1-9:2", "--hold")
+    single = submit(user, "alice", "true", "--hold")
+    wait_for(lambda: list_states(user, f"{throttled}_2") == ["RUNNING"], 300)
+    user.ssh(f"sudo scancel {throttled}_[10-12] && sudo scancel {throttled} {held} {single}")
+    cancelled = [
+        *(f"{throttled}_{n}" for n in range(2, 21)),
+        *(f"{held}_{n}" for n in range(1, 10, 2)),
+        single,
+    ]
+    wait_for(lambda: not user.ssh("squeue --noheader --states=all --user=alice"), 300)  # only sacct is left
+
+    (usage,) = json.loads(user.ok("usage", "slurm", "--jobs", "--json"))
+    jobs = sorted((job["id"], job["state"]) for job in usage["jobs"] if job["user"] == "alice")
+    assert jobs == sorted([(f"{throttled}_1", "completed"), *((job, "cancelled") for job in cancelled)])
+    assert usage["missing"] == []
 
 
 def test_usage_of_a_stopped_elastic_cluster_matches_sacct(user):

@@ -29,6 +29,11 @@ Job = Dict[str, Any]  # noqa: UP006 - Python 3.8
 HOST, OWNER, NAME, NUMBER, SUBMITTED, STARTED, ENDED, FAILED, STATUS, WALL = 1, 3, 4, 5, *range(8, 14)
 MAX_RSS, SLOTS, TASK, CPU, CATEGORY, PE_TASK = 16, 34, 35, 36, 39, -4
 COLUMNS = 45
+REPORTING = ACCOUNTING.with_name("reporting")
+DELETION_RE = re.compile(
+    r"\d+:job_log:(?P<time>\d+):deleted:(?P<number>\d+):(?P<task>-?\d+):(?:[^:]*:){6}(?P<submitted>\d+):"
+    r"(?P<name>[^:]*):(?P<owner>[^:]*):.*:job deleted$"
+)
 STATES = {"24": "requeued", "25": "requeued", "22": "node_failure"}  # by `failed`; see sge_status(5)
 
 
@@ -87,6 +92,20 @@ def parse_accounting(lines: Iterable[str], since: int) -> tuple[list[Job], int]:
     return jobs, damaged
 
 
+def parse_deletions(lines: Iterable[str], since: int) -> Iterator[Job]:
+    """Yield the jobs that users deleted, according to the job log. See reporting(5)."""
+    for match in filter(None, map(DELETION_RE.match, lines)):
+        if int(match["time"]) >= since:
+            yield {
+                "id": match["number"] + (f".{match['task']}" if int(match["task"]) > 0 else ""),
+                "user": match["owner"],
+                "name": match["name"],
+                "state": "cancelled",
+                "submitted": int(match["submitted"]),
+                "ended": int(match["time"]),
+            }
+
+
 def parse_time(text: str | None) -> int | None:
     return calendar.timegm(time.strptime(text[:19], "%Y-%m-%dT%H:%M:%S")) if text else None
 
@@ -121,8 +140,18 @@ def main(since: int, timeout: float) -> None:
     settings = "" if queue.error else run("qconf", "-sconf", timeout=timeout / 2).stdout
     if "accounting=false" in settings.lower():
         missing.append("finished jobs, because accounting is off (see `reporting_params`)")
+    if re.search("(reporting|joblog)=false", settings.lower()):
+        missing.append(
+            "jobs that were deleted while queued, because the job log is off (see `reporting_params`)"
+        )
     ends = {job["id"]: job["ended"] or 0 for job in finished if job["state"] != "requeued"}
-    queued = [] if queue.error else parse_queue(queue.stdout, now)
+    queued = [] if queue.error else [*parse_queue(queue.stdout, now)]
+    if REPORTING.exists():
+        ran = {*ends, *(job["id"] for job in queued if "started" in job)}
+        with REPORTING.open(errors="replace") as file:
+            deleted = {job["id"]: job for job in parse_deletions(file, since) if job["id"] not in ran}
+        finished += deleted.values()
+        queued = [job for job in queued if job["id"] not in deleted]
     unfinished = [job for job in queued if ends.get(job["id"], 0) < job.get("started", int(now))]
     report(jobs=finished + unfinished, missing=missing, time=now)
 

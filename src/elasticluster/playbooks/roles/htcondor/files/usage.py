@@ -30,7 +30,7 @@ ATTRIBUTES = (
     "ClusterId,ProcId,Owner,JobBatchName,Cmd,JobStatus,QDate,JobStartDate,JobCurrentStartDate,CompletionDate,"
     "EnteredCurrentStatus,ExitBySignal,ExitCode,ExitSignal,RequestCpus,CpusProvisioned,MaxHosts,RemoteHost,"
     "LastRemoteHost,RemoteWallClockTime,RemoteUserCpu,RemoteSysCpu,CumulativeRemoteUserCpu,"
-    "CumulativeRemoteSysCpu,ResidentSetSize,ResidentSetSize_RAW"
+    "CumulativeRemoteSysCpu,ResidentSetSize,ResidentSetSize_RAW,JobMaterializeDigestFile"
 )
 OPTIONS = ("-json", "-attributes", ATTRIBUTES)
 
@@ -107,7 +107,10 @@ def main(since: int, timeout: float) -> None:
         sys.exit(queue.error)
     missing += [f"unfinished jobs, because {queue.error}"] if queue.error else []
     missing += [f"some finished jobs, because {history.error}"] if history.error else []
-    jobs = (build_job(ad, now) for result in (queue, history) for ad in parse_ads(result.stdout))
+    ads = [ad for result in (queue, history) for ad in parse_ads(result.stdout)]
+    if any(ad.get("JobStatus") == REMOVED and ad.get("JobMaterializeDigestFile") for ad in ads):
+        missing.append("any tasks that `max_idle` or `max_materialize` held back until their job was removed")
+    jobs = (build_job(ad, now) for ad in ads)
     latest = {(job["id"], job["submitted"]): job for job in jobs}
     report(jobs=[*latest.values()], missing=missing, time=None if missing else now)
 

@@ -42,6 +42,7 @@ STATES = {
     **dict.fromkeys(("BOOT_FAIL", "NODE_FAIL"), "node_failure"),
     "DEADLINE": "timeout",
 }
+UNSTARTED = ("--allocations", "--state=CANCELLED,DEADLINE", "--endtime=now")
 SUPERSEDED = ("REQUEUED", "RESIZING")  # in sacct, the job continues in a later record
 
 
@@ -113,6 +114,29 @@ def parse_accounting(text: str) -> list[Job]:
     return jobs
 
 
+def split_array(job: Job) -> Iterator[Job]:
+    """Yield each task of a record such as ``7_[3-9:2,12%1]``, which stands for tasks that never started."""
+    match = re.fullmatch(r"(\d+)_\[([^%]*).*]", job["id"])
+    if not match:
+        yield job
+        return
+    for low, high, step in re.findall(r"(\d+)(?:-(\d+))?(?::(\d+))?", match[2]):
+        for task in range(int(low), int(high or low) + 1, int(step or 1)):
+            yield {**job, "id": f"{match[1]}_{task}"}
+
+
+def list_unstarted(cancelled: list[Job], recorded: list[Job]) -> list[Job]:
+    """Return the tasks that ended without starting. An array's record may still list some that did start."""
+    single = {job["id"] for job in (*recorded, *cancelled)}
+    return [
+        task
+        for job in cancelled
+        if "ended" in job and "started" not in job
+        for task in split_array(job)
+        if task is job or task["id"] not in single
+    ]
+
+
 def combine(recorded: list[Job], queued: list[Job]) -> list[Job]:
     """Add the jobs that the database lacks: it lags by seconds, and groups an array's pending tasks."""
     jobs = {(job["id"], job["submitted"], job.get("started")): job for job in queued}
@@ -140,11 +164,13 @@ def main(since: int, timeout: float) -> None:
     now, missing = time.time(), []
     with ThreadPoolExecutor() as pool:
         pending = pool.submit(query_queue, timeout)
+        # Only a query by state returns the jobs that never became eligible, such as held ones.
+        by_state = pool.submit(query_accounting, since, timeout, *UNSTARTED)
         accounting = query_accounting(since, timeout * 0.7)
         if accounting.timed_out:  # the steps take most of the time
             accounting = query_accounting(since, timeout * 0.3, "--allocations")
             missing = ["the memory and CPU time of recent jobs, because sacct took too long"]
-        queue = pending.result()
+        queue, cancelled = pending.result(), by_state.result()
     if accounting.error and queue.error:
         sys.exit("squeue timed out" if queue.timed_out else queue.error)
     queued = [*map(build_job, split_rows(queue.stdout, [*QUEUE_FIELDS]))]
@@ -156,9 +182,11 @@ def main(since: int, timeout: float) -> None:
         return
     if queue.error:
         missing.append(f"pending jobs, because {'squeue timed out' if queue.timed_out else queue.error}")
-    # sacct groups the tasks that were cancelled before they started, and omits those that were held.
-    queued = [job for job in queued if "started" in job or "ended" not in job]
-    jobs = combine(parse_accounting(accounting.stdout), queued)
+    if cancelled.error:
+        reason = "sacct timed out" if cancelled.timed_out else cancelled.error
+        missing.append(f"jobs that were cancelled before they started, because {reason}")
+    recorded = [job for job in parse_accounting(accounting.stdout) if "[" not in job["id"]]
+    jobs = combine([*list_unstarted(parse_accounting(cancelled.stdout), recorded), *recorded], queued)
     report(jobs=jobs, missing=missing, time=None if missing else now)
 
 
