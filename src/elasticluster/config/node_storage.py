@@ -18,15 +18,19 @@ from elasticluster.model import Bucket, BucketKey, ClusterRecord, ComponentRef, 
 
 T = TypeVar("T")
 
-_BUCKET_RE = re.compile(r"(s3|gs):(?://)?([^:]*):([^:]*)(?::(rw|ro|public))?")
-_PATH_RE = re.compile(r"[A-Za-z0-9][\w.-]*(/(?!\.\.?(/|$))[\w.=+@-]+)*", re.ASCII)
+# A prefix may contain colons, as in a time, unless they look like a misplaced mount point or access mode.
+_BUCKET_RE = re.compile(r"(s3|gs):(?://)?((?:[^:]|:(?!/|(?:rw|ro|public):))*?):([^:]*)(?::(rw|ro|public))?")
+_NAME_RE = re.compile(r"[A-Za-z0-9][\w.-]*", re.ASCII)
+# Control characters, those with which rclone escapes them, and spaces that break its parser of /proc/mounts.
+_UNUSABLE_RE = re.compile(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff\u201b\u2400-\u2421]|[^\S ]")
+_MAX_NAME_BYTES = 255  # each part of a prefix is a directory in rclone's cache
 _MOUNT_RE = re.compile(r"(/(?!\.\.?(/|$))[\w.-]+)+", re.ASCII)
 _MAX_MOUNT_LENGTH = 100  # it becomes part of a systemd unit's name
 _RESERVED_RE = re.compile(
     r"/(bin|boot|dev|etc|lib(32|64|x32)?|proc|root|run|sbin|sys|tmp|usr|var|glusterfs|pvfs2|srv/glusterfs)(/.*)?"
     r"|/opt|/srv"
 )
-_ENDPOINT_RE = re.compile(r"https?://(\[[0-9A-Fa-f:.]+\]|[\w.-]+)(:\d+)?(/[\w.~/-]*)?", re.ASCII)
+_ENDPOINT_RE = re.compile(r"https?://(\[[0-9A-Fa-f:.]+\]|[\w.-]+)(?::(\d{1,5}))?(/[\w.~/-]*)?", re.ASCII)
 
 
 def parse_mount_point(text: str) -> str:
@@ -56,20 +60,31 @@ def parse_bucket(text: str) -> Bucket:
     if not match:
         raise ValueError(
             f"invalid bucket {quote(text)}: expected s3:BUCKET:/MOUNT/POINT or gs:BUCKET:/MOUNT/POINT, "
-            "optionally followed by :ro or :public"
-        )
-    path = match[2].rstrip("/")
-    if not _PATH_RE.fullmatch(path):
-        raise ValueError(
-            f"invalid bucket name {quote(path)}: expected BUCKET or BUCKET/PREFIX, of letters, digits, "
-            "'.', '_' and '-'"
+            "optionally followed by :ro or :public; commas separate buckets, so a prefix cannot contain one"
         )
     return Bucket(
         service=cast("Literal['s3', 'gs']", match[1]),
-        path=path,
+        path=_parse_path(match[2]),
         mount=parse_mount_point(match[3]),
         access=cast("Literal['rw', 'ro', 'public']", match[4] or "rw"),
     )
+
+
+def _parse_path(text: str) -> str:
+    path = text.rstrip("/")
+    name, *parts = path.split("/")
+    if not _NAME_RE.fullmatch(name):
+        raise ValueError(f"invalid bucket name {quote(name)}: expected letters, digits, '.', '_' and '-'")
+    if match := _UNUSABLE_RE.search(path):
+        raise ValueError(f"the prefix in bucket {quote(name)} cannot contain U+{ord(match[0]):04X}")
+    if text != text.rstrip():
+        raise ValueError(f"remove the space after {quote(path)}, or add a '/' if it belongs to the prefix")
+    if any(part in ("", ".", "..") or len(part.encode()) > _MAX_NAME_BYTES for part in parts):
+        raise ValueError(
+            f"invalid prefix in {quote(path)}: each part between slashes needs 1 to {_MAX_NAME_BYTES} bytes, "
+            "and cannot be '.' or '..'"
+        )
+    return path
 
 
 def resolve_node_storage(
@@ -129,7 +144,7 @@ class _KindResolver:
             return default
 
     def _parse_buckets(self, texts: Collection[str]) -> tuple[Bucket, ...]:
-        buckets = tuple(map(parse_bucket, texts))
+        buckets = tuple(parse_bucket(line.strip()) for text in texts for line in text.split("\n") if line)
         for bucket in buckets:
             self._claim(bucket.mount)
         return buckets
@@ -171,7 +186,8 @@ def _has_custom_playbook(setup: ComponentRef) -> bool:
 
 
 def _parse_endpoint(text: str) -> str:
-    if not _ENDPOINT_RE.fullmatch(text):
+    match = _ENDPOINT_RE.fullmatch(text)
+    if not match or not 0 < int(match[2] or 1) < 2**16:
         raise ValueError("expected a URL such as https://HOST:PORT, without a user name or password")
     return text
 

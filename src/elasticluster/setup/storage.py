@@ -33,12 +33,17 @@ def describe_storage(job: SetupJob) -> dict[str, Json]:
         kind: {
             "scratch": storage.scratch,
             "local_disks": asdict(job.local_disks),
-            "buckets": [*map(asdict, storage.buckets)],
+            "buckets": [{**asdict(item), "path": _hide_templates(item.path)} for item in storage.buckets],
             "endpoint": storage.endpoint,
             "region": storage.region,
         }
         for kind, storage in job.cluster.node_storage.items()
     }
+
+
+def _hide_templates(path: str) -> str:
+    """Percent-encode whatever Ansible would evaluate. The role's program decodes it."""
+    return path.replace("%", "%25").replace("{", "%7B")
 
 
 def add_bucket_keys(

@@ -52,6 +52,16 @@ def test_storage_keys_are_stored_but_not_passed_to_the_provider(files, provider)
     assert rebuilt.node_storage == record.node_storage
 
 
+@pytest.mark.parametrize(
+    "prefix", ["run 1", "Müller", "run(2)", "2026-01-01T10:30:00/a&b", "{{ x }} %41 'a'"]
+)
+def test_prefix_may_be_any_text(files, prefix):
+    text = f"{files.good}buckets=s3:results/{prefix}:/a:ro\n    s3:results/{prefix}/:/b\n"
+    buckets = files.read(text).template("slurm").node_storage["compute"].buckets
+    path = f"results/{prefix}"
+    assert [(b.path, b.mount, b.access) for b in buckets] == [(path, "/a", "ro"), (path, "/b", "rw")]
+
+
 def test_empty_value_disables_scratch_for_a_node_kind(files):
     text = f"{files.good}scratch=/scratch\n[cluster/slurm/frontend]\nscratch=\n"
     assert [*files.read(text).template("slurm").node_storage] == ["compute"]
@@ -91,6 +101,14 @@ def test_bucket_credentials_are_given_only_to_node_kinds_with_private_buckets(fi
         ("buckets=s3:--config:/data", "buckets", "--config"),
         ("buckets=s3:{{ x }}:/data", "buckets", "{{ x }}"),
         ("buckets=s3:genomes/../other:/data", "buckets", "genomes/../other"),
+        ("buckets=s3:genomes/a//b:/data", "buckets", "genomes/a//b"),
+        ("buckets=s3:genomes/a,b:/data", "buckets", "comma"),
+        ("buckets=s3:genomes/a :/data", "buckets", "space"),
+        ("buckets=s3:genomes/a\tb:/data", "buckets", "U+0009"),
+        ("buckets=s3:genomes/a\u3000b:/data", "buckets", "U+3000"),
+        ("buckets=s3:genomes/a:ro:/data", "buckets", "followed by :ro"),
+        ("buckets=s3:genomes/a:/a s3:results:/b", "buckets", "commas separate"),
+        ("buckets=s3:a:/a\nbucket_endpoint=https://store:90000", "bucket_endpoint", "https://HOST:PORT"),
         ("buckets=s3:a:/data, gs:b:/data", "buckets", "overlaps '/data'"),
         ("buckets=s3:a:/data/a\nscratch=/data", "buckets", "overlaps '/data'"),
         ("buckets=s3:a:/a\nbucket_endpoint=https://me:hunter2@store", "bucket_endpoint", "https://HOST:PORT"),

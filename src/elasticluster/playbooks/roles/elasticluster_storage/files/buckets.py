@@ -1,13 +1,14 @@
-#!/usr/bin/python3 -I
+#!/usr/bin/python3 -IXutf8
 # ruff: noqa: EXE001, T201 - installed on nodes; Python 3.8, standard library only
 """Mount buckets with rclone, one systemd service each.
 
-``apply``           read the settings from standard input; print ``changed`` and ``warning TEXT`` lines
-``check``           fail unless every bucket is mounted and can be listed
-``flush ROUND``     wait briefly for uploads, and print ``pending TEXT`` or ``failed TEXT`` for the rest;
-                    ROUND is ``first`` or ``next``
-``serve MOUNT``     become the rclone process
-``stop MOUNT``      at shutdown, give the pending uploads some time
+``apply``             read the settings from standard input; print ``changed`` and ``warning TEXT`` lines
+``check``             fail unless every bucket is mounted and can be listed
+``flush ROUND``       wait briefly for uploads, and print ``pending TEXT`` or ``failed TEXT`` for the rest;
+                      ROUND is ``first`` or ``next``
+``monitor GATE...``   run the command GATE with the fault as long as a bucket fails, then with an empty one
+``serve MOUNT USER``  become the rclone process, with USER as the owner of the files
+``stop MOUNT``        at shutdown, give the pending uploads some time
 
 Keys are only ever on standard input and in files that only root can read.
 """
@@ -18,6 +19,7 @@ import contextlib
 import hashlib
 import json
 import os
+import pwd
 import re
 import shutil
 import subprocess
@@ -28,9 +30,16 @@ import uuid
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
+from urllib.parse import unquote
 
 SETTINGS = Path("/etc/elasticluster/storage/buckets")
 CACHES = Path("/var/lib/elasticluster-buckets")  # not on scratch space, which a shutdown erases
+FAULT = Path("/run/elasticluster-bucket-fault")  # exists while a bucket fails
+MONITOR = "elasticluster-bucket-monitor.service"
+MONITOR_SECONDS = 3
+HANG_SECONDS = 30
+LISTING_SECONDS = 60  # between the monitor's requests to a bucket, which are billed
+RELISTING_SECONDS = 15  # after a failed one
 PROBE = ".elasticluster-check"
 PROBE_SECONDS = 120
 SHUTDOWN_SECONDS = 120
@@ -283,7 +292,7 @@ def build_buckets(settings: dict[str, Any]) -> Iterator[Bucket]:
         uses_key = key.get("service") == entry["service"] and entry["access"] != "public"
         is_s3 = entry["service"] == "s3"
         yield Bucket(
-            **entry,
+            **{**entry, "path": unquote(entry["path"])},
             endpoint=settings["endpoint"] if is_s3 else "",
             region=settings["region"] if is_s3 else "",
             key={"id": key["id"], "secret": key["secret"]} if uses_key else {},
@@ -322,6 +331,7 @@ def apply(settings: dict[str, Any]) -> None:
                 print(f"warning {bucket} is empty, and so is {bucket.mount}; check its name")
         run("systemctl", "enable", "--no-reload", bucket.unit)
         start(bucket)
+    run("systemctl", "restart", "--no-block", MONITOR)  # only workers have it
 
 
 def check() -> None:
@@ -331,7 +341,55 @@ def check() -> None:
             raise BucketError(problem)
 
 
-def serve(bucket: Bucket) -> None:
+def is_mount_alive(mount: str) -> bool:
+    """Return whether rclone answers at a mount point. This sends no request to the bucket."""
+    if get_mounted_type(mount) != "fuse.rclone":
+        return False
+    # Unlike `run`, this does not wait for a process that the mount blocks.
+    stat = subprocess.Popen(["stat", "-f", mount], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+    try:
+        return not stat.wait(HANG_SECONDS)
+    except subprocess.TimeoutExpired:
+        stat.kill()
+        return False
+
+
+def iter_faults() -> Iterator[str]:
+    """Yield a bucket's current fault or an empty string, every few seconds until there are no buckets."""
+    due: dict[str, float] = {}
+    failures = dict.fromkeys(load(), int(FAULT.exists()))  # of listings in a row; one may be transient
+    while buckets := load():
+        faults = [f"the mount at {mount} is down" for mount in buckets if not is_mount_alive(mount)]
+        for mount, bucket in buckets.items():
+            if not faults and time.monotonic() >= due.get(mount, 0):
+                problem = probe(bucket, write=False)
+                if problem and not failures.get(mount):
+                    print(problem, flush=True)
+                failures[mount] = failures.get(mount, 0) + 1 if problem else 0
+                due[mount] = time.monotonic() + (RELISTING_SECONDS if problem else LISTING_SECONDS)
+            if failures.get(mount, 0) > 1:
+                faults.append(f"the bucket at {mount} cannot be listed")
+        yield faults[0] if faults else ""
+        time.sleep(MONITOR_SECONDS)
+    yield ""
+
+
+def monitor(*gate: str) -> None:
+    """Keep the node closed during a fault, even if someone reopens it. Retry until the scheduler answers."""
+    is_open = False  # unknown, since the scheduler remembers a closed node across reboots
+    for fault in iter_faults():
+        if fault:
+            FAULT.write_text(f"{fault}\n")
+        else:
+            FAULT.unlink(missing_ok=True)
+        if fault or not is_open:
+            is_open = run(*gate, fault, timeout=60)[0] and not fault
+
+
+def serve(bucket: Bucket, user: str = "root") -> None:
+    owner = pwd.getpwnam(
+        user
+    )  # everyone has access, but only the owner may copy permissions, as `sed -i` does
     if get_mounted_type(bucket.mount) == "fuse.rclone":  # left by a process that died
         run("umount", "--lazy", bucket.mount)
     Path(bucket.mount).mkdir(parents=True, exist_ok=True)
@@ -341,6 +399,8 @@ def serve(bucket: Bucket) -> None:
         f"--cache-dir={bucket.cache}",
         "--allow-other",
         "--umask=000",
+        f"--uid={owner.pw_uid}",
+        f"--gid={owner.pw_gid}",
         "--dir-cache-time=10s",  # how soon other nodes' files appear
         "--use-server-modtime",  # saves a request per file in listings
         "--vfs-write-back=1s",
@@ -350,7 +410,7 @@ def serve(bucket: Bucket) -> None:
     os.execvp("rclone", ["rclone", "mount", *options, f"bucket:{bucket.path}", bucket.mount])  # noqa: S606
 
 
-def main(command: str, argument: str = "") -> None:
+def main(command: str, argument: str = "", *others: str) -> None:
     os.umask(0o022)
     if command == "apply":
         apply(json.load(sys.stdin))
@@ -359,8 +419,10 @@ def main(command: str, argument: str = "") -> None:
     elif command == "flush":
         for bucket in load().values():
             print(flush(bucket, may_restart=argument == "first"))
+    elif command == "monitor":
+        monitor(argument, *others)
     elif command == "serve":
-        serve(load()[argument])
+        serve(load()[argument], *others)
     elif command == "stop" and run("systemctl", "is-system-running")[1].strip() == "stopping":
         wait_for_uploads(load()[argument], SHUTDOWN_SECONDS)
 

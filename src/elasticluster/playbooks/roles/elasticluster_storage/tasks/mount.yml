@@ -13,6 +13,9 @@
       - path: "{{ elasticluster_storage_programs }}/buckets"
         content: "{{ lookup('ansible.builtin.file', 'buckets.py') }}"
         mode: "0755"
+      - path: "{{ elasticluster_storage_programs }}/disable-xattrs"
+        content: "{{ lookup('ansible.builtin.file', 'disable_xattrs.py') }}"
+        mode: "0755"
       - path: "{{ elasticluster_storage_programs }}/slurm-task-prolog"
         content: "{{ lookup('ansible.builtin.file', 'slurm-task-prolog.sh') }}"
         mode: "0755"
@@ -24,10 +27,18 @@
       - path: /etc/systemd/system/elasticluster-scratch.service
         content: "{{ lookup('ansible.builtin.file', 'elasticluster-scratch.service') }}"
       - path: /etc/systemd/system/elasticluster-bucket@.service
-        content: "{{ lookup('ansible.builtin.file', 'elasticluster-bucket@.service') }}"
+        content: "{{ lookup('ansible.builtin.template', 'elasticluster-bucket@.service.j2') }}"
     elasticluster_storage_worker_files:
       - path: /etc/systemd/system/{{ elasticluster_storage_daemon }}.service.d/elasticluster-storage.conf
         content: "{{ lookup('ansible.builtin.template', 'worker.conf.j2') }}"
+      - path: /etc/systemd/system/elasticluster-bucket-monitor.service
+        content: "{{ lookup('ansible.builtin.template', 'elasticluster-bucket-monitor.service.j2') }}"
+      - path: "{{ elasticluster_storage_programs }}/gate"
+        content: "{{ lookup('ansible.builtin.file', 'gate.sh') }}"
+        mode: "0755"
+      - path: "{{ elasticluster_storage_programs }}/gridengine-load-sensor"
+        content: "{{ lookup('ansible.builtin.file', 'gridengine-load-sensor.sh') }}"
+        mode: "0755"
 
 - name: Mount the scratch space
   elasticluster_script:

@@ -23,6 +23,7 @@ from elasticluster.playbooks.roles.gridengine.files.query import (
     CHECK_JOB,
     ELIGIBLE,
     FULL,
+    LIST_QUEUES,
     WITHHELD,
     Queue,
     build_qstat,
@@ -52,7 +53,7 @@ def query_workers() -> tuple[dict[str, list[Queue]], bool]:
 
     Test jobs are omitted, so that they do not make a worker look busy.
     """
-    result = run(*build_qstat("-f", "-xml", "-u", "*"), timeout=30)
+    result = run(*build_qstat(*LIST_QUEUES, "-xml", "-u", "*"), timeout=30)
     if result.error:
         raise MasterError(f"the master is not responding: {result.error}")
     root = ET.fromstring(result.stdout)  # noqa: S314 - trusted qmaster output
@@ -69,7 +70,8 @@ def judge_queue(queue: Queue) -> Verdict | None:
     if condition := queue.find_condition(WITHHELD):
         return Verdict(warning=f"test job skipped: queue is {condition.name} ({condition.reason})")
     if condition := queue.find_condition(BROKEN):
-        return Verdict(f"queue state is {condition.name}: {condition.reason}", final=queue.is_responding)
+        may_recover = not queue.is_responding or condition.name == "alarm"  # at the next load report
+        return Verdict(f"queue state is {condition.name}: {condition.reason}", final=not may_recover)
     return Verdict() if queue.is_busy or queue.find_condition(FULL) else None
 
 

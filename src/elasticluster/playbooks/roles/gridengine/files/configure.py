@@ -18,6 +18,7 @@ from typing import Any, Iterator, Mapping, Sequence  # noqa: UP035 - Python 3.8 
 
 from elasticluster.playbooks.nodelib import map_parallel, output, poll, run
 from elasticluster.playbooks.roles.gridengine.files.query import (
+    BUCKET_FAULT,
     LEAVING,
     query_queues,
     read_closed,
@@ -26,6 +27,7 @@ from elasticluster.playbooks.roles.gridengine.files.query import (
 
 WORKERS = "@workers"  # the queue's host group
 JOB_SHELL = "/usr/local/libexec/gridengine-job-shell"
+LOAD_SENSOR = "/usr/local/libexec/elasticluster-storage/gridengine-load-sensor"
 TMP = "/tmp"  # noqa: S108 - the default parent of the jobs' directories
 EXECD_PORT = 6445
 # `qsub -w e` ignores load values, so it rejects requests for any that the queue does not declare.
@@ -33,8 +35,9 @@ MEMORY = "mem_free={memory_mb}M,virtual_free={memory_mb}M"
 MAX_SLOTS = 99999
 SCHEDULER_DEFAULTS = {"schedule_interval": "0:0:5", "flush_submit_sec": "1", "flush_finish_sec": "1"}
 GLOBAL_DEFAULTS = {
-    "reporting_params": "accounting=true reporting=false flush_time=00:00:15 accounting_flush_time=00:00:00 "
-    "joblog=false sharelog=00:00:00",
+    "loglevel": "log_info",  # `run` reads who deleted a job from qmaster's log
+    "reporting_params": "accounting=true reporting=true flush_time=00:00:01 accounting_flush_time=00:00:00 "
+    "joblog=true sharelog=00:00:00",  # only the job log records the jobs that were deleted while queued
 }
 PARALLEL_ENVIRONMENTS = {
     "smp": {"allocation_rule": "$pe_slots"},
@@ -237,7 +240,28 @@ def build_queue_settings(cluster: Mapping[str, Any], environments: Sequence[str]
         defaults.update({"shell": "/bin/bash", "shell_start_mode": "unix_behavior"})
     elif workers.keys() <= set(cluster["in_play"]):  # otherwise some workers may lack the file
         defaults.update({"shell": JOB_SHELL, "shell_start_mode": "posix_compliant"})
-    return {**defaults, **format_settings(cluster["queue_conf"])}
+    settings = {**defaults, **format_settings(cluster["queue_conf"])}
+    if cluster.get("has_buckets"):
+        # A threshold needs a value, also on a node whose sensor has not reported yet.
+        settings["complex_values"] = append_item(settings["complex_values"], f"{BUCKET_FAULT}=0")
+        settings["load_thresholds"] = append_item(settings["load_thresholds"], f"{BUCKET_FAULT}=1")
+    return settings
+
+
+def append_item(setting: str, item: str) -> str:
+    """Add an item to a list, and to each of its ``[host=list]`` overrides."""
+    lists = re.findall(r"(?:^|\[[^=]+=)[^][]*", setting)
+    parts = (re.sub(r"(?i)(^|=)none,", r"\1", f"{text.strip(', ')},{item}") for text in lists)
+    return ",".join(f"{part}]" if part.startswith("[") else part for part in parts)
+
+
+def build_global_settings(cluster: Mapping[str, Any]) -> Settings:
+    settings = {**GLOBAL_DEFAULTS, **format_settings(cluster["conf"])}
+    if cluster.get("has_buckets"):
+        sensors = settings.get("load_sensor") or parse_settings(qconf("-sconf")).get("load_sensor", "NONE")
+        settings["load_sensor"] = sensors if LOAD_SENSOR in sensors else append_item(sensors, LOAD_SENSOR)
+        settings.setdefault("load_report_time", "00:00:05")
+    return settings
 
 
 def retire_renamed_queue(queue: str, state_file: Path) -> None:
@@ -260,20 +284,22 @@ def format_settings(settings: Mapping[str, Any]) -> Settings:
     }
 
 
-def make_memory_consumable() -> None:
-    """Make mem_free a consumable, so that jobs wait until their requested memory is free.
+def define_resources(*, has_buckets: bool) -> None:
+    """Declare the buckets' load value, and make jobs wait until their requested mem_free is free.
 
     A consumable h_vmem would impose an address-space limit on every job, and many programs reserve far more
     address space than they use.
     """
     table = qconf("-sc")
     updated = re.sub(r"^(mem_free( +\S+){4} +)NO ", r"\1YES", table, flags=re.MULTILINE)
+    if has_buckets and BUCKET_FAULT not in table:
+        updated += f"{BUCKET_FAULT} {BUCKET_FAULT} INT >= NO NO 0 0\n"
     if updated != table:
         with tempfile.NamedTemporaryFile("w") as file:
             file.write(updated)
             file.flush()
             qconf("-Mc", file.name)
-        print("mem_free")
+        print("resources")
 
 
 def enable_queues(workers: Sequence[str], joining: Sequence[str]) -> None:
@@ -295,8 +321,8 @@ def main(state: Path) -> None:
     recover_changed_nodes(cluster, state)
     workers = sorted(cluster["workers"])
     set_submit_hosts(cluster["hosts"], cluster["unreachable"])
-    make_memory_consumable()
-    ensure_settings("global", "-sconf", "-Mconf", {**GLOBAL_DEFAULTS, **format_settings(cluster["conf"])})
+    define_resources(has_buckets=cluster.get("has_buckets", False))
+    ensure_settings("global", "-sconf", "-Mconf", build_global_settings(cluster))
     ensure_settings(
         "", "-ssconf", "-Msconf", {**SCHEDULER_DEFAULTS, **format_settings(cluster["scheduler_conf"])}
     )

@@ -26,6 +26,7 @@ from elasticluster.playbooks.roles.gridengine.files.query import (
     ELIGIBLE,
     FULL,
     LEAVING,
+    LIST_QUEUES,
     WITHHELD,
     Job,
     Queue,
@@ -137,7 +138,7 @@ def query_task_limits(pending: list[Job]) -> dict[str, int]:
 def report_demand() -> None:
     started_at = time.time()
     cluster = json.loads((STATE / "elasticluster.scaling").read_text())
-    root = qstat("-f", "-F", "mem_free", "-r")
+    root = qstat(*LIST_QUEUES, "-F", "mem_free", "-r")
     queues = [queue for queue in parse_queues(root) if not queue.is_placeholder]
     nodes = {
         node: describe_node(own, f"{cluster['queue']}@{node}") for node, own in group_by_node(queues).items()

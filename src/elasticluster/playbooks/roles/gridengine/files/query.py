@@ -17,6 +17,8 @@ ROOT = Path("/var/lib/gridengine")
 ACCOUNTING = ROOT / "default/common/accounting"
 LIMIT_EXCEEDED, SIGNALLED = "37", "100"  # values of `failed`; see sge_status(5)
 LEAVING = ROOT / "elasticluster-leaving"  # the queues that we disabled
+BUCKET_FAULT = "bucket_fault"  # a load value, which is 1 while a bucket fails on the node
+LIST_QUEUES = ("-f", "-explain", "a")  # the options of qstat that `parse_queues` needs
 ELIGIBLE = ("qw", "Rq")  # states of jobs that wait only for slots
 BROKEN, WITHHELD, FULL = "broken", "withheld", "full"  # a full queue recovers when jobs finish
 
@@ -38,7 +40,8 @@ CONDITIONS = {  # by the state letters of qstat(1), in order of precedence
     "D": Condition(WITHHELD, "disabled", "by a calendar"),
     "s": Condition(WITHHELD, "suspended", "resume it with sudo qmod -usq '*@{node}' on the master"),
     "C": Condition(WITHHELD, "suspended", "by a calendar"),
-    "0": Condition(WITHHELD, "disabled", "no slots"),  # our own letter
+    "0": Condition(WITHHELD, "disabled", "no slots"),  # this letter and the next are our own
+    "b": Condition(BROKEN, "alarm", "a bucket has failed; see /run/elasticluster-bucket-fault on {node}"),
     "S": Condition(FULL, "suspended", "by another queue"),
     "a": Condition(FULL, "overloaded", "see qstat -f -explain a"),
     "A": Condition(FULL, "overloaded", "see qstat -f -explain A"),
@@ -157,7 +160,8 @@ def parse_queues(root: ET.Element) -> list[Queue]:
     return [
         Queue(
             name=element.findtext("name", ""),
-            state=element.findtext("state", ""),
+            state=element.findtext("state", "")
+            + ("b" if f"{BUCKET_FAULT}=1" in element.findtext("load-alarm-reason", "") else ""),
             slots=int(element.findtext("slots_total", "0")),
             used=int(element.findtext("slots_used", "0")),
             reserved=int(element.findtext("slots_resv", "0")),
@@ -175,7 +179,9 @@ def query_jobs(states: str = "prs") -> list[Job]:
 
 def query_queues(*nodes: str) -> list[Queue]:
     """Return the queue instances of the given nodes (default: all)."""
-    return [queue for queue in parse_queues(qstat("-f", "-s", "rs")) if not nodes or queue.node in nodes]
+    return [
+        queue for queue in parse_queues(qstat(*LIST_QUEUES, "-s", "rs")) if not nodes or queue.node in nodes
+    ]
 
 
 def group_by_node(queues: Iterable[Queue]) -> dict[str, list[Queue]]:

@@ -12,6 +12,7 @@ from typing import Any
 from elasticluster.playbooks.nodelib import report
 from elasticluster.playbooks.roles.gridengine.files.query import (
     FULL,
+    LIST_QUEUES,
     Queue,
     parse_pending,
     parse_queues,
@@ -26,7 +27,7 @@ def worker_status(queue: Queue) -> dict[str, Any]:
 
 
 def main() -> None:
-    root = qstat("-f", timeout=10)
+    root = qstat(*LIST_QUEUES, timeout=10)
     workers: dict[str, dict[str, Any]] = {}
     running: dict[str, set[str]] = {}
     for queue in parse_queues(root):

@@ -74,7 +74,7 @@ def judge_slots(slots: Ads, *, busy: bool) -> Verdict | None:
     """Return a check result based on the state of a node's slots, or None if a test job is needed."""
     state = get_state(slots)
     if state == "down":
-        return Verdict("not registered with the master", final=False)
+        return Verdict(get_drain_reason(slots) or "not registered with the master", final=False)
     if state in ("closed", "drained"):
         return Verdict(
             warning=f"test job skipped: node is drained ({get_drain_reason(slots) or 'no reason'})"

@@ -21,12 +21,14 @@ from elasticluster.playbooks.roles.htcondor.files.members import requeue
 from elasticluster.playbooks.roles.htcondor.files.query import (
     HELD,
     IDLE,
-    LEAVING,
     Ads,
+    drain_node,
     find_lost,
     get_node,
     get_state,
     group_by_node,
+    has_failed_bucket,
+    is_claimed,
     query_running,
     query_slots,
     query_startd,
@@ -155,8 +157,9 @@ def open_node(node: str) -> None:
 
 
 def close_node(node: str) -> bool:
-    if get_state(query_startd(node)) == "up":
-        run("condor_drain", "-reason", LEAVING, "-check", "NumDynamicSlots =?= 0", node)  # fails if busy
+    slots = query_startd(node)
+    if get_state(slots) == "up" or (has_failed_bucket(slots) and not is_claimed(slots)):
+        drain_node(node, "-check", "NumDynamicSlots =?= 0")  # fails if busy
     slots = query_startd(node)
     if not slots:  # a node that has dropped out of the pool gets no jobs
         return node not in {*group_by_node(query_slots()), *(job.node for job in query_running())}

@@ -24,9 +24,9 @@ from pathlib import Path
 
 from elasticluster.playbooks.nodelib import LOST_GRACE, map_parallel, output, poll, report_busy, run
 from elasticluster.playbooks.roles.htcondor.files.query import (
-    LEAVING,
     LIST_SLOTS,
     Job,
+    drain_node,
     get_node,
     get_start_time,
     get_state,
@@ -81,8 +81,7 @@ def requeue(jobs: Collection[Job], grace: int) -> None:
 
 
 def drain(mode: str, seconds: str, *nodes: str) -> None:
-    # Ignore failures: unreachable or already drained nodes get no jobs anyway.
-    map_parallel(lambda node: run("condor_drain", "-reason", LEAVING, node, timeout=20), nodes)
+    map_parallel(drain_node, nodes)
     if mode == "end":
         requeue({job for job in query_running() if job.node in nodes}, grace=10)
     report_busy(poll(lambda: list_busy(nodes), int(seconds), until=lambda jobs: not jobs, delay=1))

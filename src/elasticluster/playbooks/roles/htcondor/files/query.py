@@ -13,6 +13,7 @@ from elasticluster.playbooks.nodelib import LostJob, map_parallel, output, run
 IDLE, RUNNING, REMOVED, COMPLETED, HELD, TRANSFERRING, SUSPENDED = range(1, 8)  # values of JobStatus
 OCCUPIES_NODE = f"RemoteHost isnt undefined && member(JobStatus, {{{RUNNING}, {TRANSFERRING}, {SUSPENDED}}})"
 LEAVING = "elasticluster-leaving"  # the reason for our own drains
+STORAGE = "elasticluster-storage"  # begins the reason of a node that has drained itself over a failed bucket
 SLOT_ATTRIBUTES = (
     "Machine,MyAddress,MyCurrentTime,MonitorSelfTime,MonitorSelfAge,State,Start,Draining,DrainReason,JobId,"
     "PartitionableSlot,NumDynamicSlots,DedicatedScheduler,Cpus,Memory,GPUs,TotalCpus,TotalMemory,TotalDisk,"
@@ -89,7 +90,7 @@ def query_running(timeout: float = 60) -> list[Job]:
 
 def get_state(slots: Ads) -> str:
     """Return a node's state: up, down, closed (by us), drained (by someone else) or owner (by START)."""
-    if not slots:
+    if not slots or has_failed_bucket(slots):
         return "down"
     if any(slot.get("Draining") or slot["State"] == "Drained" for slot in slots):
         return "closed" if get_drain_reason(slots) == LEAVING else "drained"
@@ -98,6 +99,17 @@ def get_state(slots: Ads) -> str:
 
 def get_drain_reason(slots: Ads) -> str:
     return next((slot["DrainReason"] for slot in slots if slot.get("DrainReason")), "")
+
+
+def has_failed_bucket(slots: Ads) -> bool:
+    return any(slot.get("Draining") for slot in slots) and get_drain_reason(slots).startswith(STORAGE)
+
+
+def drain_node(node: str, *options: str) -> None:
+    """Drain a node for removal. Failures are ignored: an unreachable or drained node gets no jobs anyway."""
+    if has_failed_bucket(query_startd(node)):  # it would resume itself, and a drain's reason cannot change
+        run("condor_drain", "-cancel", node, timeout=20)
+    run("condor_drain", "-reason", LEAVING, *options, node, timeout=20)
 
 
 def is_claimed(slots: Ads) -> bool:

@@ -17,6 +17,7 @@ from elasticluster.playbooks.roles.pbspro.files.jobs import requeue_or_delete
 from elasticluster.playbooks.roles.pbspro.files.query import get_states, query_nodes
 
 LEAVING = "leaves the cluster"  # configure.py resumes nodes that have this comment
+STORAGE = "elasticluster-storage"  # in the comment of a node that went offline over a failed bucket
 
 
 def list_busy(node_names: Iterable[str] = ()) -> list[tuple[str, str]]:
@@ -34,10 +35,15 @@ def list_busy(node_names: Iterable[str] = ()) -> list[tuple[str, str]]:
 def take_offline(node_names: Iterable[str]) -> None:
     """Take nodes offline, with a comment that shows that ElastiCluster drained them.
 
-    Nodes that are already offline are skipped.
+    Nodes that are already offline are skipped, unless they would come back online by themselves.
     """
     nodes = query_nodes(timeout=60)
-    names = [name for name in node_names if name in nodes and "offline" not in get_states(nodes[name])]
+    names = [
+        name
+        for name in node_names
+        if name in nodes
+        and ("offline" not in get_states(nodes[name]) or STORAGE in str(nodes[name].get("comment")))
+    ]
     if names:
         output("pbsnodes", "-C", LEAVING, "-o", *names, timeout=60)
 

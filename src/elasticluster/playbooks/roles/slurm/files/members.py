@@ -31,6 +31,7 @@ from elasticluster.playbooks.roles.slurm.files.query import (
     LEAVING,
     LOST,
     OFFLINE,
+    STORAGE,
     Worker,
     expand,
     query,
@@ -52,7 +53,8 @@ def drain_nodes(reasons: Mapping[str, str]) -> None:
     workers = {name: worker for name, worker in query_workers().items() if name in reasons}
     for name, (state, _, _, reason) in workers.items():
         may_return = reason in ("none", LEAVING, LOST) or reason.startswith("Not responding")
-        if not state.startswith(OFFLINE) or (may_return and not state.startswith("drain")):
+        is_open = not state.startswith(OFFLINE) or (may_return and not state.startswith("drain"))
+        if is_open or reason.startswith(STORAGE):  # or it would resume itself
             query("scontrol", "update", f"NodeName={name}", "State=DRAIN", f"Reason={reasons[name]}")
 
 

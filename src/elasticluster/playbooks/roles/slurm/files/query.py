@@ -28,11 +28,12 @@ OFFLINE = ("drain", "down", "fail")  # set by an administrator or by Slurm
 NOT_RESPONDING = "*"
 LEAVING = "elasticluster-leaving"  # the reason that we drain a node with
 LOST = "elasticluster-lost"  # the same, if its instance has stopped or cannot be reached
+STORAGE = "elasticluster-storage"  # begins the reason of a node that has drained itself over a failed bucket
 # Reasons that report a fault. Those from slurmd are recorded under root, like an administrator's.
 FAULT_RE = re.compile(
     r"Not responding|Node unexpectedly rebooted|Low (RealMemory|TmpDisk|CPUs|socket)|gres/\S+ count"
     r"|Kill task failed|(Prolog|Epilog) error|batch job complete failure|Duplicate jobid|SlurmdSpoolDir"
-    rf"|{LOST}|.*\[slurm@"
+    rf"|{LOST}|{STORAGE}|.*\[slurm@"
 )
 
 
