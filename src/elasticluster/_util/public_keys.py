@@ -59,7 +59,8 @@ def check_key_blob(blob: bytes) -> str:
 
 
 def _split(blob: bytes) -> list[bytes]:
-    fields, offset = [], 0
+    fields: list[bytes] = []
+    offset = 0
     while offset < len(blob) and b"-cert-v01@" not in b"".join(fields[:1]):  # the rest has bare integers
         start, offset = offset + 4, offset + 4 + int.from_bytes(blob[offset : offset + 4])
         fields.append(blob[start:offset])

@@ -19,7 +19,7 @@ import signal
 import struct
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 
@@ -84,11 +84,16 @@ def answer(connection: int, caller: Future[object]) -> None:
 
 def main(pid: int, mount: str) -> None:
     connection = borrow_connection(pid)
-    calls = {os.listxattr: (), os.getxattr: (NAME,), os.setxattr: (NAME, b""), os.removexattr: (NAME,)}
+    operations: list[Callable[[], object]] = [
+        lambda: os.listxattr(mount),
+        lambda: os.getxattr(mount, NAME),
+        lambda: os.setxattr(mount, NAME, b""),
+        lambda: os.removexattr(mount, NAME),
+    ]
     with ThreadPoolExecutor(1) as pool:
-        for function, arguments in calls.items():
+        for operation in operations:
             with suspend_when_idle(pid, connection):
-                answer(connection, pool.submit(function, mount, *arguments))
+                answer(connection, pool.submit(operation))
 
 
 if __name__ == "__main__":
