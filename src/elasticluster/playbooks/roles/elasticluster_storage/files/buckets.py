@@ -387,9 +387,8 @@ def monitor(*gate: str) -> None:
 
 
 def serve(bucket: Bucket, user: str = "root") -> None:
-    owner = pwd.getpwnam(
-        user
-    )  # everyone has access, but only the owner may copy permissions, as `sed -i` does
+    # Everyone has access, but the kernel lets only the owner copy permissions, as `sed -i` does.
+    owner = pwd.getpwnam(user)
     if get_mounted_type(bucket.mount) == "fuse.rclone":  # left by a process that died
         run("umount", "--lazy", bucket.mount)
     Path(bucket.mount).mkdir(parents=True, exist_ok=True)
