@@ -24,7 +24,6 @@ from elasticluster.playbooks.roles.pbspro.files.query import get_states, is_reac
 
 RECONNECT_SECONDS = 45  # allowed for workers to find a restarted server
 LEAVING = "leaves the cluster"  # node comment set by members.py when draining
-OPERATOR = "root@*"  # lets a worker go offline while a bucket fails; MUNGE admits only the cluster's nodes
 SETTINGS = {
     "flatuid": True,  # users are the same on all nodes, and may submit jobs from each
     "job_history_enable": True,  # qstat -x
@@ -103,9 +102,6 @@ def main(file: str) -> None:
     workers = cluster["workers"]
     (server,) = json.loads(output("qstat", "-B", "-f", "-F", "json", timeout=60))["Server"].values()
     configure("server", {**SETTINGS, **cluster["conf"]}, server)
-    if cluster.get("has_buckets") and OPERATOR not in output("qmgr", "-c", "list server operators"):
-        run_qmgr(f"set server operators += {OPERATOR}")
-        print("server operators")
     members = {*workers, *cluster.get("members", ())}
     refresh_addresses(query_nodes(timeout=60), workers)
     nodes = query_settled_nodes(members)
