@@ -2,7 +2,6 @@
 
 import base64
 import contextlib
-import io
 import itertools
 import json
 import os
@@ -11,7 +10,6 @@ import subprocess
 import threading
 import time
 from dataclasses import asdict, replace
-from types import SimpleNamespace
 
 import pytest
 import yaml
@@ -43,14 +41,6 @@ _ROLE_QUERIES = [
 ]
 
 
-class _Output(io.StringIO):
-    """Also accepts bytes, which is how `run` writes a job's output."""
-
-    @property
-    def buffer(self):
-        return SimpleNamespace(write=lambda data: self.write(data.decode()), flush=self.flush)
-
-
 class Site:
     """A simulated world in which the scripts for limits, runs and host claims really run on machines.
 
@@ -66,7 +56,6 @@ class Site:
         self.home.mkdir()
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "", "-f", self.key], check=True)
         patch.chdir(self.home)
-        patch.setattr("tests.simulation.world.io", SimpleNamespace(StringIO=_Output))
         patch.setattr(time, "time", lambda: self.now)
         patch.setattr(ParamikoProber, "output", self._run_on_node)
         patch.setattr(HostClient, "_run", lambda client, command, _: self._run_on_host(client, command))
