@@ -12,9 +12,9 @@ from tests.simulation.world import KILLED, create_world
 
 from elasticluster.cluster._mirror.session import Session
 from elasticluster.exceptions import InstanceError
-from elasticluster.model import Instance, InstanceState, NodeState
+from elasticluster.model import InstanceState, NodeState
 from elasticluster.ssh.probe import ParamikoProber
-from elasticluster.state import server
+from elasticluster.state import codec, server
 from elasticluster.state.history import History
 
 HOUR = 3600
@@ -31,8 +31,7 @@ class Site(Managed):
         make, set_state, output = MemoryService.make, MemoryService.set_state, ParamikoProber.output
 
         def stamp(machine):
-            if hasattr(Instance, "started_at"):
-                self.cloud.machines[machine.id] = replace(machine, started_at=self.now)
+            self.cloud.machines[machine.id] = replace(machine, started_at=self.now)
             return machine
 
         def switch(service, key, state):
@@ -366,6 +365,18 @@ def test_failed_resume_names_a_frontend_that_it_could_not_pause_again(site):
     assert site.mirror.node("frontend001").state is not NodeState.PAUSED
     site.ok(result.find_command("pause") + " --yes")
     assert site.states == [STOPPED]
+
+
+def test_frontend_of_the_previous_release_accepts_changes_until_setup_upgrades_it(site):
+    site.start()
+    site.frontends.version = codec.OLDEST_WRITABLE_VERSION
+    site.ok("resize a --add 1:compute --yes")
+    site.wait(1)
+    for command in ("pause a --yes", "resume a"):
+        assert "Taking the record back" not in site.ok(command)
+    assert site.frontends.version == codec.CURRENT_VERSION
+    site.assert_consistent()
+    site.check("about", 2)
 
 
 def test_log_is_in_order_of_time_and_has_one_entry_for_a_limit(site):

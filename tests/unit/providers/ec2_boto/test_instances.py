@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
+from datetime import UTC, datetime
 from typing import Any
 
 import pytest
@@ -202,3 +203,13 @@ def test_state_reason_is_reported_only_for_inactive_instances() -> None:
     assert not to_machine(
         build_instance("pending", StateReason={"Code": "pending", "Message": "pending"})
     ).reason
+
+
+@pytest.mark.parametrize(
+    ("reason", "stopped_at"),
+    [("User initiated (1970-01-02 00:00:00 GMT)", 86400), ("User initiated", 0), ("(1970-13-45 GMT)", 0)],
+)
+def test_start_and_stop_times_are_reported_if_ec2_gives_them(reason: str, stopped_at: float) -> None:
+    launched = datetime.fromtimestamp(3600, UTC)
+    machine = to_machine(build_instance("stopped", LaunchTime=launched, StateTransitionReason=reason))
+    assert (machine.started_at, machine.stopped_at) == (3600, stopped_at)

@@ -176,3 +176,8 @@ def test_diskless_flavor_boots_from_a_volume_with_extra_space() -> None:
 )
 def test_gpus_are_counted_from_extra_specs(specs: dict[str, str], gpus: int) -> None:
     assert count_gpus(specs) == gpus
+
+
+def test_launch_time_is_read_as_utc() -> None:
+    assert to_machine(server(launched_at="1970-01-02T00:00:00.000000")).started_at == 86400
+    assert to_machine(server(status="BUILD")).started_at == 0
