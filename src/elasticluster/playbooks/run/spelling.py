@@ -118,8 +118,11 @@ class Expander:
             if rest:
                 yield from self._glob(f"{head}{name}/", rest)
                 continue
-            with self._search(head):
+            try:
                 os.lstat(head + name)
+            except OSError as error:
+                self._record_error(head, error)
+            else:
                 yield head + name
 
     def _glob_recursively(self, head: str, rest: list[str]) -> Iterator[str]:
@@ -134,18 +137,16 @@ class Expander:
                 yield from self._glob(f"{path}/", rest) if rest else [path]
 
     def _list(self, directory: str) -> list[str]:
-        with self._search(directory):
-            return os.listdir(directory or ".")
-        return []
-
-    @contextlib.contextmanager
-    def _search(self, directory: str) -> Iterator[None]:
         try:
-            yield
+            return os.listdir(directory or ".")
         except OSError as error:
-            is_absent = error.errno in (errno.ENOENT, errno.ENOTDIR, errno.ELOOP, errno.ENAMETOOLONG)
-            if not (is_absent or "lost+found" in directory.split("/") or directory in self.unsearched):
-                self.unsearched.append(directory)
+            self._record_error(directory, error)
+            return []
+
+    def _record_error(self, directory: str, error: OSError) -> None:
+        is_absent = error.errno in (errno.ENOENT, errno.ENOTDIR, errno.ELOOP, errno.ENAMETOOLONG)
+        if not (is_absent or "lost+found" in directory.split("/") or directory in self.unsearched):
+            self.unsearched.append(directory)
 
     def _compile(self, part: str) -> re.Pattern[str]:
         regex = "" if part.startswith((".", "\\.")) else r"(?!\.)"
