@@ -108,8 +108,8 @@ class Copier:
         remaining = {*(entry.path for entry in listing.entries), *changing}
         vanished = [path for path, reason in skipped.items() if not (reason or path in remaining)]
         report_changes(vanished, changing, self._listener)
-        text = "These directories cannot be read, so any matches in them were not copied"
-        report_paths(Warned, text, omissions.unsearched, self._listener)
+        text = "These paths cannot be searched, so any files behind them were not copied"
+        report_paths(Warned, text, omissions.inaccessible, self._listener)
         failed = {f"{base}/{path}": skipped[path] for path, base in pending.items() if skipped.get(path)}
         if failures := {**omissions.unreadable, **failed}:
             raise _create_error(
@@ -121,7 +121,7 @@ class Copier:
             has_files = any(stat.S_ISREG(entry.mode) for entry in listing.entries)
             text = "All files are up to date." if has_files else "There are no files to copy."
             self._listener(Notice(text))
-        return not (changing or omissions.unsearched)
+        return not (changing or omissions.inaccessible)
 
     def _list_local(
         self, sources: Sequence[str], rules: Sequence[Rule], ignore_files: IgnoreFiles, *, missing_ok: bool

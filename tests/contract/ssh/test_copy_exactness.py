@@ -146,12 +146,14 @@ def test_unreadable_files_fail_the_copy_after_the_others_have_arrived(copy):
 
 @over("download stream")
 @pytest.mark.full
-def test_pattern_that_reaches_an_unreadable_directory_makes_the_copy_inexact(copy):
+@pytest.mark.parametrize(("source", "offender"), [("o/**/*.csv", "o/private"), ("o/a/", "link")])
+def test_pattern_or_link_that_reaches_an_unreadable_directory_makes_the_copy_inexact(copy, source, offender):
     create("o/a/x.csv", "o/private/y.csv")
+    Path("o/a/link").symlink_to("../private/y.csv")
     Path("o/private").chmod(0)
-    assert copy("o/**/*.csv", "got") is False
-    assert list_files("got") == {"x.csv"}
-    assert "o/private" in copy.read(Warned)
+    assert copy(source, "got") is False
+    assert Path("got/x.csv").exists()
+    assert offender in copy.read(Warned).splitlines()[-1]
 
 
 @over("upload stream")

@@ -35,7 +35,7 @@ class Omissions(NamedTuple):
     Attributes:
         unused: the ``--exclude`` patterns that matched nothing.
         shadowed: paths that a source would match, if it did not name a file literally.
-        unsearched: unreadable directories in which a source pattern may have matches.
+        inaccessible: directories and links behind which there may be more to copy.
         unreadable: the reason, by path.
     """
 
@@ -44,7 +44,7 @@ class Omissions(NamedTuple):
     special: list[str]
     broken_links: list[str]
     shadowed: list[str]
-    unsearched: list[str]
+    inaccessible: list[str]
     vanished: list[str]
     unreadable: dict[str, str]
 
@@ -88,11 +88,9 @@ class Selection:
             entry for entry in found if self.accepts(entry, root / entry.path, str(Path(prefix, entry.path)))
         ]
         real_root, names = root.resolve(), {".", *(entry.path for entry in entries)}
-        self.omissions.broken_links.extend(
-            str(Path(prefix, entry.path))
-            for entry in entries
-            if entry.link and os.path.relpath(os.path.realpath(root / entry.path), real_root) not in names
-        )
+        for link in (entry.path for entry in entries if entry.link):
+            if os.path.relpath(os.path.realpath(root / link), real_root) not in names:
+                self.record_broken_link(root / link, str(Path(prefix, link)))
         return entries
 
     def accepts(self, entry: Entry, path: Path, name: str) -> bool:
@@ -105,6 +103,14 @@ class Selection:
         else:
             return True
         return False
+
+    def record_broken_link(self, path: Path, name: str) -> None:
+        self.omissions.broken_links.append(name)
+        try:
+            path.stat()
+        except OSError as error:
+            if error.errno == errno.EACCES:  # its target may exist
+                self.omissions.inaccessible.append(name)
 
     def record_error(self, path: Path, name: str, error: OSError) -> None:
         if has_vanished(error):

@@ -44,7 +44,7 @@ def list_sources(
             elif not (missing_ok and has_vanished(error)):
                 raise
     omissions = selection.omissions
-    omissions.unsearched.extend(path or "." for path in expander.unsearched)
+    omissions.inaccessible.extend(path or "." for path in expander.unsearched)
     omissions.shadowed.extend(
         path for source in sources for path in expander.find_shadowed(source) if path not in paths
     )
@@ -72,7 +72,7 @@ def _list_source(
     if name and not (is_alone and path.is_dir()) and selection.excludes(Path(name), path):
         return base, []
     if is_match and os.path.islink(source) and not os.path.exists(source):  # noqa: PTH110, PTH114 - never raise
-        selection.omissions.broken_links.append(name)
+        selection.record_broken_link(path, name)
         return base, [Entry(name, stat.S_IFLNK, 0, 0, os.readlink(source))]  # noqa: PTH115 - Python 3.8
     info = os.stat(source)  # noqa: PTH116 - Path drops a trailing slash
     if stat.S_ISDIR(info.st_mode):
