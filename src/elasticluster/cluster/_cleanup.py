@@ -174,7 +174,7 @@ def _apply_suspension(operation: Operation) -> str:
             f"Its default idle limit could not be suspended on {format_names(missed)}, and may still erase "
             f"that data. To try again, run `{CommandLine('setup', operation.cluster.name)}`."
         )
-    return "Its default idle limit is suspended, so it stays on until you stop it."
+    return "Its default idle limit is suspended."
 
 
 def _explain_running(cluster: ClusterOperations, losses: Losses) -> str:

@@ -51,7 +51,7 @@ class Unsaved:
         return bool(self.uploads or self.paths)
 
     def __str__(self) -> str:
-        results = f"its scratch space has unsaved results ({printable(format_names(self.paths))})"
+        results = f"results in scratch space ({printable(format_names(self.paths))})"
         return "; ".join(filter(None, (self.uploads, results if self.paths else "")))
 
 
