@@ -5,6 +5,8 @@
 import contextlib
 import json
 import sys
+import time
+from dataclasses import replace
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -406,6 +408,21 @@ def test_autoscaler_finishes_a_removal_that_was_refused(world, uploads):
     assert "compute001" in scaler.autoscaler.plan().faults[0]
     uploads.clear()
     scaler.run_rounds(2)
+    assert not scaler.scheduler.queue
+
+
+@pytest.mark.parametrize(("with_frontend", "workers"), [(True, ["compute001"]), (False, [])])
+def test_stopped_worker_is_kept_only_if_it_went_down_with_the_cluster(world, uploads, with_frontend, workers):
+    scaler, machines = Scaler(world), MemoryProvider.service.machines
+    frontend, worker = (node.instance_id for node in get_record(world).nodes)
+    MemoryProvider.service.set_state(worker, InstanceState.STOPPED)
+    if with_frontend:
+        machines[frontend] = replace(machines[frontend], started_at=time.time() + 300)
+    scaler.run_rounds(2)
+    assert list_workers(world) == workers
+    scaler.scheduler.unregister(workers)
+    scaler.scheduler.submit()
+    scaler.run_rounds()
     assert not scaler.scheduler.queue
 
 

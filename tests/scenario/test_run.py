@@ -449,7 +449,7 @@ def set_jobs(*jobs):
         ({"state": "finished", "error": "exit code 3"}, "job 2 failed: exit code 3", True),
         ({"state": "finished", "directory": "/data"}, "job 2 ran in /data", True),
         ({"state": "blocked", "reason": "SomeReason"}, "SomeReason", True),
-        ({"state": "running", "directory": "/data", "parents": []}, "Other jobs", False),
+        ({"state": "running", "directory": "/data", "parents": []}, "other jobs", False),
     ],
 )
 def test_cluster_is_destroyed_only_if_all_results_were_fetched(simulation, monkeypatch, job, message, paused):

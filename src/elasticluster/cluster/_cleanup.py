@@ -119,12 +119,13 @@ def find_unfinished_jobs(cluster: ClusterOperations) -> Jobs:
 
 
 def keep(cluster: ClusterOperations, losses: Losses, *, pause: bool = True) -> list[str]:
-    """Pause a cluster if that loses nothing, and return sentences about its state and cost."""
+    """Pause a cluster if that loses nothing, and return the sentences that follow its list of losses."""
     record, provider = cluster.record, cluster.cloud_provider
     cost = f"Cost of running it: {describe_cost(record, record.nodes)}."
     paused = f"Its disks may still be billed. {cost}"
     if is_paused(record):
         return [paused]
+    pause = pause and (losses.jobs.may_end or not losses.jobs.description)  # the losses explain that
     obstacle = _explain_running(cluster, losses) if pause else ""
     if pause and not obstacle:
         try:
@@ -183,10 +184,6 @@ def _explain_running(cluster: ClusterOperations, losses: Losses) -> str:
         return f"{'Existing hosts' if record.uses_existing_hosts else 'It'} cannot be paused safely."
     if names := _find_endangered(cluster, losses):
         return f"It was not paused, because that would erase the data on {format_names(names)}."
-    if not jobs.is_known:
-        return "It keeps running, because a pause could end jobs."
-    if jobs.description and not jobs.may_end:
-        return "Other jobs or runs are still using the cluster, so it keeps running."
     if jobs.description and any(describe_scratch_loss(record, cluster.cloud_provider)):
         return "It was not paused, because that would erase the jobs' scratch space."
     return ""

@@ -654,4 +654,4 @@ def _with_idle_limit(cluster: ClusterRecord) -> ClusterRecord:
 
 
 def _count_jobs(others: int) -> Jobs:
-    return Jobs("its queue is not empty" if others else "")
+    return Jobs("other jobs are still using it" if others else "")

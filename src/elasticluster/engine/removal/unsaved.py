@@ -14,7 +14,8 @@ from elasticluster._util.hints import CommandLine
 from elasticluster._util.money import format_amount
 from elasticluster._util.pool import run_all
 from elasticluster.engine.limits.ledger import get_price
-from elasticluster.engine.operation import Operation, with_address
+from elasticluster.engine.limits.sightings import FILE, Sightings
+from elasticluster.engine.operation import Context, Operation, with_address
 from elasticluster.engine.plan import find_instance_ids
 from elasticluster.engine.storage.checks import erases_scratch
 from elasticluster.engine.storage.scratch import find_in_scratch, get_scratch
@@ -151,6 +152,29 @@ def report_shutdown(operation: Operation, names: Collection[str], *, pausing: bo
         operation.warn(f"{format_names(nodes)}: {text}")
     if pausing:
         store_findings(operation, names, findings)
+
+
+def find_paused_with_data(
+    cluster: ClusterRecord, context: Context, present: Mapping[str, Instance], closed: Collection[str]
+) -> list[NodeRecord]:
+    """Return the stopped workers that are not just lost, as paused nodes with what they may hold.
+
+    One that has not run since the permanent nodes started went down with the cluster, in a pause that this
+    record may have missed. Those in `closed` were being kept for their uploads.
+    """
+    stopped = {name: item for name, item in present.items() if item.state is InstanceState.STOPPED}
+    workers = [node for node in cluster.nodes if node.kind in cluster.elastic and node.name in stopped]
+    if not (workers and cluster.node_storage):
+        return []
+    sightings, paused = Sightings(context.log.read_file(FILE)), []
+    starts = (item.started_at for item in present.values() if item.tags.kind not in cluster.elastic)
+    restarted = min(starts, default=0)
+    for node in workers:
+        instance, uploads = stopped[node.name], _check_stopped(cluster, node).uploads
+        went_down = max(sightings.last(instance.id).seen, instance.started_at) < restarted
+        if uploads and (went_down or (node.name in closed and has_reported_uploads(node))):
+            paused.append(replace(node, state=NodeState.PAUSED, pending_uploads=uploads))
+    return paused
 
 
 def describe_cost(cluster: ClusterRecord, nodes: Iterable[NodeRecord]) -> str:

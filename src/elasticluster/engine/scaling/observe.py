@@ -17,7 +17,7 @@ from elasticluster.engine.limits.activity import is_powering_off
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
-from elasticluster.engine.removal.unsaved import get_unsaved
+from elasticluster.engine.removal.unsaved import find_paused_with_data, get_unsaved
 from elasticluster.engine.scaling.demand import Availability, Demand, QueueFiles, Size
 from elasticluster.engine.scaling.kinds import get_history, with_history
 from elasticluster.engine.scaling.planner import ScalePlan, plan_scale
@@ -151,8 +151,9 @@ def plan_round(
             cluster, {kind: replace(get_history(cluster, kind), timers={}) for kind in cluster.elastic}
         )
     unreachable = _find_unreachable(live, context, demands)
+    paused = find_paused_with_data(cluster, context, present, _list_closed(demands))
     plan = plan_scale(
-        cluster,
+        cluster.with_nodes(*paused),
         instances,
         demands,
         context.wall_time(),
@@ -245,6 +246,11 @@ def _get_flavor_size(context: Context, spec: NodeSpec) -> Size:
     return Size(**{name: size[name] for name in Size._fields if size.get(name)})
 
 
+def _list_closed(demands: Sequence[Demand]) -> set[str]:
+    loads = (item for demand in demands for item in demand.nodes.items())
+    return {name for name, load in loads if load.state is Availability.CLOSED}
+
+
 def _find_unreachable(cluster: ClusterRecord, context: Context, demands: Sequence[Demand]) -> set[str]:
     """Probe the workers that the scheduler has lost contact with; return the names of those that are down.
 
@@ -253,9 +259,7 @@ def _find_unreachable(cluster: ClusterRecord, context: Context, demands: Sequenc
     """
     loads = (item for demand in demands for item in demand.nodes.items())
     known = {name for name, load in loads if not (load.busy and load.state is Availability.DOWN)}
-    closed = {
-        name for demand in demands for name, load in demand.nodes.items() if load.state is Availability.CLOSED
-    }
+    closed = _list_closed(demands)
     known -= {node.name for node in cluster.nodes if node.name in closed and get_unsaved(node)}
     workers = (node for node in cluster.nodes if node.kind in cluster.elastic and node.name not in known)
     nodes = [node for node in workers if node.address and node.host_keys]

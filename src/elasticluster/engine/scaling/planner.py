@@ -60,7 +60,7 @@ class ScalePlan:
         retire: reasons by node name, for nodes to remove once the scheduler confirms that they are empty.
         discard: reasons by node name, for dead nodes to remove unconditionally.
         broken: the nodes in `retire` and `discard` that have failed or been lost.
-        kept: the nodes in `retire` and `discard` that held unsaved data, and are only checked again.
+        kept: the nodes that hold unsaved data. Those in `retire` and `discard` are checked again.
         reopen: nodes on which an unfinished removal left scheduling disabled.
         lost: IDs of running jobs that their workers do not know, to requeue if that is confirmed.
         waiting: queued jobs that get no new node.
@@ -256,7 +256,11 @@ class _KindPlanner:
         self._trials = {name: time for name, time in self._history.trials.items() if name in self._nodes}
         self._timers: dict[str, float] = {}
         self._working: dict[str, NodeLoad] = {}
-        self._kept: dict[str, NodeLoad | None] = {}
+        self._kept: dict[str, NodeLoad | None] = {
+            name: None
+            for name, node in self._nodes.items()
+            if node.state is NodeState.PAUSED and get_unsaved(node)
+        }
         self._joining: list[str] = []
         self._below_floor = self._headroom = 0
         self._blocked_reason = f"{kind} nodes cannot be added now"
@@ -264,9 +268,9 @@ class _KindPlanner:
     def remove_broken(
         self, instances: Mapping[str, Instance], silent: Mapping[str, float], unreachable: Collection[str]
     ) -> None:
-        broken = {}
+        broken, skipped = {}, {*self._plan.leaving, *self._kept}
         for name, node in self._nodes.items():
-            if node.state is NodeState.REMOVED or node.untagged or name in self._plan.leaving:
+            if node.state is NodeState.REMOVED or node.untagged or name in skipped:
                 continue
             load = self._demand.nodes.get(name)
             if name in self._plan.launching:
@@ -532,7 +536,7 @@ class _KindPlanner:
         return any(load.busy for load in self._demand.nodes.values())
 
     def _count_staying(self) -> int:
-        removed = {*self._plan.discard, *self._plan.retire, *self._plan.leaving}
+        removed = {*self._plan.discard, *self._plan.retire, *self._plan.leaving, *self._kept}
         return sum(node.staying and name not in removed for name, node in self._nodes.items())
 
     def _measure_idle(self, name: str) -> float:
