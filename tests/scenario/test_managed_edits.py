@@ -89,6 +89,7 @@ def test_failed_setup_leaves_the_autoscaler_its_installed_settings(world, manage
     assert "compute nodes: previous -> new flavor" in world.run("start a --dry-run").output
 
 
+@pytest.mark.full
 def test_killed_setup_leaves_the_autoscaler_its_installed_settings(world, managed):
     edit_everything(world)
     assert world.run("setup a", kill_after=12).code == KILLED
@@ -96,6 +97,7 @@ def test_killed_setup_leaves_the_autoscaler_its_installed_settings(world, manage
     assert describe(managed.remote) == OLD
 
 
+@pytest.mark.full
 def test_program_can_continue_after_a_failed_setup(world, managed):
     cluster, scaling = world.creator().load_cluster("a"), managed.mirror.elastic["compute"]
     cluster.update_limits(elastic={"compute": replace(scaling, spec=replace(scaling.spec, flavor="large"))})

@@ -110,6 +110,7 @@ def test_unfinished_worker_is_a_fault_if_the_autoscaler_is_not_running(world, ma
     assert (code, data["problems"][-1]) == (4, "compute001: not configured")
 
 
+@pytest.mark.full
 def test_command_from_another_computer_is_named_instead_of_suggesting_a_repair(world, managed):
     managed.frontends.use_processes()
     world._patch.setattr(control.FrontendService, "read_report", lambda _service: None)
@@ -178,6 +179,7 @@ def test_second_computer_shows_the_limits_in_force_and_reports_the_conflict(worl
     assert DiskStore(world.storage("desktop")).load("a").limits.budget == 500
 
 
+@pytest.mark.full
 def test_absurd_limit_on_the_frontend_is_not_shown(world, managed):
     managed.tamper(lambda record: replace(record, limits=replace(record.limits, budget=1e300)))
     _, data = query(world)

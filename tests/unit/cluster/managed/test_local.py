@@ -48,7 +48,7 @@ def test_local_autoscaler_is_recognized_regardless_of_the_host_name(
         assert bool(LocalService(cluster).read_report()) is is_ours
 
 
-@pytest.mark.integration
+@pytest.mark.full
 def test_autoscaler_of_an_earlier_release_is_replaced_before_the_record_is_upgraded(tmp_path):
     with create_world("fake", tmp_path) as world:
         world.config["cluster/a"] |= {"compute_nodes_max": 2}
