@@ -1,5 +1,7 @@
 """A cluster with `autoscaler=managed` follows its queue while nothing runs on the user's computer."""
 
+import json
+
 import pytest
 from tests.support.e2e.managed import NAME, managed_cluster
 
@@ -10,6 +12,20 @@ pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 CLOUDS = ["ec2", *(pytest.param(name, marks=pytest.mark.full) for name in ("google", "openstack"))]
 
 
+def watch_status(cluster, *, ready):
+    """Require a healthy cluster until it has settled with `ready` workers, and return the states seen."""
+    states = set()
+
+    def has_settled():
+        status = json.loads(result.stdout) if (result := cluster.run("status", "--json", NAME)).stdout else {}
+        assert result.returncode == 0, status.get("problems", result.stderr)
+        states.add(status["state"])
+        return status["state"] == "running" and len(status["nodes"]) == 1 + ready
+
+    cluster.wait_for(has_settled)
+    return states
+
+
 @pytest.mark.parametrize("cloud", CLOUDS)
 def test_cluster_scales_from_zero_and_back_unattended(cloud, tmp_path):
     with managed_cluster(cloud, tmp_path) as cluster:
@@ -18,11 +34,12 @@ def test_cluster_scales_from_zero_and_back_unattended(cloud, tmp_path):
         cluster.wait_for(lambda: not cluster.list_processes())
 
         cluster.shell("sbatch -N2 --wrap 'srun hostname >>done'; sbatch -a 1-3 --wrap 'echo task >>done'")
-        cluster.wait_for(lambda: cluster.count_workers() == 2)
+        assert "resizing" in watch_status(cluster, ready=2)
         cluster.wait_for_empty_queue()
         assert sorted(cluster.shell("cat done").split()) == ["compute001", "compute002", *["task"] * 3]
         assert cluster.list_job_states("--name=wrap") == ["COMPLETED"] * 4
-        cluster.wait_for(lambda: cluster.count_workers() == 0)
+        watch_status(cluster, ready=0)
+        assert cluster.count_workers() == 0
         assert not cluster.list_processes()
 
         private_key = (tmp_path / f".elasticluster/storage/{NAME}.key").read_text().splitlines()[3]
