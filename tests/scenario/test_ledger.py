@@ -168,6 +168,20 @@ def test_killed_shutdown_leaves_true_totals_and_an_intact_budget(site, command, 
             assert site.hours_left() == (100 - site.bill) / site.states.count(RUNNING)
 
 
+def test_frontend_that_outlives_a_failed_pause_is_not_taken_for_paused(site):
+    site.start()
+    site.wait(1)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(
+            MemoryProvider, "pause_instances", lambda _, ids: dict.fromkeys(ids, InstanceError("no"))
+        )
+        assert site.run("pause a --yes").code
+    site.wait(2)
+    site.set_all(STOPPED)
+    site.ok("resume a")
+    site.check("at least", 1)
+
+
 def test_stop_after_a_limit_warns_about_the_history_and_counts_the_unknown_workers(site):
     site.start(lifetime="8h")
     site.grow(4)
@@ -184,7 +198,7 @@ def test_stop_after_a_limit_warns_about_the_history_and_counts_the_unknown_worke
 def test_hint_to_resume_before_stopping_saves_the_history(site):
     site.start(budget=10)
     site.grow(4)
-    site.wait(2)
+    site.wait(2.01)
     site.reach_limit("budget")
     site.wait(20)
     hint = site.run("stop a --dry-run").find_command("resume")

@@ -12,7 +12,7 @@ from elasticluster.engine.hosts.claims import reject_pause, warn_still_claimed
 from elasticluster.engine.launch.connect import write_known_hosts
 from elasticluster.engine.limits.enforce import relax_budget
 from elasticluster.engine.limits.ledger import as_incomplete
-from elasticluster.engine.limits.reconcile import reconcile, record_stops
+from elasticluster.engine.limits.reconcile import reconcile, record_running, record_stops
 from elasticluster.engine.limits.sightings import BILLED
 from elasticluster.engine.managed import identity
 from elasticluster.engine.operation import Context, Operation, reject_bake_cluster
@@ -252,6 +252,7 @@ def _pause_with_frontend(
         failures = {**provider.pause_instances([*others.values()])} if others else {}
         _record_pause(operation, before, others, failures)
         operation.save()
+        record_running(context, frontend)
         remote.detach()
         failures |= provider.pause_instances(frontend)
     else:

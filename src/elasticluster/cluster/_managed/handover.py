@@ -55,7 +55,9 @@ def _recover(cluster: StoredCluster, node: NodeRecord) -> ClusterRecord:
         earlier = remote and reconcile(accept(mirror, remote), context, listing, adopt=True)
     except StateError:  # the totals remain lower bounds
         return record
-    operation = Operation(continue_ledger(record, earlier or record, context.wall_time()), context)
+    operation = Operation(
+        continue_ledger(record, earlier, context.wall_time()) if earlier else record, context
+    )
     if operation.cluster != record:
         operation.note(f"Recovered the cluster's earlier node-hours and spending from {node.name}.")
         relax_budget(operation)

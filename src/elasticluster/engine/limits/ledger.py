@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 
+from elasticluster.engine.limits.sightings import PRECISION
 from elasticluster.engine.limits.uptime import (
     adjust_uptime,
     get_uptime,
@@ -137,9 +138,9 @@ def close_meters(
 
 
 def continue_ledger(cluster: ClusterRecord, other: ClusterRecord, now: float) -> ClusterRecord:
-    """Return the record with the totals of another record of the same cluster, if that has counted more."""
+    """Return the record with the totals of another record of the same cluster, unless that has counted less."""
     ours, theirs = (close_meters(item, dict.fromkeys(get_starts(item), now)) for item in (cluster, other))
-    if get_uptime(theirs).seconds <= get_uptime(ours).seconds:
+    if get_uptime(theirs).seconds + PRECISION * len(cluster.nodes) < get_uptime(ours).seconds:
         return cluster
     uptime = replace(get_uptime(theirs), began=get_uptime(ours).began)
     ledger = replace(confirm_pause(theirs, 0).ledger, prices=cluster.ledger.prices, uptime=uptime)

@@ -19,7 +19,7 @@ from elasticluster.engine.limits.ledger import (
     restart_meters,
     start_counting,
 )
-from elasticluster.engine.limits.power_off import PowerOff, explain_power_off, log_power_off
+from elasticluster.engine.limits.power_off import SHUTDOWN_SECONDS, PowerOff, explain_power_off, log_power_off
 from elasticluster.engine.limits.sightings import BILLED, FILE, LAUNCH_TIME, PRECISION, Sightings
 from elasticluster.engine.limits.uptime import get_uptime, mark_settled
 from elasticluster.engine.operation import Context
@@ -83,6 +83,13 @@ def record_stops(context: Context, ids: Iterable[str], *, started: float = 0) ->
         context.log.write_file(FILE, sightings.encode())
 
 
+def record_running(context: Context, ids: Iterable[str]) -> None:
+    """Take note of instances that the ledger has just stopped counting, in case pausing them fails."""
+    sightings = Sightings(context.log.read_file(FILE))
+    sightings.confirm_running(ids, context.wall_time())
+    context.log.write_file(FILE, sightings.encode())
+
+
 class _Reconciler:
     """Compares a record with one listing."""
 
@@ -141,7 +148,7 @@ class _Reconciler:
                 self._sightings.observe(instance.id, instance, 0, self._now)
                 started = self._sightings.first(instance.id).start
             else:
-                started = instance.started_at if 0 < settled < instance.started_at - PRECISION else 0
+                started = self._find_uncounted_start(instance, settled) if settled else 0
             stopping = node.state is NodeState.PAUSED and instance.state is InstanceState.PENDING
             if started or (instance.state in BILLED and not stopping):
                 starts[node.name] = min(started or self._now, self._now)
@@ -154,6 +161,16 @@ class _Reconciler:
         if not all(self._is_known_run(node.name) for node in found):
             cluster = as_incomplete(cluster)
         return start_counting(cluster.with_nodes(*found), starts)
+
+    def _find_uncounted_start(self, instance: Instance, settled: float) -> float:
+        """Return when a node that the ledger takes for paused has run from, or 0 if it is not known to."""
+        if instance.started_at > settled + PRECISION:
+            return instance.started_at
+        span = self._sightings.last(instance.id)
+        never_stopped = instance.started_at and instance.state is InstanceState.RUNNING
+        stopped_late = instance.started_at and instance.stopped_at > settled + SHUTDOWN_SECONDS
+        unconfirmed = span.start < settled < span.seen and not 0 < span.off < settled + SHUTDOWN_SECONDS
+        return settled if never_stopped or stopped_late or unconfirmed else 0
 
     def _is_known_run(self, name: str) -> bool:
         """Return whether both ends of a paused node's last run are known, as after a failed `resume`."""

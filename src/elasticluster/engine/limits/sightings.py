@@ -97,6 +97,11 @@ class Sightings:
         elif not spans[-1].off:
             spans[-1] = spans[-1]._replace(off=now)
 
+    def confirm_running(self, keys: Iterable[str], now: float) -> None:
+        for key in keys:
+            if key in self._spans and not self.last(key).off:
+                self._spans[key][-1] = self.last(key)._replace(seen=now)
+
     def confirm_stop(self, keys: Iterable[str], time: float) -> None:
         """Take note that instances ran until `time`, unless they were seen otherwise."""
         for key in keys:
