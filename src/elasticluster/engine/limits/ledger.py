@@ -138,7 +138,7 @@ def close_meters(
 
 
 def continue_ledger(cluster: ClusterRecord, other: ClusterRecord, now: float) -> ClusterRecord:
-    """Return the record with the totals of another record of the same cluster, unless that has counted less."""
+    """Return the record with the totals of another record of the cluster, unless that has counted less."""
     ours, theirs = (close_meters(item, dict.fromkeys(get_starts(item), now)) for item in (cluster, other))
     if get_uptime(theirs).seconds + PRECISION * len(cluster.nodes) < get_uptime(ours).seconds:
         return cluster
