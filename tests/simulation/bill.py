@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 HOUR = 3600
 ROUNDING = 0.03
+MARGIN = 0.25  # of a budget; with less than a minute left, nodes are not started
 SHUTDOWN = 180  # seconds; the nodes of a cluster reach a limit together, but power off one after another
 
 
@@ -57,9 +58,15 @@ class Bill:
         if cluster not in self._obscured:
             assert amount <= billed + tolerance, f"time that was not billed is counted: {claim}"
 
-    def check_exhausted(self, cluster, budget):
-        """Check a command's claim that a budget is used up."""
+    def check_within(self, cluster, budget):
         billed = self.total(cluster)
-        assert cluster in self._obscured or billed >= budget - self._tolerance[cluster], (
+        assert cluster in self._obscured or billed <= budget + self._tolerance[cluster], (
+            f"a budget is exceeded: billed {billed:.2f} of {budget}"
+        )
+
+    def check_exhausted(self, cluster, budget):
+        """Check the claim of a command or timer that a budget is used up."""
+        billed = self.total(cluster)
+        assert cluster in self._obscured or billed >= budget - self._tolerance[cluster] - MARGIN, (
             f"time that was not billed is charged to the budget: billed {billed:.2f} of {budget}"
         )

@@ -1,5 +1,6 @@
 """A random sequence in which all features meet, judged by the models of the user's data and of the bill."""
 
+import math
 import warnings
 from pathlib import Path
 
@@ -7,7 +8,7 @@ from tests.simulation import reports
 from tests.simulation.data import HOME, JOB, SCRATCH, UPLOAD
 from tests.simulation.faults import Fault
 from tests.simulation.runs import BEHAVIORS, Runs, Script
-from tests.simulation.sequence import CRASHES, EVENTS, Sequence
+from tests.simulation.sequence import EVENTS, Sequence
 from tests.simulation.site import ROUND, STOPPED, TERMINATED, Site
 from tests.simulation.world import KILLED, print_event
 
@@ -44,7 +45,7 @@ class Semester(Sequence):
         self.site = Site(world, world._patch)
         self.runs, self.frontends = Runs(self.site, world._patch), self.site.frontends
         self.turns = self.random.sample(TURNS, self.random.randint(3, 9))
-        self.fault_rate = self.random.choice([0, 0.3, 0.7])
+        self.fault_rate, self.crash_rate = self.random.choice([(0, 0), (0.3, 0.2), (0.7, 0), (0.2, 0.6)])
         self.desktop_config, self.count = None, 0
         world._patch.setattr(_access, "copy_files", self._download)
 
@@ -79,6 +80,7 @@ class Semester(Sequence):
             for probability, keys in features:
                 template |= keys if self.chance(probability) else {}
             site.idle_limits |= {name} if "pause_when_idle" in template else set()
+            site.budgets[name].add(template.get("budget", math.inf))
             self.note(f"# [cluster/{name}] {template}")
         self.note(f"# reports stops: {site.reports_stops}, keeps consoles: {site.keeps_consoles}")
 
@@ -208,6 +210,7 @@ class Semester(Sequence):
     def pass_time(self, seconds):
         self.note(f"# {seconds:.0f} s pass")
         self.site.pass_time(seconds)
+        assert not self.site.violations, self.site.violations[0]
         self.site.data.check()
         self.observe()
 
@@ -219,7 +222,7 @@ class Semester(Sequence):
     def shrink(self, name="a"):
         self.finish_jobs(name)
         for _ in range(2):
-            self.run_round(name, self.random.choice(CRASHES))
+            self.run_round(name, self.draw_crash())
             self.pass_time(400)
 
     def finish_jobs(self, name):
@@ -243,6 +246,7 @@ class Semester(Sequence):
             return
         self.note("\n# the faults have ended")
         template |= {"budget": 10_000} if template.get("budget") else {}
+        self.site.budgets[name].add(math.inf)
         if self.run(f"resume {name} --lifetime 9h").result.code:
             return
         scheduler = self.nodes.schedulers[name]
@@ -324,12 +328,12 @@ class Semester(Sequence):
         self.pass_time(self.random.uniform(0, 12) * HOUR)
         if "a" in self.state.records:
             self.inject_faults("node store", "cloud stopped", "cloud running")
-            self.run("resume a", self.random.choice(CRASHES), self.choose_computer())
+            self.run("resume a", self.draw_crash(), self.choose_computer())
 
     def pause_and_resume(self):
         self.write_to_bucket("a")
         self.inject_faults("node store", "node flush", "cloud stopped")
-        self.run("pause a --yes", self.random.choice(CRASHES), self.choose_computer())
+        self.run("pause a --yes", self.draw_crash(), self.choose_computer())
         if self.chance(0.3):
             self.remove_worker()
         self.resume_later()
@@ -343,7 +347,7 @@ class Semester(Sequence):
             if self.chance(0.3) and self.site.is_running(node.instance_id):
                 self.lose(node.instance_id)
             self.inject_faults("node flush")
-            self.run(f"remove-node a {node.name} --yes", self.random.choice(CRASHES))
+            self.run(f"remove-node a {node.name} --yes", self.draw_crash())
 
     def lose(self, key):
         state = self.random.choice([STOPPED, TERMINATED])
@@ -369,6 +373,7 @@ class Semester(Sequence):
         template, edit = self.world.config["cluster/a"], self.random.choice(EDITS)
         self.note(f"# {edit}")
         template |= edit
+        self.site.budgets["a"].add(template.get("budget", math.inf))
         self.inject_faults()
         self.run(
             self.random.choice(["setup a", "start a", "start a --no-setup", "resize a --add 1:compute -y"])
@@ -386,7 +391,7 @@ class Semester(Sequence):
     def end_and_restart(self):
         self.go_away()
         self.inject_faults()
-        self.run("stop a --yes", self.random.choice(CRASHES), self.choose_computer())
+        self.run("stop a --yes", self.draw_crash(), self.choose_computer())
         self.end_faults()
         self.read_report("usage a --json")
         self.run("stop a --yes")
@@ -426,7 +431,7 @@ class Semester(Sequence):
         path, script = self.prepare_script()
         if self.chance(0.2):
             self.inject_faults()
-        crash = self.random.choice([*[None] * 5, self.random.randrange(120)])
+        crash = self.random.randrange(120) if self.chance(self.crash_rate) else None
         step = self.run(f"run b {path} --results {script.results}", crash)
         is_clean = step.result.code == 0 and self.is_reliable and script.behavior in ("", "cancel_own_job")
         self.end_faults()

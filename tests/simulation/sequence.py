@@ -31,7 +31,6 @@ EVENTS = [
     "lose_record",
     "write_raw_data",
 ]
-CRASHES = [*[None] * 60, *range(20)]
 SCALING_EVENTS = [*["submit_jobs", "finish_jobs"] * 3, "lose_instance", "break_image"]
 EDITS = [
     {"volumes": "data:10:/data"},
@@ -79,7 +78,7 @@ class Sequence:
         transcript: everything that has happened.
     """
 
-    events = EVENTS
+    events, crash_rate = EVENTS, 0.25
     is_reliable = True  # whether remote calls are bound to work
 
     def __init__(self, world, seed):
@@ -103,6 +102,12 @@ class Sequence:
     def chance(self, probability):
         return self.random.random() < probability
 
+    def draw_crash(self):
+        """Return the number of side effects after which the next command is killed, or None."""
+        return (
+            self.random.randrange(self.random.choice([10, 20, 50])) if self.chance(self.crash_rate) else None
+        )
+
     def set_up_account(self):
         template = self.world.config["cluster/a"]
         self.world.ok("bake a", computer="colleague")
@@ -121,7 +126,7 @@ class Sequence:
         """Edit the templates before their first use."""
 
     def take_turn(self):
-        name, event, command, crash = map(self.random.choice, ("aab", self.events, COMMANDS, CRASHES))
+        name, event, command = map(self.random.choice, ("aab", self.events, COMMANDS))
         if name not in self.state.records and "{name}" in command:
             command = "start {name}"
         if event:
@@ -129,9 +134,9 @@ class Sequence:
             getattr(self, event)(name)
         node = self.choose_node(name)
         node_name = node.name if node else "compute001"
-        self.run_command(command.format(name=name, node=node_name), crash)
+        self.run_command(command.format(name=name, node=node_name), self.draw_crash())
         if name in self.state.records and self.chance(0.4):
-            self.call(name, node_name, self.random.choice(CRASHES))
+            self.call(name, node_name, self.draw_crash())
         if name in self.state.records and self.state.records[name].elastic:
             self.autoscale_after_event(name)
 
@@ -142,7 +147,7 @@ class Sequence:
         getattr(self, event)(name)
         scheduler.before_close = lambda: self.submit_jobs(name) if self.chance(0.3) else None
         for _ in range(2):
-            self.run_round(name, self.random.choice(CRASHES))
+            self.run_round(name, self.draw_crash())
             self.pass_time(400)
         self.nodes.broken = set()
 
@@ -257,7 +262,7 @@ class Sequence:
     def lose_record(self, name):
         DiskStore(str(self.world.storage())).delete(name)
         self.observe()
-        self.run_command("gc --yes", self.random.choice(CRASHES))
+        self.run_command("gc --yes", self.draw_crash())
 
     def write_raw_data(self, name):
         """A start fails before it can inspect a new volume, the user writes to the raw disk, and retries."""

@@ -6,6 +6,7 @@ Every change of an instance's state is passed on to the models of the bill and o
 import contextlib
 import math
 import time
+from collections import defaultdict
 from dataclasses import replace
 
 from tests.simulation import nodes as simulated_nodes
@@ -61,6 +62,7 @@ class Site:
         keeps_consoles: whether it keeps the console output of stopped instances.
         bucket_refuses: whether uploads fail.
         idle_limits: the templates in which the user has set `pause_when_idle`.
+        budgets: every budget that the user has set, by template.
         abandoned_jobs: IDs of the dead instances on which the scheduler still lists a job.
         violations: found inside a command, where an exception might be caught.
     """
@@ -73,6 +75,7 @@ class Site:
         self.cause = None
         self.lists_prices = self.reports_stops = self.keeps_consoles = self.bucket_refuses = False
         self.timers, self.consoles, self.idle_limits = {}, {}, set()
+        self.budgets = defaultdict(set)
         self.abandoned_jobs, self.violations = set(), []
         self._power_off_times, self._rates = {}, {}
         self._set_state = MemoryService.set_state
@@ -190,6 +193,8 @@ class Site:
                 if due <= self.now:
                     self._power_off(key, reason)
         self._advance(end)
+        for machine in self.cloud.machines.values():
+            self.bill.check_within(machine.tags.uuid, max(self.budgets[machine.tags.template]))
 
     def _list_power_offs(self):
         for key in filter(self.is_running, self.timers):
@@ -215,7 +220,10 @@ class Site:
                 self.timers[peer].active = self.now
 
     def _power_off(self, key, reason):
-        is_default = reason == "idle" and self.cloud.machines[key].tags.template not in self.idle_limits
+        tags = self.cloud.machines[key].tags
+        is_default = reason == "idle" and tags.template not in self.idle_limits
+        if reason == "budget":
+            self.bill.check_exhausted(tags.uuid, min(self.budgets[tags.template]))
         self.set_state(key, STOPPED, {DEFAULT_LIMIT if is_default else USER_LIMIT})
         self.nodes.jobs.discard(key)
         self._power_off_times[key] = f"{self.now:.0f}"
