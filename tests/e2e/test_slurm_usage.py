@@ -74,7 +74,7 @@ def test_usage_lists_each_task_that_was_cancelled_before_it_started(user):
     held = submit(user, "alice", "true", "--array=1-9:2", "--hold")
     single = submit(user, "alice", "true", "--hold")
     wait_for(lambda: list_states(user, f"{throttled}_2") == ["RUNNING"], 300)
-    user.ssh(f"sudo scancel {throttled}_[10-12] && sudo scancel {throttled} {held} {single}")
+    user.ssh(f"sudo scancel {throttled} {held} {single}")
     cancelled = [
         *(f"{throttled}_{n}" for n in range(2, 21)),
         *(f"{held}_{n}" for n in range(1, 10, 2)),
